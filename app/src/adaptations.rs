@@ -1,4 +1,5 @@
-//! The code that replaces or works around parts of Leptos. Check each reason again after an upgrade of Leptos.
+//! The code that replaces or works around parts of Leptos. Check each reason again after an upgrade
+//! of Leptos.
 //!
 //! | module | why it exists |
 //! |---|---|
@@ -13,8 +14,8 @@
 //! | `error` | The model doesn't depend on Leptos' error trait, and the first pages don't need the parser of errors. |
 //! | `render_cache` | Building the elements of 100 rows is most of the cost of the fleet page. |
 //!
-//! One more needs axum and tokio, which this crate must not use: `server::http::ui::executor` keeps Leptos' tasks from deadlocking on
-//! different threads.
+//! One more needs axum and tokio, which this crate must not use: `server::http::ui::executor` keeps
+//! Leptos' tasks from deadlocking on different threads.
 
 pub mod codec;
 pub(crate) mod erased;

@@ -1,4 +1,5 @@
-//! Tracks what the user is waiting for. The layout's progress indicator is shown as long as there is anything.
+//! Tracks what the user is waiting for. The layout's progress indicator is shown as long as there
+//! is anything.
 
 /// A wait, which ends when this is dropped. Does nothing on the server.
 #[must_use]
@@ -19,7 +20,8 @@ impl Drop for Busy {
     }
 }
 
-/// Changes the document directly, because waits begin before hydration and outlive the page that began them.
+/// Changes the document directly, because waits begin before hydration and outlive the page that
+/// began them.
 #[cfg(feature = "hydrate")]
 fn add_waits(change: i32) {
     use std::sync::atomic::{AtomicI32, Ordering};

@@ -1,4 +1,5 @@
-//! Domain components shared by several pages. They render the model's types and don't depend on any page.
+//! Domain components shared by several pages. They render the model's types and don't depend on any
+//! page.
 
 mod adopt_offer;
 mod binding;
@@ -65,7 +66,10 @@ pub use operation_state::OperationBadge;
 pub use overview_charts::OverviewCharts;
 pub use page_title::PageTitle;
 pub use palette::{PaletteState, palette_results};
-pub use plan::{BulkPlanView, Confirming, PlanForm, PlanPreview, PlanView, diff_line, plan_page, use_confirming, values_to_deploy};
+pub use plan::{
+    BulkPlanView, Confirming, PlanForm, PlanPreview, PlanView, diff_line, plan_page,
+    use_confirming, values_to_deploy,
+};
 pub use policy_checks::PolicyChecks;
 pub use quorum_bar::{LargeQuorumBar, MemberCell, QuorumBarView, QuorumLegend};
 pub use reason_field::ReasonField;

@@ -11,7 +11,8 @@ use menagerie_model::Language;
 #[cfg(not(feature = "ssr"))]
 pub use self::loaded::{has_page_catalogue, load_overview_catalogue, load_page_catalogue};
 
-/// Returns the language of the page being rendered, which the request handler has put into the context.
+/// Returns the language of the page being rendered, which the request handler has put into the
+/// context.
 #[cfg(feature = "ssr")]
 pub fn language() -> Language {
     leptos::prelude::use_context::<Language>().unwrap_or_default()
@@ -22,7 +23,9 @@ pub fn language() -> Language {
 pub fn language() -> Language {
     static DOCUMENT_LANGUAGE: std::sync::OnceLock<Language> = std::sync::OnceLock::new();
     *DOCUMENT_LANGUAGE.get_or_init(|| {
-        let lang = leptos::prelude::document().document_element().and_then(|html| html.get_attribute("lang"));
+        let lang = leptos::prelude::document()
+            .document_element()
+            .and_then(|html| html.get_attribute("lang"));
         lang.and_then(|tag| Language::from_tag(&tag)).unwrap_or_default()
     })
 }

@@ -1,4 +1,5 @@
-//! The layout around every page: navigation, top bar, banners and shortcut hints. It doesn't depend on any page.
+//! The layout around every page: navigation, top bar, banners and shortcut hints. It doesn't depend
+//! on any page.
 
 mod breadcrumbs;
 mod language_switch;
@@ -48,7 +49,11 @@ pub fn Brand() -> impl IntoView {
         <a class="brand" href=routes::fleet(&FleetQuery::default()).to_string()>
             <svg viewBox="0 0 32 32" aria-hidden="true">
                 <rect width="32" height="32" rx="8" fill="var(--ink)"></rect>
-                <path fill="var(--on-ink)" d="M5 13.8 7.75 10.8 10.5 13.8V26.5H5zM13.25 8.6 16 5.4 18.75 8.6V26.5H13.25zM21.5 13.8 24.25 10.8 27 13.8V26.5H21.5zM3 17.2H29V20.1H3z"></path>
+                <path
+                    fill="var(--on-ink)"
+                    d="M5 13.8 7.75 10.8 10.5 13.8V26.5H5zM13.25 8.6 16 5.4 18.75 \
+                        8.6V26.5H13.25zM21.5 13.8 24.25 10.8 27 13.8V26.5H21.5zM3 17.2H29V20.1H3z"
+                ></path>
             </svg>
             <span>{messages().shell.product}</span>
         </a>
@@ -62,7 +67,10 @@ pub fn Layout() -> impl IntoView {
     state::listen_for_shortcuts();
     let path = state::provide_path();
     // The server reads it from memory without waiting, so the layout needs no suspense boundary.
-    let viewer = server_fns::page_resource(move || path.get(), |_| server_fns::get_viewer().map_ok(Arc::new));
+    let viewer = server_fns::page_resource(
+        move || path.get(),
+        |_| server_fns::get_viewer().map_ok(Arc::new),
+    );
     let menu = NodeRef::<leptos::html::Details>::new();
     Effect::new(move |previous: Option<String>| {
         let path = path.get();
@@ -73,7 +81,8 @@ pub fn Layout() -> impl IntoView {
         path
     });
     let openings = RwSignal::new(0_u32);
-    // Ctrl K clicks the link too. A user's click with a modifier still opens the search page in a new tab.
+    // Ctrl K clicks the link too. A user's click with a modifier still opens the search page in a
+    // new tab.
     let open_palette = move |event: MouseEvent| {
         if !(event.is_trusted() && (event.ctrl_key() || event.meta_key() || event.shift_key())) {
             event.prevent_default();
@@ -82,49 +91,49 @@ pub fn Layout() -> impl IntoView {
     };
     let sidebar = view! {
         <aside class="side" aria-label=text.product>
-            <Brand/>
-            <Nav viewer/>
+            <Brand />
+            <Nav viewer />
         </aside>
     };
     let top_bar = view! {
         <header class="top">
             <details class="burger" node_ref=menu>
                 <summary class="btn plain icon s" aria-label=text.menu>
-                    <Icon name=IconName::Menu/>
+                    <Icon name=IconName::Menu />
                 </summary>
                 <div>
-                    <Nav viewer/>
+                    <Nav viewer />
                 </div>
             </details>
-            <Breadcrumbs/>
+            <Breadcrumbs />
             <span class="opens-palette" on:click=open_palette>
                 <a class="jump" data-go="search" href=routes::search().to_string()>
-                    <Icon name=IconName::Search/>
+                    <Icon name=IconName::Search />
                     <span>{messages().search.title}</span>
                     <kbd>"Ctrl K"</kbd>
                 </a>
             </span>
-            <LiveIndicator/>
+            <LiveIndicator />
         </header>
     };
     view! {
-        <a class="skip" href="#main" rel="external">{text.skip}</a>
+        <a class="skip" href="#main" rel="external">
+            {text.skip}
+        </a>
         <div class="app">
             {erased(sidebar)}
             <div class="main">
-                {erased(top_bar)}
-                <main class="page" id="main" tabindex="-1">
-                    <Banners viewer/>
-                    <Outlet/>
-                    <FleetChecklist viewer/>
-                </main>
-                <ShortcutHints/>
+                {erased(top_bar)} <main class="page" id="main" tabindex="-1">
+                    <Banners viewer />
+                    <Outlet />
+                    <FleetChecklist viewer />
+                </main> <ShortcutHints />
             </div>
         </div>
-        <ShortcutDialog/>
-        <Palette openings/>
-        <Progress/>
-        <LiveRegions/>
+        <ShortcutDialog />
+        <Palette openings />
+        <Progress />
+        <LiveRegions />
     }
 }
 
@@ -133,13 +142,17 @@ pub fn Layout() -> impl IntoView {
 fn LiveRegions() -> impl IntoView {
     let announcer = use_announcer();
     view! {
-        <p class="vh" aria-live="polite">{reactive(move || announcer.polite())}</p>
-        <p class="vh" role="alert">{reactive(move || announcer.urgent())}</p>
+        <p class="vh" aria-live="polite">
+            {reactive(move || announcer.polite())}
+        </p>
+        <p class="vh" role="alert">
+            {reactive(move || announcer.urgent())}
+        </p>
     }
 }
 
-/// Warnings about a lost event stream, an unreachable database, unreadable stored rows and, on the fleet page, cordoned nodes that run
-/// members.
+/// Warnings about a lost event stream, an unreachable database, unreadable stored rows and, on the
+/// fleet page, cordoned nodes that run members.
 #[component]
 fn Banners(viewer: ViewerResource) -> impl IntoView {
     let text = &messages().shell;
@@ -149,21 +162,25 @@ fn Banners(viewer: ViewerResource) -> impl IntoView {
     let stale = reactive(move || {
         live.lost_since().map(|since| {
             let title = (text.stale)(since, clock.now(since));
-            view! { <Note shape=Shape::Unknown title detail=text.stale_detail/> }
+            view! { <Note shape=Shape::Unknown title detail=text.stale_detail /> }
         })
     });
     let warnings = reactive(move || {
         let viewer = live.viewer().map(Arc::new).or_else(|| viewer.latest()?.ok())?;
         let is_fleet = path.try_with(|path| path == "/").unwrap_or_default();
-        let read_only = (!viewer.can_record).then(|| read_only(viewer.database_fault.as_deref().unwrap_or_default()));
-        let unreadable = (!viewer.unreadable_rows.is_empty()).then(|| unreadable(&viewer.unreadable_rows));
-        let cordons = is_fleet.then(|| viewer.cordoned.iter().cloned().map(cordoned).collect_view());
+        let read_only = (!viewer.can_record)
+            .then(|| read_only(viewer.database_fault.as_deref().unwrap_or_default()));
+        let unreadable =
+            (!viewer.unreadable_rows.is_empty()).then(|| unreadable(&viewer.unreadable_rows));
+        let cordons =
+            is_fleet.then(|| viewer.cordoned.iter().cloned().map(cordoned).collect_view());
         Some((read_only, unreadable, cordons))
     });
     (stale, warnings)
 }
 
-/// The checklist of a new installation. It follows the fleet, so that it never pushes a problem off the screen.
+/// The checklist of a new installation. It follows the fleet, so that it never pushes a problem off
+/// the screen.
 #[component]
 fn FleetChecklist(viewer: ViewerResource) -> impl IntoView {
     let live = use_live();
@@ -179,25 +196,34 @@ fn FleetChecklist(viewer: ViewerResource) -> impl IntoView {
 fn read_only(reason: &str) -> impl IntoView + use<> {
     let text = &messages().shell;
     let detail = punctuation().join(&[text.read_only_detail, reason]);
-    view! { <Note shape=Shape::Warn title=text.read_only detail/> }
+    view! { <Note shape=Shape::Warn title=text.read_only detail /> }
 }
 
 fn unreadable(rows: &[(String, u32)]) -> impl IntoView + use<> {
     let text = &messages().shell;
     let tables: Vec<_> = rows.iter().map(|(table, rows)| format!("{table} ({rows})")).collect();
     let detail = (text.unreadable_rows_detail)(&tables.join(", "));
-    view! { <Note shape=Shape::Warn title=text.unreadable_rows detail/> }
+    view! { <Note shape=Shape::Warn title=text.unreadable_rows detail /> }
 }
 
 fn cordoned(CordonedNodes { cluster, nodes }: CordonedNodes) -> impl IntoView {
     let text = &messages().what_if;
     let title = (text.cordon_warning)(&cluster, &nodes);
-    let href = routes::what_if(&WhatIfQuery { cluster, nodes: nodes.join(","), ..WhatIfQuery::default() }).to_string();
-    let action = ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{text.show}</a> });
-    view! { <Note shape=Shape::Warn title detail=text.cordon_warning_detail action/> }
+    let href =
+        routes::what_if(&WhatIfQuery { cluster, nodes: nodes.join(","), ..WhatIfQuery::default() })
+            .to_string();
+    let action = ViewFn::from(move || {
+        view! {
+            <a class="btn s" href=href.clone()>
+                {text.show}
+            </a>
+        }
+    });
+    view! { <Note shape=Shape::Warn title detail=text.cordon_warning_detail action /> }
 }
 
-/// Shows whether the page is receiving updates. Its space is reserved, so the layout doesn't shift when it appears.
+/// Shows whether the page is receiving updates. Its space is reserved, so the layout doesn't shift
+/// when it appears.
 ///
 /// It isn't an ARIA live region, because it changes every second.
 #[component]
@@ -215,7 +241,9 @@ fn LiveIndicator() -> impl IntoView {
                 </span>
             })
         }
-        (Connection::Reconnecting | Connection::Lost(_), _) => EitherOf3::B(view! { <span class="live off">{text.reconnecting}</span> }),
+        (Connection::Reconnecting | Connection::Lost(_), _) => {
+            EitherOf3::B(view! { <span class="live off">{text.reconnecting}</span> })
+        }
         _ => EitherOf3::C(view! { <span class="live off none"></span> }),
     })
 }

@@ -1,5 +1,5 @@
-//! The pages by subject. Each page has one module, with its own components in submodules. A page requests its data, subscribes to its event stream and composes
-//! components.
+//! The pages by subject. Each page has one module, with its own components in submodules. A page
+//! requests its data, subscribes to its event stream and composes components.
 
 mod access;
 mod actions;

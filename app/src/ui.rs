@@ -1,5 +1,5 @@
-//! Basic UI components, which handle keyboard access and ARIA in one place. They depend on the messages and the model's plain types, but
-//! never on a page.
+//! Basic UI components, which handle keyboard access and ARIA in one place. They depend on the
+//! messages and the model's plain types, but never on a page.
 
 mod badge;
 mod copy;

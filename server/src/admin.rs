@@ -1,4 +1,5 @@
-//! Admin commands that use the server's configuration without serving: checks, migrations and the first token.
+//! Admin commands that use the server's configuration without serving: checks, migrations and the
+//! first token.
 
 mod check;
 mod token;
@@ -15,10 +16,11 @@ pub use token::NewToken;
 /// Administration commands.
 #[derive(Subcommand, Debug)]
 pub enum AdminCommand {
-    /// Test the configuration: the database, and each cluster with Menagerie's permissions in it. Exit code 0: all checks passed; 1: a
-    /// check failed.
+    /// Test the configuration: the database, and each cluster with Menagerie's permissions in it.
+    /// Exit code 0: all checks passed; 1: a check failed.
     Check,
-    /// Migrate the database, as its owner. The server also does this at startup if it has permission.
+    /// Migrate the database, as its owner. The server also does this at startup if it has
+    /// permission.
     Migrate,
     /// Create API tokens directly in the database, for scripted installations.
     #[command(subcommand)]
@@ -31,14 +33,16 @@ pub enum AdminCommand {
 /// API token commands.
 #[derive(Subcommand, Debug)]
 pub enum TokenCommand {
-    /// Create a token, and its service account if needed. Prints only the secret to standard output.
+    /// Create a token, and its service account if needed. Prints only the secret to standard
+    /// output.
     Create(NewToken),
 }
 
 /// Audit log commands.
 #[derive(Subcommand, Debug)]
 pub enum AuditCommand {
-    /// Check that every row is present, in order and unchanged. Exit code 0: verified; 1: broken; 2: could not be checked.
+    /// Check that every row is present, in order and unchanged. Exit code 0: verified; 1: broken;
+    /// 2: could not be checked.
     Verify,
 }
 
@@ -61,7 +65,11 @@ impl Report {
         let text = match &error.kind {
             AppError::Invalid { field, error: field_error } => {
                 let messages = &ENGLISH.problem;
-                format!("{}: {}", (messages.field)(*field), (messages.field_error)(*field, field_error))
+                format!(
+                    "{}: {}",
+                    (messages.field)(*field),
+                    (messages.field_error)(*field, field_error)
+                )
             }
             _ => error.chain(),
         };
@@ -77,11 +85,18 @@ impl AdminCommand {
 
     /// Runs the command and prints its result.
     pub async fn run(&self, config: &Config) -> ExitCode {
-        let report = match (Store::with_pool_size(&config.database_url, config.database_connections), self) {
+        let report = match (
+            Store::with_pool_size(&config.database_url, config.database_connections),
+            self,
+        ) {
             (Err(error), _) => Report::failed(error),
             (Ok(store), Self::Check) => check::run(config, &store).await,
-            (Ok(store), Self::Migrate) => migrate(&store).await.map_or_else(Report::failed, Report::success),
-            (Ok(store), Self::Token(TokenCommand::Create(args))) => token::create(&store, args).await.unwrap_or_else(Report::failed),
+            (Ok(store), Self::Migrate) => {
+                migrate(&store).await.map_or_else(Report::failed, Report::success)
+            }
+            (Ok(store), Self::Token(TokenCommand::Create(args))) => {
+                token::create(&store, args).await.unwrap_or_else(Report::failed)
+            }
             (Ok(store), Self::Audit(AuditCommand::Verify)) => verify_audit(&store).await,
         };
         match report.code {
@@ -93,7 +108,8 @@ impl AdminCommand {
     }
 }
 
-/// `menagerie migrate`: lets the schema's owner run migrations when the server's database role lacks permission to.
+/// `menagerie migrate`: lets the schema's owner run migrations when the server's database role
+/// lacks permission to.
 async fn migrate(store: &Store) -> Result<String> {
     let before = store.latest_applied_migration().await?.unwrap_or_default();
     store.migrate().await?;
@@ -108,12 +124,19 @@ async fn migrate(store: &Store) -> Result<String> {
 /// `menagerie audit verify`: verifies the audit log's hash chain. Read-only.
 pub async fn verify_audit(store: &Store) -> Report {
     match store.verify_chain().await {
-        Ok(ChainState::Verified { rows, last_hash }) => {
-            Report::success(format!("verified: {rows} rows are present, in order and unchanged; the last hash is {last_hash}"))
-        }
+        Ok(ChainState::Verified { rows, last_hash }) => Report::success(format!(
+            "verified: {rows} rows are present, in order and unchanged; the last hash is \
+             {last_hash}"
+        )),
         Ok(ChainState::Broken { number }) => {
             let last_valid = number - 1;
-            Report { text: format!("broken at row {number}: it is missing or altered; rows up to {last_valid} are good"), code: 1 }
+            Report {
+                text: format!(
+                    "broken at row {number}: it is missing or altered; rows up to {last_valid} are \
+                     good"
+                ),
+                code: 1,
+            }
         }
         Err(error) => Report::failed(error),
     }

@@ -1,4 +1,5 @@
-//! The HTTP layer: pages, forms and event streams. The router lists every route and contains no business logic.
+//! The HTTP layer: pages, forms and event streams. The router lists every route and contains no
+//! business logic.
 //!
 //! # Invariants
 //!
@@ -50,24 +51,54 @@ pub fn router(state: AppState) -> Router {
         .route("/events/operations/{id}", get(events::operation))
         .route("/events/znodes/{cluster}/{namespace}/{name}", get(events::znode))
         .route("/ensembles/{cluster}/{namespace}/{name}/package", post(opensaola::update))
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/{deed}", post(znodes::change_znode).layer(znode_body_limit))
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/znodes/{deed}",
+            post(znodes::change_znode).layer(znode_body_limit),
+        )
         .route(
             "/ensembles/{cluster}/{namespace}/{name}/znodes/import",
             post(znodes::import::import_znodes).layer(DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT)),
         )
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/export", get(znodes::export::export_znodes))
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/carry", post(znodes::copy_compared_znodes))
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/undo/{number}", post(znodes::undo_znode_change))
-        .route("/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark", post(fleet::notes::bookmark_znode))
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/znodes/export",
+            get(znodes::export::export_znodes),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/znodes/carry",
+            post(znodes::copy_compared_znodes),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/znodes/undo/{number}",
+            post(znodes::undo_znode_change),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/znodes/bookmark",
+            post(fleet::notes::bookmark_znode),
+        )
         .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(backups::back_up))
         // The pages of older replicas post here.
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/exact", post(backups::back_up))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/mode", post(backups::save_mode))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/preview", post(backups::preview_restore))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/upload", post(backups::stored::upload).layer(DefaultBodyLimit::disable()))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-upload", post(backups::stored::delete_uploaded))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/assign", post(backups::stored::assign_earlier))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/delete-earlier", post(backups::stored::delete_earlier))
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/preview",
+            post(backups::preview_restore),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/upload",
+            post(backups::stored::upload).layer(DefaultBodyLimit::disable()),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/delete-upload",
+            post(backups::stored::delete_uploaded),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/assign",
+            post(backups::stored::assign_earlier),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/delete-earlier",
+            post(backups::stored::delete_earlier),
+        )
         .route("/objects/scan", post(backups::stored::scan))
         .route("/create/tenant", post(tenants::create))
         .route("/ensembles/{cluster}/{namespace}/{name}/tenant", post(tenants::change))
@@ -75,17 +106,38 @@ pub fn router(state: AppState) -> Router {
         .route("/ensembles/{cluster}/{namespace}/{name}/move", post(moves::begin))
         .route("/ensembles/{cluster}/{namespace}/{name}/move/{control}", post(moves::control))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearse", post(backups::rehearse))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/rehearsal-schedule", post(backups::save_rehearsal_schedule))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/restore", post(backups::restore_backup))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/schedule", post(backups::save_backup_schedule))
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/snapshot", post(backups::take_snapshot))
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/rehearsal-schedule",
+            post(backups::save_rehearsal_schedule),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/restore",
+            post(backups::restore_backup),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/schedule",
+            post(backups::save_backup_schedule),
+        )
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/backups/snapshot",
+            post(backups::take_snapshot),
+        )
         .route("/ensembles/{cluster}/{namespace}/{name}/status-links", post(ensemble::create_link))
-        .route("/ensembles/{cluster}/{namespace}/{name}/status-links/{id}/revoke", post(ensemble::revoke_link))
+        .route(
+            "/ensembles/{cluster}/{namespace}/{name}/status-links/{id}/revoke",
+            post(ensemble::revoke_link),
+        )
         .route("/bulk", post(forms::bulk_change))
         .route("/create", post(forms::create))
-        .route("/packages/{cluster}/publish", post(opensaola::publish).layer(DefaultBodyLimit::max(UPLOAD_LIMIT)))
+        .route(
+            "/packages/{cluster}/publish",
+            post(opensaola::publish).layer(DefaultBodyLimit::max(UPLOAD_LIMIT)),
+        )
         .route("/packages/{cluster}/operator", post(opensaola::create_operator))
-        .route("/packages/{cluster}/operators/{namespace}/{name}/{deed}", post(opensaola::change_operator))
+        .route(
+            "/packages/{cluster}/operators/{namespace}/{name}/{deed}",
+            post(opensaola::change_operator),
+        )
         .route("/packages/{cluster}/{package}/{deed}", post(opensaola::change))
         .route("/objects/{cluster}/{namespace}/{name}/{deed}", post(fleet::objects::object))
         .route("/findings/accept", post(fleet::notes::accept_findings))
@@ -109,7 +161,8 @@ pub fn router(state: AppState) -> Router {
         .route("/teams/new", post(self_service::onboard))
         .route("/access", post(access::add_account))
         .route("/access/accounts/{id}/bind", post(access::bind))
-        // Pages post here, because an older replica would ignore the duration at `bind` and grant the role permanently.
+        // Pages post here, because an older replica would ignore the duration at `bind` and grant
+        // the role permanently.
         .route("/access/accounts/{id}/grant", post(access::bind))
         .route("/access/accounts/{id}/disable", post(access::disable))
         .route("/access/accounts/{id}/enable", post(access::enable))
@@ -160,9 +213,15 @@ pub fn router(state: AppState) -> Router {
 
 /// Returns each action on an existing ensemble, with the route that its form posts to.
 pub fn action_routes() -> impl Iterator<Item = (String, ActionKind)> {
-    ActionKind::MENU
-        .into_iter()
-        .map(|action| (format!("/ensembles/{{cluster}}/{{namespace}}/{{name}}/{}", action.descriptor().segment), action))
+    ActionKind::MENU.into_iter().map(|action| {
+        (
+            format!(
+                "/ensembles/{{cluster}}/{{namespace}}/{{name}}/{}",
+                action.descriptor().segment
+            ),
+            action,
+        )
+    })
 }
 
 fn action_router() -> Router<AppState> {

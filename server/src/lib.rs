@@ -1,7 +1,8 @@
 //! The Menagerie server: wires up the services and background tasks, and serves them over HTTP.
 //!
-//! [`build`] creates a [`Server`]. The handlers in [`http`] must not use the store, Kubernetes or ZooKeeper directly: they go through the
-//! services, which authorise each request. `ARCHITECTURE.md` describes the layers, and `tests/it/project/architecture.rs` enforces them.
+//! [`build`] creates a [`Server`]. The handlers in [`http`] must not use the store, Kubernetes or
+//! ZooKeeper directly: they go through the services, which authorise each request.
+//! `ARCHITECTURE.md` describes the layers, and `tests/it/project/architecture.rs` enforces them.
 
 #![recursion_limit = "256"]
 
@@ -34,20 +35,32 @@ pub struct Server {
 /// Builds the server and starts its background tasks. Doesn't wait for Postgres or any cluster.
 pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> Result<Server> {
     let clock = Clock;
-    let store = Store::with_pool_size(&config.database_url, config.database_connections)
-        .map_err(|error| Error::internal("could not parse configuration key `database_url`").with_source(error))?;
+    let store = Store::with_pool_size(&config.database_url, config.database_connections).map_err(
+        |error| {
+            Error::internal("could not parse configuration key `database_url`").with_source(error)
+        },
+    )?;
     let clusters = Clusters::connect(&config.clusters);
     let (denial_sender, denials) = Denials::channel();
-    let oidc =
-        OidcProvider::from_config(&config, clock).map_err(|error| Error::internal("could not set up OpenID Connect").with_source(error))?;
-    let encryption_key = config
-        .read_encryption_key()
-        .map_err(|error| Error::internal("could not read the encryption key for credentials").with_source(error))?;
+    let oidc = OidcProvider::from_config(&config, clock)
+        .map_err(|error| Error::internal("could not set up OpenID Connect").with_source(error))?;
+    let encryption_key = config.read_encryption_key().map_err(|error| {
+        Error::internal("could not read the encryption key for credentials").with_source(error)
+    })?;
     let archive = menagerie_integrations::archive::from_config(&config.backup)
         .map_err(|error| Error::internal("could not set up backups").with_source(error))?;
     menagerie_service::backups::read_keys(&config.backup.exact)?;
     let accounts = Accounts::new(store.clone(), clock, config.session.clone(), oidc, denial_sender);
-    let services = Services::new(Setup { config, clock, store, accounts, clusters, archive, encryption_key, stop: stop.clone() });
+    let services = Services::new(Setup {
+        config,
+        clock,
+        store,
+        accounts,
+        clusters,
+        archive,
+        encryption_key,
+        stop: stop.clone(),
+    });
     menagerie_tasks::start(&services, denials, tasks, stop);
     Ok(Server { router: http::router(http::AppState::new(services.clone())), services })
 }

@@ -1,7 +1,7 @@
 //! `menagerie local`: runs Menagerie for one user on their own machine.
 //!
-//! It starts a private Postgres from the installed binaries, shows the clusters in the kubeconfig or the ensembles at given addresses, and
-//! opens a signed-in browser. Data persists between runs.
+//! It starts a private Postgres from the installed binaries, shows the clusters in the kubeconfig
+//! or the ensembles at given addresses, and opens a signed-in browser. Data persists between runs.
 
 mod data_dir;
 mod postgres;
@@ -43,7 +43,8 @@ pub struct Local {
     /// Address to listen on. Defaults to 127.0.0.1:8080, or a free port if that is taken.
     #[arg(long)]
     listen: Option<SocketAddr>,
-    /// Show the ensemble at this connect string, such as `host1:2181,host2:2181`, instead of the clusters in the kubeconfig. Can be repeated.
+    /// Show the ensemble at this connect string, such as `host1:2181,host2:2181`, instead of the
+    /// clusters in the kubeconfig. Can be repeated.
     #[arg(long, value_name = "CONNECT_STRING")]
     zookeeper: Vec<String>,
     /// The ports of `--zookeeper` speak TLS.
@@ -62,7 +63,8 @@ impl Local {
 
     /// Runs as the server of `cargo leptos`, with its files and address.
     ///
-    /// Its data is in `.local/leptos` of the checkout, so that a development build never migrates the data of `menagerie local`.
+    /// Its data is in `.local/leptos` of the checkout, so that a development build never migrates
+    /// the data of `menagerie local`.
     pub async fn run_for_cargo_leptos(leptos: CargoLeptos) -> ExitCode {
         let clusters = menagerie_kubernetes::clusters_from_kubeconfigs().unwrap_or_else(|error| {
             eprintln!("menagerie: {error}");
@@ -73,8 +75,17 @@ impl Local {
             ..Config::single_user(leptos.listen, database_url, clusters)
         };
         report(
-            async { serve_from(DataDir::open_at(Path::new(".local/leptos"))?, Purpose::Development, clusters, configure, false).await }
-                .await,
+            async {
+                serve_from(
+                    DataDir::open_at(Path::new(".local/leptos"))?,
+                    Purpose::Development,
+                    clusters,
+                    configure,
+                    false,
+                )
+                .await
+            }
+            .await,
         )
     }
 }
@@ -88,30 +99,50 @@ fn report(result: Result<ExitCode, String>) -> ExitCode {
 
 async fn start(local: &Local) -> Result<ExitCode, String> {
     let local_addresses = parse_addresses(&local.zookeeper, local.zookeeper_tls)?;
-    let with_hint = |error| format!("{error}. For a ZooKeeper outside Kubernetes, use --zookeeper HOST:PORT");
-    let clusters =
-        if local_addresses.is_empty() { menagerie_kubernetes::clusters_from_kubeconfigs().map_err(with_hint)? } else { Vec::new() };
+    let with_hint =
+        |error| format!("{error}. For a ZooKeeper outside Kubernetes, use --zookeeper HOST:PORT");
+    let clusters = if local_addresses.is_empty() {
+        menagerie_kubernetes::clusters_from_kubeconfigs().map_err(with_hint)?
+    } else {
+        Vec::new()
+    };
     let data_dir = DataDir::open()?;
     let listen = local.listen.map_or_else(free_address, Ok)?;
     serve_from(
         data_dir,
         Purpose::Local,
         clusters,
-        |database_url, clusters| Config { local_addresses, ..Config::single_user(listen, database_url, clusters) },
+        |database_url, clusters| Config {
+            local_addresses,
+            ..Config::single_user(listen, database_url, clusters)
+        },
         !local.no_browser,
     )
     .await
 }
 
-/// Names each ensemble after its first server, so that its name and its history stay the same at the next start.
-fn parse_addresses(connect_strings: &[String], uses_tls: bool) -> Result<Vec<EnsembleAddress>, String> {
+/// Names each ensemble after its first server, so that its name and its history stay the same at
+/// the next start.
+fn parse_addresses(
+    connect_strings: &[String],
+    uses_tls: bool,
+) -> Result<Vec<EnsembleAddress>, String> {
     let mut addresses: Vec<EnsembleAddress> = Vec::new();
     for text in connect_strings {
         // The error doesn't repeat the text, which may hold a password.
-        let connect_string: ConnectString = text.parse().map_err(|error| format!("--zookeeper: {error}"))?;
+        let connect_string: ConnectString =
+            text.parse().map_err(|error| format!("--zookeeper: {error}"))?;
         let Some(first) = connect_string.hosts.first() else { continue };
-        let host: String = first.host.chars().take(MAX_NAME_CHARS).map(|c| if c.is_ascii_alphanumeric() { c } else { '-' }).collect();
-        let name = EnsembleName::by_address(LOCAL_GROUP, format!("{host}-{}", first.port).trim_start_matches('-'));
+        let host: String = first
+            .host
+            .chars()
+            .take(MAX_NAME_CHARS)
+            .map(|c| if c.is_ascii_alphanumeric() { c } else { '-' })
+            .collect();
+        let name = EnsembleName::by_address(
+            LOCAL_GROUP,
+            format!("{host}-{}", first.port).trim_start_matches('-'),
+        );
         if addresses.iter().any(|other| other.name == name) {
             return Err(format!("--zookeeper: two connect strings begin with {first}"));
         }
@@ -120,7 +151,8 @@ fn parse_addresses(connect_strings: &[String], uses_tls: bool) -> Result<Vec<Ens
     Ok(addresses)
 }
 
-/// Starts Postgres in the data directory, and serves with the configuration that `configure` builds from its URL.
+/// Starts Postgres in the data directory, and serves with the configuration that `configure` builds
+/// from its URL.
 async fn serve_from(
     data_dir: DataDir,
     purpose: Purpose,
@@ -130,12 +162,18 @@ async fn serve_from(
 ) -> Result<ExitCode, String> {
     let key_file = data_dir.key_file()?;
     let postgres = postgres::Postgres::start(&data_dir, purpose).await?;
-    println!("{} stored in {}. Press Ctrl-C to stop.", startup_summary(clusters.len()), data_dir.path().display());
+    println!(
+        "{} stored in {}. Press Ctrl-C to stop.",
+        startup_summary(clusters.len()),
+        data_dir.path().display()
+    );
     let mut config = configure(postgres.url(), clusters);
     config.encryption_key_file = Some(key_file);
     let address_file = data_dir.address_file();
-    let code =
-        serve::run_with(config, async move |services, address| announce(&services, &address_file, address, open_browser).await).await;
+    let code = serve::run_with(config, async move |services, address| {
+        announce(&services, &address_file, address, open_browser).await
+    })
+    .await;
     postgres.stop().await;
     // Hold the lock until Postgres has stopped, so that the next start doesn't find it running.
     drop(data_dir);
@@ -152,14 +190,26 @@ fn startup_summary(clusters: usize) -> String {
 
 fn free_address() -> Result<SocketAddr, String> {
     let bound = TcpListener::bind(DEFAULT_LISTEN).or_else(|_| TcpListener::bind("127.0.0.1:0"));
-    bound.and_then(|listener| listener.local_addr()).map_err(|error| format!("could not find a free port: {error}"))
+    bound
+        .and_then(|listener| listener.local_addr())
+        .map_err(|error| format!("could not find a free port: {error}"))
 }
 
 /// Prints a one-time sign-in URL, and optionally opens it in the browser.
-async fn announce(services: &Services, address_file: &Path, address: SocketAddr, open_browser: bool) {
+async fn announce(
+    services: &Services,
+    address_file: &Path,
+    address: SocketAddr,
+    open_browser: bool,
+) {
     let secret = services.accounts.create_sign_in_secret().await;
     let found = async {
-        while services.config.local_addresses.iter().any(|address| services.status_of(&address.name).is_err()) {
+        while services
+            .config
+            .local_addresses
+            .iter()
+            .any(|address| services.status_of(&address.name).is_err())
+        {
             sleep(Duration::from_millis(50)).await;
         }
     };
@@ -167,7 +217,9 @@ async fn announce(services: &Services, address_file: &Path, address: SocketAddr,
     let sign_in_url = format!("http://{address}{}", menagerie_routes::login_link(&secret));
     // The file only improves the error message of a second instance.
     fs::write(address_file, format!("http://{address}/")).ok_or_debug("could not save the address");
-    println!("Menagerie is at http://{address}/. Sign in with this one-time link:\n\n    {sign_in_url}\n");
+    println!(
+        "Menagerie is at http://{address}/. Sign in with this one-time link:\n\n    {sign_in_url}\n"
+    );
     if open_browser && open::that_detached(&sign_in_url).is_err() {
         println!("Could not open a browser. Open the link manually.");
     }

@@ -1,4 +1,5 @@
-//! The `menagerie` binary: parses the command line, then runs the server, an admin command or a REST client command.
+//! The `menagerie` binary: parses the command line, then runs the server, an admin command or a
+//! REST client command.
 
 #[cfg(test)]
 mod reference;
@@ -34,7 +35,8 @@ enum Command {
         #[arg(long)]
         listen: Option<SocketAddr>,
     },
-    /// Run Menagerie on this machine for the clusters in your kubeconfig, with a private Postgres, and open a signed-in browser.
+    /// Run Menagerie on this machine for the clusters in your kubeconfig, with a private Postgres,
+    /// and open a signed-in browser.
     Local(Local),
     #[command(flatten)]
     Admin(AdminCommand),
@@ -65,13 +67,19 @@ async fn main() -> ExitCode {
     let mut cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     cli.server.is_output_chosen = matches.value_source("output") == Some(ValueSource::CommandLine);
     match &cli.command {
-        Command::Serve { listen } => match report_config_error(Config::load(cli.config.as_deref(), *listen)) {
-            Ok(config) => server::serve::run(config).await,
-            Err(code) => code,
-        },
+        Command::Serve { listen } => {
+            match report_config_error(Config::load(cli.config.as_deref(), *listen)) {
+                Ok(config) => server::serve::run(config).await,
+                Err(code) => code,
+            }
+        }
         Command::Local(args) => args.run().await,
         Command::Admin(command) => {
-            let load = if command.needs_clusters() { |file| Config::load(file, None) } else { Config::load_for_database };
+            let load = if command.needs_clusters() {
+                |file| Config::load(file, None)
+            } else {
+                Config::load_for_database
+            };
             match report_config_error(load(cli.config.as_deref())) {
                 Ok(config) => command.run(&config).await,
                 Err(code) => code,
@@ -85,7 +93,12 @@ async fn main() -> ExitCode {
             }
         },
         Command::Completion { shell } => {
-            clap_complete::generate(*shell, &mut Cli::command(), "menagerie", &mut std::io::stdout());
+            clap_complete::generate(
+                *shell,
+                &mut Cli::command(),
+                "menagerie",
+                &mut std::io::stdout(),
+            );
             ExitCode::SUCCESS
         }
         Command::Manual { folder } => match clap_mangen::generate_to(Cli::command(), folder) {
@@ -98,7 +111,8 @@ async fn main() -> ExitCode {
     }
 }
 
-/// Prints a configuration error and maps it to exit code 2. REST client commands need no configuration.
+/// Prints a configuration error and maps it to exit code 2. REST client commands need no
+/// configuration.
 fn report_config_error(config: Result<Config, ConfigError>) -> Result<Config, ExitCode> {
     config.map_err(|error| {
         eprintln!("menagerie: {error}");
@@ -112,11 +126,14 @@ mod tests {
 
     use super::*;
 
-    /// Describes a command and its subcommands, one line per command and argument. Omits help texts, which may change.
+    /// Describes a command and its subcommands, one line per command and argument. Omits help
+    /// texts, which may change.
     fn describe(path: &str, command: &clap::Command, lines: &mut BTreeSet<String>) {
         lines.insert(path.to_owned());
         lines.extend(command.get_all_aliases().map(|alias| format!("{path} alias={alias}")));
-        for (index, argument) in command.get_arguments().filter(|argument| argument.is_positional()).enumerate() {
+        for (index, argument) in
+            command.get_arguments().filter(|argument| argument.is_positional()).enumerate()
+        {
             describe_argument(&format!("{path} #{}", index + 1), argument, lines);
         }
         for argument in command.get_arguments() {
@@ -136,10 +153,22 @@ mod tests {
         let required = if argument.is_required_set() { " required" } else { "" };
         let global = if argument.is_global_set() { " global" } else { "" };
         lines.insert(format!("{name} {:?}{required}{global}", argument.get_action()));
-        lines.extend(argument.get_env().map(|variable| format!("{name} env={}", variable.display())));
-        lines.extend(argument.get_default_values().iter().map(|value| format!("{name} default={}", value.display())));
+        lines.extend(
+            argument.get_env().map(|variable| format!("{name} env={}", variable.display())),
+        );
+        lines.extend(
+            argument
+                .get_default_values()
+                .iter()
+                .map(|value| format!("{name} default={}", value.display())),
+        );
         if argument.get_action().takes_values() {
-            lines.extend(argument.get_possible_values().iter().map(|value| format!("{name} value={}", value.get_name())));
+            lines.extend(
+                argument
+                    .get_possible_values()
+                    .iter()
+                    .map(|value| format!("{name} value={}", value.get_name())),
+            );
         }
     }
 
@@ -147,8 +176,20 @@ mod tests {
     fn commands_and_flags_match_release() {
         let mut current = BTreeSet::new();
         describe("menagerie", &Cli::command(), &mut current);
-        let golden: BTreeSet<_> = std::fs::read_to_string("tests/golden/flags.txt").unwrap().lines().map(str::to_owned).collect();
-        assert_eq!(golden.difference(&current).collect::<Vec<_>>(), [""; 0], "released flags were removed or changed");
-        assert_eq!(current.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/flags.txt");
+        let golden: BTreeSet<_> = std::fs::read_to_string("tests/golden/flags.txt")
+            .unwrap()
+            .lines()
+            .map(str::to_owned)
+            .collect();
+        assert_eq!(
+            golden.difference(&current).collect::<Vec<_>>(),
+            [""; 0],
+            "released flags were removed or changed"
+        );
+        assert_eq!(
+            current.difference(&golden).collect::<Vec<_>>(),
+            [""; 0],
+            "new: add them to tests/golden/flags.txt"
+        );
     }
 }

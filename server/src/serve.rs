@@ -1,6 +1,7 @@
 //! Server startup and shutdown: logging, background tasks and listeners.
 //!
-//! On SIGTERM or SIGINT the server stops accepting requests, finishes those in flight and releases its leases.
+//! On SIGTERM or SIGINT the server stops accepting requests, finishes those in flight and releases
+//! its leases.
 
 mod log_filter;
 mod logging;
@@ -80,10 +81,12 @@ pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
 
 /// Raises the open file limit.
 ///
-/// Menagerie keeps a connection to each member, and many runtimes default to 1,024 files. If this fails, fewer connections stay open.
+/// Menagerie keeps a connection to each member, and many runtimes default to 1,024 files. If this
+/// fails, fewer connections stay open.
 fn raise_file_limit() {
     let limit = getrlimit(Resource::Nofile);
-    setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, ..limit }).ok_or_debug("could not raise the limit of open files");
+    setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, ..limit })
+        .ok_or_debug("could not raise the limit of open files");
 }
 
 /// Binds the main listener and, if configured, the metrics listener.
@@ -101,27 +104,39 @@ async fn bind_listeners(config: &Config) -> Option<(TcpListener, Option<TcpListe
 /// `[::]` serves IPv4 too, and stands for `0.0.0.0` on a host without IPv6.
 async fn bind(address: SocketAddr, key: &str) -> Option<TcpListener> {
     let bound = match TcpListener::bind(address).await {
-        Err(error) if address.ip() == Ipv6Addr::UNSPECIFIED && error.kind() != ErrorKind::AddrInUse => {
+        Err(error)
+            if address.ip() == Ipv6Addr::UNSPECIFIED && error.kind() != ErrorKind::AddrInUse =>
+        {
             TcpListener::bind((Ipv4Addr::UNSPECIFIED, address.port())).await
         }
         bound => bound,
     };
-    bound.inspect_err(|error| error!(error = %error, "could not listen on {address} (configuration key `{key}`)")).ok()
+    bound
+        .inspect_err(|error| {
+            error!(
+                error = %error,
+                "could not listen on {address} (configuration key `{key}`)"
+            )
+        })
+        .ok()
 }
 
 /// Serves metrics until shutdown.
 async fn serve_metrics(listener: TcpListener, services: Services, stop: CancellationToken) {
-    let result = axum::serve(listener, http::metrics::router(services)).with_graceful_shutdown(stop.cancelled_owned()).await;
+    let result = axum::serve(listener, http::metrics::router(services))
+        .with_graceful_shutdown(stop.cancelled_owned())
+        .await;
     if let Err(error) = result {
         error!(error = %error, "could not serve metrics");
     }
 }
 
 fn init_logging(config: &LogConfig) {
-    let (filter, filter_error) = match EnvFilter::try_new(log_filter::with_moved_modules(&config.filter)) {
-        Ok(filter) => (filter, None),
-        Err(filter_error) => (EnvFilter::new("info"), Some(filter_error)),
-    };
+    let (filter, filter_error) =
+        match EnvFilter::try_new(log_filter::with_moved_modules(&config.filter)) {
+            Ok(filter) => (filter, None),
+            Err(filter_error) => (EnvFilter::new("info"), Some(filter_error)),
+        };
     logging::subscriber(config.format, filter, std::io::stderr).init();
     if let Some(filter_error) = filter_error {
         warn!("configuration key `log.filter`: {filter_error}; falling back to `info`");
@@ -130,7 +145,9 @@ fn init_logging(config: &LogConfig) {
 }
 
 async fn wait_for_signal(stop: CancellationToken) {
-    let (Ok(mut term), Ok(mut int)) = (unix::signal(unix::SignalKind::terminate()), unix::signal(unix::SignalKind::interrupt())) else {
+    let (Ok(mut term), Ok(mut int)) =
+        (unix::signal(unix::SignalKind::terminate()), unix::signal(unix::SignalKind::interrupt()))
+    else {
         return;
     };
     tokio::select! {

@@ -94,7 +94,11 @@ impl Messages {
 
     /// Formats an alert as one line.
     pub fn alert_line(&self, scope: &Scope, rule: Rule, is_resolved: bool) -> String {
-        let state = if is_resolved { self.alerts.resolved_label } else { (self.alerts.severity)(rule.severity()) };
+        let state = if is_resolved {
+            self.alerts.resolved_label
+        } else {
+            (self.alerts.severity)(rule.severity())
+        };
         format!("[{state}] {}: {}", self.alert_subject(scope), (self.alerts.rule)(rule))
     }
 
@@ -105,10 +109,17 @@ impl Messages {
         let unit = alert.rule.gauge().map_or(Unit::Count, |gauge| gauge.unit());
         let (fact, advice) = match &alert.evidence {
             Evidence::Plain => (String::new(), String::new()),
-            Evidence::Finding(finding) => ((self.finding.fact)(finding, now), self.finding.advice_text(finding, remedies)),
-            Evidence::Number { pod, value, limit } => {
-                ((text.limit_reached)(pod, &(text.amount)(unit, *value), &(text.amount)(unit, *limit)), String::new())
+            Evidence::Finding(finding) => {
+                ((self.finding.fact)(finding, now), self.finding.advice_text(finding, remedies))
             }
+            Evidence::Number { pod, value, limit } => (
+                (text.limit_reached)(
+                    pod,
+                    &(text.amount)(unit, *value),
+                    &(text.amount)(unit, *limit),
+                ),
+                String::new(),
+            ),
         };
         (fact, if advice.is_empty() { (text.advice)(alert.rule).to_owned() } else { advice })
     }
@@ -116,7 +127,10 @@ impl Messages {
     /// Describes the condition under which a rule fires.
     pub fn alert_condition(&self, rule: Rule, threshold: RuleSettings) -> String {
         let text = &self.alerts;
-        let limit = rule.gauge().zip(threshold.limit).map(|(gauge, limit)| (gauge.is_lower_worse(), (text.amount)(gauge.unit(), limit)));
+        let limit = rule
+            .gauge()
+            .zip(threshold.limit)
+            .map(|(gauge, limit)| (gauge.is_lower_worse(), (text.amount)(gauge.unit(), limit)));
         if threshold.is_off {
             text.turned_off.into()
         } else {

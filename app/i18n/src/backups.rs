@@ -82,5 +82,9 @@ impl<'a> RestoreOutcome<'a> {
 }
 
 pub(crate) fn format_period(first: Timestamp, last: Timestamp) -> String {
-    if first == last { first.format_utc() } else { format!("{} – {}", first.format_utc(), last.format_utc()) }
+    if first == last {
+        first.format_utc()
+    } else {
+        format!("{} – {}", first.format_utc(), last.format_utc())
+    }
 }

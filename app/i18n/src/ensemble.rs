@@ -139,11 +139,15 @@ pub struct MemberColumnMessages {
 }
 
 /// Names the objects that manage an ensemble, from its workloads upwards.
-pub(crate) fn owner_chain(status: &EnsembleStatus, list: impl Fn(&[String]) -> String) -> Vec<String> {
+pub(crate) fn owner_chain(
+    status: &EnsembleStatus,
+    list: impl Fn(&[String]) -> String,
+) -> Vec<String> {
     // The lowest layer can have several workloads, which are listed as siblings.
     let lowest = status.chain.last().map_or("", |layer| &layer.kind);
     let layer = |layer: &Layer| format!("{} {}", layer.kind, layer.name);
-    let (workloads, owners): (Vec<&Layer>, Vec<&Layer>) = status.chain.iter().partition(|layer| layer.kind == lowest);
+    let (workloads, owners): (Vec<&Layer>, Vec<&Layer>) =
+        status.chain.iter().partition(|layer| layer.kind == lowest);
     let workloads = list(&workloads.into_iter().map(layer).collect::<Vec<_>>());
     std::iter::once(workloads).chain(owners.into_iter().rev().map(layer)).collect()
 }
@@ -183,7 +187,9 @@ impl<'a> DataLocation<'a> {
         match member.storage.least_durable() {
             StorageLocation::Pod if member.facts.is_some() => Some(Self::Pod),
             StorageLocation::Node => Some(Self::Node),
-            StorageLocation::Claim { claim, .. } if member.volume.is_none() => Some(Self::Claim(claim)),
+            StorageLocation::Claim { claim, .. } if member.volume.is_none() => {
+                Some(Self::Claim(claim))
+            }
             _ => member.volume.as_ref().map(Self::Volume),
         }
     }
@@ -203,7 +209,9 @@ impl<'a> Drift<'a> {
             Finding::RestartNeeded { waiting } => Some(Self::Template { waiting }),
             Finding::SettingsPending { waiting, .. } => Some(Self::Settings { waiting }),
             Finding::MixedVersions { ref versions } => Some(Self::Versions(versions)),
-            Finding::VotersScaledAway { voters, desired, .. } => Some(Self::Size { voters, desired }),
+            Finding::VotersScaledAway { voters, desired, .. } => {
+                Some(Self::Size { voters, desired })
+            }
             _ => None,
         }
     }

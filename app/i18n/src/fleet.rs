@@ -6,7 +6,9 @@ pub mod objects;
 pub mod search;
 pub mod what_if;
 
-use menagerie_model::{EnsembleName, Health, Timestamp, clusters::ClusterState, operations::OperationRow};
+use menagerie_model::{
+    EnsembleName, Health, Timestamp, clusters::ClusterState, operations::OperationRow,
+};
 use menagerie_view::fleet::{Sort, Tally};
 
 pub struct SavedViewMessages {

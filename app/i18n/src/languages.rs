@@ -1,24 +1,28 @@
 //! The languages, and the macros that choose among their sentences.
 //!
-//! Each macro takes one argument for each language: English, then Chinese. The catalogue is compiled once for each language, so a browser
-//! downloads only its own sentences. To add a language, add a module here, and a sentence wherever the compiler asks for one.
+//! Each macro takes one argument for each language: English, then Chinese. The catalogue is
+//! compiled once for each language, so a browser downloads only its own sentences. To add a
+//! language, add a module here, and a sentence wherever the compiler asks for one.
 
 /// Chooses a `&'static str`.
 macro_rules! text {
     ($($texts:tt)*) => { in_language!(concat!(), $($texts)*) };
 }
 
-/// Like `format!`. The languages share the arguments that follow their sentences, and each must use all of them.
+/// Like `format!`. The languages share the arguments that follow their sentences, and each must use
+/// all of them.
 macro_rules! message {
     ($($input:tt)*) => { in_language!(format!(), $($input)*) };
 }
 
-/// Like `message!`, for a sentence that agrees with a number. Each language lists its forms in the order of its `plural_form`.
+/// Like `message!`, for a sentence that agrees with a number. Each language lists its forms in the
+/// order of its `plural_form`.
 macro_rules! plural {
     ($n:expr, $($input:tt)*) => { in_language!(format_form!(plural_form!($n),), $($input)*) };
 }
 
-/// Formats a number with its noun: `count!(3, ["voter", "voters"], ["个投票成员"])`. A Chinese noun includes its measure word.
+/// Formats a number with its noun: `count!(3, ["voter", "voters"], ["个投票成员"])`. A Chinese noun
+/// includes its measure word.
 macro_rules! count {
     ($n:expr, $($nouns:tt)*) => {{
         let n: u64 = $n.into();

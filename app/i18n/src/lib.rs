@@ -1,8 +1,9 @@
 //! The messages of the web interface, in English and Chinese.
 //!
-//! [`Messages`], [`OverviewMessages`] and [`PageMessages`] form a typed catalogue, so a translation is complete when it compiles. The public modules declare the
-//! groups of messages, and `catalogue` fills them in, for all languages at once. Markup contains no text, and messages contain no markup. Text from Kubernetes and
-//! ZooKeeper is shown verbatim.
+//! [`Messages`], [`OverviewMessages`] and [`PageMessages`] form a typed catalogue, so a translation
+//! is complete when it compiles. The public modules declare the groups of messages, and `catalogue`
+//! fills them in, for all languages at once. Markup contains no text, and messages contain no
+//! markup. Text from Kubernetes and ZooKeeper is shown verbatim.
 //!
 //! An array of two strings is a headline and its explanation, unless its field says otherwise.
 //!
@@ -10,7 +11,8 @@
 //!
 //! # Invariants
 //!
-//! - No page mixes languages, except in quotes: of other programs, of the REST API's reason for an invalid parameter, and of the manual.
+//! - No page mixes languages, except in quotes: of other programs, of the REST API's reason for an
+//!   invalid parameter, and of the manual.
 
 pub mod access;
 mod actions;
@@ -49,12 +51,15 @@ use self::znodes::search::ZnodeSearchMessages;
 
 pub use self::{
     languages::chinese::catalogue::{OVERVIEW as CHINESE_OVERVIEW, PAGES as CHINESE_PAGES},
-    languages::english::catalogue::{MESSAGES as ENGLISH, OVERVIEW as ENGLISH_OVERVIEW, PAGES as ENGLISH_PAGES},
+    languages::english::catalogue::{
+        MESSAGES as ENGLISH, OVERVIEW as ENGLISH_OVERVIEW, PAGES as ENGLISH_PAGES,
+    },
 };
 
 /// The catalogue of one language.
 ///
-/// The fleet page and the shell must use only the direct fields: the browser downloads the rest only for other pages.
+/// The fleet page and the shell must use only the direct fields: the browser downloads the rest
+/// only for other pages.
 pub struct Messages {
     pub what_if: fleet::what_if::WhatIfMessages,
     pub fleet: fleet::FleetMessages,
@@ -63,11 +68,13 @@ pub struct Messages {
     pub shell: shell::ShellMessages,
     pub quorum_bar: ensemble::quorum_bar::QuorumBarMessages,
     pub time: time::TimeMessages,
-    /// `None` in the browser, where a reference would pull all page messages into the first download.
+    /// `None` in the browser, where a reference would pull all page messages into the first
+    /// download.
     overview: Option<&'static OverviewMessages>,
 }
 
-/// The messages of an ensemble's frame and overview, which must use no others. [`Messages`] dereferences to them.
+/// The messages of an ensemble's frame and overview, which must use no others. [`Messages`]
+/// dereferences to them.
 pub struct OverviewMessages {
     pub connect: ensemble::connect::ConnectMessages,
     pub ensemble: ensemble::EnsembleMessages,

@@ -3,7 +3,10 @@
 use menagerie_model::{
     EnsembleStatus, MyId, Timestamp,
     ensemble::operator_problem::OperatorProblem,
-    operations::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepRecord, StepState},
+    operations::{
+        Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState,
+        StepRecord, StepState,
+    },
     plan::Step,
 };
 
@@ -21,7 +24,8 @@ pub struct OperationMessages {
     /// Explains why the operation failed or paused.
     pub failure: fn(&FailureReason) -> String,
     pub quorum: &'static str,
-    /// The state of the quorum. If the operation is still open (`true`), adds that it pauses when too few voters are left.
+    /// The state of the quorum. If the operation is still open (`true`), adds that it pauses when
+    /// too few voters are left.
     pub quorum_text: fn(&EnsembleStatus, bool) -> String,
     pub progress: &'static str,
     pub steps: &'static str,
@@ -59,7 +63,8 @@ pub struct OperationMessages {
     pub no_match_detail: &'static str,
     pub column: OperationColumnMessages,
     pub range: fn(u64, u64, u64) -> String,
-    /// The link that refreshes the list. Takes the number of operations added or removed since it was loaded.
+    /// The link that refreshes the list. Takes the number of operations added or removed since it
+    /// was loaded.
     pub show_changes: fn(u64) -> String,
     pub to_ensemble: &'static str,
     pub skipped: &'static str,
@@ -112,22 +117,28 @@ impl<'a> Headline<'a> {
         let steps = &operation.steps;
         match operation.row.state {
             OperationState::Queued => Self::Queued,
-            OperationState::Running => {
-                steps.iter().find(|record| record.state == StepState::Running).map_or(Self::BetweenSteps, Self::from_running_step)
-            }
+            OperationState::Running => steps
+                .iter()
+                .find(|record| record.state == StepState::Running)
+                .map_or(Self::BetweenSteps, Self::from_running_step),
             OperationState::Paused if operation.failure.is_some() => Self::PausedByFailure,
             OperationState::Paused => Self::Paused,
             OperationState::Succeeded => Self::Succeeded,
-            OperationState::Failed => match steps.iter().position(|record| record.state == StepState::Failed) {
-                Some(index) => Self::FailedAt { number: index + 1, step: &steps[index].step },
-                None => Self::Failed,
-            },
+            OperationState::Failed => {
+                match steps.iter().position(|record| record.state == StepState::Failed) {
+                    Some(index) => Self::FailedAt { number: index + 1, step: &steps[index].step },
+                    None => Self::Failed,
+                }
+            }
             OperationState::Aborted => Self::Aborted,
         }
     }
 
     fn from_running_step(record: &'a StepRecord) -> Self {
-        let (Step::RestartMember { myid, .. } | Step::StartMember { myid, .. }) = record.step else { return Self::Running(&record.step) };
+        let (Step::RestartMember { myid, .. } | Step::StartMember { myid, .. }) = record.step
+        else {
+            return Self::Running(&record.step);
+        };
         match record.checks.iter().find(|check| !check.met).map(|check| check.condition) {
             Some(Condition::BudgetAllows) => Self::AwaitsBudget(myid),
             Some(Condition::NewPodReady) => Self::AwaitsPod(myid),

@@ -51,7 +51,9 @@ impl Rejection {
         let number = |text: &str| text.parse().unwrap_or(0);
         let error = match form.problem.as_str() {
             "" => return None,
-            "sign_in_refused" => AppError::SignInRefused { tries_left: number(&form.tries).try_into().unwrap_or(0) },
+            "sign_in_refused" => {
+                AppError::SignInRefused { tries_left: number(&form.tries).try_into().unwrap_or(0) }
+            }
             "sign_in_slowed" => AppError::SignInThrottled { wait_s: number(&form.wait) },
             "sign_in_insecure" => AppError::SignInInsecure,
             "nobody_yet" => AppError::SetupRequired,
@@ -65,10 +67,16 @@ impl Rejection {
             "approval_required" => AppError::ApprovalRequired,
             "outside_window" => AppError::OutsideWindow { until: form.parse_details() },
             "no_request" => AppError::NoRequest { id: String::new() },
-            "wrong_request_state" => form.parse_details().map_or(AppError::BadRequest, |state| AppError::WrongRequestState { state }),
-            "approval_refused" => form.parse_details().map_or(AppError::BadRequest, |refusal| AppError::ApprovalRefused { refusal }),
+            "wrong_request_state" => form
+                .parse_details()
+                .map_or(AppError::BadRequest, |state| AppError::WrongRequestState { state }),
+            "approval_refused" => form
+                .parse_details()
+                .map_or(AppError::BadRequest, |refusal| AppError::ApprovalRefused { refusal }),
             "not_requester" => AppError::NotRequester,
-            "too_many_requests" => AppError::TooManyRequests { max: menagerie_model::requests::MAX_OPEN_PER_ACCOUNT },
+            "too_many_requests" => {
+                AppError::TooManyRequests { max: menagerie_model::requests::MAX_OPEN_PER_ACCOUNT }
+            }
             "not_now" => AppError::InvalidState,
             "not_in_kubernetes" => AppError::NotInKubernetes,
             "cannot_record" => AppError::CannotRecord,
@@ -90,21 +98,39 @@ impl Rejection {
             "platform_refused" => AppError::PlatformRefused { message: form.message.clone() },
             "kubernetes_refused" => AppError::KubernetesRefused { message: form.message.clone() },
             "operator_blocked" | "no_operator" => return Some(Self::OperatorChanged),
-            "package_blocked" | "package_faults" | "no_package" | "no_cluster" => return Some(Self::PackageChanged),
+            "package_blocked" | "package_faults" | "no_package" | "no_cluster" => {
+                return Some(Self::PackageChanged);
+            }
             "too_large" => AppError::TooLarge,
-            "move_blocked" => form.move_blocker().map_or(AppError::BadRequest, |blocker| AppError::MoveBlocked { blocker }),
-            "tenant_blocked" => form.parse_details().map_or(AppError::BadRequest, |blocker| AppError::TenantBlocked { blocker }),
-            "backup_blocked" => form.backup_blocker().map_or(AppError::BadRequest, |blocker| AppError::BackupBlocked { blocker }),
+            "move_blocked" => form
+                .move_blocker()
+                .map_or(AppError::BadRequest, |blocker| AppError::MoveBlocked { blocker }),
+            "tenant_blocked" => form
+                .parse_details()
+                .map_or(AppError::BadRequest, |blocker| AppError::TenantBlocked { blocker }),
+            "backup_blocked" => form
+                .backup_blocker()
+                .map_or(AppError::BadRequest, |blocker| AppError::BackupBlocked { blocker }),
             "znode_blocked" => match form.znode_blocker() {
                 Some((path, blocker)) => AppError::ZnodeBlocked { path, blocker },
                 None => AppError::BadRequest,
             },
-            "ensemble_silent" => form.parse_details().map_or(AppError::BadRequest, |name| AppError::EnsembleUnreachable { name }),
-            "ensemble_refuses" => form.parse_details().map_or(AppError::BadRequest, |name| AppError::EnsembleRefuses { name }),
-            "ensemble_tls" => form.parse_details().map_or(AppError::BadRequest, |(name, error)| AppError::EnsembleTls { name, error }),
-            "no_znode" => form.parse_details().map_or(AppError::BadRequest, |path| AppError::NoZnode { path }),
+            "ensemble_silent" => form
+                .parse_details()
+                .map_or(AppError::BadRequest, |name| AppError::EnsembleUnreachable { name }),
+            "ensemble_refuses" => form
+                .parse_details()
+                .map_or(AppError::BadRequest, |name| AppError::EnsembleRefuses { name }),
+            "ensemble_tls" => form.parse_details().map_or(AppError::BadRequest, |(name, error)| {
+                AppError::EnsembleTls { name, error }
+            }),
+            "no_znode" => {
+                form.parse_details().map_or(AppError::BadRequest, |path| AppError::NoZnode { path })
+            }
             "znode_denied" => {
-                form.parse_details().map_or(AppError::BadRequest, |(path, permission)| AppError::ZnodeDenied { path, permission })
+                form.parse_details().map_or(AppError::BadRequest, |(path, permission)| {
+                    AppError::ZnodeDenied { path, permission }
+                })
             }
             "changed" => AppError::Changed,
             "too_fast" => AppError::RateLimited { wait_s: number(&form.wait) },
@@ -146,7 +172,13 @@ mod tests {
         ] {
             let url = menagerie_routes::import_znodes(&name).with_problem(&error, "");
             let form: FormError = menagerie_routes::parse_query(url.split_once('?').unwrap().1);
-            assert!(matches!(Rejection::parse(&form), Some(Rejection::Error(parsed)) if *parsed == error), "{url}");
+            assert!(
+                matches!(
+                    Rejection::parse(&form),
+                    Some(Rejection::Error(parsed)) if *parsed == error
+                ),
+                "{url}"
+            );
             assert_eq!(form.status(), Some(error.status()), "{url}");
         }
     }

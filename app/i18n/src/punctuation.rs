@@ -1,6 +1,7 @@
 //! The marks between parts of a text that a page puts together.
 
-/// A language's separators, each with the space that follows it. Full-width marks have their space built in.
+/// A language's separators, each with the space that follows it. Full-width marks have their space
+/// built in.
 pub struct Punctuation {
     /// The space after a sentence or a label, if the language has one.
     pub space: Option<&'static str>,
@@ -11,7 +12,8 @@ pub struct Punctuation {
 impl Punctuation {
     /// Joins the sentences that aren't empty.
     pub fn join(&self, sentences: &[impl AsRef<str>]) -> String {
-        let sentences: Vec<_> = sentences.iter().map(AsRef::as_ref).filter(|sentence| !sentence.is_empty()).collect();
+        let sentences: Vec<_> =
+            sentences.iter().map(AsRef::as_ref).filter(|sentence| !sentence.is_empty()).collect();
         sentences.join(self.space.unwrap_or_default())
     }
 }
@@ -24,7 +26,16 @@ mod tests {
 
     #[test]
     fn only_english_sentences_are_joined_by_spaces() {
-        assert_eq!(Messages::for_language(Language::English).shell.punctuation.join(&["One.", "", "Two.", ""]), "One. Two.");
-        assert_eq!(Messages::for_language(Language::Chinese).shell.punctuation.join(&["一。", "", "二。"]), "一。二。");
+        assert_eq!(
+            Messages::for_language(Language::English)
+                .shell
+                .punctuation
+                .join(&["One.", "", "Two.", ""]),
+            "One. Two."
+        );
+        assert_eq!(
+            Messages::for_language(Language::Chinese).shell.punctuation.join(&["一。", "", "二。"]),
+            "一。二。"
+        );
     }
 }

@@ -1,6 +1,9 @@
-//! Messages of the frame around every page: navigation, breadcrumbs, live indicator, keyboard shortcuts and theme.
+//! Messages of the frame around every page: navigation, breadcrumbs, live indicator, keyboard
+//! shortcuts and theme.
 
-use menagerie_model::{Permission, Timestamp, access::Role, clusters::ClusterState, kubernetes::no_access::NoAccess};
+use menagerie_model::{
+    Permission, Timestamp, access::Role, clusters::ClusterState, kubernetes::no_access::NoAccess,
+};
 use menagerie_routes::PageKind;
 use menagerie_view::fleet::installation::{SettingsSection, SetupStep};
 
@@ -55,7 +58,8 @@ pub struct ShellMessages {
     pub no_role: &'static str,
     /// Follows the user's first role. Takes the number of further roles.
     pub more_roles: fn(u64) -> String,
-    /// The status that a screen reader announces after a cluster's name. `None` if the cluster has no problem.
+    /// The status that a screen reader announces after a cluster's name. `None` if the cluster has
+    /// no problem.
     pub cluster: fn(&ClusterState, Timestamp) -> Option<String>,
     /// Lists the read permissions that Menagerie lacks in a cluster.
     pub forbidden: fn(&str, &[Permission]) -> String,
@@ -154,7 +158,10 @@ impl Unavailable {
             "storageclasses" => Self::StorageClasses,
             "nodes" => Self::NodeFit,
             "endpointslices" => Self::ManualEndpoints,
-            "middlewarepackages" | "middlewarebaselines" | "middlewareoperators" | "middlewareactions" => Self::OpenSaola,
+            "middlewarepackages"
+            | "middlewarebaselines"
+            | "middlewareoperators"
+            | "middlewareactions" => Self::OpenSaola,
             "poddisruptionbudgets" => Self::DisruptionBudgets,
             "portforward" => Self::PortForward,
             _ => Self::Other,

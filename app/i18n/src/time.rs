@@ -40,7 +40,8 @@ pub struct TimeMessages {
     pub about: fn(u64) -> String,
     /// Takes milliseconds: `21 s so far`.
     pub so_far: fn(u64) -> String,
-    /// Takes a timestamp and the current time. Includes the date only if the timestamp is at least a day old.
+    /// Takes a timestamp and the current time. Includes the date only if the timestamp is at least
+    /// a day old.
     pub timestamp: fn(Timestamp, Timestamp) -> String,
 }
 

@@ -87,7 +87,9 @@ impl TimelineMessages {
 /// Formats a metric's value with its unit.
 pub fn quantity(metric: Metric, value: u32) -> String {
     match metric {
-        Metric::Latency | Metric::Fsync | Metric::Canary => format!("{} ms", decimals(metric.in_base_unit(value))),
+        Metric::Latency | Metric::Fsync | Metric::Canary => {
+            format!("{} ms", decimals(metric.in_base_unit(value)))
+        }
         Metric::Bytes | Metric::Heap if value > 0 => bytes(metric.in_base_unit(value) as u64),
         Metric::Reads | Metric::Writes | Metric::NewSessions => rate(metric.in_base_unit(value)),
         Metric::WrittenBytes => format!("{}/s", bytes(value.into())),

@@ -52,7 +52,8 @@ pub struct ZnodeMessages {
     pub quota_path: fn(&str) -> String,
     pub quota_znodes: &'static str,
     pub quota_bytes: &'static str,
-    /// Takes the usage, the soft limit above which servers warn, and the hard limit above which they reject writes.
+    /// Takes the usage, the soft limit above which servers warn, and the hard limit above which
+    /// they reject writes.
     pub quota_used: fn(String, Option<String>, Option<String>) -> String,
     pub deleted: &'static str,
     pub history: &'static str,

@@ -1,6 +1,7 @@
 //! Users and their permissions.
 //!
-//! Roles grant verbs, and a binding applies a role to a scope of the fleet. Access is denied by default, and only bindings grant it.
+//! Roles grant verbs, and a binding applies a role to a scope of the fleet. Access is denied by
+//! default, and only bindings grant it.
 
 mod account;
 mod credential;

@@ -1,4 +1,5 @@
-//! The actions that a user can request, with their parameters and the facts that their guards establish.
+//! The actions that a user can request, with their parameters and the facts that their guards
+//! establish.
 
 pub mod adoption;
 pub mod bulk;
@@ -29,7 +30,19 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 use crate::{Verb, actions::intent::Intent, audit::AuditAction, variants::variants};
 
 /// An action on an ensemble. `docs/development/actions.md` explains how to add one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ActionKind {
@@ -95,23 +108,45 @@ impl ActionKind {
     pub const fn descriptor(self) -> Descriptor {
         match self {
             Self::Create => Descriptor::new("create", Verb::Create, AuditAction::Create),
-            Self::Scale => Descriptor { has_button: true, ..Descriptor::new("scale", Verb::Scale, AuditAction::Scale) },
-            Self::Restart => Descriptor { has_button: true, ..Descriptor::new("restart", Verb::Restart, AuditAction::Restart) },
+            Self::Scale => Descriptor {
+                has_button: true,
+                ..Descriptor::new("scale", Verb::Scale, AuditAction::Scale)
+            },
+            Self::Restart => Descriptor {
+                has_button: true,
+                ..Descriptor::new("restart", Verb::Restart, AuditAction::Restart)
+            },
             Self::Delete => Descriptor {
                 applies_to: AppliesTo::Any,
                 deletes_data: true,
                 ..Descriptor::new("delete", Verb::Delete, AuditAction::Delete)
             },
-            Self::Upgrade => Descriptor { has_button: true, ..Descriptor::new("upgrade", Verb::Upgrade, AuditAction::Upgrade) },
-            Self::Configure => Descriptor::new("configure", Verb::Configure, AuditAction::Configure),
+            Self::Upgrade => Descriptor {
+                has_button: true,
+                ..Descriptor::new("upgrade", Verb::Upgrade, AuditAction::Upgrade)
+            },
+            Self::Configure => {
+                Descriptor::new("configure", Verb::Configure, AuditAction::Configure)
+            }
             // Like the settings, the pod template determines how members are started.
-            Self::PodTemplate => Descriptor::new("pod-template", Verb::Configure, AuditAction::PodTemplate),
+            Self::PodTemplate => {
+                Descriptor::new("pod-template", Verb::Configure, AuditAction::PodTemplate)
+            }
             // A new user gets whatever the ACLs grant to its name.
             Self::Security => Descriptor::new("security", Verb::Admin, AuditAction::Security),
             // Both replace every znode, whatever its ACL.
-            Self::Restore => Descriptor { deletes_data: true, ..Descriptor::new("restore", Verb::Admin, AuditAction::Restore) },
-            Self::Recover => Descriptor { deletes_data: true, ..Descriptor::new("recover", Verb::Admin, AuditAction::Recover) },
-            Self::Stop => Descriptor { intent: Some(&Intent::Stop), ..Descriptor::new("stop", Verb::Stop, AuditAction::Stop) },
+            Self::Restore => Descriptor {
+                deletes_data: true,
+                ..Descriptor::new("restore", Verb::Admin, AuditAction::Restore)
+            },
+            Self::Recover => Descriptor {
+                deletes_data: true,
+                ..Descriptor::new("recover", Verb::Admin, AuditAction::Recover)
+            },
+            Self::Stop => Descriptor {
+                intent: Some(&Intent::Stop),
+                ..Descriptor::new("stop", Verb::Stop, AuditAction::Stop)
+            },
             Self::Start => Descriptor {
                 intent: Some(&Intent::Start),
                 applies_to: AppliesTo::Stopped,
@@ -119,13 +154,24 @@ impl ActionKind {
                 ..Descriptor::new("start", Verb::Start, AuditAction::Start)
             },
             // A user who may upgrade may also roll back a failed upgrade.
-            Self::Repair => Descriptor { intent: Some(&Intent::Repair), ..Descriptor::new("repair", Verb::Upgrade, AuditAction::Repair) },
+            Self::Repair => Descriptor {
+                intent: Some(&Intent::Repair),
+                ..Descriptor::new("repair", Verb::Upgrade, AuditAction::Repair)
+            },
             // A user who may remove members with their volumes may also rebuild one.
-            Self::Replace => Descriptor { deletes_data: true, ..Descriptor::new("replace", Verb::Scale, AuditAction::Replace) },
+            Self::Replace => Descriptor {
+                deletes_data: true,
+                ..Descriptor::new("replace", Verb::Scale, AuditAction::Replace)
+            },
             // A user who may add members with their volumes may also add storage.
-            Self::ExpandVolumes => Descriptor::new("expand-volumes", Verb::Scale, AuditAction::ExpandVolumes),
+            Self::ExpandVolumes => {
+                Descriptor::new("expand-volumes", Verb::Scale, AuditAction::ExpandVolumes)
+            }
             // Menagerie gains a super-user, and with it every znode that ACLs have kept from it.
-            Self::Adopt => Descriptor { intent: Some(&Intent::Adopt), ..Descriptor::new("adopt", Verb::Admin, AuditAction::Adopt) },
+            Self::Adopt => Descriptor {
+                intent: Some(&Intent::Adopt),
+                ..Descriptor::new("adopt", Verb::Admin, AuditAction::Adopt)
+            },
             // As with a repair, the operator on call must be able to end an outage.
             Self::UndoAdoption => Descriptor {
                 intent: Some(&Intent::UndoAdoption),
@@ -134,16 +180,21 @@ impl ActionKind {
         }
     }
 
-    /// Returns whether the action writes to the object that users declare, rather than only to its pods and claims.
+    /// Returns whether the action writes to the object that users declare, rather than only to its
+    /// pods and claims.
     pub const fn writes_declared_object(self) -> bool {
-        !matches!(self, Self::Restart | Self::Replace | Self::ExpandVolumes | Self::Restore | Self::Recover)
+        !matches!(
+            self,
+            Self::Restart | Self::Replace | Self::ExpandVolumes | Self::Restore | Self::Recover
+        )
     }
 
     pub const fn is_adoption(self) -> bool {
         matches!(self, Self::Adopt | Self::UndoAdoption)
     }
 
-    /// Returns whether the action may restart a member more than once, so that its plan can't know every pod's UID.
+    /// Returns whether the action may restart a member more than once, so that its plan can't know
+    /// every pod's UID.
     pub const fn has_rounds(self) -> bool {
         self.is_adoption() || matches!(self, Self::Security)
     }
@@ -166,7 +217,8 @@ impl ActionKind {
     }
 }
 
-/// The properties of an action from which its links, authorization, audit events and menu entry are derived.
+/// The properties of an action from which its links, authorization, audit events and menu entry are
+/// derived.
 #[derive(Clone, Copy, Debug)]
 pub struct Descriptor {
     /// The last path segment of its page, its form and its REST endpoint.
@@ -174,10 +226,12 @@ pub struct Descriptor {
     /// The verb needed to plan, request and control it.
     pub verb: Verb,
     pub audit_action: AuditAction,
-    /// The intent of an action without parameters. All of those share one page and one server function.
+    /// The intent of an action without parameters. All of those share one page and one server
+    /// function.
     pub intent: Option<&'static Intent>,
     pub applies_to: AppliesTo,
-    /// Whether it has a button in the ensemble's header. The others go into a menu, so that the header fits on one line.
+    /// Whether it has a button in the ensemble's header. The others go into a menu, so that the
+    /// header fits on one line.
     pub has_button: bool,
     /// Whether its confirmation is styled as destructive.
     pub deletes_data: bool,
@@ -185,7 +239,15 @@ pub struct Descriptor {
 
 impl Descriptor {
     const fn new(segment: &'static str, verb: Verb, audit_action: AuditAction) -> Self {
-        Self { segment, verb, audit_action, intent: None, applies_to: AppliesTo::Running, has_button: false, deletes_data: false }
+        Self {
+            segment,
+            verb,
+            audit_action,
+            intent: None,
+            applies_to: AppliesTo::Running,
+            has_button: false,
+            deletes_data: false,
+        }
     }
 }
 
@@ -214,7 +276,10 @@ mod tests {
 
     #[test]
     fn menu_lists_every_action_except_create() {
-        let missing: Vec<_> = ActionKind::ALL.into_iter().filter(|action| !ActionKind::MENU.contains(action)).collect();
+        let missing: Vec<_> = ActionKind::ALL
+            .into_iter()
+            .filter(|action| !ActionKind::MENU.contains(action))
+            .collect();
         assert_eq!(missing, [ActionKind::Create]);
     }
 }

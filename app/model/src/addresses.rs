@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::EnsembleName;
 
-/// Stands in for the cluster in their names, which are `by_address/GROUP/NAME`. No cluster's name can have an underscore.
+/// Stands in for the cluster in their names, which are `by_address/GROUP/NAME`. No cluster's name
+/// can have an underscore.
 pub const BY_ADDRESS: &str = "by_address";
 
 pub const MAX_ENSEMBLES: u16 = 1_000;
@@ -29,15 +30,18 @@ pub enum AddressProblem {
     Unresolved,
     /// The members' addresses aren't on the allowed list.
     NotAllowed,
-    /// The configuration gives no address for clients that works from here, and no guess has been confirmed.
+    /// The configuration gives no address for clients that works from here, and no guess has been
+    /// confirmed.
     PortUnknown,
-    /// The configuration names the members, but they haven't shared a session with a host of the connect string.
+    /// The configuration names the members, but they haven't shared a session with a host of the
+    /// connect string.
     Unproven,
     /// Different servers answer at the address.
     LoadBalancer,
     /// The members accept sessions, but don't answer `srvr`.
     CommandsClosed,
-    /// No configuration lists the members, and the servers' roles show that the connect string lacks some.
+    /// No configuration lists the members, and the servers' roles show that the connect string
+    /// lacks some.
     ListIncomplete,
     /// The ensemble accepts sessions, but too few members answer polls.
     PartlyVisible,

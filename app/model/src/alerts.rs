@@ -1,4 +1,5 @@
-//! Alerts, which fire when a rule's condition has held for long enough, and their mutes and deliveries.
+//! Alerts, which fire when a rule's condition has held for long enough, and their mutes and
+//! deliveries.
 
 pub mod notice;
 pub mod receiver;
@@ -14,7 +15,8 @@ use crate::{Timestamp, access::Scope, actions::remedy::Diagnosis, ensemble::find
 pub use rule::{Rule, Severity};
 pub use threshold::{RuleSettings, Threshold};
 
-/// One firing of a rule. Stored as JSON: new fields need a default, and serialised names must not change.
+/// One firing of a rule. Stored as JSON: new fields need a default, and serialised names must not
+/// change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Alert {
     pub id: String,
@@ -28,7 +30,8 @@ pub struct Alert {
     pub resolved_at: Option<Timestamp>,
     pub evidence: Evidence,
     pub acknowledged_by: Option<String>,
-    /// The receivers that still need the resolution, each with whether it confirmed the firing notification.
+    /// The receivers that still need the resolution, each with whether it confirmed the firing
+    /// notification.
     #[serde(rename = "told")]
     pub notified: BTreeMap<String, bool>,
     /// Added to the copy for a viewer or a receiver while its finding lasts, and never stored.
@@ -90,7 +93,9 @@ pub struct Mute {
 impl Mute {
     /// Returns whether this mute suppresses `alert` at `now`.
     pub fn covers(&self, alert: &Alert, now: Timestamp) -> bool {
-        now < self.until && self.scope.contains(&alert.scope) && self.rule.is_none_or(|rule| rule == alert.rule)
+        now < self.until
+            && self.scope.contains(&alert.scope)
+            && self.rule.is_none_or(|rule| rule == alert.rule)
     }
 }
 
@@ -125,7 +130,8 @@ pub enum AlertEvent {
     },
 }
 
-/// The reason that a delivery failed. Contains no text from the receiver, which might echo a secret.
+/// The reason that a delivery failed. Contains no text from the receiver, which might echo a
+/// secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DeliveryError {
@@ -161,7 +167,8 @@ pub struct Delivery {
     /// The error of the last attempt.
     #[serde(rename = "fault")]
     pub error: Option<DeliveryError>,
-    /// The first alert in the notification and whether it is resolved. `None` for a test or an event.
+    /// The first alert in the notification and whether it is resolved. `None` for a test or an
+    /// event.
     pub first: Option<(Scope, Rule, bool)>,
     /// Number of alerts in the notification.
     pub alerts: u32,

@@ -1,4 +1,5 @@
-//! The audit log: actor, action, target, time, origin and result. It is append-only, and each row is chained to the previous one by a hash.
+//! The audit log: actor, action, target, time, origin and result. It is append-only, and each row
+//! is chained to the previous one by a hash.
 
 mod target;
 pub mod znode_change;
@@ -9,8 +10,11 @@ pub use target::AuditTarget;
 
 use crate::{EnsembleName, OperationId, Timestamp, variants::variants};
 
-/// An attempted action. For operations, znodes and backups, the event records the request, whatever its result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray)]
+/// An attempted action. For operations, znodes and backups, the event records the request, whatever
+/// its result.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AuditAction {
@@ -189,14 +193,18 @@ pub enum AuditAction {
     /// Create a link to a status page.
     CreateStatusLink,
     RevokeStatusLink,
-    /// Stands for a stored action that this version doesn't know. It is never written, and comes last because [`Self::ALL`] omits it.
+    /// Stands for a stored action that this version doesn't know. It is never written, and comes
+    /// last because [`Self::ALL`] omits it.
     Unreadable,
 }
 
 impl AuditAction {
     /// All actions that can be recorded.
     pub const ALL: [Self; Self::VARIANTS.len() - 1] = {
-        assert!(matches!(Self::VARIANTS.last(), Some(Self::Unreadable)), "`Unreadable` must be the last variant");
+        assert!(
+            matches!(Self::VARIANTS.last(), Some(Self::Unreadable)),
+            "`Unreadable` must be the last variant"
+        );
         variants()
     };
 
@@ -211,7 +219,19 @@ impl AuditAction {
 }
 
 /// The outcome of an audited action.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AuditResult {
@@ -277,7 +297,8 @@ pub struct AuditEvent {
 pub struct AuditQuery {
     /// Part of a user's name; empty for all.
     pub actor: String,
-    /// `cluster/namespace/name` or a part of it; empty for all. In double quotes, it must match exactly.
+    /// `cluster/namespace/name` or a part of it; empty for all. In double quotes, it must match
+    /// exactly.
     pub ensemble: String,
     /// The key of an action; empty for all.
     pub action: String,

@@ -1,4 +1,5 @@
-//! Backups in a folder or a bucket, and their restores. This module has the portable ones, which are exports through the client API.
+//! Backups in a folder or a bucket, and their restores. This module has the portable ones, which
+//! are exports through the client API.
 
 pub mod exact;
 pub mod mode;
@@ -22,7 +23,8 @@ pub struct Backup {
     pub bytes: u64,
     /// Number of subtrees skipped because an ACL denied access.
     pub denied: u64,
-    /// Number of znodes whose ACL has hidden digests. They can only be restored with a substitute ACL.
+    /// Number of znodes whose ACL has hidden digests. They can only be restored with a substitute
+    /// ACL.
     pub hidden_digests: u64,
     /// Whether the next backup was much smaller, so that retention keeps this one.
     pub precedes_drop: bool,
@@ -59,7 +61,8 @@ impl Backup {
         self.state == BackupState::Done && self.denied == 0 && self.hidden_digests == 0
     }
 
-    /// If the newest finished backup is nearly empty, returns the last one that held much more. `all` is newest first.
+    /// If the newest finished backup is nearly empty, returns the last one that held much more.
+    /// `all` is newest first.
     pub fn last_before_emptied(all: &[Backup]) -> Option<&Backup> {
         // The root, and the two records of pravega's operator.
         const MAX_ZNODES_WHEN_EMPTY: u64 = 3;
@@ -127,7 +130,8 @@ pub struct Restore {
     /// Number of znodes that were missing or had other data when read back.
     pub different: u64,
     pub gaps: RestoreGaps,
-    /// Whether the backup holds BookKeeper's metadata. Bookies delete the ledgers that it doesn't list.
+    /// Whether the backup holds BookKeeper's metadata. Bookies delete the ledgers that it doesn't
+    /// list.
     pub has_ledgers: bool,
     /// Set once writing has started. `None` for restores by older releases.
     #[serde(skip)]
@@ -150,9 +154,12 @@ pub struct RestoreGaps {
 }
 
 impl Restore {
-    /// Returns whether the target is known to contain everything that the original did, so that clients can switch to it.
+    /// Returns whether the target is known to contain everything that the original did, so that
+    /// clients can switch to it.
     pub fn is_identical(&self) -> bool {
-        self.state == BackupState::Done && self.different == 0 && self.gaps == RestoreGaps { has_counters: true, ..RestoreGaps::default() }
+        self.state == BackupState::Done
+            && self.different == 0
+            && self.gaps == RestoreGaps { has_counters: true, ..RestoreGaps::default() }
     }
 }
 
@@ -204,7 +211,8 @@ pub enum BackupBlocker {
     RehearsalRunning,
     /// A policy of the rehearsal's namespace forbids one of its operations, or wants it approved.
     RehearsalRestricted,
-    /// The time is after the last shipped log segment, and the next one is due in this many seconds.
+    /// The time is after the last shipped log segment, and the next one is due in this many
+    /// seconds.
     NotShippedYet { wait_s: u32 },
     /// A zxid or an assignment fits several ensembles of that name.
     SeveralEnsembles,
@@ -235,10 +243,21 @@ mod tests {
     #[test]
     fn last_backup_with_data_is_found_behind_empty_ones() {
         let last_count = |counts: &[u64]| {
-            let done = |znodes: &u64| Backup { state: BackupState::Done, znodes: *znodes, ..Backup::started(Timestamp::from_ms(0)) };
-            Backup::last_before_emptied(&counts.iter().map(done).collect::<Vec<_>>()).map(|backup| backup.znodes)
+            let done = |znodes: &u64| Backup {
+                state: BackupState::Done,
+                znodes: *znodes,
+                ..Backup::started(Timestamp::from_ms(0))
+            };
+            Backup::last_before_emptied(&counts.iter().map(done).collect::<Vec<_>>())
+                .map(|backup| backup.znodes)
         };
-        assert_eq!([last_count(&[0, 0, 40]), last_count(&[1, 1, 2]), last_count(&[3, 3, 9])], [Some(40), Some(2), Some(9)]);
-        assert_eq!([last_count(&[0, 0]), last_count(&[3, 4]), last_count(&[4, 900]), last_count(&[])], [None; 4]);
+        assert_eq!(
+            [last_count(&[0, 0, 40]), last_count(&[1, 1, 2]), last_count(&[3, 3, 9])],
+            [Some(40), Some(2), Some(9)]
+        );
+        assert_eq!(
+            [last_count(&[0, 0]), last_count(&[3, 4]), last_count(&[4, 900]), last_count(&[])],
+            [None; 4]
+        );
     }
 }

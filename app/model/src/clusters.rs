@@ -22,13 +22,15 @@ pub struct ClusterConnection {
 }
 
 impl ClusterConnection {
-    /// Returns whether both show the same objects, so that watches and operations can continue from one to the other.
+    /// Returns whether both show the same objects, so that watches and operations can continue from
+    /// one to the other.
     pub fn has_same_target(&self, other: &Self) -> bool {
         self.name == other.name && self.server == other.server && self.namespace == other.namespace
     }
 }
 
-/// Why a cluster can't be saved or removed. Never quotes the input or a response, because either may hold a secret.
+/// Why a cluster can't be saved or removed. Never quotes the input or a response, because either
+/// may hold a secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ConnectionError {
@@ -40,7 +42,8 @@ pub enum ConnectionError {
     NotHttps,
     NotCertificates,
     NotAToken,
-    /// The stored token was entered for another address or authority, or encrypted with another key.
+    /// The stored token was entered for another address or authority, or encrypted with another
+    /// key.
     TokenNeededAgain,
     Unreachable,
     UntrustedCertificate,

@@ -21,8 +21,8 @@ use crate::{
 
 /// A user-facing error. The messages are in the catalogue.
 ///
-/// Errors that only occur when a plan is confirmed reach its page through the URL. The browser never deserialises those variants, so the
-/// wasm build omits the code for it.
+/// Errors that only occur when a plan is confirmed reach its page through the URL. The browser
+/// never deserialises those variants, so the wasm build omits the code for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[error("{self:?}")]
@@ -206,7 +206,8 @@ pub enum AppError {
     InvalidState,
     /// A policy requires an approval, and the caller didn't allow a change request.
     ApprovalRequired,
-    /// A maintenance window or a freeze keeps the change from starting. `until` is the next opening, if there is one.
+    /// A maintenance window or a freeze keeps the change from starting. `until` is the next
+    /// opening, if there is one.
     OutsideWindow {
         until: Option<Timestamp>,
     },
@@ -230,7 +231,8 @@ pub enum AppError {
     },
     /// Postgres is unreachable. Reads continue, but nothing can be recorded.
     CannotRecord,
-    /// The change was made, but Postgres didn't take its outcome. Menagerie keeps trying to record it.
+    /// The change was made, but Postgres didn't take its outcome. Menagerie keeps trying to record
+    /// it.
     NotRecorded,
     /// The cluster's API server doesn't respond.
     #[serde(rename = "cluster_silent")]
@@ -369,7 +371,10 @@ impl AppError {
     /// Returns the HTTP status. This is the only mapping from errors to statuses.
     pub const fn status(&self) -> u16 {
         match self {
-            AppError::SignedOut | AppError::SignInRefused { .. } | AppError::OidcRefused { .. } | AppError::TokenRefused => 401,
+            AppError::SignedOut
+            | AppError::SignInRefused { .. }
+            | AppError::OidcRefused { .. }
+            | AppError::TokenRefused => 401,
             AppError::Forbidden { .. }
             | AppError::ApprovalRefused { .. }
             | AppError::NotRequester
@@ -415,7 +420,9 @@ impl AppError {
             | AppError::InvalidPackage { .. }
             | AppError::WrongPassword
             | AppError::KeyReused => 422,
-            AppError::SignInThrottled { .. } | AppError::RateLimited { .. } | AppError::TooManyStreams { .. } => 429,
+            AppError::SignInThrottled { .. }
+            | AppError::RateLimited { .. }
+            | AppError::TooManyStreams { .. } => 429,
             AppError::BadRequest
             | AppError::BadParameter { .. }
             | AppError::BadCursor

@@ -291,7 +291,8 @@ pub enum FieldError {
         #[serde(rename = "least")]
         min: String,
     },
-    /// The heap leaves too little of the memory limit free. `max_mb` is the largest heap that fits, in MiB.
+    /// The heap leaves too little of the memory limit free. `max_mb` is the largest heap that fits,
+    /// in MiB.
     HeapTooLarge {
         #[serde(rename = "most_mb")]
         max_mb: u64,
@@ -371,7 +372,8 @@ pub enum FieldError {
     VolumesRetained {
         volumes: u16,
     },
-    /// The volumes to reuse belonged to an ensemble of `members` members. `None` if some volumes are missing.
+    /// The volumes to reuse belonged to an ensemble of `members` members. `None` if some volumes
+    /// are missing.
     #[serde(rename = "KeptMembers")]
     RetainedSizeMismatch {
         members: Option<u16>,

@@ -53,17 +53,27 @@ impl Language {
         Self::ALL.into_iter().find(|language| language.tag() == tag)
     }
 
-    /// Returns the best supported language in an `Accept-Language` header, or English if there is none.
+    /// Returns the best supported language in an `Accept-Language` header, or English if there is
+    /// none.
     pub fn from_accept_language(accept: &str) -> Self {
         let parse_preference = |part: &str| {
             let (tag, rest) = part.split_once(';').unwrap_or((part, ""));
-            let weight = rest.trim().strip_prefix("q=").map_or(Some(1.0), |q| q.parse::<f32>().ok()).filter(|q| *q > 0.0)?;
+            let weight = rest
+                .trim()
+                .strip_prefix("q=")
+                .map_or(Some(1.0), |q| q.parse::<f32>().ok())
+                .filter(|q| *q > 0.0)?;
             let primary = tag.trim().split('-').next().unwrap_or_default().to_ascii_lowercase();
-            let language = Self::ALL.into_iter().find(|language| language.tag().split('-').next() == Some(primary.as_str()))?;
+            let language = Self::ALL
+                .into_iter()
+                .find(|language| language.tag().split('-').next() == Some(primary.as_str()))?;
             Some((weight, language))
         };
         // The first of equal weights wins.
-        let best = accept.split(',').filter_map(parse_preference).reduce(|best, next| if next.0 > best.0 { next } else { best });
+        let best = accept
+            .split(',')
+            .filter_map(parse_preference)
+            .reduce(|best, next| if next.0 > best.0 { next } else { best });
         best.map(|(_, language)| language).unwrap_or_default()
     }
 }
@@ -74,16 +84,29 @@ mod tests {
 
     #[test]
     fn highest_weighted_supported_language_wins() {
-        for chinese in ["zh", "zh-CN,zh;q=0.9,en;q=0.8", "zh-Hant-TW", "fr, zh;q=0.5", "en;q=0.3,zh;q=0.7", "ZH-cn"] {
+        for chinese in [
+            "zh",
+            "zh-CN,zh;q=0.9,en;q=0.8",
+            "zh-Hant-TW",
+            "fr, zh;q=0.5",
+            "en;q=0.3,zh;q=0.7",
+            "ZH-cn",
+        ] {
             assert_eq!(Language::from_accept_language(chinese), Language::Chinese, "{chinese}");
         }
-        for english in ["", "*", "en", "en-GB,zh;q=0.9", "fr,de", "zh;q=0", "zh;q=x", "en,zh", ";;;,,,"] {
+        for english in
+            ["", "*", "en", "en-GB,zh;q=0.9", "fr,de", "zh;q=0", "zh;q=x", "en,zh", ";;;,,,"]
+        {
             assert_eq!(Language::from_accept_language(english), Language::English, "{english}");
         }
     }
 
     #[test]
     fn tags_round_trip() {
-        assert!(Language::ALL.iter().all(|language| Language::from_tag(language.tag()) == Some(*language)));
+        assert!(
+            Language::ALL
+                .iter()
+                .all(|language| Language::from_tag(language.tag()) == Some(*language))
+        );
     }
 }

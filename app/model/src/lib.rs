@@ -1,11 +1,12 @@
 //! Domain types and their pure rules, shared by the server and the browser.
 //!
-//! Modules are grouped by subject, and depend on each other in one direction only. [`error`] and [`form_field`] join the errors and fields
-//! that the subjects declare. [`EnsembleStatus`] is what Menagerie knows about an ensemble, a [`plan::Plan`] is what an action
-//! would do to it, and an [`Operation`] is a confirmed plan in progress.
+//! Modules are grouped by subject, and depend on each other in one direction only. [`error`] and
+//! [`form_field`] join the errors and fields that the subjects declare. [`EnsembleStatus`] is what
+//! Menagerie knows about an ensemble, a [`plan::Plan`] is what an action would do to it, and an
+//! [`Operation`] is a confirmed plan in progress.
 //!
-//! This crate performs no I/O, reads no clock and depends on no framework. Many of its types are stored as JSON, so their serialized
-//! names must not change (`server/tests/golden`).
+//! This crate performs no I/O, reads no clock and depends on no framework. Many of its types are
+//! stored as JSON, so their serialized names must not change (`server/tests/golden`).
 
 pub mod access;
 pub mod actions;

@@ -14,7 +14,8 @@ pub enum MoveBlocker {
     /// The target is the source itself, or isn't one of Menagerie's own ensembles.
     UnsuitableTarget,
     TargetNotEmpty,
-    /// The source's tree would fill more than half of the target's heap, or wouldn't fit on its volumes.
+    /// The source's tree would fill more than half of the target's heap, or wouldn't fit on its
+    /// volumes.
     TargetTooSmall,
     /// The move would copy with counters, and the user hasn't accepted what that loses.
     NotExact,
@@ -22,13 +23,15 @@ pub enum MoveBlocker {
     AlreadyMoving,
     /// There is no move at a stage where this is possible.
     WrongStage,
-    /// A persistent znode of the source changed during the copy. A deletion or a new ACL leaves no path to name.
+    /// A persistent znode of the source changed during the copy. A deletion or a new ACL leaves no
+    /// path to name.
     SourceChanged {
         path: Option<ZnodePath>,
     },
     /// Someone else has written to the target, and a copy would overwrite that.
     TargetChanged,
-    /// A copy would overwrite or delete these znodes of the target, which aren't known to be as the move wrote them.
+    /// A copy would overwrite or delete these znodes of the target, which aren't known to be as the
+    /// move wrote them.
     TargetWritten {
         znodes: ListedPaths,
     },

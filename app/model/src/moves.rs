@@ -1,4 +1,5 @@
-//! Moves, which copy the znodes of any ensemble into one of Menagerie's own. The source is only read.
+//! Moves, which copy the znodes of any ensemble into one of Menagerie's own. The source is only
+//! read.
 
 mod check;
 mod compared;
@@ -35,7 +36,8 @@ pub struct Move {
     pub operation: Option<OperationId>,
     /// Why the last rehearsal or copy failed, or why the move couldn't be finished.
     pub failure: Option<Cause>,
-    /// The workloads and addresses that had a session on the source when a rehearsal or the copy began, sorted.
+    /// The workloads and addresses that had a session on the source when a rehearsal or the copy
+    /// began, sorted.
     pub clients: Vec<String>,
     /// Whether it began during a freeze, which only an emergency does.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -43,7 +45,8 @@ pub struct Move {
     /// Unknown until a copy with counters has passed over a target that had znodes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub compared: Option<ComparedZnodes>,
-    /// Checksums of the source's znodes before that pass, which show where a restore has brought back others.
+    /// Checksums of the source's znodes before that pass, which show where a restore has brought
+    /// back others.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub checksums: Vec<u32>,
     /// If unknown, the target's mark stands for it.
@@ -123,7 +126,9 @@ impl Move {
     pub const fn stage_after(&self, control: MoveControl) -> Option<MoveStage> {
         match (self.stage, control) {
             (MoveStage::Waiting, MoveControl::Rehearse) => Some(MoveStage::Rehearsing),
-            (MoveStage::Waiting, MoveControl::Copy) if self.rehearsal.is_some() => Some(MoveStage::Copying),
+            (MoveStage::Waiting, MoveControl::Copy) if self.rehearsal.is_some() => {
+                Some(MoveStage::Copying)
+            }
             // A forgotten writer may have changed the source since.
             (MoveStage::Switching, MoveControl::Copy) => Some(MoveStage::Copying),
             (MoveStage::Switching, MoveControl::Finish) => Some(MoveStage::Done),

@@ -18,7 +18,8 @@ impl fmt::Display for OperationId {
     }
 }
 
-/// An ensemble's full name. Sorts by namespace, name, then cluster, which is how users look for one.
+/// An ensemble's full name. Sorts by namespace, name, then cluster, which is how users look for
+/// one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct EnsembleName {
     /// The Kubernetes cluster, as configured.
@@ -30,7 +31,11 @@ pub struct EnsembleName {
 }
 
 impl EnsembleName {
-    pub fn new(cluster: impl Into<String>, namespace: impl Into<String>, name: impl Into<String>) -> Self {
+    pub fn new(
+        cluster: impl Into<String>,
+        namespace: impl Into<String>,
+        name: impl Into<String>,
+    ) -> Self {
         Self { cluster: cluster.into(), namespace: namespace.into(), name: name.into() }
     }
 
@@ -77,7 +82,8 @@ pub enum LabelError {
 /// The length limit of a DNS label, such as the name of a namespace.
 pub const MAX_LABEL_LEN: u8 = 63;
 
-/// Checks an RFC 1123 label of at most `limit` characters (Kubernetes: 63; a StatefulSet's name must leave room for `-NN` in its pods' names).
+/// Checks an RFC 1123 label of at most `limit` characters (Kubernetes: 63; a StatefulSet's name
+/// must leave room for `-NN` in its pods' names).
 pub fn check_label(text: &str, limit: u8) -> Result<(), LabelError> {
     if text.is_empty() {
         return Err(LabelError::Empty);
@@ -101,9 +107,13 @@ pub fn temporary_name(random: u32) -> String {
     format!("{NAME_PREFIX}{random:08x}")
 }
 
-/// Returns whether this is a rehearsal's ensemble. It is known by its name, so that no replica can mistake it for a moment.
+/// Returns whether this is a rehearsal's ensemble. It is known by its name, so that no replica can
+/// mistake it for a moment.
 pub fn is_temporary(ensemble: &EnsembleName) -> bool {
-    ensemble.name.strip_prefix(NAME_PREFIX).is_some_and(|rest| rest.len() == 8 && rest.bytes().all(|byte| byte.is_ascii_hexdigit()))
+    ensemble
+        .name
+        .strip_prefix(NAME_PREFIX)
+        .is_some_and(|rest| rest.len() == 8 && rest.bytes().all(|byte| byte.is_ascii_hexdigit()))
 }
 
 #[cfg(test)]

@@ -24,8 +24,8 @@ pub struct ClusterPackages {
     pub cluster: String,
     /// The namespace of the packages' Secrets.
     pub namespace: String,
-    /// Whether Menagerie lacks permission to read the Secrets. A package's state is then inferred from its baseline, and install errors are
-    /// unknown.
+    /// Whether Menagerie lacks permission to read the Secrets. A package's state is then inferred
+    /// from its baseline, and install errors are unknown.
     #[serde(rename = "is_unread")]
     pub secrets_unreadable: bool,
     /// Whether the viewer can change the packages.
@@ -48,12 +48,14 @@ pub struct PackageRow {
     pub name: String,
     pub version: String,
     pub state: PackageState,
-    /// Whether the install failed but is still requested, so that the platform retries it at every start.
+    /// Whether the install failed but is still requested, so that the platform retries it at every
+    /// start.
     pub is_retried: bool,
     /// The enabled package, which such a retry would uninstall first.
     #[serde(rename = "threatens")]
     pub would_replace: Option<String>,
-    /// If installing another package replaced this one, the resource version of its Secret at that time. Higher means more recent.
+    /// If installing another package replaced this one, the resource version of its Secret at that
+    /// time. Higher means more recent.
     pub replaced: Option<u64>,
     /// The platform's own messages: install and uninstall errors, and conditions.
     pub errors: Vec<String>,
@@ -81,7 +83,8 @@ pub enum PackageState {
     Installing,
     /// The install failed after the platform had uninstalled the previous package.
     Failed,
-    /// Ensembles use the package, but it doesn't exist. They keep running, but can't be changed or deleted once the platform restarts.
+    /// Ensembles use the package, but it doesn't exist. They keep running, but can't be changed or
+    /// deleted once the platform restarts.
     Gone,
 }
 

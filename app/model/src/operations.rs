@@ -56,7 +56,8 @@ pub struct Operation {
     pub failure: Option<FailureReason>,
     /// When an engine started the operation.
     pub started_at: Option<Timestamp>,
-    /// The longest gap between two probe responses that reported a leader while the operation ran, in milliseconds.
+    /// The longest gap between two probe responses that reported a leader while the operation ran,
+    /// in milliseconds.
     pub longest_leaderless_ms: Option<u64>,
     /// Number of leader changes while the operation ran.
     pub elections: u16,
@@ -71,7 +72,8 @@ pub struct StepRecord {
     pub ended_at: Option<Timestamp>,
     /// The conditions that the step waits for, with the latest evidence.
     pub checks: Vec<Check>,
-    /// The data level just before the step removed its first pod. A lower level afterwards means data loss.
+    /// The data level just before the step removed its first pod. A lower level afterwards means
+    /// data loss.
     #[serde(default)]
     #[serde(rename = "held")]
     pub watermark: Option<DataWatermark>,
@@ -103,7 +105,8 @@ pub enum StepState {
     Skipped,
 }
 
-/// Moves the current leader's restart after all other pending restarts, in case the leader has changed since planning.
+/// Moves the current leader's restart after all other pending restarts, in case the leader has
+/// changed since planning.
 pub fn move_leader_last(steps: &mut [StepRecord], leader: MyId) {
     let mut waiting: Vec<usize> = Vec::new();
     for (index, record) in steps.iter_mut().enumerate() {
@@ -114,7 +117,8 @@ pub fn move_leader_last(steps: &mut [StepRecord], leader: MyId) {
             waiting.push(index);
         }
     }
-    let leads = |record: &StepRecord| matches!(record.step, Step::RestartMember { leads: true, .. });
+    let leads =
+        |record: &StepRecord| matches!(record.step, Step::RestartMember { leads: true, .. });
     let from = waiting.iter().position(|index| leads(&steps[*index]));
     for pair in from.map(|from| waiting[from..].windows(2)).into_iter().flatten() {
         steps.swap(pair[0], pair[1]);

@@ -1,4 +1,5 @@
-//! Rehearsals, which prove that an ensemble can be restored: they restore it into a temporary ensemble, and remove that again.
+//! Rehearsals, which prove that an ensemble can be restored: they restore it into a temporary
+//! ensemble, and remove that again.
 //!
 //! The module stands outside of `backups` because it imports `requests`, which imports that.
 
@@ -20,7 +21,8 @@ pub struct Rehearsal {
     /// The restore, or before that the creation.
     pub operation: Option<OperationId>,
     pub proof: Option<Proof>,
-    /// Why the creation or the restore couldn't start. If one of them has failed, `operation` tells why.
+    /// Why the creation or the restore couldn't start. If one of them has failed, `operation` tells
+    /// why.
     pub failure: Option<Cause>,
     /// Why the next operation hasn't started yet.
     pub delay: Option<Cause>,
@@ -29,7 +31,8 @@ pub struct Rehearsal {
 }
 
 impl Rehearsal {
-    /// Returns whether it won't prove the restore. That is known before the temporary ensemble is removed.
+    /// Returns whether it won't prove the restore. That is known before the temporary ensemble is
+    /// removed.
     pub fn has_failed(&self) -> bool {
         self.proof.is_none() && self.stage >= RehearsalStage::Remove
     }
@@ -41,7 +44,19 @@ impl Rehearsal {
 }
 
 /// The stages in their order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RehearsalStage {

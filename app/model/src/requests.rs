@@ -1,6 +1,7 @@
 //! Change requests: changes that wait for a second person or for their time.
 //!
-//! A request is not a queued operation. It doesn't hold its ensemble, so it never delays a repair. It can't be edited.
+//! A request is not a queued operation. It doesn't hold its ensemble, so it never delays a repair.
+//! It can't be edited.
 
 pub mod bulk;
 mod cause;
@@ -63,7 +64,8 @@ pub struct ChangeRequest {
 }
 
 impl ChangeRequest {
-    /// Returns whether the request will never change again. A started operation has its own progress.
+    /// Returns whether the request will never change again. A started operation has its own
+    /// progress.
     pub const fn is_final(&self) -> bool {
         match self.state {
             RequestState::Started => self.operation.is_some(),

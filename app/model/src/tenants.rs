@@ -1,7 +1,7 @@
 //! Tenants: chroots on a shared ensemble, each with a user, a quota and a Secret.
 //!
-//! A tenant is listed as an ensemble of its team's namespace. So roles, policies, backups and the audit apply to it by its name, and its
-//! team needs no role on the shared ensemble.
+//! A tenant is listed as an ensemble of its team's namespace. So roles, policies, backups and the
+//! audit apply to it by its name, and its team needs no role on the shared ensemble.
 
 mod frozen;
 mod isolation;
@@ -11,7 +11,9 @@ use strum::{EnumString, IntoStaticStr};
 
 pub use self::{
     frozen::{freeze_acl, is_frozen, thaw_acl},
-    isolation::{IsolationFact, allows_changes, is_everyone, is_open_to_any_login, is_open_to_writes},
+    isolation::{
+        IsolationFact, allows_changes, is_everyone, is_open_to_any_login, is_open_to_writes,
+    },
 };
 use crate::{
     EnsembleName, Timestamp, Uid, Verb,
@@ -23,7 +25,8 @@ use crate::{
 const NAME_PREFIX: &str = "tenant_";
 /// The limit on a name without that prefix.
 pub const MAX_NAME_LEN: u8 = 40;
-/// Each write of a transaction repeats the chroot, which Menagerie doesn't count towards the transaction's size.
+/// Each write of a transaction repeats the chroot, which Menagerie doesn't count towards the
+/// transaction's size.
 pub const MAX_CHROOT_BYTES: u16 = 128;
 /// The hex digits at the end of a chroot that Menagerie chooses.
 pub const CHROOT_DIGITS: usize = 14;
@@ -36,7 +39,11 @@ pub const MAX_TEAMS: u16 = 100;
 impl EnsembleName {
     /// Returns the full name of a tenant. `name` may have the prefix already.
     pub fn tenant(cluster: &str, namespace: &str, name: &str) -> Self {
-        Self::new(cluster, namespace, format!("{NAME_PREFIX}{}", name.strip_prefix(NAME_PREFIX).unwrap_or(name)))
+        Self::new(
+            cluster,
+            namespace,
+            format!("{NAME_PREFIX}{}", name.strip_prefix(NAME_PREFIX).unwrap_or(name)),
+        )
     }
 
     pub fn is_tenant(&self) -> bool {
@@ -56,8 +63,9 @@ impl EnsembleName {
 
 /// Returns whether a SASL user has the form of those that are made for tenants.
 pub fn is_tenant_user(user: &str) -> bool {
-    user.strip_prefix(USER_PREFIX)
-        .is_some_and(|digits| digits.len() == USER_DIGITS && digits.bytes().all(|digit| digit.is_ascii_hexdigit()))
+    user.strip_prefix(USER_PREFIX).is_some_and(|digits| {
+        digits.len() == USER_DIGITS && digits.bytes().all(|digit| digit.is_ascii_hexdigit())
+    })
 }
 
 /// Returns the parent of the chroots that Menagerie chooses.
@@ -65,18 +73,24 @@ pub fn tenants_root() -> ZnodePath {
     ZnodePath::root().child("tenants")
 }
 
-/// Returns a tenant's chroot, unless an administrator has chosen another. Neither part of its name can have a dot.
+/// Returns a tenant's chroot, unless an administrator has chosen another. Neither part of its name
+/// can have a dot.
 ///
-/// `random` keeps neighbours from guessing it. The longest names leave room for [`CHROOT_DIGITS`] of that.
+/// `random` keeps neighbours from guessing it. The longest names leave room for [`CHROOT_DIGITS`]
+/// of that.
 pub fn default_chroot(name: &EnsembleName, random: &str) -> ZnodePath {
     tenants_root().child(&format!("{}.{}.{random}", name.namespace, name.short_name()))
 }
 
-/// Returns whether Menagerie has chosen this chroot. Those that earlier releases chose have no random part.
+/// Returns whether Menagerie has chosen this chroot. Those that earlier releases chose have no
+/// random part.
 pub fn is_default_chroot(name: &EnsembleName, chroot: &str) -> bool {
     let prefix = default_chroot(name, "");
-    let is_random = |digits: &str| digits.len() == CHROOT_DIGITS && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
-    prefix.as_str().strip_suffix('.') == Some(chroot) || chroot.strip_prefix(prefix.as_str()).is_some_and(is_random)
+    let is_random = |digits: &str| {
+        digits.len() == CHROOT_DIGITS && digits.bytes().all(|digit| digit.is_ascii_hexdigit())
+    };
+    prefix.as_str().strip_suffix('.') == Some(chroot)
+        || chroot.strip_prefix(prefix.as_str()).is_some_and(is_random)
 }
 
 /// Returns the name of a tenant's Secret.
@@ -134,7 +148,15 @@ pub struct Tenant {
 impl Tenant {
     /// Returns the ACL entry that grants the tenant every permission.
     pub fn acl_entry(&self) -> Acl {
-        Acl { scheme: "sasl".into(), id: self.user.clone(), read: true, write: true, create: true, delete: true, admin: true }
+        Acl {
+            scheme: "sasl".into(),
+            id: self.user.clone(),
+            read: true,
+            write: true,
+            create: true,
+            delete: true,
+            admin: true,
+        }
     }
 
     pub fn is_named_by(&self, entry: &Acl) -> bool {
@@ -189,7 +211,8 @@ pub enum TenantChange {
     Resize {
         quota: TenantQuota,
     },
-    /// Saves and deletes the znodes, unless they are left to the administrators of `left_to`, the shared ensemble.
+    /// Saves and deletes the znodes, unless they are left to the administrators of `left_to`, the
+    /// shared ensemble.
     Delete {
         left_to: Option<EnsembleName>,
     },
@@ -304,7 +327,9 @@ impl TenantProblem {
     /// Returns the key of its kind of finding.
     pub const fn kind(self) -> &'static str {
         match self {
-            Self::HostGone | Self::HostDown | Self::HostAtRisk | Self::Unchecked => "shared_ensemble",
+            Self::HostGone | Self::HostDown | Self::HostAtRisk | Self::Unchecked => {
+                "shared_ensemble"
+            }
             Self::Refused => "tenant_refused",
             Self::ChangeFails(_) => "tenant_change_fails",
             Self::OpenZnodes { .. } => "open_znodes",
@@ -319,15 +344,22 @@ mod tests {
 
     #[test]
     fn names_that_share_a_hyphenated_text_get_different_chroots() {
-        let chroots = [("shop-eu", "cart"), ("shop", "eu-cart")]
-            .map(|(namespace, name)| default_chroot(&EnsembleName::tenant("alpha", namespace, name), "3f"));
-        assert_eq!(chroots.each_ref().map(ZnodePath::as_str), ["/tenants/shop-eu.cart.3f", "/tenants/shop.eu-cart.3f"]);
+        let chroots = [("shop-eu", "cart"), ("shop", "eu-cart")].map(|(namespace, name)| {
+            default_chroot(&EnsembleName::tenant("alpha", namespace, name), "3f")
+        });
+        assert_eq!(
+            chroots.each_ref().map(ZnodePath::as_str),
+            ["/tenants/shop-eu.cart.3f", "/tenants/shop.eu-cart.3f"]
+        );
     }
 
     #[test]
     fn full_name_is_a_valid_scope_with_one_prefix() {
         for typed in ["cart", "tenant_cart"] {
-            assert_eq!("alpha/shop/tenant_cart".parse(), Ok(Scope::Ensemble(EnsembleName::tenant("alpha", "shop", typed))));
+            assert_eq!(
+                "alpha/shop/tenant_cart".parse(),
+                Ok(Scope::Ensemble(EnsembleName::tenant("alpha", "shop", typed)))
+            );
         }
     }
 }

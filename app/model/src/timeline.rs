@@ -78,7 +78,10 @@ impl Event {
     /// Returns the marker, if the event is important enough for one.
     pub fn marker(&self) -> Option<Marker> {
         match self {
-            Self::Health { health: Health::NoQuorum | Health::AtRisk | Health::Degraded, maintenance: None }
+            Self::Health {
+                health: Health::NoQuorum | Health::AtRisk | Health::Degraded,
+                maintenance: None,
+            }
             | Self::Member { event: MemberEvent::Restarted(_), .. }
             | Self::Alert { event: AlertEvent::Fired, .. } => Some(Marker::Fault),
             Self::Operation(_)
@@ -86,15 +89,18 @@ impl Event {
             | Self::Template { .. }
             | Self::Settings
             | Self::Member {
-                event: MemberEvent::PodDeleted | MemberEvent::Setting { .. } | MemberEvent::Role(_, MemberState::Leader),
+                event:
+                    MemberEvent::PodDeleted
+                    | MemberEvent::Setting { .. }
+                    | MemberEvent::Role(_, MemberState::Leader),
                 ..
             } => Some(Marker::Change),
             _ => None,
         }
     }
 
-    /// Returns the sort order within one second, the resolution of stored entries. An alert follows its cause, and a notification follows
-    /// its alert.
+    /// Returns the sort order within one second, the resolution of stored entries. An alert follows
+    /// its cause, and a notification follows its alert.
     pub fn order_in_second(&self) -> u8 {
         let Self::Alert { event, .. } = self else { return 0 };
         match event {

@@ -24,7 +24,8 @@ impl Timestamp {
         self.0
     }
 
-    /// Returns the whole seconds until `now`, or zero if clock skew puts this timestamp in the future.
+    /// Returns the whole seconds until `now`, or zero if clock skew puts this timestamp in the
+    /// future.
     pub const fn seconds_until(self, now: Timestamp) -> i64 {
         let seconds = (now.0 - self.0) / 1000;
         if seconds < 0 { 0 } else { seconds }
@@ -45,7 +46,11 @@ impl Timestamp {
 
     /// Formats as RFC 3339 in UTC to the second, for `<time datetime>`, logs and the command line.
     pub fn rfc3339(self) -> String {
-        self.to_datetime().replace_nanosecond(0).ok().and_then(|t| t.format(&Rfc3339).ok()).unwrap_or_default()
+        self.to_datetime()
+            .replace_nanosecond(0)
+            .ok()
+            .and_then(|t| t.format(&Rfc3339).ok())
+            .unwrap_or_default()
     }
 
     /// Formats as `2026-11-23 14:02:17 UTC`, for tooltips.
@@ -62,7 +67,8 @@ impl Timestamp {
 
     /// Converts to an `OffsetDateTime`. A value outside its range becomes the epoch.
     pub fn to_datetime(self) -> OffsetDateTime {
-        OffsetDateTime::from_unix_timestamp_nanos(i128::from(self.0) * 1_000_000).unwrap_or(OffsetDateTime::UNIX_EPOCH)
+        OffsetDateTime::from_unix_timestamp_nanos(i128::from(self.0) * 1_000_000)
+            .unwrap_or(OffsetDateTime::UNIX_EPOCH)
     }
 }
 
@@ -81,7 +87,11 @@ pub struct ZoneOffsets(
 
 impl ZoneOffsets {
     pub fn seconds(&self, at: Timestamp) -> i32 {
-        self.0.iter().rfind(|(since, _)| *since <= at).or(self.0.first()).map_or(0, |(_, seconds)| *seconds)
+        self.0
+            .iter()
+            .rfind(|(since, _)| *since <= at)
+            .or(self.0.first())
+            .map_or(0, |(_, seconds)| *seconds)
     }
 
     /// Returns the timestamp that reads in UTC as `at` reads in this zone.

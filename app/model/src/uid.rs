@@ -4,7 +4,8 @@ use std::{borrow::Borrow, fmt, ops::Deref};
 
 use serde::{Deserialize, Serialize};
 
-/// The UID of a Kubernetes object. It tells the object from an earlier or later one of the same name.
+/// The UID of a Kubernetes object. It tells the object from an earlier or later one of the same
+/// name.
 ///
 /// The default is empty, so it matches no stored object.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -1,4 +1,5 @@
-//! The variants of an enum as an array, which unlike strum's slice can be mapped and iterated by value.
+//! The variants of an enum as an array, which unlike strum's slice can be mapped and iterated by
+//! value.
 
 use strum::VariantArray;
 

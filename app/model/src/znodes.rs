@@ -16,7 +16,9 @@ pub use acl::{Acl, AclPermission, ParseAclError};
 pub use cesu8::join_surrogates;
 pub use format::DataFormat;
 
-pub use path::{MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError, ZnodePath, cmp_walk_order, escape_invisible};
+pub use path::{
+    MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError, ZnodePath, cmp_walk_order, escape_invisible,
+};
 
 /// `Stat` of `zookeeper.jute`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,7 +39,8 @@ pub struct Stat {
     pub cversion: i32,
     /// The number of changes to the ACL.
     pub aversion: i32,
-    /// The session that owns an ephemeral znode, in hex. Its top byte is the ID of the server that created the session.
+    /// The session that owns an ephemeral znode, in hex. Its top byte is the ID of the server that
+    /// created the session.
     pub ephemeral_owner: Option<String>,
     /// The size of the data in bytes.
     pub data_length: i32,
@@ -49,7 +52,8 @@ impl Stat {
         self.ephemeral_owner.is_some()
     }
 
-    /// Returns the number of the next sequential child, which is how many children were ever created.
+    /// Returns the number of the next sequential child, which is how many children were ever
+    /// created.
     ///
     /// Servers report `cversion` as twice that, minus the children that exist.
     pub const fn next_sequence(&self) -> u32 {

@@ -1,4 +1,5 @@
-//! ZooKeeper's transaction id: the epoch in the high 32 bits, a counter in the low 32 bits. Lag is meaningful within one epoch only.
+//! ZooKeeper's transaction id: the epoch in the high 32 bits, a counter in the low 32 bits. Lag is
+//! meaningful within one epoch only.
 
 use std::fmt;
 
@@ -20,17 +21,22 @@ impl Zxid {
         self.0 as u32
     }
 
-    /// Returns the used percentage of the epoch's 2^32 transactions, rounded down. The leader resigns when they run out.
+    /// Returns the used percentage of the epoch's 2^32 transactions, rounded down. The leader
+    /// resigns when they run out.
     pub const fn used_percent(self) -> u8 {
         ((self.counter() as u64 * 100) >> 32) as u8
     }
 
     /// Returns how many transactions `self` is behind `leader`.
     ///
-    /// Returns `None` across epochs, where the difference is meaningless: right after an election, the leader reports `0x100000000` and its
-    /// followers an older zxid.
+    /// Returns `None` across epochs, where the difference is meaningless: right after an election,
+    /// the leader reports `0x100000000` and its followers an older zxid.
     pub const fn behind(self, leader: Zxid) -> Option<u32> {
-        if self.epoch() == leader.epoch() { Some(leader.counter().saturating_sub(self.counter())) } else { None }
+        if self.epoch() == leader.epoch() {
+            Some(leader.counter().saturating_sub(self.counter()))
+        } else {
+            None
+        }
     }
 
     /// Parses the `0x…` format of `srvr` and `mntr`.
@@ -63,6 +69,9 @@ mod tests {
     #[test]
     fn used_percent_rounds_down() {
         let used = |counter: u64| Zxid(0x7_0000_0000 | counter).used_percent();
-        assert_eq!((used(0), used(0xe666_6666), used(0xe666_6667), used(0xffff_ffff)), (0, 89, 90, 99));
+        assert_eq!(
+            (used(0), used(0xe666_6666), used(0xe666_6667), used(0xffff_ffff)),
+            (0, 89, 90, 99)
+        );
     }
 }

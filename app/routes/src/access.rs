@@ -25,7 +25,12 @@ pub fn add_account(form: &AccountForm) -> Href {
 
 /// Links to a user's page, with the role binding form prefilled.
 pub fn bind_form(id: &AccountId, form: &RoleForm) -> Href {
-    let pairs = [("open", id.0.clone()), ("role", form.role.clone()), ("scope", form.scope.clone()), ("duration", form.duration.clone())];
+    let pairs = [
+        ("open", id.0.clone()),
+        ("role", form.role.clone()),
+        ("scope", form.scope.clone()),
+        ("duration", form.duration.clone()),
+    ];
     Href(format!("/access?{}", query::encode_pairs(&pairs)))
 }
 
@@ -104,7 +109,8 @@ pub fn sessions() -> Href {
     Href("/access/sessions".into())
 }
 
-/// Returns the form target that changes an account. `change` is `bind`, `password`, `disable` or `enable`.
+/// Returns the form target that changes an account. `change` is `bind`, `password`, `disable` or
+/// `enable`.
 pub fn account_change(id: &AccountId, change: &str) -> Href {
     Href(format!("/access/accounts/{}/{change}", encode_segment(&id.0)))
 }
@@ -126,10 +132,17 @@ pub fn revoke(id: &TokenId) -> Href {
 
 /// Returns the form target that ends one of an account's web sessions.
 pub fn end_session(account: &AccountId, key: &str) -> Href {
-    Href(format!("/access/accounts/{}/sessions/{}/end", encode_segment(&account.0), encode_segment(key)))
+    Href(format!(
+        "/access/accounts/{}/sessions/{}/end",
+        encode_segment(&account.0),
+        encode_segment(key)
+    ))
 }
 
 /// Links to the explanation of why a verb is allowed or denied on a scope.
 pub fn explain_access(verb: Verb, scope: &str) -> Href {
-    Href(format!("/access/why{}", query::suffix(&AccessQuery { verb: verb.key().into(), on: scope.into() })))
+    Href(format!(
+        "/access/why{}",
+        query::suffix(&AccessQuery { verb: verb.key().into(), on: scope.into() })
+    ))
 }

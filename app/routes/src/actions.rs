@@ -35,7 +35,11 @@ pub fn plan(name: &EnsembleName, input: &ActionInput) -> Href {
         ActionInput::Recover(form) => recover(name, form),
         ActionInput::Replace(form) => replace(name, parse_member(&form.member).ok()),
         ActionInput::Restart(form) if form.member.is_empty() => restart_by(name, form.method()),
-        ActionInput::Restart(form) => Href(format!("{}?{}", restart(name).0, query::encode_pairs(&[("member", form.member.clone())]))),
+        ActionInput::Restart(form) => Href(format!(
+            "{}?{}",
+            restart(name).0,
+            query::encode_pairs(&[("member", form.member.clone())])
+        )),
         ActionInput::Restore(form) => restore(name, form),
         ActionInput::Scale(form) => scale_with_observers(name, &form.to, &form.observers),
         ActionInput::Security(form) => security(name, form),
@@ -60,7 +64,11 @@ pub fn restart_member(name: &EnsembleName, myid: MyId) -> Href {
 
 /// Links to the scaling plan, or to the choice of size if `to` is empty.
 pub fn scale(name: &EnsembleName, to: &str) -> Href {
-    let to = if to.is_empty() { String::new() } else { format!("?{}", query::encode_pairs(&[("to", to.to_owned())])) };
+    let to = if to.is_empty() {
+        String::new()
+    } else {
+        format!("?{}", query::encode_pairs(&[("to", to.to_owned())]))
+    };
     Href(format!("{}{to}", action_path(name, ActionKind::Scale)))
 }
 
@@ -82,16 +90,28 @@ pub fn delete(name: &EnsembleName, volumes: bool) -> Href {
     Href(format!("{}{suffix}", action_path(name, ActionKind::Delete)))
 }
 
-/// Links to the deletion plan that the user chose. Without a choice, the page follows the ensemble's volume policy.
+/// Links to the deletion plan that the user chose. Without a choice, the page follows the
+/// ensemble's volume policy.
 pub fn delete_choice(name: &EnsembleName, volumes: bool) -> Href {
-    Href(format!("{}?volumes={}", action_path(name, ActionKind::Delete), if volumes { DELETE_VOLUMES } else { "keep" }))
+    Href(format!(
+        "{}?volumes={}",
+        action_path(name, ActionKind::Delete),
+        if volumes { DELETE_VOLUMES } else { "keep" }
+    ))
 }
 
 /// Links to the form that expands volumes, or to its plan.
 pub fn expand_volumes(name: &EnsembleName, form: &ExpandForm) -> Href {
-    let pairs =
-        [("volume", form.volume.key().to_owned()), ("storage", form.storage.clone()), ("review", checkbox::value(form.review).to_owned())];
-    Href(format!("{}?{}", action_path(name, ActionKind::ExpandVolumes), query::encode_pairs(&pairs)))
+    let pairs = [
+        ("volume", form.volume.key().to_owned()),
+        ("storage", form.storage.clone()),
+        ("review", checkbox::value(form.review).to_owned()),
+    ];
+    Href(format!(
+        "{}?{}",
+        action_path(name, ActionKind::ExpandVolumes),
+        query::encode_pairs(&pairs)
+    ))
 }
 
 /// Links to the page for TLS and SASL, or to the plan for a change.
@@ -112,7 +132,11 @@ pub fn stop(name: &EnsembleName) -> Href {
 
 /// Links to the upgrade plan, or to the choice of version if `version` is empty.
 pub fn upgrade(name: &EnsembleName, version: &str) -> Href {
-    let version = if version.is_empty() { String::new() } else { format!("?{}", query::encode_pairs(&[("version", version.to_owned())])) };
+    let version = if version.is_empty() {
+        String::new()
+    } else {
+        format!("?{}", query::encode_pairs(&[("version", version.to_owned())]))
+    };
     Href(format!("{}{version}", action_path(name, ActionKind::Upgrade)))
 }
 
@@ -121,9 +145,14 @@ pub fn configure(name: &EnsembleName) -> Href {
     Href(action_path(name, ActionKind::Configure))
 }
 
-/// Links to the prefilled settings form. Empty fields are included, because they reset a setting to its default.
+/// Links to the prefilled settings form. Empty fields are included, because they reset a setting to
+/// its default.
 pub fn configure_with(name: &EnsembleName, form: &ConfigureForm) -> Href {
-    Href(format!("{}{}", action_path(name, ActionKind::Configure), query::suffix_with_empty(&form.pairs())))
+    Href(format!(
+        "{}{}",
+        action_path(name, ActionKind::Configure),
+        query::suffix_with_empty(&form.pairs())
+    ))
 }
 
 /// Links to the pod template form.
@@ -131,15 +160,21 @@ pub fn pod_template(name: &EnsembleName) -> Href {
     Href(action_path(name, ActionKind::PodTemplate))
 }
 
-/// Links to the prefilled pod template form. Empty fields are included, because they remove the value.
+/// Links to the prefilled pod template form. Empty fields are included, because they remove the
+/// value.
 pub fn pod_template_with(name: &EnsembleName, form: &PodForm) -> Href {
-    Href(format!("{}{}", action_path(name, ActionKind::PodTemplate), query::suffix_with_empty(&form.pairs())))
+    Href(format!(
+        "{}{}",
+        action_path(name, ActionKind::PodTemplate),
+        query::suffix_with_empty(&form.pairs())
+    ))
 }
 
 /// Links to the form for a new ensemble, or to its review.
 pub fn create(form: &CreateForm) -> Href {
     // Include empty fields, because omitted ones would get their defaults.
-    let params = if *form == CreateForm::default() { String::new() } else { query::suffix_with_empty(form) };
+    let params =
+        if *form == CreateForm::default() { String::new() } else { query::suffix_with_empty(form) };
     Href(format!("/create{params}"))
 }
 

@@ -13,7 +13,8 @@ pub fn remove_address() -> Href {
     Href("/addresses/remove".into())
 }
 
-/// Returns the target of the form that extends the allowed list. `pending` is the ensemble that the user came to add.
+/// Returns the target of the form that extends the allowed list. `pending` is the ensemble that the
+/// user came to add.
 pub fn allow_address(pending: &AddressForm) -> Href {
     Href(format!("/addresses/allow{}", query::suffix(pending)))
 }

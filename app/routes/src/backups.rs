@@ -69,7 +69,8 @@ pub fn delete_uploaded_backup(name: &EnsembleName) -> Href {
     Href(ensemble_path(name, "/backups/delete-upload"))
 }
 
-/// Returns the form target that gives the backups of deleted ensembles to the one that has their name.
+/// Returns the form target that gives the backups of deleted ensembles to the one that has their
+/// name.
 pub fn assign_earlier_backups(name: &EnsembleName) -> Href {
     Href(ensemble_path(name, "/backups/assign"))
 }

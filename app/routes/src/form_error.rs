@@ -40,13 +40,15 @@ pub struct FormError {
     pub next: String,
     /// `password` if the sign-in page asks for a new password.
     pub step: String,
-    /// The sign-in method of the session that just ended. The provider's session may still be active.
+    /// The sign-in method of the session that just ended. The provider's session may still be
+    /// active.
     #[serde(rename = "left")]
     pub signed_out_of: String,
 }
 
 impl FormError {
-    /// Returns the error's HTTP status, or `None` if there is no error. The page responds with it, because the redirect couldn't.
+    /// Returns the error's HTTP status, or `None` if there is no error. The page responds with it,
+    /// because the redirect couldn't.
     pub fn status(&self) -> Option<u16> {
         match self.problem.as_str() {
             "" => None,
@@ -68,10 +70,11 @@ impl FormError {
             | "platform_refused"
             | "nobody_yet" => Some(409),
             "invalid" | "wrong_password" | "package_faults" => Some(422),
-            "forbidden" | "znode_denied" | "ensemble_refuses" | "ensemble_tls" | "approval_refused" | "not_requester"
-            | "kubernetes_refused" | "account_disabled" | "temporary_admin" => Some(403),
-            "no_ensemble" | "no_znode" | "no_request" | "no_account" | "no_such_grant" | "no_policy" | "no_cluster" | "no_package"
-            | "no_operator" => Some(404),
+            "forbidden" | "znode_denied" | "ensemble_refuses" | "ensemble_tls"
+            | "approval_refused" | "not_requester" | "kubernetes_refused" | "account_disabled"
+            | "temporary_admin" => Some(403),
+            "no_ensemble" | "no_znode" | "no_request" | "no_account" | "no_such_grant"
+            | "no_policy" | "no_cluster" | "no_package" | "no_operator" => Some(404),
             "changed" => Some(412),
             "too_large" => Some(413),
             "sign_in_refused" | "signed_out" | "token_refused" | "company_refused" => Some(401),

@@ -7,11 +7,13 @@ pub fn help() -> Href {
     help_page("README.md")
 }
 
-/// Links to the page for a Markdown file, which may be followed by an anchor: `runbooks/deadlines.md#a-clock-differs`.
+/// Links to the page for a Markdown file, which may be followed by an anchor:
+/// `runbooks/deadlines.md#a-clock-differs`.
 pub fn help_page(target: &str) -> Href {
     let (file, anchor) = target.split_at(target.find('#').unwrap_or(target.len()));
     let path = format!("/help/{file}");
-    let page = path.strip_suffix("/README.md").or_else(|| path.strip_suffix(".md")).unwrap_or(&path);
+    let page =
+        path.strip_suffix("/README.md").or_else(|| path.strip_suffix(".md")).unwrap_or(&path);
     Href(format!("{page}{anchor}"))
 }
 

@@ -1,9 +1,10 @@
 //! Builds every URL of the console from typed IDs. No other crate formats these URLs itself.
 //!
-//! Most functions return an [`Href`], and a page's form posts to that page's URL. [`FormError`] carries a rejected form's error through the
-//! redirect.
+//! Most functions return an [`Href`], and a page's form posts to that page's URL. [`FormError`]
+//! carries a rejected form's error through the redirect.
 //!
-//! This crate runs on the server and in the browser. It must not depend on any workspace crate other than the model.
+//! This crate runs on the server and in the browser. It must not depend on any workspace crate
+//! other than the model.
 
 mod access;
 mod actions;
@@ -48,23 +49,28 @@ use menagerie_model::{
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 pub use access::{
-    account_change, add_account, bind_form, confirm_credential, credentials, email_form, end_session, explain_access, oidc, oidc_rule,
-    oidc_rule_form, oidc_rules, own_roles, password, password_changed, remove_credential, revoke, role_request_form, save_email, sessions,
+    account_change, add_account, bind_form, confirm_credential, credentials, email_form,
+    end_session, explain_access, oidc, oidc_rule, oidc_rule_form, oidc_rules, own_roles, password,
+    password_changed, remove_credential, revoke, role_request_form, save_email, sessions,
     token_form, tokens, unbind, users,
 };
 pub use actions::{
-    DELETE_VOLUMES, action, api_action, configure, configure_with, create, delete, delete_choice, expand_volumes, plan, pod_template,
-    pod_template_with, replace, restart, restart_by, restart_member, scale, scale_with_observers, security, stop, upgrade,
+    DELETE_VOLUMES, action, api_action, configure, configure_with, create, delete, delete_choice,
+    expand_volumes, plan, pod_template, pod_template_with, replace, restart, restart_by,
+    restart_member, scale, scale_with_observers, security, stop, upgrade,
 };
 pub use addresses::{addresses, allow_address, disallow_address, remove_address};
 pub use alerts::{
-    acknowledge, alert_rules, alerts_with, allow_host, ensemble_alerts, host_form, mute_form, mutes, problems, receiver_form, receivers,
-    remove_host, remove_receiver, remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,
+    acknowledge, alert_rules, alerts_with, allow_host, ensemble_alerts, host_form, mute_form,
+    mutes, problems, receiver_form, receivers, remove_host, remove_receiver, remove_threshold,
+    revoke_status_link, status, status_links, test_receiver, unmute, what_if,
 };
 pub use backups::{
-    RestoreQuery, assign_earlier_backups, backup, backup_mode, backup_schedule, backups, backups_with, backups_with_rehearsal, bring_back,
-    choose_restore, delete_earlier_backups, delete_uploaded_backup, exact_backup, past_export, past_znode, preview_restore, recover,
-    rehearsal_schedule, rehearse, restore, restore_backup, restore_form, scan_backup_store, take_snapshot, upload_backup,
+    RestoreQuery, assign_earlier_backups, backup, backup_mode, backup_schedule, backups,
+    backups_with, backups_with_rehearsal, bring_back, choose_restore, delete_earlier_backups,
+    delete_uploaded_backup, exact_backup, past_export, past_znode, preview_restore, recover,
+    rehearsal_schedule, rehearse, restore, restore_backup, restore_form, scan_backup_store,
+    take_snapshot, upload_backup,
 };
 pub use base::{base, set_base, split_base, strip_base};
 pub use clusters::{cluster_manifest, clusters, remove_cluster};
@@ -72,21 +78,28 @@ pub use ensemble_tabs::{connect, ensemble_audit, ensemble_operations, ensemble_s
 pub use form_error::FormError;
 pub use help::{help, help_file, help_page};
 pub use list::ListQuery;
-pub use opensaola::{new_operator, operator, operators_after, package, package_update, packages, packages_after, publish};
+pub use opensaola::{
+    new_operator, operator, operators_after, package, package_update, packages, packages_after,
+    publish,
+};
 pub use page_kind::{PageKind, page_kind};
 pub use places::{
-    Area, EnsembleTab, configured_versions, ensemble_page, follows_ensemble, is_in_section, settings, settings_section, setup_step,
+    Area, EnsembleTab, configured_versions, ensemble_page, follows_ensemble, is_in_section,
+    settings, settings_section, setup_step,
 };
 pub use query::{clear_field, parse_query};
-pub use requests::{SubmitForm, bulk, bulk_of, changes, control_bulk, decide_request, request, requests};
+pub use requests::{
+    SubmitForm, bulk, bulk_of, changes, control_bulk, decide_request, request, requests,
+};
 pub use runbook::Runbook;
 pub use search_results::search_result;
 pub use self_service::policies::{delete_policy, edit_policy, new_team, policies, policy};
 pub use self_service::teams::{team, team_with, teams, teams_csv, teams_with};
 pub use timeline::{diagnosis_file, logs, logs_file, logs_in, timeline, timeline_in};
 pub use znodes::{
-    bookmark_znode, clear_znode, compare_znodes, copy_znodes, download_znodes, export_znodes, find_znodes, import_znodes,
-    undo_znode_change, znode, znode_change, znode_data, znode_usage, znodes,
+    bookmark_znode, clear_znode, compare_znodes, copy_znodes, download_znodes, export_znodes,
+    find_znodes, import_znodes, undo_znode_change, znode, znode_change, znode_data, znode_usage,
+    znodes,
 };
 
 /// The maximum length of an upstream error message in a URL.
@@ -109,7 +122,9 @@ impl Href {
         match problem {
             AppError::Busy { operation } => pairs.push(("operation", operation.to_string())),
             AppError::SignInRefused { tries_left } => pairs.push(("tries", tries_left.to_string())),
-            AppError::SignInThrottled { wait_s } | AppError::RateLimited { wait_s } => pairs.push(("wait", wait_s.to_string())),
+            AppError::SignInThrottled { wait_s } | AppError::RateLimited { wait_s } => {
+                pairs.push(("wait", wait_s.to_string()))
+            }
             AppError::Invalid { field, error } => pairs.push(("fault", to_json(&(field, error)))),
             AppError::OutsideWindow { until } => pairs.push(("fault", to_json(until))),
             AppError::WrongRequestState { state } => pairs.push(("fault", to_json(state))),
@@ -122,15 +137,23 @@ impl Href {
                     pairs.push(("fault", to_json(check)));
                 }
             }
-            AppError::EnsembleUnreachable { name } | AppError::EnsembleRefuses { name } => pairs.push(("fault", to_json(name))),
+            AppError::EnsembleUnreachable { name } | AppError::EnsembleRefuses { name } => {
+                pairs.push(("fault", to_json(name)))
+            }
             AppError::EnsembleTls { name, error } => pairs.push(("fault", to_json(&(name, error)))),
             AppError::NoZnode { path } => pairs.push(("fault", to_json(path))),
-            AppError::ZnodeDenied { path, permission } => pairs.push(("fault", to_json(&(path, permission)))),
+            AppError::ZnodeDenied { path, permission } => {
+                pairs.push(("fault", to_json(&(path, permission))))
+            }
             AppError::BackupBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
             AppError::MoveBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
             AppError::TenantBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
-            AppError::ZnodeBlocked { path, blocker } => pairs.push(("fault", to_json(&(path, blocker)))),
-            AppError::PlatformRefused { message } | AppError::KubernetesRefused { message } | AppError::OidcRefused { message } => {
+            AppError::ZnodeBlocked { path, blocker } => {
+                pairs.push(("fault", to_json(&(path, blocker))))
+            }
+            AppError::PlatformRefused { message }
+            | AppError::KubernetesRefused { message }
+            | AppError::OidcRefused { message } => {
                 pairs.push(("said", message.chars().take(MAX_MESSAGE_CHARS).collect()))
             }
             AppError::Internal { request_id } => pairs.push(("request", request_id.clone())),
@@ -260,13 +283,18 @@ pub fn api_ensembles() -> Href {
 
 /// Links to the sign-in page, which afterwards redirects to the local path `next`.
 pub fn login(next: &str) -> Href {
-    let next = if matches!(next, "" | "/") { String::new() } else { format!("?{}", query::encode_pairs(&[("next", next.to_owned())])) };
+    let next = if matches!(next, "" | "/") {
+        String::new()
+    } else {
+        format!("?{}", query::encode_pairs(&[("next", next.to_owned())]))
+    };
     Href(format!("/login{next}"))
 }
 
 /// Links to the step of the sign-in that replaces a password which someone else has set.
 pub fn choose_password(name: &str, next: &str) -> Href {
-    let params = [("step", "password".to_owned()), ("name", name.to_owned()), ("next", next.to_owned())];
+    let params =
+        [("step", "password".to_owned()), ("name", name.to_owned()), ("next", next.to_owned())];
     Href(format!("/login?{}", query::encode_pairs(&params)))
 }
 
@@ -297,7 +325,8 @@ pub fn login_link(secret: &str) -> Href {
 
 /// Links to the sign-in page after a failure. Carries the entered name, but never the password.
 pub fn login_retry(next: &str, setup_secret: &str, problem: &AppError, name: &str) -> String {
-    let params = [("name", name), ("first", setup_secret)].into_iter().filter(|(_, text)| !text.is_empty());
+    let params =
+        [("name", name), ("first", setup_secret)].into_iter().filter(|(_, text)| !text.is_empty());
     let params: Vec<_> = params.map(|(key, text)| (key, text.to_owned())).collect();
     let page = login(next).with_problem(problem, "");
     if params.is_empty() { page } else { format!("{page}&{}", query::encode_pairs(&params)) }
@@ -339,7 +368,12 @@ pub fn operation_events(id: &OperationId) -> Href {
 }
 
 fn ensemble_path(name: &EnsembleName, page: &str) -> String {
-    format!("/ensembles/{}/{}/{}{page}", encode_segment(&name.cluster), encode_segment(&name.namespace), encode_segment(&name.name))
+    format!(
+        "/ensembles/{}/{}/{}{page}",
+        encode_segment(&name.cluster),
+        encode_segment(&name.namespace),
+        encode_segment(&name.name)
+    )
 }
 
 fn action_path(name: &EnsembleName, action: ActionKind) -> String {

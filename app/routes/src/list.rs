@@ -20,7 +20,10 @@ impl ListQuery {
 
     /// Returns whether each word is in one of a row's texts, ignoring ASCII case.
     pub fn matches(&self, texts: &[&str]) -> bool {
-        self.q.to_ascii_lowercase().split_whitespace().all(|word| texts.iter().any(|text| text.to_ascii_lowercase().contains(word)))
+        self.q
+            .to_ascii_lowercase()
+            .split_whitespace()
+            .all(|word| texts.iter().any(|text| text.to_ascii_lowercase().contains(word)))
     }
 }
 
@@ -32,6 +35,9 @@ mod tests {
     fn filter_needs_every_word_and_keeps_other_parameters() {
         let list = ListQuery { q: "Kafka a&b".into(), page: "2".into() };
         assert!(list.matches(&["orders/kafka-0", "/A&B"]) && !list.matches(&["orders/kafka-0"]));
-        assert_eq!(list.append_to(&crate::from_path("/rules?scope=alpha")), "/rules?scope=alpha&q=Kafka+a%26b&page=2");
+        assert_eq!(
+            list.append_to(&crate::from_path("/rules?scope=alpha")),
+            "/rules?scope=alpha&q=Kafka+a%26b&page=2"
+        );
     }
 }

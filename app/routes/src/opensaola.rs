@@ -17,7 +17,10 @@ pub fn packages() -> Href {
 /// `action` is an action's key or `publish`, and `is_done` says whether OpenSaola has responded.
 pub fn packages_after(action: &str, package: &str, is_done: bool) -> Href {
     let key = if is_done { "done" } else { "waiting" };
-    Href(format!("/packages?{}", query::encode_pairs(&[(key, action.to_owned()), ("package", package.to_owned())])))
+    Href(format!(
+        "/packages?{}",
+        query::encode_pairs(&[(key, action.to_owned()), ("package", package.to_owned())])
+    ))
 }
 
 /// Links to the page that publishes a package.
@@ -27,7 +30,12 @@ pub fn publish(cluster: &str) -> Href {
 
 /// Links to the plan of an action on a package.
 pub fn package(cluster: &str, package: &str, action: PackageAction) -> Href {
-    Href(format!("/packages/{}/{}/{}", encode_segment(cluster), encode_segment(package), action.key()))
+    Href(format!(
+        "/packages/{}/{}/{}",
+        encode_segment(cluster),
+        encode_segment(package),
+        action.key()
+    ))
 }
 
 /// Links to the page that moves an ensemble to another package.
@@ -35,21 +43,36 @@ pub fn package_update(name: &EnsembleName) -> Href {
     Href(ensemble_path(name, "/package"))
 }
 
-/// Links to the prefilled form for a new operator. The cluster is in the path rather than the query.
+/// Links to the prefilled form for a new operator. The cluster is in the path rather than the
+/// query.
 pub fn new_operator(form: &OperatorForm) -> Href {
     let params = OperatorForm { cluster: String::new(), ..form.clone() };
     // Include empty fields, because omitted ones would get their defaults.
-    let query = if params == OperatorForm::default() { String::new() } else { query::suffix_with_empty(&params) };
+    let query = if params == OperatorForm::default() {
+        String::new()
+    } else {
+        query::suffix_with_empty(&params)
+    };
     Href(format!("/packages/{}/operator{query}", encode_segment(&form.cluster)))
 }
 
 /// Links to the plan of an action on an operator.
 pub fn operator(cluster: &str, namespace: &str, name: &str, action: OperatorAction) -> Href {
-    Href(format!("/packages/{}/operators/{}/{}/{}", encode_segment(cluster), encode_segment(namespace), encode_segment(name), action.key()))
+    Href(format!(
+        "/packages/{}/operators/{}/{}/{}",
+        encode_segment(cluster),
+        encode_segment(namespace),
+        encode_segment(name),
+        action.key()
+    ))
 }
 
-/// Links to the packages page, with a notice about the last action on an operator. `is_done` says whether OpenSaola has responded.
+/// Links to the packages page, with a notice about the last action on an operator. `is_done` says
+/// whether OpenSaola has responded.
 pub fn operators_after(action: OperatorAction, operator: &str, is_done: bool) -> Href {
     let key = if is_done { "done" } else { "waiting" };
-    Href(format!("/packages?{}", query::encode_pairs(&[(key, action.key().to_owned()), ("operator", operator.to_owned())])))
+    Href(format!(
+        "/packages?{}",
+        query::encode_pairs(&[(key, action.key().to_owned()), ("operator", operator.to_owned())])
+    ))
 }

@@ -18,7 +18,8 @@ pub enum PageKind {
 /// Returns the kind of page at a path, given without the base path.
 pub fn page_kind(path: &str) -> PageKind {
     match path.trim_matches('/').split('/').collect::<Vec<_>>()[..] {
-        ["" | "changes" | "operations" | "audit" | "access"] | ["ensembles", _, _, _, "changes" | "operations" | "audit"] => PageKind::List,
+        ["" | "changes" | "operations" | "audit" | "access"]
+        | ["ensembles", _, _, _, "changes" | "operations" | "audit"] => PageKind::List,
         ["ensembles", _, _, _] => PageKind::Ensemble,
         ["ensembles", _, _, _, "znodes"] => PageKind::Znodes,
         [
@@ -26,8 +27,8 @@ pub fn page_kind(path: &str) -> PageKind {
             _,
             _,
             _,
-            "manifest" | "settings" | "tenant" | "sharing" | "clients" | "backups" | "move" | "timeline" | "logs" | "alerts"
-            | "status-links",
+            "manifest" | "settings" | "tenant" | "sharing" | "clients" | "backups" | "move"
+            | "timeline" | "logs" | "alerts" | "status-links",
         ]
         | ["ensembles", _, _, _, "znodes", "find" | "compare" | "usage"] => PageKind::Other,
         ["ensembles", ..] => PageKind::Plan,

@@ -1,4 +1,5 @@
-//! The place that a path belongs to: its entry in the sidebar, its section of the settings, and its tab of an ensemble.
+//! The place that a path belongs to: its entry in the sidebar, its section of the settings, and its
+//! tab of an ensemble.
 //!
 //! Paths are given without the base path.
 
@@ -23,9 +24,12 @@ pub enum Area {
 impl Area {
     pub fn of(path: &str) -> Option<Self> {
         Some(match segments(path, 0) {
-            ["alerts", "receivers"] | ["settings" | "clusters" | "addresses" | "teams" | "policies" | "access" | "packages", _] => {
-                Self::Settings
-            }
+            ["alerts", "receivers"]
+            | [
+                "settings" | "clusters" | "addresses" | "teams" | "policies" | "access"
+                | "packages",
+                _,
+            ] => Self::Settings,
             ["" | "ensembles" | "create" | "objects" | "views" | "what-if", _] => Self::Fleet,
             ["problems" | "findings" | "alerts", _] => Self::Problems,
             ["changes" | "requests" | "operations" | "bulk", _] => Self::Changes,
@@ -62,8 +66,8 @@ impl EnsembleTab {
             ["backups" | "restore" | "move", _] => Self::Backups,
             ["changes" | "operations" | "audit", _] => Self::Changes,
             [
-                "settings" | "tenant" | "sharing" | "configure" | "pod-template" | "expand-volumes" | "security" | "manifest"
-                | "status-links",
+                "settings" | "tenant" | "sharing" | "configure" | "pod-template" | "expand-volumes"
+                | "security" | "manifest" | "status-links",
                 _,
             ] => Self::Settings,
             _ => return None,
@@ -71,11 +75,22 @@ impl EnsembleTab {
     }
 }
 
-/// Returns whether an ensemble's page follows its event stream. The others show what was read when they opened.
+/// Returns whether an ensemble's page follows its event stream. The others show what was read when
+/// they opened.
 pub fn follows_ensemble(path: &str) -> bool {
     !matches!(
         ensemble_page(path),
-        "clients" | "logs" | "timeline" | "alerts" | "backups" | "move" | "changes" | "audit" | "settings" | "tenant" | "sharing"
+        "clients"
+            | "logs"
+            | "timeline"
+            | "alerts"
+            | "backups"
+            | "move"
+            | "changes"
+            | "audit"
+            | "settings"
+            | "tenant"
+            | "sharing"
     )
 }
 

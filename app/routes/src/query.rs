@@ -7,7 +7,10 @@ use serde::{Serialize, de::DeserializeOwned};
 /// Returns `?a=b` without the empty fields, or an empty string if all are empty.
 pub fn suffix<T: Serialize>(query: &T) -> String {
     let encoded = serde_urlencoded::to_string(query).unwrap_or_default();
-    let non_empty: Vec<&str> = encoded.split('&').filter(|pair| pair.split_once('=').is_some_and(|(_, value)| !value.is_empty())).collect();
+    let non_empty: Vec<&str> = encoded
+        .split('&')
+        .filter(|pair| pair.split_once('=').is_some_and(|(_, value)| !value.is_empty()))
+        .collect();
     if non_empty.is_empty() { String::new() } else { format!("?{}", non_empty.join("&")) }
 }
 

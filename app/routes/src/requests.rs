@@ -13,7 +13,10 @@ use super::{Href, encode_segment, ensemble_path, query};
 
 /// Links to the changes of one ensemble, or of all.
 pub fn changes(ensemble: Option<&EnsembleName>, query: &ChangesQuery) -> Href {
-    Href(ensemble.map_or_else(|| "/changes".into(), |name| ensemble_path(name, "/changes")) + &query::suffix(query))
+    Href(
+        ensemble.map_or_else(|| "/changes".into(), |name| ensemble_path(name, "/changes"))
+            + &query::suffix(query),
+    )
 }
 
 pub fn requests(query: &RequestQuery) -> Href {
@@ -45,7 +48,8 @@ pub fn control_bulk(id: &RequestId, control: ControlRequest) -> Href {
     Href(format!("{}/{}", request(id).0, control.key()))
 }
 
-/// The fields of a confirmation form that say when the change starts. Left empty, it starts as soon as the policies allow.
+/// The fields of a confirmation form that say when the change starts. Left empty, it starts as soon
+/// as the policies allow.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct SubmitForm {

@@ -69,7 +69,9 @@ impl Runbook {
             Self::Risks => "runbooks/risks.md",
             Self::Tenant => "teams/tenants.md#findings",
             Self::Operator => "runbooks/operator-problem.md",
-            Self::EphemeralPaths => "runbooks/client-limits.md#a-session-has-too-many-ephemeral-paths",
+            Self::EphemeralPaths => {
+                "runbooks/client-limits.md#a-session-has-too-many-ephemeral-paths"
+            }
             Self::ChildList => "runbooks/client-limits.md#a-list-of-children-is-too-long",
             Self::Counter => "runbooks/client-limits.md#a-counter-ends",
             Self::Quota => "runbooks/client-limits.md#a-quota-is-used-up",
@@ -87,7 +89,11 @@ impl Runbook {
     /// Returns the runbook of the alert's rule, or that of its finding if the rule's would mislead.
     pub fn for_alert(alert: &Alert) -> Self {
         match &alert.evidence {
-            Evidence::Finding(finding) if alert.rule == Rule::Degraded || finding.is_data_difference() => Self::for_finding(finding),
+            Evidence::Finding(finding)
+                if alert.rule == Rule::Degraded || finding.is_data_difference() =>
+            {
+                Self::for_finding(finding)
+            }
             _ => Self::for_rule(alert.rule),
         }
     }
@@ -98,7 +104,9 @@ impl Runbook {
             Rule::AtRisk | Rule::MemberDown => Self::MemberDown,
             Rule::Degraded => Self::Index,
             Rule::Unreachable | Rule::Network | Rule::ClusterSilent => Self::Unreachable,
-            Rule::Latency | Rule::Outstanding | Rule::PendingSyncs | Rule::Cpu => Self::SlowEnsemble,
+            Rule::Latency | Rule::Outstanding | Rule::PendingSyncs | Rule::Cpu => {
+                Self::SlowEnsemble
+            }
             Rule::Connections | Rule::FileDescriptors => Self::Connections,
             Rule::Volume | Rule::VolumeFills => Self::FullDisk,
             Rule::Heap | Rule::Memory => Self::OutOfMemory,
@@ -144,7 +152,9 @@ impl Runbook {
             | Finding::LeaderUnreachable
             | Finding::KubernetesUnreachable { .. } => Self::Unreachable,
             Finding::MemberLags { .. } => Self::SlowEnsemble,
-            Finding::HeapPressure { .. } | Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => Self::OutOfMemory,
+            Finding::HeapPressure { .. }
+            | Finding::HeapAboveLimit { .. }
+            | Finding::OomKilled { .. } => Self::OutOfMemory,
             Finding::VolumeFills { .. } => Self::FullDisk,
             Finding::ConnectionsNearLimit { .. } => Self::Connections,
             Finding::CertificateExpiry { .. } => Self::Certificate,
@@ -194,9 +204,13 @@ impl Runbook {
             _ => match fault.cure() {
                 Cure::LargerVolume => Self::FullDisk,
                 Cure::Resources => Self::OutOfMemory,
-                Cure::NewData | Cure::Setting | Cure::Definition | Cure::Network | Cure::Pods | Cure::Owners | Cure::Logs => {
-                    Self::MemberDown
-                }
+                Cure::NewData
+                | Cure::Setting
+                | Cure::Definition
+                | Cure::Network
+                | Cure::Pods
+                | Cure::Owners
+                | Cure::Logs => Self::MemberDown,
             },
         }
     }

@@ -16,16 +16,24 @@ use crate::Href;
 pub fn search_result(hit: &SearchHit) -> Href {
     match hit {
         SearchHit::Action { ensemble, action } => crate::action(ensemble, *action),
-        SearchHit::Ensemble { name, .. } | SearchHit::Member { ensemble: name, .. } => crate::ensemble(name),
-        SearchHit::Node { cluster, node, .. } => {
-            crate::fleet(&FleetQuery { q: node.clone(), cluster: cluster.clone(), ..FleetQuery::default() })
+        SearchHit::Ensemble { name, .. } | SearchHit::Member { ensemble: name, .. } => {
+            crate::ensemble(name)
         }
+        SearchHit::Node { cluster, node, .. } => crate::fleet(&FleetQuery {
+            q: node.clone(),
+            cluster: cluster.clone(),
+            ..FleetQuery::default()
+        }),
         SearchHit::Operation { row } => crate::operation(&row.id),
-        SearchHit::User { name } => crate::users(&UsersQuery { q: name.clone(), ..UsersQuery::default() }),
+        SearchHit::User { name } => {
+            crate::users(&UsersQuery { q: name.clone(), ..UsersQuery::default() })
+        }
         SearchHit::Page { page, cluster } => global_page(*page, cluster),
         SearchHit::Subpage { ensemble, page } => subpage(ensemble, *page),
         SearchHit::Znode { ensemble, path, action: None } => crate::znode(ensemble, path.as_str()),
-        SearchHit::Znode { ensemble, path, action: Some(action) } => crate::znode_change(ensemble, *action, path.as_str()),
+        SearchHit::Znode { ensemble, path, action: Some(action) } => {
+            crate::znode_change(ensemble, *action, path.as_str())
+        }
     }
 }
 
@@ -49,7 +57,9 @@ fn global_page(page: GlobalPage, cluster: &str) -> Href {
         GlobalPage::NewPolicy => crate::edit_policy(""),
         GlobalPage::Packages => crate::packages(),
         GlobalPage::Publish => crate::publish(cluster),
-        GlobalPage::NewOperator => crate::new_operator(&OperatorForm { cluster: cluster.into(), ..Default::default() }),
+        GlobalPage::NewOperator => {
+            crate::new_operator(&OperatorForm { cluster: cluster.into(), ..Default::default() })
+        }
         GlobalPage::Addresses => crate::addresses(&Default::default()),
         GlobalPage::Clusters => crate::clusters(&Default::default()),
         GlobalPage::Objects => crate::objects(),

@@ -16,7 +16,10 @@ pub fn settings(tenant: &EnsembleName, form: &TenantChangeForm) -> Href {
 
 /// Leads to the plan that closes a tenant's open znodes.
 pub fn close(tenant: &EnsembleName) -> Href {
-    settings(tenant, &TenantChangeForm { action: Some(TenantAction::Close), ..TenantChangeForm::default() })
+    settings(
+        tenant,
+        &TenantChangeForm { action: Some(TenantAction::Close), ..TenantChangeForm::default() },
+    )
 }
 
 /// `form` is the input of a rejected save.
@@ -26,5 +29,11 @@ pub fn sharing(host: &EnsembleName, form: &SharingForm) -> Href {
 
 /// Leads to the plan that keeps the tenants of a shared ensemble apart.
 pub fn isolate(host: &EnsembleName) -> Href {
-    super::security(host, &SecurityForm { require_sasl: SecurityForm::flag(Some(true)), ..SecurityForm::for_review() })
+    super::security(
+        host,
+        &SecurityForm {
+            require_sasl: SecurityForm::flag(Some(true)),
+            ..SecurityForm::for_review()
+        },
+    )
 }

@@ -24,12 +24,20 @@ pub fn znode(name: &EnsembleName, path: &str) -> Href {
 /// Links to the form that changes a znode. The form posts to the same URL.
 pub fn znode_change(name: &EnsembleName, action: ZnodeAction, path: &str) -> Href {
     let form = ZnodeForm { path: path.to_owned(), ..ZnodeForm::default() };
-    Href(format!("{}{}", ensemble_path(name, &format!("/znodes/{}", action.key())), query::suffix(&form)))
+    Href(format!(
+        "{}{}",
+        ensemble_path(name, &format!("/znodes/{}", action.key())),
+        query::suffix(&form)
+    ))
 }
 
 /// Links to the preview of deleting the children that the form's filter selects.
 pub fn clear_znode(name: &EnsembleName, form: &ZnodeForm) -> Href {
-    Href(format!("{}{}", ensemble_path(name, "/znodes/clear"), query::suffix(&form.to_clear_query())))
+    Href(format!(
+        "{}{}",
+        ensemble_path(name, "/znodes/clear"),
+        query::suffix(&form.to_clear_query())
+    ))
 }
 
 /// Links to the search of a subtree.
@@ -72,7 +80,8 @@ pub fn znode_data(name: &EnsembleName, path: &str) -> Href {
     znode_file(name, "/znode/data", path)
 }
 
-/// Links to the export of a subtree. It leads to the download, or back to the znode with what stops the export.
+/// Links to the export of a subtree. It leads to the download, or back to the znode with what stops
+/// the export.
 pub fn export_znodes(name: &EnsembleName, path: &str) -> Href {
     let query = ZnodeQuery { path: path.to_owned(), ..ZnodeQuery::default() };
     Href(format!("{}{}", ensemble_path(name, "/znodes/export"), query::suffix(&query)))

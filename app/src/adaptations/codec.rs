@@ -1,4 +1,5 @@
-//! The encoding of server functions' responses. Leptos' own would add a second deserialiser per type to the bundle.
+//! The encoding of server functions' responses. Leptos' own would add a second deserialiser per
+//! type to the bundle.
 
 use leptos::server_fn::{
     Bytes, ContentType, Decodes, Encodes, Format, FormatType,

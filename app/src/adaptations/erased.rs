@@ -1,7 +1,7 @@
 //! Type erasure for views, with less code in the browser.
 //!
-//! Leptos generates synchronous and asynchronous hydration code for each erased view, and the browser would download both. Only the router
-//! ever waits, and it does so before rendering.
+//! Leptos generates synchronous and asynchronous hydration code for each erased view, and the
+//! browser would download both. Only the router ever waits, and it does so before rendering.
 
 use leptos::prelude::*;
 
@@ -28,7 +28,8 @@ mod browser {
         },
     };
 
-    /// A wrapper that forwards everything except `hydrate_async`, whose default implementation calls `hydrate`.
+    /// A wrapper that forwards everything except `hydrate_async`, whose default implementation
+    /// calls `hydrate`.
     pub struct SyncHydrate<V>(pub V);
 
     impl<V: Render> Render for SyncHydrate<V> {
@@ -77,7 +78,11 @@ mod browser {
             self.0.to_html_with_buf(html, position, escape, mark_branches, extra_attrs);
         }
 
-        fn hydrate<const FROM_SERVER: bool>(self, cursor: &Cursor, position: &PositionState) -> V::State {
+        fn hydrate<const FROM_SERVER: bool>(
+            self,
+            cursor: &Cursor,
+            position: &PositionState,
+        ) -> V::State {
             self.0.hydrate::<FROM_SERVER>(cursor, position)
         }
 

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{codec::JsonText, json};
 
-/// An [`AppError`] as unparsed JSON. The parser is large, so the fleet and the overview download it only when an error occurs.
+/// An [`AppError`] as unparsed JSON. The parser is large, so the fleet and the overview download it
+/// only when an error occurs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{0}")]
 pub struct RawError(String);
@@ -33,14 +34,17 @@ impl From<AppError> for RawError {
 #[error("{0}")]
 pub struct CallError<E>(pub E);
 
-/// Maps Leptos' errors, whose messages are never shown. A request that gets no response becomes `Unreachable`.
+/// Maps Leptos' errors, whose messages are never shown. A request that gets no response becomes
+/// `Unreachable`.
 impl FromServerFnError for CallError<AppError> {
     type Encoder = JsonText;
 
     fn from_server_fn_error(error: ServerFnErrorErr) -> Self {
         let kind = match error {
             ServerFnErrorErr::Request(_) | ServerFnErrorErr::Response(_) => AppError::Unreachable,
-            ServerFnErrorErr::Args(_) | ServerFnErrorErr::MissingArg(_) | ServerFnErrorErr::Deserialization(_) => AppError::BadRequest,
+            ServerFnErrorErr::Args(_)
+            | ServerFnErrorErr::MissingArg(_)
+            | ServerFnErrorErr::Deserialization(_) => AppError::BadRequest,
             _ => AppError::Internal { request_id: String::new() },
         };
         // Leptos would respond with 500 to a request that it can't parse.
@@ -55,10 +59,13 @@ impl FromServerFnError for CallError<AppError> {
 }
 
 fn parse_error(text: &str) -> Option<AppError> {
-    json::from_str(text).or_else(|_| json::from_str::<Problem>(text).map(|problem| problem.kind)).ok()
+    json::from_str(text)
+        .or_else(|_| json::from_str::<Problem>(text).map(|problem| problem.kind))
+        .ok()
 }
 
-/// The REST problem with which a middleware refuses a call, for example after the session has ended.
+/// The REST problem with which a middleware refuses a call, for example after the session has
+/// ended.
 #[derive(Deserialize)]
 struct Problem {
     kind: AppError,
@@ -69,8 +76,12 @@ impl FromServerFnError for CallError<RawError> {
 
     fn from_server_fn_error(error: ServerFnErrorErr) -> Self {
         match error {
-            ServerFnErrorErr::Request(_) | ServerFnErrorErr::Response(_) => Self(RawError(r#""unreachable""#.into())),
-            error if cfg!(feature = "ssr") => Self(CallError::<AppError>::from_server_fn_error(error).0.into()),
+            ServerFnErrorErr::Request(_) | ServerFnErrorErr::Response(_) => {
+                Self(RawError(r#""unreachable""#.into()))
+            }
+            error if cfg!(feature = "ssr") => {
+                Self(CallError::<AppError>::from_server_fn_error(error).0.into())
+            }
             _ => Self(RawError(String::new())),
         }
     }
@@ -100,7 +111,11 @@ mod tests {
     #[test]
     fn raw_error_keeps_the_kind_from_server_function_or_middleware() {
         for body in [r#""\"signed_out\"""#, r#"{"detail":"","kind":"signed_out","status":401}"#] {
-            assert_eq!(CallError::<RawError>::de(body.into()).0.parse(), AppError::SignedOut, "{body}");
+            assert_eq!(
+                CallError::<RawError>::de(body.into()).0.parse(),
+                AppError::SignedOut,
+                "{body}"
+            );
         }
     }
 
@@ -109,7 +124,11 @@ mod tests {
         let error = AppError::Internal { request_id: "7 \"a\"".into() };
         assert_eq!(RawError::from(error.clone()).parse(), error);
         assert_eq!(
-            CallError::<RawError>::from_server_fn_error(ServerFnErrorErr::Request("no answer".into())).0.parse(),
+            CallError::<RawError>::from_server_fn_error(ServerFnErrorErr::Request(
+                "no answer".into()
+            ))
+            .0
+            .parse(),
             AppError::Unreachable
         );
     }

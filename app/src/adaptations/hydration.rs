@@ -1,5 +1,6 @@
-//! Handles clicks during hydration. The router is already listening while the page's code downloads, and would navigate away from the page
-//! being hydrated. Until hydration ends, clicks behave as they do without scripts.
+//! Handles clicks during hydration. The router is already listening while the page's code
+//! downloads, and would navigate away from the page being hydrated. Until hydration ends, clicks
+//! behave as they do without scripts.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -17,7 +18,11 @@ impl HydrationGuard {
     pub fn begin() -> Self {
         let listener = Closure::new(|click: Event| click.stop_immediate_propagation());
         // A failure is tolerable, because hydration is brief.
-        let _ = window().add_event_listener_with_callback_and_bool("click", listener.as_ref().unchecked_ref(), true);
+        let _ = window().add_event_listener_with_callback_and_bool(
+            "click",
+            listener.as_ref().unchecked_ref(),
+            true,
+        );
         IS_ACTIVE.store(true, Ordering::Relaxed);
         Self(listener)
     }
@@ -30,6 +35,10 @@ impl HydrationGuard {
     /// Stops intercepting clicks.
     pub fn end(self) {
         IS_ACTIVE.store(false, Ordering::Relaxed);
-        let _ = window().remove_event_listener_with_callback_and_bool("click", self.0.as_ref().unchecked_ref(), true);
+        let _ = window().remove_event_listener_with_callback_and_bool(
+            "click",
+            self.0.as_ref().unchecked_ref(),
+            true,
+        );
     }
 }

@@ -1,17 +1,22 @@
 //! A JSON deserialiser optimised for code size.
 //!
-//! `serde_json` is built for speed and precise errors, and repeats its parser in every struct's deserialiser, which would make up a fifth
-//! of the bundle. Here it parses once into a `Value`, and each struct only walks that tree.
+//! `serde_json` is built for speed and precise errors, and repeats its parser in every struct's
+//! deserialiser, which would make up a fifth of the bundle. Here it parses once into a `Value`, and
+//! each struct only walks that tree.
 
 #[cfg(test)]
 mod tests;
 
 use std::{fmt, slice};
 
-use serde::de::{self, DeserializeOwned, DeserializeSeed, Deserializer, EnumAccess, MapAccess, SeqAccess, VariantAccess, Visitor};
+use serde::de::{
+    self, DeserializeOwned, DeserializeSeed, Deserializer, EnumAccess, MapAccess, SeqAccess,
+    VariantAccess, Visitor,
+};
 use serde_json::{Value, map};
 
-/// JSON that the page doesn't expect. It has no position, because only a different server release produces such JSON.
+/// JSON that the page doesn't expect. It has no position, because only a different server release
+/// produces such JSON.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error("unexpected JSON")]
 pub struct JsonError;
@@ -76,7 +81,9 @@ impl<'a> Json<'a> {
 
     /// Reads a variant: either a bare name, or an object with the name as its only key.
     fn variant(self) -> Option<Variant<'a>> {
-        let Some(mut entries) = self.entries() else { return Some(Variant(self, Self::from_value(&Value::Null))) };
+        let Some(mut entries) = self.entries() else {
+            return Some(Variant(self, Self::from_value(&Value::Null)));
+        };
         Some(Variant(entries.next_key()?, Self::from_value(entries.1)))
     }
 }
@@ -121,7 +128,11 @@ impl<'de> Deserializer<'de> for Json<'_> {
         self.0.as_null().ok_or(JsonError).and_then(|()| visitor.visit_unit())
     }
 
-    fn deserialize_unit_struct<V: Visitor<'de>>(self, _: &'static str, visitor: V) -> Result<V::Value> {
+    fn deserialize_unit_struct<V: Visitor<'de>>(
+        self,
+        _: &'static str,
+        visitor: V,
+    ) -> Result<V::Value> {
         self.deserialize_unit(visitor)
     }
 
@@ -187,7 +198,11 @@ impl<'de> VariantAccess<'de> for Json<'_> {
         self.deserialize_seq(visitor)
     }
 
-    fn struct_variant<V: Visitor<'de>>(self, _: &'static [&'static str], visitor: V) -> Result<V::Value> {
+    fn struct_variant<V: Visitor<'de>>(
+        self,
+        _: &'static [&'static str],
+        visitor: V,
+    ) -> Result<V::Value> {
         self.deserialize_map(visitor)
     }
 }

@@ -2,8 +2,8 @@
 
 /// Makes a function async and moves its code into the file `split_PART.wasm`.
 ///
-/// That takes a splitting step after the build, which `cargo leptos watch` doesn't run. Without the feature `split` the code stays in
-/// the main file.
+/// That takes a splitting step after the build, which `cargo leptos watch` doesn't run. Without the
+/// feature `split` the code stays in the main file.
 macro_rules! on_demand {
     ($part:ident, $visibility:vis fn $($function:tt)*) => {
         #[cfg(feature = "split")]

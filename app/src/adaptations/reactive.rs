@@ -1,13 +1,16 @@
-//! Wrappers that are reactive in the browser, but evaluated once on the server. Signals don't change there, and Leptos would call a closure
-//! three times: twice to find the resources that it waits for, and once to render.
+//! Wrappers that are reactive in the browser, but evaluated once on the server. Signals don't
+//! change there, and Leptos would call a closure three times: twice to find the resources that it
+//! waits for, and once to render.
 
 use futures::future::BoxFuture;
 use leptos::prelude::*;
 
-/// Wraps a view that renders again when its signals change. All such views have one type, so the bundle contains the reactive code only
-/// once.
+/// Wraps a view that renders again when its signals change. All such views have one type, so the
+/// bundle contains the reactive code only once.
 #[cfg(not(feature = "ssr"))]
-pub fn reactive<F: Fn() -> V + Send + 'static, V: IntoView + 'static>(view: F) -> Box<dyn Fn() -> AnyView + Send> {
+pub fn reactive<F: Fn() -> V + Send + 'static, V: IntoView + 'static>(
+    view: F,
+) -> Box<dyn Fn() -> AnyView + Send> {
     Box::new(move || super::erased(view()))
 }
 
@@ -18,7 +21,9 @@ pub fn reactive<F: Fn() -> V, V>(view: F) -> V {
 }
 
 /// Wraps a view that waits for a resource. The previous content stays visible while it loads.
-pub fn suspended<F: Future<Output = AnyView> + Send + 'static>(view: impl Fn() -> F + Send + 'static) -> AnyView {
+pub fn suspended<F: Future<Output = AnyView> + Send + 'static>(
+    view: impl Fn() -> F + Send + 'static,
+) -> AnyView {
     transition(Box::new(move || Box::pin(view())))
 }
 
@@ -27,7 +32,8 @@ fn transition(view: Box<dyn Fn() -> BoxFuture<'static, AnyView> + Send>) -> AnyV
     view! { <Transition>{reactive(move || Suspend::new(view()))}</Transition> }.into_any()
 }
 
-/// Memoises a value: it is computed again when its signals change, and notifies subscribers only if the result differs.
+/// Memoises a value: it is computed again when its signals change, and notifies subscribers only if
+/// the result differs.
 #[cfg(not(feature = "ssr"))]
 pub fn memo<F, T>(value: F) -> impl Fn() -> T + Copy + Send + Sync + 'static
 where

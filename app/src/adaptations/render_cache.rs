@@ -1,6 +1,7 @@
 //! A server-side cache of the fleet's rendered rows, shared by all users who see the same data.
 //!
-//! A table of 100 rows has thousands of elements, and each is built as a value before it is written. That is most of the cost of a page.
+//! A table of 100 rows has thousands of elements, and each is built as a value before it is
+//! written. That is most of the cost of a page.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -19,12 +20,15 @@ impl<K: Ord, S: Eq> RenderCache<K, S> {
         Self { entries: Mutex::new(BTreeMap::new()), capacity }
     }
 
-    /// Returns the cached HTML if its data is unchanged, and renders it otherwise. Concurrent callers may both render, so neither has
-    /// to wait.
+    /// Returns the cached HTML if its data is unchanged, and renders it otherwise. Concurrent
+    /// callers may both render, so neither has to wait.
     fn get_or_render(&self, key: K, data: S, render: impl FnOnce(&S) -> String) -> Arc<str> {
-        if let Some(html) =
-            self.with_entries(|entries| entries.get(&key).filter(|(cached_data, _)| *cached_data == data).map(|(_, html)| html.clone()))
-        {
+        if let Some(html) = self.with_entries(|entries| {
+            entries
+                .get(&key)
+                .filter(|(cached_data, _)| *cached_data == data)
+                .map(|(_, html)| html.clone())
+        }) {
             return html;
         }
         let html: Arc<str> = render(&data).into();
@@ -44,8 +48,8 @@ impl<K: Ord, S: Eq> RenderCache<K, S> {
 
 /// Renders the view to HTML, or takes it from the cache.
 ///
-/// The view must await nothing, and be a single element if it is hydrated. Equal `key` and `data` must produce equal HTML, so
-/// together they have to cover every input, including the language.
+/// The view must await nothing, and be a single element if it is hydrated. Equal `key` and `data`
+/// must produce equal HTML, so together they have to cover every input, including the language.
 pub fn render_cached<K: Ord, S: Eq, V: RenderHtml>(
     cache: &'static RenderCache<K, S>,
     key: K,
@@ -62,7 +66,9 @@ mod tests {
     #[test]
     fn cache_renders_again_only_when_data_changes() {
         let cache = RenderCache::with_capacity(8);
-        let get = |data: u8, html: &str| cache.get_or_render("orders", data, |_| html.to_owned()).to_string();
+        let get = |data: u8, html: &str| {
+            cache.get_or_render("orders", data, |_| html.to_owned()).to_string()
+        };
         assert_eq!(get(1, "first"), "first");
         assert_eq!(get(1, "again"), "first");
         assert_eq!(get(2, "changed"), "changed");

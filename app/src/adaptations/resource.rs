@@ -1,7 +1,8 @@
 //! The resource that holds a page's data.
 //!
-//! Leptos compiles a resource's memo, task and storage again for each type of source, value and future. Here all three are erased, so all
-//! pages share one copy, and [`PageResource`] restores the value's type.
+//! Leptos compiles a resource's memo, task and storage again for each type of source, value and
+//! future. Here all three are erased, so all pages share one copy, and [`PageResource`] restores
+//! the value's type.
 
 use std::{
     any::Any,
@@ -26,8 +27,8 @@ pub struct PageResource<T, E = AppError> {
     read: fn(&Payload) -> Result<T, E>,
 }
 
-/// Creates a resource that fetches again whenever `source` changes. Server rendering waits for the first result, so the page works without
-/// scripts.
+/// Creates a resource that fetches again whenever `source` changes. Server rendering waits for the
+/// first result, so the page works without scripts.
 pub fn page_resource<S, T, E, F>(
     source: impl Fn() -> S + Send + Sync + 'static,
     fetch: impl Fn(S) -> F + Clone + Send + Sync + 'static,
@@ -39,15 +40,24 @@ where
     F: Future<Output = Result<T, E>> + Send + 'static,
 {
     PageResource {
-        resource: erased_resource(Box::new(move || Arc::new(Call { source: source(), fetch: fetch.clone() }))),
+        resource: erased_resource(Box::new(move || {
+            Arc::new(Call { source: source(), fetch: fetch.clone() })
+        })),
         // Only a document from another release of the server can have data of another shape.
         read: |payload| {
-            payload.read().unwrap_or_else(|| Err(CallError::<E>::from_server_fn_error(ServerFnErrorErr::Deserialization(String::new())).0))
+            payload.read().unwrap_or_else(|| {
+                Err(CallError::<E>::from_server_fn_error(ServerFnErrorErr::Deserialization(
+                    String::new(),
+                ))
+                .0)
+            })
         },
     }
 }
 
-fn erased_resource(request: Box<dyn Fn() -> Arc<dyn Request> + Send + Sync>) -> Resource<Payload, JsonText> {
+fn erased_resource(
+    request: Box<dyn Fn() -> Arc<dyn Request> + Send + Sync>,
+) -> Resource<Payload, JsonText> {
     let previous = Mutex::new(None::<Arc<dyn Request>>);
     let fetch = move |request: Arc<dyn Request>| {
         // The same request again is a poll, which the user isn't waiting for.
@@ -68,7 +78,8 @@ impl<T, E> PageResource<T, E> {
         self.resource.refetch();
     }
 
-    /// Returns the last result and tracks it, or `None` before the first. The server doesn't wait, so the fetch must not either.
+    /// Returns the last result and tracks it, or `None` before the first. The server doesn't wait,
+    /// so the fetch must not either.
     pub fn latest(&self) -> Option<Result<T, E>> {
         // Read through the resource itself, this would warn about the missing suspense boundary.
         (*self.resource).try_get().flatten().map(|payload| (self.read)(&payload))
@@ -134,7 +145,11 @@ trait Data: Any + Send + Sync {
 impl<T: Serialize + Send + Sync + 'static> Data for T {
     fn to_json(&self) -> serde_json::Result<String> {
         // The constant condition keeps the serialisers out of the bundle.
-        if cfg!(feature = "ssr") { serde_json::to_string(self) } else { Err(serde::ser::Error::custom("only the server embeds data")) }
+        if cfg!(feature = "ssr") {
+            serde_json::to_string(self)
+        } else {
+            Err(serde::ser::Error::custom("only the server embeds data"))
+        }
     }
 }
 
@@ -179,7 +194,8 @@ impl Decoder<Payload> for JsonText {
 
 /// Exchanges double and single quotes. A second call restores the text.
 ///
-/// Leptos embeds the JSON in a string literal. Escaping each of its double quotes took a sixth of the fleet page's time.
+/// Leptos embeds the JSON in a string literal. Escaping each of its double quotes took a sixth of
+/// the fleet page's time.
 fn swap_quotes(text: String) -> String {
     let length = text.len();
     let mut bytes = text.into_bytes();
@@ -231,7 +247,10 @@ mod tests {
     fn swap_changes_only_quotes_at_any_offset() {
         for other in ('\0'..='\u{7ff}').filter(|other| !['"', '\''].contains(other)) {
             for padding in (0..8).map(|length| " ".repeat(length)) {
-                assert_eq!(swap_quotes(format!("{padding}{other}\"{other}'")), format!("{padding}{other}'{other}\""));
+                assert_eq!(
+                    swap_quotes(format!("{padding}{other}\"{other}'")),
+                    format!("{padding}{other}'{other}\"")
+                );
             }
         }
     }
@@ -240,7 +259,9 @@ mod tests {
     fn embedded_text_keeps_its_quotes() {
         let text = r#"it's "引号" \' \" </script>"#;
         let encoded = JsonText::encode(&Payload::Fetched(Arc::new(text))).unwrap();
-        let Ok(Payload::Embedded(embedded)) = JsonText::decode(&encoded) else { panic!("not embedded") };
+        let Ok(Payload::Embedded(embedded)) = JsonText::decode(&encoded) else {
+            panic!("not embedded")
+        };
         assert_eq!(json::from_str::<String>(&embedded).unwrap(), text);
     }
 }

@@ -1,6 +1,8 @@
 //! Path matchers for the router.
 
-use leptos_router::{ParamSegment, PartialPathMatch, PathSegment, PossibleRouteMatch, StaticSegment, WildcardSegment};
+use leptos_router::{
+    ParamSegment, PartialPathMatch, PathSegment, PossibleRouteMatch, StaticSegment, WildcardSegment,
+};
 use menagerie_routes as routes;
 
 /// The base path. URLs in the browser start with it, but those that reach the server don't.
@@ -20,7 +22,8 @@ impl PossibleRouteMatch for Base {
     fn generate_path(&self, _path: &mut Vec<PathSegment>) {}
 }
 
-/// A route pattern. Segments that start with a colon are parameters, and one that starts with a star takes the rest of the path.
+/// A route pattern. Segments that start with a colon are parameters, and one that starts with a
+/// star takes the rest of the path.
 #[derive(Clone, Copy, Debug)]
 pub struct Pattern(pub &'static str);
 

@@ -2,8 +2,8 @@
 
 /// Prepares text as the child of a `<textarea>`, so that the browser shows exactly this text.
 ///
-/// On the server, tachys 0.2 writes these children without escaping them, and the HTML parser drops a leading line break. In the browser they
-/// become a text node, to which neither applies.
+/// On the server, tachys 0.2 writes these children without escaping them, and the HTML parser drops
+/// a leading line break. In the browser they become a text node, to which neither applies.
 pub fn textarea_text(text: &str) -> String {
     if !cfg!(feature = "ssr") {
         return text.to_owned();

@@ -1,4 +1,5 @@
-//! The route table. It is data because a separate type for each route would make up a tenth of the browser's initial download.
+//! The route table. It is data because a separate type for each route would make up a tenth of the
+//! browser's initial download.
 
 use std::sync::LazyLock;
 
@@ -12,10 +13,14 @@ pub const PUBLIC: &[(&str, Page)] = &[("/login", Page::Login), ("/status", Page:
 /// The path of an ensemble. Those of the pages in its frame are relative to it.
 pub const ENSEMBLE: &str = "/ensembles/:cluster/:namespace/:name";
 
-/// Returns the pages inside the frame, including one for each action without parameters. The first match wins.
+/// Returns the pages inside the frame, including one for each action without parameters. The first
+/// match wins.
 pub fn in_frame() -> Vec<(&'static str, Page)> {
-    static ACTION_PATHS: LazyLock<Vec<String>> =
-        LazyLock::new(|| ActionKind::without_parameters().map(|action| format!("/{}", action.descriptor().segment)).collect());
+    static ACTION_PATHS: LazyLock<Vec<String>> = LazyLock::new(|| {
+        ActionKind::without_parameters()
+            .map(|action| format!("/{}", action.descriptor().segment))
+            .collect()
+    });
     let actions = ACTION_PATHS.iter().map(|path| (path.as_str(), Page::SimpleActionPlan));
     IN_FRAME.iter().copied().chain(actions).collect()
 }

@@ -16,7 +16,15 @@ pub fn adopt_offer() -> Option<AnyView> {
     Some(suspended(move || async move {
         let Ok(loaded) = frame.page.await else { return erased(()) };
         let page = frame.latest.try_get_untracked().flatten().unwrap_or(loaded);
-        let href = page.can_be_adopted().then(|| routes::action(&page.status.name, ActionKind::Adopt).to_string());
-        erased(href.map(|href| view! { <a class="btn primary" href=href>{messages().ensemble.adopt_to_change}</a> }))
+        let href = page
+            .can_be_adopted()
+            .then(|| routes::action(&page.status.name, ActionKind::Adopt).to_string());
+        erased(href.map(|href| {
+            view! {
+                <a class="btn primary" href=href>
+                    {messages().ensemble.adopt_to_change}
+                </a>
+            }
+        }))
     }))
 }

@@ -16,7 +16,12 @@ use crate::{
 };
 
 /// Renders the reason, the command to use instead if there is one, and the ways out.
-pub fn blocked_action(name: &EnsembleName, action: ActionKind, fact: &GuardFact, command: Option<Remedy>) -> AnyView {
+pub fn blocked_action(
+    name: &EnsembleName,
+    action: ActionKind,
+    fact: &GuardFact,
+    command: Option<Remedy>,
+) -> AnyView {
     let text = messages();
     let reason = (text.plan.guard)(fact);
     let note = (text.plan.guard_note)(fact).unwrap_or_default();
@@ -26,19 +31,33 @@ pub fn blocked_action(name: &EnsembleName, action: ActionKind, fact: &GuardFact,
         ((text.ensemble.blocked)(&[action], &reason), note)
     };
     let link = match fact {
-        GuardFact::NotGranted { verb } => Some((routes::explain_access(*verb, &name.to_string()), text.access.permissions.open)),
-        GuardFact::NoOtherOperation { running: Some(id) } => Some((routes::operation(id), text.plan.running)),
+        GuardFact::NotGranted { verb } => {
+            Some((routes::explain_access(*verb, &name.to_string()), text.access.permissions.open))
+        }
+        GuardFact::NoOtherOperation { running: Some(id) } => {
+            Some((routes::operation(id), text.plan.running))
+        }
         _ => None,
     };
-    let link = link.map(|(href, label)| view! { <a class="btn" href=href.to_string()>{label}</a> });
+    let link = link.map(|(href, label)| {
+        view! {
+            <a class="btn" href=href.to_string()>
+                {label}
+            </a>
+        }
+    });
     let adopt = if fact.is_permanent() { adopt_offer() } else { None };
     let command = command.map(|command| remedy_buttons(name, &[command]));
     let back = routes::ensemble(name).to_string();
     erased(view! {
         <div class="stack gap">
-            <Note shape=Shape::Warn title detail/>
+            <Note shape=Shape::Warn title detail />
             {command}
-            <div class="row">{adopt}{link}<a class="btn" data-key="Escape" href=back>{text.operation.to_ensemble}</a></div>
+            <div class="row">
+                {adopt}{link}<a class="btn" data-key="Escape" href=back>
+                    {text.operation.to_ensemble}
+                </a>
+            </div>
         </div>
     })
 }

@@ -21,7 +21,11 @@ pub fn changes_header(ensemble: Option<&EnsembleName>, current: ChangeKind) -> A
     let operations = OperationQuery::default();
     let (requests, operations) = match ensemble {
         Some(name) => {
-            let requests = RequestQuery { view: RequestView::All.key().into(), scope: name.to_string(), ..RequestQuery::default() };
+            let requests = RequestQuery {
+                view: RequestView::All.key().into(),
+                scope: name.to_string(),
+                ..RequestQuery::default()
+            };
             (requests, routes::ensemble_operations(name, &operations))
         }
         None => (RequestQuery::default(), routes::operations(&operations)),
@@ -31,14 +35,30 @@ pub fn changes_header(ensemble: Option<&EnsembleName>, current: ChangeKind) -> A
         (ChangeKind::Requests, text.requests, routes::requests(&requests)),
         (ChangeKind::Operations, text.operations, operations),
     ];
-    let links = kinds.map(
-        |(kind, label, href)| view! { <a class="btn s" href=href.to_string() aria-current=(kind == current).then_some("true")>{label}</a> },
-    );
-    let heading =
-        if ensemble.is_some() { erased(view! { <h2 class="vh">{text.changes}</h2> }) } else { erased(view! { <h1>{text.changes}</h1> }) };
-    let request_role = (current == ChangeKind::Requests)
-        .then(|| view! { <a class="btn end" href=routes::own_roles().to_string()>{messages().request.request_role}</a> });
-    erased(
-        view! { <header class="row">{heading}<nav class="join" aria-label=messages().request.kinds>{links}</nav>{request_role}</header> },
-    )
+    let links = kinds.map(|(kind, label, href)| {
+        view! {
+            <a class="btn s" href=href.to_string() aria-current=(kind == current).then_some("true")>
+                {label}
+            </a>
+        }
+    });
+    let heading = if ensemble.is_some() {
+        erased(view! { <h2 class="vh">{text.changes}</h2> })
+    } else {
+        erased(view! { <h1>{text.changes}</h1> })
+    };
+    let request_role = (current == ChangeKind::Requests).then(|| {
+        view! {
+            <a class="btn end" href=routes::own_roles().to_string()>
+                {messages().request.request_role}
+            </a>
+        }
+    });
+    erased(view! {
+        <header class="row">
+            {heading}<nav class="join" aria-label=messages().request.kinds>
+                {links}
+            </nav>{request_role}
+        </header>
+    })
 }

@@ -8,7 +8,10 @@ use super::member_class;
 
 /// Builds the CSS class and the line of each member.
 pub fn member_paths(series: &Series, metric: Metric, max: u32) -> Vec<(String, String)> {
-    series.lines_for(metric).map(|line| (format!("series {}", member_class(line.myid)), step_path(&line.values, max))).collect()
+    series
+        .lines_for(metric)
+        .map(|line| (format!("series {}", member_class(line.myid)), step_path(&line.values, max)))
+        .collect()
 }
 
 /// Builds a step line from left to right, with gaps where values are missing.
@@ -27,7 +30,10 @@ pub fn step_path(values: &[Option<u32>], max: u32) -> String {
 
 /// Builds a horizontal bar for each run of values equal to `target`.
 pub fn bar_path(values: &[Option<u32>], target: u32) -> String {
-    runs(values).filter(|run| run.2 == Some(target)).map(|(from, to, _)| format!("M{from} 50H{to}")).collect()
+    runs(values)
+        .filter(|run| run.2 == Some(target))
+        .map(|(from, to, _)| format!("M{from} 50H{to}"))
+        .collect()
 }
 
 /// Builds a rectangle of the whole height.
@@ -35,7 +41,8 @@ pub fn band_path(points: Range<usize>) -> String {
     format!("M{} 0V100H{}V0Z", points.start, points.end)
 }
 
-/// Returns a round number above `peak`. It is even, so that the middle of an axis has a whole number too.
+/// Returns a round number above `peak`. It is even, so that the middle of an axis has a whole
+/// number too.
 pub fn axis_max(peak: u32) -> u32 {
     let unit = 10_u32.pow(peak.max(1).ilog10());
     (peak / unit + 1).saturating_mul(unit).checked_next_multiple_of(2).unwrap_or(u32::MAX)

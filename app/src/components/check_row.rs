@@ -18,12 +18,28 @@ pub const fn outcome_shape(outcome: GuardOutcome) -> Shape {
 }
 
 /// Renders an item of a list with the class `guards`. `link` has a URL and its label.
-pub fn check_row(shape: Shape, [headline, detail]: [String; 2], link: Option<(String, &'static str)>) -> AnyView {
-    let link = link.map(|(href, label)| view! { {punctuation().space} <a href=href>{label}</a> });
+pub fn check_row(
+    shape: Shape,
+    [headline, detail]: [String; 2],
+    link: Option<(String, &'static str)>,
+) -> AnyView {
+    let link = link.map(|(href, label)| {
+        view! {
+            {punctuation().space}
+            <a href=href>{label}</a>
+        }
+    });
     erased(view! {
         <li>
-            <span data-s=shape.key()><Mark shape/></span>
-            <p><b>{headline}</b>{punctuation().space}<span class="soft">{detail}</span>{link}</p>
+            <span data-s=shape.key()>
+                <Mark shape />
+            </span>
+            <p>
+                <b>{headline}</b>
+                {punctuation().space}
+                <span class="soft">{detail}</span>
+                {link}
+            </p>
         </li>
     })
 }

@@ -17,12 +17,29 @@ pub fn checklist(steps: Checklist) -> Option<AnyView> {
         let [title, detail] = (text.setup_step)(step);
         let shape = if is_done { Shape::Ok } else { Shape::Wait };
         let content = if is_done {
-            erased(view! { <span class="dim">{title}<span class="vh">" "{text.step_done}</span></span> })
+            erased(
+                view! { <span class="dim">{title}<span class="vh">" "{text.step_done}</span></span> },
+            )
         } else {
-            erased(view! { <a href=routes::setup_step(step).to_string()>{title}</a><br/><span class="soft">{detail}</span> })
+            erased(view! {
+                <a href=routes::setup_step(step).to_string()>{title}</a>
+                <br />
+                <span class="soft">{detail}</span>
+            })
         };
-        view! { <li data-s=shape.key()><Mark shape/><p>{content}</p></li> }
+        view! {
+            <li data-s=shape.key()>
+                <Mark shape />
+                <p>{content}</p>
+            </li>
+        }
     };
     let rows: Vec<_> = steps.into_iter().map(row).collect();
-    (!rows.is_empty()).then(|| erased(view! { <Panel id="checklist" title=text.checklist><ol class="line">{rows}</ol></Panel> }))
+    (!rows.is_empty()).then(|| {
+        erased(view! {
+            <Panel id="checklist" title=text.checklist>
+                <ol class="line">{rows}</ol>
+            </Panel>
+        })
+    })
 }

@@ -10,9 +10,14 @@ use crate::{
 
 const MAX_LISTED: usize = 20;
 
-/// Renders a warning that lists the first few of `count` parents. Returns `None` if `count` is zero.
+/// Renders a warning that lists the first few of `count` parents. Returns `None` if `count` is
+/// zero.
 pub fn counters_behind(parents: &[ZnodePath], count: u64) -> Option<AnyView> {
-    let listed: Vec<String> = parents.iter().take(MAX_LISTED).map(|parent| escape_invisible(parent.as_str())).collect();
-    let [title, detail] = (messages().znode_change.counters_reset)(&listed.join(", "), count.saturating_sub(listed.len() as u64));
-    (count > 0).then(|| view! { <Note shape=Shape::Warn title detail/> }.into_any())
+    let listed: Vec<String> =
+        parents.iter().take(MAX_LISTED).map(|parent| escape_invisible(parent.as_str())).collect();
+    let [title, detail] = (messages().znode_change.counters_reset)(
+        &listed.join(", "),
+        count.saturating_sub(listed.len() as u64),
+    );
+    (count > 0).then(|| view! { <Note shape=Shape::Warn title detail /> }.into_any())
 }

@@ -10,11 +10,19 @@ use crate::{adaptations::erased, i18n::messages};
 pub fn create_kinds(is_tenant: bool, namespace: &str) -> AnyView {
     let text = &messages().tenants;
     let own = routes::create(&Default::default()).to_string();
-    let tenant = routes::tenants::new(&NewTenantForm { namespace: namespace.to_owned(), ..NewTenantForm::default() }).to_string();
+    let tenant = routes::tenants::new(&NewTenantForm {
+        namespace: namespace.to_owned(),
+        ..NewTenantForm::default()
+    })
+    .to_string();
     erased(view! {
         <nav class="tabs" aria-label=messages().shell.create>
-            <a href=own aria-current=(!is_tenant).then_some("true")>{text.own_ensemble}</a>
-            <a href=tenant aria-current=is_tenant.then_some("true")>{text.new_tenant}</a>
+            <a href=own aria-current=(!is_tenant).then_some("true")>
+                {text.own_ensemble}
+            </a>
+            <a href=tenant aria-current=is_tenant.then_some("true")>
+                {text.new_tenant}
+            </a>
         </nav>
     })
 }

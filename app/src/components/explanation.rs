@@ -13,12 +13,20 @@ pub fn explanation_list(explanation: &Explanation, now: Timestamp) -> Option<Any
     let text = &messages().finding;
     let clue = |clue: &Clue| {
         let quote = match clue.quote() {
-            quote if quote.is_empty() => erased(view! { <span>{(text.explanation.hidden)(clue.source)}</span> }),
+            quote if quote.is_empty() => {
+                erased(view! { <span>{(text.explanation.hidden)(clue.source)}</span> })
+            }
             quote => erased(view! { <code translate="no">{quote}</code> }),
         };
-        erased(view! { <li><span class="dim">{(text.explanation.origin)(clue, now)}</span>{quote}</li> })
+        erased(view! {
+            <li>
+                <span class="dim">{(text.explanation.origin)(clue, now)}</span>
+                {quote}
+            </li>
+        })
     };
-    let notes = text.notes(explanation, now).into_iter().map(|note| erased(view! { <li>{note}</li> }));
+    let notes =
+        text.notes(explanation, now).into_iter().map(|note| erased(view! { <li>{note}</li> }));
     let items: Vec<AnyView> = explanation.clues.iter().map(clue).chain(notes).collect();
     (!items.is_empty()).then(|| erased(view! { <ul class="clues">{items}</ul> }))
 }

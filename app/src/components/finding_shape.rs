@@ -8,9 +8,13 @@ use crate::ui::Shape;
 pub fn finding_shape(finding: &Finding) -> Shape {
     match (finding, finding.severity()) {
         (Finding::Faulty { fault, .. }, _) if fault.is_slowness() => Shape::Warn,
-        (Finding::MemberDown { .. } | Finding::ImagePullFailed { .. } | Finding::ObjectMissing { .. } | Finding::Faulty { .. }, _) => {
-            Shape::Down
-        }
+        (
+            Finding::MemberDown { .. }
+            | Finding::ImagePullFailed { .. }
+            | Finding::ObjectMissing { .. }
+            | Finding::Faulty { .. },
+            _,
+        ) => Shape::Down,
         (_, Health::Healthy) => Shape::Warn,
         (_, health) => Shape::from(health),
     }

@@ -1,4 +1,5 @@
-//! A warning about Kubernetes permissions that Menagerie lacks in a cluster, and the data that is missing as a result.
+//! A warning about Kubernetes permissions that Menagerie lacks in a cluster, and the data that is
+//! missing as a result.
 
 use leptos::prelude::*;
 use menagerie_model::Permission;
@@ -12,6 +13,13 @@ use crate::{
 #[component]
 pub fn Forbidden(cluster: String, missing: Vec<Permission>) -> impl IntoView {
     let text = &messages().shell;
-    (!missing.is_empty())
-        .then(|| view! { <Note shape=Shape::Warn title=(text.forbidden)(&cluster, &missing) detail=(text.forbidden_detail)(&missing)/> })
+    (!missing.is_empty()).then(|| {
+        view! {
+            <Note
+                shape=Shape::Warn
+                title=(text.forbidden)(&cluster, &missing)
+                detail=(text.forbidden_detail)(&missing)
+            />
+        }
+    })
 }

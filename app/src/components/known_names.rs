@@ -1,6 +1,9 @@
-//! Pickers for names that aren't part of a page's data. They fill after hydration; without scripts, the user types the name.
+//! Pickers for names that aren't part of a page's data. They fill after hydration; without scripts,
+//! the user types the name.
 
-use leptos::{html, prelude::*, task::spawn_local, wasm_bindgen::JsCast, web_sys::HtmlTextAreaElement};
+use leptos::{
+    html, prelude::*, task::spawn_local, wasm_bindgen::JsCast, web_sys::HtmlTextAreaElement,
+};
 use menagerie_view::fleet::search::NameKind;
 
 use crate::{adaptations::reactive, i18n::messages, server_fns};
@@ -20,7 +23,13 @@ pub fn use_names(kind: NameKind) -> RwSignal<Vec<String>> {
 #[component]
 pub fn KnownNames(id: &'static str, kind: NameKind) -> impl IntoView {
     let names = use_names(kind);
-    let options = reactive(move || names.get().into_iter().map(|name| view! { <option value=name></option> }).collect::<Vec<_>>());
+    let options = reactive(move || {
+        names
+            .get()
+            .into_iter()
+            .map(|name| view! { <option value=name></option> })
+            .collect::<Vec<_>>()
+    });
     view! { <datalist id=id>{options}</datalist> }
 }
 
@@ -30,17 +39,26 @@ pub fn NamePicker(target: &'static str, names: RwSignal<Vec<String>>) -> impl In
     let text = &messages().lists;
     let choice = NodeRef::<html::Select>::new();
     let insert = move |_| {
-        let field = document().get_element_by_id(target).and_then(|field| field.dyn_into::<HtmlTextAreaElement>().ok());
+        let field = document()
+            .get_element_by_id(target)
+            .and_then(|field| field.dyn_into::<HtmlTextAreaElement>().ok());
         if let (Some(field), Some(choice)) = (field, choice.get_untracked()) {
             field.set_value(&with_line(&field.value(), &choice.value()));
             choice.set_value("");
         }
     };
-    let options = reactive(move || names.get().into_iter().map(|name| view! { <option>{name}</option> }).collect::<Vec<_>>());
+    let options = reactive(move || {
+        names.get().into_iter().map(|name| view! { <option>{name}</option> }).collect::<Vec<_>>()
+    });
     view! {
         <div class="name-picker">
-            <select class="in" aria-label=text.choose aria-controls=target node_ref=choice><option value="">{text.choose}</option>{options}</select>
-            <button type="button" class="btn" on:click=insert>{text.insert}</button>
+            <select class="in" aria-label=text.choose aria-controls=target node_ref=choice>
+                <option value="">{text.choose}</option>
+                {options}
+            </select>
+            <button type="button" class="btn" on:click=insert>
+                {text.insert}
+            </button>
         </div>
     }
 }
@@ -58,9 +76,12 @@ mod tests {
 
     #[test]
     fn name_is_appended_once_after_typed_lines() {
-        for (text, name, expected) in
-            [("", "mei", "mei"), ("meiling\n", "mei", "meiling\nmei"), ("mei \nli", "mei", "mei \nli"), ("li", "", "li")]
-        {
+        for (text, name, expected) in [
+            ("", "mei", "mei"),
+            ("meiling\n", "mei", "meiling\nmei"),
+            ("mei \nli", "mei", "mei \nli"),
+            ("li", "", "li"),
+        ] {
             assert_eq!(with_line(text, name), expected);
         }
     }

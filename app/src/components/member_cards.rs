@@ -1,4 +1,5 @@
-//! A card for each member, in `myid` order. Unlike the cells of the quorum bar, which are sorted by state, a member's card never moves.
+//! A card for each member, in `myid` order. Unlike the cells of the quorum bar, which are sorted by
+//! state, a member's card never moves.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::latency;
@@ -12,8 +13,13 @@ use crate::{
 
 #[component]
 pub fn MemberCards(members: Vec<Member>, now: Timestamp) -> impl IntoView {
-    let cards = members.into_iter().map(|member| view! { <MemberCard member now/> }).collect_view();
-    view! { <ol class="stalls" aria-label=messages().ensemble.member_cards>{cards}</ol> }
+    let cards =
+        members.into_iter().map(|member| view! { <MemberCard member now /> }).collect_view();
+    view! {
+        <ol class="stalls" aria-label=messages().ensemble.member_cards>
+            {cards}
+        </ol>
+    }
 }
 
 /// Returns the colour of a card's border.
@@ -22,7 +28,8 @@ const fn tone(member: &Member) -> Option<&'static str> {
         (_, VoterState::Down) => Some("down"),
         (MemberState::Unknown | MemberState::Stopped, _) => Some("unknown"),
         (_, VoterState::Lagging) => Some("risk"),
-        (_, VoterState::Syncing | VoterState::Electing) | (MemberState::Starting | MemberState::NotServing | MemberState::ReadOnly, _) => {
+        (_, VoterState::Syncing | VoterState::Electing)
+        | (MemberState::Starting | MemberState::NotServing | MemberState::ReadOnly, _) => {
             Some("busy")
         }
         _ => None,
@@ -43,21 +50,25 @@ fn MemberCard(member: Member, now: Timestamp) -> impl IntoView {
         (_, false) => "stall obs",
         _ => "stall",
     };
-    let details =
-        if member.state.is_serving() { Either::Left(serving_details(&member)) } else { Either::Right(outage_details(&member, now)) };
+    let details = if member.state.is_serving() {
+        Either::Left(serving_details(&member))
+    } else {
+        Either::Right(outage_details(&member, now))
+    };
     let node = member.facts.as_ref().and_then(|facts| facts.node.clone());
     view! {
         <li class=class data-s=tone(&member)>
             <header>
-                <MemberCell cell=member.voter_state votes=member.votes()/>
+                <MemberCell cell=member.voter_state votes=member.votes() />
                 {role_label(&member)}
             </header>
-            <MemberName myid=member.myid/>
-            <span class="name cut" title=member.pod.clone()>{member.pod.clone()}</span>
+            <MemberName myid=member.myid />
+            <span class="name cut" title=member.pod.clone()>
+                {member.pod.clone()}
+            </span>
             <dl>
-                {details}
-                <dt>{text.node}</dt>
-                <dd>{node.map_or(Either::Left(view! { <Dash/> }), Either::Right)}</dd>
+                {details} <dt>{text.node}</dt>
+                <dd>{node.map_or(Either::Left(view! { <Dash /> }), Either::Right)}</dd>
             </dl>
         </li>
     }
@@ -69,19 +80,23 @@ fn serving_details(member: &Member) -> impl IntoView + use<> {
     let latency = srvr.map(|s| latency(s.latency_avg_ms));
     view! {
         <dt>{text.behind}</dt>
-        <dd><Number value=member.behind.map(u64::from)/></dd>
-        <dt><abbr title=text.latency_hint>{text.latency}</abbr></dt>
-        <dd>{latency.map_or(Either::Left(view! { <Dash/> }), Either::Right)}</dd>
+        <dd>
+            <Number value=member.behind.map(u64::from) />
+        </dd>
+        <dt>
+            <abbr title=text.latency_hint>{text.latency}</abbr>
+        </dt>
+        <dd>{latency.map_or(Either::Left(view! { <Dash /> }), Either::Right)}</dd>
     }
 }
 
 fn outage_details(member: &Member, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().ensemble;
-    let since = member.since.map(|at| view! { <TimeOfDay at now/> });
+    let since = member.since.map(|at| view! { <TimeOfDay at now /> });
     let phase = member.facts.as_deref().map_or(text.no_pod.to_owned(), text.phase);
     view! {
         <dt>{text.since}</dt>
-        <dd>{since.map_or(Either::Left(view! { <Dash/> }), Either::Right)}</dd>
+        <dd>{since.map_or(Either::Left(view! { <Dash /> }), Either::Right)}</dd>
         <dt>{text.pod}</dt>
         <dd title=phase.clone()>{phase.clone()}</dd>
     }

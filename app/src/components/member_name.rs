@@ -5,7 +5,8 @@ use menagerie_model::MyId;
 
 use crate::i18n::messages;
 
-const CLASSES: [&str; 9] = ["hue-9", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5", "hue-6", "hue-7", "hue-8"];
+const CLASSES: [&str; 9] =
+    ["hue-9", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5", "hue-6", "hue-7", "hue-8"];
 
 /// Returns the class that sets the CSS variable `--member` to the member's colour.
 pub fn member_class(myid: MyId) -> &'static str {
@@ -16,5 +17,9 @@ pub fn member_class(myid: MyId) -> &'static str {
 #[component]
 pub fn MemberName(myid: MyId, #[prop(optional, into)] pod: String) -> impl IntoView {
     let title = (!pod.is_empty()).then_some(pod);
-    view! { <span class=format!("member-name {}", member_class(myid)) title=title>{(messages().timeline.member)(myid)}</span> }
+    view! {
+        <span class=format!("member-name {}", member_class(myid)) title=title>
+            {(messages().timeline.member)(myid)}
+        </span>
+    }
 }

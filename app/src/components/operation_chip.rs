@@ -15,7 +15,7 @@ pub fn OperationChip(operation: OperationRow) -> impl IntoView {
     let shape = if operation.state == OperationState::Paused { Shape::Warn } else { Shape::Busy };
     view! {
         <a class="tag" data-s=shape.key() href=routes::operation(&operation.id).to_string()>
-            <Mark shape/>
+            <Mark shape />
             {(text.running)(&operation)}
             <span>{(text.progress)(&operation)}</span>
         </a>

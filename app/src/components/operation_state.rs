@@ -23,5 +23,5 @@ impl From<OperationState> for Shape {
 
 #[component]
 pub fn OperationBadge(state: OperationState) -> impl IntoView {
-    view! { <Badge shape=Shape::from(state) label=(messages().excerpts.operation_state)(state)/> }
+    view! { <Badge shape=Shape::from(state) label=(messages().excerpts.operation_state)(state) /> }
 }

@@ -1,4 +1,5 @@
-//! Small charts of an ensemble's last hour. They load after the page, which therefore never waits for Postgres.
+//! Small charts of an ensemble's last hour. They load after the page, which therefore never waits
+//! for Postgres.
 
 use std::time::Duration;
 
@@ -31,9 +32,9 @@ pub fn OverviewCharts(name: EnsembleName) -> impl IntoView {
         let name = name.clone();
         spawn_local(async move {
             let loaded = server_fns::get_overview_series(name).await.ok().flatten();
-            note.try_set(
-                loaded.as_ref().map_or(Some(text.charts_unavailable), |series| series.lines.is_empty().then_some(text.no_samples)),
-            );
+            note.try_set(loaded.as_ref().map_or(Some(text.charts_unavailable), |series| {
+                series.lines.is_empty().then_some(text.no_samples)
+            }));
             series.try_set(loaded);
         });
     };
@@ -44,10 +45,20 @@ pub fn OverviewCharts(name: EnsembleName) -> impl IntoView {
             <header>
                 <h2 id="last-hour">{text.last_hour}</h2>
                 <span class="dim">{reactive(move || note.get())}</span>
-                <a class="end" href=href>{text.all_charts}</a>
+                <a class="end" href=href>
+                    {text.all_charts}
+                </a>
             </header>
             <div class="charts">
-                {reactive(move || series.with(|series| OVERVIEW_METRICS.into_iter().map(|metric| chart(series.as_ref(), metric)).collect_view()))}
+                {reactive(move || {
+                    series
+                        .with(|series| {
+                            OVERVIEW_METRICS
+                                .into_iter()
+                                .map(|metric| chart(series.as_ref(), metric))
+                                .collect_view()
+                        })
+                })}
             </div>
         </section>
     })
@@ -57,15 +68,25 @@ pub fn OverviewCharts(name: EnsembleName) -> impl IntoView {
 fn chart(series: Option<&Series>, metric: Metric) -> AnyView {
     let text = &messages().timeline;
     let peak = series.and_then(|series| series.peaks(metric).into_iter().flatten().max());
-    let paths = series.zip(peak).map(|(series, peak)| member_paths(series, metric, axis_max(peak))).unwrap_or_default();
-    let readout = peak.map_or_else(|| "–".into(), |peak| format!("{} {}", text.peak, quantity(metric, peak)));
+    let paths = series
+        .zip(peak)
+        .map(|(series, peak)| member_paths(series, metric, axis_max(peak)))
+        .unwrap_or_default();
+    let readout =
+        peak.map_or_else(|| "–".into(), |peak| format!("{} {}", text.peak, quantity(metric, peak)));
     let view_box = format!("0 0 {} 100", series.map_or(1, |series| series.points));
     erased(view! {
         <figure>
-            <figcaption><span class="cut soft">{text.metric(metric)}</span><strong>{readout}</strong></figcaption>
+            <figcaption>
+                <span class="cut soft">{text.metric(metric)}</span>
+                <strong>{readout}</strong>
+            </figcaption>
             <div class="plot">
                 <svg aria-hidden="true" viewBox=view_box preserveAspectRatio="none">
-                    {paths.into_iter().map(|(class, data)| view! { <path class=class d=data/> }).collect_view()}
+                    {paths
+                        .into_iter()
+                        .map(|(class, data)| view! { <path class=class d=data /> })
+                        .collect_view()}
                 </svg>
             </div>
         </figure>

@@ -1,5 +1,6 @@
-//! The plan review that the action pages share: a summary, the steps with the quorum during each, the writes, the guards and the
-//! confirmation form. It also detects changes to the state that the plan is based on.
+//! The plan review that the action pages share: a summary, the steps with the quorum during each,
+//! the writes, the guards and the confirmation form. It also detects changes to the state that the
+//! plan is based on.
 
 mod bulk;
 mod command;
@@ -58,7 +59,14 @@ pub fn PlanView(
     let drift = Drift::watch(&plan);
     let is_empty = plan.steps.is_empty();
     let guards = checks(&plan);
-    let confirm = view! { <Confirm plan=plan.clone() plan_form=plan_form.clone() reason is_outdated=drift.is_outdated/> };
+    let confirm = view! {
+        <Confirm
+            plan=plan.clone()
+            plan_form=plan_form.clone()
+            reason
+            is_outdated=drift.is_outdated
+        />
+    };
     let body = if is_empty {
         view! { <div class="stack gap">{guards} {confirm}</div> }.into_any()
     } else {
@@ -66,8 +74,8 @@ pub fn PlanView(
             <div class="cols">
                 <div class="stack">
                     {plan.values_to_deploy().map(values_to_deploy)}
-                    <PlanSteps steps=plan.steps.clone()/>
-                    <Writes writes=plan.writes.clone() steps=plan.steps.len() as u16/>
+                    <PlanSteps steps=plan.steps.clone() />
+                    <Writes writes=plan.writes.clone() steps=plan.steps.len() as u16 />
                 </div>
                 <aside class="stack">{guards} {confirm}</aside>
             </div>
@@ -76,9 +84,14 @@ pub fn PlanView(
     };
     view! {
         <div class="view plan-page">
-            <Header plan=plan.clone() replan_url=plan_form.replan is_outdated=drift.is_outdated replan/>
-            <FormErrorNote error=confirming.error()/>
-            <Summary plan drift/>
+            <Header
+                plan=plan.clone()
+                replan_url=plan_form.replan
+                is_outdated=drift.is_outdated
+                replan
+            />
+            <FormErrorNote error=confirming.error() />
+            <Summary plan drift />
             {children.map(|choice| choice())}
             {body}
         </div>
@@ -88,19 +101,38 @@ pub fn PlanView(
 /// A plan without its form, for the people who decide a request.
 #[component]
 pub fn PlanPreview(plan: Plan) -> impl IntoView {
-    let verdict = view! { <Note shape=Shape::from(plan.verdict) title=(messages().plan.verdict)(&plan) detail=describe_plan(&plan)/> };
+    let verdict = view! {
+        <Note
+            shape=Shape::from(plan.verdict)
+            title=(messages().plan.verdict)(&plan)
+            detail=describe_plan(&plan)
+        />
+    };
     let checks = checks(&plan);
     let count = plan.steps.len() as u16;
-    let steps = (count > 0).then(|| view! { <PlanSteps steps=plan.steps/> <Writes writes=plan.writes steps=count/> });
-    view! { {verdict} {checks} {steps} }
+    let steps = (count > 0).then(|| {
+        view! {
+            <PlanSteps steps=plan.steps />
+            <Writes writes=plan.writes steps=count />
+        }
+    });
+    view! {
+        {verdict}
+        {checks}
+        {steps}
+    }
 }
 
-/// Renders the checks of the policies, then the plan's own. A policy's refusal is also a guard, but is shown only once.
+/// Renders the checks of the policies, then the plan's own. A policy's refusal is also a guard, but
+/// is shown only once.
 fn checks(plan: &Plan) -> AnyView {
     let mut guards: Vec<Guard> = plan.own_guards().cloned().collect();
     // The plan's own order is part of its fingerprint, so it can't change.
     guards.sort_by_key(|guard| (guard.outcome, !guard.fact.is_permanent()));
-    erased(view! { <PolicyChecks decision=plan.policy.clone()/> <Guards guards/> })
+    erased(view! {
+        <PolicyChecks decision=plan.policy.clone() />
+        <Guards guards />
+    })
 }
 
 /// A plan's guards, blocking ones first.
@@ -121,15 +153,26 @@ fn guard_row(guard: Guard) -> AnyView {
     let is_unchecked = guard.outcome == GuardOutcome::Passes && guard.fact.is_unchecked();
     let shape = if is_unchecked { Shape::Unknown } else { super::outcome_shape(guard.outcome) };
     let running = match &guard.fact {
-        GuardFact::NoOtherOperation { running: Some(id) } => Some((routes::operation(id).to_string(), text.running)),
+        GuardFact::NoOtherOperation { running: Some(id) } => {
+            Some((routes::operation(id).to_string(), text.running))
+        }
         _ => None,
     };
-    super::check_row(shape, [(text.guard)(&guard.fact), (text.guard_note)(&guard.fact).unwrap_or_default()], running)
+    super::check_row(
+        shape,
+        [(text.guard)(&guard.fact), (text.guard_note)(&guard.fact).unwrap_or_default()],
+        running,
+    )
 }
 
 /// A plan's header: its title, its age, and a link that plans again.
 #[component]
-fn Header(plan: Plan, replan_url: Href, is_outdated: Signal<bool>, replan: Callback<()>) -> impl IntoView {
+fn Header(
+    plan: Plan,
+    replan_url: Href,
+    is_outdated: Signal<bool>,
+    replan: Callback<()>,
+) -> impl IntoView {
     let text = &messages().plan;
     let (prefix, suffix) = (text.title)(&plan);
     let name = plan.ensemble;
@@ -137,18 +180,36 @@ fn Header(plan: Plan, replan_url: Href, is_outdated: Signal<bool>, replan: Callb
         ev.prevent_default();
         replan.run(());
     };
-    let title = view! { {prefix} " " <span class="dim">{name.namespace} "/"</span>{name.name} " " {suffix} };
+    let title = view! {
+        {prefix}
+        " "
+        <span class="dim">{name.namespace} "/"</span>
+        {name.name}
+        " "
+        {suffix}
+    };
     let heading = if use_frame().is_some() {
         erased(view! { <h2 class="page-title">{title}</h2> })
     } else {
-        erased(view! { <h1>{title}</h1><span class="tag">{name.cluster}</span> })
+        erased(view! {
+            <h1>{title}</h1>
+            <span class="tag">{name.cluster}</span>
+        })
     };
     view! {
         <header class="row">
-            {heading}
-            <span class="row end">
-                <span class="dim">{text.planned} " " <Ago at=plan.planned_at now=plan.planned_at/></span>
-                <a class="btn s" class:primary=is_outdated href=replan_url.to_string() on:click=on_replan>{text.refresh}</a>
+            {heading} <span class="row end">
+                <span class="dim">
+                    {text.planned} " " <Ago at=plan.planned_at now=plan.planned_at />
+                </span>
+                <a
+                    class="btn s"
+                    class:primary=is_outdated
+                    href=replan_url.to_string()
+                    on:click=on_replan
+                >
+                    {text.refresh}
+                </a>
             </span>
         </header>
     }
@@ -170,13 +231,16 @@ fn step_row(planned: PlannedStep) -> impl IntoView {
     let text = &messages().plan;
     let margin = (text.survives)(&planned.during);
     // Without voters, there is no bar to render.
-    let bar = (!planned.during.voters.is_empty()).then(|| view! { <QuorumBarView bar=planned.during.clone()/> });
+    let bar = (!planned.during.voters.is_empty())
+        .then(|| view! { <QuorumBarView bar=planned.during.clone() /> });
     view! {
         <li>
             <span class="mk"></span>
             <span class="what">{(text.step)(&planned.step)}</span>
             <span class="sv">
-                <span class="t">{(messages().time.duration)(u64::from(planned.estimate_s) * 1000)}</span>
+                <span class="t">
+                    {(messages().time.duration)(u64::from(planned.estimate_s) * 1000)}
+                </span>
                 {bar}
                 <b>{margin}</b>
             </span>
@@ -188,11 +252,13 @@ fn step_row(planned: PlannedStep) -> impl IntoView {
 /// Renders the lines that the user has to commit.
 pub fn values_to_deploy(values: String) -> AnyView {
     let text = &messages().plan;
-    let button = view! { <CopyButton text=values.clone()/> };
+    let button = view! { <CopyButton text=values.clone() /> };
     erased(view! {
         <Panel id="values" title=text.values>
             <div class="body stack">
-                <pre class="code" tabindex="0" role="group" aria-labelledby="values">{values}</pre>
+                <pre class="code" tabindex="0" role="group" aria-labelledby="values">
+                    {values}
+                </pre>
                 <p class="soft">{text.values_note}</p>
                 <div class="row">{button}</div>
             </div>
@@ -211,8 +277,12 @@ fn Writes(writes: Vec<Write>, steps: u16) -> impl IntoView {
     let lines = writes.into_iter().map(|write| write_diff(write, steps)).collect_view();
     view! {
         <Panel id="writes" title=text.writes note=note>
-            <div class="diff" role="group" aria-labelledby="writes" tabindex="0">{lines}</div>
-            <footer class="more"><span>{text.writes_note}</span></footer>
+            <div class="diff" role="group" aria-labelledby="writes" tabindex="0">
+                {lines}
+            </div>
+            <footer class="more">
+                <span>{text.writes_note}</span>
+            </footer>
         </Panel>
     }
 }
@@ -226,7 +296,11 @@ fn write_diff(write: Write, steps: u16) -> impl IntoView {
     let lines = deletion.unwrap_or(write.lines).into_iter().map(diff_line).collect_view();
     view! {
         <details open=is_short>
-            <summary><Icon name=IconName::Right/><span>{title}</span><span class="dim">{length}</span></summary>
+            <summary>
+                <Icon name=IconName::Right />
+                <span>{title}</span>
+                <span class="dim">{length}</span>
+            </summary>
             <div class="lines">{lines}</div>
         </details>
     }

@@ -29,8 +29,14 @@ fn check_row(check: PolicyCheck) -> impl IntoView {
     };
     view! {
         <li>
-            <span data-s=shape.key()><Mark shape/></span>
-            <p><b>{(text.check)(&check)}</b> {punctuation().space} <span class="soft">{(text.check_note)(&check).unwrap_or_default()}</span></p>
+            <span data-s=shape.key()>
+                <Mark shape />
+            </span>
+            <p>
+                <b>{(text.check)(&check)}</b>
+                {punctuation().space}
+                <span class="soft">{(text.check_note)(&check).unwrap_or_default()}</span>
+            </p>
         </li>
     }
 }

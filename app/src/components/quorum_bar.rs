@@ -1,4 +1,5 @@
-//! The quorum bar. The voters left of the divider are needed for a quorum, and those right of it are spare. Observers are shown separately.
+//! The quorum bar. The voters left of the divider are needed for a quorum, and those right of it
+//! are spare. Observers are shown separately.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::{QuorumBar, VoterState};
@@ -22,7 +23,9 @@ const fn cell_class(cell: VoterState) -> &'static str {
 
 /// Returns the divider's colour, or `None` if there are spare voters or the state is unknown.
 fn tone(bar: &QuorumBar) -> Option<&'static str> {
-    let is_inactive = |cell: &VoterState| matches!(cell, VoterState::Unknown | VoterState::Stopped | VoterState::Planned);
+    let is_inactive = |cell: &VoterState| {
+        matches!(cell, VoterState::Unknown | VoterState::Stopped | VoterState::Planned)
+    };
     match bar.fault_tolerance() {
         _ if bar.voters.iter().all(is_inactive) => None,
         None => Some("down"),
@@ -44,9 +47,15 @@ fn split_voters(bar: &QuorumBar) -> (&[VoterState], &[VoterState]) {
 pub fn QuorumBarView(bar: QuorumBar, #[prop(optional)] medium: bool) -> impl IntoView {
     let (needed, spare) = split_voters(&bar);
     let spare = (!spare.is_empty()).then(|| view! { <span>{render_cells(spare)}</span> });
-    let observers = (!bar.observers.is_empty()).then(|| view! { <span class="obs">{render_cells(&bar.observers)}</span> });
+    let observers = (!bar.observers.is_empty())
+        .then(|| view! { <span class="obs">{render_cells(&bar.observers)}</span> });
     view! {
-        <span class=if medium { "qs md" } else { "qs" } data-s=tone(&bar) role="img" aria-label=(messages().quorum_bar.describe)(&bar)>
+        <span
+            class=if medium { "qs md" } else { "qs" }
+            data-s=tone(&bar)
+            role="img"
+            aria-label=(messages().quorum_bar.describe)(&bar)
+        >
             <span>{render_cells(needed)}</span>
             <i></i>
             {spare}
@@ -60,9 +69,11 @@ pub fn QuorumBarView(bar: QuorumBar, #[prop(optional)] medium: bool) -> impl Int
 pub fn LargeQuorumBar(bar: QuorumBar) -> impl IntoView {
     let text = &messages().quorum_bar;
     let (needed, spare) = split_voters(&bar);
-    let spare = (!spare.is_empty()).then(|| labelled_group("", render_cells(spare), (text.spare)(&bar)));
+    let spare =
+        (!spare.is_empty()).then(|| labelled_group("", render_cells(spare), (text.spare)(&bar)));
     let count = bar.observers.len() as u64;
-    let observers = (count > 0).then(|| labelled_group("obs", render_cells(&bar.observers), (text.observers)(count)));
+    let observers = (count > 0)
+        .then(|| labelled_group("obs", render_cells(&bar.observers), (text.observers)(count)));
     view! {
         <span class="qs lg" data-s=tone(&bar) role="img" aria-label=(text.describe)(&bar)>
             {labelled_group("", render_cells(needed), (text.needed)(&bar))}
@@ -86,21 +97,42 @@ fn labelled_group(class: &'static str, cells: impl IntoView, label: String) -> i
 #[component]
 pub fn MemberCell(cell: VoterState, votes: bool) -> impl IntoView {
     let cell = view! { <b class=cell_class(cell)></b> };
-    let group = if votes { Either::Left(view! { <span>{cell}</span> }) } else { Either::Right(view! { <span class="obs">{cell}</span> }) };
-    view! { <span class="qs" aria-hidden="true">{group}</span> }
+    let group = if votes {
+        Either::Left(view! { <span>{cell}</span> })
+    } else {
+        Either::Right(view! { <span class="obs">{cell}</span> })
+    };
+    view! {
+        <span class="qs" aria-hidden="true">
+            {group}
+        </span>
+    }
 }
 
 /// Explains the symbols of the bar.
 #[component]
 pub fn QuorumLegend() -> impl IntoView {
     let text = &messages().quorum_bar;
-    let item = |cell: VoterState, votes: bool, label: &'static str| view! { <li><MemberCell cell votes/>{label}</li> };
-    let voters = text.legend.into_iter().map(|(cell, label)| item(cell, true, label)).collect_view();
+    let item = |cell: VoterState, votes: bool, label: &'static str| {
+        view! {
+            <li>
+                <MemberCell cell votes />
+                {label}
+            </li>
+        }
+    };
+    let voters =
+        text.legend.into_iter().map(|(cell, label)| item(cell, true, label)).collect_view();
     view! {
         <ul class="legend" aria-label=messages().fleet.quorum>
             {voters}
             {item(VoterState::Follower, false, text.observer)}
-            <li><span class="qs" aria-hidden="true"><i></i></span>{text.divider}</li>
+            <li>
+                <span class="qs" aria-hidden="true">
+                    <i></i>
+                </span>
+                {text.divider}
+            </li>
         </ul>
     }
 }

@@ -28,7 +28,9 @@ fn remedy_button(name: &EnsembleName, remedy: &Remedy) -> AnyView {
         Remedy::ScaleTo(voters) => routes::scale(name, &voters.to_string()),
         Remedy::UpgradeTo(version) => routes::upgrade(name, version),
         Remedy::IsolateTenants => routes::tenants::isolate(name),
-        Remedy::Logs(pod) => routes::logs(name, &LogQuery { pod: pod.clone(), ..LogQuery::default() }),
+        Remedy::Logs(pod) => {
+            routes::logs(name, &LogQuery { pod: pod.clone(), ..LogQuery::default() })
+        }
         Remedy::Clients => routes::clients(name),
         Remedy::Znode(path) => routes::znode(name, path.as_str()),
         Remedy::CleanUp(path) => routes::znode_change(name, ZnodeAction::Clear, path.as_str()),
@@ -38,15 +40,25 @@ fn remedy_button(name: &EnsembleName, remedy: &Remedy) -> AnyView {
         Remedy::Credentials => routes::credentials(&Default::default()),
         Remedy::Command(purpose, line) => return command(label, *purpose, line.clone()),
     };
-    erased(view! { <a class="btn s" href=href.to_string()>{label}</a> })
+    erased(view! {
+        <a class="btn s" href=href.to_string()>
+            {label}
+        </a>
+    })
 }
 
 fn command(label: String, purpose: Purpose, line: String) -> AnyView {
     let copied = line.clone();
     erased(view! {
         <details>
-            <summary class="btn s"><Icon name=IconName::Right/>{label}</summary>
-            <div class="remedy-command"><pre class="code">{line}</pre><CopyButton text=copied/></div>
+            <summary class="btn s">
+                <Icon name=IconName::Right />
+                {label}
+            </summary>
+            <div class="remedy-command">
+                <pre class="code">{line}</pre>
+                <CopyButton text=copied />
+            </div>
             <p class="hint">{(messages().finding.command_note)(purpose)}</p>
         </details>
     })

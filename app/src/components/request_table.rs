@@ -20,7 +20,10 @@ impl From<RequestState> for Shape {
             RequestState::Approved => Shape::Wait,
             RequestState::Started | RequestState::Done => Shape::Ok,
             RequestState::Failed => Shape::Down,
-            RequestState::Declined | RequestState::Withdrawn | RequestState::Expired | RequestState::Outdated => Shape::Stopped,
+            RequestState::Declined
+            | RequestState::Withdrawn
+            | RequestState::Expired
+            | RequestState::Outdated => Shape::Stopped,
         }
     }
 }
@@ -38,17 +41,24 @@ impl From<ItemState> for Shape {
     }
 }
 
-/// Returns the mark and the label of a request's state. A bulk change that has started reads like an operation.
+/// Returns the mark and the label of a request's state. A bulk change that has started reads like
+/// an operation.
 pub fn request_state(request: &ChangeRequest) -> (Shape, &'static str) {
     let text = &messages().bulk;
     match (request.state, request.subject.bulk()) {
-        (RequestState::Started, Some(_)) if request.closure.is_some() => (Shape::Busy, text.aborting),
+        (RequestState::Started, Some(_)) if request.closure.is_some() => {
+            (Shape::Busy, text.aborting)
+        }
         (RequestState::Started, Some(bulk)) => {
             let is_paused = bulk.paused.is_some() || bulk.count(ItemState::Paused) > 0;
             let state = if is_paused { ItemState::Paused } else { ItemState::Running };
             (state.into(), (text.state)(state))
         }
-        (RequestState::Withdrawn, Some(bulk)) if bulk.items.iter().any(|item| item.operation.is_some()) => (Shape::Stopped, text.aborted),
+        (RequestState::Withdrawn, Some(bulk))
+            if bulk.items.iter().any(|item| item.operation.is_some()) =>
+        {
+            (Shape::Stopped, text.aborted)
+        }
         (RequestState::Failed, Some(bulk)) if bulk.is_aborted() => (Shape::Stopped, text.aborted),
         (state, _) => (state.into(), (messages().request.state)(state)),
     }
@@ -66,9 +76,15 @@ pub fn RequestTable(rows: Vec<ChangeRequest>, now: Timestamp) -> impl IntoView {
                         <th scope="col">{text.status}</th>
                         <th scope="col">{text.change}</th>
                         <th scope="col">{text.scope}</th>
-                        <th scope="col" class="opt">{text.reason}</th>
-                        <th scope="col" class="opt">{text.requested_by}</th>
-                        <th scope="col" class="n opt">{text.requested_at}</th>
+                        <th scope="col" class="opt">
+                            {text.reason}
+                        </th>
+                        <th scope="col" class="opt">
+                            {text.requested_by}
+                        </th>
+                        <th scope="col" class="n opt">
+                            {text.requested_at}
+                        </th>
                     </tr>
                 </thead>
                 <tbody>{rows.into_iter().map(|request| row(request, now)).collect_view()}</tbody>
@@ -84,12 +100,20 @@ fn row(request: ChangeRequest, now: Timestamp) -> impl IntoView {
     let ChangeRequest { id, subject, reason, requested_by, requested_at, .. } = request;
     view! {
         <tr>
-            <td><Badge shape label/></td>
-            <th scope="row"><a class="go" href=routes::request(&id).to_string()>{(text.subject)(&subject)}</a></th>
+            <td>
+                <Badge shape label />
+            </td>
+            <th scope="row">
+                <a class="go" href=routes::request(&id).to_string()>
+                    {(text.subject)(&subject)}
+                </a>
+            </th>
             <td>{target}</td>
             <td class="opt soft reason">{reason}</td>
             <td class="opt soft">{requested_by}</td>
-            <td class="n opt soft"><Ago at=requested_at now/></td>
+            <td class="n opt soft">
+                <Ago at=requested_at now />
+            </td>
         </tr>
     }
 }

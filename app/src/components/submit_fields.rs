@@ -1,4 +1,5 @@
-//! The part of a confirmation form that says whether the change will wait, and offers a start time and the emergency override.
+//! The part of a confirmation form that says whether the change will wait, and offers a start time
+//! and the emergency override.
 
 use leptos::prelude::*;
 use menagerie_model::self_service::policy::{PolicyDecision, PolicyFact, Timing};
@@ -17,7 +18,8 @@ const UTC: &str = "UTC";
 #[derive(Clone, Copy)]
 struct SubmitInput(RwSignal<SubmitForm>);
 
-/// Keeps the input while the page plans again. Otherwise a refreshed plan would lose its start time, and run at once.
+/// Keeps the input while the page plans again. Otherwise a refreshed plan would lose its start
+/// time, and run at once.
 pub fn provide_submit_input() {
     provide_context(SubmitInput(input_from_url()));
 }
@@ -33,7 +35,11 @@ fn input_from_url() -> RwSignal<SubmitForm> {
 
 /// Returns the text of the submit button: `label`, unless the button only asks for approval.
 pub fn submit_label(decision: Option<&PolicyDecision>, label: impl Into<String>) -> String {
-    if decision.is_some_and(PolicyDecision::needs_approval) { messages().request.submit.to_owned() } else { label.into() }
+    if decision.is_some_and(PolicyDecision::needs_approval) {
+        messages().request.submit.to_owned()
+    } else {
+        label.into()
+    }
 }
 
 /// The notices and the fields of a [`SubmitForm`]. A field that has input is never collapsed.
@@ -51,22 +57,25 @@ pub fn SubmitFields(
     let decision = decision.unwrap_or_default();
     let input = entered.map_or_else(use_submit_input, RwSignal::new);
     let [title, detail] = text.needs_approval;
-    let approval = decision.needs_approval().then(|| view! { <Note shape=Shape::Warn title detail/> });
+    let approval =
+        decision.needs_approval().then(|| view! { <Note shape=Shape::Warn title detail /> });
     let wait = match decision.timing() {
         Timing::Open => None,
         Timing::WaitsUntil(opening) => Some((text.waits)(Some(opening))),
         Timing::NoOpening => Some((text.waits)(None)),
     };
-    let emergency = (wait.is_some() || needs_emergency).then(|| emergency_field(input, needs_emergency));
+    let emergency =
+        (wait.is_some() || needs_emergency).then(|| emergency_field(input, needs_emergency));
     erased(view! {
         {approval}
-        {wait.map(|[title, detail]| view! { <Note shape=Shape::Wait title detail/> })}
+        {wait.map(|[title, detail]| view! { <Note shape=Shape::Wait title detail /> })}
         {start_fields(input, time_zones(&decision, &input.get_untracked().start_zone))}
         {emergency}
     })
 }
 
-/// Returns the zones to offer, the selected one first: the user's earlier choice, those of the maintenance windows, and UTC.
+/// Returns the zones to offer, the selected one first: the user's earlier choice, those of the
+/// maintenance windows, and UTC.
 fn time_zones(decision: &PolicyDecision, entered: &str) -> Vec<String> {
     let window_zones = decision.checks.iter().filter_map(|check| match &check.fact {
         PolicyFact::Window { time_zone, .. } => Some(time_zone.as_str()),
@@ -87,15 +96,37 @@ fn start_fields(input: RwSignal<SubmitForm>, zones: Vec<String>) -> impl IntoVie
     let is_open = !start_at.is_empty();
     view! {
         <details class="submit-option" open=is_open>
-            <summary><Icon name=IconName::Right/>{text.schedule}</summary>
+            <summary>
+                <Icon name=IconName::Right />
+                {text.schedule}
+            </summary>
             <div class="field">
                 <label for="start_at">{text.start_at}</label>
-                <input class="in" type="datetime-local" id="start_at" name="start_at" value=start_at aria-describedby="start_at-note" on:input:target=move |ev| input.update(|input| input.start_at = ev.target().value())/>
-                <p class="hint" id="start_at-note">{text.start_at_hint}</p>
+                <input
+                    class="in"
+                    type="datetime-local"
+                    id="start_at"
+                    name="start_at"
+                    value=start_at
+                    aria-describedby="start_at-note"
+                    on:input:target=move |ev| {
+                        input.update(|input| input.start_at = ev.target().value())
+                    }
+                />
+                <p class="hint" id="start_at-note">
+                    {text.start_at_hint}
+                </p>
             </div>
             <div class="field">
                 <label for="start_zone">{text.time_zone}</label>
-                <select class="in" id="start_zone" name="start_zone" on:change:target=move |ev| input.update(|input| input.start_zone = ev.target().value())>
+                <select
+                    class="in"
+                    id="start_zone"
+                    name="start_zone"
+                    on:change:target=move |ev| {
+                        input.update(|input| input.start_zone = ev.target().value())
+                    }
+                >
                     {zones.into_iter().map(|zone| view! { <option>{zone}</option> }).collect_view()}
                 </select>
             </div>
@@ -109,13 +140,29 @@ fn emergency_field(input: RwSignal<SubmitForm>, is_required: bool) -> impl IntoV
     let is_open = is_required || !reason.is_empty();
     view! {
         <details class="submit-option" open=is_open>
-            <summary><Icon name=IconName::Right/>{text.emergency}</summary>
+            <summary>
+                <Icon name=IconName::Right />
+                {text.emergency}
+            </summary>
             <div class="field">
                 <label for="emergency">{text.emergency_reason}</label>
-                <textarea class="in" id="emergency" name="emergency" required=is_required rows="2" maxlength="500" aria-describedby="emergency-note" on:input:target=move |ev| input.update(|input| input.emergency = ev.target().value())>
+                <textarea
+                    class="in"
+                    id="emergency"
+                    name="emergency"
+                    required=is_required
+                    rows="2"
+                    maxlength="500"
+                    aria-describedby="emergency-note"
+                    on:input:target=move |ev| {
+                        input.update(|input| input.emergency = ev.target().value())
+                    }
+                >
                     {textarea_text(&reason)}
                 </textarea>
-                <p class="hint" id="emergency-note">{text.emergency_hint}</p>
+                <p class="hint" id="emergency-note">
+                    {text.emergency_hint}
+                </p>
             </div>
         </details>
     }

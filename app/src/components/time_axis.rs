@@ -1,4 +1,5 @@
-//! Plots over a page's time range. They share a cursor, and dragging across one zooms in. The keyboard has the time bar for that.
+//! Plots over a page's time range. They share a cursor, and dragging across one zooms in. The
+//! keyboard has the time bar for that.
 
 use std::sync::Arc;
 
@@ -18,7 +19,8 @@ use crate::i18n::messages;
 /// A shorter movement is a click.
 const MIN_DRAG_PX: i32 = 5;
 
-/// The state that outlives a refresh of the page's data. Its signals are reference-counted, because listeners can outlive their owner.
+/// The state that outlives a refresh of the page's data. Its signals are reference-counted, because
+/// listeners can outlive their owner.
 #[derive(Clone, Default)]
 pub struct TimeInput {
     /// The index of the point under the pointer.
@@ -34,9 +36,14 @@ impl TimeInput {
         self.anchor.get_untracked().is_some()
     }
 
-    /// Returns whether a refresh would disturb a drag, an open menu or an element that matches `selector`.
+    /// Returns whether a refresh would disturb a drag, an open menu or an element that matches
+    /// `selector`.
     pub fn is_in_use(&self, selector: &str) -> bool {
-        self.is_dragging() || matches!(document().query_selector(&format!(".facet[open], {selector}")), Ok(Some(_)))
+        self.is_dragging()
+            || matches!(
+                document().query_selector(&format!(".facet[open], {selector}")),
+                Ok(Some(_))
+            )
     }
 }
 
@@ -58,12 +65,23 @@ impl TimeAxis {
 
 /// Renders a time in the window's zone.
 pub fn zoned_time(window: &TimeWindow, at: Timestamp) -> AnyView {
-    view! { <time datetime=at.rfc3339() title=window.zone.format(at)>{window.format(at)}</time> }.into_any()
+    view! {
+        <time datetime=at.rfc3339() title=window.zone.format(at)>
+            {window.format(at)}
+        </time>
+    }
+    .into_any()
 }
 
-/// The plot. `paths` holds pairs of CSS class and SVG path data. If `is_selectable`, a click selects its time.
+/// The plot. `paths` holds pairs of CSS class and SVG path data. If `is_selectable`, a click
+/// selects its time.
 #[component]
-pub fn Plot(axis: TimeAxis, label: String, paths: Vec<(String, String)>, #[prop(default = true)] is_selectable: bool) -> impl IntoView {
+pub fn Plot(
+    axis: TimeAxis,
+    label: String,
+    paths: Vec<(String, String)>,
+    #[prop(default = true)] is_selectable: bool,
+) -> impl IntoView {
     let series = axis.window.series();
     let points = series.points;
     let selected = axis.window.at.and_then(|at| series.point(at)).map(vertical_line);
@@ -96,18 +114,36 @@ pub fn Plot(axis: TimeAxis, label: String, paths: Vec<(String, String)>, #[prop(
         axis.input.cursor.set(None);
         let (end, end_x) = locate(&event, points);
         if (end_x - start_x).abs() >= MIN_DRAG_PX {
-            let range = axis.window.between(series.at(start.min(end)), series.at(start.max(end) + 1));
-            navigate(&axis.url(&range), NavigateOptions { scroll: false, ..NavigateOptions::default() });
+            let range =
+                axis.window.between(series.at(start.min(end)), series.at(start.max(end) + 1));
+            navigate(
+                &axis.url(&range),
+                NavigateOptions { scroll: false, ..NavigateOptions::default() },
+            );
         } else if is_selectable {
             navigate(&axis.url(&axis.window.select(series.at(end))), NavigateOptions::default());
         }
     };
     view! {
-        <div class="plot" on:pointerdown=press on:pointermove=hover on:pointerup=release on:pointerleave=leave>
-            <svg role="img" aria-label=label viewBox=format!("0 0 {points} 100") preserveAspectRatio="none">
-                {paths.into_iter().map(|(class, data)| view! { <path class=class d=data/> }).collect_view()}
-                <path class="chosen" d=selected/>
-                <path class="cursor" d=cursor/>
+        <div
+            class="plot"
+            on:pointerdown=press
+            on:pointermove=hover
+            on:pointerup=release
+            on:pointerleave=leave
+        >
+            <svg
+                role="img"
+                aria-label=label
+                viewBox=format!("0 0 {points} 100")
+                preserveAspectRatio="none"
+            >
+                {paths
+                    .into_iter()
+                    .map(|(class, data)| view! { <path class=class d=data /> })
+                    .collect_view()}
+                <path class="chosen" d=selected />
+                <path class="cursor" d=cursor />
             </svg>
         </div>
     }
@@ -134,21 +170,37 @@ pub fn time_labels(window: &TimeWindow, intervals: i64) -> AnyView {
     view! { <div class="axis">{(0..=intervals).map(label).collect_view()}</div> }.into_any()
 }
 
-/// A low plot for pages without charts. `periods` holds the CSS class, start and end of each row of the page.
+/// A low plot for pages without charts. `periods` holds the CSS class, start and end of each row of
+/// the page.
 #[component]
-pub fn TimeStrip(axis: TimeAxis, label: &'static str, periods: Vec<(&'static str, Timestamp, Timestamp)>) -> impl IntoView {
+pub fn TimeStrip(
+    axis: TimeAxis,
+    label: &'static str,
+    periods: Vec<(&'static str, Timestamp, Timestamp)>,
+) -> impl IntoView {
     let series = axis.window.series();
     let path = |class: &str| {
         let own: Vec<_> = periods.iter().filter(|period| period.0 == class).collect();
-        let is_covered = |point: &usize| own.iter().any(|(_, from, to)| *from < series.at(point + 1) && series.at(*point) <= *to);
-        (class.to_owned(), (0..series.points).filter(is_covered).map(|point| format!("M{point} 50h1")).collect::<String>())
+        let is_covered = |point: &usize| {
+            own.iter().any(|(_, from, to)| *from < series.at(point + 1) && series.at(*point) <= *to)
+        };
+        (
+            class.to_owned(),
+            (0..series.points)
+                .filter(is_covered)
+                .map(|point| format!("M{point} 50h1"))
+                .collect::<String>(),
+        )
     };
     let paths = Vec::from(["p-info", "p-warn", "p-down"].map(path));
     let labels = time_labels(&axis.window, 4);
     view! {
         <div class="time-strip">
-            <p class="axis"><span>{label}</span><span class="drag-hint">{messages().timeline.drag_hint}</span></p>
-            <Plot axis label=label.to_owned() paths is_selectable=false/>
+            <p class="axis">
+                <span>{label}</span>
+                <span class="drag-hint">{messages().timeline.drag_hint}</span>
+            </p>
+            <Plot axis label=label.to_owned() paths is_selectable=false />
             {labels}
         </div>
     }

@@ -21,7 +21,11 @@ pub fn TimeBar(axis: TimeAxis) -> impl IntoView {
     let window = &axis.window;
     let preset = |((key, _), label): ((&str, i64), &'static str)| {
         let href = axis.url(&TimeQuery { at: window.query.at.clone(), ..window.preset(key) });
-        view! { <a class="btn" href=href aria-current=(key == window.query.range).then_some("true")>{label}</a> }
+        view! {
+            <a class="btn" href=href aria-current=(key == window.query.range).then_some("true")>
+                {label}
+            </a>
+        }
     };
     let presets = RANGES.into_iter().zip(text.ranges).map(preset).collect_view();
     let steps = [
@@ -33,16 +37,35 @@ pub fn TimeBar(axis: TimeAxis) -> impl IntoView {
     // An unavailable step stays a link, so that it keeps the focus.
     let steps = steps.map(|(symbol, label, time)| {
         let href = axis.url(time.as_ref().unwrap_or(&window.query));
-        view! { <a class="btn" href=href aria-label=label title=label aria-disabled=time.is_none().then_some("true")>{symbol}</a> }
+        view! {
+            <a
+                class="btn"
+                href=href
+                aria-label=label
+                title=label
+                aria-disabled=time.is_none().then_some("true")
+            >
+                {symbol}
+            </a>
+        }
     });
-    let now = (!window.is_live()).then(|| view! { <a class="btn" href=axis.url(&window.preset(&window.query.range))>{text.now}</a> });
+    let now = (!window.is_live()).then(|| {
+        view! {
+            <a class="btn" href=axis.url(&window.preset(&window.query.range))>
+                {text.now}
+            </a>
+        }
+    });
     let error = window.error.map(|error| {
-        let [title, detail] = if error == TimeError::Zone { text.invalid_zone } else { text.invalid_range };
-        view! { <Note shape=Shape::Warn title detail/> }
+        let [title, detail] =
+            if error == TimeError::Zone { text.invalid_zone } else { text.invalid_range };
+        view! { <Note shape=Shape::Warn title detail /> }
     });
     erased(view! {
         <div class="row time-bar">
-            <nav class="join" aria-label=text.range>{presets}</nav>
+            <nav class="join" aria-label=text.range>
+                {presets}
+            </nav>
             <span class="join">{steps}</span>
             {now}
             <div class="row end">{range_menu(&axis)}{zone_menu(&axis)}</div>
@@ -54,7 +77,14 @@ pub fn TimeBar(axis: TimeAxis) -> impl IntoView {
 /// Returns the action and the hidden inputs of a GET form that adds its own fields to `target`.
 pub fn form_target(target: &Href) -> (String, AnyView) {
     let (action, fields) = target.to_form();
-    (action, fields.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view().into_any())
+    (
+        action,
+        fields
+            .into_iter()
+            .map(|(name, value)| view! { <input type="hidden" name=name value=value /> })
+            .collect_view()
+            .into_any(),
+    )
 }
 
 fn range_menu(axis: &TimeAxis) -> AnyView {
@@ -66,14 +96,24 @@ fn range_menu(axis: &TimeAxis) -> AnyView {
         view! {
             <div class="field">
                 <label for=name>{label}</label>
-                <input class="in" type="datetime-local" step="1" id=name name=name value=window.zone.format_input(at)/>
+                <input
+                    class="in"
+                    type="datetime-local"
+                    step="1"
+                    id=name
+                    name=name
+                    value=window.zone.format_input(at)
+                />
             </div>
         }
     };
     let summary = window.format_range(window.from, end);
     erased(view! {
         <details class="facet" name="facet">
-            <summary class="btn" title=text.custom_range>{summary}<Icon name=IconName::Down/></summary>
+            <summary class="btn" title=text.custom_range>
+                {summary}
+                <Icon name=IconName::Down />
+            </summary>
             <form class="float" method="get" action=action>
                 {hidden}
                 {field("from", text.from, window.from)}
@@ -97,20 +137,43 @@ fn zone_menu(axis: &TimeAxis) -> AnyView {
         let own = zones.next().filter(|own| own != "UTC").map(|tz| {
             let label = (text.browser_zone)(&tz);
             let href = axis.url(&TimeQuery { tz, ..in_utc.clone() });
-            view! { <a class="btn" href=href>{label}</a> }
+            view! {
+                <a class="btn" href=href>
+                    {label}
+                </a>
+            }
         });
-        view! { {own}<datalist id="zones">{zones.map(|zone| view! { <option value=zone></option> }).collect_view()}</datalist> }
+        view! {
+            {own}
+            <datalist id="zones">
+                {zones.map(|zone| view! { <option value=zone></option> }).collect_view()}
+            </datalist>
+        }
     });
     erased(view! {
         <details class="facet" name="facet" on:toggle=move |_| zones.set(browser_zones())>
-            <summary class="btn" title=text.zone>{name}<Icon name=IconName::Down/></summary>
+            <summary class="btn" title=text.zone>
+                {name}
+                <Icon name=IconName::Down />
+            </summary>
             <form class="float" method="get" action=action>
                 {hidden}
-                <a class="btn" href=utc_url>"UTC"</a>
+                <a class="btn" href=utc_url>
+                    "UTC"
+                </a>
                 {suggestions}
                 <div class="field">
                     <label for="tz">{text.zone}</label>
-                    <input class="in" id="tz" name="tz" list="zones" placeholder="Asia/Shanghai" required=true autocomplete="off" spellcheck="false"/>
+                    <input
+                        class="in"
+                        id="tz"
+                        name="tz"
+                        list="zones"
+                        placeholder="Asia/Shanghai"
+                        required=true
+                        autocomplete="off"
+                        spellcheck="false"
+                    />
                 </div>
                 <button class="btn primary">{text.set_zone}</button>
             </form>

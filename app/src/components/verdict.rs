@@ -19,10 +19,20 @@ pub fn VerdictPanel(
     view! {
         <section class="verdict panel" data-s=shape.key() aria-labelledby="verdict">
             <div class="say">
-                <h2 id="verdict"><Mark shape spin/>{headline}</h2>
+                <h2 id="verdict">
+                    <Mark shape spin />
+                    {headline}
+                </h2>
                 {explanation.run()}
             </div>
-            {bar.map(|bar| view! { <figure class="tally"><LargeQuorumBar bar/></figure> })}
+            {bar
+                .map(|bar| {
+                    view! {
+                        <figure class="tally">
+                            <LargeQuorumBar bar />
+                        </figure>
+                    }
+                })}
             {footer.run()}
         </section>
     }

@@ -6,14 +6,17 @@ use menagerie_model::Zxid;
 /// The counter's length in hex digits. At most half are dimmed, so that some remain prominent.
 const COUNTER_DIGITS: usize = 8;
 
-/// Counts the leading counter digits that all zxids share, up to half of them. Returns 0 if the epochs differ.
+/// Counts the leading counter digits that all zxids share, up to half of them. Returns 0 if the
+/// epochs differ.
 pub fn shared_digits(zxids: &[Zxid]) -> usize {
     let Some((first, rest)) = zxids.split_first() else { return 0 };
     if rest.is_empty() || rest.iter().any(|other| other.epoch() != first.epoch()) {
         return 0;
     }
     let first_counter = counter_hex(*first);
-    let shared = |other: &Zxid| first_counter.bytes().zip(counter_hex(*other).bytes()).take_while(|(a, b)| a == b).count();
+    let shared = |other: &Zxid| {
+        first_counter.bytes().zip(counter_hex(*other).bytes()).take_while(|(a, b)| a == b).count()
+    };
     rest.iter().map(shared).min().unwrap_or(0).min(COUNTER_DIGITS / 2)
 }
 
@@ -29,8 +32,14 @@ pub fn ZxidText(zxid: Zxid, #[prop(optional)] shared: usize) -> impl IntoView {
     }
     let counter = counter_hex(zxid);
     let (dim, rest) = counter.split_at(shared.min(COUNTER_DIGITS));
-    let dim = if dim.is_empty() { Either::Left(()) } else { Either::Right(view! { <span class="dim">{dim.to_owned()}</span> }) };
-    Either::Right(view! { <span class="mono nb">{format!("0x{:x}", zxid.epoch())}{dim}{rest.to_owned()}</span> })
+    let dim = if dim.is_empty() {
+        Either::Left(())
+    } else {
+        Either::Right(view! { <span class="dim">{dim.to_owned()}</span> })
+    };
+    Either::Right(
+        view! { <span class="mono nb">{format!("0x{:x}", zxid.epoch())}{dim}{rest.to_owned()}</span> },
+    )
 }
 
 #[cfg(test)]

@@ -1,9 +1,10 @@
-//! Message loading in the browser. The main bundle has the messages of the fleet page and the layout. Each language has one file for an
-//! ensemble's overview, and one for all other pages.
+//! Message loading in the browser. The main bundle has the messages of the fleet page and the
+//! layout. Each language has one file for an ensemble's overview, and one for all other pages.
 //!
 //! # Invariants
 //!
-//! - The fleet page and the layout use only the messages of the main bundle. The overview uses only those and its own.
+//! - The fleet page and the layout use only the messages of the main bundle. The overview uses only
+//!   those and its own.
 
 use std::sync::LazyLock;
 
@@ -12,7 +13,8 @@ use leptos::{
     wasm_split::SplitLoaderError,
 };
 use menagerie_i18n::{
-    CHINESE_OVERVIEW, CHINESE_PAGES, DOWNLOADED_OVERVIEW, DOWNLOADED_PAGES, ENGLISH_OVERVIEW, ENGLISH_PAGES, OverviewMessages, PageMessages,
+    CHINESE_OVERVIEW, CHINESE_PAGES, DOWNLOADED_OVERVIEW, DOWNLOADED_PAGES, ENGLISH_OVERVIEW,
+    ENGLISH_PAGES, OverviewMessages, PageMessages,
 };
 use menagerie_model::Language;
 
@@ -49,7 +51,8 @@ on_demand! {
     }
 }
 
-/// Downloads the messages of an ensemble's frame and overview in the document's language. Resolves to `false` on failure.
+/// Downloads the messages of an ensemble's frame and overview in the document's language. Resolves
+/// to `false` on failure.
 pub fn load_overview_catalogue() -> impl Future<Output = bool> + Send {
     // The browser is single-threaded.
     send_wrapper::SendWrapper::new(async {
@@ -70,7 +73,10 @@ pub fn load_page_catalogue() -> impl Future<Output = bool> + Send {
                 Language::Chinese => chinese_pages().await,
             }
         };
-        let (Ok(messages), true) = futures::future::join(pages, load_overview_catalogue()).await else { return false };
+        let (Ok(messages), true) = futures::future::join(pages, load_overview_catalogue()).await
+        else {
+            return false;
+        };
         if DOWNLOADED_PAGES.set(messages).is_ok() {
             PAGES_LOADED.notify();
         }
@@ -78,7 +84,8 @@ pub fn load_page_catalogue() -> impl Future<Output = bool> + Send {
     })
 }
 
-/// Returns whether the page messages have loaded. A view that calls this renders again when they do.
+/// Returns whether the page messages have loaded. A view that calls this renders again when they
+/// do.
 pub fn has_page_catalogue() -> bool {
     PAGES_LOADED.track();
     DOWNLOADED_PAGES.get().is_some()

@@ -1,4 +1,5 @@
-//! Scans the sources of the fleet page and the overview to check that they use only the messages that are downloaded for them.
+//! Scans the sources of the fleet page and the overview to check that they use only the messages
+//! that are downloaded for them.
 
 use std::{fs, path::Path};
 
@@ -36,10 +37,18 @@ const EXEMPT: [&str; 3] = ["layout/breadcrumbs.rs", "ui/problem.rs", "state/url.
 
 fn used_groups(path: &Path) -> Vec<String> {
     if path.is_dir() {
-        return fs::read_dir(path).unwrap().flat_map(|entry| used_groups(&entry.unwrap().path())).collect();
+        return fs::read_dir(path)
+            .unwrap()
+            .flat_map(|entry| used_groups(&entry.unwrap().path()))
+            .collect();
     }
     let text = fs::read_to_string(path).unwrap();
-    let group = |rest: &str| rest.trim_start_matches('.').chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect();
+    let group = |rest: &str| {
+        rest.trim_start_matches('.')
+            .chars()
+            .take_while(|c| c.is_alphanumeric() || *c == '_')
+            .collect()
+    };
     if EXEMPT.iter().any(|exempt| path.ends_with(exempt)) {
         return Vec::new();
     }
@@ -49,12 +58,15 @@ fn used_groups(path: &Path) -> Vec<String> {
 /// Returns the groups that the sources use, but none of these structs of the catalogue has.
 fn groups_outside(sources: &[&str], structs: &[&str]) -> Vec<String> {
     let fields_of = |name: &&str| {
-        let (_, rest) = include_str!("../../i18n/src/lib.rs").split_once(&format!("pub struct {name} {{")).unwrap();
+        let (_, rest) = include_str!("../../i18n/src/lib.rs")
+            .split_once(&format!("pub struct {name} {{"))
+            .unwrap();
         rest.split_once('}').unwrap().0
     };
     let fields: String = structs.iter().map(fields_of).collect();
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    let mut groups: Vec<_> = sources.iter().flat_map(|source| used_groups(&root.join(source))).collect();
+    let mut groups: Vec<_> =
+        sources.iter().flat_map(|source| used_groups(&root.join(source))).collect();
     assert!(groups.len() > 30);
     groups.retain(|group| !fields.contains(&format!("pub {group}:")));
     groups

@@ -27,10 +27,12 @@ struct Crumb(String, Option<String>);
 pub fn Breadcrumbs() -> impl IntoView {
     let path = use_path();
     let items = reactive(move || {
-        path.with(|path| crumbs_for(if has_page_catalogue() { path } else { nearest_entry_page(path) }))
-            .into_iter()
-            .map(crumb)
-            .collect_view()
+        path.with(|path| {
+            crumbs_for(if has_page_catalogue() { path } else { nearest_entry_page(path) })
+        })
+        .into_iter()
+        .map(crumb)
+        .collect_view()
     });
     view! {
         <nav class="crumbs" aria-label=messages().shell.breadcrumbs>
@@ -39,7 +41,8 @@ pub fn Breadcrumbs() -> impl IntoView {
     }
 }
 
-/// Returns the overview of the path's ensemble, or else the fleet. Their breadcrumbs need only the messages of the main bundle.
+/// Returns the overview of the path's ensemble, or else the fleet. Their breadcrumbs need only the
+/// messages of the main bundle.
 fn nearest_entry_page(path: &str) -> &str {
     let overview = path.match_indices('/').nth(4).map_or(path, |(end, _)| &path[..end]);
     if routes::page_kind(overview) == routes::PageKind::Ensemble { overview } else { "/" }
@@ -47,16 +50,25 @@ fn nearest_entry_page(path: &str) -> &str {
 
 fn crumb(Crumb(name, href): Crumb) -> impl IntoView {
     match href {
-        Some(href) => Either::Left(view! { <li><a href=href>{name}</a></li> }),
+        Some(href) => Either::Left(view! {
+            <li>
+                <a href=href>{name}</a>
+            </li>
+        }),
         None => Either::Right(view! { <li aria-current="page">{name}</li> }),
     }
 }
 
 fn crumbs_for(path: &str) -> Vec<Crumb> {
     let text = &messages().shell;
-    let segments: Vec<String> = path.split('/').filter(|p| !p.is_empty()).map(leptos_router::location::Url::unescape).collect();
+    let segments: Vec<String> = path
+        .split('/')
+        .filter(|p| !p.is_empty())
+        .map(leptos_router::location::Url::unescape)
+        .collect();
     let segments: Vec<&str> = segments.iter().map(String::as_str).collect();
-    let fleet = || Crumb(text.fleet.into(), Some(routes::fleet(&FleetQuery::default()).to_string()));
+    let fleet =
+        || Crumb(text.fleet.into(), Some(routes::fleet(&FleetQuery::default()).to_string()));
     let last = |name: &str| Crumb(name.into(), None);
     let settings = || Crumb(text.settings.into(), Some(routes::settings().to_string()));
     match segments.as_slice() {
@@ -69,32 +81,57 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         ["alerts", "receivers"] => vec![settings(), last(messages().alerts.receivers)],
         ["problems" | "findings" | "alerts", ..] => vec![last(text.problems)],
         ["teams"] => vec![settings(), last(text.teams)],
-        ["teams", "home"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().team.team)],
+        ["teams", "home"] => vec![
+            Crumb(text.teams.into(), Some(routes::teams().to_string())),
+            last(messages().team.team),
+        ],
         ["clusters"] => vec![settings(), last(text.clusters)],
-        ["addresses"] => vec![settings(), last((text.settings_section)(SettingsSection::Addresses))],
+        ["addresses"] => {
+            vec![settings(), last((text.settings_section)(SettingsSection::Addresses))]
+        }
         ["what-if"] => vec![fleet(), last(messages().what_if.title)],
         ["views"] => vec![fleet(), last(messages().fleet.views.title)],
         ["objects"] => vec![fleet(), last(messages().objects.title)],
         ["objects", _, _, name, action] => {
-            let title = ObjectAction::from_key(action)
-                .map_or_else(|| text.not_found.into(), |action| (messages().objects.action_title)(action, name));
-            vec![Crumb(messages().objects.title.into(), Some(routes::objects().to_string())), last(&title)]
+            let title = ObjectAction::from_key(action).map_or_else(
+                || text.not_found.into(),
+                |action| (messages().objects.action_title)(action, name),
+            );
+            vec![
+                Crumb(messages().objects.title.into(), Some(routes::objects().to_string())),
+                last(&title),
+            ]
         }
         ["packages"] => vec![settings(), last(text.packages)],
         ["packages", cluster, rest @ ..] => {
-            vec![Crumb(text.packages.into(), Some(routes::packages().to_string())), last(&package_page_name(cluster, rest))]
+            vec![
+                Crumb(text.packages.into(), Some(routes::packages().to_string())),
+                last(&package_page_name(cluster, rest)),
+            ]
         }
         ["changes" | "requests" | "operations"] => vec![last(text.changes)],
         ["requests" | "operations", id] => {
             let list_url = routes::changes(None, &Default::default()).to_string();
-            vec![Crumb(text.changes.into(), Some(list_url)), last(&id.chars().take(8).collect::<String>())]
+            vec![
+                Crumb(text.changes.into(), Some(list_url)),
+                last(&id.chars().take(8).collect::<String>()),
+            ]
         }
-        ["teams", "new"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().onboarding.title)],
-        ["policies"] => vec![Crumb(text.teams.into(), Some(routes::teams().to_string())), last(messages().policy_editor.title)],
+        ["teams", "new"] => vec![
+            Crumb(text.teams.into(), Some(routes::teams().to_string())),
+            last(messages().onboarding.title),
+        ],
+        ["policies"] => vec![
+            Crumb(text.teams.into(), Some(routes::teams().to_string())),
+            last(messages().policy_editor.title),
+        ],
         ["policies", page @ ("show" | "edit")] => {
             let text = &messages().policy_editor;
             let list_url = routes::policies(&PoliciesQuery::default()).to_string();
-            vec![Crumb(text.title.into(), Some(list_url)), last(if *page == "edit" { text.edit } else { text.restrictions })]
+            vec![
+                Crumb(text.title.into(), Some(list_url)),
+                last(if *page == "edit" { text.edit } else { text.restrictions }),
+            ]
         }
         ["help", ..] => vec![last(text.help)],
         ["audit", ..] => vec![last(text.audit)],
@@ -102,13 +139,19 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         ["ensembles", cluster, namespace, name, rest @ ..] => {
             let name = EnsembleName::new(*cluster, *namespace, *name);
             let by_cluster = FleetQuery { cluster: name.cluster.clone(), ..FleetQuery::default() };
-            let mut crumbs = vec![fleet(), Crumb(name.cluster.clone(), Some(routes::fleet(&by_cluster).to_string()))];
+            let mut crumbs = vec![
+                fleet(),
+                Crumb(name.cluster.clone(), Some(routes::fleet(&by_cluster).to_string())),
+            ];
             let title = format!("{}/{}", name.namespace, name.name);
             match rest {
                 [] => crumbs.push(last(&title)),
                 ["znodes", action] => {
                     crumbs.push(Crumb(title, Some(routes::ensemble(&name).to_string())));
-                    crumbs.push(Crumb(text.znodes.into(), Some(routes::znodes(&name, &ZnodeQuery::default()).to_string())));
+                    crumbs.push(Crumb(
+                        text.znodes.into(),
+                        Some(routes::znodes(&name, &ZnodeQuery::default()).to_string()),
+                    ));
                     let change = ZnodeAction::from_key(action).map(messages().znode_change.open);
                     crumbs.push(last(change.unwrap_or(match *action {
                         "find" => messages().znode_search.open,
@@ -120,7 +163,10 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
                 }
                 ["backups", "znode"] => {
                     crumbs.push(Crumb(title, Some(routes::ensemble(&name).to_string())));
-                    crumbs.push(Crumb(text.znodes.into(), Some(routes::znodes(&name, &ZnodeQuery::default()).to_string())));
+                    crumbs.push(Crumb(
+                        text.znodes.into(),
+                        Some(routes::znodes(&name, &ZnodeQuery::default()).to_string()),
+                    ));
                     crumbs.push(last(messages().exact_backups.past_title));
                 }
                 [page, ..] => {
@@ -137,8 +183,10 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
 fn package_page_name(cluster: &str, rest: &[&str]) -> String {
     let title = match rest {
         ["operator"] => Some((messages().operator.title)(cluster)),
-        ["operators", _, name, action] => OperatorAction::from_key(action).map(|action| (messages().operator.action_title)(action, name)),
-        [package, action] => PackageAction::from_key(action).map(|action| (messages().publish.action.title)(action, package)),
+        ["operators", _, name, action] => OperatorAction::from_key(action)
+            .map(|action| (messages().operator.action_title)(action, name)),
+        [package, action] => PackageAction::from_key(action)
+            .map(|action| (messages().publish.action.title)(action, package)),
         _ => Some(messages().publish.publish.to_owned()),
     };
     title.unwrap_or_else(|| messages().shell.not_found.into())
@@ -171,8 +219,17 @@ mod tests {
 
     #[test]
     fn entry_page_is_the_overview_or_the_fleet() {
-        let paths = ["/ensembles/a/b/c", "/ensembles/a/b/c/znodes/find", "/ensembles/a/b", "/objects/a/b/c/hide", "/"];
-        assert_eq!(paths.map(nearest_entry_page), ["/ensembles/a/b/c", "/ensembles/a/b/c", "/", "/", "/"]);
+        let paths = [
+            "/ensembles/a/b/c",
+            "/ensembles/a/b/c/znodes/find",
+            "/ensembles/a/b",
+            "/objects/a/b/c/hide",
+            "/",
+        ];
+        assert_eq!(
+            paths.map(nearest_entry_page),
+            ["/ensembles/a/b/c", "/ensembles/a/b/c", "/", "/", "/"]
+        );
     }
 
     #[test]

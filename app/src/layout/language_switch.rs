@@ -12,11 +12,23 @@ pub fn LanguageSwitch() -> impl IntoView {
     let current = language();
     let buttons = Language::ALL.map(|language| {
         let pressed = if language == current { "true" } else { "false" };
-        view! { <button class="btn s" name="to" value=language.tag() lang=language.tag() aria-pressed=pressed>{language.name()}</button> }
+        view! {
+            <button
+                class="btn s"
+                name="to"
+                value=language.tag()
+                lang=language.tag()
+                aria-pressed=pressed
+            >
+                {language.name()}
+            </button>
+        }
     });
     view! {
         <form method="post" action=routes::language().to_string()>
-            <div class="join" role="group" aria-label=messages().shell.language>{buttons.into_iter().collect_view()}</div>
+            <div class="join" role="group" aria-label=messages().shell.language>
+                {buttons.into_iter().collect_view()}
+            </div>
         </form>
     }
 }

@@ -1,5 +1,5 @@
-//! The navigation: pages, clusters and the user menu. It appears in the sidebar, and in a menu in narrow windows. The event stream updates
-//! its counts and clusters.
+//! The navigation: pages, clusters and the user menu. It appears in the sidebar, and in a menu in
+//! narrow windows. The event stream updates its counts and clusters.
 
 use std::sync::Arc;
 
@@ -22,7 +22,13 @@ use crate::{
 
 #[component]
 pub fn Nav(viewer: ViewerResource) -> impl IntoView {
-    reactive(move || viewer.latest()?.ok().map(Arc::unwrap_or_clone).map(|viewer| view! { <NavContent viewer/> }))
+    reactive(move || {
+        viewer
+            .latest()?
+            .ok()
+            .map(Arc::unwrap_or_clone)
+            .map(|viewer| view! { <NavContent viewer /> })
+    })
 }
 
 #[component]
@@ -33,25 +39,43 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
     let fleet = routes::fleet(&FleetQuery::default()).to_string();
     let changes = routes::changes(None, &Default::default()).to_string();
     let audit = routes::audit(&AuditQuery::default()).to_string();
-    let can_read_audit = move || live.viewer().map_or(could_read_audit, |viewer| viewer.has(Verb::AuditRead));
+    let can_read_audit =
+        move || live.viewer().map_or(could_read_audit, |viewer| viewer.has(Verb::AuditRead));
     let role = role_label(&viewer);
-    let count = |extract: fn(&Viewer) -> Option<u32>, call| Count { rendered: extract(&viewer), extract, call };
+    let count = |extract: fn(&Viewer) -> Option<u32>, call| Count {
+        rendered: extract(&viewer),
+        extract,
+        call,
+    };
     let ensembles = count(|viewer| Some(viewer.ensembles), None);
-    let waiting = count(|viewer| Some(viewer.waiting).filter(|waiting| *waiting > 0), Some(text.waiting));
-    let alerts = count(|viewer| Some(viewer.alerts).filter(|alerts| *alerts > 0), Some(text.firing));
+    let waiting =
+        count(|viewer| Some(viewer.waiting).filter(|waiting| *waiting > 0), Some(text.waiting));
+    let alerts =
+        count(|viewer| Some(viewer.alerts).filter(|alerts| *alerts > 0), Some(text.firing));
     let clusters = (!viewer.clusters.is_empty()).then(|| {
-        let links = viewer.clusters.into_iter().map(|cluster| view! { <Cluster cluster/> }).collect_view();
-        view! { <nav class="nav" aria-label=text.clusters><h2>{text.clusters}</h2>{links}</nav> }
+        let links =
+            viewer.clusters.into_iter().map(|cluster| view! { <Cluster cluster /> }).collect_view();
+        view! {
+            <nav class="nav" aria-label=text.clusters>
+                <h2>{text.clusters}</h2>
+                {links}
+            </nav>
+        }
     });
     let views = (!viewer.views.is_empty()).then(|| {
         let views_url = routes::save_view(&FleetQuery::default()).to_string();
-        let links = viewer
-            .views
-            .into_iter()
-            .map(|view| view! { <a href=routes::fleet(&view.query).to_string()><span class="cut">{view.name}</span></a> });
+        let links = viewer.views.into_iter().map(|view| {
+            view! {
+                <a href=routes::fleet(&view.query).to_string()>
+                    <span class="cut">{view.name}</span>
+                </a>
+            }
+        });
         view! {
             <nav class="nav" aria-label=messages().fleet.views.title>
-                <h2><a href=views_url>{messages().fleet.views.title}</a></h2>
+                <h2>
+                    <a href=views_url>{messages().fleet.views.title}</a>
+                </h2>
                 {links.collect_view()}
             </nav>
         }
@@ -59,31 +83,79 @@ fn NavContent(viewer: Viewer) -> impl IntoView {
     view! {
         <div class="navs">
             <nav class="nav" aria-label=text.main>
-                <NavLink href=fleet icon=IconName::Fleet name=text.fleet key="f" area=Area::Fleet count=ensembles/>
-                <NavLink href=routes::problems("").to_string() icon=IconName::Bell name=text.problems key="i" area=Area::Problems count=alerts/>
-                <NavLink href=changes icon=IconName::Ops name=text.changes key="o" area=Area::Changes count=waiting/>
-                {reactive(move || can_read_audit().then(|| view! { <NavLink href=audit.clone() icon=IconName::Audit name=text.audit key="a" area=Area::Audit/> }))}
-                <NavLink href=routes::settings().to_string() icon=IconName::Sliders name=text.settings key="s" area=Area::Settings/>
-                <SettingsLinks sections=viewer.settings/>
-                <NavLink href=routes::help().to_string() icon=IconName::File name=text.help key="h" area=Area::Help/>
+                <NavLink
+                    href=fleet
+                    icon=IconName::Fleet
+                    name=text.fleet
+                    key="f"
+                    area=Area::Fleet
+                    count=ensembles
+                />
+                <NavLink
+                    href=routes::problems("").to_string()
+                    icon=IconName::Bell
+                    name=text.problems
+                    key="i"
+                    area=Area::Problems
+                    count=alerts
+                />
+                <NavLink
+                    href=changes
+                    icon=IconName::Ops
+                    name=text.changes
+                    key="o"
+                    area=Area::Changes
+                    count=waiting
+                />
+                {reactive(move || {
+                    can_read_audit()
+                        .then(|| {
+                            view! {
+                                <NavLink
+                                    href=audit.clone()
+                                    icon=IconName::Audit
+                                    name=text.audit
+                                    key="a"
+                                    area=Area::Audit
+                                />
+                            }
+                        })
+                })}
+                <NavLink
+                    href=routes::settings().to_string()
+                    icon=IconName::Sliders
+                    name=text.settings
+                    key="s"
+                    area=Area::Settings
+                />
+                <SettingsLinks sections=viewer.settings />
+                <NavLink
+                    href=routes::help().to_string()
+                    icon=IconName::File
+                    name=text.help
+                    key="h"
+                    area=Area::Help
+                />
             </nav>
             {views}
             {clusters}
             <div class="nav you" data-end="">
                 <details>
                     <summary>
-                        <Icon name=IconName::User/>
+                        <Icon name=IconName::User />
                         <span class="who">
                             <span class="cut">{viewer.name}</span>
                             <span class="count">{role}</span>
                         </span>
-                        <Icon name=IconName::Down/>
+                        <Icon name=IconName::Down />
                     </summary>
                     <div>
                         <a href=routes::sessions().to_string()>{text.password}</a>
-                        <LanguageSwitch/>
-                        <ThemeSwitch/>
-                        <form method="post" action=routes::logout().to_string()><button class="btn s">{text.sign_out}</button></form>
+                        <LanguageSwitch />
+                        <ThemeSwitch />
+                        <form method="post" action=routes::logout().to_string()>
+                            <button class="btn s">{text.sign_out}</button>
+                        </form>
                     </div>
                 </details>
             </div>
@@ -97,11 +169,14 @@ fn role_label(viewer: &Viewer) -> String {
     match viewer.bindings.as_slice() {
         [] => text.no_role.into(),
         [binding] => (text.role)(binding.role).into(),
-        [first, rest @ ..] => format!("{} {}", (text.role)(first.role), (text.more_roles)(rest.len() as u64)),
+        [first, rest @ ..] => {
+            format!("{} {}", (text.role)(first.role), (text.more_roles)(rest.len() as u64))
+        }
     }
 }
 
-/// A count next to a link: its server-rendered value, and a function that reads it from a streamed update.
+/// A count next to a link: its server-rendered value, and a function that reads it from a streamed
+/// update.
 #[derive(Clone, Copy)]
 struct Count {
     rendered: Option<u32>,
@@ -122,16 +197,22 @@ fn NavLink(
 ) -> impl IntoView {
     let path = use_path();
     // The signal is disposed if the client disconnects during rendering.
-    let current = move || path.try_with(|path| Area::of(path) == Some(area)).unwrap_or_default().then_some("page");
+    let current = move || {
+        path.try_with(|path| Area::of(path) == Some(area)).unwrap_or_default().then_some("page")
+    };
     let live = use_live();
     let count = reactive(move || {
         let Count { rendered, extract, call } = count?;
         let latest = live.viewer().map_or(rendered, |viewer| extract(&viewer))?;
-        Some(view! { <span class="count" class:call=call.is_some() title=call>{thousands(latest.into())}</span> })
+        Some(view! {
+            <span class="count" class:call=call.is_some() title=call>
+                {thousands(latest.into())}
+            </span>
+        })
     });
     view! {
         <a href=href aria-current=current data-go=key>
-            <Icon name=icon/>
+            <Icon name=icon />
             <span>{name}</span>
             {count}
         </a>
@@ -147,7 +228,11 @@ fn SettingsLinks(sections: Vec<SettingsSection>) -> impl IntoView {
         let link = |section: &SettingsSection| {
             let href = routes::settings_section(*section).to_string();
             let current = routes::is_in_section(&path, *section).then_some("true");
-            view! { <a class="sub" href=href aria-current=current>{(messages().shell.settings_section)(*section)}</a> }
+            view! {
+                <a class="sub" href=href aria-current=current>
+                    {(messages().shell.settings_section)(*section)}
+                </a>
+            }
         };
         Some(sections.iter().map(link).collect_view())
     })
@@ -158,18 +243,30 @@ fn SettingsLinks(sections: Vec<SettingsSection>) -> impl IntoView {
 fn Cluster(cluster: ClusterState) -> impl IntoView {
     let live = use_live();
     let clock = use_clock();
-    let href = routes::fleet(&FleetQuery { cluster: cluster.name.clone(), ..FleetQuery::default() }).to_string();
+    let href =
+        routes::fleet(&FleetQuery { cluster: cluster.name.clone(), ..FleetQuery::default() })
+            .to_string();
     reactive(move || {
-        let latest = live.viewer().and_then(|viewer| viewer.clusters.into_iter().find(|other| other.name == cluster.name));
+        let latest = live.viewer().and_then(|viewer| {
+            viewer.clusters.into_iter().find(|other| other.name == cluster.name)
+        });
         let state = latest.unwrap_or_else(|| cluster.clone());
-        let state = ClusterState { unreachable_since: live.lost_since().or(state.unreachable_since), ..state };
-        let status =
-            (messages().shell.cluster)(&state, clock.now(state.unreachable_since.unwrap_or(Timestamp::from_ms(0)))).unwrap_or_default();
+        let state = ClusterState {
+            unreachable_since: live.lost_since().or(state.unreachable_since),
+            ..state
+        };
+        let status = (messages().shell.cluster)(
+            &state,
+            clock.now(state.unreachable_since.unwrap_or(Timestamp::from_ms(0))),
+        )
+        .unwrap_or_default();
         let shape = shape(&state);
         let title = status.clone();
         view! {
             <a href=href.clone() title=title>
-                <span data-s=shape.key()><Mark shape/></span>
+                <span data-s=shape.key()>
+                    <Mark shape />
+                </span>
                 <span>{state.name}<span class="vh">" " {status}</span></span>
                 <span class="count">{thousands(state.ensembles.into())}</span>
             </a>

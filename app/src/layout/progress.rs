@@ -1,4 +1,5 @@
-//! The indicator for slow navigations and forms. A style rule delays it, so that quick ones don't flash.
+//! The indicator for slow navigations and forms. A style rule delays it, so that quick ones don't
+//! flash.
 
 use std::time::Duration;
 
@@ -15,7 +16,11 @@ const STAYS_ON_PAGE: &str = "[method=dialog], [target], [data-download]";
 pub fn Progress() -> impl IntoView {
     Effect::new(|_| track_submissions());
     let label = messages().shell.working;
-    view! { <div class="working" id="working" role="progressbar" aria-label=label hidden=""><span class="float">{label}</span></div> }
+    view! {
+        <div class="working" id="working" role="progressbar" aria-label=label hidden="">
+            <span class="float">{label}</span>
+        </div>
+    }
 }
 
 fn track_submissions() {
@@ -24,7 +29,9 @@ fn track_submissions() {
         submission.try_set_value(None);
     };
     let submits = window_event_listener(ev::submit, move |event| {
-        if !event.default_prevented() && !event_target::<Element>(&event).matches(STAYS_ON_PAGE).unwrap_or_default() {
+        if !event.default_prevented()
+            && !event_target::<Element>(&event).matches(STAYS_ON_PAGE).unwrap_or_default()
+        {
             submission.try_set_value(Some(Busy::begin()));
             set_timeout(end, MAX_SUBMIT_DURATION);
         }

@@ -20,7 +20,9 @@ pub fn ShortcutHints() -> impl IntoView {
 /// An ensemble without pods has none of the actions that an overview's keys start.
 fn kind_for_hints(path: &str) -> PageKind {
     match (page_kind(path), &path.split('/').collect::<Vec<_>>()[..]) {
-        (PageKind::Ensemble, [_, _, cluster, namespace, name, ..]) if !EnsembleName::new(*cluster, *namespace, *name).has_pods() => {
+        (PageKind::Ensemble, [_, _, cluster, namespace, name, ..])
+            if !EnsembleName::new(*cluster, *namespace, *name).has_pods() =>
+        {
             PageKind::Other
         }
         (kind, _) => kind,
@@ -36,7 +38,11 @@ fn hints(kind: PageKind) -> impl IntoView {
     view! {
         <footer class="keys" aria-label=text.shortcuts>
             {keys}
-            <span class="end"><kbd>"?"</kbd> " " {text.all_shortcuts}</span>
+            <span class="end">
+                <kbd>"?"</kbd>
+                " "
+                {text.all_shortcuts}
+            </span>
         </footer>
     }
 }
@@ -45,24 +51,41 @@ fn hints(kind: PageKind) -> impl IntoView {
 #[component]
 pub fn ShortcutDialog() -> impl IntoView {
     let text = &messages().shell;
-    let rows =
-        text.shortcut_list.iter().map(|(keys, description)| view! { <dt>{key_caps(keys)}</dt><dd>{*description}</dd> }).collect_view();
+    let rows = text
+        .shortcut_list
+        .iter()
+        .map(|(keys, description)| {
+            view! {
+                <dt>{key_caps(keys)}</dt>
+                <dd>{*description}</dd>
+            }
+        })
+        .collect_view();
     let checkbox = NodeRef::<leptos::html::Input>::new();
-    Effect::new(move |_| checkbox.get().into_iter().for_each(|input| input.set_checked(are_shortcuts_off())));
+    Effect::new(move |_| {
+        checkbox.get().into_iter().for_each(|input| input.set_checked(are_shortcuts_off()))
+    });
     view! {
         <dialog id="keys" class="float dialog" aria-labelledby="keys-title">
             <h2 id="keys-title">{text.shortcuts}</h2>
             <dl class="kv">{rows}</dl>
             <label class="check">
-                <input type="checkbox" node_ref=checkbox on:change:target=move |ev| set_shortcuts_off(ev.target().checked())/>
+                <input
+                    type="checkbox"
+                    node_ref=checkbox
+                    on:change:target=move |ev| set_shortcuts_off(ev.target().checked())
+                />
                 {text.disable_shortcuts}
             </label>
-            <form method="dialog"><button class="btn">{text.close}</button></form>
+            <form method="dialog">
+                <button class="btn">{text.close}</button>
+            </form>
         </dialog>
     }
 }
 
-/// The tree of znodes takes letters to find a name, so the footer hides them while it has the focus.
+/// The tree of znodes takes letters to find a name, so the footer hides them while it has the
+/// focus.
 fn is_letter(keys: &[&str]) -> bool {
     matches!(keys, [key] if key.len() == 1 && key.bytes().all(|byte| byte.is_ascii_alphabetic()))
 }

@@ -21,7 +21,12 @@ pub fn ThemeSwitch() -> impl IntoView {
     let is_selected = move |theme| selected.try_get() == Some(theme);
     let buttons = Theme::ALL.map(|theme| {
         view! {
-            <button type="button" class="btn s" aria-pressed=move || if is_selected(theme) { "true" } else { "false" } on:click=move |_| set_theme(selected, theme)>
+            <button
+                type="button"
+                class="btn s"
+                aria-pressed=move || if is_selected(theme) { "true" } else { "false" }
+                on:click=move |_| set_theme(selected, theme)
+            >
                 {name(theme)}
             </button>
         }

@@ -1,4 +1,5 @@
-//! The ensembles outside Kubernetes and the addresses at which they may be, for global administrators.
+//! The ensembles outside Kubernetes and the addresses at which they may be, for global
+//! administrators.
 
 mod forms;
 
@@ -27,12 +28,16 @@ pub fn Addresses() -> impl IntoView {
     let page = server_fns::page_resource(move || form.get(), |_| server_fns::get_addresses());
     subscribe_layout();
     view! {
-        <PageTitle text=text.title/>
+        <PageTitle text=text.title />
         <div class="view create-page objects-page">
             <h1>{text.title}</h1>
             <p class="soft">{text.intro}</p>
-            {move || view! { <FormErrorNote error=form_error.get()/> }}
-            <Loaded resource=page now=|page: &AddressesPage| Some(page.now) view=move |page| render_body(page, &form.get_untracked())/>
+            {move || view! { <FormErrorNote error=form_error.get() /> }}
+            <Loaded
+                resource=page
+                now=|page: &AddressesPage| Some(page.now)
+                view=move |page| render_body(page, &form.get_untracked())
+            />
         </div>
     }
 }
@@ -40,7 +45,12 @@ pub fn Addresses() -> impl IntoView {
 fn render_body(page: AddressesPage, form: &AddressForm) -> AnyView {
     let table = (!page.rows.is_empty()).then(|| render_table(&page.rows));
     let removal = form.edit.then(|| forms::render_removal(form));
-    erased((table, forms::render_address_form(form), removal, forms::render_allowed_list(page.allowed, form)))
+    erased((
+        table,
+        forms::render_address_form(form),
+        removal,
+        forms::render_allowed_list(page.allowed, form),
+    ))
 }
 
 fn render_table(rows: &[AddressRow]) -> AnyView {
@@ -54,7 +64,9 @@ fn render_table(rows: &[AddressRow]) -> AnyView {
                         <tr>
                             <th scope="col">{text.ensemble}</th>
                             <th scope="col">{text.health}</th>
-                            <th scope="col" class="opt">{text.connect_string}</th>
+                            <th scope="col" class="opt">
+                                {text.connect_string}
+                            </th>
                             <th scope="col">{messages().shell.settings}</th>
                         </tr>
                     </thead>
@@ -69,12 +81,24 @@ fn render_row(row: &AddressRow) -> AnyView {
     let text = &messages().addresses;
     let title = format!("{}/{}", row.name.namespace, row.name.name);
     let (shape, label) = match row.health {
-        Some(health) => (Shape::for_health(health, None), messages().health.status_label(health, None)),
+        Some(health) => {
+            (Shape::for_health(health, None), messages().health.status_label(health, None))
+        }
         None => (Shape::Wait, text.searching),
     };
     let scheme = if row.uses_tls { Scheme::Tls } else { Scheme::Digest };
-    let credential = CredentialForm { kind: scheme.key().into(), scope: row.name.to_string(), ..CredentialForm::default() };
-    let link = |label: &'static str, href: routes::Href| view! { <a class="btn s" href=href.to_string() aria-label=format!("{label}: {title}")>{label}</a> };
+    let credential = CredentialForm {
+        kind: scheme.key().into(),
+        scope: row.name.to_string(),
+        ..CredentialForm::default()
+    };
+    let link = |label: &'static str, href: routes::Href| {
+        view! {
+            <a class="btn s" href=href.to_string() aria-label=format!("{label}: {title}")>
+                {label}
+            </a>
+        }
+    };
     let credentials = link(text.credentials, routes::credentials(&credential));
     let edit = if row.is_from_flag {
         erased(view! { <span class="dim">{text.from_flag}</span> })
@@ -83,10 +107,26 @@ fn render_row(row: &AddressRow) -> AnyView {
     };
     erased(view! {
         <tr>
-            <th scope="row"><a href=routes::ensemble(&row.name).to_string()>{title.clone()}</a></th>
-            <td><Badge shape label/></td>
-            <td class="opt soft mono">{row.connect_string.replace(',', ", ")}{row.uses_tls.then(|| view! { " " <span class="tag">"TLS"</span> })}</td>
-            <td><span class="row">{credentials}{edit}</span></td>
+            <th scope="row">
+                <a href=routes::ensemble(&row.name).to_string()>{title.clone()}</a>
+            </th>
+            <td>
+                <Badge shape label />
+            </td>
+            <td class="opt soft mono">
+                {row.connect_string.replace(',', ", ")}
+                {row
+                    .uses_tls
+                    .then(|| {
+                        view! {
+                            " "
+                            <span class="tag">"TLS"</span>
+                        }
+                    })}
+            </td>
+            <td>
+                <span class="row">{credentials}{edit}</span>
+            </td>
         </tr>
     })
 }

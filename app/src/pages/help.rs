@@ -1,4 +1,5 @@
-//! A page of the manual beside its table of contents. The server renders the Markdown, so the browser needs no parser.
+//! A page of the manual beside its table of contents. The server renders the Markdown, so the
+//! browser needs no parser.
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
@@ -19,8 +20,8 @@ pub fn Help() -> impl IntoView {
     let page = server_fns::page_resource(path, server_fns::get_help);
     subscribe_layout();
     view! {
-        <PageTitle text=messages().shell.help/>
-        <Loaded resource=page now=|_: &HelpPage| None view=body/>
+        <PageTitle text=messages().shell.help />
+        <Loaded resource=page now=|_: &HelpPage| None view=body />
     }
 }
 
@@ -30,12 +31,9 @@ fn body(page: HelpPage) -> AnyView {
     let note = is_untranslated.then(|| view! { <p class="dim">{text.help_untranslated}</p> });
     let lang = if is_untranslated { "en" } else { language().tag() };
     erased(view! {
-        <PageTitle text=title/>
+        <PageTitle text=title />
         <div class="help-page">
-            <div class="stack">
-                {note}
-                <article lang=lang inner_html=html></article>
-            </div>
+            <div class="stack">{note} <article lang=lang inner_html=html></article></div>
             <nav class="nav" aria-label=text.help_contents inner_html=contents></nav>
         </div>
     })

@@ -1,6 +1,8 @@
-//! Lazily loaded pages. The browser downloads a page's code when it first opens it, so the fleet page loads without the others.
+//! Lazily loaded pages. The browser downloads a page's code when it first opens it, so the fleet
+//! page loads without the others.
 //!
-//! Each part gives its name to a file, `pkg/split_*.wasm`. Code that parts share is in `pkg/shared_*.wasm`.
+//! Each part gives its name to a file, `pkg/split_*.wasm`. Code that parts share is in
+//! `pkg/shared_*.wasm`.
 
 use futures::future::join;
 use leptos::{prelude::*, wasm_split::SplitLoaderError};
@@ -172,9 +174,11 @@ impl ChooseView for Page {
         page
     }
 
-    /// The router waits for this before it hydrates or navigates. After a navigation, `choose` shows a failure.
+    /// The router waits for this before it hydrates or navigates. After a navigation, `choose`
+    /// shows a failure.
     async fn preload(&self) {
-        // Hydrating the server's page with another view would panic. It stays as it is, and works as it does without scripts.
+        // Hydrating the server's page with another view would panic. It stays as it is, and works
+        // as it does without scripts.
         if self.load().await.is_none() && is_hydrating() {
             std::future::pending::<()>().await;
         }

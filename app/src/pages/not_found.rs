@@ -11,13 +11,15 @@ use crate::{components::PageTitle, i18n::messages, layout::Brand};
 pub fn NotFound() -> impl IntoView {
     let text = &messages().shell;
     view! {
-        <PageTitle text=text.not_found/>
+        <PageTitle text=text.not_found />
         <main class="login">
             <section class="card panel">
-                <Brand/>
+                <Brand />
                 <h1>{text.not_found}</h1>
                 <p class="soft">{text.not_found_detail}</p>
-                <a class="btn" href=routes::fleet(&FleetQuery::default()).to_string()>{text.to_fleet}</a>
+                <a class="btn" href=routes::fleet(&FleetQuery::default()).to_string()>
+                    {text.to_fleet}
+                </a>
             </section>
         </main>
     }

@@ -33,6 +33,14 @@ impl Rejected {
 
     fn render_field(&self, field: TenantField, value: &str, hint: impl Into<String>) -> AnyView {
         let error = self.message(FieldName::Tenant(field));
-        erased(view! { <Field name=field.key() label=(messages().tenants.field)(field) value=value.to_owned() hint=hint.into() error/> })
+        erased(view! {
+            <Field
+                name=field.key()
+                label=(messages().tenants.field)(field)
+                value=value.to_owned()
+                hint=hint.into()
+                error
+            />
+        })
     }
 }

@@ -1,4 +1,5 @@
-//! The znode explorer: the tree beside the selected znode's data, children, stat, ACL and past changes.
+//! The znode explorer: the tree beside the selected znode's data, children, stat, ACL and past
+//! changes.
 
 mod backoff;
 mod bookmark;
@@ -36,7 +37,9 @@ use menagerie_view::{
     },
 };
 
-use self::{detail::Detail, explorer::Explorer, link_tree::LinkTree, panels::Bookmarks, tree::Tree};
+use self::{
+    detail::Detail, explorer::Explorer, link_tree::LinkTree, panels::Bookmarks, tree::Tree,
+};
 use super::znodes::edit::{Changed, Editing, EditingOverlays};
 use crate::{
     adaptations::{erased, reactive},
@@ -53,11 +56,15 @@ pub fn Znodes() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<ZnodeQuery>();
     let form_error = use_form_error();
-    // Only the first read is a resource. The explorer then follows the URL itself, so that the tree and the editor stay mounted.
-    let first: server_fns::PageResource<ExplorerPage> =
-        server_fns::page_resource(move || name.get(), move |name| read_first(name, query.try_get_untracked().unwrap_or_default()));
+    // Only the first read is a resource. The explorer then follows the URL itself, so that the tree
+    // and the editor stay mounted.
+    let first: server_fns::PageResource<ExplorerPage> = server_fns::page_resource(
+        move || name.get(),
+        move |name| read_first(name, query.try_get_untracked().unwrap_or_default()),
+    );
     let mounted = StoredValue::new(None::<Explorer>);
-    let explorer = move || mounted.try_get_value().flatten().filter(|explorer| explorer.is_mounted());
+    let explorer =
+        move || mounted.try_get_value().flatten().filter(|explorer| explorer.is_mounted());
     Effect::new(move |previous: Option<()>| {
         query.track();
         if previous.is_some() && explorer().is_none() {
@@ -70,15 +77,23 @@ pub fn Znodes() -> impl IntoView {
         }
     });
     let editing = Editing::provide(name.into(), on_changed);
-    let title = move || format!("{} {}", text.title, query.with(|query| escape_invisible(ZnodePath::or_root(&query.path))));
-    let body = move |page: ExplorerPage| name.try_get_untracked().map(|name| view! { <Body name page query editing mounted/> });
+    let title = move || {
+        format!(
+            "{} {}",
+            text.title,
+            query.with(|query| escape_invisible(ZnodePath::or_root(&query.path)))
+        )
+    };
+    let body = move |page: ExplorerPage| {
+        name.try_get_untracked().map(|name| view! { <Body name page query editing mounted /> })
+    };
     view! {
-        <PageTitle text=title/>
+        <PageTitle text=title />
         <div class="view znodes-page">
-            <PathBar name query/>
-            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <Loaded resource=first now=|page: &ExplorerPage| Some(page.read_at) view=body/>
-            <EditingOverlays/>
+            <PathBar name query />
+            {reactive(move || view! { <FormErrorNote error=form_error.get() /> })}
+            <Loaded resource=first now=|page: &ExplorerPage| Some(page.read_at) view=body />
+            <EditingOverlays />
         </div>
     }
 }
@@ -105,17 +120,20 @@ fn Body(
         has_scripts.set(true);
     });
     let tree = reactive(move || match has_scripts.get() {
-        true => erased(view! { <Tree explorer/> }),
-        false => erased(view! { <LinkTree name=name.clone() page=page.clone()/> }),
+        true => erased(view! { <Tree explorer /> }),
+        false => erased(view! { <LinkTree name=name.clone() page=page.clone() /> }),
     });
     let bookmarks = reactive(move || {
-        explorer.bookmarks.get().map(|paths| view! { <Bookmarks name=explorer.name.get_value() current=explorer.path.get() paths/> })
+        explorer.bookmarks.get().map(|paths| view! { <Bookmarks name=explorer.name.get_value() current=explorer.path.get() paths /> })
     });
     let post_bookmark = bookmark::submit_handler(explorer);
     view! {
         <div class="zn">
-            <nav class="panel tree" on:submit=post_bookmark aria-label=messages().znodes.tree>{tree}{bookmarks}</nav>
-            <Detail explorer/>
+            <nav class="panel tree" on:submit=post_bookmark aria-label=messages().znodes.tree>
+                {tree}
+                {bookmarks}
+            </nav>
+            <Detail explorer />
         </div>
     }
 }
@@ -127,15 +145,32 @@ fn PathBar(name: Memo<EnsembleName>, query: Memo<ZnodeQuery>) -> impl IntoView {
     let current = move || query.with(|query| ZnodePath::parse_input(&query.path).ok());
     let segments = reactive(move || {
         let current = current().unwrap_or_else(ZnodePath::root);
-        current.ancestry().iter().map(|path| segment(&name.get(), path, *path == current)).collect_view()
+        current
+            .ancestry()
+            .iter()
+            .map(|path| segment(&name.get(), path, *path == current))
+            .collect_view()
     });
     let tools = reactive(move || {
-        let query = UsageQuery { path: current().unwrap_or_else(ZnodePath::root).to_string(), ..UsageQuery::default() };
+        let query = UsageQuery {
+            path: current().unwrap_or_else(ZnodePath::root).to_string(),
+            ..UsageQuery::default()
+        };
         let href = routes::znode_usage(&name.get(), &query).to_string();
-        let history = routes::past_znode(&name.get(), &PastQuery { path: query.path, ..PastQuery::default() }).to_string();
+        let history = routes::past_znode(
+            &name.get(),
+            &PastQuery { path: query.path, ..PastQuery::default() },
+        )
+        .to_string();
         view! {
-            <a class="btn" href=history><Icon name=IconName::Restart/>{text.history}</a>
-            <a class="btn" href=href><Icon name=IconName::Fleet/>{messages().znode_usage.open}</a>
+            <a class="btn" href=history>
+                <Icon name=IconName::Restart />
+                {text.history}
+            </a>
+            <a class="btn" href=href>
+                <Icon name=IconName::Fleet />
+                {messages().znode_usage.open}
+            </a>
         }
     });
     // A malformed path stays in the field, to be corrected.
@@ -160,11 +195,22 @@ fn PathBar(name: Memo<EnsembleName>, query: Memo<ZnodeQuery>) -> impl IntoView {
             </nav>
             <form class="find" role="search" method="get" on:submit=open>
                 <label>
-                    <Icon name=IconName::Search/>
+                    <Icon name=IconName::Search />
                     <span class="vh">{text.open_path}</span>
-                    <input class="in mono" type="search" name="path" value=malformed placeholder=text.open_path spellcheck="false" autocomplete="off" node_ref=field/>
+                    <input
+                        class="in mono"
+                        type="search"
+                        name="path"
+                        value=malformed
+                        placeholder=text.open_path
+                        spellcheck="false"
+                        autocomplete="off"
+                        node_ref=field
+                    />
                 </label>
-                <button class="vh" tabindex="-1">{text.submit}</button>
+                <button class="vh" tabindex="-1">
+                    {text.submit}
+                </button>
             </form>
             {tools}
         </div>
@@ -177,5 +223,11 @@ fn segment(name: &EnsembleName, path: &ZnodePath, is_last: bool) -> impl IntoVie
         return Either::Left(view! { <li aria-current="page">{text}</li> });
     }
     let href = routes::znode(name, path.as_str());
-    Either::Right(view! { <li><a href=href.to_string() data-noscroll="">{text}</a></li> })
+    Either::Right(view! {
+        <li>
+            <a href=href.to_string() data-noscroll="">
+                {text}
+            </a>
+        </li>
+    })
 }

@@ -2,13 +2,17 @@
 
 /// Declares each read once, as `"endpoint" => fn name(arguments) -> Result<T, E>;`.
 ///
-/// Generates a method of the trait `Backend`, a server function at `GET /ui/{endpoint}` that calls it, and the function that pages call.
+/// Generates a method of the trait `Backend`, a server function at `GET /ui/{endpoint}` that calls
+/// it, and the function that pages call.
 macro_rules! reads {
     ($(
         $(#[$doc:meta])*
-        $endpoint:literal => fn $name:ident($($(#[server($option:ident)])? $argument:ident: $type:ty),* $(,)?) -> Result<$output:ty, $error:ty>;
+        $endpoint:literal => fn $name:ident($($(#[server(
+            $option:ident
+        )])? $argument:ident: $type:ty),* $(,)?) -> Result<$output:ty, $error:ty>;
     )*) => {
-        /// The server's implementation of the reads. It is bound to the signed-in user, so a page can't skip authorization.
+        /// The server's implementation of the reads. It is bound to the signed-in user, so a page
+        /// can't skip authorization.
         #[cfg(feature = "ssr")]
         #[async_trait::async_trait]
         pub trait Backend: Send + Sync {
@@ -26,7 +30,9 @@ macro_rules! reads {
 
             $(
                 #[server(prefix = "/ui", endpoint = $endpoint, input = GetUrl, output = JsonCodec)]
-                pub(super) async fn $name($($(#[server($option)])? $argument: $type),*) -> Result<$output, CallError<$error>> {
+                pub(super) async fn $name($($(#[server(
+                    $option
+                )])? $argument: $type),*) -> Result<$output, CallError<$error>> {
                     let result = match use_context::<BackendHandle>().and_then(|handle| handle.0) {
                         Some(backend) => backend.$name($($argument),*).await,
                         None => Err(AppError::SignedOut),

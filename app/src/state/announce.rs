@@ -1,4 +1,5 @@
-//! Announcements for screen readers: polite for a changed verdict, assertive for a lost quorum. Each is announced once.
+//! Announcements for screen readers: polite for a changed verdict, assertive for a lost quorum.
+//! Each is announced once.
 
 use leptos::prelude::*;
 
@@ -33,7 +34,8 @@ impl Announcer {
 
 /// Provides the announcer to the whole app.
 pub fn provide_announcer() -> Announcer {
-    let announcer = Announcer { polite: RwSignal::new(String::new()), alert: RwSignal::new(String::new()) };
+    let announcer =
+        Announcer { polite: RwSignal::new(String::new()), alert: RwSignal::new(String::new()) };
     provide_context(announcer);
     announcer
 }

@@ -1,5 +1,6 @@
-//! The clock for relative times. On the server and during hydration, it shows the time when the page's data was read. In the browser, it
-//! then ticks once a second, synchronised with the server, so a wrong browser clock does no harm.
+//! The clock for relative times. On the server and during hydration, it shows the time when the
+//! page's data was read. In the browser, it then ticks once a second, synchronised with the server,
+//! so a wrong browser clock does no harm.
 
 use leptos::prelude::*;
 use menagerie_model::Timestamp;
@@ -26,7 +27,8 @@ impl Clock {
         }
     }
 
-    /// Estimates the server's time. Returns `None` on the server, and before the first synchronisation.
+    /// Estimates the server's time. Returns `None` on the server, and before the first
+    /// synchronisation.
     pub fn server_time(self) -> Option<Timestamp> {
         Some(Timestamp::from_ms(browser_ms()? + self.offset_ms.get_value()?))
     }
@@ -36,7 +38,9 @@ impl Clock {
 pub fn provide_clock() -> Clock {
     let clock = Clock { tick: RwSignal::new(None), offset_ms: StoredValue::new(None) };
     provide_context(clock);
-    Effect::new(move |_| set_interval(move || clock.tick.set(clock.server_time()), std::time::Duration::from_secs(1)));
+    Effect::new(move |_| {
+        set_interval(move || clock.tick.set(clock.server_time()), std::time::Duration::from_secs(1))
+    });
     clock
 }
 

@@ -1,4 +1,5 @@
-//! Debouncing for filter inputs. The timer outlives the list, which may render again in the meantime.
+//! Debouncing for filter inputs. The timer outlives the list, which may render again in the
+//! meantime.
 
 /// Runs `callback` after a short delay, cancelling any call that is still pending.
 #[cfg(feature = "hydrate")]

@@ -1,4 +1,5 @@
-//! The ensemble whose frame surrounds the page. The frame holds the only event stream, so its pages read their updates here.
+//! The ensemble whose frame surrounds the page. The frame holds the only event stream, so its pages
+//! read their updates here.
 
 use leptos::prelude::*;
 use menagerie_model::EnsembleName;
@@ -26,7 +27,11 @@ impl Frame {
         let live = use_live();
         let current = Memo::new(move |_| {
             // The frame stays when the user goes to another ensemble.
-            let latest = self.latest.try_get().flatten().filter(|latest| latest.status.name == loaded.status.name);
+            let latest = self
+                .latest
+                .try_get()
+                .flatten()
+                .filter(|latest| latest.status.name == loaded.status.name);
             let page = latest.unwrap_or_else(|| loaded.clone());
             match live.lost_since() {
                 Some(since) => page.unknown_since(since),
@@ -36,7 +41,8 @@ impl Frame {
         current.into()
     }
 
-    /// Returns the filter that limits operations or audit events to this ensemble. Without the quotes, `zk` would also match `zk-2`.
+    /// Returns the filter that limits operations or audit events to this ensemble. Without the
+    /// quotes, `zk` would also match `zk-2`.
     pub fn filter(self) -> String {
         self.name.try_with(|name| format!("\"{name}\"")).unwrap_or_default()
     }

@@ -19,7 +19,8 @@ pub fn use_interval(interval: Duration, task: impl Fn() + Clone + 'static) {
     });
 }
 
-/// Reloads a page's data at each interval, except while an element matches `in_use`. A reload would clear its input or take its focus.
+/// Reloads a page's data at each interval, except while an element matches `in_use`. A reload would
+/// clear its input or take its focus.
 pub fn use_polling(interval: Duration, in_use: &'static str, refetch: Callback<()>) {
     use_interval(interval, move || {
         if !matches!(document().query_selector(in_use), Ok(Some(_))) {

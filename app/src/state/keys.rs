@@ -1,5 +1,5 @@
-//! Keyboard shortcuts for moving through tables, going to pages and opening plans. A shortcut never does more than a link. Shortcuts are
-//! ignored while the user types, and can be disabled.
+//! Keyboard shortcuts for moving through tables, going to pages and opening plans. A shortcut never
+//! does more than a link. Shortcuts are ignored while the user types, and can be disabled.
 
 #[cfg(feature = "hydrate")]
 mod listener;

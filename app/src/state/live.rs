@@ -1,7 +1,9 @@
-//! The page's single event stream. Each page chooses its stream, whose events carry whole rows or views.
+//! The page's single event stream. Each page chooses its stream, whose events carry whole rows or
+//! views.
 //!
-//! After 5 seconds without an event, the live indicator shows that it is reconnecting. After 30 seconds, everything displayed counts as
-//! unknown. The stream reconnects automatically. There is no stream on the server.
+//! After 5 seconds without an event, the live indicator shows that it is reconnecting. After 30
+//! seconds, everything displayed counts as unknown. The stream reconnects automatically. There is
+//! no stream on the server.
 
 #[cfg(feature = "hydrate")]
 mod stream;
@@ -49,7 +51,8 @@ impl Live {
         }
     }
 
-    // The signals are disposed if the client disconnects during rendering. The getters then return their defaults.
+    // The signals are disposed if the client disconnects during rendering. The getters then return
+    // their defaults.
 
     pub fn connection(self) -> Connection {
         self.connection.try_get().unwrap_or_default()
@@ -94,12 +97,15 @@ pub fn use_live() -> Live {
 }
 
 /// Subscribes to a page's event stream until the view is disposed.
-pub fn subscribe<P: DeserializeOwned + 'static>(url: Href, on_update: impl Fn(LiveUpdate<P>) + Clone + 'static) {
+pub fn subscribe<P: DeserializeOwned + 'static>(
+    url: Href,
+    on_update: impl Fn(LiveUpdate<P>) + Clone + 'static,
+) {
     open(url, true, on_update);
 }
 
-/// Subscribes to layout updates only, for pages such as forms and logs whose content isn't streamed. Does nothing inside an ensemble's
-/// frame, whose stream carries them.
+/// Subscribes to layout updates only, for pages such as forms and logs whose content isn't
+/// streamed. Does nothing inside an ensemble's frame, whose stream carries them.
 pub fn subscribe_layout() {
     if super::use_frame().is_none() {
         subscribe_viewer();
@@ -111,7 +117,11 @@ pub fn subscribe_viewer() {
     open(routes::server_events(), false, |_: LiveUpdate<()>| {});
 }
 
-fn open<P: DeserializeOwned + 'static>(url: Href, is_page_live: bool, on_update: impl Fn(LiveUpdate<P>) + Clone + 'static) {
+fn open<P: DeserializeOwned + 'static>(
+    url: Href,
+    is_page_live: bool,
+    on_update: impl Fn(LiveUpdate<P>) + Clone + 'static,
+) {
     #[cfg(feature = "hydrate")]
     {
         let live = use_live();

@@ -1,4 +1,5 @@
-//! Recently viewed ensembles, for the search page. They are kept in local storage and never leave the browser.
+//! Recently viewed ensembles, for the search page. They are kept in local storage and never leave
+//! the browser.
 
 use menagerie_model::EnsembleName;
 
@@ -10,7 +11,9 @@ const MAX_RECENT: usize = 8;
 /// Returns the recently viewed ensembles, newest first.
 #[cfg(feature = "hydrate")]
 pub fn recent() -> Vec<EnsembleName> {
-    let stored = storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten()).unwrap_or_default();
+    let stored = storage()
+        .and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten())
+        .unwrap_or_default();
     stored.lines().filter_map(parse_name).collect()
 }
 
@@ -18,7 +21,11 @@ pub fn recent() -> Vec<EnsembleName> {
 #[cfg(feature = "hydrate")]
 pub fn remember(name: &EnsembleName) {
     let others = recent().into_iter().filter(|other| other != name);
-    let names: Vec<String> = std::iter::once(name.clone()).chain(others).take(MAX_RECENT).map(|name| name.to_string()).collect();
+    let names: Vec<String> = std::iter::once(name.clone())
+        .chain(others)
+        .take(MAX_RECENT)
+        .map(|name| name.to_string())
+        .collect();
     // If storage fails, there are simply no recent ensembles.
     let _ = storage().map(|storage| storage.set_item(STORAGE_KEY, &names.join("\n")));
 }

@@ -1,4 +1,5 @@
-//! The colour theme: light, dark or the system's. It is stored in a cookie, so the server renders it and the wrong theme never flashes.
+//! The colour theme: light, dark or the system's. It is stored in a cookie, so the server renders
+//! it and the wrong theme never flashes.
 
 use leptos::prelude::*;
 use menagerie_model::variants::variants;
@@ -46,8 +47,10 @@ pub fn use_theme() -> RwSignal<Theme> {
 #[cfg(feature = "ssr")]
 pub fn request_theme() -> Theme {
     let from_cookie = |parts: &http::request::Parts| {
-        let cookies = parts.headers.get_all(http::header::COOKIE).into_iter().filter_map(|v| v.to_str().ok());
-        let mut pairs = cookies.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
+        let cookies =
+            parts.headers.get_all(http::header::COOKIE).into_iter().filter_map(|v| v.to_str().ok());
+        let mut pairs =
+            cookies.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
         pairs.find(|(name, _)| *name == COOKIE).map(|(_, value)| Theme::from_key(value))
     };
     with_context(from_cookie).flatten().unwrap_or_default()
@@ -60,7 +63,11 @@ fn initial() -> Theme {
 
 #[cfg(not(feature = "ssr"))]
 fn initial() -> Theme {
-    document().document_element().and_then(|html| html.get_attribute("data-theme")).map(|key| Theme::from_key(&key)).unwrap_or_default()
+    document()
+        .document_element()
+        .and_then(|html| html.get_attribute("data-theme"))
+        .map(|key| Theme::from_key(&key))
+        .unwrap_or_default()
 }
 
 /// Applies a theme to the document, and stores it for a year.
@@ -75,7 +82,10 @@ pub fn set_theme(selected: RwSignal<Theme>, theme: Theme) {
         None => html.remove_attribute("data-theme"),
     };
     if let Ok(page) = document().dyn_into::<web_sys::HtmlDocument>() {
-        let _ = page.set_cookie(&format!("{COOKIE}={}; path=/; max-age=31536000; samesite=lax", theme.key().unwrap_or("system")));
+        let _ = page.set_cookie(&format!(
+            "{COOKIE}={}; path=/; max-age=31536000; samesite=lax",
+            theme.key().unwrap_or("system")
+        ));
     }
 }
 

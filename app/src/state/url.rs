@@ -14,8 +14,10 @@ pub fn use_query<T: DeserializeOwned + Default + PartialEq + Send + Sync + 'stat
     Memo::new(move |_| routes::parse_query(&search.get()))
 }
 
-/// Works like [`use_query`], but ignores the query of the next page, which a page sees while that one loads.
-pub fn use_own_query<T: DeserializeOwned + Default + Clone + PartialEq + Send + Sync + 'static>() -> Memo<T> {
+/// Works like [`use_query`], but ignores the query of the next page, which a page sees while that
+/// one loads.
+pub fn use_own_query<T: DeserializeOwned + Default + Clone + PartialEq + Send + Sync + 'static>()
+-> Memo<T> {
     let location = use_location();
     let page_name = |path: &String| path.rsplit('/').next().map(str::to_owned);
     let own_name = location.pathname.with_untracked(page_name);
@@ -27,7 +29,8 @@ pub fn use_own_query<T: DeserializeOwned + Default + Clone + PartialEq + Send + 
 
 /// Returns the error of a rejected form, if the URL has one.
 ///
-/// On the server, it sets the error's HTTP status immediately, because the headers may be sent before the rest of the page renders.
+/// On the server, it sets the error's HTTP status immediately, because the headers may be sent
+/// before the rest of the page renders.
 pub fn use_form_error() -> Memo<FormError> {
     let form_error = use_query::<FormError>();
     #[cfg(feature = "ssr")]
@@ -41,7 +44,10 @@ pub fn use_form_error() -> Memo<FormError> {
 
 /// Returns the values that a form began with, if the URL that fills in the form has them.
 pub fn use_original() -> Original {
-    use_location().search.with_untracked(|search| routes::parse_query::<OriginalQuery>(search)).original
+    use_location()
+        .search
+        .with_untracked(|search| routes::parse_query::<OriginalQuery>(search))
+        .original
 }
 
 /// Returns the ensemble name in the path.

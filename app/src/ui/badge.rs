@@ -11,7 +11,7 @@ pub fn Badge(shape: Shape, #[prop(into)] label: String) -> impl IntoView {
     let class = if is_quiet { "state quiet" } else { "state" };
     view! {
         <span class=class data-s=shape.key()>
-            <Mark shape/>
+            <Mark shape />
             {label}
         </span>
     }

@@ -16,10 +16,19 @@ pub fn CopyButton(text: String) -> impl IntoView {
         is_copied.set(true);
     };
     let label = move || if is_copied.get() { labels.copied } else { labels.copy };
-    reactive(move || is_available.get().then(|| view! { <button type="button" class="btn s" on:click=on_click>{label}</button> }))
+    reactive(move || {
+        is_available.get().then(|| {
+            view! {
+                <button type="button" class="btn s" on:click=on_click>
+                    {label}
+                </button>
+            }
+        })
+    })
 }
 
-/// Returns whether the page can write to the clipboard, which browsers offer only in secure contexts.
+/// Returns whether the page can write to the clipboard, which browsers offer only in secure
+/// contexts.
 #[cfg(feature = "hydrate")]
 fn can_copy() -> bool {
     window().is_secure_context()

@@ -16,7 +16,7 @@ pub fn Empty(
 ) -> impl IntoView {
     view! {
         <div class="void">
-            <Icon name=icon/>
+            <Icon name=icon />
             <h2>{title}</h2>
             <p>{detail}</p>
             {children.map(|children| view! { <div class="row">{children()}</div> })}
@@ -25,7 +25,11 @@ pub fn Empty(
 }
 
 pub fn next_step(href: &Href, label: &'static str) -> AnyView {
-    erased(view! { <a class="btn" href=href.to_string()>{label}</a> })
+    erased(view! {
+        <a class="btn" href=href.to_string()>
+            {label}
+        </a>
+    })
 }
 
 /// Links to a page of the manual.

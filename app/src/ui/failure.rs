@@ -1,4 +1,5 @@
-//! Rendering of resource errors. The fleet page ships without the code that parses and renders errors, and loads it on the first error.
+//! Rendering of resource errors. The fleet page ships without the code that parses and renders
+//! errors, and loads it on the first error.
 
 use leptos::{prelude::*, wasm_split::SplitLoaderError};
 use menagerie_model::error::AppError;
@@ -17,7 +18,7 @@ pub trait RenderError: Clone + Send + Sync + 'static {
 
 impl RenderError for AppError {
     async fn render(self) -> AnyView {
-        erased(view! { <Problem error=self/> })
+        erased(view! { <Problem error=self /> })
     }
 }
 

@@ -36,13 +36,39 @@ pub fn Field(
     let placeholder = (!placeholder.is_empty()).then_some(placeholder);
     let list_id = list.is_some().then(|| format!("{name}-list"));
     let control = match choices {
-        Some(choices) => select(name, value, choices, disabled, note_id.clone(), invalid).into_any(),
+        Some(choices) => {
+            select(name, value, choices, disabled, note_id.clone(), invalid).into_any()
+        }
         None if rows > 0 => view! {
-            <textarea class="in mono" id=name name=name rows=rows.to_string() disabled=disabled aria-describedby=note_id.clone() aria-invalid=invalid autocomplete="off" spellcheck="false">{textarea_text(&value)}</textarea>
+            <textarea
+                class="in mono"
+                id=name
+                name=name
+                rows=rows.to_string()
+                disabled=disabled
+                aria-describedby=note_id.clone()
+                aria-invalid=invalid
+                autocomplete="off"
+                spellcheck="false"
+            >
+                {textarea_text(&value)}
+            </textarea>
         }
         .into_any(),
         None => view! {
-            <input class="in" id=name name=name value=value placeholder=placeholder disabled=disabled list=list_id.clone() aria-describedby=note_id.clone() aria-invalid=invalid autocomplete="off" spellcheck="false"/>
+            <input
+                class="in"
+                id=name
+                name=name
+                value=value
+                placeholder=placeholder
+                disabled=disabled
+                list=list_id.clone()
+                aria-describedby=note_id.clone()
+                aria-invalid=invalid
+                autocomplete="off"
+                spellcheck="false"
+            />
         }
         .into_any(),
     };
@@ -50,11 +76,19 @@ pub fn Field(
         <div class="field">
             <label for=name>{label}</label>
             {control}
-            {list.map(|values| view! {
-                <datalist id=list_id>{values.into_iter().map(|value| view! { <option value=value></option> }).collect_view()}</datalist>
-            })}
+            {list
+                .map(|values| {
+                    view! {
+                        <datalist id=list_id>
+                            {values
+                                .into_iter()
+                                .map(|value| view! { <option value=value></option> })
+                                .collect_view()}
+                        </datalist>
+                    }
+                })}
             <p class=if has_error { "err" } else { "hint" } id=note_id>
-                {has_error.then(|| view! { <Mark shape=Shape::Down/> })}
+                {has_error.then(|| view! { <Mark shape=Shape::Down /> })}
                 <span>{error.unwrap_or(hint)}</span>
             </p>
         </div>
@@ -64,10 +98,11 @@ pub fn Field(
 /// Renders the hidden field with the values that a form began with.
 pub fn original_field(original: &Original) -> impl IntoView + use<> {
     let value = original.as_str().to_owned();
-    view! { <input type="hidden" name=Original::FIELD value=value/> }
+    view! { <input type="hidden" name=Original::FIELD value=value /> }
 }
 
-/// Works like [`original_field`] for a form that can come back rejected. While it shows that input, it keeps the values that it began with.
+/// Works like [`original_field`] for a form that can come back rejected. While it shows that input,
+/// it keeps the values that it began with.
 pub fn kept_original_field(is_rejected: bool, current: Original) -> impl IntoView {
     let kept = use_original();
     original_field(&if is_rejected && !kept.is_unknown() { kept } else { current })
@@ -85,8 +120,23 @@ fn select(
         .into_iter()
         .map(|choice| {
             let selected = choice.value == value;
-            view! { <option value=choice.value selected=selected>{choice.label}</option> }
+            view! {
+                <option value=choice.value selected=selected>
+                    {choice.label}
+                </option>
+            }
         })
         .collect_view();
-    view! { <select class="in" id=name name=name disabled=disabled aria-describedby=note_id aria-invalid=invalid>{options}</select> }
+    view! {
+        <select
+            class="in"
+            id=name
+            name=name
+            disabled=disabled
+            aria-describedby=note_id
+            aria-invalid=invalid
+        >
+            {options}
+        </select>
+    }
 }

@@ -1,4 +1,5 @@
-//! Icons from the SVG sprite. An icon always needs text, either next to it or in its parent's label.
+//! Icons from the SVG sprite. An icon always needs text, either next to it or in its parent's
+//! label.
 
 use leptos::prelude::*;
 

@@ -1,4 +1,5 @@
-//! Rendering of a resource's value or error. Pages must work without scripts, so their resources block the initial response.
+//! Rendering of a resource's value or error. Pages must work without scripts, so their resources
+//! block the initial response.
 
 use leptos::prelude::*;
 
@@ -11,7 +12,11 @@ use crate::{
 
 /// Renders a resource with `view`. `now` extracts the server time at which the value was produced.
 #[component]
-pub fn Loaded<T, E, F, V>(resource: PageResource<T, E>, now: fn(&T) -> Option<menagerie_model::Timestamp>, view: F) -> impl IntoView
+pub fn Loaded<T, E, F, V>(
+    resource: PageResource<T, E>,
+    now: fn(&T) -> Option<menagerie_model::Timestamp>,
+    view: F,
+) -> impl IntoView
 where
     T: Clone + Send + Sync + 'static,
     E: RenderError,
@@ -38,7 +43,8 @@ where
 
 /// Provides the language, clock and stream again at the current owner.
 ///
-/// This speeds up tables: a context lookup walks up the owner tree, and a page's rows are many owners deep.
+/// This speeds up tables: a context lookup walks up the owner tree, and a page's rows are many
+/// owners deep.
 fn reprovide_contexts() {
     #[cfg(feature = "ssr")]
     provide_context(crate::i18n::language());

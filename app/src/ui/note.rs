@@ -17,7 +17,7 @@ pub fn Note(
     let space = (!title.ends_with('。')).then_some(" ");
     view! {
         <div class="note" data-s=shape.key() role=role>
-            <Mark shape/>
+            <Mark shape />
             <div>
                 <strong>{title}</strong>
                 {space}

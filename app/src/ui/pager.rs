@@ -18,8 +18,22 @@ pub fn Pager(
             <span>{summary}</span>
             {middle.map(|middle| middle.run())}
             <span class="row end">
-                {previous.map(|href| view! { <a href=href rel="prev">{text.previous}</a> })}
-                {next.map(|href| view! { <a href=href rel="next">{text.next}</a> })}
+                {previous
+                    .map(|href| {
+                        view! {
+                            <a href=href rel="prev">
+                                {text.previous}
+                            </a>
+                        }
+                    })}
+                {next
+                    .map(|href| {
+                        view! {
+                            <a href=href rel="next">
+                                {text.next}
+                            </a>
+                        }
+                    })}
             </span>
         </div>
     }

@@ -12,7 +12,8 @@ use crate::{
     state::{use_ensemble_name, use_frame},
 };
 
-/// Renders an error in place of a page. Redirects signed-out users to the sign-in page, which sends them back afterwards.
+/// Renders an error in place of a page. Redirects signed-out users to the sign-in page, which sends
+/// them back afterwards.
 #[component]
 pub fn Problem(error: AppError) -> impl IntoView {
     let text = &messages().problem;
@@ -21,18 +22,32 @@ pub fn Problem(error: AppError) -> impl IntoView {
     if is_signed_out {
         redirect_to_sign_in();
     }
-    // A 503 may clear up soon. Don't reload automatically if the server is unreachable, or the browser would show its own error page.
-    let retry = (error.status() == 503).then(|| view! { <RetryButton auto_reload=error != AppError::Unreachable/> });
+    // A 503 may clear up soon. Don't reload automatically if the server is unreachable, or the
+    // browser would show its own error page.
+    let retry = (error.status() == 503)
+        .then(|| view! { <RetryButton auto_reload=error != AppError::Unreachable /> });
     let access_link = match &error {
         AppError::Forbidden { verb } => Some(routes::explain_access(*verb, "")),
-        AppError::NoEnsemble { name } => Some(routes::explain_access(Verb::View, &name.to_string())),
+        AppError::NoEnsemble { name } => {
+            Some(routes::explain_access(Verb::View, &name.to_string()))
+        }
         _ => None,
     };
-    let access_link = access_link.map(|href| view! { <a class="btn" href=href.to_string()>{messages().access.permissions.open}</a> });
+    let access_link = access_link.map(|href| {
+        view! {
+            <a class="btn" href=href.to_string()>
+                {messages().access.permissions.open}
+            </a>
+        }
+    });
     let parent = if let AppError::NoZnode { path } = &error { path.parent() } else { None };
     let parent = parent.map(|parent| {
         let href = routes::znode(&use_ensemble_name().get_untracked(), parent.as_str());
-        view! { <a class="btn primary" href=href.to_string()>{text.open_parent}</a> }
+        view! {
+            <a class="btn primary" href=href.to_string()>
+                {text.open_parent}
+            </a>
+        }
     });
     let (href, label) = match is_signed_out {
         true => (routes::login(""), text.sign_in),
@@ -42,40 +57,50 @@ pub fn Problem(error: AppError) -> impl IntoView {
         <ErrorPage title=description.message detail=description.advice>
             {retry}
             {parent}
-            <a class="btn" href=href.to_string()>{label}</a>
+            <a class="btn" href=href.to_string()>
+                {label}
+            </a>
             {access_link}
         </ErrorPage>
     }
 }
 
-/// Reports that lazily loaded code didn't arrive: the server is down or now runs another version. A full reload helps in both cases.
+/// Reports that lazily loaded code didn't arrive: the server is down or now runs another version. A
+/// full reload helps in both cases.
 #[component]
 pub fn NotLoaded() -> impl IntoView {
     let text = &messages().shell;
     view! {
         <ErrorPage title=text.not_loaded detail=text.not_loaded_detail>
-            <RetryButton auto_reload=false/>
-            <a class="btn" rel="external" href=routes::fleet(&FleetQuery::default()).to_string()>{text.to_fleet}</a>
+            <RetryButton auto_reload=false />
+            <a class="btn" rel="external" href=routes::fleet(&FleetQuery::default()).to_string()>
+                {text.to_fleet}
+            </a>
         </ErrorPage>
     }
 }
 
 /// Renders a title and an explanation in place of a page. The children are recovery links.
 #[component]
-pub fn ErrorPage(#[prop(into)] title: String, #[prop(into)] detail: String, children: Children) -> impl IntoView {
-    let heading = if use_frame().is_some() { view! { <h2>{title}</h2> }.into_any() } else { view! { <h1>{title}</h1> }.into_any() };
+pub fn ErrorPage(
+    #[prop(into)] title: String,
+    #[prop(into)] detail: String,
+    children: Children,
+) -> impl IntoView {
+    let heading = if use_frame().is_some() {
+        view! { <h2>{title}</h2> }.into_any()
+    } else {
+        view! { <h1>{title}</h1> }.into_any()
+    };
     view! {
         <section class="panel" role="alert">
-            <div class="void">
-                {heading}
-                <p>{detail}</p>
-                <div class="row">{children()}</div>
-            </div>
+            <div class="void">{heading} <p>{detail}</p> <div class="row">{children()}</div></div>
         </section>
     }
 }
 
-/// Renders a link that reloads the page. With `auto_reload` and scripts, the page also reloads after 10 seconds.
+/// Renders a link that reloads the page. With `auto_reload` and scripts, the page also reloads
+/// after 10 seconds.
 #[component]
 pub fn RetryButton(auto_reload: bool) -> impl IntoView {
     #[cfg(feature = "hydrate")]
@@ -84,18 +109,25 @@ pub fn RetryButton(auto_reload: bool) -> impl IntoView {
             // If the browser refuses, the link still works.
             let _ = window().location().reload();
         };
-        if auto_reload && let Ok(timer) = set_timeout_with_handle(reload, std::time::Duration::from_secs(10)) {
+        if auto_reload
+            && let Ok(timer) = set_timeout_with_handle(reload, std::time::Duration::from_secs(10))
+        {
             on_cleanup(move || timer.clear());
         }
     });
     #[cfg(not(feature = "hydrate"))]
     let _ = auto_reload;
-    view! { <a class="btn primary" rel="external" href="">{messages().shell.retry}</a> }
+    view! {
+        <a class="btn primary" rel="external" href="">
+            {messages().shell.retry}
+        </a>
+    }
 }
 
 #[cfg(feature = "ssr")]
 fn redirect_to_sign_in() {
-    let current_url = use_context::<http::request::Parts>().and_then(|parts| parts.uri.path_and_query().map(|p| p.to_string()));
+    let current_url = use_context::<http::request::Parts>()
+        .and_then(|parts| parts.uri.path_and_query().map(|p| p.to_string()));
     leptos_axum::redirect(&routes::login(&current_url.unwrap_or_default()).to_string());
 }
 
@@ -103,7 +135,11 @@ fn redirect_to_sign_in() {
 fn redirect_to_sign_in() {
     Effect::new(move |_| {
         let location = window().location();
-        let current_url = format!("{}{}", location.pathname().unwrap_or_default(), location.search().unwrap_or_default());
+        let current_url = format!(
+            "{}{}",
+            location.pathname().unwrap_or_default(),
+            location.search().unwrap_or_default()
+        );
         // If the browser refuses to navigate, the link on the page still works.
         let _ = location.set_href(&routes::login(routes::strip_base(&current_url)).to_string());
     });
@@ -116,11 +152,20 @@ pub fn FormErrorNote(error: FormError) -> impl IntoView {
     let description = (text.form_error)(&error)?;
     let link = match error.operation() {
         Some(id) => Some((routes::operation(&id).to_string(), text.see_operation)),
-        None => (error.problem == "forbidden").then(|| (routes::own_roles().to_string(), messages().fleet.request_role)),
+        None => (error.problem == "forbidden")
+            .then(|| (routes::own_roles().to_string(), messages().fleet.request_role)),
     };
-    let action = link.map(|(href, label)| ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{label}</a> }));
+    let action = link.map(|(href, label)| {
+        ViewFn::from(move || {
+            view! {
+                <a class="btn s" href=href.clone()>
+                    {label}
+                </a>
+            }
+        })
+    });
     Some(match action {
-        Some(action) => view! { <Note shape=Shape::Down title=description.message detail=description.advice action/> }.into_any(),
-        None => view! { <Note shape=Shape::Down title=description.message detail=description.advice/> }.into_any(),
+        Some(action) => view! { <Note shape=Shape::Down title=description.message detail=description.advice action /> }.into_any(),
+        None => view! { <Note shape=Shape::Down title=description.message detail=description.advice /> }.into_any(),
     })
 }

@@ -18,14 +18,19 @@ pub struct AddressRow {
     pub is_from_flag: bool,
     /// `None` until this replica has looked for its members.
     pub health: Option<Health>,
-    /// Whether saving it leaves the undo, backups, bookmarks and credentials with the tree that it led to before.
+    /// Whether saving it leaves the undo, backups, bookmarks and credentials with the tree that it
+    /// led to before.
     pub is_new_tree: bool,
 }
 
 impl AddressRow {
     pub fn to_form(&self) -> AddressForm {
         let admin_port = self.admin_port.map(|port| port.to_string()).unwrap_or_default();
-        let fields = [("connectString", self.connect_string.as_str()), ("tls", checkbox::value(self.uses_tls)), ("adminPort", &admin_port)];
+        let fields = [
+            ("connectString", self.connect_string.as_str()),
+            ("tls", checkbox::value(self.uses_tls)),
+            ("adminPort", &admin_port),
+        ];
         AddressForm {
             original: Original::new(fields),
             edit: true,
@@ -56,7 +61,8 @@ pub struct AddressForm {
     /// Unknown if the form replaces whatever is stored.
     #[serde(skip_serializing_if = "Original::is_unknown")]
     pub original: Original,
-    /// How to take a changed address that isn't proven to lead to the same tree. Without a choice it is refused.
+    /// How to take a changed address that isn't proven to lead to the same tree. Without a choice
+    /// it is refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tree: Option<TreeChoice>,
     /// An entry for the allowed list.
@@ -73,17 +79,28 @@ pub enum TreeChoice {
 }
 
 impl AddressForm {
-    /// Takes the fields that the user hasn't changed from `current`, which others may have changed since the form was opened.
+    /// Takes the fields that the user hasn't changed from `current`, which others may have changed
+    /// since the form was opened.
     #[must_use]
     pub fn rebase(&self, current: &Self) -> Self {
-        let tls = if self.original.is_untouched("tls", checkbox::value(self.tls)) { current.tls } else { self.tls };
+        let tls = if self.original.is_untouched("tls", checkbox::value(self.tls)) {
+            current.tls
+        } else {
+            self.tls
+        };
         Self { tls, ..self.original.rebase(self, current, &[]) }
     }
 
     /// Leaves out what can't go into a URL, because it is too long or may hold a password.
     #[must_use]
     pub fn for_url(mut self) -> Self {
-        for text in [&mut self.group, &mut self.name, &mut self.connect_string, &mut self.admin_port, &mut self.pattern] {
+        for text in [
+            &mut self.group,
+            &mut self.name,
+            &mut self.connect_string,
+            &mut self.admin_port,
+            &mut self.pattern,
+        ] {
             if text.len() > MAX_ECHOED_LEN || text.contains('@') {
                 text.clear();
             }

@@ -1,6 +1,7 @@
 //! Reads ages as people type them.
 
-/// Parses an age such as `90m` or `7 days` into seconds. `M` is refused, because it may mean months.
+/// Parses an age such as `90m` or `7 days` into seconds. `M` is refused, because it may mean
+/// months.
 pub fn parse_age(text: &str) -> Option<u32> {
     let text = text.trim();
     let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit())?);
@@ -25,7 +26,13 @@ mod tests {
 
     #[test]
     fn age_needs_a_whole_number_and_a_unit() {
-        for (text, seconds) in [("90s", 90), ("90 min", 5_400), ("12H", 43_200), ("7 Days", 604_800), ("2周", 1_209_600)] {
+        for (text, seconds) in [
+            ("90s", 90),
+            ("90 min", 5_400),
+            ("12H", 43_200),
+            ("7 Days", 604_800),
+            ("2周", 1_209_600),
+        ] {
             assert_eq!(parse_age(text), Some(seconds), "{text}");
         }
         for text in ["7", "d", "-1d", "1.5h", "1h30m", "3M", "3 months", "99999999w"] {

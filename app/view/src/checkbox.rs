@@ -1,4 +1,5 @@
-//! A `bool` in the form that browsers send: `yes` if a box is checked. Use it with `#[serde(default, with = "checkbox")]`.
+//! A `bool` in the form that browsers send: `yes` if a box is checked. Use it with
+//! `#[serde(default, with = "checkbox")]`.
 
 use serde::{Deserialize, Deserializer, Serializer};
 
@@ -20,7 +21,8 @@ pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D
     Ok(is_checked(&String::deserialize(deserializer)?))
 }
 
-/// A box that any value but the empty one checks. The pages send `yes`, but earlier releases accepted `?review=1` too.
+/// A box that any value but the empty one checks. The pages send `yes`, but earlier releases
+/// accepted `?review=1` too.
 pub mod any_value {
     use serde::{Deserialize, Deserializer};
 
@@ -39,9 +41,12 @@ mod tests {
 
     #[test]
     fn only_yes_checks_a_box() {
-        for (sent, expected) in
-            [(json!({"reset": "yes"}), true), (json!({"reset": "no"}), false), (json!({"reset": ""}), false), (json!({}), false)]
-        {
+        for (sent, expected) in [
+            (json!({"reset": "yes"}), true),
+            (json!({"reset": "no"}), false),
+            (json!({"reset": ""}), false),
+            (json!({}), false),
+        ] {
             let form: ScheduleForm = serde_json::from_value(sent.clone()).unwrap();
             assert_eq!(form.reset, expected, "{sent}");
             assert_eq!(json!(form)["reset"], if expected { "yes" } else { "" });
@@ -51,7 +56,11 @@ mod tests {
     #[test]
     fn any_value_asks_for_a_review() {
         for (sent, expected) in [("yes", true), ("1", true), ("", false)] {
-            assert_eq!(serde_json::from_value::<ExpandForm>(json!({"review": sent})).unwrap().review, expected, "{sent}");
+            assert_eq!(
+                serde_json::from_value::<ExpandForm>(json!({"review": sent})).unwrap().review,
+                expected,
+                "{sent}"
+            );
         }
     }
 }

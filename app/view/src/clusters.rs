@@ -12,7 +12,8 @@ pub struct ConnectionRow {
     /// Has only the name and the namespace if it is from the configuration file.
     pub connection: ClusterConnection,
     pub is_from_file: bool,
-    /// `None` until this replica watches it, or if the configuration file has a cluster of the same name.
+    /// `None` until this replica watches it, or if the configuration file has a cluster of the same
+    /// name.
     pub state: Option<ClusterState>,
 }
 

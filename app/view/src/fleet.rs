@@ -1,4 +1,5 @@
-//! The fleet page: one row per ensemble, with counts by health. The server filters, sorts and paginates according to the URL.
+//! The fleet page: one row per ensemble, with counts by health. The server filters, sorts and
+//! paginates according to the URL.
 
 pub mod findings;
 pub mod installation;
@@ -8,8 +9,8 @@ pub mod search;
 pub mod what_if;
 
 use menagerie_model::{
-    EnsembleName, Health, Maintenance, QuorumBar, Timestamp, clusters::ClusterState, ensemble::driver::DriverKind,
-    operations::OperationRow, variants::variants,
+    EnsembleName, Health, Maintenance, QuorumBar, Timestamp, clusters::ClusterState,
+    ensemble::driver::DriverKind, operations::OperationRow, variants::variants,
 };
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
@@ -17,7 +18,8 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 /// Rows on one page.
 pub const PAGE_ROWS: u32 = 100;
 
-/// The URL parameters of the fleet page. Every field is optional, so any combination is a valid bookmark.
+/// The URL parameters of the fleet page. Every field is optional, so any combination is a valid
+/// bookmark.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct FleetQuery {
@@ -46,7 +48,19 @@ pub struct FleetQuery {
 }
 
 /// Columns that the fleet can be sorted by.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Sort {
@@ -83,7 +97,8 @@ impl Sort {
         key.parse().unwrap_or_default()
     }
 
-    /// Returns whether the column sorts in descending order by default. For health, worst first is ascending.
+    /// Returns whether the column sorts in descending order by default. For health, worst first is
+    /// ascending.
     pub const fn is_descending(self) -> bool {
         matches!(self, Sort::Lag | Sort::Znodes | Sort::Clients | Sort::Since | Sort::Version)
     }
@@ -111,8 +126,8 @@ pub struct FleetRow {
     pub version: Option<String>,
     pub znodes: Option<u64>,
     pub clients: Option<u32>,
-    /// The reason that the ensemble needs attention or is stopped, in each language. Rendered on the server, so that the browser needn't
-    /// load the messages of all findings.
+    /// The reason that the ensemble needs attention or is stopped, in each language. Rendered on
+    /// the server, so that the browser needn't load the messages of all findings.
     #[serde(rename = "why")]
     pub summary: [String; 2],
     /// The running operation.
@@ -145,7 +160,8 @@ impl FleetRow {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
     pub all: u32,
-    /// One count per health level, in the order of [`Health::ALL`]. Excludes ensembles in maintenance.
+    /// One count per health level, in the order of [`Health::ALL`]. Excludes ensembles in
+    /// maintenance.
     pub by_health: [u32; 6],
     /// Ensembles with a running operation or other maintenance.
     pub changing: u32,
@@ -154,7 +170,8 @@ pub struct Tally {
 impl Tally {
     /// Counts every ensemble as unknown.
     pub fn into_unknown(self) -> Self {
-        let by_health = Health::ALL.map(|health| if health == Health::Unknown { self.all } else { 0 });
+        let by_health =
+            Health::ALL.map(|health| if health == Health::Unknown { self.all } else { 0 });
         Self { by_health, ..self }
     }
 
@@ -202,7 +219,8 @@ pub struct FleetPage {
     pub page: u32,
     /// A name similar to the search text, if nothing matched.
     pub nearest: Option<EnsembleName>,
-    /// Whether operations couldn't be read because Postgres is unavailable. The Operation column is then unknown.
+    /// Whether operations couldn't be read because Postgres is unavailable. The Operation column is
+    /// then unknown.
     pub operations_unknown: bool,
     /// Whether the viewer has any role. Without one, the fleet appears empty.
     pub has_role: bool,

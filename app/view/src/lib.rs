@@ -1,8 +1,10 @@
 //! The data of each page, forms with their validation, and the parameters of URLs.
 //!
-//! Services build the pages and check the forms. Nothing here is stored, so a page's fields can change freely. REST has types of its own.
+//! Services build the pages and check the forms. Nothing here is stored, so a page's fields can
+//! change freely. REST has types of its own.
 //!
-//! This crate runs in the browser too. It performs no I/O and reads no clock. The planner, the engine and the adapters must not depend on it.
+//! This crate runs in the browser too. It performs no I/O and reads no clock. The planner, the
+//! engine and the adapters must not depend on it.
 
 pub mod access;
 pub mod actions;

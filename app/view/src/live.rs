@@ -1,7 +1,7 @@
 //! The messages of the event streams.
 //!
-//! They contain complete rows or views, never diffs, so a lost event only causes delay. Each stream has its own type, so the browser only
-//! needs to deserialise what its page shows.
+//! They contain complete rows or views, never diffs, so a lost event only causes delay. Each stream
+//! has its own type, so the browser only needs to deserialise what its page shows.
 
 use menagerie_model::{
     EnsembleStatus, Timestamp,

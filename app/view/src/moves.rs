@@ -17,7 +17,8 @@ use crate::ensemble::client::Connected;
 pub struct MoveForm {
     /// `cluster/namespace/name`.
     pub into: String,
-    /// Whether to copy with counters and accept what that loses, even where an exact copy is possible.
+    /// Whether to copy with counters and accept what that loses, even where an exact copy is
+    /// possible.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub counters: bool,
 }

@@ -41,6 +41,7 @@ pub struct PublishPage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckedUpload {
     pub check: PackageCheck,
-    /// The Secret's bytes encoded as text, so that any replica can publish them. Empty if the package can't be published.
+    /// The Secret's bytes encoded as text, so that any replica can publish them. Empty if the
+    /// package can't be published.
     pub archive: String,
 }

@@ -1,6 +1,8 @@
 //! The pages of operations.
 
-use menagerie_model::{EnsembleStatus, Operation, Timestamp, actions::ActionKind, operations::OperationRow};
+use menagerie_model::{
+    EnsembleStatus, Operation, Timestamp, actions::ActionKind, operations::OperationRow,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::ensemble::page::EnsemblePage;
@@ -36,7 +38,8 @@ pub struct OperationPage {
 }
 
 impl OperationPage {
-    /// Marks the ensemble's status as unknown, because no update has arrived since `since`. The recorded progress stays.
+    /// Marks the ensemble's status as unknown, because no update has arrived since `since`. The
+    /// recorded progress stays.
     pub fn unknown_since(self, since: Timestamp) -> Self {
         let status = self.status.map(|status| status.unknown_since(since));
         let frame = self.frame.map(|frame| Box::new(frame.unknown_since(since)));
@@ -46,6 +49,10 @@ impl OperationPage {
     /// Returns the page as if it had been built at `now`, to compare it with a later one.
     #[must_use]
     pub fn at(self, now: Timestamp) -> Self {
-        Self { now, frame: self.frame.map(|frame| Box::new(EnsemblePage { now, ..*frame })), ..self }
+        Self {
+            now,
+            frame: self.frame.map(|frame| Box::new(EnsemblePage { now, ..*frame })),
+            ..self
+        }
     }
 }

@@ -1,15 +1,17 @@
 //! The values that a form began with, by which a submission changes only what its user changed.
 //!
-//! A form that edits stored values carries them in one hidden field. If its action takes omitted fields as unchanged,
-//! [`Original::edited`] drops those that the user left alone. If it replaces all values, [`Original::rebase`] fills those in with what is
-//! stored by then. A submission without that field, such as a link, counts as edited throughout.
+//! A form that edits stored values carries them in one hidden field. If its action takes omitted
+//! fields as unchanged, [`Original::edited`] drops those that the user left alone. If it replaces
+//! all values, [`Original::rebase`] fills those in with what is stored by then. A submission
+//! without that field, such as a link, counts as edited throughout.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::Value;
 
-/// The original text of each field that wasn't empty, as a JSON object. Empty if unknown. It appears in URLs, like the form itself.
+/// The original text of each field that wasn't empty, as a JSON object. Empty if unknown. It
+/// appears in URLs, like the form itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Original(String);
@@ -37,7 +39,8 @@ pub enum ListFormat {
     Lines,
     /// Lines of `key=value`, at most one for each key.
     Pairs,
-    /// Lines of `scheme:id:permissions`. ZooKeeper would grant an identity the permissions of all its lines.
+    /// Lines of `scheme:id:permissions`. ZooKeeper would grant an identity the permissions of all
+    /// its lines.
     Acl,
 }
 
@@ -56,19 +59,27 @@ impl ListFormat {
         parts.map_or(entry, |(key, _)| key.trim_end())
     }
 
-    /// Adds to and removes from the stored entries what the user added to and removed from the original ones.
+    /// Adds to and removes from the stored entries what the user added to and removed from the
+    /// original ones.
     ///
     /// If both have changed the entry of one key, the user's change wins.
     pub fn merge(self, original: &str, input: &str, stored: &str) -> String {
         if is_same(original, stored) {
             return input.to_owned();
         }
-        let [original, input, stored]: [Vec<&str>; 3] =
-            [original, input, stored].map(|text| text.split(self.separator()).map(str::trim).filter(|entry| !entry.is_empty()).collect());
-        let [was_listed, is_entered, is_stored] = [&original, &input, &stored].map(|list| list.iter().copied().collect::<BTreeSet<_>>());
-        let edited: BTreeSet<&str> = was_listed.symmetric_difference(&is_entered).map(|entry| self.key(entry)).collect();
-        let kept = stored.into_iter().filter(|entry| is_entered.contains(entry) || !edited.contains(self.key(entry)));
-        let added = input.into_iter().filter(|entry| !was_listed.contains(entry) && !is_stored.contains(entry));
+        let [original, input, stored]: [Vec<&str>; 3] = [original, input, stored].map(|text| {
+            text.split(self.separator()).map(str::trim).filter(|entry| !entry.is_empty()).collect()
+        });
+        let [was_listed, is_entered, is_stored] =
+            [&original, &input, &stored].map(|list| list.iter().copied().collect::<BTreeSet<_>>());
+        let edited: BTreeSet<&str> =
+            was_listed.symmetric_difference(&is_entered).map(|entry| self.key(entry)).collect();
+        let kept = stored
+            .into_iter()
+            .filter(|entry| is_entered.contains(entry) || !edited.contains(self.key(entry)));
+        let added = input
+            .into_iter()
+            .filter(|entry| !was_listed.contains(entry) && !is_stored.contains(entry));
         kept.chain(added).collect::<Vec<_>>().join(self.separator())
     }
 }
@@ -77,7 +88,8 @@ impl Original {
     pub const FIELD: &str = "original";
 
     pub fn new<'a>(fields: impl IntoIterator<Item = (&'a str, &'a str)>) -> Self {
-        let fields: BTreeMap<&str, &str> = fields.into_iter().filter(|(_, text)| !text.is_empty()).collect();
+        let fields: BTreeMap<&str, &str> =
+            fields.into_iter().filter(|(_, text)| !text.is_empty()).collect();
         Self(serde_json::to_string(&fields).unwrap_or_default())
     }
 
@@ -91,7 +103,11 @@ impl Original {
     }
 
     pub fn from_pairs(pairs: &[(String, String)]) -> Self {
-        pairs.iter().find(|(name, _)| name == Self::FIELD).map(|(_, text)| Self::from_field(text)).unwrap_or_default()
+        pairs
+            .iter()
+            .find(|(name, _)| name == Self::FIELD)
+            .map(|(_, text)| Self::from_field(text))
+            .unwrap_or_default()
     }
 
     pub fn as_str(&self) -> &str {
@@ -122,12 +138,23 @@ impl Original {
         pairs
     }
 
-    /// Applies the user's edits to the form of what is stored now. If both have changed a field that is no list, the user's value wins.
-    pub fn rebase<T: Clone + Serialize + DeserializeOwned>(&self, input: &T, current: &T, lists: &[(&str, ListFormat)]) -> T {
-        let (Some(original), Ok(Value::Object(mut merged))) = (self.fields(), serde_json::to_value(input)) else { return input.clone() };
+    /// Applies the user's edits to the form of what is stored now. If both have changed a field
+    /// that is no list, the user's value wins.
+    pub fn rebase<T: Clone + Serialize + DeserializeOwned>(
+        &self,
+        input: &T,
+        current: &T,
+        lists: &[(&str, ListFormat)],
+    ) -> T {
+        let (Some(original), Ok(Value::Object(mut merged))) =
+            (self.fields(), serde_json::to_value(input))
+        else {
+            return input.clone();
+        };
         let (entered, stored) = (text_fields(input), text_fields(current));
         for name in original.keys().chain(stored.keys()) {
-            let [original, entered, stored] = [&original, &entered, &stored].map(|fields| fields.get(name).map_or("", String::as_str));
+            let [original, entered, stored] = [&original, &entered, &stored]
+                .map(|fields| fields.get(name).map_or("", String::as_str));
             let text = match lists.iter().find(|(list, _)| *list == name.as_str()) {
                 _ if is_same(original, entered) => stored.to_owned(),
                 Some((_, format)) => format.merge(original, entered, stored),
@@ -141,7 +168,10 @@ impl Original {
 
 fn text_fields(form: &impl Serialize) -> BTreeMap<String, String> {
     let Ok(Value::Object(fields)) = serde_json::to_value(form) else { return BTreeMap::new() };
-    fields.into_iter().filter_map(|(name, value)| Some((name, value.as_str()?.to_owned()))).collect()
+    fields
+        .into_iter()
+        .filter_map(|(name, value)| Some((name, value.as_str()?.to_owned())))
+        .collect()
 }
 
 /// Ignores the carriage returns that browsers add, and white space at the ends.
@@ -156,10 +186,17 @@ mod tests {
 
     #[test]
     fn list_gets_the_edits_of_both() {
-        for (original, input, stored, expected) in
-            [("a,b", "a, b, c", "a,b,d", "a,b,d,c"), ("a,b", "b", "a,d", "d"), ("a", "a,c", "a,c", "a,c"), ("a", "b; c", "a", "b; c")]
-        {
-            assert_eq!(ListFormat::Commas.merge(original, input, stored), expected, "{original} {input} {stored}");
+        for (original, input, stored, expected) in [
+            ("a,b", "a, b, c", "a,b,d", "a,b,d,c"),
+            ("a,b", "b", "a,d", "d"),
+            ("a", "a,c", "a,c", "a,c"),
+            ("a", "b; c", "a", "b; c"),
+        ] {
+            assert_eq!(
+                ListFormat::Commas.merge(original, input, stored),
+                expected,
+                "{original} {input} {stored}"
+            );
         }
     }
 
@@ -168,7 +205,13 @@ mod tests {
         for (format, original, input, stored, expected) in [
             (ListFormat::Pairs, "team=a", "team = b", "team=c\ntier=1", "tier=1\nteam = b"),
             (ListFormat::Pairs, "team=a\ntier=1", "tier=1", "team=c\ntier=2", "tier=2"),
-            (ListFormat::Acl, "ip:fd00::/8:r", "ip:fd00::/8:rw", "ip:fd00::/8:ra\nsasl:ann:r", "sasl:ann:r\nip:fd00::/8:rw"),
+            (
+                ListFormat::Acl,
+                "ip:fd00::/8:r",
+                "ip:fd00::/8:rw",
+                "ip:fd00::/8:ra\nsasl:ann:r",
+                "sasl:ann:r\nip:fd00::/8:rw",
+            ),
             (ListFormat::Lines, "pool=a", "pool=b", "pool=c", "pool=c\npool=b"),
         ] {
             assert_eq!(format.merge(original, input, stored), expected, "{format:?} {input}");
@@ -185,7 +228,10 @@ mod tests {
             ..ReceiverForm::default()
         };
         let (input, stored) = (form("", "", " en "), form("critical", "tier=1", "zh"));
-        assert_eq!(Original::of(&form("warning", "", "en")).rebase(&input, &stored, &[]), form("", "tier=1", "zh"));
+        assert_eq!(
+            Original::of(&form("warning", "", "en")).rebase(&input, &stored, &[]),
+            form("", "tier=1", "zh")
+        );
         assert_eq!(Original::default().rebase(&input, &stored, &[]), input);
     }
 }

@@ -19,7 +19,8 @@ use crate::ensemble::client::Connected;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Offer {
     pub host: EnsembleName,
-    /// The namespaces in which the viewer can create a tenant. If any of the cluster's will do, the list lacks those.
+    /// The namespaces in which the viewer can create a tenant. If any of the cluster's will do, the
+    /// list lacks those.
     pub namespaces: Vec<String>,
     pub default_quota: TenantQuota,
     pub max_quota: TenantQuota,
@@ -61,7 +62,8 @@ pub struct ClosingPlan {
     pub first: Vec<ZnodePath>,
     /// The number of znodes that stay open, because the tenant may not change their ACLs.
     pub locked: u64,
-    /// The clients with ephemeral znodes or watches in the chroot that aren't known to use the tenant's login.
+    /// The clients with ephemeral znodes or watches in the chroot that aren't known to use the
+    /// tenant's login.
     pub affected: Connected,
     pub policy: Option<PolicyDecision>,
 }
@@ -118,7 +120,8 @@ pub struct SharingPage {
     pub sharing: Option<Sharing>,
     /// The unused logins that every member accepts.
     pub ready_logins: u16,
-    /// Adds the missing spare logins, removes those of deleted tenants, and isolates the tenants. `None` if there is nothing to do.
+    /// Adds the missing spare logins, removes those of deleted tenants, and isolates the tenants.
+    /// `None` if there is nothing to do.
     pub refill: Option<SecurityChange>,
     pub tenants: Vec<TenantRow>,
     /// For a tenant at the default path. Empty if the ensemble can't be read.

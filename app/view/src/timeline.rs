@@ -86,7 +86,8 @@ pub struct TimelinePage {
     /// The operations that were requested in the range. Charts shade the time of each.
     #[serde(default)]
     pub operations: Vec<OperationRow>,
-    /// The first event for each marker and point, oldest first. It lacks the changes during an operation.
+    /// The first event for each marker and point, oldest first. It lacks the changes during an
+    /// operation.
     pub marked: Vec<Entry>,
     /// Set if the range has too many events to mark those before this time.
     pub marked_since: Option<Timestamp>,
@@ -98,7 +99,8 @@ pub struct TimelinePage {
     pub window: TimeWindow,
 }
 
-/// The reads and writes of a top-level znode, while it was among the busiest. Its lines belong to no member.
+/// The reads and writes of a top-level znode, while it was among the busiest. Its lines belong to
+/// no member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PathSeries {
     pub path: String,
@@ -106,5 +108,11 @@ pub struct PathSeries {
 }
 
 /// The metrics that an ensemble's overview charts.
-pub const OVERVIEW_METRICS: [Metric; 6] =
-    [Metric::Reads, Metric::Writes, Metric::Latency, Metric::Outstanding, Metric::Connections, Metric::Znodes];
+pub const OVERVIEW_METRICS: [Metric; 6] = [
+    Metric::Reads,
+    Metric::Writes,
+    Metric::Latency,
+    Metric::Outstanding,
+    Metric::Connections,
+    Metric::Znodes,
+];

@@ -21,7 +21,9 @@ use strum::{IntoStaticStr, VariantArray};
 pub const CHILDREN_PAGE_SIZE: u32 = 200;
 
 /// A representation of znode data for display.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum DisplayMode {
@@ -77,7 +79,8 @@ pub struct DataView {
     pub bytes: u64,
     /// Whether the data is null, which some clients treat differently from empty data.
     pub is_null: bool,
-    /// The compression format and the decompressed size. The display modes show the decompressed bytes.
+    /// The compression format and the decompressed size. The display modes show the decompressed
+    /// bytes.
     #[serde(rename = "packing")]
     pub compression: Option<(DataCompression, u64)>,
     /// The application format, if one was recognised.

@@ -1,6 +1,7 @@
 //! Simulates every member of the fleet, each at its own address in 127.64.0.0/13.
 //!
-//! The client port serves four-letter commands and sessions. The AdminServer keeps connections open, as Jetty does.
+//! The client port serves four-letter commands and sessions. The AdminServer keeps connections
+//! open, as Jetty does.
 
 mod responses;
 
@@ -41,7 +42,11 @@ pub async fn serve(with_admin_servers: bool) -> BenchResult {
         let responses = responses.clone();
         tokio::spawn(async move {
             // Clients may disconnect before they get the response.
-            let _ = if is_admin { serve_admin(&responses, member, stream).await } else { serve_client(&responses, member, stream).await };
+            let _ = if is_admin {
+                serve_admin(&responses, member, stream).await
+            } else {
+                serve_client(&responses, member, stream).await
+            };
         });
     }
 }
@@ -53,29 +58,46 @@ fn listen(port: u16) -> io::Result<TcpListener> {
     socket.listen(4_096)
 }
 
-async fn serve_client(responses: &Responses, member: Member, mut stream: TcpStream) -> io::Result<()> {
+async fn serve_client(
+    responses: &Responses,
+    member: Member,
+    mut stream: TcpStream,
+) -> io::Result<()> {
     let mut prefix = [0; 4];
     stream.read_exact(&mut prefix).await?;
     if prefix[0] == 0 {
-        return serve_session(stream, u32::from_be_bytes(prefix), &responses::config(member.ensemble)).await;
+        return serve_session(
+            stream,
+            u32::from_be_bytes(prefix),
+            &responses::config(member.ensemble),
+        )
+        .await;
     }
     stream.write_all(responses.four_letter(member, &prefix).as_bytes()).await?;
     stream.shutdown().await
 }
 
 /// Serves an AdminServer connection. Requests are short enough to arrive in one read.
-async fn serve_admin(responses: &Responses, member: Member, mut stream: TcpStream) -> io::Result<()> {
+async fn serve_admin(
+    responses: &Responses,
+    member: Member,
+    mut stream: TcpStream,
+) -> io::Result<()> {
     let mut request = [0; 256];
     while let read @ 1.. = stream.read(&mut request).await? {
         let request = String::from_utf8_lossy(&request[..read]);
         let body = responses.admin(member, request.split([' ', '/']).nth(3).unwrap_or_default());
-        let response = format!("HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: {}\r\n\r\n{body}", body.len());
+        let response = format!(
+            "HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
+            body.len()
+        );
         stream.write_all(response.as_bytes()).await?;
     }
     Ok(())
 }
 
-/// Serves just enough of ZooKeeper's protocol for the canary, and for a client that reads the configuration.
+/// Serves just enough of ZooKeeper's protocol for the canary, and for a client that reads the
+/// configuration.
 ///
 /// `length` is the size of the client's connect request. Every `getData` returns `text`.
 async fn serve_session(mut stream: TcpStream, length: u32, text: &str) -> io::Result<()> {
@@ -85,7 +107,9 @@ async fn serve_session(mut stream: TcpStream, length: u32, text: &str) -> io::Re
     let session = 1_i64.to_be_bytes();
     let password = frame(&[0; 16]);
     let read_only = [0];
-    stream.write_all(&frame(&[&version[..], &timeout_ms, &session, &password, &read_only].concat())).await?;
+    stream
+        .write_all(&frame(&[&version[..], &timeout_ms, &session, &password, &read_only].concat()))
+        .await?;
     loop {
         let length = stream.read_u32().await?;
         let request = receive(&mut stream, length).await?;

@@ -1,12 +1,14 @@
 //! The layout of the simulated fleet.
 //!
-//! Everything is derived from an ensemble's number, and the number from a member's IP address, so the farm needs no configuration.
+//! Everything is derived from an ensemble's number, and the number from a member's IP address, so
+//! the farm needs no configuration.
 
 use std::net::Ipv4Addr;
 
 use crate::size::size;
 
-/// The client and AdminServer ports differ from ZooKeeper's defaults, which a real server on this machine may be using.
+/// The client and AdminServer ports differ from ZooKeeper's defaults, which a real server on this
+/// machine may be using.
 pub const CLIENT_PORT: u16 = 12_181;
 pub const ADMIN_PORT: u16 = 18_080;
 
@@ -32,7 +34,8 @@ impl Ensemble {
         self.0 >= size().ensembles
     }
 
-    /// Returns the member count. It cycles through 5, 3 and 7, so 1,000 ensembles have 5,000 members.
+    /// Returns the member count. It cycles through 5, 3 and 7, so 1,000 ensembles have 5,000
+    /// members.
     pub const fn size(self) -> u8 {
         [5, 3, 7][self.0 as usize % 3]
     }
@@ -56,10 +59,15 @@ impl Ensemble {
 
     /// Returns the first three octets of the members' addresses. The fourth is the ordinal.
     pub fn network(self) -> String {
-        format!("127.{}.{}", FIRST_NETWORK + self.0 / ENSEMBLES_PER_NETWORK, self.0 % ENSEMBLES_PER_NETWORK)
+        format!(
+            "127.{}.{}",
+            FIRST_NETWORK + self.0 / ENSEMBLES_PER_NETWORK,
+            self.0 % ENSEMBLES_PER_NETWORK
+        )
     }
 
-    /// Returns the role of the unhealthy member, if any: 2% of ensembles have one that isn't serving, and 1% have one that lags.
+    /// Returns the role of the unhealthy member, if any: 2% of ensembles have one that isn't
+    /// serving, and 1% have one that lags.
     const fn unhealthy_role(self) -> Option<Role> {
         match self.0 % 100 {
             7 | 57 => Some(Role::NotServing),
@@ -91,9 +99,11 @@ pub struct Member {
 impl Member {
     pub fn from_address(address: Ipv4Addr) -> Option<Self> {
         let [127, network, index, ordinal] = address.octets() else { return None };
-        let number = u16::from(network).checked_sub(FIRST_NETWORK)? * ENSEMBLES_PER_NETWORK + u16::from(index);
+        let number = u16::from(network).checked_sub(FIRST_NETWORK)? * ENSEMBLES_PER_NETWORK
+            + u16::from(index);
         let ensemble = Ensemble(number);
-        (number < size().ensembles + size().ensembles_by_address && ordinal < ensemble.size()).then_some(Self { ensemble, ordinal })
+        (number < size().ensembles + size().ensembles_by_address && ordinal < ensemble.size())
+            .then_some(Self { ensemble, ordinal })
     }
 
     pub fn role(self) -> Role {
@@ -121,11 +131,19 @@ mod tests {
     #[test]
     fn addresses_map_to_members_with_one_leader() {
         for ensemble in Ensemble::all() {
-            let member = |ordinal: u8| Member::from_address(format!("{}.{ordinal}", ensemble.network()).parse().unwrap()).unwrap();
-            let roles: Vec<_> = (0..ensemble.size()).map(|ordinal| (member(ordinal).ensemble, member(ordinal).role())).collect();
+            let member = |ordinal: u8| {
+                Member::from_address(format!("{}.{ordinal}", ensemble.network()).parse().unwrap())
+                    .unwrap()
+            };
+            let roles: Vec<_> = (0..ensemble.size())
+                .map(|ordinal| (member(ordinal).ensemble, member(ordinal).role()))
+                .collect();
             assert!(roles.iter().all(|(parent, _)| *parent == ensemble));
             assert_eq!(roles.iter().filter(|(_, role)| *role == Role::Leader).count(), 1);
-            assert_eq!(roles.iter().all(|(_, role)| matches!(role, Role::Leader | Role::Follower)), ensemble.is_healthy());
+            assert_eq!(
+                roles.iter().all(|(_, role)| matches!(role, Role::Leader | Role::Follower)),
+                ensemble.is_healthy()
+            );
         }
         assert!(Member::from_address(Ipv4Addr::LOCALHOST).is_none());
     }

@@ -1,7 +1,8 @@
 //! The benchmark behind `make bench`: measures Menagerie with a simulated fleet of 1,000 ensembles.
 //!
-//! `objects` creates the Kubernetes objects of each `Ensemble`, `farm` responds for its members, and `measure` fills a `Report`. The
-//! benchmark treats Menagerie as a black box and must not depend on its crates.
+//! `objects` creates the Kubernetes objects of each `Ensemble`, `farm` responds for its members,
+//! and `measure` fills a `Report`. The benchmark treats Menagerie as a black box and must not
+//! depend on its crates.
 
 mod farm;
 mod fleet;

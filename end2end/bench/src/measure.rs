@@ -97,15 +97,29 @@ enum Suite {
 
 impl Suite {
     const fn needs_fleet(self) -> bool {
-        !matches!(self, Self::Trees | Self::Backups | Self::Restores | Self::Clients | Self::Writes | Self::Moves | Self::Tenants)
+        !matches!(
+            self,
+            Self::Trees
+                | Self::Backups
+                | Self::Restores
+                | Self::Clients
+                | Self::Writes
+                | Self::Moves
+                | Self::Tenants
+        )
     }
 }
 
 /// Runs the selected measurements in order and prints the report.
 pub async fn run(arguments: Arguments) -> BenchResult {
-    println!("one-minute load average: {}; Menagerie, the load generator and Kubernetes share this machine", process::load_average()?);
+    println!(
+        "one-minute load average: {}; Menagerie, the load generator and Kubernetes share this \
+         machine",
+        process::load_average()?
+    );
     let mut report = Report::default();
-    // The first start isn't measured, because it creates the tables, the administrator and the token.
+    // The first start isn't measured, because it creates the tables, the administrator and the
+    // token.
     let mut server = Server::start(&arguments, server::SLOW_POLLING)?;
     let api = ApiClient::sign_in(&server, &arguments).await?;
     if arguments.selects(Suite::Start) {
@@ -117,7 +131,8 @@ pub async fn run(arguments: Arguments) -> BenchResult {
         startup::wait_for_health(&api).await
     }?;
     if arguments.selects(Suite::Rest) {
-        idle::measure(&server, "every member polled every 10 s", Some([15.0, 128.0]), &mut report).await?;
+        idle::measure(&server, "every member polled every 10 s", Some([15.0, 128.0]), &mut report)
+            .await?;
     }
     if arguments.selects(Suite::Lists) {
         lists::measure(&server, &arguments, &api, &mut report).await?;

@@ -1,4 +1,5 @@
-//! The fleet's Kubernetes objects: fake nodes, namespaces, and a StatefulSet and headless Service per ensemble. KWOK simulates the kubelet.
+//! The fleet's Kubernetes objects: fake nodes, namespaces, and a StatefulSet and headless Service
+//! per ensemble. KWOK simulates the kubelet.
 
 use std::{fmt::Debug, path::Path, time::Duration};
 
@@ -27,7 +28,11 @@ const CONCURRENCY: usize = 16;
 
 /// Builds a client for the local cluster.
 pub async fn client(kubeconfig: &Path) -> BenchResult<Client> {
-    let config = Config::from_custom_kubeconfig(Kubeconfig::read_from(kubeconfig)?, &KubeConfigOptions::default()).await?;
+    let config = Config::from_custom_kubeconfig(
+        Kubeconfig::read_from(kubeconfig)?,
+        &KubeConfigOptions::default(),
+    )
+    .await?;
     Ok(Client::try_from(config)?)
 }
 
@@ -44,11 +49,17 @@ pub async fn create(kubeconfig: &Path) -> BenchResult {
         let client = client.clone();
         async move {
             let namespace = ensemble.namespace();
-            ensure(&Api::<Service>::namespaced(client.clone(), &namespace), service(ensemble)).await?;
-            ensure(&Api::<StatefulSet>::namespaced(client, &namespace), stateful_set(ensemble)).await
+            ensure(&Api::<Service>::namespaced(client.clone(), &namespace), service(ensemble))
+                .await?;
+            ensure(&Api::<StatefulSet>::namespaced(client, &namespace), stateful_set(ensemble))
+                .await
         }
     };
-    stream::iter(Ensemble::all()).map(create_ensemble).buffer_unordered(CONCURRENCY).try_collect::<Vec<()>>().await?;
+    stream::iter(Ensemble::all())
+        .map(create_ensemble)
+        .buffer_unordered(CONCURRENCY)
+        .try_collect::<Vec<()>>()
+        .await?;
     wait_for_pods(&Api::all(client)).await
 }
 
@@ -65,8 +76,12 @@ where
 
 async fn wait_for_pods(sets: &Api<StatefulSet>) -> BenchResult {
     for _ in 0..300 {
-        let ready: i32 =
-            sets.list(&ListParams::default().labels("instance")).await?.iter().filter_map(|s| s.status.as_ref()?.ready_replicas).sum();
+        let ready: i32 = sets
+            .list(&ListParams::default().labels("instance"))
+            .await?
+            .iter()
+            .filter_map(|s| s.status.as_ref()?.ready_replicas)
+            .sum();
         println!("{ready} pods are ready");
         if ready >= Ensemble::all().map(|ensemble| i32::from(ensemble.size())).sum() {
             return Ok(());
@@ -78,8 +93,14 @@ async fn wait_for_pods(sets: &Api<StatefulSet>) -> BenchResult {
 
 fn node(i: u16) -> Value {
     json!({
-        "metadata": { "name": format!("fake-{i:02}"), "annotations": { "kwok.x-k8s.io/node": "fake" }, "labels": { "type": "kwok" } },
-        "spec": { "taints": [{ "key": "kwok.x-k8s.io/node", "value": "fake", "effect": "NoSchedule" }] },
+        "metadata": {
+            "name": format!("fake-{i:02}"),
+            "annotations": { "kwok.x-k8s.io/node": "fake" },
+            "labels": { "type": "kwok" },
+        },
+        "spec": {
+            "taints": [{ "key": "kwok.x-k8s.io/node", "value": "fake", "effect": "NoSchedule" }],
+        },
     })
 }
 
@@ -87,14 +108,21 @@ fn service(ensemble: Ensemble) -> Value {
     let ports = json!([{ "name": "client", "port": CLIENT_PORT }]);
     json!({
         "metadata": { "name": ensemble.name() },
-        "spec": { "clusterIP": "None", "selector": { "instance": ensemble.name() }, "ports": ports },
+        "spec": {
+            "clusterIP": "None",
+            "selector": { "instance": ensemble.name() },
+            "ports": ports,
+        },
     })
 }
 
 fn stateful_set(ensemble: Ensemble) -> Value {
     let name = ensemble.name();
     let labels = json!({ "app": "zookeeper", "instance": name });
-    let ports = json!([{ "name": "client", "containerPort": CLIENT_PORT }, { "name": "admin", "containerPort": ADMIN_PORT }]);
+    let ports = json!([
+        { "name": "client", "containerPort": CLIENT_PORT },
+        { "name": "admin", "containerPort": ADMIN_PORT },
+    ]);
     let image = format!("docker.io/library/zookeeper:{}", ensemble.version());
     let pod = json!({
         "nodeSelector": { "type": "kwok" },
@@ -108,7 +136,13 @@ fn stateful_set(ensemble: Ensemble) -> Value {
             "replicas": ensemble.size(),
             "podManagementPolicy": "Parallel",
             "selector": { "matchLabels": { "instance": name } },
-            "template": { "metadata": { "labels": labels, "annotations": { NETWORK_ANNOTATION: ensemble.network() } }, "spec": pod },
+            "template": {
+                "metadata": {
+                    "labels": labels,
+                    "annotations": { NETWORK_ANNOTATION: ensemble.network() },
+                },
+                "spec": pod,
+            },
         },
     })
 }

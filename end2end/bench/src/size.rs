@@ -18,7 +18,8 @@ pub struct Size {
     /// The sessions that are open while Clients is, each with 200 watches.
     pub sessions: usize,
     pub analysed_transactions: usize,
-    /// The number of lines that `bench.sh` logs. With ZooKeeper's own, they must fit the 100,000 that Menagerie reads.
+    /// The number of lines that `bench.sh` logs. With ZooKeeper's own, they must fit the 100,000
+    /// that Menagerie reads.
     pub log_lines: usize,
     pub streams: usize,
     pub deleted_pods: usize,
@@ -27,9 +28,11 @@ pub struct Size {
     pub link_bits_per_s: u32,
     /// The length of one round of load, in seconds.
     pub load_s: u16,
-    /// The number of runs for each side of a comparison. With five, the ratios of one build differed by a third.
+    /// The number of runs for each side of a comparison. With five, the ratios of one build
+    /// differed by a third.
     pub load_rounds: usize,
-    /// The time after which every ensemble's configuration has been read and the memory used at startup is released.
+    /// The time after which every ensemble's configuration has been read and the memory used at
+    /// startup is released.
     pub settle: Duration,
     /// How long the idle server is measured. History is written once a minute.
     pub idle: Duration,

@@ -1,6 +1,8 @@
 //! Test data on a real member: two wide znodes and a tree.
 
-use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriter};
+use zookeeper_client::{
+    Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriter,
+};
 
 use crate::{BenchResult, size::size};
 
@@ -54,7 +56,8 @@ pub async fn fill(zookeeper: &str) -> BenchResult {
     Ok(())
 }
 
-/// Returns the data of a znode. Of every ten values, eight are short, one is 1 kB and one is 4 kB: 600 bytes on average.
+/// Returns the data of a znode. Of every ten values, eight are short, one is 1 kB and one is 4 kB:
+/// 600 bytes on average.
 fn data(index: usize) -> Vec<u8> {
     let length = match index % 10 {
         0 => 4_000,
@@ -77,7 +80,11 @@ pub async fn remove(client: &Client, parent: &str) -> BenchResult {
     Ok(client.delete(parent, None).await?)
 }
 
-async fn create_batch(client: &Client, parent: &str, indices: std::ops::Range<usize>) -> BenchResult {
+async fn create_batch(
+    client: &Client,
+    parent: &str,
+    indices: std::ops::Range<usize>,
+) -> BenchResult {
     let mut writer = client.new_multi_writer();
     for index in indices {
         writer.add_create(&format!("{parent}/item-{index:06}"), b"{}", &PERSISTENT)?;
@@ -88,7 +95,10 @@ async fn create_batch(client: &Client, parent: &str, indices: std::ops::Range<us
 pub async fn commit(mut writer: MultiWriter<'_>) -> BenchResult {
     match writer.commit().await {
         Ok(_) => Ok(()),
-        Err(MultiWriteError::RequestFailed { source } | MultiWriteError::OperationFailed { source, .. }) => Err(source.into()),
+        Err(
+            MultiWriteError::RequestFailed { source }
+            | MultiWriteError::OperationFailed { source, .. },
+        ) => Err(source.into()),
     }
 }
 

@@ -47,7 +47,8 @@ pub struct Arguments {
     /// The kinds of ensembles to test.
     #[arg(long, value_delimiter = ',', default_value = "own,others,helm,pravega,saola")]
     pub ensembles: Vec<Kind>,
-    /// The actions to choose from; all by default. Ensembles are still created, started and recovered as needed.
+    /// The actions to choose from; all by default. Ensembles are still created, started and
+    /// recovered as needed.
     #[arg(long, value_delimiter = ',', value_parser = ACTIONS)]
     pub actions: Vec<String>,
     /// The number of ensembles of each kind.
@@ -62,7 +63,8 @@ pub struct Arguments {
     /// The node's name.
     #[arg(long)]
     pub node: String,
-    /// The node's admin kubeconfig. The API server's audit log must be at `log/audit.jsonl` next to it.
+    /// The node's admin kubeconfig. The API server's audit log must be at `log/audit.jsonl` next to
+    /// it.
     #[arg(long)]
     pub kubeconfig: PathBuf,
     /// The kubeconfig that Menagerie uses.

@@ -1,4 +1,5 @@
-//! ZooKeeper clients that write continuously, one znode per write, and record which writes were acknowledged.
+//! ZooKeeper clients that write continuously, one znode per write, and record which writes were
+//! acknowledged.
 
 mod ledger;
 
@@ -54,7 +55,8 @@ impl Clients {
         self.ledger.longest_stall(from, to)
     }
 
-    /// Returns the paths of acknowledged writes that no longer exist. Uses a new session that has synced with the leader.
+    /// Returns the paths of acknowledged writes that no longer exist. Uses a new session that has
+    /// synced with the leader.
     pub async fn lost_writes(&self) -> ChaosResult<Vec<String>> {
         self.find_missing(self.ledger.acknowledged()).await
     }
@@ -84,7 +86,8 @@ impl Clients {
                     Err(Error::NoNode) => Vec::new(),
                     result => result?,
                 };
-                let existing: std::collections::HashSet<u32> = existing.iter().filter_map(|name| name.parse().ok()).collect();
+                let existing: std::collections::HashSet<u32> =
+                    existing.iter().filter_map(|name| name.parse().ok()).collect();
                 lost.extend(
                     numbers
                         .into_iter()
@@ -110,7 +113,12 @@ async fn connect(address: &str) -> Result<Client, Error> {
 }
 
 /// Writes until the session ends, and records the voters on every tenth write.
-async fn run_session(address: &str, namespace: &str, ledger: &Ledger, monitor: &Monitor) -> Result<(), Error> {
+async fn run_session(
+    address: &str,
+    namespace: &str,
+    ledger: &Ledger,
+    monitor: &Monitor,
+) -> Result<(), Error> {
     let client = connect(address).await?;
     for iteration in 0_u32.. {
         if iteration.is_multiple_of(10)
@@ -127,7 +135,9 @@ async fn run_session(address: &str, namespace: &str, ledger: &Ledger, monitor: &
         let write = client.create(&znode, b"", &PERSISTENT);
         match timeout(REQUEST_TIMEOUT, write).await {
             Ok(Ok(_)) => ledger.record_ack(Timestamp::now(), bucket, number),
-            Ok(Err(Error::NoNode)) => drop(timeout(REQUEST_TIMEOUT, client.mkdir(&bucket_path(bucket), &PERSISTENT)).await),
+            Ok(Err(Error::NoNode)) => drop(
+                timeout(REQUEST_TIMEOUT, client.mkdir(&bucket_path(bucket), &PERSISTENT)).await,
+            ),
             Ok(Err(error)) if client.state().is_terminated() => return Err(error),
             // The client is switching members, so the result of this write is unknown.
             Ok(Err(_)) | Err(_) => {}
@@ -139,10 +149,14 @@ async fn run_session(address: &str, namespace: &str, ledger: &Ledger, monitor: &
 
 /// Returns the pod names of the voters and of the observers in the text of `/zookeeper/config`.
 fn parse_servers(configuration: &str) -> [Vec<String>; 2] {
-    let servers = configuration.lines().filter_map(|line| line.strip_prefix("server.")?.split_once('='));
+    let servers =
+        configuration.lines().filter_map(|line| line.strip_prefix("server.")?.split_once('='));
     [false, true].map(|observes| {
-        let in_role = servers.clone().filter(|(_, server)| server.contains(":observer") == observes);
-        in_role.filter_map(|(_, server)| Some(server.split(['.', ':']).next()?.to_owned())).collect()
+        let in_role =
+            servers.clone().filter(|(_, server)| server.contains(":observer") == observes);
+        in_role
+            .filter_map(|(_, server)| Some(server.split(['.', ':']).next()?.to_owned()))
+            .collect()
     })
 }
 
@@ -152,8 +166,7 @@ mod tests {
 
     #[test]
     fn servers_are_parsed_as_pod_names() {
-        let text = "server.1=zk-0.zk-headless.harm-own.svc.cluster.local:2888:3888:participant;0.0.0.0:2181\n\
-                    server.2=zk-1.zk-headless:2888:3888:participant;2181\nserver.3=zk-2.zk-headless:2888:3888:observer;2181\nversion=100000000";
+        let text = "server.1=zk-0.zk-headless.harm-own.svc.cluster.local:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk-headless:2888:3888:participant;2181\nserver.3=zk-2.zk-headless:2888:3888:observer;2181\nversion=100000000";
         assert_eq!(parse_servers(text), [vec!["zk-0", "zk-1"], vec!["zk-2"]]);
         assert!(parse_servers("").iter().all(Vec::is_empty));
     }

@@ -1,4 +1,5 @@
-//! Wall-clock time, used to correlate the API server's audit log, Menagerie's steps and the test's own observations.
+//! Wall-clock time, used to correlate the API server's audit log, Menagerie's steps and the test's
+//! own observations.
 
 use std::{
     fmt::{self, Display, Formatter},

@@ -1,6 +1,7 @@
 //! The event log of a run.
 //!
-//! All events go to a file. Operation results are also printed, as is each violation with the events that led up to it.
+//! All events go to a file. Operation results are also printed, as is each violation with the
+//! events that led up to it.
 
 use std::{fmt::Display, fs::File, io::Write, path::Path};
 
@@ -47,10 +48,14 @@ impl EventLog {
         self.record(ensemble, message);
     }
 
-    /// Reports a violated invariant, with the seed, the operation's number and the preceding events.
+    /// Reports a violated invariant, with the seed, the operation's number and the preceding
+    /// events.
     pub fn violation(&self, ensemble: &str, operation: u32, message: impl Display) {
         let message = message.to_string();
-        let summary = format!("VIOLATION: {message}\n  seed {}, ensemble {ensemble}, operation {operation}", self.seed);
+        let summary = format!(
+            "VIOLATION: {message}\n  seed {}, ensemble {ensemble}, operation {operation}",
+            self.seed
+        );
         self.record(ensemble, format!("VIOLATION: {message}"));
         let mut inner = self.inner.lock();
         let mut context: Vec<&str> = inner
@@ -63,8 +68,11 @@ impl EventLog {
             .collect();
         context.reverse();
         // Violations found at the end of the run are unrelated to the latest events.
-        let report =
-            if ensemble == ALL { summary.clone() } else { format!("{summary}\n  the last events:\n    {}", context.join("\n    ")) };
+        let report = if ensemble == ALL {
+            summary.clone()
+        } else {
+            format!("{summary}\n  the last events:\n    {}", context.join("\n    "))
+        };
         println!("\n{report}\n");
         inner.violations.push(summary);
     }

@@ -1,6 +1,7 @@
 //! Mutual exclusion between faults and quiet periods.
 //!
-//! To find out whether something is stuck, a task waits for all active faults to end and keeps new ones from starting.
+//! To find out whether something is stuck, a task waits for all active faults to end and keeps new
+//! ones from starting.
 
 use parking_lot::Mutex;
 use tokio::sync::watch;
@@ -34,7 +35,11 @@ impl Drop for GateGuard<'_> {
 
 impl Default for FaultGate {
     fn default() -> Self {
-        Self { quiet_requests: watch::Sender::new(0), active_faults: watch::Sender::new(0), history: Mutex::default() }
+        Self {
+            quiet_requests: watch::Sender::new(0),
+            active_faults: watch::Sender::new(0),
+            history: Mutex::default(),
+        }
     }
 }
 
@@ -60,7 +65,8 @@ impl FaultGate {
 
     /// Returns whether a fault overlapped this interval or is active now.
     pub fn had_fault(&self, from: Timestamp, to: Timestamp) -> bool {
-        *self.active_faults.borrow() > 0 || self.history.lock().iter().any(|(started, ended)| *started < to && *ended > from)
+        *self.active_faults.borrow() > 0
+            || self.history.lock().iter().any(|(started, ended)| *started < to && *ended > from)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Injection of realistic faults.
 //!
-//! Two loops run concurrently: one for Menagerie and its dependencies, and one for members and manual changes. They never take down more
-//! members at once than an ensemble tolerates.
+//! Two loops run concurrently: one for Menagerie and its dependencies, and one for members and
+//! manual changes. They never take down more members at once than an ensemble tolerates.
 
 mod members;
 mod server;
@@ -22,7 +22,11 @@ async fn inject_loop(harness: &Arc<Harness>, target: &str) {
         let mut rng = Rng::new(harness.args.seed, target, n);
         sleep(if target == "panel" { rng.seconds(1.0, 6.0) } else { rng.seconds(3.0, 15.0) }).await;
         let guard = harness.fault_gate.begin_fault().await;
-        let result = if target == "panel" { server::inject(harness, &mut rng).await } else { members::inject(harness, &mut rng).await };
+        let result = if target == "panel" {
+            server::inject(harness, &mut rng).await
+        } else {
+            members::inject(harness, &mut rng).await
+        };
         drop(guard);
         if let Err(error) = result {
             harness.log.print(ALL, format!("could not inject a fault: {error}"));
@@ -40,19 +44,22 @@ pub async fn stop(harness: &Harness, injector: JoinHandle<()>) {
     }
 }
 
-/// Picks a random ensemble that is healthy and allowed to lose a member now. Returns its namespace and label.
+/// Picks a random ensemble that is healthy and allowed to lose a member now. Returns its namespace
+/// and label.
 fn choose_victim(harness: &Harness, rng: &mut Rng) -> Option<(String, &'static str)> {
     let activities = harness.activities.lock().clone();
-    let eligible = activities
-        .into_iter()
-        .filter(|(namespace, activity)| (activity.allows_faults || activity.action.is_empty()) && is_steady(harness, namespace));
-    let victims: Vec<_> = eligible.map(|(namespace, activity)| (1, (namespace, activity.ensemble))).collect();
+    let eligible = activities.into_iter().filter(|(namespace, activity)| {
+        (activity.allows_faults || activity.action.is_empty()) && is_steady(harness, namespace)
+    });
+    let victims: Vec<_> =
+        eligible.map(|(namespace, activity)| (1, (namespace, activity.ensemble))).collect();
     rng.choose_weighted(&victims)
 }
 
 /// Returns whether the ensemble has at least three members, all serving.
 fn is_steady(harness: &Harness, namespace: &str) -> bool {
-    harness.is_healthy(namespace) && harness.monitor.with(|timeline| timeline.current_pods(namespace)).len() >= 3
+    harness.is_healthy(namespace)
+        && harness.monitor.with(|timeline| timeline.current_pods(namespace)).len() >= 3
 }
 
 async fn wait_until_steady(harness: &Harness, namespace: &str, timeout: Duration) -> bool {

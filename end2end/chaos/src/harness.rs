@@ -39,7 +39,8 @@ pub struct Harness {
     pub activities: Mutex<BTreeMap<String, Activity>>,
     /// All writes to the run's namespaces.
     pub api_writes: Mutex<Vec<ApiWrite>>,
-    /// Held while API requests are stalled or a member is taken down, because together they would be two faults at once.
+    /// Held while API requests are stalled or a member is taken down, because together they would
+    /// be two faults at once.
     pub fault_lock: tokio::sync::Mutex<()>,
     started: Instant,
 }
@@ -72,9 +73,17 @@ impl Harness {
         replicas[0].start()?;
         let token = create_token(&replicas[0].url, &args.password_file).await?;
         replicas[1].start()?;
-        let rest = RestClient::new(replicas.iter().map(|replica| replica.url.clone()).collect(), token)?;
-        let config = Config::from_custom_kubeconfig(Kubeconfig::read_from(&args.kubeconfig)?, &KubeConfigOptions::default()).await?;
-        let (monitor, api_writes) = Monitor::start(Client::try_from(config)?, args.kubeconfig.with_file_name("log").join("audit.jsonl"));
+        let rest =
+            RestClient::new(replicas.iter().map(|replica| replica.url.clone()).collect(), token)?;
+        let config = Config::from_custom_kubeconfig(
+            Kubeconfig::read_from(&args.kubeconfig)?,
+            &KubeConfigOptions::default(),
+        )
+        .await?;
+        let (monitor, api_writes) = Monitor::start(
+            Client::try_from(config)?,
+            args.kubeconfig.with_file_name("log").join("audit.jsonl"),
+        );
         let harness = Arc::new(Self {
             node: Node::new(args.node_script.clone(), args.node.clone()),
             records: Records::open(&args.postgres)?,
@@ -98,14 +107,19 @@ impl Harness {
     pub fn should_continue(&self) -> bool {
         let counts = self.stats.counts();
         let is_done = counts.ended >= self.args.operations && counts.kills >= self.args.kills;
-        !is_done && self.args.minutes.is_none_or(|minutes| self.started.elapsed() < Duration::from_secs(60 * minutes))
+        !is_done
+            && self
+                .args
+                .minutes
+                .is_none_or(|minutes| self.started.elapsed() < Duration::from_secs(60 * minutes))
     }
 
     pub fn activity(&self, namespace: &str) -> Activity {
         self.activities.lock().get(namespace).cloned().unwrap_or_default()
     }
 
-    /// Returns whether the members themselves report that every pod is serving and that the pods are exactly the voters.
+    /// Returns whether the members themselves report that every pod is serving and that the pods
+    /// are exactly the voters.
     pub fn is_healthy(&self, namespace: &str) -> bool {
         self.monitor.with(|timeline| timeline.is_healthy(namespace, crate::clock::Timestamp::now()))
     }

@@ -24,14 +24,18 @@ pub async fn watch(harness: Arc<Harness>, mut receiver: UnboundedReceiver<ApiWri
     while let Some(write) = receiver.recv().await {
         let activity = harness.activity(&write.namespace);
         if write.actor != Actor::User && (write.removes_pod() || write.actor == Actor::Menagerie) {
-            harness.log.record(activity.ensemble, format!("{:?}: {} {} {}", write.actor, write.verb, write.resource, write.name));
+            harness.log.record(
+                activity.ensemble,
+                format!("{:?}: {} {} {}", write.actor, write.verb, write.resource, write.name),
+            );
         }
         let is_manual = {
             let mut writes = harness.api_writes.lock();
             writes.push(write.clone());
             follows_manual_change(&writes, &write)
         };
-        // Menagerie is also responsible for pods that Kubernetes removes because Menagerie changed the replica count.
+        // Menagerie is also responsible for pods that Kubernetes removes because Menagerie changed
+        // the replica count.
         let is_scale_down = activity.action == "scale" && write.actor != Actor::User && !is_manual;
         // Their plans say that all members stop.
         let is_outage = matches!(activity.action, "restore" | "recover");
@@ -45,14 +49,20 @@ pub async fn watch(harness: Arc<Harness>, mut receiver: UnboundedReceiver<ApiWri
 async fn verify_removal(harness: Arc<Harness>, write: ApiWrite) {
     sleep(removal::OBSERVATION_DELAY).await;
     let activity = harness.activity(&write.namespace);
-    match harness.monitor.with(|timeline| removal::check(timeline, &write.namespace, &write.name, write.at)) {
+    match harness
+        .monitor
+        .with(|timeline| removal::check(timeline, &write.namespace, &write.name, write.at))
+    {
         removal::Removal::Safe => {}
         removal::Removal::Race => harness.stats.record_race(),
-        removal::Removal::Unsafe(message) => harness.log.violation(activity.ensemble, activity.number, message),
+        removal::Removal::Unsafe(message) => {
+            harness.log.violation(activity.ensemble, activity.number, message)
+        }
     }
 }
 
-/// Checks, at the end of the run, that every action was recorded and that the audit chain is intact.
+/// Checks, at the end of the run, that every action was recorded and that the audit chain is
+/// intact.
 pub async fn check_audit(harness: &Harness) -> ChaosResult {
     harness.replicas.iter().for_each(|replica| replica.set_proxy_mode(Mode::Normal));
     let writes = harness.api_writes.lock().clone();

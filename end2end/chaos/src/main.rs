@@ -1,7 +1,8 @@
 //! Chaos test: runs random operations under random faults while clients write continuously.
 //!
-//! A `Runner` drives each ensemble, and all tasks share one `Harness`. The invariants are checked by querying the members, the API server
-//! and Postgres directly. The test treats Menagerie as a black box and must not depend on its crates.
+//! A `Runner` drives each ensemble, and all tasks share one `Harness`. The invariants are checked
+//! by querying the members, the API server and Postgres directly. The test treats Menagerie as a
+//! black box and must not depend on its crates.
 
 mod arguments;
 mod clients;
@@ -57,21 +58,32 @@ async fn main() -> ChaosResult<ExitCode> {
 /// Runs all operations and faults, then the final checks.
 async fn run(harness: &Arc<Harness>) -> ChaosResult {
     let injector = tokio::spawn(faults::run(harness.clone()));
-    let ensembles = harness.args.ensembles.iter().flat_map(|kind| (1..=harness.args.each).map(|instance| (*kind, instance)));
-    for result in join_all(ensembles.map(|(kind, instance)| tokio::spawn(runner::run(harness.clone(), kind, instance)))).await {
+    let ensembles = harness
+        .args
+        .ensembles
+        .iter()
+        .flat_map(|kind| (1..=harness.args.each).map(|instance| (*kind, instance)));
+    for result in join_all(
+        ensembles
+            .map(|(kind, instance)| tokio::spawn(runner::run(harness.clone(), kind, instance))),
+    )
+    .await
+    {
         result?;
     }
     faults::stop(harness, injector).await;
     invariants::check_audit(harness).await
 }
 
-/// Logs the share of the last 10 seconds in which tasks waited for CPU, I/O and memory. Runs until dropped.
+/// Logs the share of the last 10 seconds in which tasks waited for CPU, I/O and memory. Runs until
+/// dropped.
 ///
 /// Pressure on the host can itself cause long write stalls.
 async fn log_host_pressure(harness: Arc<Harness>) {
     loop {
-        let readings =
-            ["cpu", "io", "memory"].map(|resource| format!("{resource} {} %", read_pressure(resource).unwrap_or_else(|| "?".into())));
+        let readings = ["cpu", "io", "memory"].map(|resource| {
+            format!("{resource} {} %", read_pressure(resource).unwrap_or_else(|| "?".into()))
+        });
         harness.log.record(ALL, format!("host pressure: {}", readings.join(", ")));
         sleep(PRESSURE_INTERVAL).await;
     }

@@ -1,4 +1,5 @@
-//! Independent observation of pods, member responses and the API server's audit log. None of it comes from Menagerie.
+//! Independent observation of pods, member responses and the API server's audit log. None of it
+//! comes from Menagerie.
 
 mod audit_log;
 mod timeline;
@@ -33,7 +34,8 @@ const POLL_TIMEOUT: Duration = Duration::from_secs(1);
 pub struct Monitor(Arc<Mutex<Timeline>>);
 
 impl Monitor {
-    /// Starts monitoring for the life of the process. The receiver gets every write as soon as the API server has logged it.
+    /// Starts monitoring for the life of the process. The receiver gets every write as soon as the
+    /// API server has logged it.
     pub fn start(client: Client, log: PathBuf) -> (Self, mpsc::UnboundedReceiver<ApiWrite>) {
         let monitor = Self::default();
         tokio::spawn(watch_pods(monitor.clone(), client));
@@ -64,7 +66,11 @@ async fn watch_pods(monitor: Monitor, client: Client) {
 }
 
 fn record_pod_event(monitor: &Monitor, pod: Pod, is_deleted: bool) {
-    let (Some(namespace), Some(name), Some(uid)) = (pod.metadata.namespace, pod.metadata.name, pod.metadata.uid) else { return };
+    let (Some(namespace), Some(name), Some(uid)) =
+        (pod.metadata.namespace, pod.metadata.name, pod.metadata.uid)
+    else {
+        return;
+    };
     // An operator may run its own pods next to the members.
     if !namespace.starts_with(NAMESPACE_PREFIX) || !name.starts_with("zk-") {
         return;
@@ -85,10 +91,16 @@ fn record_pod_event(monitor: &Monitor, pod: Pod, is_deleted: bool) {
 async fn poll_members(monitor: Monitor) {
     loop {
         let members = monitor.with(|timeline| timeline.addresses());
-        // Record each response as it arrives, so that a frozen member doesn't make the others stale.
+        // Record each response as it arrives, so that a frozen member doesn't make the others
+        // stale.
         join_all(members.iter().map(async |(namespace, name, uid, ip)| {
-            let is_serving = matches!(timeout(POLL_TIMEOUT, srvr(ip)).await, Ok(Ok(text)) if text.contains("Mode: "));
-            monitor.with(|timeline| timeline.record_poll(Timestamp::now(), namespace, name, uid, is_serving));
+            let is_serving = matches!(
+                timeout(POLL_TIMEOUT, srvr(ip)).await,
+                Ok(Ok(text)) if text.contains("Mode: ")
+            );
+            monitor.with(|timeline| {
+                timeline.record_poll(Timestamp::now(), namespace, name, uid, is_serving)
+            });
         }))
         .await;
         sleep(POLL_INTERVAL).await;

@@ -52,7 +52,19 @@ impl Partition<'_> {
     fn update_rules(&self, change: &str) -> ChaosResult {
         for side in ["-s", "-d"] {
             let mut command = Command::new(&self.node.script);
-            command.args(["in", &self.node.name, "iptables", "-w", "5", change, "FORWARD", side, &self.ip, "-j", "DROP"]);
+            command.args([
+                "in",
+                &self.node.name,
+                "iptables",
+                "-w",
+                "5",
+                change,
+                "FORWARD",
+                side,
+                &self.ip,
+                "-j",
+                "DROP",
+            ]);
             run_command(command, "")?;
         }
         Ok(())
@@ -81,7 +93,8 @@ pub fn signal_pod(uid: &str, signal: &str) -> ChaosResult {
 }
 
 fn signal_process(proc_dir: &Path, signal: &str) -> ChaosResult {
-    let pid = proc_dir.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
+    let pid =
+        proc_dir.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
     let mut command = Command::new("kill");
     command.args([signal, &pid]);
     match run_command(command, "") {
@@ -90,10 +103,12 @@ fn signal_process(proc_dir: &Path, signal: &str) -> ChaosResult {
     }
 }
 
-/// Runs a command and returns its output. Blocking is acceptable, because commands are few and short.
+/// Runs a command and returns its output. Blocking is acceptable, because commands are few and
+/// short.
 pub fn run_command(mut command: Command, input: &str) -> ChaosResult<String> {
     let output = block_in_place(|| {
-        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
+        let mut child =
+            command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
         if let Some(mut pipe) = child.stdin.take() {
             pipe.write_all(input.as_bytes())?;
         }

@@ -1,4 +1,5 @@
-//! A proxy that can cut, stall or slow a replica's connections: TCP to the API server, or a Unix socket to Postgres.
+//! A proxy that can cut, stall or slow a replica's connections: TCP to the API server, or a Unix
+//! socket to Postgres.
 
 use std::{future::pending, net::SocketAddr, path::PathBuf, time::Duration};
 
@@ -18,7 +19,8 @@ pub enum Mode {
     Normal,
     /// Delays each chunk.
     Slow,
-    /// Accepts connections but forwards nothing. The pending data is delivered late, once the proxy is back to normal.
+    /// Accepts connections but forwards nothing. The pending data is delivered late, once the proxy
+    /// is back to normal.
     Stalled,
     /// Closes existing connections, and new ones as soon as they are accepted.
     Cut,
@@ -88,7 +90,11 @@ async fn relay(client: impl Connection, server: impl Connection, mut mode: watch
     }
 }
 
-async fn pump(mut from: impl AsyncRead + Unpin, mut to: impl AsyncWrite + Unpin, mut mode: watch::Receiver<Mode>) {
+async fn pump(
+    mut from: impl AsyncRead + Unpin,
+    mut to: impl AsyncWrite + Unpin,
+    mut mode: watch::Receiver<Mode>,
+) {
     let mut buffer = vec![0; 16_384];
     loop {
         let Ok(read @ 1..) = from.read(&mut buffer).await else { return };
@@ -135,7 +141,9 @@ mod tests {
 
         proxy.set_mode(Mode::Stalled);
         stream.write_all(b"yo").await.unwrap();
-        assert!(timeout(Duration::from_millis(50), stream.read_exact(&mut response)).await.is_err());
+        assert!(
+            timeout(Duration::from_millis(50), stream.read_exact(&mut response)).await.is_err()
+        );
         proxy.set_mode(Mode::Normal);
         stream.read_exact(&mut response).await.unwrap();
         assert_eq!(&response, b"yo");

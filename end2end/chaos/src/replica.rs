@@ -1,4 +1,5 @@
-//! Menagerie as it runs in production: two unmodified replicas, each a process with its own proxies to the API server and Postgres.
+//! Menagerie as it runs in production: two unmodified replicas, each a process with its own proxies
+//! to the API server and Postgres.
 
 use std::{
     fs,
@@ -75,7 +76,15 @@ impl Replica {
         let listen: SocketAddr = std::net::TcpListener::bind(("127.0.0.1", 0))?.local_addr()?;
         fs::write(folder.join("menagerie.toml"), render_config(listen, &folder, paths.password))?;
         let process = Mutex::new(None);
-        Ok(Self { name, url: format!("http://{listen}"), program: paths.program.into(), folder, process, api, postgres })
+        Ok(Self {
+            name,
+            url: format!("http://{listen}"),
+            program: paths.program.into(),
+            folder,
+            process,
+            api,
+            postgres,
+        })
     }
 
     pub fn config_path(&self) -> PathBuf {
@@ -124,11 +133,19 @@ impl Drop for Replica {
     }
 }
 
-/// Returns a function that rewrites the kubeconfig for a proxy's address, and the API server address to forward to.
-fn proxied_kubeconfig(kubeconfig: &Path) -> ChaosResult<(impl FnOnce(SocketAddr) -> ChaosResult<String>, String)> {
+/// Returns a function that rewrites the kubeconfig for a proxy's address, and the API server
+/// address to forward to.
+fn proxied_kubeconfig(
+    kubeconfig: &Path,
+) -> ChaosResult<(impl FnOnce(SocketAddr) -> ChaosResult<String>, String)> {
     let config = Kubeconfig::read_from(kubeconfig)?;
-    let entry = config.clusters.first().and_then(|entry| entry.cluster.as_ref()).ok_or("the kubeconfig names no cluster")?;
-    let upstream = entry.server.as_deref().unwrap_or_default().trim_start_matches("https://").to_owned();
+    let entry = config
+        .clusters
+        .first()
+        .and_then(|entry| entry.cluster.as_ref())
+        .ok_or("the kubeconfig names no cluster")?;
+    let upstream =
+        entry.server.as_deref().unwrap_or_default().trim_start_matches("https://").to_owned();
     let host = upstream.split(':').next().map(str::to_owned);
     let rewrite = move |proxy_address: SocketAddr| {
         let mut config = config;
@@ -141,21 +158,27 @@ fn proxied_kubeconfig(kubeconfig: &Path) -> ChaosResult<(impl FnOnce(SocketAddr)
     Ok((rewrite, upstream))
 }
 
-/// Returns the contents of `menagerie.toml`: short timeouts and leases, both proxies, shared backups and the offered versions.
+/// Returns the contents of `menagerie.toml`: short timeouts and leases, both proxies, shared
+/// backups and the offered versions.
 fn render_config(listen: SocketAddr, folder: &Path, password: &Path) -> String {
     let folder = folder.display();
     let password = password.display();
     let settings = format!(
         "listen = '{listen}'\ndatabase_url = 'postgres:///menagerie?host={folder}&user=menagerie'\n\
-         first_admin = {{ name = 'admin', password_file = '{password}' }}\nsession = {{ secure_cookie = false }}\n\
-         limits = {{ per_second = 1000, burst = 10000 }}\n\
-         operation = {{ steady_s = 4, watch_s = 2, lease_s = 4, step_timeout_s = 240 }}\n\
-         log = {{ format = 'text', filter = 'warn,server::task::engine=info' }}\n\
-         backup = {{ folder = '{folder}/../backups', ensembles = [], exact = {{ ensembles = ['*'], ship_logs = ['*'], ship_every_s = 5 }} }}\n\
-         [[clusters]]\nname = '{CLUSTER}'\nkubeconfig = '{folder}/kubeconfig'\n"
+         first_admin = {{ name = 'admin', password_file = '{password}' }}\nsession = {{ \
+         secure_cookie = false }}\nlimits = {{ per_second = 1000, burst = 10000 }}\noperation = {{ \
+         steady_s = 4, watch_s = 2, lease_s = 4, step_timeout_s = 240 }}\nlog = {{ format = \
+         'text', filter = 'warn,server::task::engine=info' }}\nbackup = {{ folder = \
+         '{folder}/../backups', ensembles = [], exact = {{ ensembles = ['*'], ship_logs = ['*'], \
+         ship_every_s = 5 }} }}\n[[clusters]]\nname = '{CLUSTER}'\nkubeconfig = \
+         '{folder}/kubeconfig'\n"
     );
     let version_entry = |(version, image, driver): (&str, &str, &str)| {
-        let image = if version == UNPULLABLE_VERSION { format!("{DEAD_REGISTRY}/{image}") } else { image.to_owned() };
+        let image = if version == UNPULLABLE_VERSION {
+            format!("{DEAD_REGISTRY}/{image}")
+        } else {
+            image.to_owned()
+        };
         format!("[[versions]]\nversion = '{version}'\nimage = '{image}'\ndriver = '{driver}'\n")
     };
     settings + &VERSIONS.map(version_entry).concat()

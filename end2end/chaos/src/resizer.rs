@@ -1,4 +1,5 @@
-//! Stands in for a CSI driver that expands volumes. The node's volumes are folders, so it only reports the new capacity.
+//! Stands in for a CSI driver that expands volumes. The node's volumes are folders, so it only
+//! reports the new capacity.
 
 use std::{sync::Arc, time::Duration};
 
@@ -25,9 +26,12 @@ fn report_capacities(node: &Node) -> ChaosResult {
     for claim in claims["items"].as_array().into_iter().flatten() {
         let requested = &claim["spec"]["resources"]["requests"];
         if claim["status"]["phase"] == "Bound" && claim["status"]["capacity"] != *requested {
-            let [namespace, name] = ["namespace", "name"].map(|key| claim["metadata"][key].as_str().unwrap_or_default());
+            let [namespace, name] = ["namespace", "name"]
+                .map(|key| claim["metadata"][key].as_str().unwrap_or_default());
             let patch = json!({"status": {"capacity": requested}});
-            node.kubectl(&format!("patch pvc -n {namespace} {name} --subresource status -p {patch}"))?;
+            node.kubectl(&format!(
+                "patch pvc -n {namespace} {name} --subresource status -p {patch}"
+            ))?;
         }
     }
     Ok(())

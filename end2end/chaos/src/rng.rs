@@ -1,7 +1,8 @@
 //! Deterministic randomness from a single seed.
 //!
-//! Each decision depends only on the seed, a stream name and a sequence number, so one ensemble's timing doesn't affect another's choices.
-//! SplitMix64 is implemented here so that library upgrades can't change what a seed means.
+//! Each decision depends only on the seed, a stream name and a sequence number, so one ensemble's
+//! timing doesn't affect another's choices. SplitMix64 is implemented here so that library upgrades
+//! can't change what a seed means.
 
 use std::time::Duration;
 
@@ -12,7 +13,9 @@ pub struct Rng(u64);
 impl Rng {
     /// Creates the generator for decision `n` of the named stream.
     pub fn new(seed: u64, stream: &str, n: u32) -> Self {
-        let name = stream.bytes().fold(0xcbf2_9ce4_8422_2325, |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3));
+        let name = stream.bytes().fold(0xcbf2_9ce4_8422_2325, |hash: u64, byte| {
+            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+        });
         let mut rng = Self(seed ^ name ^ (u64::from(n) << 32));
         rng.next_u64();
         rng
@@ -45,12 +48,14 @@ impl Rng {
     pub fn choose_weighted<T: Clone>(&mut self, choices: &[(u8, T)]) -> Option<T> {
         let sum: usize = choices.iter().map(|(weight, _)| usize::from(*weight)).sum();
         let mut remaining = self.below(sum);
-        choices.iter().find_map(|(weight, choice)| match remaining.checked_sub(usize::from(*weight)) {
-            Some(rest) => {
-                remaining = rest;
-                None
+        choices.iter().find_map(|(weight, choice)| {
+            match remaining.checked_sub(usize::from(*weight)) {
+                Some(rest) => {
+                    remaining = rest;
+                    None
+                }
+                None => Some(choice.clone()),
             }
-            None => Some(choice.clone()),
         })
     }
 }
@@ -61,7 +66,11 @@ mod tests {
 
     #[test]
     fn sequence_depends_on_seed_stream_and_number() {
-        let sample = |seed, stream, n| (0..8).scan(Rng::new(seed, stream, n), |rng, _| Some(rng.below(1_000))).collect::<Vec<_>>();
+        let sample = |seed, stream, n| {
+            (0..8)
+                .scan(Rng::new(seed, stream, n), |rng, _| Some(rng.below(1_000)))
+                .collect::<Vec<_>>()
+        };
         assert_eq!(sample(7, "own", 1), sample(7, "own", 1));
         assert_ne!(sample(7, "own", 1), sample(8, "own", 1));
         assert_ne!(sample(7, "own", 1), sample(7, "own", 2));
@@ -71,7 +80,9 @@ mod tests {
     #[test]
     fn choices_follow_their_weights() {
         let mut rng = Rng::new(1, "test", 0);
-        let samples = (0..1_000).filter_map(|_| rng.choose_weighted(&[(3, 'a'), (0, 'b'), (1, 'c')])).collect::<Vec<_>>();
+        let samples = (0..1_000)
+            .filter_map(|_| rng.choose_weighted(&[(3, 'a'), (0, 'b'), (1, 'c')]))
+            .collect::<Vec<_>>();
         let count = |value| samples.iter().filter(|c| **c == value).count();
         assert_eq!((samples.len(), count('b')), (1_000, 0));
         assert!(count('a') > 2 * count('c') && count('c') > 100);

@@ -1,4 +1,5 @@
-//! Drives one ensemble as a user would: requests one operation at a time, and checks the ensemble after each.
+//! Drives one ensemble as a user would: requests one operation at a time, and checks the ensemble
+//! after each.
 
 mod action;
 mod deploy;
@@ -35,7 +36,8 @@ pub struct Runner {
     number: u32,
     namespace: String,
     clients: Option<Clients>,
-    /// This field and the next six are the state that a user expects after the last successful operation.
+    /// This field and the next six are the state that a user expects after the last successful
+    /// operation.
     exists: bool,
     is_stopped: bool,
     size: u16,
@@ -52,7 +54,8 @@ pub struct Runner {
     expects_data_loss: bool,
 }
 
-/// Runs operations until the test is done. `instance` numbers the ensembles of one kind, starting at 1.
+/// Runs operations until the test is done. `instance` numbers the ensembles of one kind, starting
+/// at 1.
 pub async fn run(harness: Arc<Harness>, kind: Kind, instance: u16) {
     let mut runner = Runner::new(harness, kind, instance);
     while runner.harness.should_continue() {
@@ -74,7 +77,11 @@ impl Runner {
             harness,
             kind,
             // The leak is bounded, because runners are created only at startup.
-            label: if instance == 1 { kind.name() } else { format!("{}{instance}", kind.name()).leak() },
+            label: if instance == 1 {
+                kind.name()
+            } else {
+                format!("{}{instance}", kind.name()).leak()
+            },
             generation: 0,
             number: 0,
             namespace,
@@ -110,9 +117,17 @@ impl Runner {
         match self.submit(&action).await {
             Submission::Started(id) => {
                 self.last_action = Some(action);
-                // No member faults during create, delete, stop or start: either no member is running yet, or all are being stopped.
-                self.set_activity(action.name(), !matches!(action, Action::Create | Action::Delete { .. } | Action::Stop | Action::Start));
-                let state = self.follow(&id, &action, follow::random_interruption(&mut rng)).await?;
+                // No member faults during create, delete, stop or start: either no member is
+                // running yet, or all are being stopped.
+                self.set_activity(
+                    action.name(),
+                    !matches!(
+                        action,
+                        Action::Create | Action::Delete { .. } | Action::Stop | Action::Start
+                    ),
+                );
+                let state =
+                    self.follow(&id, &action, follow::random_interruption(&mut rng)).await?;
                 has_succeeded = state == "succeeded";
                 self.apply_result(&action, &state).await?;
             }
@@ -146,14 +161,16 @@ impl Runner {
     }
 
     fn set_activity(&self, action: &'static str, allows_faults: bool) {
-        let activity = Activity { ensemble: self.label, number: self.number, action, allows_faults };
+        let activity =
+            Activity { ensemble: self.label, number: self.number, action, allows_faults };
         self.harness.activities.lock().insert(self.namespace.clone(), activity);
     }
 
     /// Creates a new namespace and, unless Menagerie creates that, the ensemble in it.
     fn set_up(&mut self) -> ChaosResult {
         self.generation += 1;
-        self.namespace = format!("{}{}-{}", crate::monitor::NAMESPACE_PREFIX, self.label, self.generation);
+        self.namespace =
+            format!("{}{}-{}", crate::monitor::NAMESPACE_PREFIX, self.label, self.generation);
         self.exists = false;
         self.is_stopped = false;
         self.size = 3;

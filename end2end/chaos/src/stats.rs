@@ -43,11 +43,17 @@ impl Stats {
     pub fn record_operation(&self, ensemble: &str, action: &str, outcome: &str) {
         let mut counts = self.0.lock();
         counts.ended += 1;
-        *counts.operations.entry((ensemble.into(), action.into(), outcome.into())).or_default() += 1;
+        *counts.operations.entry((ensemble.into(), action.into(), outcome.into())).or_default() +=
+            1;
     }
 
     pub fn record_blocked(&self, ensemble: &str, action: &str, reason: &str) {
-        *self.0.lock().blocked.entry((ensemble.into(), action.into(), mask_numbers(reason))).or_default() += 1;
+        *self
+            .0
+            .lock()
+            .blocked
+            .entry((ensemble.into(), action.into(), mask_numbers(reason)))
+            .or_default() += 1;
     }
 
     pub fn record_fault(&self, kind: &str) {
@@ -97,15 +103,31 @@ impl Display for Counts {
         for ((ensemble, action, reason), count) in &self.blocked {
             writeln!(f, "  {ensemble:<9} {action:<22} {count:>5}  {reason}")?;
         }
-        writeln!(f, "\nFaults: {}, including {} replica kills", self.faults.values().sum::<u32>(), self.kills)?;
+        writeln!(
+            f,
+            "\nFaults: {}, including {} replica kills",
+            self.faults.values().sum::<u32>(),
+            self.kills
+        )?;
         for (kind, count) in &self.faults {
             writeln!(f, "  {kind:<54} {count:>5}")?;
         }
         writeln!(f, "  members removed just as another went down {:>18}", self.races)?;
         writeln!(f, "  writes lost by a release that plans warn about {:>13}", self.known_losses)?;
-        writeln!(f, "\nLongest write stall by kind of step (without faults, and overall); steps without a stall are omitted:")?;
-        for (step, [without_faults, overall]) in self.stalls.iter().filter(|(_, [_, overall])| !overall.is_zero()) {
-            writeln!(f, "  {:>6.1} s {:>6.1} s  {step}", without_faults.as_secs_f64(), overall.as_secs_f64())?;
+        writeln!(
+            f,
+            "\nLongest write stall by kind of step (without faults, and overall); steps without a \
+             stall are omitted:"
+        )?;
+        for (step, [without_faults, overall]) in
+            self.stalls.iter().filter(|(_, [_, overall])| !overall.is_zero())
+        {
+            writeln!(
+                f,
+                "  {:>6.1} s {:>6.1} s  {step}",
+                without_faults.as_secs_f64(),
+                overall.as_secs_f64()
+            )?;
         }
         Ok(())
     }

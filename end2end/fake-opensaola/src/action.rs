@@ -1,7 +1,9 @@
-//! The `MiddlewareAction` controller, which executes each action once and later garbage-collects it.
+//! The `MiddlewareAction` controller, which executes each action once and later garbage-collects
+//! it.
 //!
-//! A restart sets two annotations on the cluster, which the public pravega operator ignores. The real OpenSaola operator passes the name to
-//! a shell. The fake runs no shell, but reports the same results.
+//! A restart sets two annotations on the cluster, which the public pravega operator ignores. The
+//! real OpenSaola operator passes the name to a shell. The fake runs no shell, but reports the same
+//! results.
 
 use std::time::Duration;
 
@@ -30,10 +32,14 @@ const INJECTED_OUTPUT_BYTES: usize = 127;
 
 pub async fn run(platform: &Platform) {
     let (keys, queued) = unbounded_channel();
-    let actions = Api::<DynamicObject>::all_with(platform.client.clone(), &api::kind("MiddlewareAction"));
     let actions =
-        queue::watch(actions, Config::default(), &keys, |action| Some(api::key(action.namespace().as_deref(), &action.name_any())));
-    let work = queue::process(queued, async |namespace, name| reconcile(platform, namespace, name).await.map(|()| None));
+        Api::<DynamicObject>::all_with(platform.client.clone(), &api::kind("MiddlewareAction"));
+    let actions = queue::watch(actions, Config::default(), &keys, |action| {
+        Some(api::key(action.namespace().as_deref(), &action.name_any()))
+    });
+    let work = queue::process(queued, async |namespace, name| {
+        reconcile(platform, namespace, name).await.map(|()| None)
+    });
     tokio::join!(actions, work);
 }
 
@@ -46,9 +52,11 @@ async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<(
     }
     status.mark_succeeded("Checked");
     status.mark_available();
-    // Without the package label no baseline is found, and the action succeeds without doing anything.
+    // Without the package label no baseline is found, and the action succeeds without doing
+    // anything.
     if let Ok(package) = platform.package(api::label(&action, PACKAGE_NAME)).await {
-        let baseline = package.find("MiddlewareActionBaseline", api::text(&action, "/spec/baseline"));
+        let baseline =
+            package.find("MiddlewareActionBaseline", api::text(&action, "/spec/baseline"));
         if baseline.is_ok_and(|baseline| baseline["spec"]["actionType"] == "restart") {
             restart(platform, &action, &mut status).await?;
         }
@@ -56,7 +64,11 @@ async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<(
     status.write(&actions, &action).await
 }
 
-async fn restart(platform: &Platform, action: &DynamicObject, status: &mut Status) -> Result<(), OperatorError> {
+async fn restart(
+    platform: &Platform,
+    action: &DynamicObject,
+    status: &mut Status,
+) -> Result<(), OperatorError> {
     let kind = api::kind("MiddlewareAction");
     match annotate(platform, action).await? {
         Ok(bytes) => {
@@ -68,27 +80,45 @@ async fn restart(platform: &Platform, action: &DynamicObject, status: &mut Statu
             let message = format!("command failed: exit status 1; outputBytes={bytes}");
             status.mark_failed("STEP-restart", &format!("STEP-restart,{message}"));
             status.set_condition("STEP-restart", false, "ExecuteActionFailed", &message);
-            platform.publish_event(action, &kind, EventType::Warning, "ExecutionFailed", message).await;
+            platform
+                .publish_event(action, &kind, EventType::Warning, "ExecutionFailed", message)
+                .await;
         }
     }
     Ok(())
 }
 
-/// Emulates the restart command. The inner result is its success or failure, each with the size of its output in bytes.
-async fn annotate(platform: &Platform, action: &DynamicObject) -> Result<Result<usize, usize>, OperatorError> {
+/// Emulates the restart command. The inner result is its success or failure, each with the size of
+/// its output in bytes.
+async fn annotate(
+    platform: &Platform,
+    action: &DynamicObject,
+) -> Result<Result<usize, usize>, OperatorError> {
     let name = api::text(action, "/spec/middlewareName");
-    if !name.chars().all(|letter| letter.is_ascii_lowercase() || letter.is_ascii_digit() || "-.".contains(letter)) {
+    if !name.chars().all(|letter| {
+        letter.is_ascii_lowercase() || letter.is_ascii_digit() || "-.".contains(letter)
+    }) {
         return Ok(Ok(INJECTED_OUTPUT_BYTES));
     }
-    let clusters = api::objects(&platform.client, &action.namespace().unwrap_or_default(), &api::clusters());
+    let clusters =
+        api::objects(&platform.client, &action.namespace().unwrap_or_default(), &api::clusters());
     let Some(cluster) = clusters.get_opt(name).await? else {
-        return Ok(Err(format!("Error from server (NotFound): zookeeperclusters.zookeeper.pravega.io \"{name}\" not found\n").len()));
+        return Ok(Err(format!(
+            "Error from server (NotFound): \
+             zookeeperclusters.zookeeper.pravega.io \"{name}\" not found\n"
+        )
+        .len()));
     };
     let desired = [(LOCK, "graceful-restart"), (STEP, "0")];
-    let is_unchanged = desired.iter().all(|(key, value)| cluster.annotations().get(*key).is_some_and(|current| current == value));
+    let is_unchanged = desired.iter().all(|(key, value)| {
+        cluster.annotations().get(*key).is_some_and(|current| current == value)
+    });
     let patch = json!({"metadata": {"annotations": {LOCK: "graceful-restart", STEP: "0"}}});
     clusters.patch(name, &PatchParams::default(), &Patch::Merge(patch)).await?;
-    let output = format!("zookeepercluster.zookeeper.pravega.io/{name} patched{}\n", if is_unchanged { " (no change)" } else { "" });
+    let output = format!(
+        "zookeepercluster.zookeeper.pravega.io/{name} patched{}\n",
+        if is_unchanged { " (no change)" } else { "" }
+    );
     Ok(Ok(output.len()))
 }
 
@@ -105,10 +135,19 @@ pub async fn collect_garbage(platform: &Platform, interval: Duration, after_seco
 async fn delete_older_than(platform: &Platform, after_seconds: i64) -> Result<(), OperatorError> {
     let kind = api::kind("MiddlewareAction");
     let now = Timestamp::now().as_second();
-    let actions = Api::<DynamicObject>::all_with(platform.client.clone(), &kind).list(&ListParams::default()).await?;
+    let actions = Api::<DynamicObject>::all_with(platform.client.clone(), &kind)
+        .list(&ListParams::default())
+        .await?;
     for action in actions {
-        if action.creation_timestamp().is_some_and(|created| now - created.0.as_second() > after_seconds) {
-            delete(&api::objects(&platform.client, &action.namespace().unwrap_or_default(), &kind), &action.name_any()).await?;
+        if action
+            .creation_timestamp()
+            .is_some_and(|created| now - created.0.as_second() > after_seconds)
+        {
+            delete(
+                &api::objects(&platform.client, &action.namespace().unwrap_or_default(), &kind),
+                &action.name_any(),
+            )
+            .await?;
         }
     }
     Ok(())

@@ -16,7 +16,8 @@ pub const PROJECT: &str = "middleware.cn/project";
 pub const UPDATE: &str = "middleware.cn/update";
 pub const BASELINE: &str = "middleware.cn/baseline";
 
-/// The field manager for server-side apply. Objects are first created by `manager`, so a field that is later omitted keeps its value.
+/// The field manager for server-side apply. Objects are first created by `manager`, so a field that
+/// is later omitted keeps its value.
 pub const APPLY_MANAGER: &str = "opensaola";
 pub const CREATE_MANAGER: &str = "manager";
 
@@ -25,12 +26,20 @@ pub fn kind(name: &str) -> ApiResource {
 }
 
 pub fn clusters() -> ApiResource {
-    ApiResource::from_gvk(&GroupVersionKind::gvk("zookeeper.pravega.io", "v1beta1", "ZookeeperCluster"))
+    ApiResource::from_gvk(&GroupVersionKind::gvk(
+        "zookeeper.pravega.io",
+        "v1beta1",
+        "ZookeeperCluster",
+    ))
 }
 
 /// Returns the API for a kind in a namespace, or cluster-wide if `namespace` is empty.
 pub fn objects(client: &Client, namespace: &str, kind: &ApiResource) -> Api<DynamicObject> {
-    if namespace.is_empty() { Api::all_with(client.clone(), kind) } else { Api::namespaced_with(client.clone(), namespace, kind) }
+    if namespace.is_empty() {
+        Api::all_with(client.clone(), kind)
+    } else {
+        Api::namespaced_with(client.clone(), namespace, kind)
+    }
 }
 
 /// Returns the work queue key, `namespace/name`.
@@ -54,7 +63,12 @@ pub fn text<'a>(object: &'a DynamicObject, path: &str) -> &'a str {
 /// Returns the labels that an OpenSaola object passes on to everything created for it.
 pub fn inherited_labels(object: &DynamicObject) -> Map<String, Value> {
     let names = [COMPONENT, DEFINITION, PACKAGE_NAME, PACKAGE_VERSION];
-    names.iter().filter_map(|name| object.labels().get(*name).map(|value| ((*name).to_owned(), json!(value)))).collect()
+    names
+        .iter()
+        .filter_map(|name| {
+            object.labels().get(*name).map(|value| ((*name).to_owned(), json!(value)))
+        })
+        .collect()
 }
 
 pub fn owner_reference(object: &DynamicObject, kind: &ApiResource) -> OwnerReference {

@@ -1,9 +1,11 @@
 //! A fake of OpenSaola's operator, which isn't available from any package registry.
 //!
-//! It serves the same kinds and reproduces the real operator's observed behaviour, including its misleading statuses. A `Middleware` is
-//! rendered into a `ZookeeperCluster` for the real pravega operator.
+//! It serves the same kinds and reproduces the real operator's observed behaviour, including its
+//! misleading statuses. A `Middleware` is rendered into a `ZookeeperCluster` for the real pravega
+//! operator.
 //!
-//! Each kind has its own controller, and all share one `Platform`. This crate must not depend on Menagerie's crates.
+//! Each kind has its own controller, and all share one `Platform`. This crate must not depend on
+//! Menagerie's crates.
 
 mod action;
 mod api;
@@ -55,7 +57,8 @@ enum Command {
         /// Overrides the version in the folder's metadata.
         #[arg(long)]
         version: Option<String>,
-        /// The pravega operator's CRD, to include in the package with OpenSaola's additional fields.
+        /// The pravega operator's CRD, to include in the package with OpenSaola's additional
+        /// fields.
         #[arg(long)]
         crd: Option<PathBuf>,
         #[arg(long, default_value = "middleware-operator")]
@@ -66,9 +69,22 @@ enum Command {
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> ExitCode {
     let result = match Command::parse() {
-        Command::Pack { folder, version, crd, data_namespace } => pack(&folder, version, crd, &data_namespace),
-        Command::Run { kubeconfig, data_namespace, collect_every_seconds, collect_after_seconds } => {
-            run(&kubeconfig, data_namespace, Duration::from_secs(collect_every_seconds), collect_after_seconds).await
+        Command::Pack { folder, version, crd, data_namespace } => {
+            pack(&folder, version, crd, &data_namespace)
+        }
+        Command::Run {
+            kubeconfig,
+            data_namespace,
+            collect_every_seconds,
+            collect_after_seconds,
+        } => {
+            run(
+                &kubeconfig,
+                data_namespace,
+                Duration::from_secs(collect_every_seconds),
+                collect_after_seconds,
+            )
+            .await
         }
     };
     if let Err(error) = result {
@@ -78,21 +94,35 @@ async fn main() -> ExitCode {
     ExitCode::SUCCESS
 }
 
-fn pack(folder: &Path, version: Option<String>, crd: Option<PathBuf>, namespace: &str) -> Result<(), OperatorError> {
+fn pack(
+    folder: &Path,
+    version: Option<String>,
+    crd: Option<PathBuf>,
+    namespace: &str,
+) -> Result<(), OperatorError> {
     let secret = package::pack(folder, version.as_deref(), crd.as_deref(), namespace)?;
     println!("{secret:#}");
     Ok(())
 }
 
 async fn client(kubeconfig: &Path) -> Result<Client, OperatorError> {
-    let to_error = |error: &dyn std::fmt::Display| OperatorError::Message(format!("could not read the kubeconfig: {error}"));
+    let to_error = |error: &dyn std::fmt::Display| {
+        OperatorError::Message(format!("could not read the kubeconfig: {error}"))
+    };
     let file = Kubeconfig::read_from(kubeconfig).map_err(|error| to_error(&error))?;
-    let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.map_err(|error| to_error(&error))?;
+    let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default())
+        .await
+        .map_err(|error| to_error(&error))?;
     Ok(Client::try_from(config)?)
 }
 
 /// Runs one worker per kind, as the real operator does by default.
-async fn run(kubeconfig: &Path, namespace: String, collect_every: Duration, collect_after_seconds: i64) -> Result<(), OperatorError> {
+async fn run(
+    kubeconfig: &Path,
+    namespace: String,
+    collect_every: Duration,
+    collect_after_seconds: i64,
+) -> Result<(), OperatorError> {
     let platform = Platform::new(client(kubeconfig).await?, namespace).await;
     println!("the fake OpenSaola operator is serving {}", platform.data_namespace);
     tokio::join!(

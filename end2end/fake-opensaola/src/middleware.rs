@@ -1,6 +1,7 @@
 //! The `Middleware` controller, which renders a `ZookeeperCluster` on every spec change.
 //!
-//! The `Middleware` is Available as soon as the API server accepts the cluster. Dependent objects are only counted, not checked for health.
+//! The `Middleware` is Available as soon as the API server accepts the cluster. Dependent objects
+//! are only counted, not checked for health.
 
 mod mirror;
 mod render;
@@ -37,16 +38,30 @@ const GC_DELAY: Duration = Duration::from_millis(100);
 pub async fn run(platform: &Platform) {
     let (keys, queued) = unbounded_channel();
     let all_namespaces = |kind| Api::<DynamicObject>::all_with(platform.client.clone(), &kind);
-    let object_key = |object: &DynamicObject| Some(api::key(object.namespace().as_deref(), &object.name_any()));
-    let middlewares = queue::watch(all_namespaces(api::kind("Middleware")), Config::default(), &keys, object_key);
-    let clusters = queue::watch(all_namespaces(api::clusters()), Config::default(), &keys, object_key);
-    let member_key = |pod: &Pod| pod.labels().get("app").map(|name| api::key(pod.namespace().as_deref(), name));
-    let members = queue::watch(Api::all(platform.client.clone()), Config::default().labels("kind=ZookeeperMember"), &keys, member_key);
-    let work = queue::process(queued, async |namespace, name| reconcile(platform, namespace, name).await);
+    let object_key =
+        |object: &DynamicObject| Some(api::key(object.namespace().as_deref(), &object.name_any()));
+    let middlewares =
+        queue::watch(all_namespaces(api::kind("Middleware")), Config::default(), &keys, object_key);
+    let clusters =
+        queue::watch(all_namespaces(api::clusters()), Config::default(), &keys, object_key);
+    let member_key =
+        |pod: &Pod| pod.labels().get("app").map(|name| api::key(pod.namespace().as_deref(), name));
+    let members = queue::watch(
+        Api::all(platform.client.clone()),
+        Config::default().labels("kind=ZookeeperMember"),
+        &keys,
+        member_key,
+    );
+    let work =
+        queue::process(queued, async |namespace, name| reconcile(platform, namespace, name).await);
     tokio::join!(middlewares, clusters, members, work);
 }
 
-async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<Option<Duration>, OperatorError> {
+async fn reconcile(
+    platform: &Platform,
+    namespace: &str,
+    name: &str,
+) -> Result<Option<Duration>, OperatorError> {
     let middlewares = api::objects(&platform.client, namespace, &api::kind("Middleware"));
     let Some(middleware) = middlewares.get_opt(name).await? else {
         platform.cluster_cache.remove(&api::key(Some(namespace), name));
@@ -57,59 +72,104 @@ async fn reconcile(platform: &Platform, namespace: &str, name: &str) -> Result<O
     }
     if !middleware.finalizers().iter().any(|finalizer| finalizer == FINALIZER) {
         let finalizers = [middleware.finalizers(), &[FINALIZER.to_owned()][..]].concat();
-        let patch = json!({"metadata": {"resourceVersion": middleware.resource_version(), "finalizers": finalizers}});
+        let patch = json!({
+            "metadata": {
+                "resourceVersion": middleware.resource_version(),
+                "finalizers": finalizers,
+            },
+        });
         middlewares.patch(name, &PatchParams::default(), &Patch::Merge(patch)).await?;
     }
 
     let mut status = Status::from_object(&middleware);
-    let retry_after = match update::reconcile(platform, &middlewares, &middleware, &mut status).await? {
-        // Nothing else is reconciled while a requested update is stuck.
-        update::Outcome::Stuck(delay) => Some(delay),
-        update::Outcome::Updated(updated) => apply(platform, &updated, &mut status).await?,
-        update::Outcome::NotRequested if status.observed_generation() != api::generation(&middleware) => {
-            apply(platform, &middleware, &mut status).await?
-        }
-        update::Outcome::NotRequested => {
-            restore(platform, &middleware).await?;
-            None
-        }
-    };
+    let retry_after =
+        match update::reconcile(platform, &middlewares, &middleware, &mut status).await? {
+            // Nothing else is reconciled while a requested update is stuck.
+            update::Outcome::Stuck(delay) => Some(delay),
+            update::Outcome::Updated(updated) => apply(platform, &updated, &mut status).await?,
+            update::Outcome::NotRequested
+                if status.observed_generation() != api::generation(&middleware) =>
+            {
+                apply(platform, &middleware, &mut status).await?
+            }
+            update::Outcome::NotRequested => {
+                restore(platform, &middleware).await?;
+                None
+            }
+        };
     let recheck_after = mirror::update_status(platform, &middleware, &mut status).await?;
     status.write(&middlewares, &middleware).await?;
     Ok(retry_after.or(recheck_after))
 }
 
 /// Renders and applies one generation, with a condition for each step. Stops at the first failure.
-async fn apply(platform: &Platform, middleware: &DynamicObject, status: &mut Status) -> Result<Option<Duration>, OperatorError> {
+async fn apply(
+    platform: &Platform,
+    middleware: &DynamicObject,
+    status: &mut Status,
+) -> Result<Option<Duration>, OperatorError> {
     status.mark_succeeded("Checked");
     let cluster = match render::cluster(platform, middleware).await {
         Ok(cluster) => cluster,
-        Err(error) => return Ok(fail_step(status, "TemplateParseWithBaseline", &render::template_error(middleware, &error))),
+        Err(error) => {
+            return Ok(fail_step(
+                status,
+                "TemplateParseWithBaseline",
+                &render::template_error(middleware, &error),
+            ));
+        }
     };
     status.mark_succeeded("TemplateParseWithBaseline");
 
     let credential = render::credential(middleware);
-    let secrets: Api<DynamicObject> = api::objects(&platform.client, &middleware.namespace().unwrap_or_default(), &render::secrets());
+    let secrets: Api<DynamicObject> = api::objects(
+        &platform.client,
+        &middleware.namespace().unwrap_or_default(),
+        &render::secrets(),
+    );
     secrets
-        .patch(&format!("{}-credential", middleware.name_any()), &PatchParams::apply(api::APPLY_MANAGER).force(), &Patch::Apply(credential))
+        .patch(
+            &format!("{}-credential", middleware.name_any()),
+            &PatchParams::apply(api::APPLY_MANAGER).force(),
+            &Patch::Apply(credential),
+        )
         .await?;
     for object in render::monitoring(middleware) {
         match crate::objects::force_apply(platform, &object).await {
             // The cluster doesn't serve this kind.
-            Err(OperatorError::Kube(error)) if matches!(&*error, kube::Error::Api(status) if status.code == 404) => {}
+            Err(OperatorError::Kube(error))
+                if matches!(
+                    &*error,
+                    kube::Error::Api(status) if status.code == 404
+                ) => {}
             result => result?,
         }
     }
     status.mark_succeeded("BuildExtraResource");
 
-    let object: DynamicObject = serde_json::from_value(cluster.clone()).map_err(|error| OperatorError::Message(error.to_string()))?;
+    let object: DynamicObject = serde_json::from_value(cluster.clone())
+        .map_err(|error| OperatorError::Message(error.to_string()))?;
     let clusters = clusters(platform, middleware);
     let result = match clusters.get_opt(&middleware.name_any()).await {
         Ok(Some(_)) => {
-            clusters.patch(&middleware.name_any(), &PatchParams::apply(api::APPLY_MANAGER).force(), &Patch::Apply(&cluster)).await
+            clusters
+                .patch(
+                    &middleware.name_any(),
+                    &PatchParams::apply(api::APPLY_MANAGER).force(),
+                    &Patch::Apply(&cluster),
+                )
+                .await
         }
         Ok(None) => {
-            clusters.create(&PostParams { field_manager: Some(api::CREATE_MANAGER.into()), ..PostParams::default() }, &object).await
+            clusters
+                .create(
+                    &PostParams {
+                        field_manager: Some(api::CREATE_MANAGER.into()),
+                        ..PostParams::default()
+                    },
+                    &object,
+                )
+                .await
         }
         Err(error) => Err(error),
     };
@@ -132,9 +192,17 @@ async fn restore(platform: &Platform, middleware: &DynamicObject) -> Result<(), 
     let clusters = clusters(platform, middleware);
     match (clusters.get_opt(&middleware.name_any()).await?, platform.cluster_cache.get(&key)) {
         (Some(cluster), _) => platform.cluster_cache.insert(&key, &cluster),
-        (None, Some(copy)) => {
-            drop(clusters.create(&PostParams { field_manager: Some(api::CREATE_MANAGER.into()), ..PostParams::default() }, &copy).await?)
-        }
+        (None, Some(copy)) => drop(
+            clusters
+                .create(
+                    &PostParams {
+                        field_manager: Some(api::CREATE_MANAGER.into()),
+                        ..PostParams::default()
+                    },
+                    &copy,
+                )
+                .await?,
+        ),
         (None, None) => {}
     }
     Ok(())
@@ -146,7 +214,8 @@ fn clusters(platform: &Platform, middleware: &DynamicObject) -> Api<DynamicObjec
 
 /// Deletes the dependent objects and removes the finalizer.
 ///
-/// Like every step, this needs the package. It retries forever if both the package's Secret and its objects are gone.
+/// Like every step, this needs the package. It retries forever if both the package's Secret and its
+/// objects are gone.
 async fn finalize(
     platform: &Platform,
     middlewares: &Api<DynamicObject>,
@@ -156,23 +225,34 @@ async fn finalize(
         return Ok(None);
     }
     let package = api::label(middleware, api::PACKAGE_NAME);
-    // As observed in the real operator: a `Middleware` that names no package is deleted, but one whose package is gone is stuck.
+    // As observed in the real operator: a `Middleware` that names no package is deleted, but one
+    // whose package is gone is stuck.
     if !package.is_empty()
         && let Err(error) = platform.package(package).await
     {
         let mut status = Status::from_object(middleware);
-        status.mark_failed("TemplateParseWithBaseline", &render::template_error(middleware, &error));
+        status
+            .mark_failed("TemplateParseWithBaseline", &render::template_error(middleware, &error));
         status.write(middlewares, middleware).await?;
         return Ok(Some(RETRY_DELAY));
     }
     let namespace = middleware.namespace().unwrap_or_default();
-    delete(&api::objects(&platform.client, &namespace, &render::secrets()), &format!("{}-credential", middleware.name_any())).await?;
+    delete(
+        &api::objects(&platform.client, &namespace, &render::secrets()),
+        &format!("{}-credential", middleware.name_any()),
+    )
+    .await?;
     let clusters = clusters(platform, middleware);
     delete(&clusters, &middleware.name_any()).await?;
     let is_recreated = recreate_cluster(platform, &clusters, middleware).await;
-    let remaining: Vec<_> = middleware.finalizers().iter().filter(|finalizer| *finalizer != FINALIZER).collect();
-    let patch = json!({"metadata": {"resourceVersion": middleware.resource_version(), "finalizers": remaining}});
-    middlewares.patch(&middleware.name_any(), &PatchParams::default(), &Patch::Merge(patch)).await?;
+    let remaining: Vec<_> =
+        middleware.finalizers().iter().filter(|finalizer| *finalizer != FINALIZER).collect();
+    let patch = json!({
+        "metadata": {"resourceVersion": middleware.resource_version(), "finalizers": remaining},
+    });
+    middlewares
+        .patch(&middleware.name_any(), &PatchParams::default(), &Patch::Merge(patch))
+        .await?;
     if is_recreated {
         sleep(GC_DELAY).await;
         delete(&clusters, &middleware.name_any()).await?;
@@ -180,10 +260,30 @@ async fn finalize(
     Ok(None)
 }
 
-/// Recreates the cluster, as the real operator's watcher does when a cluster is deleted while its `Middleware` still exists.
+/// Recreates the cluster, as the real operator's watcher does when a cluster is deleted while its
+/// `Middleware` still exists.
 ///
-/// Returns whether it was recreated. A cluster that is waiting for a finalizer still exists, so it isn't.
-async fn recreate_cluster(platform: &Platform, clusters: &Api<DynamicObject>, middleware: &DynamicObject) -> bool {
-    let Some(copy) = platform.cluster_cache.get(&api::key(middleware.namespace().as_deref(), &middleware.name_any())) else { return false };
-    clusters.create(&PostParams { field_manager: Some(api::CREATE_MANAGER.into()), ..PostParams::default() }, &copy).await.is_ok()
+/// Returns whether it was recreated. A cluster that is waiting for a finalizer still exists, so it
+/// isn't.
+async fn recreate_cluster(
+    platform: &Platform,
+    clusters: &Api<DynamicObject>,
+    middleware: &DynamicObject,
+) -> bool {
+    let Some(copy) = platform
+        .cluster_cache
+        .get(&api::key(middleware.namespace().as_deref(), &middleware.name_any()))
+    else {
+        return false;
+    };
+    clusters
+        .create(
+            &PostParams {
+                field_manager: Some(api::CREATE_MANAGER.into()),
+                ..PostParams::default()
+            },
+            &copy,
+        )
+        .await
+        .is_ok()
 }

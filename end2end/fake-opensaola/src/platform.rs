@@ -1,4 +1,5 @@
-//! State shared by all controllers: the client, and the caches that the real operator loses on restart.
+//! State shared by all controllers: the client, and the caches that the real operator loses on
+//! restart.
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -40,7 +41,8 @@ pub struct Platform {
     pub data_namespace: String,
     /// Cached packages. They remain in use after their Secret is deleted.
     packages: Mutex<HashMap<String, Arc<Package>>>,
-    /// Packages that were in use but missing at startup. The dependent objects of their users aren't tracked until the next restart.
+    /// Packages that were in use but missing at startup. The dependent objects of their users
+    /// aren't tracked until the next restart.
     missing_at_startup: BTreeSet<String>,
     pub cluster_cache: ClusterCache,
     recorder: Recorder,
@@ -48,7 +50,10 @@ pub struct Platform {
 
 impl Platform {
     pub async fn new(client: Client, data_namespace: String) -> Self {
-        let recorder = Recorder::new(client.clone(), Reporter { controller: "fake-opensaola".into(), instance: None });
+        let recorder = Recorder::new(
+            client.clone(),
+            Reporter { controller: "fake-opensaola".into(), instance: None },
+        );
         let mut platform = Self {
             client,
             data_namespace,
@@ -57,9 +62,15 @@ impl Platform {
             cluster_cache: ClusterCache::default(),
             recorder,
         };
-        let middlewares: Api<DynamicObject> = api::objects(&platform.client, "", &api::kind("Middleware"));
+        let middlewares: Api<DynamicObject> =
+            api::objects(&platform.client, "", &api::kind("Middleware"));
         // Listing fails until the CRDs are installed, and then no package can be in use.
-        for middleware in middlewares.list(&ListParams::default()).await.map(|list| list.items).unwrap_or_default() {
+        for middleware in middlewares
+            .list(&ListParams::default())
+            .await
+            .map(|list| list.items)
+            .unwrap_or_default()
+        {
             let package = api::label(&middleware, PACKAGE_NAME);
             if platform.package(package).await.is_err() {
                 platform.missing_at_startup.insert(package.to_owned());
@@ -77,10 +88,13 @@ impl Platform {
         Api::namespaced(self.client.clone(), &self.data_namespace)
     }
 
-    /// Loads a package from the cache, its Secret or its remaining objects, whether or not it is enabled.
+    /// Loads a package from the cache, its Secret or its remaining objects, whether or not it is
+    /// enabled.
     pub async fn package(&self, name: &str) -> Result<Arc<Package>, OperatorError> {
         if name.is_empty() {
-            return Err(OperatorError::Message("get secret failed: resource name may not be empty".into()));
+            return Err(OperatorError::Message(
+                "get secret failed: resource name may not be empty".into(),
+            ));
         }
         let cached = self.packages.lock().get(name).cloned();
         if let Some(package) = cached {
@@ -94,10 +108,14 @@ impl Platform {
         Ok(package)
     }
 
-    /// Reads a package whose Secret was deleted while the operator was down. Its objects stay, and OpenSaola keeps using them.
+    /// Reads a package whose Secret was deleted while the operator was down. Its objects stay, and
+    /// OpenSaola keeps using them.
     async fn package_without_secret(&self, name: &str) -> Result<Package, OperatorError> {
-        let package = api::objects(&self.client, "", &api::kind("MiddlewarePackage")).get_opt(name).await?;
-        let package = package.ok_or_else(|| OperatorError::Message(format!("get secret failed: secrets \"{name}\" not found")))?;
+        let package =
+            api::objects(&self.client, "", &api::kind("MiddlewarePackage")).get_opt(name).await?;
+        let package = package.ok_or_else(|| {
+            OperatorError::Message(format!("get secret failed: secrets \"{name}\" not found"))
+        })?;
         let labels = ListParams::default().labels(&format!("{PACKAGE_NAME}={name}"));
         let mut objects = Vec::new();
         for kind in crate::install::KINDS {
@@ -111,16 +129,31 @@ impl Platform {
         self.packages.lock().insert(name.to_owned(), Arc::clone(package));
     }
 
-    /// Publishes a Kubernetes event for the object. Events are best-effort, so a failure is only logged.
-    pub async fn publish_event<K: Resource>(&self, object: &K, kind: &K::DynamicType, type_: EventType, reason: &str, note: String) {
-        let event = Event { type_, reason: reason.into(), note: Some(note), action: reason.into(), secondary: None };
+    /// Publishes a Kubernetes event for the object. Events are best-effort, so a failure is only
+    /// logged.
+    pub async fn publish_event<K: Resource>(
+        &self,
+        object: &K,
+        kind: &K::DynamicType,
+        type_: EventType,
+        reason: &str,
+        note: String,
+    ) {
+        let event = Event {
+            type_,
+            reason: reason.into(),
+            note: Some(note),
+            action: reason.into(),
+            secondary: None,
+        };
         if let Err(error) = self.recorder.publish(&event, &object.object_ref(kind)).await {
             eprintln!("could not write an event: {error}");
         }
     }
 }
 
-/// The last observed state of each rendered cluster, used to recreate one that is deleted outside OpenSaola.
+/// The last observed state of each rendered cluster, used to recreate one that is deleted outside
+/// OpenSaola.
 #[derive(Default)]
 pub struct ClusterCache(Mutex<HashMap<String, DynamicObject>>);
 

@@ -22,8 +22,12 @@ const WATCH_RETRY_DELAY: Duration = Duration::from_secs(1);
 const ERROR_RETRY_DELAY: Duration = Duration::from_secs(2);
 
 /// Watches a kind forever and queues the key of every changed or deleted object.
-pub async fn watch<K>(api: Api<K>, config: watcher::Config, keys: &UnboundedSender<String>, key: impl Fn(&K) -> Option<String>)
-where
+pub async fn watch<K>(
+    api: Api<K>,
+    config: watcher::Config,
+    keys: &UnboundedSender<String>,
+    key: impl Fn(&K) -> Option<String>,
+) where
     K: kube::Resource + Clone + DeserializeOwned + Debug + Send + 'static,
 {
     let changes = watcher(api, config).touched_objects();
@@ -38,7 +42,10 @@ where
 }
 
 /// Processes keys one at a time, forever. Requeues a key if `handle` fails or returns a delay.
-pub async fn process(mut keys: UnboundedReceiver<String>, handle: impl AsyncFn(&str, &str) -> Result<Option<Duration>, OperatorError>) {
+pub async fn process(
+    mut keys: UnboundedReceiver<String>,
+    handle: impl AsyncFn(&str, &str) -> Result<Option<Duration>, OperatorError>,
+) {
     let mut due: BTreeMap<String, Instant> = BTreeMap::new();
     loop {
         let next = due.iter().min_by_key(|(_, at)| **at).map(|(key, at)| (key.clone(), *at));

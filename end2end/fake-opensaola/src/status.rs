@@ -19,10 +19,21 @@ pub struct Status {
 
 impl Status {
     pub fn from_object(object: &DynamicObject) -> Self {
-        let stored = object.data.get("status").filter(|status| status.is_object()).cloned().unwrap_or_else(|| json!({}));
+        let stored = object
+            .data
+            .get("status")
+            .filter(|status| status.is_object())
+            .cloned()
+            .unwrap_or_else(|| json!({}));
         let fields = stored.as_object().cloned().unwrap_or_default();
-        let conditions = fields.get("conditions").and_then(Value::as_array).cloned().unwrap_or_default();
-        Self { stored, fields, conditions, generation: object.metadata.generation.unwrap_or_default() }
+        let conditions =
+            fields.get("conditions").and_then(Value::as_array).cloned().unwrap_or_default();
+        Self {
+            stored,
+            fields,
+            conditions,
+            generation: object.metadata.generation.unwrap_or_default(),
+        }
     }
 
     pub fn text(&self, name: &str) -> &str {
@@ -40,16 +51,24 @@ impl Status {
     /// Sets a step's condition to `Unknown`, and returns for how many seconds it has been so.
     pub fn mark_pending(&mut self, kind: &str, message: &str) -> i64 {
         self.set(kind, "Unknown", "Initing", message);
-        let since =
-            self.conditions.iter().find(|condition| condition["type"] == kind).map(|condition| condition["lastTransitionTime"].clone());
+        let since = self
+            .conditions
+            .iter()
+            .find(|condition| condition["type"] == kind)
+            .map(|condition| condition["lastTransitionTime"].clone());
         let since = since.and_then(|since| serde_json::from_value::<Time>(since).ok());
         since.map_or(0, |since| Timestamp::now().as_second() - since.0.as_second())
     }
 
     /// Sets a condition for the object's generation. Any change to it updates `lastTransitionTime`.
     fn set(&mut self, kind: &str, status: &str, reason: &str, message: &str) {
-        let mut condition =
-            json!({"type": kind, "status": status, "reason": reason, "message": message, "observedGeneration": self.generation});
+        let mut condition = json!({
+            "type": kind,
+            "status": status,
+            "reason": reason,
+            "message": message,
+            "observedGeneration": self.generation,
+        });
         let existing = self.conditions.iter_mut().find(|existing| existing["type"] == kind);
         if let Some(existing) = &existing {
             condition["lastTransitionTime"] = existing["lastTransitionTime"].clone();
@@ -90,11 +109,20 @@ impl Status {
         self.fields.remove("reason");
     }
 
-    pub async fn write(&mut self, api: &Api<DynamicObject>, object: &DynamicObject) -> Result<(), OperatorError> {
+    pub async fn write(
+        &mut self,
+        api: &Api<DynamicObject>,
+        object: &DynamicObject,
+    ) -> Result<(), OperatorError> {
         self.fields.insert("conditions".into(), json!(self.conditions));
         let fields = Value::Object(self.fields.clone());
         if let Some(patch) = merge_patch(&self.stored, &fields) {
-            api.patch_status(&object.name_any(), &PatchParams::default(), &Patch::Merge(json!({"status": patch}))).await?;
+            api.patch_status(
+                &object.name_any(),
+                &PatchParams::default(),
+                &Patch::Merge(json!({"status": patch})),
+            )
+            .await?;
             self.stored = fields;
         }
         Ok(())

@@ -15,7 +15,11 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
         entries.iter().for_each(check_entry);
         assert!(!entries.iter().any(Acl::has_invalid_digest));
         let lines: Vec<String> = entries.iter().map(Acl::to_string).collect();
-        assert_eq!(parse_acl(&lines.join("\n")), Ok(entries), "saving the editor unchanged changes the ACL");
+        assert_eq!(
+            parse_acl(&lines.join("\n")),
+            Ok(entries),
+            "saving the editor unchanged changes the ACL"
+        );
     }
     check_password(text);
 });
@@ -24,12 +28,15 @@ fn check_entry(entry: &Acl) {
     assert_eq!(entry.to_string().parse().as_ref(), Ok(entry));
     let masked = entry.clone().masked();
     match entry.id.split_once(':') {
-        Some((user, _)) if entry.scheme == "digest" => assert!(masked.is_masked() && masked.id == format!("{user}:x")),
+        Some((user, _)) if entry.scheme == "digest" => {
+            assert!(masked.is_masked() && masked.id == format!("{user}:x"))
+        }
         _ => assert_eq!(&masked, entry),
     }
 }
 
-/// Checks that a password entered in place of a digest is neither stored nor quoted, whatever follows it.
+/// Checks that a password entered in place of a digest is neither stored nor quoted, whatever
+/// follows it.
 fn check_password(rest: &str) {
     if !rest.contains(PASSWORD) {
         let result = format!("{:?}", parse_acl(&format!("digest:ann:{PASSWORD}{rest}")));

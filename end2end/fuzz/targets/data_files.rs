@@ -1,4 +1,5 @@
-//! Fuzzes the readers of ZooKeeper's snapshots and transaction logs, and the replay of what they accept.
+//! Fuzzes the readers of ZooKeeper's snapshots and transaction logs, and the replay of what they
+//! accept.
 
 #![no_main]
 
@@ -15,8 +16,14 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         let Ok(reader) = LogReader::new(log) else { continue };
         let (transactions, error) = until_error(reader);
         if let Some(error) = error {
-            let before = LogReader::new(&log[..error.offset as usize]).unwrap().collect::<Result<Vec<_>, _>>();
-            assert_eq!(before.unwrap(), transactions, "a log that is cut at the error's offset is whole");
+            let before = LogReader::new(&log[..error.offset as usize])
+                .unwrap()
+                .collect::<Result<Vec<_>, _>>();
+            assert_eq!(
+                before.unwrap(),
+                transactions,
+                "a log that is cut at the error's offset is whole"
+            );
         }
         transactions.into_iter().for_each(|transaction| tree.apply(transaction));
     }

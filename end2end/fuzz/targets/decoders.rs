@@ -1,4 +1,5 @@
-//! Fuzzes the display of znode data: decompression, decoding and indentation. The input is the path, a line feed, and the data.
+//! Fuzzes the display of znode data: decompression, decoding and indentation. The input is the
+//! path, a line feed, and the data.
 
 #![no_main]
 
@@ -30,20 +31,34 @@ fn check_view(view: &DataView, data: &[u8]) {
     assert_eq!(view.bytes, data.len() as u64);
     assert!(view.forms.contains(&view.form));
     assert!(view.compression.is_none_or(|(_, bytes)| bytes <= MAX_UNPACKED_BYTES));
-    assert!(!view.text.contains(|c: char| c.is_control() && !"\n\r\t".contains(c)), "{:?}", view.text);
+    assert!(
+        !view.text.contains(|c: char| c.is_control() && !"\n\r\t".contains(c)),
+        "{:?}",
+        view.text
+    );
 
     let is_complete = view.compression.is_none() && view.shown_bytes == view.bytes;
     match view.form {
-        DisplayMode::Decoded => assert!(view.text.len() <= MAX_DECODED_BYTES, "{} bytes", view.text.len()),
+        DisplayMode::Decoded => {
+            assert!(view.text.len() <= MAX_DECODED_BYTES, "{} bytes", view.text.len())
+        }
         DisplayMode::Text if is_complete => assert_eq!(view.text.as_bytes(), data),
-        DisplayMode::Json if is_complete => check_indented(&view.text, str::from_utf8(data).unwrap()),
+        DisplayMode::Json if is_complete => {
+            check_indented(&view.text, str::from_utf8(data).unwrap())
+        }
         _ => {}
     }
 }
 
 fn check_indented(indented: &str, json: &str) {
     assert!(indented.len() <= MAX_INDENT_GROWTH * json.len());
-    assert_eq!(indented.split_whitespace().collect::<String>(), json.split_whitespace().collect::<String>());
+    assert_eq!(
+        indented.split_whitespace().collect::<String>(),
+        json.split_whitespace().collect::<String>()
+    );
     // Compares the spaces inside strings.
-    assert_eq!(serde_json::from_str::<Value>(indented).ok(), serde_json::from_str::<Value>(json).ok());
+    assert_eq!(
+        serde_json::from_str::<Value>(indented).ok(),
+        serde_json::from_str::<Value>(json).ok()
+    );
 }

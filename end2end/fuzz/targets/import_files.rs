@@ -13,7 +13,8 @@ use serde_json::Value;
 const TIGHT: Limits = Limits { in_memory: 2_000, total: 3_000 };
 /// Large enough for any re-encoding of a file that is within `TIGHT`.
 const WIDE: Limits = Limits { in_memory: 1 << 20, total: 1 << 24 };
-/// Errors are passed in URLs. They quote at most 200 characters, and JSON needs up to six bytes for each.
+/// Errors are passed in URLs. They quote at most 200 characters, and JSON needs up to six bytes for
+/// each.
 const MAX_ERROR_BYTES: usize = 1_400;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

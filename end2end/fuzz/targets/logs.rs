@@ -16,7 +16,9 @@ const MAX_GROWTH: usize = 8;
 libfuzzer_sys::fuzz_target!(|text: &str| {
     let mut scanner = log::LogScanner::new(Default::default());
     text.lines().for_each(|line| scanner.push(&format!("{TIME} {line}")));
-    assert!(scanner.finish().sightings.iter().all(|sighting| !sighting.text.contains(char::is_control)));
+    assert!(
+        scanner.finish().sightings.iter().all(|sighting| !sighting.text.contains(char::is_control))
+    );
 
     let longest_line = text.lines().map(str::len).max().unwrap_or(0).max(1);
     let entries = read_entries(text);
@@ -24,7 +26,11 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
     assert_eq!(entries.is_empty(), text.is_empty());
     for entry in &entries {
         assert!(entry.text.len() <= FULL_ENTRY_BYTES + MAX_GROWTH * longest_line);
-        assert!(!entry.text.contains(|c: char| c.is_control() && c != '\n' && c != '\t'), "{:?}", entry.text);
+        assert!(
+            !entry.text.contains(|c: char| c.is_control() && c != '\n' && c != '\t'),
+            "{:?}",
+            entry.text
+        );
         log::is_from_probe(&entry.text);
         log::find_refusal(&entry.text);
         log::find_session(&entry.text);
@@ -40,7 +46,8 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
 
 fn read_entries(text: &str) -> Vec<LogEntry> {
     let mut reader = EntryParser::new(MyId::default(), "zk-0", false);
-    let mut entries: Vec<LogEntry> = text.lines().filter_map(|line| reader.push(&format!("{TIME} {line}"))).collect();
+    let mut entries: Vec<LogEntry> =
+        text.lines().filter_map(|line| reader.push(&format!("{TIME} {line}"))).collect();
     entries.extend(reader.flush());
     entries
 }

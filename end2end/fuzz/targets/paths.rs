@@ -1,4 +1,5 @@
-//! Fuzzes znode paths. The input has up to three lines: a path, and the source and target of a move.
+//! Fuzzes znode paths. The input has up to three lines: a path, and the source and target of a
+//! move.
 
 #![no_main]
 
@@ -19,7 +20,8 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
 });
 
 fn check_parse(text: &str) -> Option<ZnodePath> {
-    let is_within_limits = text.len() <= MAX_PATH_BYTES && text.matches('/').count() <= MAX_PATH_DEPTH;
+    let is_within_limits =
+        text.len() <= MAX_PATH_BYTES && text.matches('/').count() <= MAX_PATH_DEPTH;
     let parsed = ZnodePath::parse_input(text).ok();
     assert_eq!(parsed.is_some(), is_within_limits && is_valid_for_zookeeper(text));
     let path = parsed?;
@@ -31,8 +33,12 @@ fn check_parse(text: &str) -> Option<ZnodePath> {
 /// Applies ZooKeeper's path rules, which work on UTF-16 code units.
 fn is_valid_for_zookeeper(text: &str) -> bool {
     let Some(names) = text.strip_prefix('/') else { return false };
-    let has_valid_names = names.is_empty() || names.split('/').all(|name| !["", ".", ".."].contains(&name));
-    has_valid_names && text.encode_utf16().all(|unit| matches!(unit, 0x20..0x7f | 0xa0..0xd800 | 0xf900..0xfff0))
+    let has_valid_names =
+        names.is_empty() || names.split('/').all(|name| !["", ".", ".."].contains(&name));
+    has_valid_names
+        && text
+            .encode_utf16()
+            .all(|unit| matches!(unit, 0x20..0x7f | 0xa0..0xd800 | 0xf900..0xfff0))
 }
 
 fn check_relatives(path: &ZnodePath) {
@@ -57,13 +63,16 @@ fn check_move(path: &ZnodePath, from: &ZnodePath, to: &ZnodePath) {
     }
 }
 
-/// Decodes a displayed name as a user would read it. If this always round-trips, no two names look the same.
+/// Decodes a displayed name as a user would read it. If this always round-trips, no two names look
+/// the same.
 fn unescape(escaped: &str) -> String {
     let escaped = escaped.replace('␣', " ");
     let mut parts = escaped.split(r"\u{");
     let mut name = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        match part.split_once('}').and_then(|(code, rest)| Some((char::from_u32(u32::from_str_radix(code, 16).ok()?)?, rest))) {
+        match part.split_once('}').and_then(|(code, rest)| {
+            Some((char::from_u32(u32::from_str_radix(code, 16).ok()?)?, rest))
+        }) {
             Some((character, rest)) => {
                 name.push(character);
                 name.push_str(rest);

@@ -20,7 +20,13 @@ use super::{
 use crate::{caller::Caller, problem::ApiError};
 
 /// Returns your account and permissions.
-#[utoipa::path(get, path = "/me", tag = "access", operation_id = "getMe", responses((status = 200, body = Me)))]
+#[utoipa::path(
+    get,
+    path = "/me",
+    tag = "access",
+    operation_id = "getMe",
+    responses((status = 200, body = Me))
+)]
 pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
     let rights = cx.rights();
     let permanent = cx.access.permanent_rights();
@@ -29,28 +35,59 @@ pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
         id: cx.account().to_string(),
         name: cx.actor.clone(),
         token: cx.access.token().map(str::to_owned),
-        bindings: permanent.bindings().iter().map(Binding::from).chain(temporary.iter().map(Binding::from)).collect(),
+        bindings: permanent
+            .bindings()
+            .iter()
+            .map(Binding::from)
+            .chain(temporary.iter().map(Binding::from))
+            .collect(),
         limit: rights.limit().map(Into::into),
-        verbs: Verb::ALL.into_iter().filter(|verb| rights.may_somewhere(*verb)).map(|verb| verb.key().to_owned()).collect(),
+        verbs: Verb::ALL
+            .into_iter()
+            .filter(|verb| rights.may_somewhere(*verb))
+            .map(|verb| verb.key().to_owned())
+            .collect(),
     })
 }
 
 /// Changes your password and ends all your web sessions. Requires a web session, not a token.
-#[utoipa::path(post, path = "/me/password", tag = "access", operation_id = "changePassword", request_body = NewPassword,
-    responses((status = 204, description = "The password was changed.")))]
-pub(super) async fn change_password(Caller(services, cx): Caller, ApiJson(request): ApiJson<NewPassword>) -> Result<StatusCode, ApiError> {
+#[utoipa::path(
+    post,
+    path = "/me/password",
+    tag = "access",
+    operation_id = "changePassword",
+    request_body = NewPassword,
+    responses((status = 204, description = "The password was changed."))
+)]
+pub(super) async fn change_password(
+    Caller(services, cx): Caller,
+    ApiJson(request): ApiJson<NewPassword>,
+) -> Result<StatusCode, ApiError> {
     services.access().change_password(&cx, request.old, request.new).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Returns your e-mail settings. Requires a web session, not a token.
-#[utoipa::path(get, path = "/me/email", tag = "access", operation_id = "getEmail", responses((status = 200, body = Email)))]
+#[utoipa::path(
+    get,
+    path = "/me/email",
+    tag = "access",
+    operation_id = "getEmail",
+    responses((status = 200, body = Email))
+)]
 pub(super) async fn email(Caller(services, cx): Caller) -> Result<Json<Email>, ApiError> {
     Ok(Json(services.access().get_own_email(&cx).await?.into()))
 }
 
 /// Replaces your e-mail settings. Requires a web session, not a token.
-#[utoipa::path(put, path = "/me/email", tag = "access", operation_id = "setEmail", request_body = Email, responses((status = 200, body = Email)))]
+#[utoipa::path(
+    put,
+    path = "/me/email",
+    tag = "access",
+    operation_id = "setEmail",
+    request_body = Email,
+    responses((status = 200, body = Email))
+)]
 pub(super) async fn set_email(
     Caller(services, cx): Caller,
     _: ApiQuery<NoParams>,
@@ -60,13 +97,26 @@ pub(super) async fn set_email(
 }
 
 /// Lists your tokens, newest first. Administrators of all scopes see every account's tokens.
-#[utoipa::path(get, path = "/tokens", tag = "access", operation_id = "listTokens", responses((status = 200, body = Page<Token>)))]
+#[utoipa::path(
+    get,
+    path = "/tokens",
+    tag = "access",
+    operation_id = "listTokens",
+    responses((status = 200, body = Page<Token>))
+)]
 pub(super) async fn tokens(Caller(services, cx): Caller) -> Result<Json<Page<Token>>, ApiError> {
     Ok(single_page(services.access().list_tokens(&cx).await?.rows))
 }
 
 /// Creates a token. Its secret appears only in this response. Requires a web session, not a token.
-#[utoipa::path(post, path = "/tokens", tag = "access", operation_id = "createToken", request_body = NewToken, responses((status = 201, body = Secret)))]
+#[utoipa::path(
+    post,
+    path = "/tokens",
+    tag = "access",
+    operation_id = "createToken",
+    request_body = NewToken,
+    responses((status = 201, body = Secret))
+)]
 pub(super) async fn create_token(
     Caller(services, cx): Caller,
     ApiJson(request): ApiJson<NewToken>,
@@ -92,9 +142,18 @@ pub struct IdPath {
 }
 
 /// Revokes a token.
-#[utoipa::path(delete, path = "/tokens/{id}", tag = "access", operation_id = "revokeToken", params(IdPath),
-    responses((status = 204, description = "The token was revoked.")))]
-pub(super) async fn revoke_token(Caller(services, cx): Caller, ApiPath(path): ApiPath<IdPath>) -> Result<StatusCode, ApiError> {
+#[utoipa::path(
+    delete,
+    path = "/tokens/{id}",
+    tag = "access",
+    operation_id = "revokeToken",
+    params(IdPath),
+    responses((status = 204, description = "The token was revoked."))
+)]
+pub(super) async fn revoke_token(
+    Caller(services, cx): Caller,
+    ApiPath(path): ApiPath<IdPath>,
+) -> Result<StatusCode, ApiError> {
     services.access().revoke_token(&cx, &TokenId(path.id)).await?;
     Ok(StatusCode::NO_CONTENT)
 }

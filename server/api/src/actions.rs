@@ -1,6 +1,7 @@
 //! The endpoints that create an ensemble, or act on one.
 //!
-//! Each returns the plan with `dryRun=true`, and otherwise starts an operation or files a change request.
+//! Each returns the plan with `dryRun=true`, and otherwise starts an operation or files a change
+//! request.
 
 pub(crate) mod change_options;
 pub(crate) mod pod_template;
@@ -17,10 +18,12 @@ use menagerie_model::{
     actions::{expand_volumes::VolumePurpose, intent::Intent, restart::RestartBy},
     error::AppError,
 };
-use menagerie_view::actions::{expand_volumes::ExpandForm, input::ActionInput, restore::RestorePointForm};
+use menagerie_view::actions::{
+    expand_volumes::ExpandForm, input::ActionInput, restore::RestorePointForm,
+};
 use menagerie_wire::{
-    ChangePodTemplate, ChangeSecurity, Configure, Confirm, Delete, ExpandVolumes, NewEnsemble, Operation, Plan, Recover, ReplaceMember,
-    Restart, RestoreTo, ScaleTo, UpgradeTo,
+    ChangePodTemplate, ChangeSecurity, Configure, Confirm, Delete, ExpandVolumes, NewEnsemble,
+    Operation, Plan, Recover, ReplaceMember, Restart, RestoreTo, ScaleTo, UpgradeTo,
 };
 
 use super::{
@@ -35,8 +38,18 @@ use crate::{
 };
 
 /// Creates an ensemble.
-#[utoipa::path(post, path = "/ensembles", tag = "ensembles", operation_id = "createEnsemble", params(ChangeParams), request_body = NewEnsemble,
-    responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
+#[utoipa::path(
+    post,
+    path = "/ensembles",
+    tag = "ensembles",
+    operation_id = "createEnsemble",
+    params(ChangeParams),
+    request_body = NewEnsemble,
+    responses(
+        (status = 200, body = Plan, description = "The plan, with `dryRun=true`."),
+        (status = 202, body = Operation)
+    )
+)]
 pub(super) async fn create(
     Caller(services, cx): Caller,
     ApiQuery(params): ApiQuery<ChangeParams>,
@@ -45,21 +58,44 @@ pub(super) async fn create(
     let form = request.to_form();
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return Ok(Json(Plan::from(services.actions().plan_creation(&cx, &form).await?)).into_response());
+        return Ok(
+            Json(Plan::from(services.actions().plan_creation(&cx, &form).await?)).into_response()
+        );
     }
-    let submitted = services.operations().request_create(&cx, &form, &request.reason, request.plan.as_deref()).await?;
+    let submitted = services
+        .operations()
+        .request_create(&cx, &form, &request.reason, request.plan.as_deref())
+        .await?;
     respond_submitted(&services, &cx, submitted).await
 }
 
-/// Declares the endpoint of each action on an existing ensemble: its last path segment, its operation ID, its body and its input.
+/// Declares the endpoint of each action on an existing ensemble: its last path segment, its
+/// operation ID, its body and its input.
 macro_rules! actions {
     ($($(#[doc = $doc:tt])+ $handler:ident($segment:tt, $id:tt, $body:ident: $Body:ident) => $input:expr;)*) => {
         $(
             $(#[doc = $doc])+
-            #[utoipa::path(post, path = concat!("/ensembles/{cluster}/{namespace}/{name}/", $segment), tag = "ensembles", operation_id = $id,
-                params(EnsemblePath, ChangeParams, ("If-Match" = Option<String>, Header, nullable = false, description = "An ensemble's `ETag`.")),
+            #[utoipa::path(
+                post,
+                path = concat!("/ensembles/{cluster}/{namespace}/{name}/", $segment),
+                tag = "ensembles",
+                operation_id = $id,
+                params(
+                    EnsemblePath,
+                    ChangeParams,
+                    (
+                        "If-Match" = Option<String>,
+                        Header,
+                        nullable = false,
+                        description = "An ensemble's `ETag`."
+                    )
+                ),
                 request_body = $Body,
-                responses((status = 200, body = Plan, description = "The plan, with `dryRun=true`."), (status = 202, body = Operation)))]
+                responses(
+                    (status = 200, body = Plan, description = "The plan, with `dryRun=true`."),
+                    (status = 202, body = Operation)
+                )
+            )]
             async fn $handler(
                 caller: Caller,
                 path: EnsemblePath,
@@ -83,45 +119,55 @@ actions! {
     /// Changes the number of voters, and keeps the quorum in every step.
     scale("scale", "scaleEnsemble", body: ScaleTo) => Intent::scale(body.members, body.observers);
 
-    /// Restarts one member or all: through Menagerie, with the leader last, or through the ensemble's operator or controller.
+    /// Restarts one member or all: through Menagerie, with the leader last, or through the
+    /// ensemble's operator or controller.
     restart("restart", "restartEnsemble", body: Restart) => restart_intent(&body)?;
 
-    /// Deletes the object that defines the ensemble, and with it the members. Volumes are deleted only on request.
+    /// Deletes the object that defines the ensemble, and with it the members. Volumes are deleted
+    /// only on request.
     delete("delete", "deleteEnsemble", body: Delete) => Intent::Delete { volumes: body.volumes };
 
     /// Changes ZooKeeper's version, one member at a time.
     upgrade("upgrade", "upgradeEnsemble", body: UpgradeTo) =>
         Intent::Upgrade { version: body.version, image: String::new() };
 
-    /// Repairs an ensemble after a failed change. Restores the configuration of its healthy members and replaces only pods that aren't serving.
+    /// Repairs an ensemble after a failed change. Restores the configuration of its healthy members
+    /// and replaces only pods that aren't serving.
     repair("repair", "repairEnsemble", body: Confirm) => Intent::Repair;
 
-    /// Replaces a permanently lost member. Its remaining objects are deleted, and the new member syncs from the others.
+    /// Replaces a permanently lost member. Its remaining objects are deleted, and the new member
+    /// syncs from the others.
     replace("replace", "replaceMember", body: ReplaceMember) => Intent::Replace { myid: body.member };
 
-    /// Expands the members' volumes while they are in use, and brings back members whose disks were full.
+    /// Expands the members' volumes while they are in use, and brings back members whose disks were
+    /// full.
     expand_volumes("expand-volumes", "expandVolumes", body: ExpandVolumes) =>
         ExpandForm::for_review(if body.log { VolumePurpose::Log } else { VolumePurpose::Data }, &body.storage);
 
-    /// Replaces all data of one of Menagerie's own ensembles with that of an exact backup, or of a time in its shipped logs.
+    /// Replaces all data of one of Menagerie's own ensembles with that of an exact backup, or of a
+    /// time in its shipped logs.
     ///
     /// The present data is saved first. The caller must also administer the source.
     restore("restore", "restoreEnsemble", body: RestoreTo) =>
         RestorePointForm { source: body.source, time: body.time, backup: body.backup, review: false };
 
-    /// Rebuilds one of Menagerie's own ensembles that has lost its quorum for good, from the most recent volume or exact backup.
+    /// Rebuilds one of Menagerie's own ensembles that has lost its quorum for good, from the most
+    /// recent volume or exact backup.
     recover("recover", "recoverEnsemble", body: Recover) => Intent::Recover { lost: body.lost };
 
     /// Changes TLS, SASL users or passwords, in rounds of restarts that keep the quorum.
     change_security("security", "changeSecurity", body: ChangeSecurity) => body.to_form();
 
-    /// Makes a plain or Helm-made StatefulSet one of Menagerie's own by rolling restarts, or continues an interrupted adoption.
+    /// Makes a plain or Helm-made StatefulSet one of Menagerie's own by rolling restarts, or
+    /// continues an interrupted adoption.
     adopt("adopt", "adoptEnsemble", body: Confirm) => Intent::Adopt;
 
-    /// Takes an unfinished adoption back: restores the original pod template, and restarts the members that were converted.
+    /// Takes an unfinished adoption back: restores the original pod template, and restarts the
+    /// members that were converted.
     undo_adoption("undo-adoption", "undoAdoption", body: Confirm) => Intent::UndoAdoption;
 
-    /// Stops all members and keeps their volumes. The ensemble serves no clients until it is started again.
+    /// Stops all members and keeps their volumes. The ensemble serves no clients until it is
+    /// started again.
     stop("stop", "stopEnsemble", body: Confirm) => Intent::Stop;
 
     /// Starts a stopped ensemble with its previous number of members.
@@ -130,7 +176,8 @@ actions! {
     /// Changes settings and restarts the members one at a time to apply them.
     configure("configure", "configureEnsemble", body: Configure) => settings::to_form(&body)?;
 
-    /// Changes the pod template and replaces every pod: one at a time with the leader last, or through the ensemble's operator.
+    /// Changes the pod template and replaces every pod: one at a time with the leader last, or
+    /// through the ensemble's operator.
     change_pod_template("pod-template", "changePodTemplate", body: ChangePodTemplate) => pod_template::to_form(&body)?;
 }
 
@@ -138,7 +185,10 @@ fn restart_intent(body: &Restart) -> Result<Intent, Error> {
     let by = RestartBy::from(body.by);
     if body.member.is_some() && by != RestartBy::Menagerie {
         let reason = "Only the method `panel` can restart a single member.".into();
-        return Err(Error::new(AppError::BadParameter { name: "member".into(), reason }, "could not accept a restart"));
+        return Err(Error::new(
+            AppError::BadParameter { name: "member".into(), reason },
+            "could not accept a restart",
+        ));
     }
     Ok(Intent::restart(by, body.member))
 }
@@ -154,8 +204,12 @@ async fn plan_or_start(
     check_if_match(&services, &cx, &name, headers).await?;
     let cx = params.apply(cx)?;
     if params.dry_run {
-        return Ok(Json(Plan::from(services.actions().plan_input(&cx, &name, input).await?)).into_response());
+        return Ok(Json(Plan::from(services.actions().plan_input(&cx, &name, input).await?))
+            .into_response());
     }
-    let submitted = services.operations().request(&cx, &name, input, &confirm.reason, confirm.plan.as_deref()).await?;
+    let submitted = services
+        .operations()
+        .request(&cx, &name, input, &confirm.reason, confirm.plan.as_deref())
+        .await?;
     respond_submitted(&services, &cx, submitted).await
 }

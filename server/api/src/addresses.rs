@@ -16,7 +16,13 @@ use crate::{
 };
 
 /// Lists the at most 1,000 ensembles that were added by their address.
-#[utoipa::path(get, path = "/addresses", tag = "clusters", operation_id = "listAddresses", responses((status = 200, body = Page<Address>)))]
+#[utoipa::path(
+    get,
+    path = "/addresses",
+    tag = "clusters",
+    operation_id = "listAddresses",
+    responses((status = 200, body = Page<Address>))
+)]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Result<Json<Page<Address>>, ApiError> {
     Ok(single_page(services.addresses().get_addresses(&cx).await?.rows))
 }
@@ -33,12 +39,20 @@ pub struct AddressPath {
     name: String,
 }
 
-/// Adds an ensemble by its address, or changes that. It is then the ensemble `by_address/{group}/{name}`.
+/// Adds an ensemble by its address, or changes that. It is then the ensemble
+/// `by_address/{group}/{name}`.
 ///
-/// Every host must be on the allowed list, but needn't respond. Undo, backups, bookmarks and credentials follow a change
-/// only if it is proven or confirmed to lead to the same tree.
-#[utoipa::path(put, path = "/addresses/{group}/{name}", tag = "clusters", operation_id = "saveAddress", params(AddressPath, DryRunParams),
-    request_body = SaveAddress, responses((status = 200, body = Address)))]
+/// Every host must be on the allowed list, but needn't respond. Undo, backups, bookmarks and
+/// credentials follow a change only if it is proven or confirmed to lead to the same tree.
+#[utoipa::path(
+    put,
+    path = "/addresses/{group}/{name}",
+    tag = "clusters",
+    operation_id = "saveAddress",
+    params(AddressPath, DryRunParams),
+    request_body = SaveAddress,
+    responses((status = 200, body = Address))
+)]
 pub(crate) async fn save(
     Caller(services, cx): Caller,
     ApiPath(AddressPath { group, name }): ApiPath<AddressPath>,
@@ -51,15 +65,35 @@ pub(crate) async fn save(
         Some(false) => TreeChoice::New,
         None => TreeChoice::AsProven,
     });
-    let form = AddressForm { edit: true, group, name, connect_string, tls, admin_port, tree, ..AddressForm::default() };
+    let form = AddressForm {
+        edit: true,
+        group,
+        name,
+        connect_string,
+        tls,
+        admin_port,
+        tree,
+        ..AddressForm::default()
+    };
     let addresses = services.addresses();
-    let row = if params.dry_run { addresses.plan_address(&cx, &form).await? } else { addresses.save_address(&cx, &form).await? };
+    let row = if params.dry_run {
+        addresses.plan_address(&cx, &form).await?
+    } else {
+        addresses.save_address(&cx, &form).await?
+    };
     Ok(Json(row.into()))
 }
 
-/// Forgets an ensemble that was added by its address. Its servers aren't touched, and its backups and history stay.
-#[utoipa::path(delete, path = "/addresses/{group}/{name}", tag = "clusters", operation_id = "removeAddress", params(AddressPath),
-    responses((status = 204, description = "The ensemble was removed.")))]
+/// Forgets an ensemble that was added by its address. Its servers aren't touched, and its backups
+/// and history stay.
+#[utoipa::path(
+    delete,
+    path = "/addresses/{group}/{name}",
+    tag = "clusters",
+    operation_id = "removeAddress",
+    params(AddressPath),
+    responses((status = 204, description = "The ensemble was removed."))
+)]
 pub(crate) async fn remove(
     Caller(services, cx): Caller,
     ApiPath(AddressPath { group, name }): ApiPath<AddressPath>,
@@ -70,15 +104,28 @@ pub(crate) async fn remove(
 }
 
 /// Lists the addresses at which Menagerie may contact servers outside Kubernetes.
-#[utoipa::path(get, path = "/allowed-addresses", tag = "clusters", operation_id = "listAllowedAddresses",
-    responses((status = 200, body = Page<AllowedAddress>)))]
-pub(crate) async fn list_allowed(Caller(services, cx): Caller) -> Result<Json<Page<AllowedAddress>>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/allowed-addresses",
+    tag = "clusters",
+    operation_id = "listAllowedAddresses",
+    responses((status = 200, body = Page<AllowedAddress>))
+)]
+pub(crate) async fn list_allowed(
+    Caller(services, cx): Caller,
+) -> Result<Json<Page<AllowedAddress>>, ApiError> {
     Ok(single_page(services.addresses().get_addresses(&cx).await?.allowed))
 }
 
 /// Allows a host or a subnet. Repeating the request changes nothing.
-#[utoipa::path(post, path = "/allowed-addresses", tag = "clusters", operation_id = "allowAddress", request_body = AllowedAddress,
-    responses((status = 200, body = AllowedAddress)))]
+#[utoipa::path(
+    post,
+    path = "/allowed-addresses",
+    tag = "clusters",
+    operation_id = "allowAddress",
+    request_body = AllowedAddress,
+    responses((status = 200, body = AllowedAddress))
+)]
 pub(crate) async fn allow(
     Caller(services, cx): Caller,
     _: ApiQuery<NoParams>,
@@ -98,9 +145,18 @@ pub struct PatternParams {
 }
 
 /// Removes an entry of the allowed list. Members that depend on it are no longer contacted.
-#[utoipa::path(delete, path = "/allowed-addresses", tag = "clusters", operation_id = "disallowAddress", params(PatternParams),
-    responses((status = 204, description = "The entry was removed.")))]
-pub(crate) async fn disallow(Caller(services, cx): Caller, ApiQuery(params): ApiQuery<PatternParams>) -> Result<StatusCode, ApiError> {
+#[utoipa::path(
+    delete,
+    path = "/allowed-addresses",
+    tag = "clusters",
+    operation_id = "disallowAddress",
+    params(PatternParams),
+    responses((status = 204, description = "The entry was removed."))
+)]
+pub(crate) async fn disallow(
+    Caller(services, cx): Caller,
+    ApiQuery(params): ApiQuery<PatternParams>,
+) -> Result<StatusCode, ApiError> {
     services.addresses().disallow_address(&cx, &params.pattern).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -45,11 +45,25 @@ pub struct Filters {
 }
 
 /// Lists audit events, newest first, 50 per page.
-#[utoipa::path(get, path = "/audit", tag = "audit", operation_id = "listAudit", params(Filters), responses((status = 200, body = Page<AuditEvent>)))]
-pub(super) async fn list(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Json<Page<AuditEvent>>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/audit",
+    tag = "audit",
+    operation_id = "listAudit",
+    params(Filters),
+    responses((status = 200, body = Page<AuditEvent>))
+)]
+pub(super) async fn list(
+    Caller(services, cx): Caller,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Json<Page<AuditEvent>>, ApiError> {
     let page = services.audit().list_audit(&cx, &parse_filters(&filters)?).await?;
     let next = page.next_before.map(|number| cursor::encode(CURSOR_KIND, &filters, &number));
-    Ok(Json(Page { items: page.events.into_iter().map(AuditEvent::from).collect(), next, total: Some(page.matched.into()) }))
+    Ok(Json(Page {
+        items: page.events.into_iter().map(AuditEvent::from).collect(),
+        next,
+        total: Some(page.matched.into()),
+    }))
 }
 
 /// Converts the filters to a query. Fails if a filter or the cursor is invalid.
@@ -69,14 +83,24 @@ pub(super) fn parse_filters(filters: &Filters) -> Result<AuditQuery> {
     match invalid_audit_field(&query) {
         Some(name) => {
             let detail = "The value is not valid for this filter.".into();
-            Err(Error::new(AppError::BadParameter { name, reason: detail }, "could not parse an audit filter"))
+            Err(Error::new(
+                AppError::BadParameter { name, reason: detail },
+                "could not parse an audit filter",
+            ))
         }
         None => Ok(query),
     }
 }
 
-/// Verifies the hash chain from the first record to the last. Requires permission to read the whole audit log.
-#[utoipa::path(get, path = "/audit/chain", tag = "audit", operation_id = "verifyAudit", responses((status = 200, body = AuditChain)))]
+/// Verifies the hash chain from the first record to the last. Requires permission to read the whole
+/// audit log.
+#[utoipa::path(
+    get,
+    path = "/audit/chain",
+    tag = "audit",
+    operation_id = "verifyAudit",
+    responses((status = 200, body = AuditChain))
+)]
 pub(super) async fn verify(Caller(services, cx): Caller) -> Result<Json<AuditChain>, ApiError> {
     Ok(Json(services.audit().verify_audit(&cx).await?.into()))
 }

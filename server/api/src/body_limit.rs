@@ -13,17 +13,20 @@ use crate::problem::problem;
 
 /// The default limit in bytes. Only package uploads and znode requests may exceed it.
 pub const BODY_LIMIT: usize = 64 * 1024;
-/// The limit for a package archive plus the other form fields. Pages pass the archive on encoded as text.
+/// The limit for a package archive plus the other form fields. Pages pass the archive on encoded as
+/// text.
 pub const UPLOAD_LIMIT: usize = MAX_UPLOAD_BYTES + MAX_UPLOAD_BYTES / 2;
 
 /// The limit for the largest znode's data as base64, plus the other fields.
 pub const ZNODE_LIMIT: usize = MAX_DATA_BYTES + MAX_DATA_BYTES / 2;
-/// The limit for znode requests that hold entered text or many records rather than one large value. Parsing multiplies their size.
+/// The limit for znode requests that hold entered text or many records rather than one large value.
+/// Parsing multiplies their size.
 pub const ZNODE_FIELDS_LIMIT: usize = 3_000_000;
 
 /// Returns the maximum body size in bytes for a request path.
 pub fn body_limit(path: &str) -> usize {
-    let is_znode = path.contains("/znodes/") || path.starts_with("/api/v1/ensembles/") && path.contains("/znode/");
+    let is_znode = path.contains("/znodes/")
+        || path.starts_with("/api/v1/ensembles/") && path.contains("/znode/");
     if is_znode {
         return ZNODE_LIMIT;
     }
@@ -32,14 +35,16 @@ pub fn body_limit(path: &str) -> usize {
     if is_form || is_rest { UPLOAD_LIMIT } else { BODY_LIMIT }
 }
 
-/// Returns whether the handler of a path streams its body, and limits it meanwhile. Whatever else reads the body keeps to [`body_limit`].
+/// Returns whether the handler of a path streams its body, and limits it meanwhile. Whatever else
+/// reads the body keeps to [`body_limit`].
 pub fn is_streamed(path: &str) -> bool {
     path.ends_with("/exact-backups/upload") || path.ends_with("/backups/upload")
 }
 
 const MAX_VALUES: usize = 10_000;
 
-/// Accepts a large JSON body only if it has few values: one large znode, but not a million empty ones.
+/// Accepts a large JSON body only if it has few values: one large znode, but not a million empty
+/// ones.
 pub(crate) async fn limit_values(request: Request, next: Next) -> Response {
     let (parts, body) = request.into_parts();
     match to_bytes(body, ZNODE_LIMIT).await {

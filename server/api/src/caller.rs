@@ -17,7 +17,8 @@ use utoipa::{
 
 use crate::extract::ApiPath;
 
-/// The services, and the signed-in account that calls them. This authorizes nothing: the services do.
+/// The services, and the signed-in account that calls them. This authorizes nothing: the services
+/// do.
 pub struct Caller(pub Services, pub RequestContext);
 
 impl<S: Send + Sync> FromRequestParts<S> for Caller
@@ -52,7 +53,8 @@ impl<S: Send + Sync> FromRequestParts<S> for EnsemblePath {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Response> {
-        let ApiPath(Segments { cluster, namespace, name }) = ApiPath::from_request_parts(parts, state).await?;
+        let ApiPath(Segments { cluster, namespace, name }) =
+            ApiPath::from_request_parts(parts, state).await?;
         Ok(Self(EnsembleName::new(cluster, namespace, name)))
     }
 }
@@ -70,7 +72,8 @@ impl<S: Send + Sync, T: DeserializeOwned + Send> FromRequestParts<S> for Ensembl
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Response> {
-        let ApiPath((cluster, namespace, name, last)) = ApiPath::<(String, String, String, T)>::from_request_parts(parts, state).await?;
+        let ApiPath((cluster, namespace, name, last)) =
+            ApiPath::<(String, String, String, T)>::from_request_parts(parts, state).await?;
         Ok(Self(EnsembleName::new(cluster, namespace, name), last))
     }
 }

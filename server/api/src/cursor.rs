@@ -18,7 +18,11 @@ pub(super) fn encode<P: Serialize>(list: &str, filters: &impl Serialize, positio
 }
 
 /// Decodes a cursor to its position. Returns `None`, the start of the list, if there is no cursor.
-pub(super) fn decode<P: DeserializeOwned>(list: &str, filters: &impl Serialize, cursor: Option<&str>) -> Result<Option<P>> {
+pub(super) fn decode<P: DeserializeOwned>(
+    list: &str,
+    filters: &impl Serialize,
+    cursor: Option<&str>,
+) -> Result<Option<P>> {
     let Some(cursor) = cursor else { return Ok(None) };
     let invalid = || Error::new(AppError::BadCursor, "could not read a cursor");
     let bytes = URL_SAFE_NO_PAD.decode(cursor).map_err(|_| invalid())?;
@@ -29,7 +33,8 @@ pub(super) fn decode<P: DeserializeOwned>(list: &str, filters: &impl Serialize, 
     serde_json::from_slice(position).map(Some).map_err(|_| invalid())
 }
 
-/// Excludes a pagination field from the filters' checksum. Used with `skip_serializing_if`, which keeps the field in the OpenAPI document.
+/// Excludes a pagination field from the filters' checksum. Used with `skip_serializing_if`, which
+/// keeps the field in the OpenAPI document.
 pub(super) const fn no_filter<T>(_: &T) -> bool {
     true
 }
@@ -50,7 +55,9 @@ mod tests {
     #[test]
     fn cursor_is_bound_to_its_list_and_filters() {
         let cursor = encode("ensembles", &"health=serves", &"alpha");
-        let decode = |list, filters, cursor: &str| super::decode::<String>(list, &filters, Some(cursor)).map_err(|error| error.kind);
+        let decode = |list, filters, cursor: &str| {
+            super::decode::<String>(list, &filters, Some(cursor)).map_err(|error| error.kind)
+        };
         assert_eq!(decode("ensembles", "health=serves", &cursor), Ok(Some("alpha".into())));
         assert_eq!(decode("operations", "health=serves", &cursor), Err(AppError::BadCursor));
         assert_eq!(decode("ensembles", "", &cursor), Err(AppError::BadCursor));
@@ -65,8 +72,12 @@ mod tests {
             tampered[i] = if tampered[i] == b'A' { b'B' } else { b'A' };
             let tampered = String::from_utf8(tampered).unwrap();
             // The last character may carry bits that are not used.
-            let is_same = URL_SAFE_NO_PAD.decode(&tampered).ok() == URL_SAFE_NO_PAD.decode(&cursor).ok();
-            assert!(is_same || decode::<String>("ensembles", &"", Some(&tampered)).is_err(), "{tampered}");
+            let is_same =
+                URL_SAFE_NO_PAD.decode(&tampered).ok() == URL_SAFE_NO_PAD.decode(&cursor).ok();
+            assert!(
+                is_same || decode::<String>("ensembles", &"", Some(&tampered)).is_err(),
+                "{tampered}"
+            );
         }
         for junk in ["", "x", "%%%", "AAAAAAAAAAAAAAAA"] {
             assert!(decode::<String>("ensembles", &"", Some(junk)).is_err(), "{junk}");

@@ -1,11 +1,12 @@
 //! Server-sent events for API clients: ensemble changes and operation progress.
 //!
-//! Each event holds a complete object. Only the last event of a batch has an ID, so a client that is disconnected mid-batch receives the
-//! whole batch again.
+//! Each event holds a complete object. Only the last event of a batch has an ID, so a client that
+//! is disconnected mid-batch receives the whole batch again.
 //!
 //! # Invariants
 //!
-//! - A resumed stream sends what changed in the meantime, or announces that everything is sent again.
+//! - A resumed stream sends what changed in the meantime, or announces that everything is sent
+//!   again.
 
 use std::{convert::Infallible, time::Duration};
 
@@ -36,12 +37,28 @@ const POLL_INTERVAL: Duration = Duration::from_millis(700);
 
 /// Streams ensemble changes: an `ensemble` event holds a complete row, a `gone` event a name.
 ///
-/// All rows are sent on connect, or with `Last-Event-ID` only those that have changed since. If the stream cannot be resumed (another
-/// replica responds, or the set of visible ensembles has changed), it starts with `reset`: discard your state, and all rows follow.
-#[utoipa::path(get, path = "/events/ensembles", tag = "ensembles", operation_id = "watchEnsembles",
-    params(("Last-Event-ID" = Option<String>, Header, nullable = false, description = "Resume after this event.")),
-    responses((status = 200, content_type = "text/event-stream", body = StreamEvent)))]
-pub(super) async fn watch_ensembles(Caller(services, cx): Caller, headers: HeaderMap) -> Result<Response, ApiError> {
+/// All rows are sent on connect, or with `Last-Event-ID` only those that have changed since. If the
+/// stream cannot be resumed (another replica responds, or the set of visible ensembles has
+/// changed), it starts with `reset`: discard your state, and all rows follow.
+#[utoipa::path(
+    get,
+    path = "/events/ensembles",
+    tag = "ensembles",
+    operation_id = "watchEnsembles",
+    params(
+        (
+            "Last-Event-ID" = Option<String>,
+            Header,
+            nullable = false,
+            description = "Resume after this event."
+        )
+    ),
+    responses((status = 200, content_type = "text/event-stream", body = StreamEvent))
+)]
+pub(super) async fn watch_ensembles(
+    Caller(services, cx): Caller,
+    headers: HeaderMap,
+) -> Result<Response, ApiError> {
     let permit = services.acquire_stream_permit(&cx)?;
     let epoch = services.started_at.ms();
     let resumed = last_event_id(&headers).map(|id| {
@@ -66,8 +83,14 @@ pub(super) async fn watch_ensembles(Caller(services, cx): Caller, headers: Heade
             operations.mark_unchanged();
             let changes = services.fleet().fleet_changes(&cx, last_revision, &visible);
             let gone = visible.keys().filter(|name| !changes.visible.contains_key(*name));
-            let gone = gone.map(|name| ("gone", json!({ "cluster": name.cluster, "namespace": name.namespace, "name": name.name })));
-            let changed = changes.rows.into_iter().map(|row| ("ensemble", json!(EnsembleRow::from(row))));
+            let gone = gone.map(|name| ("gone", json!({
+                "cluster": name.cluster,
+                "namespace": name.namespace,
+                "name": name.name,
+            })));
+            let changed = changes.rows.into_iter().map(|row| ("ensemble", json!(
+                EnsembleRow::from(row)
+            )));
             let mut batch = gone.chain(changed).collect::<Vec<_>>().into_iter().peekable();
             let id = fleet_event_id(epoch, changes.revision, &changes.visible);
             while let Some((kind, value)) = batch.next() {
@@ -88,18 +111,39 @@ pub(super) async fn watch_ensembles(Caller(services, cx): Caller, headers: Heade
     Ok(sse_response(stream))
 }
 
-/// Returns when the caller's token expires, which ends its streams. Web sessions are checked on every change instead.
+/// Returns when the caller's token expires, which ends its streams. Web sessions are checked on
+/// every change instead.
 fn token_deadline(services: &Services, cx: &RequestContext) -> Instant {
     let remaining_ms = cx.access.expires_at().map(|expiry| expiry.ms() - services.clock.now().ms());
-    Instant::now() + remaining_ms.map_or(Duration::from_secs(86_400 * 365), |ms| Duration::from_millis(ms.max(0) as u64))
+    Instant::now()
+        + remaining_ms
+            .map_or(Duration::from_secs(86_400 * 365), |ms| Duration::from_millis(ms.max(0) as u64))
 }
 
-/// Streams an operation's progress: an `operation` event with the complete operation on every change.
+/// Streams an operation's progress: an `operation` event with the complete operation on every
+/// change.
 ///
-/// The stream ends with the operation. With `Last-Event-ID` it starts at the next change, and 204 means that there will be none.
-#[utoipa::path(get, path = "/operations/{id}/events", tag = "operations", operation_id = "watchOperation",
-    params(OperationPath, ("Last-Event-ID" = Option<String>, Header, nullable = false, description = "Resume after this event.")),
-    responses((status = 200, content_type = "text/event-stream", body = StreamEvent), (status = 204, description = "The operation's final event was already sent.")))]
+/// The stream ends with the operation. With `Last-Event-ID` it starts at the next change, and 204
+/// means that there will be none.
+#[utoipa::path(
+    get,
+    path = "/operations/{id}/events",
+    tag = "operations",
+    operation_id = "watchOperation",
+    params(
+        OperationPath,
+        (
+            "Last-Event-ID" = Option<String>,
+            Header,
+            nullable = false,
+            description = "Resume after this event."
+        )
+    ),
+    responses(
+        (status = 200, content_type = "text/event-stream", body = StreamEvent),
+        (status = 204, description = "The operation's final event was already sent.")
+    )
+)]
 pub(super) async fn watch_operation(
     Caller(services, cx): Caller,
     ApiPath(path): ApiPath<OperationPath>,
@@ -109,7 +153,8 @@ pub(super) async fn watch_operation(
     let id = OperationId(path.id);
     let first = services.operations().get_operation(&cx, &id).await?;
     let last_id = last_event_id(&headers).map(str::to_owned);
-    if !first.operation.row.state.is_open() && last_id.as_ref() == Some(&encode_operation(&first).0) {
+    if !first.operation.row.state.is_open() && last_id.as_ref() == Some(&encode_operation(&first).0)
+    {
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
     let gauge = services.metrics.track_stream("rest");
@@ -141,7 +186,9 @@ pub(super) async fn watch_operation(
     Ok(sse_response(stream))
 }
 
-fn sse_response(stream: impl Stream<Item = Result<Event, Infallible>> + Send + 'static) -> Response {
+fn sse_response(
+    stream: impl Stream<Item = Result<Event, Infallible>> + Send + 'static,
+) -> Response {
     (crate::NO_BUFFERING, Sse::new(stream).keep_alive(KeepAlive::default())).into_response()
 }
 
@@ -149,20 +196,27 @@ fn last_event_id(headers: &HeaderMap) -> Option<&str> {
     headers.get("last-event-id")?.to_str().ok().filter(|id| !id.is_empty())
 }
 
-/// Returns the event ID and JSON for an operation. The ID is a hash of the JSON, so all replicas agree on it.
+/// Returns the event ID and JSON for an operation. The ID is a hash of the JSON, so all replicas
+/// agree on it.
 fn encode_operation(page: &OperationPage) -> (String, String) {
     let data = json!(Operation::from(page.clone())).to_string();
     (short_hash(&data), data)
 }
 
-/// Builds an event ID from this replica's start time, the status revision and a hash of the visible ensembles with their open operations.
+/// Builds an event ID from this replica's start time, the status revision and a hash of the visible
+/// ensembles with their open operations.
 fn fleet_event_id(epoch: i64, revision: u64, visible: &VisibleEnsembles) -> String {
-    let listing: String =
-        visible.iter().map(|(name, operation_id)| format!("{name} {}\n", operation_id.as_ref().map_or("", |id| &id.0))).collect();
+    let listing: String = visible
+        .iter()
+        .map(|(name, operation_id)| {
+            format!("{name} {}\n", operation_id.as_ref().map_or("", |id| &id.0))
+        })
+        .collect();
     format!("{epoch}-{revision}-{}", short_hash(&listing))
 }
 
-/// Returns the revision to resume after, if this replica issued the ID and the same ensembles are still visible.
+/// Returns the revision to resume after, if this replica issued the ID and the same ensembles are
+/// still visible.
 fn resume_revision(last_id: &str, epoch: i64, visible: &VisibleEnsembles) -> Option<u64> {
     let revision = last_id.split('-').nth(1)?.parse().ok()?;
     (fleet_event_id(epoch, revision, visible) == last_id).then_some(revision)

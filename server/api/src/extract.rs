@@ -21,7 +21,9 @@ pub(super) struct ApiQuery<T>(pub T);
 
 impl<T: DeserializeOwned> ApiQuery<T> {
     pub(super) fn from_uri(uri: &Uri) -> Result<Self, AppError> {
-        Query::try_from_uri(uri).map(|Query(params)| Self(params)).map_err(|error| bad_parameter("query", &error.body_text()))
+        Query::try_from_uri(uri)
+            .map(|Query(params)| Self(params))
+            .map_err(|error| bad_parameter("query", &error.body_text()))
     }
 }
 
@@ -33,7 +35,8 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequestParts<S> for ApiQuery<T> {
     }
 }
 
-/// Rejects every query parameter, so that `dryRun=true` never makes a change on an endpoint that has no dry run.
+/// Rejects every query parameter, so that `dryRun=true` never makes a change on an endpoint that
+/// has no dry run.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct NoParams {}
@@ -47,7 +50,9 @@ impl<S: Send + Sync, T: DeserializeOwned + Send> FromRequestParts<S> for ApiPath
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Response> {
         match Path::<T>::from_request_parts(parts, state).await {
             Ok(Path(params)) => Ok(Self(params)),
-            Err(PathRejection::FailedToDeserializePathParams(error)) => Err(problem(&bad_parameter("path", &error.body_text()))),
+            Err(PathRejection::FailedToDeserializePathParams(error)) => {
+                Err(problem(&bad_parameter("path", &error.body_text())))
+            }
             Err(error) => Err(problem(&bad_parameter("path", &error.body_text()))),
         }
     }
@@ -80,12 +85,20 @@ impl<S: Send + Sync, T: DeserializeOwned> OptionalFromRequest<S> for ApiJson<T> 
 
 /// Reads an `application/octet-stream` body of at most `max_bytes`.
 pub(super) async fn read_bytes(request: Request, max_bytes: usize) -> Result<Vec<u8>, Error> {
-    let is_octet_stream = request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes() == b"application/octet-stream");
+    let is_octet_stream = request
+        .headers()
+        .get(header::CONTENT_TYPE)
+        .is_some_and(|kind| kind.as_bytes() == b"application/octet-stream");
     if !is_octet_stream {
-        return Err(Error::new(AppError::NoArchive, "could not read an archive: wrong content type"));
+        return Err(Error::new(
+            AppError::NoArchive,
+            "could not read an archive: wrong content type",
+        ));
     }
     let result = to_bytes(request.into_body(), max_bytes).await;
-    result.map(Vec::from).map_err(|error| Error::new(AppError::TooLarge, "could not read an archive").with_source(error))
+    result.map(Vec::from).map_err(|error| {
+        Error::new(AppError::TooLarge, "could not read an archive").with_source(error)
+    })
 }
 
 fn map_json_rejection(error: &JsonRejection) -> Response {

@@ -1,7 +1,8 @@
 //! Handlers with their types erased, to shorten the build.
 //!
-//! axum wraps a handler in several generic services, and for each of them rustc proves again that the handler's future is `Send`. With
-//! [`BoxedHandler`] those services are compiled once for all routes. It costs one more allocation per request.
+//! axum wraps a handler in several generic services, and for each of them rustc proves again that
+//! the handler's future is `Send`. With [`BoxedHandler`] those services are compiled once for all
+//! routes. It costs one more allocation per request.
 
 use std::sync::Arc;
 

@@ -1,6 +1,7 @@
 //! Runs a POST with an `Idempotency-Key` only once in 24 hours.
 //!
-//! A repeated request gets the first response, a different request with the same key is rejected, and concurrent duplicates run once.
+//! A repeated request gets the first response, a different request with the same key is rejected,
+//! and concurrent duplicates run once.
 
 use axum::{
     body::{Body, Bytes, to_bytes},
@@ -27,28 +28,55 @@ const KEY_HEADER: HeaderName = HeaderName::from_static("idempotency-key");
 const REPLAYED_HEADER: HeaderName = HeaderName::from_static("idempotency-replayed");
 const MAX_KEY_LEN: usize = 200;
 
-/// Runs a handler through [`problem::localize`], and deduplicates POST requests that have an idempotency key.
-pub(super) async fn deduplicate(State(services): State<Services>, request: Request, next: Next) -> Response {
-    let key = if request.method() == Method::POST { request.headers().get(KEY_HEADER) } else { None };
-    let keyed = key.zip(request.extensions().get::<RequestContext>()).map(|(key, cx)| (key.clone(), cx.clone()));
+/// Runs a handler through [`problem::localize`], and deduplicates POST requests that have an
+/// idempotency key.
+pub(super) async fn deduplicate(
+    State(services): State<Services>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let key =
+        if request.method() == Method::POST { request.headers().get(KEY_HEADER) } else { None };
+    let keyed = key
+        .zip(request.extensions().get::<RequestContext>())
+        .map(|(key, cx)| (key.clone(), cx.clone()));
     let Some((key, cx)) = keyed else { return problem::localize(request, next).await };
-    let Some(key) = key.to_str().ok().filter(|key| (1..=MAX_KEY_LEN).contains(&key.len())).map(str::to_owned) else {
+    let Some(key) =
+        key.to_str().ok().filter(|key| (1..=MAX_KEY_LEN).contains(&key.len())).map(str::to_owned)
+    else {
         let detail = format!("It must have 1 to {MAX_KEY_LEN} printable ASCII characters.");
-        return problem::problem(&AppError::BadParameter { name: KEY_HEADER.to_string(), reason: detail });
+        return problem::problem(&AppError::BadParameter {
+            name: KEY_HEADER.to_string(),
+            reason: detail,
+        });
     };
     let request_id = cx.request_id.clone();
-    // Spawn a task so that a disconnect can't cancel the request halfway: a retry must find the first response.
-    let result = tokio::spawn(async move { run_or_replay(&services, &cx, &key, request, next).await }.in_current_span()).await;
-    match result.unwrap_or_else(|error| Err(Error::internal("could not finish an idempotent request").with_source(error))) {
+    // Spawn a task so that a disconnect can't cancel the request halfway: a retry must find the
+    // first response.
+    let result = tokio::spawn(
+        async move { run_or_replay(&services, &cx, &key, request, next).await }.in_current_span(),
+    )
+    .await;
+    match result.unwrap_or_else(|error| {
+        Err(Error::internal("could not finish an idempotent request").with_source(error))
+    }) {
         Ok(response) => response,
         Err(error) => problem::problem(&problem::log(error, &request_id)),
     }
 }
 
-async fn run_or_replay(services: &Services, cx: &RequestContext, key: &str, request: Request, next: Next) -> Result<Response, Error> {
+async fn run_or_replay(
+    services: &Services,
+    cx: &RequestContext,
+    key: &str,
+    request: Request,
+    next: Next,
+) -> Result<Response, Error> {
     let (parts, body) = request.into_parts();
     let limit = body_limit(parts.uri.path());
-    let body = to_bytes(body, limit).await.map_err(|error| Error::new(AppError::TooLarge, "could not read a body").with_source(error))?;
+    let body = to_bytes(body, limit).await.map_err(|error| {
+        Error::new(AppError::TooLarge, "could not read a body").with_source(error)
+    })?;
     let hash = hash_request(parts.method.as_str(), &parts.uri.to_string(), &body);
     let response = match services.claim_idempotency_key(cx, key, &hash).await? {
         Some(PriorOutcome::Completed(stored)) => return Ok(replay(stored)),
@@ -62,16 +90,32 @@ async fn run_or_replay(services: &Services, cx: &RequestContext, key: &str, requ
     store_response(services, cx, key, response).await
 }
 
-/// Stores the response for replay. Releases the key instead if a retry may succeed, for example once a conflicting operation has ended.
-async fn store_response(services: &Services, cx: &RequestContext, key: &str, response: Response) -> Result<Response, Error> {
+/// Stores the response for replay. Releases the key instead if a retry may succeed, for example
+/// once a conflicting operation has ended.
+async fn store_response(
+    services: &Services,
+    cx: &RequestContext,
+    key: &str,
+    response: Response,
+) -> Result<Response, Error> {
     let status = response.status();
-    if status.is_server_error() || matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::CONFLICT) {
+    if status.is_server_error()
+        || matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::CONFLICT)
+    {
         services.release_idempotency_key(cx, key).await?;
         return Ok(response);
     }
     let (parts, body) = response.into_parts();
-    let body = to_bytes(body, usize::MAX).await.map_err(|error| Error::internal("could not read a response").with_source(error))?;
-    let header_value = |name| parts.headers.get(name).and_then(|value: &HeaderValue| value.to_str().ok()).map(str::to_owned);
+    let body = to_bytes(body, usize::MAX)
+        .await
+        .map_err(|error| Error::internal("could not read a response").with_source(error))?;
+    let header_value = |name| {
+        parts
+            .headers
+            .get(name)
+            .and_then(|value: &HeaderValue| value.to_str().ok())
+            .map(str::to_owned)
+    };
     let stored = StoredResponse {
         status: status.as_u16(),
         content_type: header_value(header::CONTENT_TYPE),
@@ -82,12 +126,16 @@ async fn store_response(services: &Services, cx: &RequestContext, key: &str, res
     Ok(Response::from_parts(parts, Body::from(body)))
 }
 
-/// Replaces the fields that hold secrets with null, because secrets are returned once and never stored.
+/// Replaces the fields that hold secrets with null, because secrets are returned once and never
+/// stored.
 fn redact_secret(body: &[u8]) -> String {
     let is_secret = |name: &String| name == "secret" || name == "passwords";
     match serde_json::from_slice::<Value>(body) {
         Ok(Value::Object(mut fields)) if fields.keys().any(is_secret) => {
-            fields.iter_mut().filter(|(name, _)| is_secret(name)).for_each(|(_, value)| *value = Value::Null);
+            fields
+                .iter_mut()
+                .filter(|(name, _)| is_secret(name))
+                .for_each(|(_, value)| *value = Value::Null);
             Value::Object(fields).to_string()
         }
         _ => String::from_utf8_lossy(body).into_owned(),
@@ -97,9 +145,11 @@ fn redact_secret(body: &[u8]) -> String {
 fn replay(stored: StoredResponse) -> Response {
     let status = StatusCode::from_u16(stored.status).unwrap_or(StatusCode::OK);
     let mut response = (status, stored.body).into_response();
-    for (name, value) in
-        [(header::CONTENT_TYPE, stored.content_type), (header::LOCATION, stored.location), (REPLAYED_HEADER, Some("true".into()))]
-    {
+    for (name, value) in [
+        (header::CONTENT_TYPE, stored.content_type),
+        (header::LOCATION, stored.location),
+        (REPLAYED_HEADER, Some("true".into())),
+    ] {
         if let Some(value) = value.and_then(|value| HeaderValue::from_str(&value).ok()) {
             response.headers_mut().insert(name, value);
         }

@@ -46,15 +46,32 @@ pub struct Filters {
 }
 
 /// Lists operations, newest first.
-#[utoipa::path(get, path = "/operations", tag = "operations", operation_id = "listOperations", params(Filters),
-    responses((status = 200, body = Page<OperationRow>)))]
-pub(super) async fn list(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Json<Page<OperationRow>>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/operations",
+    tag = "operations",
+    operation_id = "listOperations",
+    params(Filters),
+    responses((status = 200, body = Page<OperationRow>))
+)]
+pub(super) async fn list(
+    Caller(services, cx): Caller,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Json<Page<OperationRow>>, ApiError> {
     let limit = page_size(filters.limit, 50, 200)?;
     check_allowed("state", &filters.state, |key| OperationState::from_key(key).is_some())?;
-    let before: Option<OperationId> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
+    let before: Option<OperationId> =
+        cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
     let text = |value: &Option<String>| value.clone().unwrap_or_default();
-    let query = OperationQuery { state: text(&filters.state), ensemble: text(&filters.ensemble), page: String::new() };
-    let rows = services.operations().operations_before(&cx, &query, before.as_ref(), limit as u32 + 1).await?;
+    let query = OperationQuery {
+        state: text(&filters.state),
+        ensemble: text(&filters.ensemble),
+        page: String::new(),
+    };
+    let rows = services
+        .operations()
+        .operations_before(&cx, &query, before.as_ref(), limit as u32 + 1)
+        .await?;
     Ok(Json(Page::from_rows(rows, limit, |row| cursor::encode(CURSOR_KIND, &filters, &row.id))))
 }
 
@@ -67,31 +84,86 @@ pub struct OperationPath {
     pub(super) id: String,
 }
 
-/// Returns an operation: what it is waiting for or where it stopped, and every step with its evidence.
-#[utoipa::path(get, path = "/operations/{id}", tag = "operations", operation_id = "getOperation", params(OperationPath),
-    responses((status = 200, body = Operation)))]
-pub(super) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<OperationPath>) -> Result<Json<Operation>, ApiError> {
+/// Returns an operation: what it is waiting for or where it stopped, and every step with its
+/// evidence.
+#[utoipa::path(
+    get,
+    path = "/operations/{id}",
+    tag = "operations",
+    operation_id = "getOperation",
+    params(OperationPath),
+    responses((status = 200, body = Operation))
+)]
+pub(super) async fn get(
+    Caller(services, cx): Caller,
+    ApiPath(path): ApiPath<OperationPath>,
+) -> Result<Json<Operation>, ApiError> {
     Ok(Json(services.operations().get_operation(&cx, &OperationId(path.id)).await?.into()))
 }
 
 /// Pauses an operation after its current step.
-#[utoipa::path(post, path = "/operations/{id}/pause", tag = "operations", operation_id = "pauseOperation", params(OperationPath),
-    responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
-pub(super) async fn pause(caller: Caller, path: ApiPath<OperationPath>) -> Result<Response, ApiError> {
+#[utoipa::path(
+    post,
+    path = "/operations/{id}/pause",
+    tag = "operations",
+    operation_id = "pauseOperation",
+    params(OperationPath),
+    responses(
+        (
+            status = 202,
+            body = Operation,
+            description = "The request was recorded and takes effect between steps."
+        )
+    )
+)]
+pub(super) async fn pause(
+    caller: Caller,
+    path: ApiPath<OperationPath>,
+) -> Result<Response, ApiError> {
     control(caller, path, ControlRequest::Pause).await
 }
 
 /// Resumes a paused operation.
-#[utoipa::path(post, path = "/operations/{id}/continue", tag = "operations", operation_id = "continueOperation", params(OperationPath),
-    responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
-pub(super) async fn resume(caller: Caller, path: ApiPath<OperationPath>) -> Result<Response, ApiError> {
+#[utoipa::path(
+    post,
+    path = "/operations/{id}/continue",
+    tag = "operations",
+    operation_id = "continueOperation",
+    params(OperationPath),
+    responses(
+        (
+            status = 202,
+            body = Operation,
+            description = "The request was recorded and takes effect between steps."
+        )
+    )
+)]
+pub(super) async fn resume(
+    caller: Caller,
+    path: ApiPath<OperationPath>,
+) -> Result<Response, ApiError> {
     control(caller, path, ControlRequest::Continue).await
 }
 
 /// Aborts an operation after its current step.
-#[utoipa::path(post, path = "/operations/{id}/abort", tag = "operations", operation_id = "abortOperation", params(OperationPath),
-    responses((status = 202, body = Operation, description = "The request was recorded and takes effect between steps.")))]
-pub(super) async fn abort(caller: Caller, path: ApiPath<OperationPath>) -> Result<Response, ApiError> {
+#[utoipa::path(
+    post,
+    path = "/operations/{id}/abort",
+    tag = "operations",
+    operation_id = "abortOperation",
+    params(OperationPath),
+    responses(
+        (
+            status = 202,
+            body = Operation,
+            description = "The request was recorded and takes effect between steps."
+        )
+    )
+)]
+pub(super) async fn abort(
+    caller: Caller,
+    path: ApiPath<OperationPath>,
+) -> Result<Response, ApiError> {
     control(caller, path, ControlRequest::Abort).await
 }
 
@@ -106,7 +178,11 @@ async fn control(
 }
 
 /// Builds a 202 response with the operation's current state, and its URL in `Location`.
-pub(super) async fn respond_accepted(services: &Services, cx: &RequestContext, id: &OperationId) -> Result<Response, ApiError> {
+pub(super) async fn respond_accepted(
+    services: &Services,
+    cx: &RequestContext,
+    id: &OperationId,
+) -> Result<Response, ApiError> {
     let operation = Operation::from(services.operations().get_operation(cx, id).await?);
     let location = format!("{}{}/operations/{id}", menagerie_routes::base(), super::ROOT);
     Ok((StatusCode::ACCEPTED, [(header::LOCATION, location)], Json(operation)).into_response())

@@ -1,4 +1,5 @@
-//! Converts errors to `application/problem+json` responses with a stable `kind`. Causes are logged, never sent to the client.
+//! Converts errors to `application/problem+json` responses with a stable `kind`. Causes are logged,
+//! never sent to the client.
 
 use std::{any::Any, sync::Arc};
 
@@ -35,19 +36,27 @@ fn respond(kind: &AppError, problem: &Problem) -> Response {
     let status = StatusCode::from_u16(kind.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let body = serde_json::to_string(problem).unwrap_or_default();
     let mut response = (status, body).into_response();
-    response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
+    response
+        .headers_mut()
+        .insert(header::CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
     match kind {
         _ if status == StatusCode::UNAUTHORIZED => {
-            response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
+            response
+                .headers_mut()
+                .insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
         }
         AppError::RateLimited { wait_s } | AppError::SignInThrottled { wait_s } => {
             response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(*wait_s));
         }
         AppError::Starting => {
-            response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(STARTUP_RETRY_AFTER_S));
+            response
+                .headers_mut()
+                .insert(header::RETRY_AFTER, HeaderValue::from(STARTUP_RETRY_AFTER_S));
         }
         AppError::TooManyStreams { .. } => {
-            response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(STREAM_RETRY_AFTER_S));
+            response
+                .headers_mut()
+                .insert(header::RETRY_AFTER, HeaderValue::from(STREAM_RETRY_AFTER_S));
         }
         _ => {}
     }
@@ -64,7 +73,11 @@ pub fn log(error: Error, request_id: &str) -> AppError {
         }
         kind => {
             if error.source.is_some() {
-                warn!(target: LOG_TARGET, { request.id = request_id, kind = kind.key() }, "{chain}");
+                warn!(
+                    target: LOG_TARGET,
+                    { request.id = request_id, kind = kind.key() },
+                    "{chain}"
+                );
             }
             kind
         }
@@ -114,14 +127,28 @@ pub(crate) struct HandlerScope {
 
 impl HandlerScope {
     pub(crate) fn of(request: &Request) -> Self {
-        let selected = request.headers().get(language::HEADER).and_then(|value| value.to_str().ok()).map(Language::from_accept_language);
-        let (request_id, access) =
-            request.extensions().get::<RequestContext>().map(|cx| (cx.request_id.clone(), cx.access.clone())).unzip();
-        Self { language: selected.unwrap_or_default(), request_id: request_id.unwrap_or_default(), access }
+        let selected = request
+            .headers()
+            .get(language::HEADER)
+            .and_then(|value| value.to_str().ok())
+            .map(Language::from_accept_language);
+        let (request_id, access) = request
+            .extensions()
+            .get::<RequestContext>()
+            .map(|cx| (cx.request_id.clone(), cx.access.clone()))
+            .unzip();
+        Self {
+            language: selected.unwrap_or_default(),
+            request_id: request_id.unwrap_or_default(),
+            access,
+        }
     }
 
     /// Runs a handler's future and [`map_error`] in the language.
-    pub(crate) fn apply(self, response: impl Future<Output = Response>) -> impl Future<Output = Response> {
+    pub(crate) fn apply(
+        self,
+        response: impl Future<Output = Response>,
+    ) -> impl Future<Output = Response> {
         language::scope(self.language, response.map(move |response| map_error(response, &self)))
     }
 }
@@ -133,7 +160,8 @@ fn map_error(mut response: Response, scope: &HandlerScope) -> Response {
     let kind = log(error, &scope.request_id);
     let mut problem = Problem::new(&kind);
     if let AppError::Forbidden { verb } = kind
-        && let Some(role) = scope.access.as_ref().and_then(|access| access.rights().limiting_role(verb))
+        && let Some(role) =
+            scope.access.as_ref().and_then(|access| access.rights().limiting_role(verb))
     {
         problem.detail = (language::messages().problem.token_limited)(role);
     }

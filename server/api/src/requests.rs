@@ -1,4 +1,5 @@
-//! Endpoints to list, read and decide change requests. A request is filed through the endpoint of its change.
+//! Endpoints to list, read and decide change requests. A request is filed through the endpoint of
+//! its change.
 
 pub(crate) mod bulk;
 
@@ -33,10 +34,12 @@ const CURSOR_KIND: &str = "requests";
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Filters {
-    /// `inbox` for those that wait for the caller's decision, `open`, `mine` or `all`. Defaults to `all`.
+    /// `inbox` for those that wait for the caller's decision, `open`, `mine` or `all`. Defaults to
+    /// `all`.
     #[param(nullable = false)]
     view: Option<String>,
-    /// `pending`, `approved`, `started`, `done`, `failed`, `declined`, `withdrawn`, `expired` or `outdated`.
+    /// `pending`, `approved`, `started`, `done`, `failed`, `declined`, `withdrawn`, `expired` or
+    /// `outdated`.
     #[param(nullable = false)]
     state: Option<String>,
     /// Only requests within this scope, such as `alpha/orders`.
@@ -53,8 +56,14 @@ pub struct Filters {
 }
 
 /// Lists change requests, newest first.
-#[utoipa::path(get, path = "/requests", tag = "requests", operation_id = "listRequests", params(Filters),
-    responses((status = 200, body = Page<ChangeRequest>)))]
+#[utoipa::path(
+    get,
+    path = "/requests",
+    tag = "requests",
+    operation_id = "listRequests",
+    params(Filters),
+    responses((status = 200, body = Page<ChangeRequest>))
+)]
 pub(super) async fn list(
     Caller(services, cx): Caller,
     ApiQuery(filters): ApiQuery<Filters>,
@@ -62,7 +71,12 @@ pub(super) async fn list(
     let limit = page_size(filters.limit, 50, 200)?;
     let before: Option<String> = cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
     let text = |value: &Option<String>| value.clone().unwrap_or_default();
-    let query = RequestQuery { view: text(&filters.view), state: text(&filters.state), scope: text(&filters.scope), before: text(&before) };
+    let query = RequestQuery {
+        view: text(&filters.view),
+        state: text(&filters.state),
+        scope: text(&filters.scope),
+        before: text(&before),
+    };
     let list = services.requests().query_requests(&cx, &query, limit).await?;
     let next = list.next.map(|id| cursor::encode(CURSOR_KIND, &filters, &id));
     Ok(Json(Page { items: list.rows.into_iter().map(Into::into).collect(), next, total: None }))
@@ -78,22 +92,48 @@ pub struct RequestPath {
 }
 
 /// Returns a change request. To follow one, poll it until `isFinal` is true.
-#[utoipa::path(get, path = "/requests/{id}", tag = "requests", operation_id = "getRequest", params(RequestPath),
-    responses((status = 200, body = ChangeRequest)))]
-pub(super) async fn get(Caller(services, cx): Caller, ApiPath(path): ApiPath<RequestPath>) -> Result<Json<ChangeRequest>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/requests/{id}",
+    tag = "requests",
+    operation_id = "getRequest",
+    params(RequestPath),
+    responses((status = 200, body = ChangeRequest))
+)]
+pub(super) async fn get(
+    Caller(services, cx): Caller,
+    ApiPath(path): ApiPath<RequestPath>,
+) -> Result<Json<ChangeRequest>, ApiError> {
     Ok(Json(services.requests().find_request(&cx, &RequestId(path.id)).await?.into()))
 }
 
 /// Plans an open request's change as things stand now, without changing anything.
-#[utoipa::path(get, path = "/requests/{id}/preview", tag = "requests", operation_id = "previewRequest", params(RequestPath),
-    responses((status = 200, body = RequestPreview)))]
-pub(super) async fn preview(Caller(services, cx): Caller, ApiPath(path): ApiPath<RequestPath>) -> Result<Json<RequestPreview>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/requests/{id}/preview",
+    tag = "requests",
+    operation_id = "previewRequest",
+    params(RequestPath),
+    responses((status = 200, body = RequestPreview))
+)]
+pub(super) async fn preview(
+    Caller(services, cx): Caller,
+    ApiPath(path): ApiPath<RequestPath>,
+) -> Result<Json<RequestPreview>, ApiError> {
     Ok(Json(services.requests().get_request(&cx, &RequestId(path.id)).await?.into()))
 }
 
-/// Approves another person's pending request. The change starts as soon as its time and the policies allow.
-#[utoipa::path(post, path = "/requests/{id}/approve", tag = "requests", operation_id = "approveRequest", params(RequestPath),
-    request_body = RequestDecision, responses((status = 200, body = ChangeRequest)))]
+/// Approves another person's pending request. The change starts as soon as its time and the
+/// policies allow.
+#[utoipa::path(
+    post,
+    path = "/requests/{id}/approve",
+    tag = "requests",
+    operation_id = "approveRequest",
+    params(RequestPath),
+    request_body = RequestDecision,
+    responses((status = 200, body = ChangeRequest))
+)]
 pub(super) async fn approve(
     caller: Caller,
     path: ApiPath<RequestPath>,
@@ -104,8 +144,15 @@ pub(super) async fn approve(
 }
 
 /// Declines a request that hasn't started.
-#[utoipa::path(post, path = "/requests/{id}/decline", tag = "requests", operation_id = "declineRequest", params(RequestPath),
-    request_body = RequestDecision, responses((status = 200, body = ChangeRequest)))]
+#[utoipa::path(
+    post,
+    path = "/requests/{id}/decline",
+    tag = "requests",
+    operation_id = "declineRequest",
+    params(RequestPath),
+    request_body = RequestDecision,
+    responses((status = 200, body = ChangeRequest))
+)]
 pub(super) async fn decline(
     caller: Caller,
     path: ApiPath<RequestPath>,
@@ -116,8 +163,15 @@ pub(super) async fn decline(
 }
 
 /// Withdraws the caller's own request, unless it has started.
-#[utoipa::path(post, path = "/requests/{id}/withdraw", tag = "requests", operation_id = "withdrawRequest", params(RequestPath),
-    request_body = RequestDecision, responses((status = 200, body = ChangeRequest)))]
+#[utoipa::path(
+    post,
+    path = "/requests/{id}/withdraw",
+    tag = "requests",
+    operation_id = "withdrawRequest",
+    params(RequestPath),
+    request_body = RequestDecision,
+    responses((status = 200, body = ChangeRequest))
+)]
 pub(super) async fn withdraw(
     caller: Caller,
     path: ApiPath<RequestPath>,
@@ -127,9 +181,17 @@ pub(super) async fn withdraw(
     decide(caller, path, body, RequestAction::Withdraw).await
 }
 
-/// Starts an approved request in an emergency, regardless of its time, windows and freezes. The scope's receivers are notified.
-#[utoipa::path(post, path = "/requests/{id}/override", tag = "requests", operation_id = "overrideRequest", params(RequestPath),
-    request_body = RequestDecision, responses((status = 200, body = ChangeRequest)))]
+/// Starts an approved request in an emergency, regardless of its time, windows and freezes. The
+/// scope's receivers are notified.
+#[utoipa::path(
+    post,
+    path = "/requests/{id}/override",
+    tag = "requests",
+    operation_id = "overrideRequest",
+    params(RequestPath),
+    request_body = RequestDecision,
+    responses((status = 200, body = ChangeRequest))
+)]
 pub(super) async fn override_schedule(
     caller: Caller,
     path: ApiPath<RequestPath>,
@@ -146,7 +208,10 @@ async fn decide(
     action: RequestAction,
 ) -> Result<Json<ChangeRequest>, ApiError> {
     let id = RequestId(path.id);
-    services.requests().decide_request(&cx, &id, action, &body.reason, body.fingerprint.as_deref()).await?;
+    services
+        .requests()
+        .decide_request(&cx, &id, action, &body.reason, body.fingerprint.as_deref())
+        .await?;
     Ok(Json(services.requests().find_request(&cx, &id).await?.into()))
 }
 
@@ -163,7 +228,11 @@ pub(super) async fn respond_submitted(
 }
 
 /// Builds a 202 response with the request's current state, and its URL in `Location`.
-pub(super) async fn respond_requested(services: &Services, cx: &RequestContext, id: &RequestId) -> Result<Response, ApiError> {
+pub(super) async fn respond_requested(
+    services: &Services,
+    cx: &RequestContext,
+    id: &RequestId,
+) -> Result<Response, ApiError> {
     let request = ChangeRequest::from(services.requests().find_request(cx, id).await?);
     let location = format!("{}{}/requests/{id}", menagerie_routes::base(), super::ROOT);
     Ok((StatusCode::ACCEPTED, [(header::LOCATION, location)], Json(request)).into_response())

@@ -1,6 +1,8 @@
-//! Routes a handler by the method and path of its `#[utoipa::path]`, so that router and document can't differ.
+//! Routes a handler by the method and path of its `#[utoipa::path]`, so that router and document
+//! can't differ.
 //!
-//! `utoipa-axum` does the same, but builds the whole document at startup, and strips the prefix from each request.
+//! `utoipa-axum` does the same, but builds the whole document at startup, and strips the prefix
+//! from each request.
 
 use axum::{
     Router,
@@ -53,7 +55,8 @@ pub(super) fn router(endpoints: Vec<Endpoint>) -> Router<Services> {
     let mut router = Router::new();
     for Endpoint { methods, path, handler, .. } in endpoints {
         for method in methods {
-            router = router.route(&format!("{ROOT}{path}"), on(method_filter(&method), handler.clone()));
+            router =
+                router.route(&format!("{ROOT}{path}"), on(method_filter(&method), handler.clone()));
         }
     }
     router

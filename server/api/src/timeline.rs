@@ -36,25 +36,47 @@ pub struct TimelineParams {
     before: String,
 }
 
-/// Returns an ensemble's timeline, newest first: health, roles, pods, spec, findings, operations and Kubernetes events.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/timeline", tag = "ensembles", operation_id = "getTimeline", params(EnsemblePath, TimelineParams),
-    responses((status = 200, body = Timeline)))]
+/// Returns an ensemble's timeline, newest first: health, roles, pods, spec, findings, operations
+/// and Kubernetes events.
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/timeline",
+    tag = "ensembles",
+    operation_id = "getTimeline",
+    params(EnsemblePath, TimelineParams),
+    responses((status = 200, body = Timeline))
+)]
 pub(super) async fn get(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
     ApiQuery(TimelineParams { range, before }): ApiQuery<TimelineParams>,
 ) -> Result<Json<Timeline>, ApiError> {
-    Ok(Json(services.timeline().list_timeline(&cx, &name, &TimelineQuery { range, before, ..TimelineQuery::default() }).await?.into()))
+    Ok(Json(
+        services
+            .timeline()
+            .list_timeline(&cx, &name, &TimelineQuery { range, before, ..TimelineQuery::default() })
+            .await?
+            .into(),
+    ))
 }
 
 /// Returns each member's metrics as up to 180 points, each the peak of its interval.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/series", tag = "ensembles", operation_id = "getSeries", params(EnsemblePath, SeriesParams),
-    responses((status = 200, body = Series)))]
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/series",
+    tag = "ensembles",
+    operation_id = "getSeries",
+    params(EnsemblePath, SeriesParams),
+    responses((status = 200, body = Series))
+)]
 pub(super) async fn get_series(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
     ApiQuery(SeriesParams { range, at }): ApiQuery<SeriesParams>,
 ) -> Result<Json<Series>, ApiError> {
-    let (series, paths) = services.timeline().get_series(&cx, &name, &TimelineQuery { range, at, ..TimelineQuery::default() }).await?;
+    let (series, paths) = services
+        .timeline()
+        .get_series(&cx, &name, &TimelineQuery { range, at, ..TimelineQuery::default() })
+        .await?;
     Ok(Json(Series::new(&series, paths)))
 }

@@ -3,7 +3,8 @@
 use menagerie_datadir::{RetainedAcl, StoredAcl};
 use ring::digest::{SHA256, digest};
 
-/// The start of an ACL's SHA-256. A weaker hash would let a client craft an ACL that a restore takes for another.
+/// The start of an ACL's SHA-256. A weaker hash would let a client craft an ACL that a restore
+/// takes for another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct AclChecksum([u8; 16]);
 

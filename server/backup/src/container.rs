@@ -1,7 +1,8 @@
 //! The file of a backup or a segment: a gzipped tar archive, encrypted if there is a key.
 //!
-//! It holds `manifest.json`, the logs in `version-2`, a backup's snapshot, and `SHA256SUMS`, in this order. The logs come first, so that
-//! a reader knows their changes when the snapshot streams past.
+//! It holds `manifest.json`, the logs in `version-2`, a backup's snapshot, and `SHA256SUMS`, in
+//! this order. The logs come first, so that a reader knows their changes when the snapshot streams
+//! past.
 
 use std::{
     io::{self, Read, Write},
@@ -26,7 +27,8 @@ const FORMAT: u32 = 1;
 const MAX_MANIFEST_BYTES: u64 = 64 << 10;
 /// Leaves room for 40,000 logs.
 const MAX_CHECKSUMS_BYTES: usize = 4 << 20;
-/// Nearly the fastest level. The fastest one of zlib-rs uses only fixed codes, which compress much worse.
+/// Nearly the fastest level. The fastest one of zlib-rs uses only fixed codes, which compress much
+/// worse.
 const LEVEL: Compression = Compression::new(2);
 
 /// The origin of a file.
@@ -40,11 +42,13 @@ pub struct Manifest {
     /// The pod that the files are from.
     pub member: String,
     pub taken_at: Timestamp,
-    /// The zxid after which the logs begin: the start of the snapshot, or the end of the previous segment.
+    /// The zxid after which the logs begin: the start of the snapshot, or the end of the previous
+    /// segment.
     pub after: Zxid,
     /// Whether the file is a backup, rather than a segment.
     pub has_snapshot: bool,
-    /// Whether the logs were copied to their end, so that the last writes may never have been committed. Earlier releases didn't record it.
+    /// Whether the logs were copied to their end, so that the last writes may never have been
+    /// committed. Earlier releases didn't record it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_of_stopped_server: bool,
     /// Set when the file is read.
@@ -54,7 +58,12 @@ pub struct Manifest {
 
 impl Manifest {
     /// Describes a file that is yet to be written. Writing it fills in the rest.
-    pub const fn new(ensemble: String, ensemble_uid: Uid, member: String, taken_at: Timestamp) -> Self {
+    pub const fn new(
+        ensemble: String,
+        ensemble_uid: Uid,
+        member: String,
+        taken_at: Timestamp,
+    ) -> Self {
         Self {
             format: FORMAT,
             ensemble,
@@ -125,17 +134,24 @@ pub fn read_manifest(source: impl Read, keys: &Keys) -> Result<Manifest, Error> 
 }
 
 /// Visits ZooKeeper's files. Unless `visit` breaks off, the checksums are verified at the end.
-pub fn read(source: impl Read, keys: &Keys, mut visit: impl FnMut(Entry<'_>) -> Result<ControlFlow<()>, Error>) -> Result<Manifest, Error> {
+pub fn read(
+    source: impl Read,
+    keys: &Keys,
+    mut visit: impl FnMut(Entry<'_>) -> Result<ControlFlow<()>, Error>,
+) -> Result<Manifest, Error> {
     let (plain, is_encrypted) = decrypt(source, keys)?;
     let mut archive = tar::Archive::new(GzDecoder::new(plain));
-    // Raw entries aren't preceded by long names, which the library would hold in memory whatever their size.
+    // Raw entries aren't preceded by long names, which the library would hold in memory whatever
+    // their size.
     let mut entries = archive.entries()?.raw(true);
     let mut next = || -> Result<_, Error> {
-        let entry = entries.next().ok_or_else(|| Error::Format(format!("it lacks {CHECKSUMS}")))??;
+        let entry =
+            entries.next().ok_or_else(|| Error::Format(format!("it lacks {CHECKSUMS}")))??;
         Ok((String::from_utf8_lossy(&entry.path_bytes()).into_owned(), Hashing::new(entry)))
     };
     let (_, mut content) = next()?;
-    let manifest = Manifest { is_encrypted, ..parse_manifest(content.by_ref().take(MAX_MANIFEST_BYTES))? };
+    let manifest =
+        Manifest { is_encrypted, ..parse_manifest(content.by_ref().take(MAX_MANIFEST_BYTES))? };
     let mut checksums = checksum_line(content.context, MANIFEST);
     loop {
         let (path, mut content) = next()?;
@@ -149,7 +165,8 @@ pub fn read(source: impl Read, keys: &Keys, mut visit: impl FnMut(Entry<'_>) -> 
         }
         let name = path.strip_prefix(FOLDER).unwrap_or_default();
         let kind = if checksums.len() < MAX_CHECKSUMS_BYTES { FileName::parse(name) } else { None };
-        let kind = kind.ok_or_else(|| Error::Format(format!("it has the unexpected file {path:?}")))?;
+        let kind =
+            kind.ok_or_else(|| Error::Format(format!("it has the unexpected file {path:?}")))?;
         if visit(Entry { manifest: &manifest, name, kind, content: &mut content })?.is_break() {
             return Ok(manifest);
         }
@@ -168,7 +185,10 @@ fn parse_manifest(mut content: impl Read) -> Result<Manifest, Error> {
     content.read_to_end(&mut json)?;
     match serde_json::from_slice::<Manifest>(&json) {
         Ok(manifest) if manifest.format == FORMAT => Ok(manifest),
-        Ok(manifest) => Err(Error::Format(format!("its format {} needs a newer release of Menagerie", manifest.format))),
+        Ok(manifest) => Err(Error::Format(format!(
+            "its format {} needs a newer release of Menagerie",
+            manifest.format
+        ))),
         Err(_) => Err(Error::Format(format!("it doesn't begin with {MANIFEST}"))),
     }
 }

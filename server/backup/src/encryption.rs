@@ -1,7 +1,8 @@
 //! Encrypts a file as a stream, with AES-256-GCM in the STREAM construction.
 //!
-//! The header has a random salt, from which HKDF-SHA-256 derives the file's key, and a value that identifies the secret. Each chunk's
-//! nonce is its number and whether it is the last, so chunks can't be dropped, reordered or cut off unnoticed.
+//! The header has a random salt, from which HKDF-SHA-256 derives the file's key, and a value that
+//! identifies the secret. Each chunk's nonce is its number and whether it is the last, so chunks
+//! can't be dropped, reordered or cut off unnoticed.
 
 use std::io::{self, Cursor, Read, Write};
 
@@ -22,17 +23,27 @@ const TAG_BYTES: usize = 16;
 /// HKDF doesn't slow down guessing, so a secret must be random and not a password.
 const MIN_SECRET_CHARS: usize = 32;
 
-/// The secrets for backup files. The first encrypts, and each decrypts. Without any, files are written unencrypted.
+/// The secrets for backup files. The first encrypts, and each decrypts. Without any, files are
+/// written unencrypted.
 #[derive(Clone, Default)]
 pub struct Keys(Vec<String>);
 
 impl Keys {
     /// Reads one secret per line.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|line| !line.is_empty());
+        let lines = text
+            .trim_start_matches('\u{feff}')
+            .lines()
+            .map(str::trim)
+            .filter(|line| !line.is_empty());
         let secrets: Vec<String> = lines.map(str::to_owned).collect();
-        if secrets.is_empty() || secrets.iter().any(|secret| secret.chars().count() < MIN_SECRET_CHARS) {
-            return Err(format!("needs at least {MIN_SECRET_CHARS} random characters in each line, as from `openssl rand -base64 32`"));
+        if secrets.is_empty()
+            || secrets.iter().any(|secret| secret.chars().count() < MIN_SECRET_CHARS)
+        {
+            return Err(format!(
+                "needs at least {MIN_SECRET_CHARS} random characters in each line, as from \
+                 `openssl rand -base64 32`"
+            ));
         }
         Ok(Self(secrets))
     }
@@ -54,7 +65,10 @@ impl FileKey {
         let material: Prk = Salt::new(HKDF_SHA256, salt).extract(secret.as_bytes());
         let key = UnboundKey::from(material.expand(&[b"key"], &AES_256_GCM).map_err(failed)?);
         let mut id = [0; KEY_ID_BYTES];
-        material.expand(&[b"id"], HKDF_SHA256).and_then(|expanded| expanded.fill(&mut id)).map_err(failed)?;
+        material
+            .expand(&[b"id"], HKDF_SHA256)
+            .and_then(|expanded| expanded.fill(&mut id))
+            .map_err(failed)?;
         Ok(Self { key: LessSafeKey::new(key), id, chunks: 0 })
     }
 
@@ -76,9 +90,13 @@ pub struct Encryptor<W> {
 
 impl<W: Write> Encryptor<W> {
     pub fn new(mut target: W, keys: &Keys) -> io::Result<Self> {
-        let Some(secret) = keys.0.first() else { return Ok(Self { target, key: None, chunk: Vec::new() }) };
+        let Some(secret) = keys.0.first() else {
+            return Ok(Self { target, key: None, chunk: Vec::new() });
+        };
         let mut salt = [0; SALT_BYTES];
-        SystemRandom::new().fill(&mut salt).map_err(|_| io::Error::other("could not get random numbers"))?;
+        SystemRandom::new()
+            .fill(&mut salt)
+            .map_err(|_| io::Error::other("could not get random numbers"))?;
         let key = FileKey::derive(secret, &salt)?;
         target.write_all(&[&MAGIC[..], &salt, &key.id].concat())?;
         Ok(Self { target, key: Some(key), chunk: Vec::with_capacity(CHUNK_BYTES + TAG_BYTES) })
@@ -97,7 +115,9 @@ impl<W: Write> Encryptor<W> {
     fn seal(&mut self, is_last: bool) -> io::Result<()> {
         let Some(key) = &mut self.key else { return Ok(()) };
         let nonce = key.next_nonce(is_last);
-        key.key.seal_in_place_append_tag(nonce, Aad::empty(), &mut self.chunk).map_err(|_| io::Error::other("could not encrypt"))?;
+        key.key
+            .seal_in_place_append_tag(nonce, Aad::empty(), &mut self.chunk)
+            .map_err(|_| io::Error::other("could not encrypt"))?;
         let written = self.target.write_all(&self.chunk);
         self.chunk.clear();
         written
@@ -123,7 +143,10 @@ impl<W: Write> Write for Encryptor<W> {
 }
 
 /// Returns a file's plain bytes, and whether it was encrypted.
-pub fn decrypt<'a>(mut source: impl Read + 'a, keys: &Keys) -> Result<(Box<dyn Read + 'a>, bool), Error> {
+pub fn decrypt<'a>(
+    mut source: impl Read + 'a,
+    keys: &Keys,
+) -> Result<(Box<dyn Read + 'a>, bool), Error> {
     let mut start = Vec::new();
     source.by_ref().take(MAGIC.len() as u64).read_to_end(&mut start)?;
     if start != MAGIC {
@@ -161,7 +184,8 @@ impl ChunkDecryptor {
         let is_last = chunk.len() < Self::CHUNK_BYTES;
         let nonce = self.0.next_nonce(is_last);
         let plain = self.0.key.open_in_place(nonce, Aad::empty(), chunk);
-        let length = plain.map_err(|_| io::Error::other("the encrypted file is damaged or cut off"))?.len();
+        let length =
+            plain.map_err(|_| io::Error::other("the encrypted file is damaged or cut off"))?.len();
         chunk.truncate(length);
         Ok(is_last)
     }
@@ -179,7 +203,10 @@ impl<R: Read> Read for Decryptor<R> {
         if self.chunk.position() == self.chunk.get_ref().len() as u64 && !self.has_ended {
             let mut chunk = std::mem::take(&mut self.chunk).into_inner();
             chunk.clear();
-            self.source.by_ref().take(ChunkDecryptor::CHUNK_BYTES as u64).read_to_end(&mut chunk)?;
+            self.source
+                .by_ref()
+                .take(ChunkDecryptor::CHUNK_BYTES as u64)
+                .read_to_end(&mut chunk)?;
             self.has_ended = self.chunks.decrypt(&mut chunk)?;
             self.chunk = Cursor::new(chunk);
         }

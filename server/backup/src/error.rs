@@ -20,7 +20,9 @@ pub enum Error {
     NoSnapshot,
     #[error("the transactions between {after} and {before} are in no log")]
     Gap { after: Zxid, before: Zxid },
-    #[error("the logs have another transaction {0} than before, so the ensemble's data was replaced")]
+    #[error(
+        "the logs have another transaction {0} than before, so the ensemble's data was replaced"
+    )]
     Diverged(Zxid),
     #[error("the logs end at {reached}, before {needed}")]
     EndsEarly { reached: Zxid, needed: Zxid },
@@ -33,13 +35,22 @@ pub enum Error {
 impl Error {
     /// Returns whether ZooKeeper's files are at fault, rather than the way to them or the store.
     pub const fn is_in_data(&self) -> bool {
-        matches!(self, Self::Damaged { .. } | Self::NoSnapshot | Self::Gap { .. } | Self::Diverged(_) | Self::EndsEarly { .. })
+        matches!(
+            self,
+            Self::Damaged { .. }
+                | Self::NoSnapshot
+                | Self::Gap { .. }
+                | Self::Diverged(_)
+                | Self::EndsEarly { .. }
+        )
     }
 
     /// Tells a failure of the source from a fault in the file that it delivered.
     pub(crate) fn in_file(file: &str, error: menagerie_datadir::Error) -> Self {
         match error.kind {
-            menagerie_datadir::ErrorKind::Io(error) if error.kind() == io::ErrorKind::Other => Self::Io(error),
+            menagerie_datadir::ErrorKind::Io(error) if error.kind() == io::ErrorKind::Other => {
+                Self::Io(error)
+            }
             menagerie_datadir::ErrorKind::TooManyAcls(mib) => Self::TooLarge(mib),
             _ => Self::Damaged { file: file.to_owned(), error },
         }

@@ -13,8 +13,12 @@ pub struct Folder(pub PathBuf);
 
 impl Volume for Folder {
     fn list(&mut self) -> io::Result<Vec<RemoteFile>> {
-        let describe =
-            |entry: fs::DirEntry| Ok(RemoteFile { path: entry.file_name().to_string_lossy().into(), bytes: entry.metadata()?.len() });
+        let describe = |entry: fs::DirEntry| {
+            Ok(RemoteFile {
+                path: entry.file_name().to_string_lossy().into(),
+                bytes: entry.metadata()?.len(),
+            })
+        };
         fs::read_dir(&self.0)?.map(|entry| describe(entry?)).collect()
     }
 

@@ -1,15 +1,20 @@
-//! Exact backups: ZooKeeper's own snapshot and transaction logs, packed into one file, and segments with the logs that follow.
+//! Exact backups: ZooKeeper's own snapshot and transaction logs, packed into one file, and segments
+//! with the logs that follow.
 //!
-//! [`write_backup`] and [`write_segment`] copy from a member's [`Volume`]. A [`Point`] reads a backup and its segments up to a chosen
-//! moment: it verifies them, walks their tree, or writes it as a snapshot for a server.
-//! A [`WriteTree`] counts the writes in segments, or in the [`LogSpan`] of a member. Portable backups share the [`Encryptor`].
+//! [`write_backup`] and [`write_segment`] copy from a member's [`Volume`]. A [`Point`] reads a
+//! backup and its segments up to a chosen moment: it verifies them, walks their tree, or writes it
+//! as a snapshot for a server. A [`WriteTree`] counts the writes in segments, or in the [`LogSpan`]
+//! of a member. Portable backups share the [`Encryptor`].
 //!
-//! The crate does blocking I/O through the readers and writers that it is given. It knows neither Kubernetes nor where files are stored.
+//! The crate does blocking I/O through the readers and writers that it is given. It knows neither
+//! Kubernetes nor where files are stored.
 //!
 //! # Invariants
 //!
-//! - A file holds no transaction beyond the zxid that the caller knows to be committed, and none is missing before it.
-//! - Memory doesn't grow with the size of the tree, apart from some bytes for each distinct ACL and each ephemeral znode, which are limited.
+//! - A file holds no transaction beyond the zxid that the caller knows to be committed, and none is
+//!   missing before it.
+//! - Memory doesn't grow with the size of the tree, apart from some bytes for each distinct ACL and
+//!   each ephemeral znode, which are limited.
 
 mod acl_checksum;
 mod container;

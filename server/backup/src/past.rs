@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use menagerie_datadir::{Change, Overlay, Retained, SessionId, SnapshotReader, StoredAcl, Znode, parent_of};
+use menagerie_datadir::{
+    Change, Overlay, Retained, SessionId, SnapshotReader, StoredAcl, Znode, parent_of,
+};
 use menagerie_model::{Timestamp, Zxid, backups::past::ChangeSeries};
 
 use crate::{
@@ -63,7 +65,8 @@ pub struct PastWrite {
     /// `None` if the znode didn't exist.
     pub before: Option<Version>,
     pub after: Option<Version>,
-    /// If the write is a deletion, the last transaction at which the subtree was whole. A recursive delete removes its root last.
+    /// If the write is a deletion, the last transaction at which the subtree was whole. A recursive
+    /// delete removes its root last.
     pub whole_at: Option<Zxid>,
 }
 
@@ -89,10 +92,18 @@ impl Edit {
             Change::Create { path, data, acl, .. } if path == wanted => {
                 Self { is_deleted: false, data: excerpt(data), acl: Some(acl.clone()) }
             }
-            Change::SetData { path, data, .. } if path == wanted => Self { data: excerpt(data), ..Self::default() },
-            Change::SetAcl { path, acl, .. } if path == wanted => Self { acl: Some(acl.clone()), ..Self::default() },
-            Change::Delete { path } if path == wanted => Self { is_deleted: true, ..Self::default() },
-            Change::CloseSession { ephemerals } if ephemerals.iter().flatten().any(|path| path == wanted) => {
+            Change::SetData { path, data, .. } if path == wanted => {
+                Self { data: excerpt(data), ..Self::default() }
+            }
+            Change::SetAcl { path, acl, .. } if path == wanted => {
+                Self { acl: Some(acl.clone()), ..Self::default() }
+            }
+            Change::Delete { path } if path == wanted => {
+                Self { is_deleted: true, ..Self::default() }
+            }
+            Change::CloseSession { ephemerals }
+                if ephemerals.iter().flatten().any(|path| path == wanted) =>
+            {
                 Self { is_deleted: true, ..Self::default() }
             }
             _ => return None,
@@ -107,7 +118,11 @@ impl Edit {
     }
 
     fn extend(&mut self, later: Self) {
-        *self = Self { is_deleted: later.is_deleted, data: later.data.or(self.data.take()), acl: later.acl.or(self.acl.take()) };
+        *self = Self {
+            is_deleted: later.is_deleted,
+            data: later.data.or(self.data.take()),
+            acl: later.acl.or(self.acl.take()),
+        };
     }
 
     fn apply_to(self, before: Option<&Version>) -> Option<Version> {
@@ -115,7 +130,10 @@ impl Edit {
             return None;
         }
         let data = self.data.or_else(|| before.map(|before| before.data.clone()))?;
-        Some(Version { data, acl: self.acl.or_else(|| before.map(|before| before.acl.clone())).unwrap_or_default() })
+        Some(Version {
+            data,
+            acl: self.acl.or_else(|| before.map(|before| before.acl.clone())).unwrap_or_default(),
+        })
     }
 }
 
@@ -123,32 +141,53 @@ impl Point<'_> {
     pub fn read_past(&self, wanted: &str) -> Result<Past, Error> {
         let keeps = |path: &str| path == wanted || parent_of(path) == wanted;
         let mut overlay = Overlay::<Excerpt>::default();
-        // The writes that aren't listed. The snapshot is too fuzzy to tell what came before those within the backup.
+        // The writes that aren't listed. The snapshot is too fuzzy to tell what came before those
+        // within the backup.
         let mut earlier = Edit::default();
         let mut listed: VecDeque<(PastWrite, Edit)> = VecDeque::new();
         let mut has_earlier_writes = false;
         let mut finder = SeriesFinder::new();
         let mut series = Vec::new();
-        let subtree =
-            |path: &str| path.strip_prefix(wanted).filter(|rest| wanted == "/" || rest.is_empty() || rest.starts_with('/')).map(drop);
+        let subtree = |path: &str| {
+            path.strip_prefix(wanted)
+                .filter(|rest| wanted == "/" || rest.is_empty() || rest.starts_with('/'))
+                .map(drop)
+        };
         let reached = self.read_logs(|mut logged| {
-            finder.add(&logged.transaction, logged.previous, subtree, |extended, _| keep_recent(&mut series, extended));
+            finder.add(&logged.transaction, logged.previous, subtree, |extended, _| {
+                keep_recent(&mut series, extended)
+            });
             let transaction = &mut logged.transaction;
             // Of the children, only the names are needed.
             for change in &mut transaction.changes {
-                if let Change::Create { path, data, .. } | Change::SetData { path, data, .. } = change
+                if let Change::Create { path, data, .. } | Change::SetData { path, data, .. } =
+                    change
                     && path != wanted
                 {
                     *data = None;
                 }
             }
-            for mut edit in transaction.changes.iter().filter_map(|change| Edit::from_change(change, wanted)) {
+            for mut edit in
+                transaction.changes.iter().filter_map(|change| Edit::from_change(change, wanted))
+            {
                 if logged.is_after_backup {
                     edit.share_acl(listed.iter().map(|(.., edit)| edit));
                     let session = transaction.session;
-                    let whole_at = edit.is_deleted.then(|| finder.before_deletions(session, ()).unwrap_or(logged.previous));
+                    let whole_at = edit
+                        .is_deleted
+                        .then(|| finder.before_deletions(session, ()).unwrap_or(logged.previous));
                     let at = Timestamp::from_ms(transaction.time_ms);
-                    listed.push_back((PastWrite { zxid: transaction.zxid, at, session, before: None, after: None, whole_at }, edit));
+                    listed.push_back((
+                        PastWrite {
+                            zxid: transaction.zxid,
+                            at,
+                            session,
+                            before: None,
+                            after: None,
+                            whole_at,
+                        },
+                        edit,
+                    ));
                 } else {
                     earlier.extend(edit);
                 }
@@ -180,7 +219,10 @@ impl Point<'_> {
         let max_acl_bytes = acl_budget(&overlay);
         let mut visit = |path: &str, found: Znode| {
             if path == wanted {
-                in_snapshot = Some(Version { data: Excerpt::new(path, found.data.clone()), acl: found.acl.clone().unwrap_or_default() });
+                in_snapshot = Some(Version {
+                    data: Excerpt::new(path, found.data.clone()),
+                    acl: found.acl.clone().unwrap_or_default(),
+                });
             }
             if keeps(path)
                 && let Some(merged) = overlay.merge(path, found)
@@ -190,7 +232,12 @@ impl Point<'_> {
             Ok(())
         };
         self.with_snapshot(|name, content| {
-            read_znodes(name, SnapshotReader::with_acls(content, max_acl_bytes, |_| {}), reached.zxid, &mut visit)
+            read_znodes(
+                name,
+                SnapshotReader::with_acls(content, max_acl_bytes, |_| {}),
+                reached.zxid,
+                &mut visit,
+            )
         })?;
         overlay.into_created().for_each(|(path, created)| add(&path, created));
 
@@ -201,7 +248,15 @@ impl Point<'_> {
             let before = std::mem::replace(&mut current, after.clone());
             writes.push(PastWrite { before, after, ..write });
         }
-        Ok(Past { zxid: reached.zxid, znode, children: children.into_iter().collect(), child_count, writes, has_earlier_writes, series })
+        Ok(Past {
+            zxid: reached.zxid,
+            znode,
+            children: children.into_iter().collect(),
+            child_count,
+            writes,
+            has_earlier_writes,
+            series,
+        })
     }
 }
 

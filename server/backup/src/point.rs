@@ -6,7 +6,8 @@ use std::{
 };
 
 use menagerie_datadir::{
-    Change, FileName, LogFile, LogReader, Overlay, Retained, RetainedAcl, SessionId, SnapshotReader, StoredAcl, Transaction, Znode, follows,
+    Change, FileName, LogFile, LogReader, Overlay, Retained, RetainedAcl, SessionId,
+    SnapshotReader, StoredAcl, Transaction, Znode, follows,
 };
 use menagerie_model::{Timestamp, Uid, Zxid};
 
@@ -52,11 +53,13 @@ pub struct Point<'a> {
     pub keys: Keys,
     /// The backup's recorded identity, if there is one.
     pub origin: Option<Origin>,
-    /// Transactions that follow that moment, as from [`Survey::close_sessions`](crate::Survey::close_sessions).
+    /// Transactions that follow that moment, as from
+    /// [`Survey::close_sessions`](crate::Survey::close_sessions).
     pub appended: Option<LogFile>,
 }
 
-/// Keeps another file from passing for a backup, such as an unencrypted one or that of another ensemble.
+/// Keeps another file from passing for a backup, such as an unencrypted one or that of another
+/// ensemble.
 #[derive(Clone, Debug)]
 pub struct Origin {
     pub ensemble_uid: Uid,
@@ -88,7 +91,8 @@ pub struct SnapshotFacts {
 }
 
 impl Point<'_> {
-    /// Visits the znodes that `keeps` selects, with parents first. An error at the end means that they can't be trusted.
+    /// Visits the znodes that `keeps` selects, with parents first. An error at the end means that
+    /// they can't be trusted.
     pub fn walk(
         &self,
         keeps: impl Fn(&str) -> bool + Sync,
@@ -96,7 +100,15 @@ impl Point<'_> {
     ) -> Result<(), Error> {
         let mut overlay: Overlay<Option<Vec<u8>>> = Overlay::default();
         let reached = self.read_logs(|logged| logged.apply_within_limit(&mut overlay, &keeps))?;
-        self.read_tree(overlay, reached.zxid, &keeps, &mut visit, |_, _| {}, |visit, path, znode| Ok(visit(path, znode)?)).map(drop)
+        self.read_tree(
+            overlay,
+            reached.zxid,
+            &keeps,
+            &mut visit,
+            |_, _| {},
+            |visit, path, znode| Ok(visit(path, znode)?),
+        )
+        .map(drop)
     }
 
     pub(crate) fn read_backup(
@@ -105,8 +117,10 @@ impl Point<'_> {
     ) -> Result<Manifest, Error> {
         container::read((self.backup)()?, &self.keys, |entry| {
             let Manifest { ensemble_uid, taken_at, is_encrypted, .. } = entry.manifest;
-            let is_other =
-                |origin: &Origin| (&origin.ensemble_uid, &origin.taken_at, &origin.is_encrypted) != (ensemble_uid, taken_at, is_encrypted);
+            let is_other = |origin: &Origin| {
+                (&origin.ensemble_uid, &origin.taken_at, &origin.is_encrypted)
+                    != (ensemble_uid, taken_at, is_encrypted)
+            };
             if self.origin.as_ref().is_some_and(is_other) {
                 Err(Error::Format("it isn't the file that was recorded".into()))
             } else {
@@ -116,19 +130,35 @@ impl Point<'_> {
     }
 
     /// Visits the transactions after the snapshot's start, each once and in order.
-    pub(crate) fn read_logs(&self, visit: impl FnMut(Logged) -> Result<(), Error>) -> Result<Reached, Error> {
-        let mut replay = Replay { visit, until: self.until, reached: None, is_after_backup: false, has_stopped: false };
+    pub(crate) fn read_logs(
+        &self,
+        visit: impl FnMut(Logged) -> Result<(), Error>,
+    ) -> Result<Reached, Error> {
+        let mut replay = Replay {
+            visit,
+            until: self.until,
+            reached: None,
+            is_after_backup: false,
+            has_stopped: false,
+        };
         let backup = self.read_backup(|entry| replay.read_entry(entry))?;
         if !backup.has_snapshot {
             return Err(Error::Format("it is a log segment, without a snapshot".into()));
         }
         replay.is_after_backup = true;
         for open in &self.segments {
-            let has_reached = replay.reached.as_ref().is_some_and(|reached| self.until == Until::Zxid(reached.zxid));
+            let has_reached = replay
+                .reached
+                .as_ref()
+                .is_some_and(|reached| self.until == Until::Zxid(reached.zxid));
             if !replay.has_stopped && !has_reached {
                 container::read(open()?, &self.keys, |entry| {
-                    if entry.manifest.ensemble_uid != backup.ensemble_uid || backup.is_encrypted && !entry.manifest.is_encrypted {
-                        return Err(Error::Format("a log segment doesn't belong to this backup".into()));
+                    if entry.manifest.ensemble_uid != backup.ensemble_uid
+                        || backup.is_encrypted && !entry.manifest.is_encrypted
+                    {
+                        return Err(Error::Format(
+                            "a log segment doesn't belong to this backup".into(),
+                        ));
                     }
                     replay.read_entry(entry)
                 })?;
@@ -137,7 +167,9 @@ impl Point<'_> {
         let reached = replay.reached.as_ref().map_or(backup.after, |reached| reached.zxid);
         match self.until {
             Until::Zxid(needed) if needed < reached => return Err(Error::TooEarly(reached)),
-            Until::Zxid(needed) if needed > reached => return Err(Error::EndsEarly { reached, needed }),
+            Until::Zxid(needed) if needed > reached => {
+                return Err(Error::EndsEarly { reached, needed });
+            }
             _ => {}
         }
         if let Some(appended) = &self.appended {
@@ -148,7 +180,8 @@ impl Point<'_> {
         replay.reached.ok_or(Error::NoSnapshot)
     }
 
-    /// Streams the snapshot through `overlay`, which has the logs up to `reached`. Both callbacks get `state`.
+    /// Streams the snapshot through `overlay`, which has the logs up to `reached`. Both callbacks
+    /// get `state`.
     pub(crate) fn read_tree<D: Retained + Send, A: RetainedAcl + Send, S: Send>(
         &self,
         mut overlay: Overlay<D, A>,
@@ -160,7 +193,8 @@ impl Point<'_> {
     ) -> Result<SnapshotFacts, Error> {
         let max_acl_bytes = acl_budget(&overlay);
         let facts = self.with_snapshot(|name, content| {
-            let reader = SnapshotReader::with_acls(content, max_acl_bytes, |acl| inspect_acl(state, acl));
+            let reader =
+                SnapshotReader::with_acls(content, max_acl_bytes, |acl| inspect_acl(state, acl));
             read_znodes(name, reader, reached, |path, znode| {
                 let merged = if keeps(path) { overlay.merge(path, znode) } else { None };
                 merged.map_or(Ok(()), |znode| visit(state, path, znode))
@@ -170,8 +204,12 @@ impl Point<'_> {
         Ok(facts)
     }
 
-    /// Passes the snapshot's name and content to `read`, on another thread, and verifies the backup's whole file.
-    pub(crate) fn with_snapshot<T: Send>(&self, mut read: impl FnMut(&str, ChunkReader) -> Result<T, Error> + Send) -> Result<T, Error> {
+    /// Passes the snapshot's name and content to `read`, on another thread, and verifies the
+    /// backup's whole file.
+    pub(crate) fn with_snapshot<T: Send>(
+        &self,
+        mut read: impl FnMut(&str, ChunkReader) -> Result<T, Error> + Send,
+    ) -> Result<T, Error> {
         let mut result = None;
         self.read_backup(|entry| {
             if let FileName::Snapshot(_) = entry.kind {
@@ -218,16 +256,28 @@ impl Logged {
         })
     }
 
-    pub fn apply<D: Retained, A: RetainedAcl>(self, overlay: &mut Overlay<D, A>, keeps: impl Fn(&str) -> bool) {
+    pub fn apply<D: Retained, A: RetainedAcl>(
+        self,
+        overlay: &mut Overlay<D, A>,
+        keeps: impl Fn(&str) -> bool,
+    ) {
         if self.is_after_backup {
             overlay.pass_snapshot();
         }
         overlay.apply(self.transaction, keeps);
     }
 
-    pub fn apply_within_limit<D: Retained>(self, overlay: &mut Overlay<D>, keeps: impl Fn(&str) -> bool) -> Result<(), Error> {
+    pub fn apply_within_limit<D: Retained>(
+        self,
+        overlay: &mut Overlay<D>,
+        keeps: impl Fn(&str) -> bool,
+    ) -> Result<(), Error> {
         self.apply(overlay, keeps);
-        if overlay.bytes() > MAX_CHANGES_MIB << 20 { Err(Error::TooLarge(MAX_CHANGES_MIB)) } else { Ok(()) }
+        if overlay.bytes() > MAX_CHANGES_MIB << 20 {
+            Err(Error::TooLarge(MAX_CHANGES_MIB))
+        } else {
+            Ok(())
+        }
     }
 }
 
@@ -243,7 +293,8 @@ struct Replay<F> {
 impl<F: FnMut(Logged) -> Result<(), Error>> Replay<F> {
     fn read_entry(&mut self, entry: container::Entry<'_>) -> Result<ControlFlow<()>, Error> {
         let after = entry.manifest.after;
-        let reached = self.reached.get_or_insert(Reached { zxid: after, at: None, digest: None }).zxid;
+        let reached =
+            self.reached.get_or_insert(Reached { zxid: after, at: None, digest: None }).zxid;
         if reached < after {
             return Err(Error::Gap { after: reached, before: after });
         }
@@ -270,14 +321,16 @@ impl<F: FnMut(Logged) -> Result<(), Error>> Replay<F> {
             }
             self.has_stopped = self.until.leaves_out(zxid, at);
             if self.has_stopped {
-                // The snapshot may have any of the backup's transactions, and not every one leaves a zxid in it.
+                // The snapshot may have any of the backup's transactions, and not every one leaves
+                // a zxid in it.
                 return if self.is_after_backup { Ok(()) } else { Err(Error::TooEarly(zxid)) };
             }
             if !follows(reached.zxid, zxid) {
                 return Err(Error::Gap { after: reached.zxid, before: zxid });
             }
             let previous = reached.zxid;
-            *reached = Reached { zxid, at: Some(at), digest: transaction.digest_after(reached.digest) };
+            *reached =
+                Reached { zxid, at: Some(at), digest: transaction.digest_after(reached.digest) };
             (self.visit)(Logged { transaction, previous, is_after_backup: self.is_after_backup })?;
         }
         Ok(())

@@ -1,4 +1,5 @@
-//! Reads a stream on one thread while another works on it. Unpacking and checksums take about as long as the replay.
+//! Reads a stream on one thread while another works on it. Unpacking and checksums take about as
+//! long as the replay.
 
 use std::{
     io::{self, Cursor, Read},
@@ -10,7 +11,8 @@ use std::{
 const CHUNK_BYTES: u64 = 256 << 10;
 const QUEUED_CHUNKS: usize = 4;
 
-/// Runs `work` on another thread. It gets the bytes of `source`, and any error of it where that occurred.
+/// Runs `work` on another thread. It gets the bytes of `source`, and any error of it where that
+/// occurred.
 pub fn read_ahead<T: Send>(source: &mut dyn Read, work: impl FnOnce(ChunkReader) -> T + Send) -> T {
     let (sender, chunks) = sync_channel(QUEUED_CHUNKS);
     thread::scope(|scope| {

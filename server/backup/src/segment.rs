@@ -29,11 +29,21 @@ pub fn verify_segment(open: &Open<'_>, keys: &Keys) -> Result<Option<Segment>, E
     if manifest.has_snapshot {
         return Err(Error::Format("it is a backup, not a log segment".into()));
     }
-    Ok(first_at.zip(last).map(|(first_at, (last_zxid, last_at))| Segment { manifest, first_at, last_at, last_zxid }))
+    Ok(first_at.zip(last).map(|(first_at, (last_zxid, last_at))| Segment {
+        manifest,
+        first_at,
+        last_at,
+        last_zxid,
+    }))
 }
 
-/// Visits the transactions of a segment or a backup, each with the zxid after which the file's logs begin.
-pub fn read_transactions(open: &Open<'_>, keys: &Keys, mut visit: impl FnMut(Zxid, Transaction)) -> Result<Manifest, Error> {
+/// Visits the transactions of a segment or a backup, each with the zxid after which the file's logs
+/// begin.
+pub fn read_transactions(
+    open: &Open<'_>,
+    keys: &Keys,
+    mut visit: impl FnMut(Zxid, Transaction),
+) -> Result<Manifest, Error> {
     container::read(open()?, keys, |entry| {
         // It follows a backup's logs.
         if let FileName::Snapshot(_) = entry.kind {

@@ -1,4 +1,5 @@
-//! Finds series of changes: the writes of one session that follow each other closely, as those of a recursive delete do.
+//! Finds series of changes: the writes of one session that follow each other closely, as those of a
+//! recursive delete do.
 //!
 //! A point within such a series restores a subtree that is half changed.
 
@@ -8,7 +9,10 @@ use std::{
 };
 
 use menagerie_datadir::{Change, Lifetime, SessionId, Transaction};
-use menagerie_model::{Timestamp, Zxid, actions::restore::LastWrite, backups::past::ChangeSeries, ensemble::client::format_session_id};
+use menagerie_model::{
+    Timestamp, Zxid, actions::restore::LastWrite, backups::past::ChangeSeries,
+    ensemble::client::format_session_id,
+};
 
 use crate::{Error, Keys, Open, Until, replay::hash, segment::read_transactions};
 
@@ -31,7 +35,8 @@ struct Series {
 /// Follows the series of each session below each root of type `K`.
 pub struct SeriesFinder<K> {
     open: HashMap<(SessionId, K), Series>,
-    /// The hashes of their paths. Locks and registrations come and go all the time, and no restore keeps them.
+    /// The hashes of their paths. Locks and registrations come and go all the time, and no restore
+    /// keeps them.
     ephemerals: HashSet<u64>,
     sweep_at: usize,
 }
@@ -41,8 +46,8 @@ impl<K: Eq + Hash> SeriesFinder<K> {
         Self { open: HashMap::new(), ephemerals: HashSet::new(), sweep_at: MIN_SWEPT_SERIES }
     }
 
-    /// Adds the changes to the paths that have a root. Passes each series that they begin or extend to `visit`, with whether it has
-    /// changed more than one znode.
+    /// Adds the changes to the paths that have a root. Passes each series that they begin or extend
+    /// to `visit`, with whether it has changed more than one znode.
     pub fn add(
         &mut self,
         transaction: &Transaction,
@@ -61,8 +66,20 @@ impl<K: Eq + Hash> SeriesFinder<K> {
             let Some(root) = root_of(path) else { continue };
             let begin = || {
                 let session = format_session_id(transaction.session.0.cast_signed());
-                let found = ChangeSeries { session, before: previous, began_at: at, ended_at: at, changes: 0, deletes: 0 };
-                Series { found, first_path: hash(path), has_several_paths: false, before_deletions: None }
+                let found = ChangeSeries {
+                    session,
+                    before: previous,
+                    began_at: at,
+                    ended_at: at,
+                    changes: 0,
+                    deletes: 0,
+                };
+                Series {
+                    found,
+                    first_path: hash(path),
+                    has_several_paths: false,
+                    before_deletions: None,
+                }
             };
             let series = self.open.entry((transaction.session, root)).or_insert_with(begin);
             if has_ended(series) {
@@ -72,7 +89,8 @@ impl<K: Eq + Hash> SeriesFinder<K> {
             series.found.changes += 1;
             let is_deletion = matches!(change, Change::Delete { .. });
             series.found.deletes += u64::from(is_deletion);
-            series.before_deletions = is_deletion.then(|| series.before_deletions.unwrap_or(previous));
+            series.before_deletions =
+                is_deletion.then(|| series.before_deletions.unwrap_or(previous));
             series.has_several_paths |= series.first_path != hash(path);
             visit(&series.found, series.has_several_paths);
         }
@@ -103,8 +121,12 @@ impl<K: Eq + Hash> SeriesFinder<K> {
                 None
             }
             Change::Create { path, .. } => Some(path),
-            Change::Delete { path } => (!self.ephemerals.remove(&hash(path.as_str()))).then_some(path),
-            Change::SetData { path, .. } | Change::SetAcl { path, .. } => (!self.ephemerals.contains(&hash(path.as_str()))).then_some(path),
+            Change::Delete { path } => {
+                (!self.ephemerals.remove(&hash(path.as_str()))).then_some(path)
+            }
+            Change::SetData { path, .. } | Change::SetAcl { path, .. } => {
+                (!self.ephemerals.contains(&hash(path.as_str()))).then_some(path)
+            }
             _ => None,
         }
     }
@@ -119,12 +141,17 @@ pub struct Surroundings {
     pub divided: Option<ChangeSeries>,
     /// Whether that series may have begun before the first segment.
     pub may_begin_earlier: bool,
-    /// Whether a transaction after the point has a time before it, because a leader's clock went back.
+    /// Whether a transaction after the point has a time before it, because a leader's clock went
+    /// back.
     pub has_earlier_times: bool,
 }
 
 /// Reads consecutive segments around a point. The first file may be the backup that they follow.
-pub fn read_surroundings(segments: &[Open<'_>], keys: &Keys, until: Until) -> Result<Surroundings, Error> {
+pub fn read_surroundings(
+    segments: &[Open<'_>],
+    keys: &Keys,
+    until: Until,
+) -> Result<Surroundings, Error> {
     let mut surroundings = Surroundings::default();
     let mut finder = SeriesFinder::new();
     let mut reached = Zxid(0);
@@ -148,7 +175,9 @@ pub fn read_surroundings(segments: &[Open<'_>], keys: &Keys, until: Until) -> Re
         finder.add(&transaction, previous, top_level, |series, has_several_paths| {
             let weight = |series: &ChangeSeries| (series.deletes, series.changes);
             let is_divided = has_several_paths && cut.is_some_and(|cut| series.before < cut);
-            if is_divided && surroundings.divided.as_ref().is_none_or(|other| weight(series) > weight(other)) {
+            if is_divided
+                && surroundings.divided.as_ref().is_none_or(|other| weight(series) > weight(other))
+            {
                 surroundings.divided = Some(series.clone());
             }
         });
@@ -156,7 +185,10 @@ pub fn read_surroundings(segments: &[Open<'_>], keys: &Keys, until: Until) -> Re
     for open in segments {
         read_transactions(open, keys, &mut visit)?;
     }
-    surroundings.may_begin_earlier =
-        surroundings.divided.as_ref().zip(first_at).is_some_and(|(series, first)| series.began_at.ms() - first.ms() <= MAX_PAUSE_MS);
+    surroundings.may_begin_earlier = surroundings
+        .divided
+        .as_ref()
+        .zip(first_at)
+        .is_some_and(|(series, first)| series.began_at.ms() - first.ms() <= MAX_PAUSE_MS);
     Ok(surroundings)
 }

@@ -1,6 +1,8 @@
 //! Verifies a point by replaying it, and describes its tree.
 
-use menagerie_datadir::{DataDigest, Lifetime, Retained, SnapshotReader, StoredAcl, TreeDigest, Znode};
+use menagerie_datadir::{
+    DataDigest, Lifetime, Retained, SnapshotReader, StoredAcl, TreeDigest, Znode,
+};
 use menagerie_model::{
     Timestamp, Zxid,
     backups::exact::{Application, Contents},
@@ -31,9 +33,11 @@ pub struct Summary {
     pub znodes: u64,
     /// About the size of an uncompressed snapshot of the tree, without its ACLs.
     pub snapshot_bytes: u64,
-    /// The znodes whose ACL is in neither the snapshot nor the logs (ZOOKEEPER-4846). They count as [closed](StoredAcl::closed).
+    /// The znodes whose ACL is in neither the snapshot nor the logs (ZOOKEEPER-4846). They count as
+    /// [closed](StoredAcl::closed).
     pub unknown_acls: u64,
-    /// Whether the tree has the digest that ZooKeeper recorded. `None` if there is none to compare with.
+    /// Whether the tree has the digest that ZooKeeper recorded. `None` if there is none to compare
+    /// with.
     pub matches_digest: Option<bool>,
     pub contents: Contents,
     /// A hash of the paths, data, ACLs and stats. It is comparable only within one process.
@@ -60,32 +64,60 @@ impl Point<'_> {
         self.summarize_within::<()>(MAX_OVERLAY_BYTES).map(|(summary, ..)| summary)
     }
 
-    /// Works like [`Self::summarize`] in less memory, which many changed znodes pay for with more passes over the files.
+    /// Works like [`Self::summarize`] in less memory, which many changed znodes pay for with more
+    /// passes over the files.
     pub fn summarize_backup(&self) -> Result<Summary, Error> {
         self.summarize_within::<()>(MAX_BACKUP_OVERLAY_BYTES).map(|(summary, ..)| summary)
     }
 
     /// Also returns a `V` that has seen the same znodes.
-    pub(crate) fn summarize_within<V: Visitor<()> + Default>(&self, max_bytes: usize) -> Result<(Summary, Replayed, V), Error> {
+    pub(crate) fn summarize_within<V: Visitor<()> + Default>(
+        &self,
+        max_bytes: usize,
+    ) -> Result<(Summary, Replayed, V), Error> {
         let mut visitors = (Totals::default(), V::default());
         let mut replayed = self.replay(max_bytes, &UnlistedDeletes::new(), &mut visitors)?;
         if !replayed.unlisted_deletes.is_empty() {
             visitors = Default::default();
             replayed = self.replay(max_bytes, &replayed.unlisted_deletes, &mut visitors)?;
         }
-        let (Totals { znodes, snapshot_bytes, unknown_acls, digest, fingerprint, contents }, other) = visitors;
-        // If a session ended while the snapshot was written, and its znodes weren't listed, no file tells their parent's `pzxid`.
-        let matches_digest = replayed.digest.map(|logged| digest.matches(logged)).filter(|matches| *matches || !replayed.has_unlisted_ends);
+        let (Totals { znodes, snapshot_bytes, unknown_acls, digest, fingerprint, contents }, other) =
+            visitors;
+        // If a session ended while the snapshot was written, and its znodes weren't listed, no file
+        // tells their parent's `pzxid`.
+        let matches_digest = replayed
+            .digest
+            .map(|logged| digest.matches(logged))
+            .filter(|matches| *matches || !replayed.has_unlisted_ends);
         let (zxid, at) = (replayed.reached.zxid, replayed.reached.at);
-        Ok((Summary { zxid, at, znodes, snapshot_bytes, unknown_acls, matches_digest, contents, fingerprint }, replayed, other))
+        Ok((
+            Summary {
+                zxid,
+                at,
+                znodes,
+                snapshot_bytes,
+                unknown_acls,
+                matches_digest,
+                contents,
+                fingerprint,
+            },
+            replayed,
+            other,
+        ))
     }
 }
 
 /// Returns the number of znodes in a member's snapshot, and their [`Summary::fingerprint`].
-pub fn fingerprint_snapshot(volume: &mut dyn Volume, file: &RemoteFile) -> Result<(u64, u64), Error> {
+pub fn fingerprint_snapshot(
+    volume: &mut dyn Volume,
+    file: &RemoteFile,
+) -> Result<(u64, u64), Error> {
     let damaged = |error| Error::in_file(file.name(), error);
     let mut totals = Totals::default();
-    for item in SnapshotReader::with_acls(RangeReader::whole(volume, file), MAX_OVERLAY_BYTES, |_| {}).map_err(damaged)? {
+    for item in
+        SnapshotReader::with_acls(RangeReader::whole(volume, file), MAX_OVERLAY_BYTES, |_| {})
+            .map_err(damaged)?
+    {
         let (path, Znode { data, acl, stat }) = item.map_err(damaged)?;
         totals.add(&path, &Znode { data: Checksum::new(&path, data), acl, stat });
     }
@@ -126,10 +158,16 @@ impl Totals {
         self.unknown_acls += u64::from(znode.acl.is_none());
         self.digest.add(path, znode.data.digest, &znode.stat);
         // Each server writes its own configuration there, and counts what quotas cover.
-        let is_recounted = path.starts_with("/zookeeper/quota/") && path.ends_with("/zookeeper_stats");
+        let is_recounted =
+            path.starts_with("/zookeeper/quota/") && path.ends_with("/zookeeper_stats");
         if path != "/zookeeper/config" {
             let data = (!is_recounted).then_some(&znode.data);
-            self.fingerprint = self.fingerprint.wrapping_add(hash(&(path, data, AclChecksum::or_closed(znode.acl), &znode.stat)));
+            self.fingerprint = self.fingerprint.wrapping_add(hash(&(
+                path,
+                data,
+                AclChecksum::or_closed(znode.acl),
+                &znode.stat,
+            )));
         }
         let contents = &mut self.contents;
         if let Lifetime::Ttl { .. } = znode.stat.lifetime {
@@ -143,7 +181,9 @@ impl Totals {
     fn add_schemes(&mut self, acl: &StoredAcl) {
         let schemes = &mut self.contents.schemes;
         for entry in acl.entries() {
-            if !Contents::BUILT_IN_SCHEMES.contains(&entry.scheme.as_str()) && schemes.len() < MAX_SCHEMES {
+            if !Contents::BUILT_IN_SCHEMES.contains(&entry.scheme.as_str())
+                && schemes.len() < MAX_SCHEMES
+            {
                 schemes.insert(entry.scheme.chars().take(32).collect());
             }
         }

@@ -1,7 +1,8 @@
 //! Turns a point into the files of a server's `version-2` folder.
 //!
-//! The source's own files aren't handed out. Its snapshot was written while clients wrote, and ZooKeeper can't replay every log on such a
-//! one (ZOOKEEPER-4846). Their layout also depends on the source's settings, and they hold data that the logs have since deleted.
+//! The source's own files aren't handed out. Its snapshot was written while clients wrote, and
+//! ZooKeeper can't replay every log on such a one (ZOOKEEPER-4846). Their layout also depends on
+//! the source's settings, and they hold data that the logs have since deleted.
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
@@ -10,7 +11,9 @@ use std::{
     ops::ControlFlow,
 };
 
-use menagerie_datadir::{AclId, FileName, Lifetime, LogFile, SessionId, SnapshotReader, SnapshotWriter, StoredAcl, Znode};
+use menagerie_datadir::{
+    AclId, FileName, Lifetime, LogFile, SessionId, SnapshotReader, SnapshotWriter, StoredAcl, Znode,
+};
 use menagerie_model::{
     Timestamp, Zxid,
     tenants::{is_frozen, thaw_acl},
@@ -81,19 +84,25 @@ impl Visitor<()> for Inventory {
             // It is also in the transaction that deletes it.
             self.bytes += 2 * (path.len() + ENTRY_BYTES);
         }
-        if self.bytes > MAX_CHANGES_MIB << 20 { Err(Error::TooLarge(MAX_CHANGES_MIB)) } else { Ok(()) }
+        if self.bytes > MAX_CHANGES_MIB << 20 {
+            Err(Error::TooLarge(MAX_CHANGES_MIB))
+        } else {
+            Ok(())
+        }
     }
 }
 
 impl Survey {
     /// Builds transactions in a new epoch that delete all ephemeral znodes and close all sessions.
     ///
-    /// Otherwise a client would keep its session across a restore, with locks and caches from a future that no longer exists. The epoch
-    /// must be later than any that the ensemble has seen, so that no zxid is used twice and no old member can win an election.
+    /// Otherwise a client would keep its session across a restore, with locks and caches from a
+    /// future that no longer exists. The epoch must be later than any that the ensemble has seen,
+    /// so that no zxid is used twice and no old member can win an election.
     pub fn close_sessions(&self, epoch: u32, at: Timestamp) -> Closing {
         let ephemerals = &self.inventory.ephemerals;
         // No client has session 0. Closing it begins the epoch even if there is no other.
-        let sessions: BTreeSet<SessionId> = self.sessions.keys().chain(ephemerals.keys()).copied().chain([SessionId(0)]).collect();
+        let sessions: BTreeSet<SessionId> =
+            self.sessions.keys().chain(ephemerals.keys()).copied().chain([SessionId(0)]).collect();
         let mut last = Zxid(u64::from(epoch) << 32);
         let mut log = LogFile::new(Zxid(last.0 + 1));
         for session in sessions {
@@ -104,7 +113,11 @@ impl Survey {
             last.0 += 1;
             log.push_close_session(last, at.ms(), session);
         }
-        Closing { log, last, deleted_znodes: ephemerals.values().map(|paths| paths.len() as u64).sum() }
+        Closing {
+            log,
+            last,
+            deleted_znodes: ephemerals.values().map(|paths| paths.len() as u64).sum(),
+        }
     }
 }
 
@@ -116,12 +129,30 @@ impl Point<'_> {
 
     pub(crate) fn survey_within(&self, max_bytes: usize) -> Result<Survey, Error> {
         let (summary, replayed, inventory) = self.summarize_within(max_bytes)?;
-        Ok(Survey { summary, sessions: replayed.sessions, unlisted_deletes: replayed.unlisted_deletes, inventory, max_bytes })
+        Ok(Survey {
+            summary,
+            sessions: replayed.sessions,
+            unlisted_deletes: replayed.unlisted_deletes,
+            inventory,
+            max_bytes,
+        })
     }
 
-    /// Writes a snapshot of exactly the surveyed point, and a log with nothing but `closing`. Passes each file to `append` in pieces.
-    pub fn unpack(&self, survey: Survey, closing: Option<Closing>, append: &mut Append<'_>) -> Result<Unpacked, Error> {
-        let Survey { summary, sessions, unlisted_deletes, inventory: Inventory { mut acls, ephemerals, .. }, max_bytes } = survey;
+    /// Writes a snapshot of exactly the surveyed point, and a log with nothing but `closing`.
+    /// Passes each file to `append` in pieces.
+    pub fn unpack(
+        &self,
+        survey: Survey,
+        closing: Option<Closing>,
+        append: &mut Append<'_>,
+    ) -> Result<Unpacked, Error> {
+        let Survey {
+            summary,
+            sessions,
+            unlisted_deletes,
+            inventory: Inventory { mut acls, ephemerals, .. },
+            max_bytes,
+        } = survey;
         drop(ephemerals);
         let zxid = summary.zxid;
         let name = format!("snapshot.{:x}", zxid.0);
@@ -135,22 +166,41 @@ impl Point<'_> {
         let (snapshot_bytes, snapshot_hash) = output.writer.finish()?.finish()?;
 
         // Tools that read a data folder take one without logs for incomplete.
-        let Closing { log, last, deleted_znodes } =
-            closing.unwrap_or_else(|| Closing { log: LogFile::new(Zxid(zxid.0 + 1)), last: zxid, deleted_znodes: 0 });
-        let mut pieces = Pieces::new(|piece: &[u8]| append(FileName::Log(log.first), &log.name, piece));
+        let Closing { log, last, deleted_znodes } = closing.unwrap_or_else(|| Closing {
+            log: LogFile::new(Zxid(zxid.0 + 1)),
+            last: zxid,
+            deleted_znodes: 0,
+        });
+        let mut pieces =
+            Pieces::new(|piece: &[u8]| append(FileName::Log(log.first), &log.name, piece));
         pieces.write_all(&log.bytes)?;
-        let checksums = checksum_line(snapshot_hash, &name) + &checksum_line(pieces.finish()?.1, &log.name);
-        Ok(Unpacked { zxid: last, znodes: summary.znodes - deleted_znodes, snapshot_bytes, checksums })
+        let checksums =
+            checksum_line(snapshot_hash, &name) + &checksum_line(pieces.finish()?.1, &log.name);
+        Ok(Unpacked {
+            zxid: last,
+            znodes: summary.znodes - deleted_znodes,
+            snapshot_bytes,
+            checksums,
+        })
     }
 
-    /// Finds the text of each ACL that the survey has seen. Most are at the start of the snapshot, which saves reading the logs.
+    /// Finds the text of each ACL that the survey has seen. Most are at the start of the snapshot,
+    /// which saves reading the logs.
     fn write_acls<W: Write>(&self, output: &mut Output<W>) -> Result<(), Error> {
         output.offer(&StoredAcl::closed());
         if output.missing > 0 {
             self.read_backup(|entry| {
-                let FileName::Snapshot(_) = entry.kind else { return Ok(ControlFlow::Continue(())) };
-                let reader = SnapshotReader::<AclChecksum>::with_acls(entry.content, MAX_OVERLAY_BYTES, |acl| output.offer(acl));
-                reader.map(|_| ControlFlow::Break(())).map_err(|error| Error::in_file(entry.name, error))
+                let FileName::Snapshot(_) = entry.kind else {
+                    return Ok(ControlFlow::Continue(()));
+                };
+                let reader = SnapshotReader::<AclChecksum>::with_acls(
+                    entry.content,
+                    MAX_OVERLAY_BYTES,
+                    |acl| output.offer(acl),
+                );
+                reader
+                    .map(|_| ControlFlow::Break(()))
+                    .map_err(|error| Error::in_file(entry.name, error))
             })?;
         }
         if output.missing > 0 && output.failure.is_none() {
@@ -179,9 +229,12 @@ impl<W: Write> Output<W> {
             && let Some(id @ None) = self.acls.get_mut(&AclChecksum::of(acl))
         {
             self.missing -= 1;
-            // Tenants are frozen only for their last backup. Nothing would let their clients back into the restored data.
-            let thawed: Option<StoredAcl> =
-                acl.entries().any(|entry| is_frozen(&entry)).then(|| thaw_acl(acl.entries().collect()).into_iter().collect());
+            // Tenants are frozen only for their last backup. Nothing would let their clients back
+            // into the restored data.
+            let thawed: Option<StoredAcl> = acl
+                .entries()
+                .any(|entry| is_frozen(&entry))
+                .then(|| thaw_acl(acl.entries().collect()).into_iter().collect());
             match self.writer.write_acl(thawed.as_ref().unwrap_or(acl)) {
                 Ok(written) => *id = Some(written),
                 Err(error) => self.failure = Some(error),
@@ -191,7 +244,11 @@ impl<W: Write> Output<W> {
 }
 
 impl<W: Write + Send> Visitor<Option<Vec<u8>>> for Output<W> {
-    fn znode(&mut self, path: &str, znode: Znode<Option<Vec<u8>>, AclChecksum>) -> Result<(), Error> {
+    fn znode(
+        &mut self,
+        path: &str,
+        znode: Znode<Option<Vec<u8>>, AclChecksum>,
+    ) -> Result<(), Error> {
         let acl = self.acls.get(&AclChecksum::or_closed(znode.acl)).copied().flatten();
         let acl = acl.ok_or_else(|| Error::Format("it has changed while it was read".into()))?;
         Ok(self.writer.write_znode(path, znode.data.as_deref(), acl, &znode.stat)?)

@@ -1,7 +1,8 @@
 //! A member's snapshots and logs, read in ranges.
 //!
-//! Each range is a short request that is read to its end. A copy can therefore stop anywhere without leaving a process behind in the
-//! member's container, and doesn't fetch the padding of a log.
+//! Each range is a short request that is read to its end. A copy can therefore stop anywhere
+//! without leaving a process behind in the member's container, and doesn't fetch the padding of a
+//! log.
 
 use std::io::{self, Cursor, Read};
 
@@ -25,7 +26,8 @@ pub trait Volume {
     /// Announces the range that will be read next.
     fn prefetch(&mut self, _path: &str, _first_block: u64, _blocks: u64) {}
 
-    /// Waits a moment for the member to write what it has buffered. Returns `false` if it has waited long enough.
+    /// Waits a moment for the member to write what it has buffered. Returns `false` if it has
+    /// waited long enough.
     fn wait(&mut self) -> bool;
 }
 
@@ -81,10 +83,19 @@ pub struct RangeReader<'a> {
 
 impl<'a> RangeReader<'a> {
     pub fn at(volume: &'a mut dyn Volume, file: &'a RemoteFile, offset: u64) -> Self {
-        Self { volume, file, range: Cursor::default(), offset, blocks: MIN_RANGE_BLOCKS, is_read_whole: false, has_ended: false }
+        Self {
+            volume,
+            file,
+            range: Cursor::default(),
+            offset,
+            blocks: MIN_RANGE_BLOCKS,
+            is_read_whole: false,
+            has_ended: false,
+        }
     }
 
-    /// Reads a file that is needed to its end, so each range is fetched while the one before is in use.
+    /// Reads a file that is needed to its end, so each range is fetched while the one before is in
+    /// use.
     pub fn whole(volume: &'a mut dyn Volume, file: &'a RemoteFile) -> Self {
         Self { blocks: MAX_RANGE_BLOCKS, is_read_whole: true, ..Self::at(volume, file, 0) }
     }
@@ -97,7 +108,11 @@ impl<'a> RangeReader<'a> {
         let end = start + bytes.len() as u64;
         self.has_ended = end < start + self.blocks * BLOCK_BYTES;
         if self.has_ended && end < self.file.bytes {
-            return Err(io::Error::other(format!("{} ended at byte {end} of {}", self.file.name(), self.file.bytes)));
+            return Err(io::Error::other(format!(
+                "{} ended at byte {end} of {}",
+                self.file.name(),
+                self.file.bytes
+            )));
         }
         self.range = Cursor::new(bytes);
         self.range.set_position(self.offset - start);

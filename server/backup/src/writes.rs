@@ -2,7 +2,8 @@
 //!
 //! # Invariants
 //!
-//! - The memory is bounded. Beyond the limit, the smallest paths and sessions are counted with their parent, and the tree says so.
+//! - The memory is bounded. Beyond the limit, the smallest paths and sessions are counted with
+//!   their parent, and the tree says so.
 //! - A znode outside the tree's scope leaves no trace in it.
 
 mod log_span;
@@ -26,7 +27,8 @@ const SESSION_BYTES: usize = 60;
 /// Deeper and longer names are counted with their ancestor.
 const MAX_DEPTH: usize = 32;
 const MAX_NAME_BYTES: usize = 500;
-/// Children are grouped once there are more than this, if at least [`MIN_GROUP`] have the same pattern.
+/// Children are grouped once there are more than this, if at least [`MIN_GROUP`] have the same
+/// pattern.
 const MAX_UNGROUPED: usize = 100;
 const MIN_GROUP: usize = 10;
 /// About what a log takes for a transaction beside its path and data.
@@ -48,7 +50,8 @@ pub struct WriteSummary {
     /// Those with the most bytes, first.
     pub children: Vec<WrittenPath>,
     pub sessions: Vec<(SessionId, WriteCount)>,
-    /// Whether small paths or sessions were dropped, so that any figure but those of the whole tree may be too low.
+    /// Whether small paths or sessions were dropped, so that any figure but those of the whole tree
+    /// may be too low.
     pub is_cut: bool,
 }
 
@@ -77,12 +80,22 @@ impl WriteTree {
         let size = |data: &Option<Vec<u8>>| data.as_ref().map_or(0, Vec::len);
         for change in &transaction.changes {
             match change {
-                Change::Create { path, data, .. } => self.add_write(WriteKind::Create, path, path.len() + size(data), session),
-                Change::SetData { path, data, .. } => self.add_write(WriteKind::SetData, path, path.len() + size(data), session),
-                Change::Delete { path } => self.add_write(WriteKind::Delete, path, path.len(), session),
-                Change::SetAcl { path, .. } => self.add_write(WriteKind::SetAcl, path, path.len(), session),
+                Change::Create { path, data, .. } => {
+                    self.add_write(WriteKind::Create, path, path.len() + size(data), session)
+                }
+                Change::SetData { path, data, .. } => {
+                    self.add_write(WriteKind::SetData, path, path.len() + size(data), session)
+                }
+                Change::Delete { path } => {
+                    self.add_write(WriteKind::Delete, path, path.len(), session)
+                }
+                Change::SetAcl { path, .. } => {
+                    self.add_write(WriteKind::SetAcl, path, path.len(), session)
+                }
                 Change::CloseSession { ephemerals } => {
-                    ephemerals.iter().flatten().for_each(|path| self.add_write(WriteKind::Delete, path, path.len(), session));
+                    ephemerals.iter().flatten().for_each(|path| {
+                        self.add_write(WriteKind::Delete, path, path.len(), session)
+                    });
                 }
                 Change::Refused { .. } => self.add_write(WriteKind::Failed, "/", 0, session),
                 Change::Check { .. } | Change::CreateSession { .. } => {}
@@ -95,7 +108,12 @@ impl WriteTree {
             return;
         }
         let count = WriteCount { bytes: bytes as u64, writes: 1 };
-        self.bytes += self.root.add(&mut names(path).take(MAX_DEPTH).take_while(|name| name.len() <= MAX_NAME_BYTES), kind, count, session);
+        self.bytes += self.root.add(
+            &mut names(path).take(MAX_DEPTH).take_while(|name| name.len() <= MAX_NAME_BYTES),
+            kind,
+            count,
+            session,
+        );
         if self.bytes > MAX_BYTES {
             self.compact();
         }
@@ -115,18 +133,31 @@ impl WriteTree {
         }
     }
 
-    /// Returns `None` if the writes to the path, if there are any, were counted with others. A tree with it as its scope has them.
-    pub fn summarize(&self, path: &str, max_children: usize, max_sessions: usize) -> Option<WriteSummary> {
+    /// Returns `None` if the writes to the path, if there are any, were counted with others. A tree
+    /// with it as its scope has them.
+    pub fn summarize(
+        &self,
+        path: &str,
+        max_children: usize,
+        max_sessions: usize,
+    ) -> Option<WriteSummary> {
         let mut node = &self.root;
         for (depth, name) in names(path).enumerate() {
             match node.children.get(name) {
                 Some(child) => node = child,
-                None if self.is_cut || depth >= MAX_DEPTH || name.len() > MAX_NAME_BYTES => return None,
-                None if node.has_groups && node.children.contains_key(pattern_of(name).as_str()) => return None,
+                None if self.is_cut || depth >= MAX_DEPTH || name.len() > MAX_NAME_BYTES => {
+                    return None;
+                }
+                None if node.has_groups
+                    && node.children.contains_key(pattern_of(name).as_str()) =>
+                {
+                    return None;
+                }
                 None => return Some(WriteSummary::default()),
             }
         }
-        let mut children: Vec<(&str, &Node)> = node.children.iter().map(|(name, child)| (&**name, &**child)).collect();
+        let mut children: Vec<(&str, &Node)> =
+            node.children.iter().map(|(name, child)| (&**name, &**child)).collect();
         children.sort_unstable_by_key(|(name, child)| (Reverse(child.total()), *name));
         let to_row = |(name, child): (&str, &Node)| WrittenPath {
             path: format!("{}/{name}", path.trim_end_matches('/')),
@@ -158,7 +189,13 @@ impl Node {
     }
 
     /// Returns the bytes by which the tree has grown.
-    fn add<'a>(&mut self, names: &mut impl Iterator<Item = &'a str>, kind: WriteKind, count: WriteCount, session: SessionId) -> usize {
+    fn add<'a>(
+        &mut self,
+        names: &mut impl Iterator<Item = &'a str>,
+        kind: WriteKind,
+        count: WriteCount,
+        session: SessionId,
+    ) -> usize {
         self.kinds[kind as usize] += count;
         let Some(name) = names.next() else {
             let own = self.sessions.entry(session).or_default();
@@ -173,7 +210,9 @@ impl Node {
         {
             return group.add(names, kind, count, session);
         }
-        let added = NODE_BYTES + name.len() + self.children.entry(name.into()).or_default().add(names, kind, count, session);
+        let added = NODE_BYTES
+            + name.len()
+            + self.children.entry(name.into()).or_default().add(names, kind, count, session);
         self.group_if_wide();
         added
     }
@@ -185,14 +224,21 @@ impl Node {
         }
         let limit = weight(self.total()) / 10;
         let mut groups: HashMap<String, Vec<Box<str>>> = HashMap::new();
-        for (name, _) in self.children.iter().filter(|(_, child)| child.example.is_none() && weight(child.total()) <= limit) {
+        for (name, _) in self
+            .children
+            .iter()
+            .filter(|(_, child)| child.example.is_none() && weight(child.total()) <= limit)
+        {
             groups.entry(pattern_of(name)).or_default().push(name.clone());
         }
         for (pattern, names) in groups {
-            if names.len() < MIN_GROUP && self.children.get(pattern.as_str()).is_none_or(|group| group.example.is_none()) {
+            if names.len() < MIN_GROUP
+                && self.children.get(pattern.as_str()).is_none_or(|group| group.example.is_none())
+            {
                 continue;
             }
-            let mut group = Box::new(Self { example: names.iter().min().cloned(), ..Self::default() });
+            let mut group =
+                Box::new(Self { example: names.iter().min().cloned(), ..Self::default() });
             for name in names.iter().map(|name| &**name).chain([pattern.as_str()]) {
                 if let Some(child) = self.children.remove(name) {
                     group.merge(*child);
@@ -222,11 +268,16 @@ impl Node {
     fn measure(&self, weights: &mut Vec<u64>) -> usize {
         weights.extend(self.sessions.values().copied().map(weight));
         weights.extend(self.children.values().map(|child| weight(child.total())));
-        let children: usize = self.children.iter().map(|(name, child)| NODE_BYTES + name.len() + child.measure(weights)).sum();
+        let children: usize = self
+            .children
+            .iter()
+            .map(|(name, child)| NODE_BYTES + name.len() + child.measure(weights))
+            .sum();
         children + SESSION_BYTES * self.sessions.len()
     }
 
-    /// Drops the descendants and sessions that weigh no more than `limit`. The sessions of a descendant move up first.
+    /// Drops the descendants and sessions that weigh no more than `limit`. The sessions of a
+    /// descendant move up first.
     fn prune(&mut self, limit: u64) {
         let sessions = &mut self.sessions;
         self.children.retain(|_, child| {
@@ -261,7 +312,12 @@ mod tests {
     }
 
     fn rows(tree: &WriteTree, path: &str) -> Vec<(String, u64)> {
-        tree.summarize(path, 3, 3).unwrap().children.into_iter().map(|row| (row.path, row.count.writes)).collect()
+        tree.summarize(path, 3, 3)
+            .unwrap()
+            .children
+            .into_iter()
+            .map(|row| (row.path, row.count.writes))
+            .collect()
     }
 
     #[test]
@@ -269,13 +325,27 @@ mod tests {
         let mut tree = tree("/");
         for n in 0..5_000 {
             tree.add_write(WriteKind::SetData, "/jobs/job-17/state", 9_000, SessionId(1));
-            tree.add_write(WriteKind::Create, &format!("/jobs/job-{}/state", 100 + n), 30, SessionId(2));
+            tree.add_write(
+                WriteKind::Create,
+                &format!("/jobs/job-{}/state", 100 + n),
+                30,
+                SessionId(2),
+            );
         }
-        assert_eq!(rows(&tree, "/jobs"), [("/jobs/job-17".to_owned(), 5_000), ("/jobs/job-*".to_owned(), 5_000)]);
+        assert_eq!(
+            rows(&tree, "/jobs"),
+            [("/jobs/job-17".to_owned(), 5_000), ("/jobs/job-*".to_owned(), 5_000)]
+        );
         assert_eq!(rows(&tree, "/jobs/job-*"), [("/jobs/job-*/state".to_owned(), 5_000)]);
         let group = tree.summarize("/jobs/job-*", 3, 3).unwrap();
-        assert_eq!((group.sessions, group.is_cut), (vec![(SessionId(2), WriteCount { bytes: 150_000, writes: 5_000 })], false));
-        assert_eq!((tree.summarize("/jobs/job-400", 3, 3), tree.summarize("/idle", 3, 3)), (None, Some(WriteSummary::default())));
+        assert_eq!(
+            (group.sessions, group.is_cut),
+            (vec![(SessionId(2), WriteCount { bytes: 150_000, writes: 5_000 })], false)
+        );
+        assert_eq!(
+            (tree.summarize("/jobs/job-400", 3, 3), tree.summarize("/idle", 3, 3)),
+            (None, Some(WriteSummary::default()))
+        );
     }
 
     #[test]
@@ -285,13 +355,18 @@ mod tests {
             tree.add_write(WriteKind::Create, path, 1, SessionId(path.len() as u64));
         }
         assert_eq!(rows(&tree, "/team"), [("/team/a".to_owned(), 1)]);
-        assert_eq!(tree.summarize("/", 3, 3).unwrap().sessions, [(SessionId(9), WriteCount { bytes: 1, writes: 1 })]);
+        assert_eq!(
+            tree.summarize("/", 3, 3).unwrap().sessions,
+            [(SessionId(9), WriteCount { bytes: 1, writes: 1 })]
+        );
     }
 
     #[test]
     fn names_without_a_pattern_stay_within_the_limit_and_hide_no_late_writer() {
         let mut tree = tree("/");
-        let word = |n: u64| n.to_string().bytes().map(|digit| char::from(digit - b'0' + b'k')).collect::<String>();
+        let word = |n: u64| {
+            n.to_string().bytes().map(|digit| char::from(digit - b'0' + b'k')).collect::<String>()
+        };
         for n in 0..150_000 {
             tree.add_write(WriteKind::Create, &format!("/users/{}", word(n)), 20, SessionId(n));
             if n >= 100_000 {
@@ -300,7 +375,13 @@ mod tests {
         }
         assert!(tree.root.measure(&mut Vec::new()) <= MAX_BYTES);
         let users = tree.summarize("/users", 1, 1).unwrap();
-        assert_eq!((users.kinds.into_iter().sum::<WriteCount>().writes, users.is_cut), (200_000, true));
-        assert_eq!((users.children[0].path.as_str(), users.sessions[0].0), ("/users/late", SessionId(u64::MAX)));
+        assert_eq!(
+            (users.kinds.into_iter().sum::<WriteCount>().writes, users.is_cut),
+            (200_000, true)
+        );
+        assert_eq!(
+            (users.children[0].path.as_str(), users.sessions[0].0),
+            ("/users/late", SessionId(u64::MAX))
+        );
     }
 }

@@ -54,36 +54,58 @@ pub enum Roles {
 pub struct BindingArgs {
     /// `viewer`, `editor`, `operator`, `approver`, `admin` or `auditor`.
     role: String,
-    /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, optionally followed by `:/path`.
+    /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, optionally followed by
+    /// `:/path`.
     scope: String,
 }
 
 impl Roles {
     pub(crate) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         match self {
-            Self::List { account: None } => show(output, &client.get(&["me"], &[]).await?, |me: &Me| bindings(&me.bindings)),
-            Self::List { account: Some(name) } => show(output, &find_account(client, name).await?, |account| bindings(&account.bindings)),
+            Self::List { account: None } => {
+                show(output, &client.get(&["me"], &[]).await?, |me: &Me| bindings(&me.bindings))
+            }
+            Self::List { account: Some(name) } => {
+                show(output, &find_account(client, name).await?, |account| {
+                    bindings(&account.bindings)
+                })
+            }
             Self::Bind { account, binding, duration } => {
                 let account = find_account(client, account).await?.body;
                 let BindingArgs { role, scope } = binding.clone();
                 let body = NewBinding { role, scope, duration: duration.clone() };
-                let bound: Reply<Binding> = client.post(&["people", &account.id, "bindings"], &[], &body).await?;
+                let bound: Reply<Binding> =
+                    client.post(&["people", &account.id, "bindings"], &[], &body).await?;
                 show(output, &bound, |binding| bindings(std::slice::from_ref(binding)))
             }
             Self::Remove { id } => client.delete(&["bindings", id], &[]).await,
             Self::Request { binding, duration, reason, wait } => {
                 let BindingArgs { role, scope } = binding.clone();
-                let body = NewRoleRequest { role, scope, duration: duration.clone(), reason: reason.clone() };
-                requests::report(client, output, &client.post(&["role-requests"], &[], &body).await?, *wait).await
+                let body = NewRoleRequest {
+                    role,
+                    scope,
+                    duration: duration.clone(),
+                    reason: reason.clone(),
+                };
+                requests::report(
+                    client,
+                    output,
+                    &client.post(&["role-requests"], &[], &body).await?,
+                    *wait,
+                )
+                .await
             }
         }
     }
 }
 
-/// Finds an account by its whole name, ignoring case. The server's filter also matches parts of names.
+/// Finds an account by its whole name, ignoring case. The server's filter also matches parts of
+/// names.
 async fn find_account(client: &ApiClient, name: &str) -> Result<Reply<Account>, Failure> {
     let accounts: Vec<Reply<Account>> = fetch_all(client, &["people"], &[("q", name)]).await?;
-    let found = accounts.into_iter().find(|account| account.body.name.to_lowercase() == name.to_lowercase());
+    let found = accounts
+        .into_iter()
+        .find(|account| account.body.name.to_lowercase() == name.to_lowercase());
     found.ok_or_else(|| Failure::Usage(format!("there is no account named `{name}`")))
 }
 

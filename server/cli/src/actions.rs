@@ -35,9 +35,11 @@ pub enum Change {
     Replace(Replace),
     /// Expand the members' volumes while they are in use.
     ExpandVolumes(ExpandVolumes),
-    /// Replace all data with that of an exact backup, or of a second in its shipped logs. The present data is saved first.
+    /// Replace all data with that of an exact backup, or of a second in its shipped logs. The
+    /// present data is saved first.
     Restore(Restore),
-    /// Rebuild an ensemble that has lost its quorum for good, from the most recent volume or exact backup.
+    /// Rebuild an ensemble that has lost its quorum for good, from the most recent volume or exact
+    /// backup.
     Recover(Recover),
     /// Change TLS, SASL users or passwords, in rounds of restarts.
     Security(Security),
@@ -53,19 +55,41 @@ pub enum Change {
 
 impl Change {
     /// Starts the change, or shows its plan.
-    pub(super) async fn submit(&self, client: &ApiClient, output: Output, is_dry_run: bool) -> Result<(), Failure> {
+    pub(super) async fn submit(
+        &self,
+        client: &ApiClient,
+        output: Output,
+        is_dry_run: bool,
+    ) -> Result<(), Failure> {
         let actions = Submitter { client, output, is_dry_run };
         match self {
             Self::Create(args) => {
                 let (reason, plan) = actions.confirmation(&args.confirm);
-                actions.post(&["ensembles"], &format!("create {}", args.ensemble), &args.body(reason, plan)?, &args.confirm).await
+                actions
+                    .post(
+                        &["ensembles"],
+                        &format!("create {}", args.ensemble),
+                        &args.body(reason, plan)?,
+                        &args.confirm,
+                    )
+                    .await
             }
             Self::Scale(args) => {
-                let body = |reason, plan| wire::ScaleTo { members: args.members, observers: args.observers, reason, plan };
+                let body = |reason, plan| wire::ScaleTo {
+                    members: args.members,
+                    observers: args.observers,
+                    reason,
+                    plan,
+                };
                 actions.submit(&args.ensemble, "scale", &args.confirm, body).await
             }
             Self::Restart(args) => {
-                let body = |reason, plan| wire::Restart { by: args.by.into(), member: args.member, reason, plan };
+                let body = |reason, plan| wire::Restart {
+                    by: args.by.into(),
+                    member: args.member,
+                    reason,
+                    plan,
+                };
                 actions.submit(&args.ensemble, "restart", &args.confirm, body).await
             }
             Self::Stop(args) => actions.submit_simple(args, "stop").await,
@@ -75,7 +99,8 @@ impl Change {
                 actions.submit(&args.ensemble, "delete", &args.confirm, body).await
             }
             Self::Upgrade(args) => {
-                let body = |reason, plan| wire::UpgradeTo { version: args.version.clone(), reason, plan };
+                let body =
+                    |reason, plan| wire::UpgradeTo { version: args.version.clone(), reason, plan };
                 actions.submit(&args.ensemble, "upgrade", &args.confirm, body).await
             }
             Self::Repair(args) => actions.submit_simple(args, "repair").await,
@@ -86,7 +111,12 @@ impl Change {
                 actions.submit(&args.ensemble, "replace", &args.confirm, body).await
             }
             Self::ExpandVolumes(args) => {
-                let body = |reason, plan| wire::ExpandVolumes { storage: args.storage.clone(), log: args.log, reason, plan };
+                let body = |reason, plan| wire::ExpandVolumes {
+                    storage: args.storage.clone(),
+                    log: args.log,
+                    reason,
+                    plan,
+                };
                 actions.submit(&args.ensemble, "expand-volumes", &args.confirm, body).await
             }
             Self::Restore(args) => {
@@ -102,20 +132,33 @@ impl Change {
             }
             Self::Recover(args) => {
                 actions
-                    .submit(&args.ensemble, "recover", &args.confirm, |reason, plan| wire::Recover {
-                        lost: args.lost.clone(),
-                        reason,
-                        plan,
+                    .submit(&args.ensemble, "recover", &args.confirm, |reason, plan| {
+                        wire::Recover { lost: args.lost.clone(), reason, plan }
                     })
                     .await
             }
-            Self::Security(args) => actions.submit(&args.ensemble, "security", &args.confirm, |reason, plan| args.body(reason, plan)).await,
+            Self::Security(args) => {
+                actions
+                    .submit(&args.ensemble, "security", &args.confirm, |reason, plan| {
+                        args.body(reason, plan)
+                    })
+                    .await
+            }
             Self::Configure(args) => {
-                let body = |reason, plan| wire::Configure { settings: setting_values(args), later: args.later, reason, plan };
+                let body = |reason, plan| wire::Configure {
+                    settings: setting_values(args),
+                    later: args.later,
+                    reason,
+                    plan,
+                };
                 actions.submit(&args.ensemble, "configure", &args.confirm, body).await
             }
             Self::PodTemplate(args) => {
-                let body = |reason, plan| wire::ChangePodTemplate { fields: field_values(args), reason, plan };
+                let body = |reason, plan| wire::ChangePodTemplate {
+                    fields: field_values(args),
+                    reason,
+                    plan,
+                };
                 actions.submit(&args.ensemble, "pod-template", &args.confirm, body).await
             }
         }
@@ -123,13 +166,21 @@ impl Change {
 }
 
 fn setting_values(args: &Configure) -> BTreeMap<String, SettingValue> {
-    args.settings.iter().map(|(key, value)| (key.clone(), value.clone().map_or(SettingValue::Default, SettingValue::Text))).collect()
+    args.settings
+        .iter()
+        .map(|(key, value)| {
+            (key.clone(), value.clone().map_or(SettingValue::Default, SettingValue::Text))
+        })
+        .collect()
 }
 
 /// Expands `\n` in the values, because line breaks are awkward to type in a shell.
 fn field_values(args: &PodTemplate) -> BTreeMap<String, FieldValue> {
     let unescape = |value: &str| FieldValue::Text(value.replace("\\n", "\n"));
-    args.fields.iter().map(|(key, value)| (key.clone(), value.as_deref().map_or(FieldValue::Nothing, unescape))).collect()
+    args.fields
+        .iter()
+        .map(|(key, value)| (key.clone(), value.as_deref().map_or(FieldValue::Nothing, unescape)))
+        .collect()
 }
 
 /// Arguments of `scale`.
@@ -246,11 +297,13 @@ pub struct ExpandVolumes {
 pub struct Restore {
     /// The ensemble whose data is replaced: `cluster/namespace/name`.
     pub ensemble: String,
-    /// A backup's time, or one that the logs cover, as `backups list` and `backups ranges` show them. Without a zone, it is in UTC.
-    /// Or the zxid of the last write to keep, such as 0x300001a2f.
+    /// A backup's time, or one that the logs cover, as `backups list` and `backups ranges` show
+    /// them. Without a zone, it is in UTC. Or the zxid of the last write to keep, such as
+    /// 0x300001a2f.
     #[arg(long, value_name = "TIME|ZXID")]
     pub to: String,
-    /// For a zxid that several ensembles of that name have had: the time of any backup of the one that is meant.
+    /// For a zxid that several ensembles of that name have had: the time of any backup of the one
+    /// that is meant.
     #[arg(long, value_name = "TIME")]
     pub backup: Option<String>,
     /// The ensemble that was backed up, if it is another one.
@@ -292,8 +345,9 @@ pub struct Configure {
 pub struct PodTemplate {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// `field=value`: cpu, memory, heapMb, nodeSelector, tolerations, antiAffinity, labels, annotations, logLevel, logFormat, jvmOptions,
-    /// nodeAffinity, zoneSpread, cpuLimit, imagePullSecrets, priorityClass, serviceAccount, readOnlyRoot, probeType, logCollection,
+    /// `field=value`: cpu, memory, heapMb, nodeSelector, tolerations, antiAffinity, labels,
+    /// annotations, logLevel, logFormat, jvmOptions, nodeAffinity, zoneSpread, cpuLimit,
+    /// imagePullSecrets, priorityClass, serviceAccount, readOnlyRoot, probeType, logCollection,
     /// livenessProbe, readinessProbe; `\n` between lines.
     #[arg(required = true, value_parser = parse_key_value)]
     pub fields: Vec<(String, Option<String>)>,

@@ -16,7 +16,8 @@ use super::{
 pub enum Addresses {
     /// List them.
     List,
-    /// Add an ensemble, or change its address. Other commands then take it as `by_address/GROUP/NAME`.
+    /// Add an ensemble, or change its address. Other commands then take it as
+    /// `by_address/GROUP/NAME`.
     Set {
         /// The ensemble, as `GROUP/NAME`.
         name: String,
@@ -28,7 +29,8 @@ pub enum Addresses {
         /// The port of every member's AdminServer, usually 8080.
         #[arg(long)]
         admin_port: Option<u16>,
-        /// Confirm that a changed address leads to the same tree, so that undo, backups, bookmarks and credentials follow without a proof.
+        /// Confirm that a changed address leads to the same tree, so that undo, backups, bookmarks
+        /// and credentials follow without a proof.
         #[arg(long)]
         same_tree: bool,
         /// Confirm that a changed address leads to another tree, which starts without them.
@@ -57,23 +59,41 @@ pub enum Addresses {
 impl Addresses {
     pub(super) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         match self {
-            Self::List => show_list(output, fetch_all(client, &["addresses"], &[]).await?, addresses_table),
+            Self::List => {
+                show_list(output, fetch_all(client, &["addresses"], &[]).await?, addresses_table)
+            }
             Self::Set { name, connect_string, tls, admin_port, same_tree, new_tree } => {
                 let same_tree = (*same_tree || *new_tree).then_some(*same_tree);
-                let body = SaveAddress { connect_string: connect_string.clone(), tls: *tls, admin_port: *admin_port, same_tree };
+                let body = SaveAddress {
+                    connect_string: connect_string.clone(),
+                    tls: *tls,
+                    admin_port: *admin_port,
+                    same_tree,
+                };
                 let saved: Reply<Address> = client.put(&address_path(name)?, &[], &body).await?;
                 if saved.body.new_tree {
-                    eprintln!("This counts as a new tree. The undo, backups, bookmarks and credentials stay with the earlier one.");
+                    eprintln!(
+                        "This counts as a new tree. The undo, backups, bookmarks and credentials \
+                         stay with the earlier one."
+                    );
                 }
                 show(output, &saved, |saved| addresses_table(std::slice::from_ref(saved)))
             }
             Self::Remove { name } => client.delete(&address_path(name)?, &[]).await,
-            Self::Allowed => show_list(output, fetch_all(client, &["allowed-addresses"], &[]).await?, allowed_table),
+            Self::Allowed => show_list(
+                output,
+                fetch_all(client, &["allowed-addresses"], &[]).await?,
+                allowed_table,
+            ),
             Self::Allow { pattern } => {
-                let saved = client.post(&["allowed-addresses"], &[], &AllowedAddress { pattern: pattern.clone() }).await?;
+                let saved = client
+                    .post(&["allowed-addresses"], &[], &AllowedAddress { pattern: pattern.clone() })
+                    .await?;
                 show(output, &saved, |saved| allowed_table(std::slice::from_ref(saved)))
             }
-            Self::Disallow { pattern } => client.delete(&["allowed-addresses"], &[("pattern", pattern)]).await,
+            Self::Disallow { pattern } => {
+                client.delete(&["allowed-addresses"], &[("pattern", pattern)]).await
+            }
         }
     }
 }
@@ -81,7 +101,9 @@ impl Addresses {
 /// Accepts `GROUP/NAME` and the full name.
 pub(crate) fn address_path(name: &str) -> Result<[&str; 3], Failure> {
     match name.split('/').collect::<Vec<_>>()[..] {
-        [group, name] | [BY_ADDRESS, group, name] if ![group, name].iter().any(|part| part.trim_matches('.').is_empty()) => {
+        [group, name] | [BY_ADDRESS, group, name]
+            if ![group, name].iter().any(|part| part.trim_matches('.').is_empty()) =>
+        {
             Ok(["addresses", group, name])
         }
         _ => Err(Failure::Usage(format!("`{name}` is not GROUP/NAME"))),
@@ -92,7 +114,12 @@ fn addresses_table(addresses: &[Address]) -> String {
     let mut table = table(&["ENSEMBLE", "CONNECT STRING", "TLS", "ADMIN PORT"]);
     for address in addresses {
         let tls = if address.tls { "yes" } else { "no" };
-        table.add_row([address.ensemble.clone(), address.connect_string.clone(), tls.to_owned(), or_dash(address.admin_port)]);
+        table.add_row([
+            address.ensemble.clone(),
+            address.connect_string.clone(),
+            tls.to_owned(),
+            or_dash(address.admin_port),
+        ]);
     }
     table.trim_fmt()
 }

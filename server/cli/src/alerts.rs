@@ -85,7 +85,8 @@ pub struct SetReceiver {
     /// A file with the URL, or `-` for standard input. Without it, the stored URL is kept.
     #[arg(long)]
     url_file: Option<PathBuf>,
-    /// A file with the signing key or token, or `-` for standard input. The stored one is kept only if the URL is.
+    /// A file with the signing key or token, or `-` for standard input. The stored one is kept only
+    /// if the URL is.
     #[arg(long)]
     secret_file: Option<PathBuf>,
     /// The minimum severity of alerts: warning or critical.
@@ -109,28 +110,53 @@ impl SetReceiver {
             labels: self.labels.clone().unwrap_or_default(),
             language: self.language.clone(),
             to: self.to.clone(),
-            url: self.url_file.as_deref().map(|path| read_secret("--url-file", path)).transpose()?,
-            secret: self.secret_file.as_deref().map(|path| read_secret("--secret-file", path)).transpose()?,
+            url: self
+                .url_file
+                .as_deref()
+                .map(|path| read_secret("--url-file", path))
+                .transpose()?,
+            secret: self
+                .secret_file
+                .as_deref()
+                .map(|path| read_secret("--secret-file", path))
+                .transpose()?,
         })
     }
 }
 
-pub(super) async fn run(client: &ApiClient, output: Output, command: &ReceiverCommand) -> Result<(), Failure> {
-    let show_receiver = |reply: Reply<Receiver>| show(output, &reply, |receiver| receivers(slice::from_ref(receiver)));
+pub(super) async fn run(
+    client: &ApiClient,
+    output: Output,
+    command: &ReceiverCommand,
+) -> Result<(), Failure> {
+    let show_receiver = |reply: Reply<Receiver>| {
+        show(output, &reply, |receiver| receivers(slice::from_ref(receiver)))
+    };
     match command {
-        ReceiverCommand::List => show_list(output, fetch_all(client, &[RECEIVERS], &[]).await?, receivers),
+        ReceiverCommand::List => {
+            show_list(output, fetch_all(client, &[RECEIVERS], &[]).await?, receivers)
+        }
         ReceiverCommand::Get { name } => show_receiver(client.get(&[RECEIVERS, name], &[]).await?),
-        ReceiverCommand::Set(args) => show_receiver(client.put(&[RECEIVERS, &args.name], &[], &args.body()?).await?),
+        ReceiverCommand::Set(args) => {
+            show_receiver(client.put(&[RECEIVERS, &args.name], &[], &args.body()?).await?)
+        }
         ReceiverCommand::Remove { name } => client.delete(&[RECEIVERS, name], &[]).await,
         ReceiverCommand::Test { name } => {
-            let reply: Reply<Delivery> = client.post(&[RECEIVERS, name, "test"], &[], &json!({})).await?;
+            let reply: Reply<Delivery> =
+                client.post(&[RECEIVERS, name, "test"], &[], &json!({})).await?;
             show(output, &reply, |delivery| deliveries(slice::from_ref(delivery)))?;
-            reply.body.failure.map_or(Ok(()), |failure| Err(Failure::Failed(format!("could not send a test to {name}: {failure}"))))
+            reply.body.failure.map_or(Ok(()), |failure| {
+                Err(Failure::Failed(format!("could not send a test to {name}: {failure}")))
+            })
         }
-        ReceiverCommand::Deliveries => show_list(output, fetch_all(client, &["alert-deliveries"], &[]).await?, deliveries),
+        ReceiverCommand::Deliveries => {
+            show_list(output, fetch_all(client, &["alert-deliveries"], &[]).await?, deliveries)
+        }
         ReceiverCommand::Hosts => show_list(output, fetch_all(client, &[HOSTS], &[]).await?, hosts),
         ReceiverCommand::AllowHost { host, internal } => {
-            let reply: Reply<AllowedHost> = client.post(&[HOSTS], &[], &AllowedHost { host: host.clone(), internal: *internal }).await?;
+            let reply: Reply<AllowedHost> = client
+                .post(&[HOSTS], &[], &AllowedHost { host: host.clone(), internal: *internal })
+                .await?;
             show(output, &reply, |host| hosts(slice::from_ref(host)))
         }
         ReceiverCommand::RemoveHost { host } => client.delete(&[HOSTS, host], &[]).await,
@@ -153,10 +179,19 @@ fn read_secret(flag: &str, path: &Path) -> Result<String, Failure> {
 fn receivers(items: &[Receiver]) -> String {
     let mut table = table(&["NAME", "KIND", "SCOPE", "TOPICS", "HOST", "READ-ONLY", "FAILURE"]);
     for item in items {
-        let scopes = if item.ensembles.is_empty() { "*".to_owned() } else { item.ensembles.join(",") };
+        let scopes =
+            if item.ensembles.is_empty() { "*".to_owned() } else { item.ensembles.join(",") };
         let host = or_dash(item.host.as_ref());
         let read_only = yes_no(item.settings.is_none());
-        table.add_row([&item.name, &item.kind, &scopes, &item.topics.join(","), &host, &read_only, &or_dash(item.failure.as_ref())]);
+        table.add_row([
+            &item.name,
+            &item.kind,
+            &scopes,
+            &item.topics.join(","),
+            &host,
+            &read_only,
+            &or_dash(item.failure.as_ref()),
+        ]);
     }
     table.trim_fmt()
 }
@@ -164,9 +199,16 @@ fn receivers(items: &[Receiver]) -> String {
 fn deliveries(items: &[Delivery]) -> String {
     let mut table = table(&["AT", "RECEIVER", "TYPE", "ATTEMPTS", "RESULT"]);
     for item in items {
-        let kind = item.event.as_deref().unwrap_or(if item.alerts == 0 { "test" } else { "alerts" });
+        let kind =
+            item.event.as_deref().unwrap_or(if item.alerts == 0 { "test" } else { "alerts" });
         let result = item.failure.as_deref().unwrap_or("delivered");
-        table.add_row([words::ago(&item.at).as_str(), item.receiver.as_str(), kind, item.attempts.to_string().as_str(), result]);
+        table.add_row([
+            words::ago(&item.at).as_str(),
+            item.receiver.as_str(),
+            kind,
+            item.attempts.to_string().as_str(),
+            result,
+        ]);
     }
     table.trim_fmt()
 }

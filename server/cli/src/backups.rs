@@ -10,7 +10,9 @@ use std::time::Duration;
 
 use clap::Subcommand;
 use menagerie_model::znodes::escape_invisible;
-use menagerie_wire::{BackupMode, ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange};
+use menagerie_wire::{
+    BackupMode, ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange,
+};
 use serde_json::json;
 
 use crate::{
@@ -32,7 +34,8 @@ pub enum Backups {
     Mode {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// scheduled, continuous to ship logs too, or inherited for only what the configuration file and policies turn on.
+        /// scheduled, continuous to ship logs too, or inherited for only what the configuration
+        /// file and policies turn on.
         mode: Option<String>,
         /// The reason, recorded in the audit log.
         #[arg(long, default_value = "")]
@@ -83,7 +86,8 @@ pub enum Backups {
         #[arg(long, value_name = "TIME")]
         at: Option<String>,
     },
-    /// Restore into a temporary ensemble, compare, and remove it. Fails unless the restore is proven.
+    /// Restore into a temporary ensemble, compare, and remove it. Fails unless the restore is
+    /// proven.
     Rehearse(rehearsals::RehearseArgs),
     /// List the last rehearsals.
     Rehearsals {
@@ -92,7 +96,8 @@ pub enum Backups {
     },
     /// Show or change how often a restore is rehearsed.
     RehearsalSchedule(rehearsals::ScheduleArgs),
-    /// Verify and add the exact backups that the store has and the database lacks. Fails if a file is skipped.
+    /// Verify and add the exact backups that the store has and the database lacks. Fails if a file
+    /// is skipped.
     Scan {
         /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/name`.
         #[arg(default_value = "*")]
@@ -104,7 +109,8 @@ pub enum Backups {
     Assign {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// If several deleted ensembles have left backups: the time of any backup of the one that is meant.
+        /// If several deleted ensembles have left backups: the time of any backup of the one that
+        /// is meant.
         #[arg(long, value_name = "TIME")]
         backup: Option<String>,
     },
@@ -121,7 +127,8 @@ pub enum Backups {
     },
     /// Turn a backup's file into ZooKeeper's own files. Needs no server and no database.
     Unpack(unpack::UnpackArgs),
-    /// Decrypt a file of the store, such as a portable backup to import. Needs no server and no database.
+    /// Decrypt a file of the store, such as a portable backup to import. Needs no server and no
+    /// database.
     Decrypt(decrypt::DecryptArgs),
 }
 
@@ -131,49 +138,97 @@ impl Backups {
             Self::Mode { ensemble, mode, reason } => {
                 let path = ensemble_path(ensemble, &["backup-mode"])?;
                 let reply = match mode {
-                    Some(mode) => client.put(&path, &[("reason", reason)], &BackupMode { mode: mode.clone(), status: None }).await?,
+                    Some(mode) => {
+                        client
+                            .put(
+                                &path,
+                                &[("reason", reason)],
+                                &BackupMode { mode: mode.clone(), status: None },
+                            )
+                            .await?
+                    }
                     None => client.get(&path, &[]).await?,
                 };
                 show(output, &reply, describe_mode)
             }
-            Self::List { ensemble } => {
-                show_list(output, fetch_all(client, &ensemble_path(ensemble, &["exact-backups"])?, &[]).await?, backups)
-            }
-            Self::Ranges { ensemble } => {
-                show_list(output, fetch_all(client, &ensemble_path(ensemble, &["restore-ranges"])?, &[]).await?, ranges)
-            }
+            Self::List { ensemble } => show_list(
+                output,
+                fetch_all(client, &ensemble_path(ensemble, &["exact-backups"])?, &[]).await?,
+                backups,
+            ),
+            Self::Ranges { ensemble } => show_list(
+                output,
+                fetch_all(client, &ensemble_path(ensemble, &["restore-ranges"])?, &[]).await?,
+                ranges,
+            ),
             Self::Create { ensemble } => {
-                let started = client.post(&ensemble_path(ensemble, &["exact-backups"])?, &[], &json!({})).await?;
+                let started = client
+                    .post(&ensemble_path(ensemble, &["exact-backups"])?, &[], &json!({}))
+                    .await?;
                 await_backup(client, output, ensemble, started).await
             }
             Self::History { ensemble, path, at } => {
                 let query = past_query(path, at.as_deref());
-                show(output, &client.get(&ensemble_path(ensemble, &["exact-backup", "znode"])?, &query).await?, history)
+                show(
+                    output,
+                    &client
+                        .get(&ensemble_path(ensemble, &["exact-backup", "znode"])?, &query)
+                        .await?,
+                    history,
+                )
             }
             Self::Compare { ensemble, path, at } => {
                 let query = past_query(path, at.as_deref());
-                show(output, &client.get(&ensemble_path(ensemble, &["exact-backup", "compare"])?, &query).await?, comparison)
+                show(
+                    output,
+                    &client
+                        .get(&ensemble_path(ensemble, &["exact-backup", "compare"])?, &query)
+                        .await?,
+                    comparison,
+                )
             }
             Self::Export { ensemble, path, at } => {
                 let query = past_query(path, at.as_deref());
-                print_lines(client.get_lines(&ensemble_path(ensemble, &["exact-backup", "export"])?, &query).await?).await
+                print_lines(
+                    client
+                        .get_lines(&ensemble_path(ensemble, &["exact-backup", "export"])?, &query)
+                        .await?,
+                )
+                .await
             }
             Self::Rehearse(args) => rehearsals::rehearse(client, output, args).await,
-            Self::Rehearsals { ensemble } => {
-                show_list(output, fetch_all(client, &ensemble_path(ensemble, &["rehearsals"])?, &[]).await?, rehearsals::list)
-            }
+            Self::Rehearsals { ensemble } => show_list(
+                output,
+                fetch_all(client, &ensemble_path(ensemble, &["rehearsals"])?, &[]).await?,
+                rehearsals::list,
+            ),
             Self::RehearsalSchedule(args) => rehearsals::schedule(client, output, args).await,
             Self::Scan { scope } => stored::scan(client, output, scope).await,
-            Self::Earlier => show_list(output, fetch_all(client, &["backup-store", "earlier-backups"], &[]).await?, stored::earlier),
+            Self::Earlier => show_list(
+                output,
+                fetch_all(client, &["backup-store", "earlier-backups"], &[]).await?,
+                stored::earlier,
+            ),
             Self::Assign { ensemble, backup } => {
                 let query = [("backup", backup.as_deref().unwrap_or_default())];
-                client.post_without_reply(&ensemble_path(ensemble, &["earlier-backups", "assign"])?, &query, &json!({})).await?;
+                client
+                    .post_without_reply(
+                        &ensemble_path(ensemble, &["earlier-backups", "assign"])?,
+                        &query,
+                        &json!({}),
+                    )
+                    .await?;
                 print(&format!("Assigned the earlier exact backups to {ensemble}"))
             }
             Self::DeleteEarlier(args) => stored::delete_earlier(client, args).await,
-            Self::Upload(args) => await_backup(client, output, &args.ensemble, upload::send(client, args).await?).await,
+            Self::Upload(args) => {
+                await_backup(client, output, &args.ensemble, upload::send(client, args).await?)
+                    .await
+            }
             Self::DeleteUpload { ensemble, at } => {
-                client.delete(&ensemble_path(ensemble, &["exact-backups", "upload"])?, &[("at", at)]).await?;
+                client
+                    .delete(&ensemble_path(ensemble, &["exact-backups", "upload"])?, &[("at", at)])
+                    .await?;
                 print(&format!("Deleted the upload of {at}"))
             }
             Self::Unpack(args) => unpack::run(args),
@@ -188,17 +243,26 @@ fn past_query<'a>(path: &'a str, at: Option<&'a str>) -> [(&'static str, &'a str
     [("path", path), ("at", at)]
 }
 
-async fn await_backup(client: &ApiClient, output: Output, ensemble: &str, mut backup: Reply<ExactBackup>) -> Result<(), Failure> {
+async fn await_backup(
+    client: &ApiClient,
+    output: Output,
+    ensemble: &str,
+    mut backup: Reply<ExactBackup>,
+) -> Result<(), Failure> {
     let endpoint = ensemble_path(ensemble, &["exact-backups"])?;
     while backup.body.state == "running" {
         progress::set(format!("Backing up: {} bytes so far", backup.body.bytes));
         tokio::time::sleep(POLL_INTERVAL).await;
-        let all: Vec<Reply<ExactBackup>> = client.with_retries(async || fetch_all(client, &endpoint, &[]).await).await?;
+        let all: Vec<Reply<ExactBackup>> =
+            client.with_retries(async || fetch_all(client, &endpoint, &[]).await).await?;
         let current = all.into_iter().find(|listed| listed.body.at == backup.body.at);
         backup = current.ok_or_else(|| Failure::Failed("the backup is no longer listed".into()))?;
     }
     show(output, &backup, |backup| backups(std::slice::from_ref(backup)))?;
-    backup.body.error.map_or(Ok(()), |error| Err(Failure::Failed(format!("the backup failed: {error}"))))
+    backup
+        .body
+        .error
+        .map_or(Ok(()), |error| Err(Failure::Failed(format!("the backup failed: {error}"))))
 }
 
 fn describe_mode(mode: &BackupMode) -> String {
@@ -207,7 +271,18 @@ fn describe_mode(mode: &BackupMode) -> String {
 }
 
 fn backups(items: &[ExactBackup]) -> String {
-    let mut table = table(&["AT", "STATE", "CAUSE", "ZXID", "ZNODES", "BYTES", "ENCRYPTED", "DIGEST MATCHES", "OWNERSHIP", "ERROR"]);
+    let mut table = table(&[
+        "AT",
+        "STATE",
+        "CAUSE",
+        "ZXID",
+        "ZNODES",
+        "BYTES",
+        "ENCRYPTED",
+        "DIGEST MATCHES",
+        "OWNERSHIP",
+        "ERROR",
+    ]);
     for item in items {
         table.add_row([
             item.at.clone(),
@@ -239,17 +314,30 @@ fn ranges(items: &[RestoreRange]) -> String {
     table.trim_fmt()
 }
 
-fn comparison(PastComparison { same, changed, deleted, created, denied, differences }: &PastComparison) -> String {
-    let counts = format!("{changed} changed, {deleted} deleted, {created} created, {same} the same, {denied} hidden by ACLs");
+fn comparison(
+    PastComparison { same, changed, deleted, created, denied, differences }: &PastComparison,
+) -> String {
+    let counts = format!(
+        "{changed} changed, {deleted} deleted, {created} created, {same} the same, {denied} hidden \
+         by ACLs"
+    );
     if differences.is_empty() {
         return counts;
     }
     let mut table = table(&["PATH", "BYTES THEN", "BYTES NOW"]);
     for difference in differences {
-        table.add_row([escape_invisible(&difference.path), or_dash(difference.then), or_dash(difference.now)]);
+        table.add_row([
+            escape_invisible(&difference.path),
+            or_dash(difference.then),
+            or_dash(difference.now),
+        ]);
     }
     let is_cut = (differences.len() as u64) < changed + deleted + created;
-    format!("{}\n{counts}{}", table.trim_fmt(), if is_cut { "\nonly the first are listed: name a smaller subtree" } else { "" })
+    format!(
+        "{}\n{counts}{}",
+        table.trim_fmt(),
+        if is_cut { "\nonly the first are listed: name a smaller subtree" } else { "" }
+    )
 }
 
 fn history(znode: &PastZnode) -> String {
@@ -264,21 +352,41 @@ fn history(znode: &PastZnode) -> String {
             before,
             describe(write.after.as_ref()),
             or_dash(acl),
-            write.session.as_ref().map_or_else(|| "ZooKeeper".to_owned(), |session| client_name(znode.clients.get(session))),
+            write.session.as_ref().map_or_else(
+                || "ZooKeeper".to_owned(),
+                |session| client_name(znode.clients.get(session)),
+            ),
         ]);
     }
-    let earlier = znode.earlier.as_ref().map(|at| format!("\nfor earlier writes: --at {at}")).unwrap_or_default();
-    let state =
-        format!("{} at {}: {}, {} children", escape_invisible(&znode.path), znode.at, describe(znode.version.as_ref()), znode.child_count);
-    let mut lines = vec![format!("{state}\nwrites since {}:\n{}{earlier}", znode.writes_since, writes.trim_fmt())];
-    lines.extend((!znode.series.is_empty()).then(|| format!("changes to this subtree:\n{}", series(znode))));
-    lines
-        .extend(znode.next_segment_seconds.map(|wait_s| format!("later writes aren't shipped yet: the next segment is due in {wait_s} s")));
+    let earlier = znode
+        .earlier
+        .as_ref()
+        .map(|at| format!("\nfor earlier writes: --at {at}"))
+        .unwrap_or_default();
+    let state = format!(
+        "{} at {}: {}, {} children",
+        escape_invisible(&znode.path),
+        znode.at,
+        describe(znode.version.as_ref()),
+        znode.child_count
+    );
+    let mut lines = vec![format!(
+        "{state}\nwrites since {}:\n{}{earlier}",
+        znode.writes_since,
+        writes.trim_fmt()
+    )];
+    lines.extend(
+        (!znode.series.is_empty()).then(|| format!("changes to this subtree:\n{}", series(znode))),
+    );
+    lines.extend(znode.next_segment_seconds.map(|wait_s| {
+        format!("later writes aren't shipped yet: the next segment is due in {wait_s} s")
+    }));
     lines.join("\n")
 }
 
 fn series(znode: &PastZnode) -> String {
-    let mut table = table(&["FROM", "UNTIL", "SESSION", "CHANGES", "DELETES", "TO LEAVE THEM OUT", "CLIENT"]);
+    let mut table =
+        table(&["FROM", "UNTIL", "SESSION", "CHANGES", "DELETES", "TO LEAVE THEM OUT", "CLIENT"]);
     for ChangeSeries { session, before, began_at, ended_at, changes, deletes } in &znode.series {
         let client = client_name(znode.clients.get(session));
         table.add_row([

@@ -1,4 +1,5 @@
-//! The HTTP client for the REST API. It adds the token, exchanges JSON and converts problem responses to failures.
+//! The HTTP client for the REST API. It adds the token, exchanges JSON and converts problem
+//! responses to failures.
 
 use std::{
     fs,
@@ -17,7 +18,8 @@ use serde_json::Value;
 
 use super::{ClientArgs, Failure, progress, wait::Timeouts};
 
-/// Timeouts for connecting and for each chunk of a response. Event streams send keep-alives more often than the read timeout.
+/// Timeouts for connecting and for each chunk of a response. Event streams send keep-alives more
+/// often than the read timeout.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 const READ_TIMEOUT: Duration = Duration::from_secs(120);
 /// The delay between attempts while the server is unavailable.
@@ -37,15 +39,19 @@ pub struct ApiClient {
 
 impl ApiClient {
     pub fn new(args: &ClientArgs) -> Result<Self, Failure> {
-        let server =
-            Url::parse(&args.server).map_err(|error| Failure::Usage(format!("could not read --server `{}`: {error}", args.server)))?;
+        let server = Url::parse(&args.server).map_err(|error| {
+            Failure::Usage(format!("could not read --server `{}`: {error}", args.server))
+        })?;
         let token = load_token(args)?;
         let client = http_client()
             .connect_timeout(CONNECT_TIMEOUT)
             .read_timeout(READ_TIMEOUT)
             .build()
             .map_err(|error| Failure::Failed(format!("could not prepare HTTPS: {error}")))?;
-        let timeouts = Timeouts { server: Duration::from_secs(args.reconnect), completion: args.timeout.map(Duration::from_secs) };
+        let timeouts = Timeouts {
+            server: Duration::from_secs(args.reconnect),
+            completion: args.timeout.map(Duration::from_secs),
+        };
         Ok(Self { client, server, token, language: args.language.clone(), timeouts })
     }
 
@@ -54,21 +60,37 @@ impl ApiClient {
         self.server.origin().ascii_serialization()
     }
 
-    pub async fn get<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)]) -> Result<T, Failure> {
+    pub async fn get<T: DeserializeOwned>(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+    ) -> Result<T, Failure> {
         fetch_json(self.request(Method::GET, path)?.query(query)).await
     }
 
-    pub async fn get_bytes(&self, path: &[&str], query: &[(&str, &str)]) -> Result<Vec<u8>, Failure> {
+    pub async fn get_bytes(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+    ) -> Result<Vec<u8>, Failure> {
         let bytes = execute(self.request(Method::GET, path)?.query(query)).await?.bytes().await;
-        bytes.map(Vec::from).map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
+        bytes.map(Vec::from).map_err(|error| {
+            Failure::Failed(format!("could not read the server's response: {error}"))
+        })
     }
 
-    /// Retries while the server is unreachable or not ready, up to the reconnect timeout, because it may be restarting.
-    pub async fn with_retries<T>(&self, attempt: impl AsyncFn() -> Result<T, Failure>) -> Result<T, Failure> {
+    /// Retries while the server is unreachable or not ready, up to the reconnect timeout, because
+    /// it may be restarting.
+    pub async fn with_retries<T>(
+        &self,
+        attempt: impl AsyncFn() -> Result<T, Failure>,
+    ) -> Result<T, Failure> {
         let start = Instant::now();
         loop {
             match attempt().await {
-                Err(failure) if failure.is_transient() && start.elapsed() < self.timeouts.server => {
+                Err(failure)
+                    if failure.is_transient() && start.elapsed() < self.timeouts.server =>
+                {
                     progress::set("Reconnecting to the server");
                     tokio::time::sleep(RETRY_DELAY).await;
                 }
@@ -77,11 +99,21 @@ impl ApiClient {
         }
     }
 
-    pub async fn post<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], body: &impl Serialize) -> Result<T, Failure> {
+    pub async fn post<T: DeserializeOwned>(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+        body: &impl Serialize,
+    ) -> Result<T, Failure> {
         fetch_json(self.request(Method::POST, path)?.query(query).json(body)).await
     }
 
-    pub async fn put<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], body: &impl Serialize) -> Result<T, Failure> {
+    pub async fn put<T: DeserializeOwned>(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+        body: &impl Serialize,
+    ) -> Result<T, Failure> {
         fetch_json(self.request(Method::PUT, path)?.query(query).json(body)).await
     }
 
@@ -94,26 +126,50 @@ impl ApiClient {
         execute(self.request(Method::POST, path)?).await.map(drop)
     }
 
-    pub async fn post_bytes<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], bytes: Vec<u8>) -> Result<T, Failure> {
+    pub async fn post_bytes<T: DeserializeOwned>(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+        bytes: Vec<u8>,
+    ) -> Result<T, Failure> {
         let request = self.request(Method::POST, path)?.query(query);
         fetch_json(request.header("content-type", "application/octet-stream").body(bytes)).await
     }
 
-    /// Posts a body that can take long to send. The usual read timeout would already run while it is sent.
-    pub async fn upload<T: DeserializeOwned>(&self, path: &[&str], query: &[(&str, &str)], body: Body) -> Result<T, Failure> {
+    /// Posts a body that can take long to send. The usual read timeout would already run while it
+    /// is sent.
+    pub async fn upload<T: DeserializeOwned>(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+        body: Body,
+    ) -> Result<T, Failure> {
         let failed = |error| Failure::Failed(format!("could not prepare the upload: {error}"));
-        let request = self.request(Method::POST, path)?.query(query).header("content-type", "application/octet-stream").body(body);
+        let request = self
+            .request(Method::POST, path)?
+            .query(query)
+            .header("content-type", "application/octet-stream")
+            .body(body);
         let client = http_client().connect_timeout(CONNECT_TIMEOUT).build().map_err(failed)?;
         fetch_json(RequestBuilder::from_parts(client, request.build().map_err(failed)?)).await
     }
 
     /// Posts to an endpoint that has no body in its response.
-    pub async fn post_without_reply(&self, path: &[&str], query: &[(&str, &str)], body: &impl Serialize) -> Result<(), Failure> {
+    pub async fn post_without_reply(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+        body: &impl Serialize,
+    ) -> Result<(), Failure> {
         execute(self.request(Method::POST, path)?.query(query).json(body)).await.map(drop)
     }
 
     /// Opens an event stream, resuming after `last_event_id` if it is given.
-    pub async fn stream(&self, path: &[&str], last_event_id: Option<&str>) -> Result<Lines, Failure> {
+    pub async fn stream(
+        &self,
+        path: &[&str],
+        last_event_id: Option<&str>,
+    ) -> Result<Lines, Failure> {
         let request = self.request(Method::GET, path)?;
         fetch_lines(match last_event_id {
             Some(id) => request.header("last-event-id", id),
@@ -128,8 +184,13 @@ impl ApiClient {
 
     fn request(&self, method: Method, path: &[&str]) -> Result<RequestBuilder, Failure> {
         let mut url = self.server.clone();
-        let not_a_base = |()| Failure::Usage(format!("--server `{}` is not a valid base URL", self.server));
-        url.path_segments_mut().map_err(not_a_base)?.pop_if_empty().extend(["api", "v1"]).extend(path);
+        let not_a_base =
+            |()| Failure::Usage(format!("--server `{}` is not a valid base URL", self.server));
+        url.path_segments_mut()
+            .map_err(not_a_base)?
+            .pop_if_empty()
+            .extend(["api", "v1"])
+            .extend(path);
         let mut request = self.client.request(method, url);
         if let Some(tag) = &self.language {
             request = request.header(language::HEADER, tag.as_str());
@@ -141,7 +202,8 @@ impl ApiClient {
     }
 }
 
-/// A parsed response with its original JSON, so that `--output json` includes fields that `T` doesn't know.
+/// A parsed response with its original JSON, so that `--output json` includes fields that `T`
+/// doesn't know.
 pub struct Reply<T> {
     pub body: T,
     pub json: Value,
@@ -173,8 +235,9 @@ impl Lines {
             if self.is_finished {
                 return Ok(None);
             }
-            let chunk =
-                self.response.chunk().await.map_err(|error| Failure::Unreachable(format!("the response was interrupted: {error}")))?;
+            let chunk = self.response.chunk().await.map_err(|error| {
+                Failure::Unreachable(format!("the response was interrupted: {error}"))
+            })?;
             match chunk {
                 Some(chunk) => self.buffer.extend_from_slice(&chunk),
                 None => self.is_finished = true,
@@ -184,10 +247,15 @@ impl Lines {
 }
 
 /// Reads the token from `MENAGERIE_TOKEN`, or else from the token file.
-#[expect(clippy::disallowed_methods, reason = "other users can see arguments, and the client doesn't load the configuration")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "other users can see arguments, and the client doesn't load the configuration"
+)]
 fn load_token(args: &ClientArgs) -> Result<Option<String>, Failure> {
     let read = |file: &PathBuf| {
-        let to_failure = |error| Failure::Usage(format!("could not read --token-file {}: {error}", file.display()));
+        let to_failure = |error| {
+            Failure::Usage(format!("could not read --token-file {}: {error}", file.display()))
+        };
         fs::read_to_string(file).map_err(to_failure)
     };
     let token = match std::env::var("MENAGERIE_TOKEN") {
@@ -203,11 +271,16 @@ async fn fetch_lines(request: RequestBuilder) -> Result<Lines, Failure> {
 
 async fn fetch_json<T: DeserializeOwned>(request: RequestBuilder) -> Result<T, Failure> {
     let response = execute(request).await?;
-    response.json().await.map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
+    response
+        .json()
+        .await
+        .map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
 }
 
 async fn execute(request: RequestBuilder) -> Result<Response, Failure> {
-    let response = send(request).await.map_err(|error| Failure::Unreachable(format!("could not reach the server: {error}")))?;
+    let response = send(request)
+        .await
+        .map_err(|error| Failure::Unreachable(format!("could not reach the server: {error}")))?;
     if response.status().is_success() {
         return Ok(response);
     }
@@ -215,12 +288,16 @@ async fn execute(request: RequestBuilder) -> Result<Response, Failure> {
     Err(map_error(status, &response.bytes().await.unwrap_or_default()))
 }
 
-/// Sends a request, and again after a short `Retry-After`. That is safe for changes too, because a 429 means that nothing was done.
+/// Sends a request, and again after a short `Retry-After`. That is safe for changes too, because a
+/// 429 means that nothing was done.
 async fn send(request: RequestBuilder) -> reqwest::Result<Response> {
     for _ in 0..MAX_RATE_LIMIT_WAITS {
         let Some(attempt) = request.try_clone() else { break };
         let response = attempt.send().await?;
-        let retry_after = response.headers().get("retry-after").and_then(|value| value.to_str().ok()?.parse().ok());
+        let retry_after = response
+            .headers()
+            .get("retry-after")
+            .and_then(|value| value.to_str().ok()?.parse().ok());
         match (response.status(), retry_after) {
             (StatusCode::TOO_MANY_REQUESTS, Some(seconds @ 0..=MAX_RETRY_AFTER_S)) => {
                 tokio::time::sleep(Duration::from_secs(seconds)).await
@@ -235,7 +312,8 @@ fn map_error(status: StatusCode, body: &[u8]) -> Failure {
     if let Ok(problem) = serde_json::from_slice::<Problem>(body) {
         return Failure::Refused(Box::new(problem));
     }
-    let message = format!("the server returned {status} and doesn't appear to be Menagerie: check --server");
+    let message =
+        format!("the server returned {status} and doesn't appear to be Menagerie: check --server");
     match status.as_u16() {
         502..=504 => Failure::Gateway(message),
         _ => Failure::Failed(message),
@@ -251,7 +329,9 @@ mod tests {
 
     #[test]
     fn proxy_error_page_is_transient_for_gateway_statuses() {
-        for (status, is_transient) in [(404, false), (500, false), (502, true), (503, true), (504, true), (505, false)] {
+        for (status, is_transient) in
+            [(404, false), (500, false), (502, true), (503, true), (504, true), (505, false)]
+        {
             let failure = map_error(StatusCode::from_u16(status).unwrap(), b"<html>nginx</html>");
             assert_eq!(failure.is_transient(), is_transient, "{status}");
             assert_eq!(failure.exit_code(), std::process::ExitCode::from(1), "{status}");
@@ -261,7 +341,8 @@ mod tests {
     #[test]
     fn reply_keeps_unknown_fields() {
         let child = json!({"name": "a", "ephemeral": false, "addedLater": 1});
-        let page: Page<Reply<Child>> = serde_json::from_value(json!({"items": [child], "next": null})).unwrap();
+        let page: Page<Reply<Child>> =
+            serde_json::from_value(json!({"items": [child], "next": null})).unwrap();
         assert_eq!(page.items[0].body.name, "a");
         assert_eq!(page.items[0].json, child);
     }

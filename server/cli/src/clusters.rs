@@ -30,13 +30,15 @@ pub enum Clusters {
         /// Leave out the roles that change ensembles.
         #[arg(long)]
         read_only: bool,
-        /// Where to bind the role for Secrets: `*`, which is the default, namespaces separated by commas, or `''` for nowhere.
+        /// Where to bind the role for Secrets: `*`, which is the default, namespaces separated by
+        /// commas, or `''` for nowhere.
         #[arg(long, value_name = "NAMESPACES", conflicts_with = "read_only")]
         secrets_in: Option<String>,
         /// The same for the role that creates OpenSaola's MiddlewareActions.
         #[arg(long, value_name = "NAMESPACES", conflicts_with = "read_only")]
         platform_actions_in: Option<String>,
-        /// The same for the role that runs commands in pods, for exact backups. By default it is bound nowhere.
+        /// The same for the role that runs commands in pods, for exact backups. By default it is
+        /// bound nowhere.
         #[arg(long, value_name = "NAMESPACES", conflicts_with = "read_only")]
         files_in: Option<String>,
     },
@@ -46,10 +48,12 @@ pub enum Clusters {
         name: String,
         /// The API server's https URL.
         address: String,
-        /// A file with the cluster's CA certificate. Without it, the system's authorities are trusted.
+        /// A file with the cluster's CA certificate. Without it, the system's authorities are
+        /// trusted.
         #[arg(long)]
         ca_file: Option<PathBuf>,
-        /// A file with the service account's token. Not needed again while address and CA stay the same.
+        /// A file with the service account's token. Not needed again while address and CA stay the
+        /// same.
         #[arg(long)]
         cluster_token_file: Option<PathBuf>,
         /// Watch only this namespace.
@@ -63,14 +67,28 @@ pub enum Clusters {
     },
 }
 
-pub(super) async fn run(client: &ApiClient, output: Output, command: &Clusters) -> Result<(), Failure> {
+pub(super) async fn run(
+    client: &ApiClient,
+    output: Output,
+    command: &Clusters,
+) -> Result<(), Failure> {
     match command {
-        Clusters::List => show_list(output, fetch_all(client, &["cluster-connections"], &[]).await?, clusters_table),
+        Clusters::List => show_list(
+            output,
+            fetch_all(client, &["cluster-connections"], &[]).await?,
+            clusters_table,
+        ),
         Clusters::Manifest { read_only, secrets_in, platform_actions_in, files_in } => {
             let read_only = read_only.to_string();
-            let places = [("secretsIn", secrets_in), ("platformActionsIn", platform_actions_in), ("filesIn", files_in)];
+            let places = [
+                ("secretsIn", secrets_in),
+                ("platformActionsIn", platform_actions_in),
+                ("filesIn", files_in),
+            ];
             let mut query = vec![("readOnly", read_only.as_str())];
-            query.extend(places.into_iter().filter_map(|(name, place)| Some((name, place.as_deref()?))));
+            query.extend(
+                places.into_iter().filter_map(|(name, place)| Some((name, place.as_deref()?))),
+            );
             print_lines(client.get_lines(&["cluster-access.yaml"], &query).await?).await
         }
         Clusters::Set { name, address, ca_file, cluster_token_file, namespace } => {
@@ -93,7 +111,9 @@ pub(super) async fn run(client: &ApiClient, output: Output, command: &Clusters) 
 fn read_optional(flag: &str, path: Option<&Path>) -> Result<String, Failure> {
     let Some(path) = path else { return Ok(String::new()) };
     match File::open(path).and_then(|file| read_to_string(file.take(MAX_FILE_BYTES))) {
-        Ok(text) if text.trim().is_empty() => Err(Failure::Usage(format!("{flag}: the file is empty"))),
+        Ok(text) if text.trim().is_empty() => {
+            Err(Failure::Usage(format!("{flag}: the file is empty")))
+        }
         Ok(text) => Ok(text),
         Err(error) => Err(Failure::Usage(format!("{flag}: could not read the file: {error}"))),
     }
@@ -102,7 +122,10 @@ fn read_optional(flag: &str, path: Option<&Path>) -> Result<String, Failure> {
 fn clusters_table(clusters: &[ClusterConnection]) -> String {
     let mut table = table(&["NAME", "SOURCE", "SERVER", "NAMESPACE"]);
     for ClusterConnection { name, source, server, namespace, .. } in clusters {
-        table.add_row([name, source, server, namespace].map(|text| or_dash(Some(text).filter(|text| !text.is_empty()))));
+        table.add_row(
+            [name, source, server, namespace]
+                .map(|text| or_dash(Some(text).filter(|text| !text.is_empty()))),
+        );
     }
     table.trim_fmt()
 }

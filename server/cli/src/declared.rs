@@ -1,4 +1,5 @@
-//! `apply`, `diff` and `get`: policies, bindings, receivers, ensembles, addresses, tenants, backups, their schedules and moves in YAML files.
+//! `apply`, `diff` and `get`: policies, bindings, receivers, ensembles, addresses, tenants,
+//! backups, their schedules and moves in YAML files.
 //!
 //! # Invariants
 //!
@@ -56,7 +57,8 @@ pub struct Apply {
     /// The reason, for the audit and for approvers.
     #[arg(long, default_value = "Applied from a file", value_parser = parse_reason)]
     reason: String,
-    /// Follow each request and operation to its end. An ensemble that needs several gets them one after another.
+    /// Follow each request and operation to its end. An ensemble that needs several gets them one
+    /// after another.
     #[arg(long)]
     wait: bool,
     /// Allow a shorter retention to delete stored backups.
@@ -69,13 +71,25 @@ pub struct Apply {
 
 /// Checks the reason up front, because dry runs don't.
 fn parse_reason(text: &str) -> Result<String, &'static str> {
-    if (1..=500).contains(&text.trim().chars().count()) { Ok(text.to_owned()) } else { Err("expected 1 to 500 characters") }
+    if (1..=500).contains(&text.trim().chars().count()) {
+        Ok(text.to_owned())
+    } else {
+        Err("expected 1 to 500 characters")
+    }
 }
 
 impl Diff {
     pub(super) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         let files = file::read_all(&self.files)?;
-        let cx = Context { client, output, files: &files, reason: "", should_wait: false, may_delete_backups: true, accepts_losses: true };
+        let cx = Context {
+            client,
+            output,
+            files: &files,
+            reason: "",
+            should_wait: false,
+            may_delete_backups: true,
+            accepts_losses: true,
+        };
         let mut planned = plan(&cx).await?;
         planned.retain(|(_, differences)| !differences.is_empty());
         for (entry, differences) in &planned {
@@ -105,15 +119,22 @@ impl Apply {
         for (entry, differences) in plan(&cx).await? {
             progress::set(format!("Applying {entry}"));
             let outcome = entry.apply(&cx, !differences.is_empty()).await.map_err(|error| {
-                progress::note(&format!("{}: stopped at {entry}. The entries before it were applied.", entry.locate(&error.field)));
+                progress::note(&format!(
+                    "{}: stopped at {entry}. The entries before it were applied.",
+                    entry.locate(&error.field)
+                ));
                 error.failure
             })?;
             report(output, &entry, outcome.key(), &differences)?;
             outcomes.push(outcome);
         }
         match outcomes.into_iter().max() {
-            Some(Outcome::Requested) => Err(Failure::Requested("changes wait as requests: apply again with --wait to follow them".into())),
-            Some(Outcome::Deferred) => Err(Failure::Unfinished("changes wait for an operation to end: apply again, or use --wait".into())),
+            Some(Outcome::Requested) => Err(Failure::Requested(
+                "changes wait as requests: apply again with --wait to follow them".into(),
+            )),
+            Some(Outcome::Deferred) => Err(Failure::Unfinished(
+                "changes wait for an operation to end: apply again, or use --wait".into(),
+            )),
             _ => Ok(()),
         }
     }
@@ -132,23 +153,37 @@ async fn plan<'a>(cx: &Context<'a>) -> Result<Vec<(Entry<'a>, Vec<Difference>)>,
         progress::set(format!("Checking {entry}"));
         match entry.plan(cx).await {
             Ok(differences) => planned.push((entry, differences)),
-            Err(error) if error.concerns_entry() => errors.push(format!("{}: {}", entry.locate(&error.field), error.message())),
+            Err(error) if error.concerns_entry() => {
+                errors.push(format!("{}: {}", entry.locate(&error.field), error.message()))
+            }
             Err(error) => return Err(error.failure),
         }
     }
     if errors.is_empty() {
         errors = forecast::check(cx, &planned).await?;
     }
-    if errors.is_empty() { Ok(planned) } else { Err(Failure::Blocked(format!("nothing was changed\n{}", errors.join("\n")))) }
+    if errors.is_empty() {
+        Ok(planned)
+    } else {
+        Err(Failure::Blocked(format!("nothing was changed\n{}", errors.join("\n"))))
+    }
 }
 
-fn report(output: Output, entry: &Entry<'_>, result: &str, differences: &[Difference]) -> Result<(), Failure> {
+fn report(
+    output: Output,
+    entry: &Entry<'_>,
+    result: &str,
+    differences: &[Difference],
+) -> Result<(), Failure> {
     let json = json!({ "entry": entry.to_string(), "result": result, "differences": differences });
     let lines = differences.iter().map(|difference| format!("\n  {difference}"));
-    ignore_closed_output(show(output, &Reply { body: (), json }, |()| format!("{entry}: {result}{}", String::from_iter(lines))))
+    ignore_closed_output(show(output, &Reply { body: (), json }, |()| {
+        format!("{entry}: {result}{}", String::from_iter(lines))
+    }))
 }
 
-/// Carries on after a closed pipe. That counts as success, so it must neither end an apply halfway nor hide a failure.
+/// Carries on after a closed pipe. That counts as success, so it must neither end an apply halfway
+/// nor hide a failure.
 pub(crate) fn ignore_closed_output(result: Result<(), Failure>) -> Result<(), Failure> {
     if matches!(result, Err(Failure::OutputClosed)) { Ok(()) } else { result }
 }

@@ -97,8 +97,18 @@ impl fmt::Display for Failure {
             | Self::Unfinished(text) => f.write_str(text),
             Self::OutputClosed => f.write_str("output closed"),
             Self::Refused(problem) => {
-                write!(f, "{} ({}). {}", problem.title.trim_end_matches('.'), problem.kind, problem.detail)?;
-                for (name, value) in [("Field", &problem.field), ("Operation", &problem.operation), ("Request", &problem.request_id)] {
+                write!(
+                    f,
+                    "{} ({}). {}",
+                    problem.title.trim_end_matches('.'),
+                    problem.kind,
+                    problem.detail
+                )?;
+                for (name, value) in [
+                    ("Field", &problem.field),
+                    ("Operation", &problem.operation),
+                    ("Request", &problem.request_id),
+                ] {
                     if let Some(value) = value {
                         write!(f, " {name}: {value}.")?;
                     }

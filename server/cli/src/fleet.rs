@@ -1,4 +1,5 @@
-//! `menagerie objects`: the kept volumes of deleted ensembles, and StatefulSets that aren't listed as ensembles.
+//! `menagerie objects`: the kept volumes of deleted ensembles, and StatefulSets that aren't listed
+//! as ensembles.
 
 use clap::{Args, Subcommand};
 use menagerie_view::fleet::object_action::ObjectAction;
@@ -16,7 +17,8 @@ use crate::{
 /// Manage kept volumes and hidden StatefulSets.
 #[derive(Subcommand, Debug)]
 pub enum Objects {
-    /// List the kept volumes of deleted ensembles, and the StatefulSets that aren't listed as ensembles.
+    /// List the kept volumes of deleted ensembles, and the StatefulSets that aren't listed as
+    /// ensembles.
     List,
     /// Delete the kept volumes of a deleted ensemble, with all data.
     Remove(ScheduledObjectArgs),
@@ -52,10 +54,22 @@ pub struct ScheduledObjectArgs {
 impl Objects {
     pub(crate) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         match self {
-            Self::List => show_list(output, fetch_all(client, &["objects"], &[]).await?, format_list),
-            Self::Remove(args) => args.object.change(client, output, ObjectAction::Remove, &args.schedule, args.wait).await,
-            Self::Hide(args) => args.object.change(client, output, ObjectAction::Hide, &args.schedule, args.wait).await,
-            Self::Unhide(object) => object.change(client, output, ObjectAction::Show, &Schedule::default(), false).await,
+            Self::List => {
+                show_list(output, fetch_all(client, &["objects"], &[]).await?, format_list)
+            }
+            Self::Remove(args) => {
+                args.object
+                    .change(client, output, ObjectAction::Remove, &args.schedule, args.wait)
+                    .await
+            }
+            Self::Hide(args) => {
+                args.object
+                    .change(client, output, ObjectAction::Hide, &args.schedule, args.wait)
+                    .await
+            }
+            Self::Unhide(object) => {
+                object.change(client, output, ObjectAction::Show, &Schedule::default(), false).await
+            }
         }
     }
 }
@@ -73,13 +87,25 @@ impl ObjectArgs {
         let path = ["objects", cluster, namespace, name, action.key()];
         let body = json!({ "reason": self.reason });
         if !self.dry_run {
-            let done = submit::<ObjectChange>(client, output, &path, &[], &body, schedule, should_wait).await?;
+            let done =
+                submit::<ObjectChange>(client, output, &path, &[], &body, schedule, should_wait)
+                    .await?;
             return done.map_or(Ok(()), |done| show(output, &done, format_change));
         }
         let plan: Reply<ObjectChange> = client.post(&path, &[("dryRun", "true")], &body).await?;
         show(output, &plan, format_change).or_else(Failure::ignore_closed_output)?;
-        let refusal = plan.body.policy.iter().flat_map(|policy| &policy.checks).find(|check| check.result == "refuses");
-        refusal.map_or(Ok(()), |check| Err(Failure::Blocked(format!("the change would be refused: {} {}", check.fact, check.note))))
+        let refusal = plan
+            .body
+            .policy
+            .iter()
+            .flat_map(|policy| &policy.checks)
+            .find(|check| check.result == "refuses");
+        refusal.map_or(Ok(()), |check| {
+            Err(Failure::Blocked(format!(
+                "the change would be refused: {} {}",
+                check.fact, check.note
+            )))
+        })
     }
 }
 
@@ -87,11 +113,21 @@ fn format_list(items: &[OtherObject]) -> String {
     let mut table = table(&["NAME", "KIND", "VOLUMES"]);
     for item in items {
         let volumes = (!item.volumes.is_empty()).then(|| item.volumes.join(", "));
-        table.add_row([full_name(&item.cluster, &item.namespace, &item.name), item.kind.clone(), or_dash(volumes)]);
+        table.add_row([
+            full_name(&item.cluster, &item.namespace, &item.name),
+            item.kind.clone(),
+            or_dash(volumes),
+        ]);
     }
     table.trim_fmt()
 }
 
 fn format_change(change: &ObjectChange) -> String {
-    format!("{} {}: {}{}", change.deed, change.objects.join(", "), change.state, policy_checks(change.policy.as_ref()))
+    format!(
+        "{} {}: {}{}",
+        change.deed,
+        change.objects.join(", "),
+        change.state,
+        policy_checks(change.policy.as_ref())
+    )
 }

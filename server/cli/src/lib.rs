@@ -1,7 +1,8 @@
 //! The subcommands that call Menagerie's REST API.
 //!
-//! [`ClientCommand`] defines and runs them, [`ClientArgs`] holds their global options, and [`Failure`] maps errors to exit codes. The
-//! server enforces all rules, so this crate must not depend on the service, storage, Kubernetes or ZooKeeper crates.
+//! [`ClientCommand`] defines and runs them, [`ClientArgs`] holds their global options, and
+//! [`Failure`] maps errors to exit codes. The server enforces all rules, so this crate must not
+//! depend on the service, storage, Kubernetes or ZooKeeper crates.
 
 mod access;
 mod actions;
@@ -57,7 +58,8 @@ pub struct ClientArgs {
     /// The URL of the Menagerie server.
     #[arg(long, env = "MENAGERIE_SERVER", default_value = "http://127.0.0.1:8080", global = true)]
     pub server: String,
-    /// A file with an API token. The variable MENAGERIE_TOKEN takes precedence. Never pass a token as an argument: other users can see those.
+    /// A file with an API token. The variable MENAGERIE_TOKEN takes precedence. Never pass a token
+    /// as an argument: other users can see those.
     #[arg(long, global = true)]
     pub token_file: Option<PathBuf>,
     /// The output format.
@@ -66,7 +68,8 @@ pub struct ClientArgs {
     /// Whether `output` was given, and isn't just the default.
     #[arg(skip)]
     pub is_output_chosen: bool,
-    /// The language of checks, steps, states and the server's errors. Also keeps words and relative times in piped tables.
+    /// The language of checks, steps, states and the server's errors. Also keeps words and relative
+    /// times in piped tables.
     #[arg(long, env = "MENAGERIE_LANGUAGE", value_parser = ["en", "zh"], global = true)]
     pub language: Option<String>,
     /// Exit with code 7 if `--wait`, `operations wait` or `requests wait` takes longer than this.
@@ -94,12 +97,14 @@ pub enum ClientCommand {
     /// List, show or watch ensembles.
     #[command(subcommand)]
     Ensembles(Ensembles),
-    /// Print one file for a ticket: findings with their evidence, members, objects, events and recent logs. Secrets are masked.
+    /// Print one file for a ticket: findings with their evidence, members, objects, events and
+    /// recent logs. Secrets are masked.
     Diagnose {
         /// `cluster/namespace/name`.
         ensemble: String,
     },
-    /// Show which clients and paths load an ensemble, the busiest first. On a terminal it refreshes until Ctrl C.
+    /// Show which clients and paths load an ensemble, the busiest first. On a terminal it refreshes
+    /// until Ctrl C.
     Top(top::Top),
     /// Show who wrote what in a period, by path, client and kind.
     Writes(writes::ShowWrites),
@@ -155,7 +160,8 @@ pub enum ClientCommand {
     Policies(Policies),
     /// Onboard a team: grant its roles and save its policy, all or nothing.
     Onboard(Onboard),
-    /// Create or change the policies, bindings, receivers, ensembles and backup schedules in YAML files. Deletes none of them.
+    /// Create or change the policies, bindings, receivers, ensembles and backup schedules in YAML
+    /// files. Deletes none of them.
     Apply(Apply),
     /// Show what `apply` would change. Exits with code 9 if anything differs.
     Diff(Diff),

@@ -46,7 +46,8 @@ pub enum Package {
     Remove(PackageArgs),
     /// Delete a package that failed to install, and enable the previous one.
     Heal(PackageArgs),
-    /// Update an ensemble to the enabled package. Its operator may then restart members in its own order.
+    /// Update an ensemble to the enabled package. Its operator may then restart members in its own
+    /// order.
     Update {
         /// `cluster/namespace/name`.
         ensemble: String,

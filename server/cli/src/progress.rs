@@ -1,4 +1,5 @@
-//! One line of progress on standard error, if that is a terminal. It appears after a second without output, and is erased at the end.
+//! One line of progress on standard error, if that is a terminal. It appears after a second without
+//! output, and is erased at the end.
 //!
 //! All other output must go through [`suspend`], or it would be appended to that line.
 
@@ -28,7 +29,12 @@ struct Line {
 
 impl Line {
     fn new(now: Instant) -> Self {
-        Self { message: "Waiting for the server".into(), started_at: now, quiet_since: now, bar: None }
+        Self {
+            message: "Waiting for the server".into(),
+            started_at: now,
+            quiet_since: now,
+            bar: None,
+        }
     }
 
     fn draw(&mut self, now: Instant) {
@@ -36,7 +42,8 @@ impl Line {
             return;
         }
         let bar = self.bar.get_or_insert_with(|| {
-            let style = ProgressStyle::with_template(TEMPLATE).unwrap_or_else(|_| ProgressStyle::default_spinner());
+            let style = ProgressStyle::with_template(TEMPLATE)
+                .unwrap_or_else(|_| ProgressStyle::default_spinner());
             ProgressBar::new_spinner().with_style(style).with_elapsed(self.started_at.elapsed())
         });
         bar.set_message(escape_invisible(&self.message));
@@ -61,7 +68,8 @@ fn lock() -> MutexGuard<'static, Option<Line>> {
     LINE.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Shows progress until [`stop`]. A thread draws it, because reading a large file blocks the command's task.
+/// Shows progress until [`stop`]. A thread draws it, because reading a large file blocks the
+/// command's task.
 pub fn start() {
     if !io::stderr().is_terminal() {
         return;
@@ -103,7 +111,8 @@ pub fn note(text: &str) {
     suspend(|| eprintln!("{text}"));
 }
 
-/// Returns standard input. If a person types it, progress stops, because it would overwrite their text.
+/// Returns standard input. If a person types it, progress stops, because it would overwrite their
+/// text.
 pub fn stdin() -> io::Stdin {
     if io::stdin().is_terminal() {
         stop();

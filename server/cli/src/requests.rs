@@ -76,7 +76,8 @@ pub enum Requests {
         #[arg(long, default_value = "")]
         reason: String,
     },
-    /// Start an approved request now, skipping its time, windows and freezes. The owners are notified.
+    /// Start an approved request now, skipping its time, windows and freezes. The owners are
+    /// notified.
     Override {
         /// The request's ID.
         id: String,
@@ -113,34 +114,71 @@ impl From<View> for RequestView {
     }
 }
 
-pub(crate) async fn run(client: &ApiClient, output: Output, command: &Requests) -> Result<(), Failure> {
+pub(crate) async fn run(
+    client: &ApiClient,
+    output: Output,
+    command: &Requests,
+) -> Result<(), Failure> {
     let (id, action, reason, fingerprint) = match command {
         Requests::List { view, state, scope, limit } => {
-            let view = RequestView::from(view.unwrap_or(if state.is_some() { View::All } else { View::Open }));
-            let filters = [("view", Some(view.key())), ("state", state.as_deref()), ("scope", scope.as_deref())];
-            let query: Vec<_> = filters.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
+            let view = RequestView::from(view.unwrap_or(if state.is_some() {
+                View::All
+            } else {
+                View::Open
+            }));
+            let filters = [
+                ("view", Some(view.key())),
+                ("state", state.as_deref()),
+                ("scope", scope.as_deref()),
+            ];
+            let query: Vec<_> =
+                filters.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
             return list(client, output, &query, usize::from(*limit)).await;
         }
         Requests::Get { id } => return get(client, output, id).await,
         Requests::Wait { id } => return follow(client, output, id).await,
-        Requests::Approve { id, reason, plan, .. } => (id, RequestAction::Approve, reason, plan.clone()),
+        Requests::Approve { id, reason, plan, .. } => {
+            (id, RequestAction::Approve, reason, plan.clone())
+        }
         Requests::Decline { id, reason } => (id, RequestAction::Decline, reason, None),
         Requests::Withdraw { id, reason } => (id, RequestAction::Withdraw, reason, None),
         Requests::Override { id, reason, .. } => (id, RequestAction::Override, reason, None),
     };
-    let decided = client.post(&["requests", id, action.key()], &[], &RequestDecision { reason: reason.clone(), fingerprint }).await?;
+    let decided = client
+        .post(
+            &["requests", id, action.key()],
+            &[],
+            &RequestDecision { reason: reason.clone(), fingerprint },
+        )
+        .await?;
     match command {
-        Requests::Approve { wait: true, .. } | Requests::Override { wait: true, .. } => follow(client, output, id).await,
+        Requests::Approve { wait: true, .. } | Requests::Override { wait: true, .. } => {
+            follow(client, output, id).await
+        }
         _ => show(output, &decided, table::request),
     }
 }
 
 /// Pauses, continues or aborts a bulk change.
-pub(crate) async fn control(client: &ApiClient, output: Output, id: &str, control: &str) -> Result<(), Failure> {
-    show(output, &client.post(&["requests", id, control], &[], &serde_json::json!({})).await?, table::request)
+pub(crate) async fn control(
+    client: &ApiClient,
+    output: Output,
+    id: &str,
+    control: &str,
+) -> Result<(), Failure> {
+    show(
+        output,
+        &client.post(&["requests", id, control], &[], &serde_json::json!({})).await?,
+        table::request,
+    )
 }
 
-async fn list(client: &ApiClient, output: Output, query: &[(&str, &str)], limit: usize) -> Result<(), Failure> {
+async fn list(
+    client: &ApiClient,
+    output: Output,
+    query: &[(&str, &str)],
+    limit: usize,
+) -> Result<(), Failure> {
     let mut page: Page<Reply<ChangeRequest>> = client.get(&["requests"], query).await?;
     let mut items = page.items;
     while items.len() < limit
@@ -152,7 +190,11 @@ async fn list(client: &ApiClient, output: Output, query: &[(&str, &str)], limit:
     let has_more = page.next.is_some() || items.len() > limit;
     items.truncate(limit);
     show_list(output, items, table::requests)?;
-    if has_more && output == Output::Table { print("There are older requests. Raise --limit to list them.") } else { Ok(()) }
+    if has_more && output == Output::Table {
+        print("There are older requests. Raise --limit to list them.")
+    } else {
+        Ok(())
+    }
 }
 
 /// Prints a request. As JSON, the preview of an open one is in the field `preview`.

@@ -29,7 +29,9 @@ impl ClientCommand {
         if !matches!(self, Self::Ensembles(Ensembles::Watch)) {
             progress::start();
         }
-        let result = wire::language::scope(language.unwrap_or_default(), Box::pin(self.dispatch(args))).await;
+        let result =
+            wire::language::scope(language.unwrap_or_default(), Box::pin(self.dispatch(args)))
+                .await;
         progress::stop();
         result
     }
@@ -39,16 +41,30 @@ impl ClientCommand {
         let output = args.output;
         match self {
             Self::Ensembles(Ensembles::List { health, cluster, namespace, q }) => {
-                let filters = [("health", health), ("cluster", cluster), ("namespace", namespace), ("q", q)];
-                let query: Vec<(&str, &str)> = filters.iter().filter_map(|(key, value)| Some((*key, value.as_deref()?))).collect();
-                show_list(output, fetch_all(&client, &["ensembles"], &query).await?, table::ensembles)
+                let filters =
+                    [("health", health), ("cluster", cluster), ("namespace", namespace), ("q", q)];
+                let query: Vec<(&str, &str)> = filters
+                    .iter()
+                    .filter_map(|(key, value)| Some((*key, value.as_deref()?)))
+                    .collect();
+                show_list(
+                    output,
+                    fetch_all(&client, &["ensembles"], &query).await?,
+                    table::ensembles,
+                )
             }
             Self::Ensembles(Ensembles::Get { ensemble }) => {
                 let response = client.get(&ensemble_path(ensemble, &[])?, &[]).await?;
-                let members: Page<Member> = client.get(&ensemble_path(ensemble, &["members"])?, &[]).await?;
-                show(output, &response, |response| table::ensemble(response, &members.items, &client.origin()))
+                let members: Page<Member> =
+                    client.get(&ensemble_path(ensemble, &["members"])?, &[]).await?;
+                show(output, &response, |response| {
+                    table::ensemble(response, &members.items, &client.origin())
+                })
             }
-            Self::Diagnose { ensemble } => print_lines(client.get_lines(&ensemble_path(ensemble, &["diagnosis"])?, &[]).await?).await,
+            Self::Diagnose { ensemble } => {
+                print_lines(client.get_lines(&ensemble_path(ensemble, &["diagnosis"])?, &[]).await?)
+                    .await
+            }
             Self::Top(command) => command.run(&client, output).await,
             Self::Writes(command) => command.run(&client, output).await,
             Self::Ensembles(Ensembles::Watch) => watch::ensembles(&client, output).await,
@@ -58,15 +74,24 @@ impl ClientCommand {
             Self::Package(package) => opensaola::package(&client, output, package).await,
             Self::Operator(operator) => opensaola::operator(&client, output, operator).await,
             Self::Operations(Operations::List { state }) => {
-                let query: Vec<(&str, &str)> = state.iter().map(|state| ("state", state.as_str())).collect();
+                let query: Vec<(&str, &str)> =
+                    state.iter().map(|state| ("state", state.as_str())).collect();
                 let page: Page<_> = client.get(&["operations"], &query).await?;
                 show_list(output, page.items, table::operations)
             }
-            Self::Operations(Operations::Get { id }) => show(output, &client.get(&["operations", id], &[]).await?, table::operation),
+            Self::Operations(Operations::Get { id }) => {
+                show(output, &client.get(&["operations", id], &[]).await?, table::operation)
+            }
             Self::Operations(Operations::Wait { id }) => wait(&client, output, id).await,
-            Self::Operations(Operations::Pause { id }) => control_operation(&client, output, id, "pause").await,
-            Self::Operations(Operations::Continue { id }) => control_operation(&client, output, id, "continue").await,
-            Self::Operations(Operations::Abort { id }) => control_operation(&client, output, id, "abort").await,
+            Self::Operations(Operations::Pause { id }) => {
+                control_operation(&client, output, id, "pause").await
+            }
+            Self::Operations(Operations::Continue { id }) => {
+                control_operation(&client, output, id, "continue").await
+            }
+            Self::Operations(Operations::Abort { id }) => {
+                control_operation(&client, output, id, "abort").await
+            }
             Self::Objects(command) => command.run(&client, output).await,
             Self::Teams(command) => teams::run(&client, output, command).await,
             Self::Roles(command) => command.run(&client, output).await,
@@ -83,8 +108,14 @@ impl ClientCommand {
             Self::Diff(command) => command.run(&client, output).await,
             Self::Get(command) => command.run(&client, output).await,
             Self::Schema => declared::print_schema(),
-            Self::Znodes(ZnodeCommand::Get { ensemble, path }) if !args.is_output_chosen && !std::io::stdout().is_terminal() => {
-                print_bytes(&client.get_bytes(&ensemble_path(ensemble, &["znode", "data"])?, &[("path", path)]).await?)
+            Self::Znodes(ZnodeCommand::Get { ensemble, path })
+                if !args.is_output_chosen && !std::io::stdout().is_terminal() =>
+            {
+                print_bytes(
+                    &client
+                        .get_bytes(&ensemble_path(ensemble, &["znode", "data"])?, &[("path", path)])
+                        .await?,
+                )
             }
             Self::Znodes(command) => znodes::run(&client, output, command).await,
         }
@@ -92,7 +123,11 @@ impl ClientCommand {
 }
 
 /// Fetches every page of a list and returns the items.
-pub(super) async fn fetch_all<T: DeserializeOwned>(client: &ApiClient, path: &[&str], query: &[(&str, &str)]) -> Result<Vec<T>, Failure> {
+pub(super) async fn fetch_all<T: DeserializeOwned>(
+    client: &ApiClient,
+    path: &[&str],
+    query: &[(&str, &str)],
+) -> Result<Vec<T>, Failure> {
     let mut items = Vec::new();
     let mut cursor = None::<String>;
     loop {
@@ -108,11 +143,24 @@ pub(super) async fn fetch_all<T: DeserializeOwned>(client: &ApiClient, path: &[&
     }
 }
 
-async fn control_operation(client: &ApiClient, output: Output, id: &str, request: &str) -> Result<(), Failure> {
-    show(output, &client.post(&["operations", id, request], &[], &json!({})).await?, table::operation)
+async fn control_operation(
+    client: &ApiClient,
+    output: Output,
+    id: &str,
+    request: &str,
+) -> Result<(), Failure> {
+    show(
+        output,
+        &client.post(&["operations", id, request], &[], &json!({})).await?,
+        table::operation,
+    )
 }
 
-pub(super) fn show<T>(output: Output, reply: &Reply<T>, table: impl FnOnce(&T) -> String) -> Result<(), Failure> {
+pub(super) fn show<T>(
+    output: Output,
+    reply: &Reply<T>,
+    table: impl FnOnce(&T) -> String,
+) -> Result<(), Failure> {
     print(&match output {
         Output::Json => reply.json.to_string(),
         Output::Yaml => declared::to_yaml(&reply.json),
@@ -120,8 +168,13 @@ pub(super) fn show<T>(output: Output, reply: &Reply<T>, table: impl FnOnce(&T) -
     })
 }
 
-pub(super) fn show_list<T>(output: Output, items: Vec<Reply<T>>, table: impl FnOnce(&[T]) -> String) -> Result<(), Failure> {
-    let (body, json): (Vec<T>, Vec<Value>) = items.into_iter().map(|item| (item.body, item.json)).unzip();
+pub(super) fn show_list<T>(
+    output: Output,
+    items: Vec<Reply<T>>,
+    table: impl FnOnce(&[T]) -> String,
+) -> Result<(), Failure> {
+    let (body, json): (Vec<T>, Vec<Value>) =
+        items.into_iter().map(|item| (item.body, item.json)).unzip();
     show(output, &Reply { body, json: Value::Array(json) }, |items| table(items.as_slice()))
 }
 
@@ -156,13 +209,20 @@ fn print_failure(error: &std::io::Error) -> Failure {
 }
 
 /// Returns the URL path segments for `cluster/namespace/name`, followed by `rest`.
-pub(super) fn ensemble_path<'a>(ensemble: &'a str, rest: &[&'a str]) -> Result<Vec<&'a str>, Failure> {
+pub(super) fn ensemble_path<'a>(
+    ensemble: &'a str,
+    rest: &[&'a str],
+) -> Result<Vec<&'a str>, Failure> {
     let name: [&str; 3] = split_name(ensemble, "cluster/namespace/name")?;
     Ok([&["ensembles"], &name[..], rest].concat())
 }
 
-/// Splits a name at `/` into exactly `N` non-empty parts. `pattern` describes them in the error message.
-pub(super) fn split_name<'a, const N: usize>(name: &'a str, pattern: &str) -> Result<[&'a str; N], Failure> {
+/// Splits a name at `/` into exactly `N` non-empty parts. `pattern` describes them in the error
+/// message.
+pub(super) fn split_name<'a, const N: usize>(
+    name: &'a str,
+    pattern: &str,
+) -> Result<[&'a str; N], Failure> {
     let parts: Vec<&str> = name.split('/').collect();
     let valid_parts = <[&str; N]>::try_from(parts).ok().filter(|parts| !parts.contains(&""));
     valid_parts.ok_or_else(|| Failure::Usage(format!("`{name}` is not {pattern}")))

@@ -3,8 +3,9 @@
 use comfy_table::{Table, presets::NOTHING};
 use menagerie_model::{ensemble::explanation::ClueSource, znodes::escape_invisible};
 use menagerie_wire::{
-    Backup, Child, ChildrenToClear, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, SessionClient, Znode,
-    ZnodeChangeResult, ZnodeChangeRow, ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,
+    Backup, Child, ChildrenToClear, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan,
+    PolicyDecision, SessionClient, Znode, ZnodeChangeResult, ZnodeChangeRow, ZnodeHit, ZnodeQuota,
+    ZnodeUsage, ZnodesImported, language::messages,
 };
 
 use crate::words::{self, ago, label};
@@ -31,7 +32,12 @@ pub(super) fn connected_clients(connected: &menagerie_wire::ConnectedClients) ->
 /// Names the client behind a session, with its user.
 pub(super) fn client_name(client: Option<&SessionClient>) -> String {
     let Some(SessionClient { name, user, .. }) = client else { return "(never seen)".to_owned() };
-    escape_invisible(&user.as_ref().filter(|user| *user != name).map_or_else(|| name.clone(), |user| format!("{name} (user {user})")))
+    escape_invisible(
+        &user
+            .as_ref()
+            .filter(|user| *user != name)
+            .map_or_else(|| name.clone(), |user| format!("{name} (user {user})")),
+    )
 }
 
 pub(super) fn yes_no(flag: bool) -> String {
@@ -43,7 +49,8 @@ pub(super) fn full_name(cluster: &str, namespace: &str, name: &str) -> String {
 }
 
 pub fn ensembles(items: &[EnsembleRow]) -> String {
-    let mut table = table(&["ENSEMBLE", "HEALTH", "VOTERS", "SURVIVES", "VERSION", "ZNODES", "SINCE"]);
+    let mut table =
+        table(&["ENSEMBLE", "HEALTH", "VOTERS", "SURVIVES", "VERSION", "ZNODES", "SINCE"]);
     for item in items {
         table.add_row(ensemble_cells(item, ago));
     }
@@ -76,24 +83,51 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member], origin: &str) -> String
             or_dash(member.node.as_ref()),
         ]);
     }
-    let Ensemble { cluster, namespace, name, health, serving, voters, needed, since, .. } = ensemble;
+    let Ensemble { cluster, namespace, name, health, serving, voters, needed, since, .. } =
+        ensemble;
     let health = label(health, messages().health.label);
     let since = ago(since);
-    let head = format!("{cluster}/{namespace}/{name}: {health}, {serving} of {voters} voters serving, {needed} needed, since {since}");
-    format!("{head}\n\n{}\n{}", table.trim_fmt(), ensemble.findings.iter().map(|item| finding(item, origin)).collect::<String>())
+    let head = format!(
+        "{cluster}/{namespace}/{name}: {health}, {serving} of {voters} voters serving, {needed} \
+         needed, since {since}"
+    );
+    format!(
+        "{head}\n\n{}\n{}",
+        table.trim_fmt(),
+        ensemble.findings.iter().map(|item| finding(item, origin)).collect::<String>()
+    )
 }
 
-fn finding(menagerie_wire::Finding { fact, advice, runbook, diagnosis, .. }: &menagerie_wire::Finding, origin: &str) -> String {
+fn finding(
+    menagerie_wire::Finding { fact, advice, runbook, diagnosis, .. }: &menagerie_wire::Finding,
+    origin: &str,
+) -> String {
     let text = &messages().finding.explanation;
     let evidence = diagnosis.evidence.iter().map(|clue| {
-        let source = [ClueSource::Znode, ClueSource::Client].into_iter().find(|source| source.key() == clue.source);
-        let quote = clue.text.as_deref().map_or_else(|| (text.hidden)(source.unwrap_or(ClueSource::Log)).to_owned(), escape_invisible);
-        format!("{} {}, {}: {quote}", clue.at, (messages().timeline.member)(clue.member), clue.source)
+        let source = [ClueSource::Znode, ClueSource::Client]
+            .into_iter()
+            .find(|source| source.key() == clue.source);
+        let quote = clue.text.as_deref().map_or_else(
+            || (text.hidden)(source.unwrap_or(ClueSource::Log)).to_owned(),
+            escape_invisible,
+        );
+        format!(
+            "{} {}, {}: {quote}",
+            clue.at,
+            (messages().timeline.member)(clue.member),
+            clue.source
+        )
     });
-    let consequences = diagnosis.consequences.iter().map(|fact| format!("{} {fact}", text.consequences));
+    let consequences =
+        diagnosis.consequences.iter().map(|fact| format!("{} {fact}", text.consequences));
     // An older server sends none.
-    let runbook = (!runbook.is_empty()).then(|| format!("{}: {origin}{runbook}", messages().shell.runbook));
-    let details: Vec<String> = evidence.chain(diagnosis.cause_unknown.clone()).chain(consequences).chain(runbook).collect();
+    let runbook =
+        (!runbook.is_empty()).then(|| format!("{}: {origin}{runbook}", messages().shell.runbook));
+    let details: Vec<String> = evidence
+        .chain(diagnosis.cause_unknown.clone())
+        .chain(consequences)
+        .chain(runbook)
+        .collect();
     std::iter::once(format!("\n{fact} {advice}")).chain(details).collect::<Vec<_>>().join("\n    ")
 }
 
@@ -101,7 +135,11 @@ pub fn plan(plan: &Plan) -> String {
     if plan.verdict == "blocked" {
         return plan_review(plan);
     }
-    let values = plan.values_to_deploy.as_ref().map(|values| format!("Values to commit:\n\n{values}\n")).unwrap_or_default();
+    let values = plan
+        .values_to_deploy
+        .as_ref()
+        .map(|values| format!("Values to commit:\n\n{values}\n"))
+        .unwrap_or_default();
     format!("{}\n\n{values}To confirm exactly this: --plan {}", plan_review(plan), plan.fingerprint)
 }
 
@@ -109,24 +147,59 @@ pub fn plan(plan: &Plan) -> String {
 pub fn plan_review(plan: &Plan) -> String {
     let mut steps = table(&["STEP", "WHAT", "QUORUM DURING", "ABOUT"]);
     for (number, step) in plan.steps.iter().enumerate() {
-        steps.add_row([(number + 1).to_string(), step.says.clone(), step.quorum.clone(), format!("{} s", step.about_s)]);
+        steps.add_row([
+            (number + 1).to_string(),
+            step.says.clone(),
+            step.quorum.clone(),
+            format!("{} s", step.about_s),
+        ]);
     }
-    let mut guards: Vec<String> = plan.guards.iter().map(|guard| format!("{:7} {} {}", guard.outcome, guard.fact, guard.note)).collect();
+    let mut guards: Vec<String> = plan
+        .guards
+        .iter()
+        .map(|guard| format!("{:7} {} {}", guard.outcome, guard.fact, guard.note))
+        .collect();
     if let Some(policy) = &plan.policy {
         // Refusals are among the guards, unless the policies couldn't be loaded.
-        let checks = policy.checks.iter().filter(|check| plan.guards.iter().all(|guard| guard.fact != check.fact));
-        guards.extend(checks.map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)));
-        guards.extend(policy.opens_at.as_ref().map(|at| format!("{:7} The earliest start is {at}.", policy.timing)));
+        let checks = policy
+            .checks
+            .iter()
+            .filter(|check| plan.guards.iter().all(|guard| guard.fact != check.fact));
+        guards.extend(
+            checks.map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)),
+        );
+        guards.extend(
+            policy
+                .opens_at
+                .as_ref()
+                .map(|at| format!("{:7} The earliest start is {at}.", policy.timing)),
+        );
     }
-    let head = format!("{} {}: {}", plan.action, full_name(&plan.cluster, &plan.namespace, &plan.ensemble), plan.verdict);
+    let head = format!(
+        "{} {}: {}",
+        plan.action,
+        full_name(&plan.cluster, &plan.namespace, &plan.ensemble),
+        plan.verdict
+    );
     format!("{head}\n\n{}\n\n{}", guards.join("\n"), steps.trim_fmt())
 }
 
-/// Formats what the policies say about a change that isn't an operation. Each check starts a new line.
+/// Formats what the policies say about a change that isn't an operation. Each check starts a new
+/// line.
 pub(super) fn policy_checks(policy: Option<&PolicyDecision>) -> String {
     let Some(policy) = policy else { return String::new() };
-    let checks = policy.checks.iter().map(|check| format!("\n{:7} {} {}", check.result, check.fact, check.note));
-    checks.chain(policy.opens_at.as_ref().map(|at| format!("\n{:7} The earliest start is {at}.", policy.timing))).collect()
+    let checks = policy
+        .checks
+        .iter()
+        .map(|check| format!("\n{:7} {} {}", check.result, check.fact, check.note));
+    checks
+        .chain(
+            policy
+                .opens_at
+                .as_ref()
+                .map(|at| format!("\n{:7} The earliest start is {at}.", policy.timing)),
+        )
+        .collect()
 }
 
 pub fn operations(items: &[OperationRow]) -> String {
@@ -136,7 +209,15 @@ pub fn operations(items: &[OperationRow]) -> String {
         let steps = format!("{}/{}", item.steps_done, item.steps);
         let action = label(&item.action, messages().plan.action_title);
         let state = label(&item.state, messages().operation.state);
-        table.add_row([&item.id, &action, &name, &state, &steps, &item.asked_by, &ago(&item.asked_at)]);
+        table.add_row([
+            &item.id,
+            &action,
+            &name,
+            &state,
+            &steps,
+            &item.asked_by,
+            &ago(&item.asked_at),
+        ]);
     }
     table.trim_fmt()
 }
@@ -144,15 +225,26 @@ pub fn operations(items: &[OperationRow]) -> String {
 pub fn operation(operation: &Operation) -> String {
     let mut steps = table(&["STEP", "WHAT", "STATE", "ENDED"]);
     for (number, step) in operation.progress.iter().enumerate() {
-        steps.add_row([(number + 1).to_string(), step.says.clone(), words::state(&step.state), or_dash(step.ended_at.as_deref().map(ago))]);
+        steps.add_row([
+            (number + 1).to_string(),
+            step.says.clone(),
+            words::state(&step.state),
+            or_dash(step.ended_at.as_deref().map(ago)),
+        ]);
     }
     let row = &operation.row;
     let action = label(&row.action, messages().plan.action_title);
     let state = label(&row.state, messages().operation.state);
-    let head = format!("{} {action} {}: {state}", row.id, full_name(&row.cluster, &row.namespace, &row.ensemble));
+    let head = format!(
+        "{} {action} {}: {state}",
+        row.id,
+        full_name(&row.cluster, &row.namespace, &row.ensemble)
+    );
     let reason = operation.why.as_ref().map(|reason| format!("\n{reason}")).unwrap_or_default();
     let request = operation.wish.as_deref().and_then(|key| key.parse().ok());
-    let pending = request.map(|request| format!("\n{}", (messages().operation.control_pending)(request))).unwrap_or_default();
+    let pending = request
+        .map(|request| format!("\n{}", (messages().operation.control_pending)(request)))
+        .unwrap_or_default();
     format!("{head}\n{}{reason}{pending}\n\n{}", operation.headline, steps.trim_fmt())
 }
 
@@ -191,7 +283,11 @@ fn quota(quota: &ZnodeQuota) -> String {
 pub fn children(items: &[Child]) -> String {
     let mut table = table(&["NAME", "CHILDREN", "EPHEMERAL"]);
     for item in items {
-        table.add_row([escape_invisible(&item.name), or_dash(item.num_children), yes_no(item.ephemeral)]);
+        table.add_row([
+            escape_invisible(&item.name),
+            or_dash(item.num_children),
+            yes_no(item.ephemeral),
+        ]);
     }
     table.trim_fmt()
 }
@@ -200,40 +296,75 @@ pub fn hits(items: &[ZnodeHit]) -> String {
     let mut table = table(&["PATH", "FOUND IN", "BYTES", "VERSION"]);
     for item in items {
         let found_in = item.excerpt.as_deref().unwrap_or("name").to_owned();
-        table.add_row([escape_invisible(&item.path), found_in, item.bytes.to_string(), item.version.to_string()]);
+        table.add_row([
+            escape_invisible(&item.path),
+            found_in,
+            item.bytes.to_string(),
+            item.version.to_string(),
+        ]);
     }
     table.trim_fmt()
 }
 
 pub fn change_result(change: &ZnodeChangeResult) -> String {
-    let no_undo = change.no_undo.as_ref().map(|reason| format!("  can't be undone: {}", reason.replace('_', " "))).unwrap_or_default();
-    format!("{}  change {}{no_undo}{}", escape_invisible(&change.path), or_dash(change.number), counter_warning(&change.counters_behind))
+    let no_undo = change
+        .no_undo
+        .as_ref()
+        .map(|reason| format!("  can't be undone: {}", reason.replace('_', " ")))
+        .unwrap_or_default();
+    format!(
+        "{}  change {}{no_undo}{}",
+        escape_invisible(&change.path),
+        or_dash(change.number),
+        counter_warning(&change.counters_behind)
+    )
 }
 
 pub fn deletion_plan(plan: &ZnodeChangeResult) -> String {
     let head = format!("{}{}", deletion_summary(plan), policy_checks(plan.policy.as_ref()));
-    let list = |paths: &[String]| paths.iter().map(|path| format!("\n  {}", escape_invisible(path))).collect::<String>();
+    let list = |paths: &[String]| {
+        paths.iter().map(|path| format!("\n  {}", escape_invisible(path))).collect::<String>()
+    };
     if let Some(preview) = &plan.to_clear {
         return format!("{head}{}", list(&preview.first));
     }
     let Some(subtree) = &plan.below else { return head };
     let paths = list(&subtree.first);
-    format!("{head}{paths}\n\nTo delete exactly these: --all {} --newest {}", subtree.count, or_dash(subtree.newest.as_ref()))
+    format!(
+        "{head}{paths}\n\nTo delete exactly these: --all {} --newest {}",
+        subtree.count,
+        or_dash(subtree.newest.as_ref())
+    )
 }
 
 /// Says in one line whether a deletion can be undone, and how many children it selects.
 pub fn deletion_summary(plan: &ZnodeChangeResult) -> String {
-    let undo = plan.no_undo.as_ref().map_or("can be undone".into(), |reason| format!("can't be undone: {}", reason.replace('_', " ")));
+    let undo = plan.no_undo.as_ref().map_or("can be undone".into(), |reason| {
+        format!("can't be undone: {}", reason.replace('_', " "))
+    });
     let path = escape_invisible(&plan.path);
-    let Some(ChildrenToClear { children, znodes, bytes, skipped, partial, .. }) = &plan.to_clear else { return format!("{path}  {undo}") };
+    let Some(ChildrenToClear { children, znodes, bytes, skipped, partial, .. }) = &plan.to_clear
+    else {
+        return format!("{path}  {undo}");
+    };
     let at_least = if *partial { "at least " } else { "" };
-    format!("{path}  {at_least}{children} children match ({znodes} znodes, {bytes} bytes), {at_least}{skipped} stay  {undo}")
+    format!(
+        "{path}  {at_least}{children} children match ({znodes} znodes, {bytes} bytes), \
+         {at_least}{skipped} stay  {undo}"
+    )
 }
 
 /// Formats a warning that lists the parents whose sequence counters weren't carried over.
 pub(super) fn counter_warning(parents: &[String]) -> String {
-    let parents: String = parents.iter().map(|parent| format!("\n  {}", escape_invisible(parent))).collect();
-    if parents.is_empty() { parents } else { format!("\nwarning: sequence counters were reset, so numbers will be reused below:{parents}") }
+    let parents: String =
+        parents.iter().map(|parent| format!("\n  {}", escape_invisible(parent))).collect();
+    if parents.is_empty() {
+        parents
+    } else {
+        format!(
+            "\nwarning: sequence counters were reset, so numbers will be reused below:{parents}"
+        )
+    }
 }
 
 pub fn changes(items: &[ZnodeChangeRow]) -> String {
@@ -241,15 +372,36 @@ pub fn changes(items: &[ZnodeChangeRow]) -> String {
     for item in items {
         let action = label(&item.action, messages().audit.action);
         let result = label(&item.result, messages().audit.result);
-        table.add_row([&item.number.to_string(), &ago(&item.at), &item.actor, &action, &item.path, &result, &yes_no(item.undone)]);
+        table.add_row([
+            &item.number.to_string(),
+            &ago(&item.at),
+            &item.actor,
+            &action,
+            &item.path,
+            &result,
+            &yes_no(item.undone),
+        ]);
     }
     table.trim_fmt()
 }
 
 pub fn backups(items: &[Backup]) -> String {
-    let mut table = table(&["AT", "STATE", "ZNODES", "BYTES", "ERROR", "DENIED BRANCHES", "HIDDEN DIGESTS", "BEFORE A DROP"]);
+    let mut table = table(&[
+        "AT",
+        "STATE",
+        "ZNODES",
+        "BYTES",
+        "ERROR",
+        "DENIED BRANCHES",
+        "HIDDEN DIGESTS",
+        "BEFORE A DROP",
+    ]);
     for item in items {
-        let state = if item.state == "done" && item.complete == Some(false) { "incomplete" } else { item.state.as_str() };
+        let state = if item.state == "done" && item.complete == Some(false) {
+            "incomplete"
+        } else {
+            item.state.as_str()
+        };
         table.add_row([
             // `restore --at` takes this value.
             item.at.clone(),
@@ -269,7 +421,8 @@ pub fn import_totals(totals: &ZnodesImported) -> String {
     let ZnodesImported { created, replaced, same, conflicts, .. } = totals;
     let conflict_paths: String = totals.first.iter().map(|path| format!("\n  {path}")).collect();
     format!(
-        "created {created}, replaced {replaced}, unchanged {same}, skipped because their data differs {conflicts}{conflict_paths}{}",
+        "created {created}, replaced {replaced}, unchanged {same}, skipped because their data \
+         differs {conflicts}{conflict_paths}{}",
         counter_warning(&totals.counters_behind)
     )
 }
@@ -285,10 +438,19 @@ pub fn usage(usage: &ZnodeUsage) -> String {
             yes_no(branch.estimated),
         ]);
     }
-    let wide = usage.wide.iter().map(|wide| format!("\n{}: its list of children takes {} bytes", wide.path, wide.list_bytes));
-    let partial = if usage.partial { "\nnot everything could be read: these are lower bounds" } else { "" };
+    let wide = usage.wide.iter().map(|wide| {
+        format!("\n{}: its list of children takes {} bytes", wide.path, wide.list_bytes)
+    });
+    let partial =
+        if usage.partial { "\nnot everything could be read: these are lower bounds" } else { "" };
     let counters = (usage.counters.iter()).map(|znode| {
-        format!("\n{}: sequence {} and version {} of {}", escape_invisible(&znode.path), znode.sequence, znode.version, i32::MAX)
+        format!(
+            "\n{}: sequence {} and version {} of {}",
+            escape_invisible(&znode.path),
+            znode.sequence,
+            znode.version,
+            i32::MAX
+        )
     });
     table.trim_fmt() + &wide.chain(counters).collect::<String>() + partial
 }

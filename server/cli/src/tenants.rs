@@ -5,8 +5,9 @@ use std::time::{Duration, Instant};
 use clap::{Args, Subcommand};
 use menagerie_model::{EnsembleName, znodes::escape_invisible};
 use menagerie_wire::{
-    ChangeSecurity, CloseZnodes, DeleteTenant, IsolationCheck, NewTenant, Plan, PolicyDecision, ResizeTenant, SharedEnsemble, Sharing,
-    SharingTerms, Tenant, TenantChange, TenantQuota, ZnodesClosed,
+    ChangeSecurity, CloseZnodes, DeleteTenant, IsolationCheck, NewTenant, Plan, PolicyDecision,
+    ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange, TenantQuota,
+    ZnodesClosed,
 };
 use serde::Serialize;
 
@@ -22,7 +23,8 @@ use crate::{
 
 const SECRET_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Share an ensemble, and create and change tenants. Other commands take a tenant as `cluster/namespace/tenant_NAME`.
+/// Share an ensemble, and create and change tenants. Other commands take a tenant as
+/// `cluster/namespace/tenant_NAME`.
 #[derive(Subcommand, Debug)]
 pub enum Tenants {
     /// List the tenants.
@@ -40,7 +42,8 @@ pub enum Tenants {
         on: String,
         #[command(flatten)]
         limits: Limits,
-        /// The chroot, for administrators of the shared ensemble. If it exists, its znodes become the tenant's.
+        /// The chroot, for administrators of the shared ensemble. If it exists, its znodes become
+        /// the tenant's.
         #[arg(long)]
         path: Option<String>,
         #[command(flatten)]
@@ -72,7 +75,8 @@ pub enum Tenants {
         #[command(flatten)]
         options: Options,
     },
-    /// Give a tenant a second password, which its Secret gets. Restarts the shared ensemble's members.
+    /// Give a tenant a second password, which its Secret gets. Restarts the shared ensemble's
+    /// members.
     Rotate(Restart),
     /// End a tenant's older password. Restarts the shared ensemble's members.
     Retire(Restart),
@@ -81,9 +85,11 @@ pub enum Tenants {
         /// `cluster/namespace/name`.
         ensemble: String,
     },
-    /// Let teams create tenants on an ensemble, or change the terms. Restarts its members if they have no spare login.
+    /// Let teams create tenants on an ensemble, or change the terms. Restarts its members if they
+    /// have no spare login.
     Share(Share),
-    /// Add spare logins, remove those of deleted tenants, and isolate the tenants if they aren't yet. Restarts the members.
+    /// Add spare logins, remove those of deleted tenants, and isolate the tenants if they aren't
+    /// yet. Restarts the members.
     Refill {
         /// `cluster/namespace/name`.
         ensemble: String,
@@ -161,37 +167,81 @@ pub struct Share {
 impl Tenants {
     pub(super) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         match self {
-            Self::List => show_list(output, fetch_all(client, &["tenants"], &[]).await?, tenants_table),
-            Self::Offers => show_list(output, fetch_all(client, &["shared-ensembles"], &[]).await?, offers_table),
-            Self::Get(name) => show(output, &fetch_tenant(client, &name.tenant).await?, describe_tenant),
+            Self::List => {
+                show_list(output, fetch_all(client, &["tenants"], &[]).await?, tenants_table)
+            }
+            Self::Offers => show_list(
+                output,
+                fetch_all(client, &["shared-ensembles"], &[]).await?,
+                offers_table,
+            ),
+            Self::Get(name) => {
+                show(output, &fetch_tenant(client, &name.tenant).await?, describe_tenant)
+            }
             Self::Create { name, on, limits, path, options } => {
-                let body = new_tenant(&name.tenant, on, (limits.znodes, limits.bytes.clone()), path.clone(), &options.reason)?;
+                let body = new_tenant(
+                    &name.tenant,
+                    on,
+                    (limits.znodes, limits.bytes.clone()),
+                    path.clone(),
+                    &options.reason,
+                )?;
                 change(client, output, &["tenants"], &body, options).await
             }
             Self::Resize { name, limits, options } => {
-                let body = ResizeTenant { znodes: limits.znodes, bytes: limits.bytes.clone(), reason: options.reason.clone() };
-                change(client, output, &ensemble_path(&full_name(&name.tenant)?, &["tenant", "resize"])?, &body, options).await
+                let body = ResizeTenant {
+                    znodes: limits.znodes,
+                    bytes: limits.bytes.clone(),
+                    reason: options.reason.clone(),
+                };
+                change(
+                    client,
+                    output,
+                    &ensemble_path(&full_name(&name.tenant)?, &["tenant", "resize"])?,
+                    &body,
+                    options,
+                )
+                .await
             }
             Self::Delete { name, keep_znodes, options } => {
-                let body = DeleteTenant { keep_znodes: *keep_znodes, reason: options.reason.clone() };
-                change(client, output, &ensemble_path(&full_name(&name.tenant)?, &["tenant", "delete"])?, &body, options).await
+                let body =
+                    DeleteTenant { keep_znodes: *keep_znodes, reason: options.reason.clone() };
+                change(
+                    client,
+                    output,
+                    &ensemble_path(&full_name(&name.tenant)?, &["tenant", "delete"])?,
+                    &body,
+                    options,
+                )
+                .await
             }
-            Self::Close { name, options } => close(client, output, &full_name(&name.tenant)?, options).await,
+            Self::Close { name, options } => {
+                close(client, output, &full_name(&name.tenant)?, options).await
+            }
             Self::Rotate(Restart { name, confirm }) => {
                 let tenant = fetch_tenant(client, &name.tenant).await?.body;
-                let rotation = ChangeSecurity { rotate: vec![tenant.user.clone()], ..ChangeSecurity::default() };
+                let rotation = ChangeSecurity {
+                    rotate: vec![tenant.user.clone()],
+                    ..ChangeSecurity::default()
+                };
                 change_logins(client, output, &tenant.shared_ensemble, rotation, confirm).await?;
                 if confirm.wait { wait_for_secret(client, &tenant).await } else { Ok(()) }
             }
             Self::Retire(Restart { name, confirm }) => {
                 let tenant = fetch_tenant(client, &name.tenant).await?.body;
-                change_logins(client, output, &tenant.shared_ensemble, retirement(&tenant), confirm).await
+                change_logins(client, output, &tenant.shared_ensemble, retirement(&tenant), confirm)
+                    .await
             }
-            Self::Sharing { ensemble } => show(output, &fetch_sharing(client, ensemble).await?, describe_sharing),
+            Self::Sharing { ensemble } => {
+                show(output, &fetch_sharing(client, ensemble).await?, describe_sharing)
+            }
             Self::Share(share) => share.run(client, output).await,
             Self::Refill { ensemble, confirm } => {
                 let sharing = fetch_sharing(client, ensemble).await?;
-                if sharing.body.add_users.is_empty() && sharing.body.remove_users.is_empty() && !sharing.body.needs_isolation {
+                if sharing.body.add_users.is_empty()
+                    && sharing.body.remove_users.is_empty()
+                    && !sharing.body.needs_isolation
+                {
                     return show(output, &sharing, describe_sharing);
                 }
                 change_logins(client, output, ensemble, refill(sharing.body), confirm).await
@@ -212,11 +262,15 @@ impl Share {
             max_bytes: self.max_bytes.clone().or(stored.max_bytes),
             spare_logins: self.spare_logins.or(stored.spare_logins),
         };
-        let needs_restart = before.ready_logins == 0 && terms.teams.iter().any(|team| !team.is_empty());
+        let needs_restart =
+            before.ready_logins == 0 && terms.teams.iter().any(|team| !team.is_empty());
         if needs_restart && self.confirm.reason.trim().is_empty() {
-            return Err(Failure::Usage("adding spare logins restarts the members: give a --reason".into()));
+            return Err(Failure::Usage(
+                "adding spare logins restarts the members: give a --reason".into(),
+            ));
         }
-        let saved: Reply<Sharing> = client.put(&ensemble_path(&self.ensemble, &["sharing"])?, &[], &terms).await?;
+        let saved: Reply<Sharing> =
+            client.put(&ensemble_path(&self.ensemble, &["sharing"])?, &[], &terms).await?;
         if needs_logins(&saved.body) {
             change_logins(client, output, &self.ensemble, refill(saved.body), &self.confirm).await
         } else {
@@ -232,7 +286,12 @@ pub(crate) const fn needs_logins(sharing: &Sharing) -> bool {
 
 pub(crate) fn refill(sharing: Sharing) -> ChangeSecurity {
     let require_sasl = sharing.needs_isolation.then_some(true);
-    ChangeSecurity { require_sasl, add_users: sharing.add_users, remove_users: sharing.remove_users, ..ChangeSecurity::default() }
+    ChangeSecurity {
+        require_sasl,
+        add_users: sharing.add_users,
+        remove_users: sharing.remove_users,
+        ..ChangeSecurity::default()
+    }
 }
 
 pub(crate) fn full_name(tenant: &str) -> Result<String, Failure> {
@@ -249,7 +308,9 @@ pub(crate) fn new_tenant(
 ) -> Result<NewTenant, Failure> {
     let [cluster, namespace, name] = split_name(tenant, "cluster/namespace/name")?;
     if host.split('/').next() != Some(cluster) {
-        return Err(Failure::Usage(format!("`{tenant}` must be in the cluster of its shared ensemble, `{host}`")));
+        return Err(Failure::Usage(format!(
+            "`{tenant}` must be in the cluster of its shared ensemble, `{host}`"
+        )));
     }
     Ok(NewTenant {
         shared_ensemble: host.into(),
@@ -262,55 +323,88 @@ pub(crate) fn new_tenant(
     })
 }
 
-pub(crate) async fn fetch_tenant(client: &ApiClient, tenant: &str) -> Result<Reply<Tenant>, Failure> {
+pub(crate) async fn fetch_tenant(
+    client: &ApiClient,
+    tenant: &str,
+) -> Result<Reply<Tenant>, Failure> {
     client.get(&ensemble_path(&full_name(tenant)?, &["tenant"])?, &[]).await
 }
 
-pub(crate) async fn fetch_sharing(client: &ApiClient, ensemble: &str) -> Result<Reply<Sharing>, Failure> {
+pub(crate) async fn fetch_sharing(
+    client: &ApiClient,
+    ensemble: &str,
+) -> Result<Reply<Sharing>, Failure> {
     client.get(&ensemble_path(ensemble, &["sharing"])?, &[]).await
 }
 
 /// Fails if a change that has started isn't done, although the server has waited for it.
 pub(crate) fn ensure_done(change: &TenantChange) -> Result<(), Failure> {
     match &change.tenant {
-        Some(Tenant { failure: Some(failure), .. }) => Err(Failure::Unfinished(format!("{failure} The server keeps trying"))),
+        Some(Tenant { failure: Some(failure), .. }) => {
+            Err(Failure::Unfinished(format!("{failure} The server keeps trying")))
+        }
         Some(Tenant { ensemble, stage, .. }) if stage != "ready" => {
-            Err(Failure::Unfinished(format!("the tenant is still {stage}. Follow it with: menagerie tenants get {ensemble}")))
+            Err(Failure::Unfinished(format!(
+                "the tenant is still {stage}. Follow it with: menagerie tenants get {ensemble}"
+            )))
         }
         _ => Ok(()),
     }
 }
 
-async fn change(client: &ApiClient, output: Output, path: &[&str], body: &impl Serialize, options: &Options) -> Result<(), Failure> {
+async fn change(
+    client: &ApiClient,
+    output: Output,
+    path: &[&str],
+    body: &impl Serialize,
+    options: &Options,
+) -> Result<(), Failure> {
     let describe = |change: &TenantChange| describe_change(change).join("\n");
     if options.dry_run {
         let plan: Reply<TenantChange> = client.post(path, &[("dryRun", "true")], body).await?;
-        show(output, &plan, |plan| format!("{}{}", describe(plan), policy_checks(plan.policy.as_ref())))?;
+        show(output, &plan, |plan| {
+            format!("{}{}", describe(plan), policy_checks(plan.policy.as_ref()))
+        })?;
         return ensure_allowed(&plan.body);
     }
-    let Some(reply) = submit::<TenantChange>(client, output, path, &[], body, &options.schedule, options.wait).await? else {
+    let Some(reply) =
+        submit::<TenantChange>(client, output, path, &[], body, &options.schedule, options.wait)
+            .await?
+    else {
         return Ok(());
     };
     show(output, &reply, describe)?;
     ensure_done(&reply.body)
 }
 
-async fn close(client: &ApiClient, output: Output, tenant: &str, options: &Options) -> Result<(), Failure> {
+async fn close(
+    client: &ApiClient,
+    output: Output,
+    tenant: &str,
+    options: &Options,
+) -> Result<(), Failure> {
     let path = ensemble_path(tenant, &["tenant", "close"])?;
     let body = CloseZnodes { reason: options.reason.clone() };
     if options.dry_run {
         let plan: Reply<ZnodesClosed> = client.post(&path, &[("dryRun", "true")], &body).await?;
-        show(output, &plan, |plan| format!("{}{}", describe_closing(plan), policy_checks(plan.policy.as_ref())))?;
+        show(output, &plan, |plan| {
+            format!("{}{}", describe_closing(plan), policy_checks(plan.policy.as_ref()))
+        })?;
         return ensure_not_refused(plan.body.policy.as_ref());
     }
-    let reply = submit::<ZnodesClosed>(client, output, &path, &[], &body, &options.schedule, options.wait).await?;
+    let reply =
+        submit::<ZnodesClosed>(client, output, &path, &[], &body, &options.schedule, options.wait)
+            .await?;
     reply.map_or(Ok(()), |reply| show(output, &reply, describe_closing))
 }
 
 fn describe_closing(closed: &ZnodesClosed) -> String {
     let mut lines = vec![closed.effect.clone()];
     lines.extend(closed.paths.iter().map(|path| format!("open: {}", escape_invisible(path))));
-    lines.extend((closed.znodes > 0).then(|| format!("may lose access: {}", connected_clients(&closed.affected))));
+    lines.extend(
+        (closed.znodes > 0)
+            .then(|| format!("may lose access: {}", connected_clients(&closed.affected))),
+    );
     lines.extend(closed.changes.iter().map(|number| format!("closed as change {number}")));
     lines.join("\n")
 }
@@ -321,7 +415,9 @@ pub(crate) fn ensure_allowed(plan: &TenantChange) -> Result<(), Failure> {
 
 fn ensure_not_refused(policy: Option<&PolicyDecision>) -> Result<(), Failure> {
     let mut checks = policy.into_iter().flat_map(|policy| &policy.checks);
-    checks.find(|check| check.result == "refuses").map_or(Ok(()), |check| Err(Failure::Blocked(format!("{} {}", check.fact, check.note))))
+    checks
+        .find(|check| check.result == "refuses")
+        .map_or(Ok(()), |check| Err(Failure::Blocked(format!("{} {}", check.fact, check.note))))
 }
 
 fn retirement(tenant: &Tenant) -> ChangeSecurity {
@@ -333,19 +429,35 @@ async fn wait_for_secret(client: &ApiClient, tenant: &Tenant) -> Result<(), Fail
     let path = ensemble_path(&tenant.shared_ensemble, &["security"])?;
     let deadline = Instant::now() + SECRET_TIMEOUT;
     loop {
-        let plan: Reply<Plan> = client.post(&path, &[("dryRun", "true")], &retirement(tenant)).await?;
-        let Some(blocker) = plan.body.guards.into_iter().find(|guard| guard.outcome == "blocks") else { return Ok(()) };
+        let plan: Reply<Plan> =
+            client.post(&path, &[("dryRun", "true")], &retirement(tenant)).await?;
+        let Some(blocker) = plan.body.guards.into_iter().find(|guard| guard.outcome == "blocks")
+        else {
+            return Ok(());
+        };
         if Instant::now() >= deadline {
-            return Err(Failure::Blocked(format!("the new password is valid, but the older one can't be retired yet: {}", blocker.fact)));
+            return Err(Failure::Blocked(format!(
+                "the new password is valid, but the older one can't be retired yet: {}",
+                blocker.fact
+            )));
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
-async fn change_logins(client: &ApiClient, output: Output, host: &str, change: ChangeSecurity, confirm: &Confirm) -> Result<(), Failure> {
+async fn change_logins(
+    client: &ApiClient,
+    output: Output,
+    host: &str,
+    change: ChangeSecurity,
+    confirm: &Confirm,
+) -> Result<(), Failure> {
     let path = ensemble_path(host, &["security"])?;
-    let change = ChangeSecurity { reason: confirm.reason.clone(), plan: confirm.plan.clone(), ..change };
-    Submitter { client, output, is_dry_run: false }.post(&path, &format!("security {host}"), &change, confirm).await
+    let change =
+        ChangeSecurity { reason: confirm.reason.clone(), plan: confirm.plan.clone(), ..change };
+    Submitter { client, output, is_dry_run: false }
+        .post(&path, &format!("security {host}"), &change, confirm)
+        .await
 }
 
 fn describe_quota(quota: &TenantQuota) -> String {
@@ -357,35 +469,66 @@ fn describe_check(check: &IsolationCheck) -> String {
 }
 
 pub(crate) fn describe_change(change: &TenantChange) -> Vec<String> {
-    let mut lines =
-        vec![format!("{} at {}, with {}", change.ensemble, change.chroot, describe_quota(&change.quota)), change.effect.clone()];
-    lines.extend(change.used.iter().map(|used| format!("znodes in the chroot: {}, with {} bytes", used.znodes, used.bytes)));
+    let mut lines = vec![
+        format!("{} at {}, with {}", change.ensemble, change.chroot, describe_quota(&change.quota)),
+        change.effect.clone(),
+    ];
+    lines.extend(
+        change.used.iter().map(|used| {
+            format!("znodes in the chroot: {}, with {} bytes", used.znodes, used.bytes)
+        }),
+    );
     lines.extend(change.isolation.iter().map(describe_check));
-    lines.extend(change.connected.iter().map(|connected| format!("connected: {}", connected_clients(connected))));
+    lines.extend(
+        change
+            .connected
+            .iter()
+            .map(|connected| format!("connected: {}", connected_clients(connected))),
+    );
     lines.extend(change.tenant.iter().map(|tenant| format!("Secret: {}", tenant.secret)));
     lines
 }
 
 fn describe_tenant(tenant: &Tenant) -> String {
     let mut lines = vec![
-        format!("{} on {}: {}, {}", tenant.ensemble, tenant.shared_ensemble, tenant.stage, tenant.health),
+        format!(
+            "{} on {}: {}, {}",
+            tenant.ensemble, tenant.shared_ensemble, tenant.stage, tenant.health
+        ),
         format!("connect string: {}", or_dash(tenant.connect_string.as_ref())),
         format!("Secret: {}", tenant.secret),
         format!("user in ACLs: sasl:{}", tenant.user),
         format!("quota: {}", describe_quota(&tenant.quota)),
     ];
-    lines.extend(tenant.used.iter().map(|used| format!("used: {} znodes, {} bytes", used.znodes, used.bytes)));
+    lines.extend(
+        tenant
+            .used
+            .iter()
+            .map(|used| format!("used: {} znodes, {} bytes", used.znodes, used.bytes)),
+    );
     lines.extend(tenant.rotating.then(|| "An older password is still valid.".to_owned()));
     lines.extend(tenant.failure.clone());
     lines.join("\n")
 }
 
 fn describe_sharing(sharing: &Sharing) -> String {
-    let teams = sharing.terms.as_ref().map(|terms| terms.teams.join(", ")).filter(|teams| !teams.is_empty());
+    let teams = sharing
+        .terms
+        .as_ref()
+        .map(|terms| terms.teams.join(", "))
+        .filter(|teams| !teams.is_empty());
     let mut lines = vec![format!("shared with: {}", teams.as_deref().unwrap_or("nobody"))];
     if let Some(terms) = &sharing.terms {
-        lines.push(format!("default quota: {} znodes, {}", or_dash(terms.default_znodes), or_dash(terms.default_bytes.as_ref())));
-        lines.push(format!("maximum quota: {} znodes, {}", or_dash(terms.max_znodes), or_dash(terms.max_bytes.as_ref())));
+        lines.push(format!(
+            "default quota: {} znodes, {}",
+            or_dash(terms.default_znodes),
+            or_dash(terms.default_bytes.as_ref())
+        ));
+        lines.push(format!(
+            "maximum quota: {} znodes, {}",
+            or_dash(terms.max_znodes),
+            or_dash(terms.max_bytes.as_ref())
+        ));
         lines.push(format!(
             "spare logins: {}; a refill adds {} and removes {}",
             sharing.ready_logins,
@@ -393,7 +536,9 @@ fn describe_sharing(sharing: &Sharing) -> String {
             sharing.remove_users.len()
         ));
     }
-    lines.extend(sharing.needs_isolation.then(|| "The members don't keep tenants apart yet. A refill makes them do so.".to_owned()));
+    lines.extend(sharing.needs_isolation.then(|| {
+        "The members don't keep tenants apart yet. A refill makes them do so.".to_owned()
+    }));
     lines.extend(sharing.isolation.iter().map(describe_check));
     lines.extend((!sharing.tenants.is_empty()).then(|| tenants_table(&sharing.tenants)));
     lines.join("\n")
@@ -402,7 +547,14 @@ fn describe_sharing(sharing: &Sharing) -> String {
 fn tenants_table(tenants: &[Tenant]) -> String {
     let mut table = table(&["TENANT", "ON", "STAGE", "HEALTH", "ZNODES", "QUOTA"]);
     for Tenant { ensemble, shared_ensemble, stage, health, used, quota, .. } in tenants {
-        table.add_row([ensemble, shared_ensemble, stage, health, &or_dash(used.as_ref().map(|used| used.znodes)), &describe_quota(quota)]);
+        table.add_row([
+            ensemble,
+            shared_ensemble,
+            stage,
+            health,
+            &or_dash(used.as_ref().map(|used| used.znodes)),
+            &describe_quota(quota),
+        ]);
     }
     table.trim_fmt()
 }
@@ -410,8 +562,14 @@ fn tenants_table(tenants: &[Tenant]) -> String {
 fn offers_table(offers: &[SharedEnsemble]) -> String {
     let mut table = table(&["ENSEMBLE", "NAMESPACES", "DEFAULT", "MAXIMUM"]);
     for offer in offers {
-        let namespaces = if offer.namespaces.is_empty() { "*".to_owned() } else { offer.namespaces.join(", ") };
-        table.add_row([&offer.ensemble, &namespaces, &describe_quota(&offer.default_quota), &describe_quota(&offer.max_quota)]);
+        let namespaces =
+            if offer.namespaces.is_empty() { "*".to_owned() } else { offer.namespaces.join(", ") };
+        table.add_row([
+            &offer.ensemble,
+            &namespaces,
+            &describe_quota(&offer.default_quota),
+            &describe_quota(&offer.max_quota),
+        ]);
     }
     table.trim_fmt()
 }

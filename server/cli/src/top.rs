@@ -20,7 +20,8 @@ use crate::{
 
 const INTERVAL: Duration = Duration::from_secs(3);
 const CLEAR_SCREEN: &str = "\x1b[H\x1b[2J";
-/// The rows that fit on a usual screen together with the paths. Output that isn't refreshed has all.
+/// The rows that fit on a usual screen together with the paths. Output that isn't refreshed has
+/// all.
 const MAX_LIVE_ROWS: usize = 25;
 
 #[derive(Args, Debug)]
@@ -33,7 +34,8 @@ pub struct Top {
     /// List the sessions below each pod.
     #[arg(long)]
     sessions: bool,
-    /// Also name the holders of watches on members that have more than 20,000. Such a member fires no watch while it copies its list.
+    /// Also name the holders of watches on members that have more than 20,000. Such a member fires
+    /// no watch while it copies its list.
     #[arg(long)]
     count_watches: bool,
     /// Print once, also on a terminal.
@@ -45,7 +47,9 @@ impl Top {
     pub(crate) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         let endpoint = ensemble_path(&self.ensemble, &["clients", "load"])?;
         let filter = ("q", self.q.as_deref().unwrap_or_default());
-        let mut reply: Reply<ClientLoad> = client.get(&endpoint, &[filter, ("countWatches", &self.count_watches.to_string())]).await?;
+        let mut reply: Reply<ClientLoad> = client
+            .get(&endpoint, &[filter, ("countWatches", &self.count_watches.to_string())])
+            .await?;
         if self.once || output != Output::Table || !stdout().is_terminal() {
             return show(output, &reply, |load| self.format(load, usize::MAX));
         }
@@ -77,17 +81,38 @@ impl Top {
             rows.push(row(workload.name.clone(), &workload.figures));
             for host in &workload.hosts {
                 if host.address != workload.name {
-                    rows.push(row(format!("  {}", host.pod.as_ref().unwrap_or(&host.address)), &host.figures));
+                    rows.push(row(
+                        format!("  {}", host.pod.as_ref().unwrap_or(&host.address)),
+                        &host.figures,
+                    ));
                 }
                 if self.sessions {
-                    rows.extend(host.sessions.iter().map(|session| row(format!("    {}", session.session), &session.into())));
+                    rows.extend(
+                        host.sessions.iter().map(|session| {
+                            row(format!("    {}", session.session), &session.into())
+                        }),
+                    );
                 }
             }
         }
         let is_cut = rows.len() > max_rows || load.more_workloads > 0;
-        let mut table = table(&["CLIENT", "SESSIONS", "REQUESTS", "WRITES", "WAITING", "LATENCY", "WATCHES", "EPHEMERALS", "RECONNECTS"]);
+        let mut table = table(&[
+            "CLIENT",
+            "SESSIONS",
+            "REQUESTS",
+            "WRITES",
+            "WAITING",
+            "LATENCY",
+            "WATCHES",
+            "EPHEMERALS",
+            "RECONNECTS",
+        ]);
         table.add_rows(rows.into_iter().take(max_rows));
-        format!("{}{}", table.trim_fmt(), if is_cut { "\nMore clients are left out. Find them with -q." } else { "" })
+        format!(
+            "{}{}",
+            table.trim_fmt(),
+            if is_cut { "\nMore clients are left out. Find them with -q." } else { "" }
+        )
     }
 }
 
@@ -106,7 +131,9 @@ fn row(name: String, figures: &ClientFigures) -> [String; 9] {
 }
 
 fn paths(load: &ClientLoad) -> String {
-    let Some(paths) = load.paths.as_ref().filter(|paths| !paths.is_empty()) else { return String::new() };
+    let Some(paths) = load.paths.as_ref().filter(|paths| !paths.is_empty()) else {
+        return String::new();
+    };
     let mut table = table(&["PATH", "READS", "WRITES", "WRITTEN"]);
     for path in paths {
         let written = format!("{}/s", bytes(path.written_bytes.round() as u64));
@@ -118,7 +145,10 @@ fn paths(load: &ClientLoad) -> String {
 fn warnings(load: &ClientLoad) -> String {
     let mut lines = Vec::new();
     if !load.unreachable.is_empty() {
-        lines.push(format!("{} didn't list clients. Allow the AdminServer or the commands cons and dump.", load.unreachable.join(", ")));
+        lines.push(format!(
+            "{} didn't list clients. Allow the AdminServer or the commands cons and dump.",
+            load.unreachable.join(", ")
+        ));
     }
     if !load.unlisted_watches.is_empty() {
         lines.push(format!(
@@ -127,15 +157,23 @@ fn warnings(load: &ClientLoad) -> String {
         ));
     }
     if let (Some(at), Some(ms)) = (&load.watches_counted_at, load.watches_count_ms) {
-        lines.push(format!("The watches on {} were counted at {at}, which took {ms} ms.", load.crowded_members.join(", ")));
+        lines.push(format!(
+            "The watches on {} were counted at {at}, which took {ms} ms.",
+            load.crowded_members.join(", ")
+        ));
     } else if !load.crowded_members.is_empty() {
         let members = load.crowded_members.join(", ");
         lines.push(format!(
-            "There are too many watches on {members} to name their holders unasked. --count-watches does, and may stall a member."
+            "There are too many watches on {members} to name their holders unasked. \
+             --count-watches does, and may stall a member."
         ));
     }
     if load.paths.is_none() {
-        lines.push("The busiest paths need ZooKeeper 3.6 or later, and the AdminServer or the command mntr.".to_owned());
+        lines.push(
+            "The busiest paths need ZooKeeper 3.6 or later, and the AdminServer or the \
+             command mntr."
+                .to_owned(),
+        );
     }
     lines.join("\n")
 }

@@ -1,4 +1,5 @@
-//! Waits for an operation to finish. Tolerates a server restart, and gives up if the operation needs user input.
+//! Waits for an operation to finish. Tolerates a server restart, and gives up if the operation
+//! needs user input.
 
 use std::time::{Duration, Instant};
 
@@ -13,7 +14,8 @@ use super::{
 };
 
 pub(crate) const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// How long an operation may stay paused before the wait ends. A user may have paused it only briefly.
+/// How long an operation may stay paused before the wait ends. A user may have paused it only
+/// briefly.
 pub(crate) const PAUSE_GRACE: Duration = Duration::from_secs(10);
 
 /// Timeouts from the command line.
@@ -48,16 +50,29 @@ pub(crate) async fn wait(client: &ApiClient, output: Output, id: &str) -> Result
 }
 
 /// Waits like [`wait`], but counts the timeout from `start`.
-pub(crate) async fn wait_since(client: &ApiClient, output: Output, id: &str, start: Instant) -> Result<(), Failure> {
+pub(crate) async fn wait_since(
+    client: &ApiClient,
+    output: Output,
+    id: &str,
+    start: Instant,
+) -> Result<(), Failure> {
     let mut paused_since = None::<Instant>;
     loop {
-        let response: Reply<Operation> = client.with_retries(async || client.get(&["operations", id], &[]).await).await?;
+        let response: Reply<Operation> =
+            client.with_retries(async || client.get(&["operations", id], &[]).await).await?;
         let operation = &response.body;
-        progress::set(format!("{} of {} steps done: {}", operation.row.steps_done, operation.row.steps, operation.headline));
+        progress::set(format!(
+            "{} of {} steps done: {}",
+            operation.row.steps_done, operation.row.steps, operation.headline
+        ));
         let state = operation.row.state.as_str();
         paused_since = (state == "paused").then(|| paused_since.unwrap_or_else(Instant::now));
         let paused_for = paused_since.map_or(Duration::ZERO, |since| since.elapsed());
-        let detail = status_detail(&operation.headline, operation.why.as_deref(), operation.trouble.as_deref());
+        let detail = status_detail(
+            &operation.headline,
+            operation.why.as_deref(),
+            operation.trouble.as_deref(),
+        );
         match wait_state(state, paused_for) {
             WaitState::Succeeded => return show(output, &response, table::operation),
             WaitState::Failed => {
@@ -67,18 +82,28 @@ pub(crate) async fn wait_since(client: &ApiClient, output: Output, id: &str, sta
             WaitState::Paused => {
                 show(output, &response, table::operation).or_else(Failure::ignore_closed_output)?;
                 return Err(Failure::Unfinished(format!(
-                    "operation {id} is paused{detail}. Continue with: menagerie operations continue {id}"
+                    "operation {id} is paused{detail}. Continue with: menagerie operations \
+                     continue {id}"
                 )));
             }
-            WaitState::Pending if client.timeouts.completion.is_some_and(|completion| start.elapsed() >= completion) => {
-                return Err(Failure::Unfinished(format!("operation {id} is still {state} after {} s", start.elapsed().as_secs())));
+            WaitState::Pending
+                if client
+                    .timeouts
+                    .completion
+                    .is_some_and(|completion| start.elapsed() >= completion) =>
+            {
+                return Err(Failure::Unfinished(format!(
+                    "operation {id} is still {state} after {} s",
+                    start.elapsed().as_secs()
+                )));
             }
             WaitState::Pending => tokio::time::sleep(POLL_INTERVAL).await,
         }
     }
 }
 
-/// Formats the operation's headline and failure reason. Older servers send only the code in `trouble`.
+/// Formats the operation's headline and failure reason. Older servers send only the code in
+/// `trouble`.
 fn status_detail(headline: &str, reason: Option<&str>, code: Option<&str>) -> String {
     let parts = [Some(headline), reason.or(code)];
     parts.into_iter().flatten().map(|part| format!(": {}", part.trim_end_matches('.'))).collect()
@@ -90,10 +115,21 @@ mod tests {
 
     #[test]
     fn status_detail_includes_failure_reason() {
-        let failed = |reason| status_detail("Failed at step 2: Restart", reason, Some("trigger_unheard"));
-        assert_eq!(failed(Some("Nobody acts on it.")), ": Failed at step 2: Restart: Nobody acts on it");
-        assert_eq!(failed(None), ": Failed at step 2: Restart: trigger_unheard", "response of an older server");
-        assert_eq!(status_detail("Paused; nothing more is touched", None, None), ": Paused; nothing more is touched");
+        let failed =
+            |reason| status_detail("Failed at step 2: Restart", reason, Some("trigger_unheard"));
+        assert_eq!(
+            failed(Some("Nobody acts on it.")),
+            ": Failed at step 2: Restart: Nobody acts on it"
+        );
+        assert_eq!(
+            failed(None),
+            ": Failed at step 2: Restart: trigger_unheard",
+            "response of an older server"
+        );
+        assert_eq!(
+            status_detail("Paused; nothing more is touched", None, None),
+            ": Paused; nothing more is touched"
+        );
     }
 
     #[test]
@@ -107,6 +143,9 @@ mod tests {
             ["queued", "running", "succeeded"].map(|state| after(state, 0)),
             [WaitState::Pending, WaitState::Pending, WaitState::Succeeded]
         );
-        assert_eq!(["failed", "aborted"].map(|state| after(state, 0)), [WaitState::Failed, WaitState::Failed]);
+        assert_eq!(
+            ["failed", "aborted"].map(|state| after(state, 0)),
+            [WaitState::Failed, WaitState::Failed]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Prints one line per server-sent event until interrupted. Resumes from the last event ID if the stream ends.
+//! Prints one line per server-sent event until interrupted. Resumes from the last event ID if the
+//! stream ends.
 
 use std::time::Duration;
 
@@ -22,9 +23,14 @@ struct Event {
 pub(crate) async fn ensembles(client: &ApiClient, output: Output) -> Result<(), Failure> {
     let mut last_id = None;
     loop {
-        let mut lines = client.with_retries(async || client.stream(&["events", "ensembles"], last_id.as_deref()).await).await?;
+        let mut lines = client
+            .with_retries(async || {
+                client.stream(&["events", "ensembles"], last_id.as_deref()).await
+            })
+            .await?;
         let mut event = Event::default();
-        // Treat an error as the end of the stream. Reconnecting shows whether the server is still up.
+        // Treat an error as the end of the stream. Reconnecting shows whether the server is still
+        // up.
         while let Ok(Some(line)) = lines.next().await {
             if event.push_line(line.trim_end()) {
                 let complete = std::mem::take(&mut event);
@@ -50,7 +56,8 @@ impl Event {
 }
 
 fn print(output: Output, event: &Event) -> Result<(), Failure> {
-    let line = format_event(output, event).map_err(|error| Failure::Failed(format!("could not read an event: {error}")))?;
+    let line = format_event(output, event)
+        .map_err(|error| Failure::Failed(format!("could not read an event: {error}")))?;
     line.map_or(Ok(()), |line| run::print(&line))
 }
 
@@ -59,11 +66,19 @@ fn format_event(output: Output, event: &Event) -> serde_json::Result<Option<Stri
         (Output::Json | Output::Yaml, kind) => {
             let mut row: Map<String, Value> = serde_json::from_str(&event.data)?;
             row.insert("event".into(), kind.into());
-            Some(if output == Output::Yaml { crate::declared::to_yaml(&row) } else { Value::Object(row).to_string() })
+            Some(if output == Output::Yaml {
+                crate::declared::to_yaml(&row)
+            } else {
+                Value::Object(row).to_string()
+            })
         }
         // The line stays on the screen, so a relative time would become wrong.
-        (Output::Table, "ensemble") => Some(table::ensemble_cells(&serde_json::from_str(&event.data)?, str::to_owned).join(" ")),
-        (Output::Table, "gone") => Some(format!("{} gone", serde_json::from_str::<EnsembleName>(&event.data)?)),
+        (Output::Table, "ensemble") => Some(
+            table::ensemble_cells(&serde_json::from_str(&event.data)?, str::to_owned).join(" "),
+        ),
+        (Output::Table, "gone") => {
+            Some(format!("{} gone", serde_json::from_str::<EnsembleName>(&event.data)?))
+        }
         // Table output has no state to reset, and all rows follow a `reset`.
         (Output::Table, _) => None,
     })
@@ -79,9 +94,14 @@ mod tests {
     fn event_completes_at_blank_line() {
         let mut event = Event::default();
         let completed: Vec<bool> =
-            [":", "", "event: ensemble", "id: 1-2", "data: {\"a\":", "data: 1}", ""].map(|line| event.push_line(line)).into();
+            [":", "", "event: ensemble", "id: 1-2", "data: {\"a\":", "data: 1}", ""]
+                .map(|line| event.push_line(line))
+                .into();
         assert_eq!(completed, [false, false, false, false, false, false, true]);
-        assert_eq!((event.kind.as_str(), event.id.as_deref(), event.data.as_str()), ("ensemble", Some("1-2"), "{\"a\":1}"));
+        assert_eq!(
+            (event.kind.as_str(), event.id.as_deref(), event.data.as_str()),
+            ("ensemble", Some("1-2"), "{\"a\":1}")
+        );
     }
 
     #[test]

@@ -46,13 +46,15 @@ pub fn ago(at: &str) -> String {
 
 /// Spells out a key that has no message, as a later server may send.
 fn look_up<T: DeserializeOwned>(key: &str, message: fn(T) -> &'static str) -> String {
-    let text = serde_json::from_value(key.into()).map_or_else(|_| key.replace('_', " "), |variant| message(variant).to_owned());
+    let text = serde_json::from_value(key.into())
+        .map_or_else(|_| key.replace('_', " "), |variant| message(variant).to_owned());
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
 
 fn format_age(at: &str, now: Timestamp) -> String {
-    OffsetDateTime::parse(at, &Rfc3339).map_or_else(|_| at.to_owned(), |at| (messages().time.ago)(Span::between(at.into(), now)))
+    OffsetDateTime::parse(at, &Rfc3339)
+        .map_or_else(|_| at.to_owned(), |at| (messages().time.ago)(Span::between(at.into(), now)))
 }
 
 #[cfg(test)]
@@ -69,7 +71,11 @@ mod tests {
     #[test]
     fn age_tolerates_clock_skew_and_other_text() {
         let now = Timestamp::from_ms(310_000);
-        for (at, expected) in [("1970-01-01T00:00:00Z", "5 min ago"), ("1970-01-01T00:06:00Z", "now"), ("never", "never")] {
+        for (at, expected) in [
+            ("1970-01-01T00:00:00Z", "5 min ago"),
+            ("1970-01-01T00:06:00Z", "now"),
+            ("never", "never"),
+        ] {
             assert_eq!(format_age(at, now), expected);
         }
     }

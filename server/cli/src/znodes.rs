@@ -19,7 +19,8 @@ use submit::SubmitArgs;
 /// Read and change znodes.
 #[derive(Subcommand, Debug)]
 pub enum ZnodeCommand {
-    /// Show a znode's stat and data. Into a pipe or a file, write exactly its bytes, unless --output is given.
+    /// Show a znode's stat and data. Into a pipe or a file, write exactly its bytes, unless
+    /// --output is given.
     Get {
         /// `cluster/namespace/name`.
         ensemble: String,
@@ -53,7 +54,8 @@ pub enum ZnodeCommand {
         /// `persistent`, `sequential` or `container`.
         #[arg(long, default_value = "persistent")]
         mode: String,
-        /// Have ZooKeeper delete it after this time without changes or children. Needs extendedTypesEnabled=true.
+        /// Have ZooKeeper delete it after this time without changes or children. Needs
+        /// extendedTypesEnabled=true.
         #[arg(long, value_name = "SECONDS")]
         ttl: Option<u32>,
     },
@@ -67,8 +69,8 @@ pub enum ZnodeCommand {
         /// The ACL version that you read. Without it, the current one is replaced.
         #[arg(long)]
         version: Option<i64>,
-        /// Apply to the whole subtree, which must have this many znodes, including its root. Otherwise nothing changes, and the error gives
-        /// the actual count.
+        /// Apply to the whole subtree, which must have this many znodes, including its root.
+        /// Otherwise nothing changes, and the error gives the actual count.
         #[arg(long)]
         all: Option<u64>,
         /// Set the ACL without asking, even if it may leave Menagerie without READ or ADMIN.
@@ -95,7 +97,8 @@ pub enum ZnodeCommand {
         /// Log a warning above this many bytes, e.g. 10M.
         #[arg(long)]
         bytes: Option<String>,
-        /// Reject writes above this many znodes. Needs ZooKeeper 3.7 or later with enforceQuota=true.
+        /// Reject writes above this many znodes. Needs ZooKeeper 3.7 or later with
+        /// enforceQuota=true.
         #[arg(long)]
         hard_znodes: Option<u64>,
         /// Reject writes above this many bytes.
@@ -120,8 +123,8 @@ pub enum ZnodeCommand {
     Delete {
         #[command(flatten)]
         target: TargetArgs,
-        /// Delete the whole subtree, which must have this many znodes, including its root. Otherwise nothing is deleted, and the error
-        /// gives the actual count.
+        /// Delete the whole subtree, which must have this many znodes, including its root.
+        /// Otherwise nothing is deleted, and the error gives the actual count.
         #[arg(long)]
         all: Option<u64>,
         /// Delete nothing if a znode was created below it after this zxid, which --dry-run shows.
@@ -134,9 +137,11 @@ pub enum ZnodeCommand {
         #[arg(long)]
         without_undo: bool,
     },
-    /// Delete the children of a znode in batches, however many there are. Give its name with --confirm.
+    /// Delete the children of a znode in batches, however many there are. Give its name with
+    /// --confirm.
     ///
-    /// Ephemeral znodes and their ancestors stay, and so do children that are created meanwhile. A child must meet all filters that are given.
+    /// Ephemeral znodes and their ancestors stay, and so do children that are created meanwhile. A
+    /// child must meet all filters that are given.
     Clear(clear::ClearArgs),
     /// List the changes made with Menagerie.
     Changes {
@@ -172,11 +177,13 @@ pub enum ZnodeCommand {
     },
     /// Show or change how often an ensemble is backed up, and how many backups are kept.
     Schedule(schedule::ScheduleArgs),
-    /// Import znodes from JSON lines, a folder or ZooKeeper's own files. Existing znodes are left unchanged unless --replace is given.
+    /// Import znodes from JSON lines, a folder or ZooKeeper's own files. Existing znodes are left
+    /// unchanged unless --replace is given.
     Import {
         /// `cluster/namespace/name`.
         ensemble: String,
-        /// A JSON lines file, a backup, a folder, ZooKeeper's data folder or a snapshot, or - for standard input.
+        /// A JSON lines file, a backup, a folder, ZooKeeper's data folder or a snapshot, or - for
+        /// standard input.
         from: PathBuf,
         /// Confirm what an import of ZooKeeper's own files would lose. --dry-run shows that.
         #[arg(long)]
@@ -184,7 +191,8 @@ pub enum ZnodeCommand {
         #[command(flatten)]
         options: ImportArgs,
     },
-    /// Copy a znode and everything below it to another ensemble. Existing znodes are left unchanged unless --replace is given.
+    /// Copy a znode and everything below it to another ensemble. Existing znodes are left unchanged
+    /// unless --replace is given.
     Transfer {
         /// The source ensemble: `cluster/namespace/name`.
         ensemble: String,
@@ -204,7 +212,8 @@ pub enum ZnodeCommand {
         /// The backup's time, as shown by `backups`. Without it, the newest.
         #[arg(long)]
         at: Option<String>,
-        /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be repeated.
+        /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be
+        /// repeated.
         #[arg(long, value_name = "ENTRY")]
         substitute_acl: Vec<String>,
         /// The reason, recorded in the audit log.
@@ -239,7 +248,8 @@ pub struct ImportArgs {
     /// Replace the data of existing znodes.
     #[arg(long)]
     pub replace: bool,
-    /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be repeated.
+    /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be
+    /// repeated.
     #[arg(long, value_name = "ENTRY")]
     pub substitute_acl: Vec<String>,
     /// Show what would be done, without doing it.
@@ -262,10 +272,12 @@ pub struct TargetArgs {
     /// The reason, recorded in the audit log.
     #[arg(long, default_value = "")]
     pub reason: String,
-    /// The znode's name. Required if a client or an operator relies on the znode, or if a copy or move would lose a sequence counter.
+    /// The znode's name. Required if a client or an operator relies on the znode, or if a copy or
+    /// move would lose a sequence counter.
     #[arg(long, default_value = "")]
     pub confirm: String,
-    /// The czxid that you read, e.g. 0x100000002. A znode that was recreated since is left unchanged.
+    /// The czxid that you read, e.g. 0x100000002. A znode that was recreated since is left
+    /// unchanged.
     #[arg(long)]
     pub czxid: Option<String>,
     #[command(flatten)]

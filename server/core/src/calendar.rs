@@ -2,8 +2,9 @@
 //!
 //! # Invariants
 //!
-//! - A period starts and ends when the wall clock first reaches its time. A skipped hour therefore shortens a window, a repeated hour
-//!   never reopens one, and periods that touch on the wall clock always touch.
+//! - A period starts and ends when the wall clock first reaches its time. A skipped hour therefore
+//!   shortens a window, a repeated hour never reopens one, and periods that touch on the wall clock
+//!   always touch.
 
 #[cfg(test)]
 mod tests;
@@ -13,7 +14,9 @@ use std::ops::Range;
 use jiff::tz::{AmbiguousOffset, Offset, TimeZone};
 use menagerie_model::{
     Timestamp,
-    self_service::policy::{CheckResult, Policy, PolicyCheck, PolicyFact, TimeLimits, Timing, Window},
+    self_service::policy::{
+        CheckResult, Policy, PolicyCheck, PolicyFact, TimeLimits, Timing, Window,
+    },
     timestamp::{DAY, MINUTE},
 };
 
@@ -29,7 +32,8 @@ pub fn time_zone_name(name: &str) -> Option<String> {
 
 /// Returns when all policies next let a change of this duration start, from `at` on.
 pub fn timing(policies: &[Policy], limits: TimeLimits, estimate_s: u32, at: Timestamp) -> Timing {
-    let calendars: Option<Vec<Calendar<'_>>> = policies.iter().map(|policy| Calendar::new(policy, limits, estimate_s)).collect();
+    let calendars: Option<Vec<Calendar<'_>>> =
+        policies.iter().map(|policy| Calendar::new(policy, limits, estimate_s)).collect();
     match calendars.and_then(|calendars| common_start(&calendars, at)) {
         Some(start) if start == at => Timing::Open,
         Some(start) => Timing::WaitsUntil(start),
@@ -38,17 +42,33 @@ pub fn timing(policies: &[Policy], limits: TimeLimits, estimate_s: u32, at: Time
 }
 
 /// Checks a start at `at` against the windows and freezes of one policy.
-pub fn checks(policy: &Policy, limits: TimeLimits, estimate_s: u32, at: Timestamp) -> Vec<PolicyCheck> {
+pub fn checks(
+    policy: &Policy,
+    limits: TimeLimits,
+    estimate_s: u32,
+    at: Timestamp,
+) -> Vec<PolicyCheck> {
     let Some(calendar) = Calendar::new(policy, limits, estimate_s) else {
         return vec![policy.check(CheckResult::Refuses, PolicyFact::Unreadable)];
     };
     let mut checks = Vec::new();
     if let Some((period, reason)) = calendar.freeze_during(at) {
-        checks.push(policy.check(CheckResult::Waits, PolicyFact::Freeze { until: period.end, reason: (*reason).to_owned() }));
+        checks.push(policy.check(
+            CheckResult::Waits,
+            PolicyFact::Freeze { until: period.end, reason: (*reason).to_owned() },
+        ));
     }
     if !calendar.windows.is_empty() {
-        let result = if calendar.next_window(at, at).is_some() { CheckResult::Passes } else { CheckResult::Waits };
-        let fact = PolicyFact::Window { windows: policy.windows.clone(), time_zone: policy.time_zone.clone(), estimate_s };
+        let result = if calendar.next_window(at, at).is_some() {
+            CheckResult::Passes
+        } else {
+            CheckResult::Waits
+        };
+        let fact = PolicyFact::Window {
+            windows: policy.windows.clone(),
+            time_zone: policy.time_zone.clone(),
+            estimate_s,
+        };
         checks.push(policy.check(result, fact));
     }
     checks
@@ -59,7 +79,8 @@ fn common_start(calendars: &[Calendar<'_>], from: Timestamp) -> Option<Timestamp
     let latest = from.plus_ms(HORIZON_MS);
     let mut start = from;
     while start <= latest {
-        let postponed = calendars.iter().try_fold(start, |start, calendar| calendar.postpone(start, latest))?;
+        let postponed =
+            calendars.iter().try_fold(start, |start, calendar| calendar.postpone(start, latest))?;
         if postponed == start {
             return Some(start);
         }
@@ -80,10 +101,12 @@ struct Calendar<'a> {
 }
 
 impl<'a> Calendar<'a> {
-    /// Returns `None` if the time zone matters and is unknown, which takes a policy saved with a newer database.
+    /// Returns `None` if the time zone matters and is unknown, which takes a policy saved with a
+    /// newer database.
     fn new(policy: &'a Policy, limits: TimeLimits, estimate_s: u32) -> Option<Self> {
         let duration_ms = (i64::from(estimate_s) * 1000).max(1);
-        let mut calendar = Self { zone: TimeZone::UTC, windows: Vec::new(), freezes: Vec::new(), duration_ms };
+        let mut calendar =
+            Self { zone: TimeZone::UTC, windows: Vec::new(), freezes: Vec::new(), duration_ms };
         if limits >= TimeLimits::Freezes {
             calendar.zone = TimeZone::get(&policy.time_zone).ok()?;
             for freeze in &policy.freezes {
@@ -107,19 +130,34 @@ impl<'a> Calendar<'a> {
     /// Returns the freeze that ends last among those that the change would overlap.
     fn freeze_during(&self, start: Timestamp) -> Option<&(Range<Timestamp>, &'a str)> {
         let end = start.plus_ms(self.duration_ms);
-        self.freezes.iter().filter(|(period, _)| period.start.max(start) < period.end.min(end)).max_by_key(|(period, _)| period.end)
+        self.freezes
+            .iter()
+            .filter(|(period, _)| period.start.max(start) < period.end.min(end))
+            .max_by_key(|(period, _)| period.end)
     }
 
-    /// Returns the first start from `from` to `latest` at which the change fits. Windows that touch or overlap count as one.
+    /// Returns the first start from `from` to `latest` at which the change fits. Windows that touch
+    /// or overlap count as one.
     fn next_window(&self, from: Timestamp, latest: Timestamp) -> Option<Timestamp> {
         let mut open = from..from;
         // The local date can be a day behind UTC, and a window may have opened on the day before.
         for day in from.ms().div_euclid(DAY) - 2.. {
             let weekday = (day + EPOCH_WEEKDAY).rem_euclid(7) as usize;
             let midnight = day * (DAY / MINUTE);
-            for minutes in self.windows.iter().filter(|window| window.opens_on(weekday)).map(|window| window.minutes()) {
-                let period = self.resolve(midnight + i64::from(minutes.start)..midnight + i64::from(minutes.end))?;
-                open = if period.start <= open.end { open.start..open.end.max(period.end) } else { period };
+            for minutes in self
+                .windows
+                .iter()
+                .filter(|window| window.opens_on(weekday))
+                .map(|window| window.minutes())
+            {
+                let period = self.resolve(
+                    midnight + i64::from(minutes.start)..midnight + i64::from(minutes.end),
+                )?;
+                open = if period.start <= open.end {
+                    open.start..open.end.max(period.end)
+                } else {
+                    period
+                };
                 if open.start > latest {
                     return None;
                 }
@@ -135,13 +173,16 @@ impl<'a> Calendar<'a> {
         Some(self.first_reached(minutes.start)?..self.first_reached(minutes.end)?)
     }
 
-    /// Returns when the wall clock first shows this minute or a later one. `None` beyond the year 9999.
+    /// Returns when the wall clock first shows this minute or a later one. `None` beyond the
+    /// year 9999.
     fn first_reached(&self, wall_minute: i64) -> Option<Timestamp> {
-        let wall_time = Offset::UTC.to_datetime(jiff::Timestamp::from_second(wall_minute * 60).ok()?);
+        let wall_time =
+            Offset::UTC.to_datetime(jiff::Timestamp::from_second(wall_minute * 60).ok()?);
         let candidates = self.zone.to_ambiguous_timestamp(wall_time);
         let is_skipped = matches!(candidates.offset(), AmbiguousOffset::Gap { .. });
         let earlier = candidates.earlier().ok()?;
-        let instant = if is_skipped { self.zone.following(earlier).next()?.timestamp() } else { earlier };
+        let instant =
+            if is_skipped { self.zone.following(earlier).next()?.timestamp() } else { earlier };
         Some(Timestamp::from_ms(instant.as_millisecond()))
     }
 }

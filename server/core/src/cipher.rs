@@ -1,4 +1,5 @@
-//! Encrypts values stored in browsers and the database. The key is derived from a configured secret that all replicas share.
+//! Encrypts values stored in browsers and the database. The key is derived from a configured secret
+//! that all replicas share.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
@@ -18,15 +19,23 @@ impl std::fmt::Debug for Cipher {
 impl Cipher {
     #[expect(clippy::expect_used, reason = "a SHA-256 digest has the length of an AES-256 key")]
     pub fn from_secret(secret: &SecretString) -> Self {
-        let key = Sha256::new().chain_update("menagerie: what others keep\n").chain_update(secret.expose_secret()).finalize();
+        let key = Sha256::new()
+            .chain_update("menagerie: what others keep\n")
+            .chain_update(secret.expose_secret())
+            .finalize();
         Self(LessSafeKey::new(UnboundKey::new(&AES_256_GCM, &key).expect("a key of 32 bytes")))
     }
 
-    /// Encrypts a value as text for cookies and columns. A value that is too large yields an empty string, which fails to decrypt.
+    /// Encrypts a value as text for cookies and columns. A value that is too large yields an empty
+    /// string, which fails to decrypt.
     pub fn encrypt(&self, value: &impl Serialize) -> String {
         let nonce = rand::random::<[u8; NONCE_LEN]>();
         let mut buffer = serde_json::to_vec(value).unwrap_or_default();
-        match self.0.seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut buffer) {
+        match self.0.seal_in_place_append_tag(
+            Nonce::assume_unique_for_key(nonce),
+            Aad::empty(),
+            &mut buffer,
+        ) {
             Ok(()) => URL_SAFE_NO_PAD.encode([&nonce[..], &buffer].concat()),
             Err(_) => String::new(),
         }
@@ -56,7 +65,10 @@ mod tests {
         for index in 0..encrypted.len() {
             let mut tampered = encrypted.clone().into_bytes();
             tampered[index] = if tampered[index] == b'A' { b'Q' } else { b'A' };
-            assert!(cipher.decrypt::<(String, i32)>(&String::from_utf8(tampered).unwrap()).is_none(), "{index}");
+            assert!(
+                cipher.decrypt::<(String, i32)>(&String::from_utf8(tampered).unwrap()).is_none(),
+                "{index}"
+            );
         }
         assert!(cipher.decrypt::<String>("").is_none() && cipher.decrypt::<String>("né").is_none());
     }

@@ -1,9 +1,10 @@
 //! Configuration from a file, the environment and flags, in increasing precedence.
 //!
-//! It is validated once at startup, and errors name the key. No other module reads the environment. Secrets are wrapped so that they can't
-//! be logged by accident.
+//! It is validated once at startup, and errors name the key. No other module reads the environment.
+//! Secrets are wrapped so that they can't be logged by accident.
 //!
-//! The doc comments of the fields become `docs/reference/configuration.md`, so write them for users, with links relative to that page.
+//! The doc comments of the fields become `docs/reference/configuration.md`, so write them for
+//! users, with links relative to that page.
 
 mod alerts;
 mod backup;
@@ -41,30 +42,33 @@ pub const MIN_DATABASE_CONNECTIONS: u32 = 4;
 
 /// The server's configuration.
 ///
-/// Environment variables are upper case, with the prefix `MENAGERIE_` and `__` between levels (`MENAGERIE_PROBE__SRVR_INTERVAL_MS`,
-/// `MENAGERIE_CLUSTERS__0__NAME`).
+/// Environment variables are upper case, with the prefix `MENAGERIE_` and `__` between levels
+/// (`MENAGERIE_PROBE__SRVR_INTERVAL_MS`, `MENAGERIE_CLUSTERS__0__NAME`).
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
     /// The address of the pages and REST.
     #[serde(default = "defaults::listen")]
     pub listen: SocketAddr,
-    /// Menagerie's address for people, such as `https://tools.example/menagerie/`. Required if it has a path.
+    /// Menagerie's address for people, such as `https://tools.example/menagerie/`. Required if it
+    /// has a path.
     #[serde(default)]
     pub public_url: Option<String>,
-    /// Address that serves `/metrics` without authentication; disabled if unset. The metrics reveal ensemble names.
+    /// Address that serves `/metrics` without authentication; disabled if unset. The metrics reveal
+    /// ensemble names.
     #[serde(default)]
     pub metrics_listen: Option<SocketAddr>,
     /// The Postgres URL. For a Unix socket, use `postgres:///NAME?host=/DIRECTORY`.
     pub database_url: SecretString,
-    /// The size of each replica's connection pool, at least 4. A replica opens two more connections while it checks the database. A request
-    /// that waits 2 s for a connection fails.
+    /// The size of each replica's connection pool, at least 4. A replica opens two more connections
+    /// while it checks the database. A request that waits 2 s for a connection fails.
     #[serde(default = "defaults::database_connections")]
     pub database_connections: u32,
     /// Directory of static assets (`pkg/menagerie.js` etc.) to serve instead of the embedded ones.
     #[serde(default)]
     pub site_root: Option<PathBuf>,
-    /// Kubernetes clusters to show. Administrators can add further ones in the console, and [ensembles by address](../ensembles/addresses.md).
+    /// Kubernetes clusters to show. Administrators can add further ones in the console, and
+    /// [ensembles by address](../ensembles/addresses.md).
     #[serde(default)]
     pub clusters: Vec<ClusterConfig>,
     /// The ensembles that `menagerie local --zookeeper` names.
@@ -85,15 +89,16 @@ pub struct Config {
     /// Timing of operations.
     #[serde(default)]
     pub operation: OperationConfig,
-    /// Versions offered for new ensembles and upgrades, newest first. The table shows the first of the default list. `driver` is
-    /// `stateful_set`, `pravega`, `open_saola` or `stackable`.
+    /// Versions offered for new ensembles and upgrades, newest first. The table shows the first of
+    /// the default list. `driver` is `stateful_set`, `pravega`, `open_saola` or `stackable`.
     #[serde(default = "defaults::versions")]
     pub versions: Vec<VersionOffer>,
     /// Limits per account, and per IP address for requests without a sign-in.
     #[serde(default)]
     pub limits: LimitsConfig,
-    /// A one-line file with the key that encrypts [ZooKeeper credentials](../znodes/credentials.md) in Postgres. It has at least 32
-    /// characters (`openssl rand -base64 32`), and is the same for every replica.
+    /// A one-line file with the key that encrypts [ZooKeeper credentials](../znodes/credentials.md)
+    /// in Postgres. It has at least 32 characters (`openssl rand -base64 32`), and is the same for
+    /// every replica.
     #[serde(default)]
     pub encryption_key_file: Option<PathBuf>,
     /// Inline alternative to `encryption_key_file`, intended for the environment.
@@ -111,10 +116,12 @@ pub struct Config {
     /// [Alerts](../monitoring/alerts.md) and their receivers.
     #[serde(default)]
     pub alerts: AlertsConfig,
-    /// The [mail server](../monitoring/mail.md) for approvers, requesters and the receivers of the console.
+    /// The [mail server](../monitoring/mail.md) for approvers, requesters and the receivers of the
+    /// console.
     #[serde(default)]
     pub mail: Option<MailConfig>,
-    /// The [Prometheus](../monitoring/alerts.md) servers that scrape the clusters, at most one per cluster.
+    /// The [Prometheus](../monitoring/alerts.md) servers that scrape the clusters, at most one per
+    /// cluster.
     #[serde(default)]
     pub prometheus: Vec<PrometheusConfig>,
     /// The log, which goes to standard error.
@@ -137,7 +144,8 @@ pub struct ClusterConfig {
     /// Restricts Menagerie to one namespace. Defaults to all namespaces.
     #[serde(default)]
     pub namespace: Option<String>,
-    /// How members are reached: by pod address (`direct`), through the API server (`port_forward`), or by whichever works (`auto`).
+    /// How members are reached: by pod address (`direct`), through the API server (`port_forward`),
+    /// or by whichever works (`auto`).
     #[serde(default)]
     pub route: Route,
     /// The namespace of OpenSaola's packages (its `data_namespace` setting).
@@ -146,7 +154,8 @@ pub struct ClusterConfig {
     /// The cluster's DNS domain, for the full names in the members' certificates.
     #[serde(default = "defaults::cluster_domain")]
     pub domain: String,
-    /// The kinds of cert-manager's issuers. An external issuer, such as AWS Private CA, has kinds of its own.
+    /// The kinds of cert-manager's issuers. An external issuer, such as AWS Private CA, has kinds
+    /// of its own.
     #[serde(default)]
     pub issuers: IssuersConfig,
 }
@@ -165,7 +174,11 @@ pub struct IssuersConfig {
 
 impl Default for IssuersConfig {
     fn default() -> Self {
-        Self { group: "cert-manager.io".into(), kind: "Issuer".into(), cluster_kind: "ClusterIssuer".into() }
+        Self {
+            group: "cert-manager.io".into(),
+            kind: "Issuer".into(),
+            cluster_kind: "ClusterIssuer".into(),
+        }
     }
 }
 
@@ -235,13 +248,15 @@ pub struct ProbeConfig {
     pub srvr_interval_ms: u64,
     /// Interval between `mntr` requests, which ask a member for its figures.
     pub mntr_interval_ms: u64,
-    /// With over 1,000 members, the longest `srvr` interval for [calm ensembles](../ensembles/platforms.md). 0 polls all alike.
+    /// With over 1,000 members, the longest `srvr` interval for [calm
+    /// ensembles](../ensembles/platforms.md). 0 polls all alike.
     pub calm_interval_ms: u64,
-    /// Interval between checks of a member's connection limit, certificate and clock. 0 disables them, and also routine [comparisons of
-    /// members](../monitoring/agreement.md) and the [findings about clients](../monitoring/clients.md#findings-about-clients).
+    /// Interval between checks of a member's connection limit, certificate and clock. 0 disables
+    /// them, and also routine [comparisons of members](../monitoring/agreement.md) and the
+    /// [findings about clients](../monitoring/clients.md#findings-about-clients).
     pub survey_interval_s: u64,
-    /// Interval between the sessions with which each replica [checks that clients are served](../monitoring/health.md#the-canary), per
-    /// ensemble. 0 disables them.
+    /// Interval between the sessions with which each replica [checks that clients are
+    /// served](../monitoring/health.md#the-canary), per ensemble. 0 disables them.
     pub canary_interval_s: u32,
     /// Timeout of one request.
     pub timeout_ms: u64,
@@ -289,11 +304,11 @@ pub struct HistoryConfig {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ZnodesConfig {
-    /// Paths, such as `["/app/passwords"]`, at and below which earlier data is stored only in backups. No history shows it, and changes
-    /// there can't be undone.
+    /// Paths, such as `["/app/passwords"]`, at and below which earlier data is stored only in
+    /// backups. No history shows it, and changes there can't be undone.
     pub secret: Vec<ZnodePath>,
-    /// Whether the [usage](../znodes/usage.md) of each ensemble is measured once a day, so that its growth is already known when a user
-    /// looks.
+    /// Whether the [usage](../znodes/usage.md) of each ensemble is measured once a day, so that its
+    /// growth is already known when a user looks.
     pub measure_daily: bool,
 }
 
@@ -302,11 +317,13 @@ pub struct ZnodesConfig {
 pub struct LogConfig {
     /// `json` or `text`. The [manual](../install/server.md#the-log) describes the fields.
     pub format: LogFormat,
-    /// A [filter](https://docs.rs/tracing-subscriber/latest/tracing_subscriber/filter/struct.EnvFilter.html) by the `target` of a log line,
-    /// such as `menagerie_engine=debug`. `server=debug` covers all of Menagerie, and the module paths of earlier releases still
-    /// select their messages.
+    /// A
+    /// [filter](https://docs.rs/tracing-subscriber/latest/tracing_subscriber/filter/struct.EnvFilter.html)
+    /// by the `target` of a log line, such as `menagerie_engine=debug`. `server=debug` covers all
+    /// of Menagerie, and the module paths of earlier releases still select their messages.
     pub filter: String,
-    /// Whether [audit rows](../monitoring/receivers.md) are written to standard output as JSON lines.
+    /// Whether [audit rows](../monitoring/receivers.md) are written to standard output as JSON
+    /// lines.
     pub audit: bool,
 }
 

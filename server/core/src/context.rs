@@ -1,4 +1,5 @@
-//! The request context and its authorisation checks. Every service method takes it as its first argument, so every call has an actor.
+//! The request context and its authorisation checks. Every service method takes it as its first
+//! argument, so every call has an actor.
 //!
 //! # Invariants
 //!
@@ -25,7 +26,8 @@ use crate::error::{Error, Result};
 pub struct RequestContext {
     /// The account's name.
     pub actor: String,
-    /// The account's permissions. They are looked up for every check, so open streams see changes to bindings.
+    /// The account's permissions. They are looked up for every check, so open streams see changes
+    /// to bindings.
     pub access: Access,
     /// The ID that appears in the log, the response header and the audit log.
     pub request_id: String,
@@ -51,14 +53,21 @@ impl RequestContext {
         self.access.rights()
     }
 
-    /// Authorises `verb` on an ensemble. Reports "not found" instead of "forbidden" if the actor can't view it.
+    /// Authorises `verb` on an ensemble. Reports "not found" instead of "forbidden" if the actor
+    /// can't view it.
     pub fn authorize(&self, verb: Verb, name: &EnsembleName) -> Result<()> {
         let rights = self.rights();
         if rights.may(verb, name) {
             Ok(())
         } else if verb != Verb::Create && !rights.may(Verb::View, name) {
             let not_found = AppError::NoEnsemble { name: name.clone() };
-            Err(Error::new(not_found, format!("could not show ensemble `{name}` to {}: outside of their scopes", self.actor)))
+            Err(Error::new(
+                not_found,
+                format!(
+                    "could not show ensemble `{name}` to {}: outside of their scopes",
+                    self.actor
+                ),
+            ))
         } else {
             Err(self.deny(verb, Some(name)))
         }
@@ -69,13 +78,17 @@ impl RequestContext {
         self.authorize(verb, name)?;
         let rights = self.rights();
         if !rights.may_at(Verb::ZnodeRead, name, path) {
-            let message = format!("could not show znode {path} of ensemble `{name}` to {}: outside of their paths", self.actor);
+            let message = format!(
+                "could not show znode {path} of ensemble `{name}` to {}: outside of their paths",
+                self.actor
+            );
             return Err(Error::new(AppError::NoZnode { path: path.clone() }, message));
         }
         if rights.may_at(verb, name, path) { Ok(()) } else { Err(self.deny(verb, Some(name))) }
     }
 
-    /// Authorises a request that isn't about a single ensemble. Returns the scopes in which `verb` is allowed, and fails if there are none.
+    /// Authorises a request that isn't about a single ensemble. Returns the scopes in which `verb`
+    /// is allowed, and fails if there are none.
     pub fn authorize_somewhere(&self, verb: Verb) -> Result<Vec<Scope>> {
         let scopes = self.rights().scopes(verb);
         if scopes.is_empty() { Err(self.deny(verb, None)) } else { Ok(scopes) }
@@ -88,8 +101,8 @@ impl RequestContext {
 
     /// Returns whether the actor may grant access within a scope.
     ///
-    /// That takes a permanent administrator. A temporary one could otherwise outlast their role through a binding, a group rule or
-    /// another account.
+    /// That takes a permanent administrator. A temporary one could otherwise outlast their role
+    /// through a binding, a group rule or another account.
     pub fn may_grant(&self, scope: &Scope) -> bool {
         self.access.permanent_rights().may_within(Verb::Admin, scope)
     }
@@ -101,7 +114,8 @@ impl RequestContext {
             return Ok(());
         }
         let denied = self.deny(Verb::Admin, None);
-        Err(Error::new(AppError::TemporaryAdmin, "could not grant access with a role that expires").with_source(denied))
+        Err(Error::new(AppError::TemporaryAdmin, "could not grant access with a role that expires")
+            .with_source(denied))
     }
 
     /// Records the denial for the audit log, whichever endpoint was called, and returns the error.

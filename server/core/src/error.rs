@@ -47,14 +47,20 @@ impl Error {
 
 impl From<InvalidField> for Error {
     fn from(InvalidField { field, error }: InvalidField) -> Self {
-        Self::new(AppError::Invalid { field, error }, format!("could not accept the field `{}`", field.key()))
+        Self::new(
+            AppError::Invalid { field, error },
+            format!("could not accept the field `{}`", field.key()),
+        )
     }
 }
 
 /// Reports the first of a form's errors.
 impl From<Vec<InvalidField>> for Error {
     fn from(errors: Vec<InvalidField>) -> Self {
-        errors.into_iter().next().map_or_else(|| Self::new(AppError::BadRequest, "could not accept the form"), Self::from)
+        errors.into_iter().next().map_or_else(
+            || Self::new(AppError::BadRequest, "could not accept the form"),
+            Self::from,
+        )
     }
 }
 
@@ -70,12 +76,14 @@ impl StdError for Error {
     }
 }
 
-/// Logs the error of a result that the caller can do without. The message names the failed attempt, such as "could not list alerts".
+/// Logs the error of a result that the caller can do without. The message names the failed attempt,
+/// such as "could not list alerts".
 pub trait LogError<T> {
     /// Logs a warning, for a failure that an administrator should know of.
     fn ok_or_warn(self, message: &str) -> Option<T>;
 
-    /// Logs at the debug level, for a failure that is routine or repeats with every poll: a member is down, or a permission is missing.
+    /// Logs at the debug level, for a failure that is routine or repeats with every poll: a member
+    /// is down, or a permission is missing.
     fn ok_or_debug(self, message: &str) -> Option<T>;
 }
 
@@ -89,7 +97,8 @@ impl<T, E: StdError> LogError<T> for Result<T, E> {
     }
 }
 
-/// Joins the messages of an error and its causes. Skips a cause that the previous one already ends with.
+/// Joins the messages of an error and its causes. Skips a cause that the previous one already ends
+/// with.
 fn chain(error: &dyn StdError) -> String {
     let mut text = error.to_string();
     let mut source = error.source();
@@ -106,5 +115,9 @@ fn chain(error: &dyn StdError) -> String {
 
 /// Extracts the message from a panic payload.
 pub fn panic_message(panic: &(dyn std::any::Any + Send)) -> &str {
-    panic.downcast_ref::<String>().map(String::as_str).or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no message")
+    panic
+        .downcast_ref::<String>()
+        .map(String::as_str)
+        .or_else(|| panic.downcast_ref::<&str>().copied())
+        .unwrap_or("no message")
 }

@@ -1,4 +1,5 @@
-//! Parses import files for both the web UI and the CLI. Every format is converted to the JSON objects of Menagerie's export.
+//! Parses import files for both the web UI and the CLI. Every format is converted to the JSON
+//! objects of Menagerie's export.
 //!
 //! JSON lines are streamed. Other formats are held in memory, because parents must come first.
 
@@ -19,7 +20,8 @@ use self::text::{Line, Lines};
 
 type Result<T> = std::result::Result<T, ZnodeInputError>;
 
-const ZKCLI_VERBS: [&str; 9] = ["create", "set", "setAcl", "addauth", "delete", "deleteall", "ls", "get", "connect"];
+const ZKCLI_VERBS: [&str; 9] =
+    ["create", "set", "setAcl", "addauth", "delete", "deleteall", "ls", "get", "connect"];
 
 /// The znodes of a file.
 pub struct ImportFile<'a> {
@@ -55,12 +57,16 @@ pub fn read<'a>(source: impl Read + 'a, limits: Limits) -> Result<ImportFile<'a>
     let lines = iter::once(Ok(first)).chain(lines);
     if is_json_lines {
         let znodes = json::read_lines(lines, limits.in_memory);
-        let until_error = znodes.scan(false, |has_failed, znode| (!std::mem::replace(has_failed, znode.is_err())).then_some(znode));
+        let until_error = znodes.scan(false, |has_failed, znode| {
+            (!std::mem::replace(has_failed, znode.is_err())).then_some(znode)
+        });
         return Ok(ImportFile { znodes: Box::new(until_error), skipped: Vec::new() });
     }
     let lines = limit_bytes(lines, limits.in_memory);
-    let tree = if is_json { json::read_document(lines, limits.in_memory)? } else { zkui::read(lines)? };
-    let (reserved, importable): (Vec<_>, Vec<_>) = tree.0.into_iter().partition(|(path, _)| ZnodePath::is_reserved(path.as_str()));
+    let tree =
+        if is_json { json::read_document(lines, limits.in_memory)? } else { zkui::read(lines)? };
+    let (reserved, importable): (Vec<_>, Vec<_>) =
+        tree.0.into_iter().partition(|(path, _)| ZnodePath::is_reserved(path.as_str()));
     if importable.is_empty() {
         return Err(ZnodeInputError::File(ImportFileError::Empty));
     }
@@ -76,7 +82,11 @@ impl Tree {
     fn insert(&mut self, znode: Value) -> Result<()> {
         let path = json::validate(&znode)?;
         match self.0.get(&path) {
-            Some(earlier) if *earlier != znode => Err(ZnodeInputError::File(ImportFileError::Duplicate { path: shorten(path.as_str()) })),
+            Some(earlier) if *earlier != znode => {
+                Err(ZnodeInputError::File(ImportFileError::Duplicate {
+                    path: shorten(path.as_str()),
+                }))
+            }
             _ => {
                 self.0.insert(path, znode);
                 Ok(())
@@ -98,11 +108,17 @@ fn unsupported_format(first: &Line) -> ZnodeInputError {
     } else if word.starts_with('<') {
         ImportFileError::Xml
     } else {
-        return ZnodeInputError::Line { line: first.number, error: Some(Box::new(ZnodeInputError::File(ImportFileError::Unknown))) };
+        return ZnodeInputError::Line {
+            line: first.number,
+            error: Some(Box::new(ZnodeInputError::File(ImportFileError::Unknown))),
+        };
     })
 }
 
-fn limit_bytes(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize) -> impl Iterator<Item = Result<Line>> {
+fn limit_bytes(
+    lines: impl Iterator<Item = Result<Line>>,
+    max_bytes: usize,
+) -> impl Iterator<Item = Result<Line>> {
     let mut bytes = 0;
     lines.map(move |line| {
         let line = line?;

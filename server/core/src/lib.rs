@@ -1,7 +1,8 @@
 //! Types shared by the backend crates.
 //!
-//! The main ones are [`config::Config`], [`error::Error`], [`context::RequestContext`] for authorisation, and the observed state of
-//! ensembles in [`observed`]. This crate must not depend on another backend crate, or on a Kubernetes, ZooKeeper or Postgres client.
+//! The main ones are [`config::Config`], [`error::Error`], [`context::RequestContext`] for
+//! authorisation, and the observed state of ensembles in [`observed`]. This crate must not depend
+//! on another backend crate, or on a Kubernetes, ZooKeeper or Postgres client.
 
 pub mod addresses;
 pub mod calendar;

@@ -1,5 +1,5 @@
-//! Raw observations of ensembles: plain data that the Kubernetes watches and the pollers pass to the fleet state, which evaluates it.
-//! Performs no I/O.
+//! Raw observations of ensembles: plain data that the Kubernetes watches and the pollers pass to
+//! the fleet state, which evaluates it. Performs no I/O.
 
 mod addresses;
 pub mod canary;
@@ -38,7 +38,9 @@ pub use inspection::{ConnectFailure, Inspection, Peer, Sighting, Sign};
 pub use mismatches::{DigestMismatches, MismatchTrend, SettledCount};
 pub use mounts::{Directories, Mount, Mounts};
 pub use names::HostNames;
-pub use reported::{CommittedConfig, ReportedConfig, Split, StoredConfig, StoredDifference, TenantReport};
+pub use reported::{
+    CommittedConfig, ReportedConfig, Split, StoredConfig, StoredDifference, TenantReport,
+};
 
 /// Maximum number of events retained per ensemble.
 pub const MAX_EVENTS: usize = 20;
@@ -47,8 +49,9 @@ pub const MAX_EVENTS: usize = 20;
 #[derive(Clone, Debug, PartialEq)]
 pub struct ObservedEnsemble {
     pub name: EnsembleName,
-    /// The UID of the topmost object that a driver recognises. `resource_version` and `created_at` are from the same object.
-    /// If Menagerie has recreated that object, the UID and `created_at` stay those of the first one.
+    /// The UID of the topmost object that a driver recognises. `resource_version` and `created_at`
+    /// are from the same object. If Menagerie has recreated that object, the UID and `created_at`
+    /// stay those of the first one.
     pub uid: Uid,
     pub resource_version: String,
     pub created_at: Option<Timestamp>,
@@ -56,7 +59,8 @@ pub struct ObservedEnsemble {
     pub labels: Labels,
     pub driver: DriverKind,
     pub scaling: ScalingMethod,
-    /// The ownership chain of the pods, from the object that the user declares down to the StatefulSets.
+    /// The ownership chain of the pods, from the object that the user declares down to the
+    /// StatefulSets.
     pub chain: Vec<Layer>,
     /// The first StatefulSet's name; pods are named after it.
     pub stateful_set: Option<String>,
@@ -66,18 +70,22 @@ pub struct ObservedEnsemble {
     pub requirements: PodRequirements,
     /// Where the size is declared, if an operator manages it.
     pub size: Option<OwnerSize>,
-    /// Whether the operator has propagated the declared spec to its objects; true without an operator.
+    /// Whether the operator has propagated the declared spec to its objects; true without an
+    /// operator.
     pub is_reconciled: bool,
     /// Problems that the operator's objects are stuck on, and when each was first seen.
     pub operator_problems: Vec<(OperatorProblem, Timestamp)>,
-    /// Whether the package's public default password grants super-user access; `None` if it wasn't tested.
+    /// Whether the package's public default password grants super-user access; `None` if it wasn't
+    /// tested.
     pub default_password_works: Option<bool>,
     pub evidence: Vec<Evidence>,
     /// The tool that deploys the topmost object, if its labels and annotations say so.
     pub deployer: Option<Arc<Deployer>>,
-    /// The StatefulSets' desired replicas, or the size in the operator's object if there is no StatefulSet.
+    /// The StatefulSets' desired replicas, or the size in the operator's object if there is no
+    /// StatefulSet.
     pub replicas: u16,
-    /// The object whose deletion also deletes the volumes, through `reclaimPolicy` or the StatefulSet's retention policy.
+    /// The object whose deletion also deletes the volumes, through `reclaimPolicy` or the
+    /// StatefulSet's retention policy.
     pub volumes_deleted_by: Option<String>,
     /// The object that deletes the volumes of members removed by a scale-down.
     pub volumes_deleted_on_scale_by: Option<String>,
@@ -87,7 +95,8 @@ pub struct ObservedEnsemble {
     pub stopped: Option<Stopped>,
     /// `status.updatedReplicas`.
     pub updated_replicas: u16,
-    /// Whether the newest generation hasn't been observed, or revisions differ and Kubernetes replaces the pods automatically.
+    /// Whether the newest generation hasn't been observed, or revisions differ and Kubernetes
+    /// replaces the pods automatically.
     pub rolling_out: bool,
     /// Pods on an older revision that aren't replaced automatically (`OnDelete`).
     pub outdated: u16,
@@ -114,11 +123,13 @@ pub struct ObservedEnsemble {
     pub members: Vec<ObservedMember>,
     /// Volumes created from the claim templates that belong to no desired ordinal.
     pub spare_volumes: Vec<SpareVolume>,
-    /// Whether the marker is set that tells members the ensemble has served before; `None` if the object doesn't track this.
+    /// Whether the marker is set that tells members the ensemble has served before; `None` if the
+    /// object doesn't track this.
     pub formed: Option<bool>,
     /// The Secret with the super-user's password, for ensembles created by Menagerie.
     pub super_secret: Option<String>,
-    /// Set for an ensemble outside Kubernetes. Each of its members has the facts of a running pod, so that it is polled like one.
+    /// Set for an ensemble outside Kubernetes. Each of its members has the facts of a running pod,
+    /// so that it is polled like one.
     pub addresses: Option<Arc<Addresses>>,
     /// Set for a tenant, which has no members of its own.
     pub tenant: Option<Arc<Tenant>>,
@@ -178,14 +189,18 @@ impl ObservedEnsemble {
         }
     }
 
-    /// Returns when the ensemble was created. Unknown without a StatefulSet, because `created_at` then changes with every new pod.
+    /// Returns when the ensemble was created. Unknown without a StatefulSet, because `created_at`
+    /// then changes with every new pod.
     pub fn started_at(&self) -> Option<Timestamp> {
         if self.stateful_set.is_some() || !self.name.has_pods() { self.created_at } else { None }
     }
 
     /// Returns a member's client port. Only outside Kubernetes can it differ between members.
     pub fn client_port_of(&self, pod: &str) -> u16 {
-        self.addresses.as_ref().and_then(|addresses| addresses.member(pod)).map_or(self.client_port, |endpoint| endpoint.port)
+        self.addresses
+            .as_ref()
+            .and_then(|addresses| addresses.member(pod))
+            .map_or(self.client_port, |endpoint| endpoint.port)
     }
 }
 
@@ -229,7 +244,8 @@ pub enum ProbeOutcome {
     Refused,
     /// No complete response arrived in time, whether or not the connection was established.
     TimedOut,
-    /// No pod address, no route, or a refused port-forward. Holds the cause, for the log and a tooltip.
+    /// No pod address, no route, or a refused port-forward. Holds the cause, for the log and a
+    /// tooltip.
     NoRoute(String),
 }
 
@@ -242,7 +258,8 @@ pub struct RunningConfig {
     pub settings: RunningSettings,
 }
 
-/// Probe state by pod name. Boxed because each entry takes almost a kilobyte, and a map of five allocates eight slots.
+/// Probe state by pod name. Boxed because each entry takes almost a kilobyte, and a map of five
+/// allocates eight slots.
 pub type Probes = HashMap<String, Box<ProbeState>>;
 
 /// The accumulated probe results of one member.
@@ -297,7 +314,8 @@ pub struct ProbeState {
     pub tls_port: Option<u16>,
     /// When a poll over TLS last failed, and why.
     pub tls_failure: Option<(Timestamp, String)>,
-    /// Recent zxids, oldest first. Lag is measured against the leader's zxid of a few seconds earlier, never against a single sample.
+    /// Recent zxids, oldest first. Lag is measured against the leader's zxid of a few seconds
+    /// earlier, never against a single sample.
     pub zxid_history: Vec<(Timestamp, Zxid)>,
     /// When the request for `srvr` was sent, on the monotonic clock.
     pub polled_at: Option<Instant>,
@@ -308,11 +326,19 @@ pub struct ProbeState {
 }
 
 impl ProbeState {
-    /// A member that has served for this long is past a fault that recurs after each start or election.
+    /// A member that has served for this long is past a fault that recurs after each start or
+    /// election.
     pub const RECOVERY_MS: i64 = 20_000;
 
     /// Records a poll outcome. Discards the state of an earlier pod with the same name.
-    pub fn record_srvr(&mut self, pod_uid: &Uid, max_age_ms: i64, at: Timestamp, outcome: ProbeOutcome, from: Source) {
+    pub fn record_srvr(
+        &mut self,
+        pod_uid: &Uid,
+        max_age_ms: i64,
+        at: Timestamp,
+        outcome: ProbeOutcome,
+        from: Source,
+    ) {
         self.bind_to_pod(pod_uid);
         self.max_age_ms = max_age_ms;
         self.track_service(&outcome, at);
@@ -334,17 +360,26 @@ impl ProbeState {
         }
         self.is_presumed_serving = match outcome {
             ProbeOutcome::Serving { .. } => true,
-            ProbeOutcome::TimedOut | ProbeOutcome::NoRoute(_) => matches!(self.last, Some((_, ProbeOutcome::Serving { .. }))),
+            ProbeOutcome::TimedOut | ProbeOutcome::NoRoute(_) => {
+                matches!(self.last, Some((_, ProbeOutcome::Serving { .. })))
+            }
             ProbeOutcome::NotServing | ProbeOutcome::Refused => false,
         };
-        self.unresponsive_since = if outcome == ProbeOutcome::TimedOut { self.unresponsive_since.or(Some(at)) } else { None };
+        self.unresponsive_since = if outcome == ProbeOutcome::TimedOut {
+            self.unresponsive_since.or(Some(at))
+        } else {
+            None
+        };
         self.last = Some((at, outcome));
     }
 
     fn track_service(&mut self, outcome: &ProbeOutcome, at: Timestamp) {
         match outcome {
-            ProbeOutcome::Serving { mode: Mode::ReadOnly, .. } | ProbeOutcome::NotServing | ProbeOutcome::Refused => {
-                self.dropouts = self.dropouts.saturating_add(self.serving_since.take().is_some().into());
+            ProbeOutcome::Serving { mode: Mode::ReadOnly, .. }
+            | ProbeOutcome::NotServing
+            | ProbeOutcome::Refused => {
+                self.dropouts =
+                    self.dropouts.saturating_add(self.serving_since.take().is_some().into());
             }
             ProbeOutcome::Serving { .. } => {
                 if self.serving_since.get_or_insert(at).plus_ms(Self::RECOVERY_MS) <= at {
@@ -358,11 +393,23 @@ impl ProbeState {
 
     fn follow_counters(&mut self, srvr: &Srvr, at: Timestamp) {
         let reading = (srvr.zxid, srvr.znodes);
-        let is_repeated = self.srvr.as_ref().is_some_and(|previous| (previous.value.zxid, previous.value.znodes) == reading);
-        if is_repeated && self.settled_count.is_none_or(|settled| (settled.zxid, settled.znodes) != reading) {
-            let unchanged_since =
-                self.settled_count.filter(|settled| settled.znodes == srvr.znodes).map_or(at, |settled| settled.unchanged_since);
-            self.settled_count = Some(SettledCount { zxid: srvr.zxid, znodes: srvr.znodes, first_seen_at: at, unchanged_since });
+        let is_repeated = self
+            .srvr
+            .as_ref()
+            .is_some_and(|previous| (previous.value.zxid, previous.value.znodes) == reading);
+        if is_repeated
+            && self.settled_count.is_none_or(|settled| (settled.zxid, settled.znodes) != reading)
+        {
+            let unchanged_since = self
+                .settled_count
+                .filter(|settled| settled.znodes == srvr.znodes)
+                .map_or(at, |settled| settled.unchanged_since);
+            self.settled_count = Some(SettledCount {
+                zxid: srvr.zxid,
+                znodes: srvr.znodes,
+                first_seen_at: at,
+                unchanged_since,
+            });
         }
         if let Some(mismatches) = &mut self.mismatches {
             mismatches.follow(srvr.zxid);
@@ -372,7 +419,11 @@ impl ProbeState {
     /// Returns whether the same pod is still serving in the same mode and epoch.
     pub fn is_unchanged(&self, pod_uid: &Uid, outcome: &ProbeOutcome) -> bool {
         let role = |outcome: &ProbeOutcome| {
-            if let ProbeOutcome::Serving { mode, srvr } = outcome { Some((*mode, srvr.zxid.epoch())) } else { None }
+            if let ProbeOutcome::Serving { mode, srvr } = outcome {
+                Some((*mode, srvr.zxid.epoch()))
+            } else {
+                None
+            }
         };
         let previous = self.last.as_ref().and_then(|(_, outcome)| role(outcome));
         self.pod_uid.as_deref() == Some(pod_uid) && previous.is_some() && previous == role(outcome)
@@ -380,25 +431,47 @@ impl ProbeState {
 
     pub fn record_mntr(&mut self, mut mntr: Observation<Mntr>) {
         self.paths.update(std::mem::take(&mut mntr.value.paths), mntr.at);
-        mntr.value.load.activity = mntr.value.load.activity.map(|total| self.canary.leave_out(total));
+        mntr.value.load.activity =
+            mntr.value.load.activity.map(|total| self.canary.leave_out(total));
         if let Some(earlier) = &self.mntr {
-            mntr.value.load = mntr.value.load.with_means_since(earlier.value.load, mntr.at.ms() - earlier.at.ms());
+            mntr.value.load = mntr
+                .value
+                .load
+                .with_means_since(earlier.value.load, mntr.at.ms() - earlier.at.ms());
         }
-        if let Some(mean_ms) = mntr.value.load.fsync.map(|tenths| tenths / 10).filter(|ms| *ms >= SlowFsync::THRESHOLD_MS) {
+        if let Some(mean_ms) = mntr
+            .value
+            .load
+            .fsync
+            .map(|tenths| tenths / 10)
+            .filter(|ms| *ms >= SlowFsync::THRESHOLD_MS)
+        {
             let is_repeated = self.slow_fsync.is_some_and(|earlier| earlier.is_recent(mntr.at));
             self.slow_fsync = Some(SlowFsync { at: mntr.at, mean_ms, is_repeated });
         }
         let zxid = self.srvr.as_ref().map_or(Zxid(0), |srvr| srvr.value.zxid);
-        self.mismatches = mntr.value.digest_mismatches.map(|count| DigestMismatches::update(self.mismatches, count, zxid, mntr.at));
-        let since = |size| self.quorum_size.filter(|(reported, _)| *reported == size).map_or(mntr.at, |(_, since)| since);
-        self.quorum_size = mntr.value.quorum_size.filter(|size| *size > 0).map(|size| (size, since(size)));
+        self.mismatches = mntr
+            .value
+            .digest_mismatches
+            .map(|count| DigestMismatches::update(self.mismatches, count, zxid, mntr.at));
+        let since = |size| {
+            self.quorum_size
+                .filter(|(reported, _)| *reported == size)
+                .map_or(mntr.at, |(_, since)| since)
+        };
+        self.quorum_size =
+            mntr.value.quorum_size.filter(|size| *size > 0).map(|size| (size, since(size)));
         self.mntr = Some(Arc::new(mntr));
     }
 
     /// Resets the state if it belongs to another pod with the same name.
     pub fn bind_to_pod(&mut self, pod_uid: &Uid) {
         if self.pod_uid.as_deref() != Some(pod_uid) {
-            *self = Self { pod_uid: Some(pod_uid.to_owned()), max_age_ms: self.max_age_ms, ..Self::default() };
+            *self = Self {
+                pod_uid: Some(pod_uid.to_owned()),
+                max_age_ms: self.max_age_ms,
+                ..Self::default()
+            };
         }
     }
 }
@@ -421,7 +494,8 @@ impl SlowFsync {
     }
 }
 
-/// The servers' startup options, inferred from the Kubernetes objects. Unknown ones have their default value.
+/// The servers' startup options, inferred from the Kubernetes objects. Unknown ones have their
+/// default value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Startup {
     /// The smallest heap among the servers, in MiB.
@@ -430,7 +504,8 @@ pub struct Startup {
     pub heap_above_limit: Option<(u32, u32)>,
     /// The source of the setting that disables ACL checks, if they are known to be off.
     pub acls_skipped: Option<SkippedBy>,
-    /// Whether an AdminServer that has the commands `snapshot` and `restore` is known to accept at least one of them.
+    /// Whether an AdminServer that has the commands `snapshot` and `restore` is known to accept at
+    /// least one of them.
     pub snapshots_open: bool,
     /// Whether the servers have SASL logins, and aren't known to have FIPS mode turned off.
     pub has_sasl_in_fips_mode: bool,
@@ -438,7 +513,8 @@ pub struct Startup {
     pub secure_port: Option<u16>,
     /// Ports that may accept TLS clients if the usual port is closed, most likely first.
     pub tls_candidates: Vec<u16>,
-    /// The voters listed in an environment variable, if all of them are pods of the ensemble's only StatefulSet.
+    /// The voters listed in an environment variable, if all of them are pods of the ensemble's only
+    /// StatefulSet.
     pub listed_voters: Vec<MyId>,
     /// Set while members may start either in their original way or in Menagerie's.
     pub adoption: Option<Box<Adoption>>,
@@ -465,7 +541,11 @@ impl Startup {
             security: self.security.or(other.security),
             observers: if self.observers.is_empty() { other.observers } else { self.observers },
             observer_target: self.observer_target.or(other.observer_target),
-            tls_candidates: if self.tls_candidates.is_empty() { other.tls_candidates } else { self.tls_candidates },
+            tls_candidates: if self.tls_candidates.is_empty() {
+                other.tls_candidates
+            } else {
+                self.tls_candidates
+            },
         }
     }
 }

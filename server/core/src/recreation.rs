@@ -8,7 +8,8 @@ use menagerie_model::{EnsembleName, OperationId, Timestamp, Uid};
 pub struct Recreation {
     pub operation: OperationId,
     pub ensemble: EnsembleName,
-    /// The UID of the ensemble's first StatefulSet, to which its backups, credentials and requests are bound.
+    /// The UID of the ensemble's first StatefulSet, to which its backups, credentials and requests
+    /// are bound.
     pub ensemble_uid: Uid,
     /// The creation time of that StatefulSet.
     pub created_at: Timestamp,
@@ -20,5 +21,6 @@ pub struct Recreation {
     pub new_uid: Option<Uid>,
 }
 
-/// How often a replica reads the records while an operation may be recreating a StatefulSet, or after a failure.
+/// How often a replica reads the records while an operation may be recreating a StatefulSet, or
+/// after a failure.
 pub const REFRESH_INTERVAL: Duration = Duration::from_secs(1);

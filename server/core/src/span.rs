@@ -1,13 +1,14 @@
 //! The spans that tell which request, operation or backup a log line belongs to.
 //!
-//! A JSON line shows only its innermost span, so each span has all the fields that identify its work. A task that is spawned for that work
-//! needs `in_current_span`.
+//! A JSON line shows only its innermost span, so each span has all the fields that identify its
+//! work. A task that is spawned for that work needs `in_current_span`.
 
 use menagerie_model::{EnsembleName, OperationId};
 use tracing::{Span, error_span};
 use uuid::Uuid;
 
-/// The target of these spans. The log always enables it, so that a line keeps its span under any `log.filter`.
+/// The target of these spans. The log always enables it, so that a line keeps its span under any
+/// `log.filter`.
 pub const TARGET: &str = module_path!();
 
 /// An HTTP request, until the end of its response.

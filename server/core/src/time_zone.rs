@@ -23,16 +23,21 @@ impl Zone {
         self.0.iana_name().filter(|name| *name != "UTC").unwrap_or_default()
     }
 
-    /// Returns the earlier and the later instant for a wall time that was parsed as UTC. They differ if a clock change repeats or skips it.
+    /// Returns the earlier and the later instant for a wall time that was parsed as UTC. They
+    /// differ if a clock change repeats or skips it.
     pub fn instants(&self, wall_time: Timestamp) -> [Timestamp; 2] {
         let candidates = self.0.to_ambiguous_timestamp(Offset::UTC.to_datetime(to_jiff(wall_time)));
-        [candidates.earlier(), candidates.later()].map(|instant| instant.map_or(wall_time, from_jiff))
+        [candidates.earlier(), candidates.later()]
+            .map(|instant| instant.map_or(wall_time, from_jiff))
     }
 
     pub fn offsets(&self, period: &Range<Timestamp>) -> ZoneOffsets {
         let start = to_jiff(period.start);
         let mut offsets = vec![(period.start, self.0.to_offset(start).seconds())];
-        let changes = self.0.following(start).map(|change| (from_jiff(change.timestamp()), change.offset().seconds()));
+        let changes = self
+            .0
+            .following(start)
+            .map(|change| (from_jiff(change.timestamp()), change.offset().seconds()));
         offsets.extend(changes.take_while(|(at, _)| *at < period.end));
         ZoneOffsets(offsets)
     }

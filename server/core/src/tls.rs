@@ -11,7 +11,8 @@ static SYSTEM_TRUST: LazyLock<ClientConfig> = LazyLock::new(|| {
     client_config().with_root_certificates(roots).with_no_client_auth()
 });
 
-/// Starts the configuration of a client. Its provider is ring, because `deny.toml` keeps any other out of the build.
+/// Starts the configuration of a client. Its provider is ring, because `deny.toml` keeps any other
+/// out of the build.
 #[expect(deprecated, reason = "kube and lettre choose their provider in the same way")]
 pub fn client_config() -> ConfigBuilder<ClientConfig, WantsVerifier> {
     ClientConfig::builder()
@@ -24,7 +25,8 @@ pub fn provider() -> Arc<CryptoProvider> {
 
 /// Returns a builder of an HTTP client that trusts the system's certificates.
 ///
-/// With reqwest's own settings, a machine without any would get no client at all, not even for plain HTTP.
+/// With reqwest's own settings, a machine without any would get no client at all, not even for
+/// plain HTTP.
 #[expect(clippy::disallowed_methods, reason = "every other client starts from this one")]
 pub fn http_client() -> ClientBuilder {
     Client::builder().tls_backend_preconfigured(SYSTEM_TRUST.clone())

@@ -13,7 +13,8 @@ pub struct TypedTime {
 }
 
 impl TypedTime {
-    /// Accepts RFC 3339, also with a space for the `T`, and without the zone, the seconds or the time of day.
+    /// Accepts RFC 3339, also with a space for the `T`, and without the zone, the seconds or the
+    /// time of day.
     pub fn parse(input: &str) -> Option<Self> {
         let input = input.trim();
         let without_utc = input.strip_suffix(" UTC");
@@ -28,7 +29,10 @@ impl TypedTime {
             let at = OffsetDateTime::parse(&format!("{text}{suffix}"), &Rfc3339).ok()?;
             Some(Self { at, has_zone: suffix.is_empty() || without_utc.is_some() })
         };
-        ["", "Z", ":00Z", "T00:00:00Z"].into_iter().find_map(complete).filter(|time| (1970..2200).contains(&time.at.year()))
+        ["", "Z", ":00Z", "T00:00:00Z"]
+            .into_iter()
+            .find_map(complete)
+            .filter(|time| (1970..2200).contains(&time.at.year()))
     }
 }
 
@@ -50,7 +54,11 @@ mod tests {
             ("2026-12-25T00:00", false),
             ("2026-12-25", false),
         ] {
-            assert_eq!(TypedTime::parse(input), Some(TypedTime { at: datetime!(2026-12-25 00:00 UTC), has_zone }), "{input}");
+            assert_eq!(
+                TypedTime::parse(input),
+                Some(TypedTime { at: datetime!(2026-12-25 00:00 UTC), has_zone }),
+                "{input}"
+            );
         }
     }
 

@@ -13,7 +13,8 @@ use crate::{
 const PERMISSION_BITS: [i32; 5] = [1, 2, 4, 8, 16];
 const ALL_PERMISSIONS: i32 = 31;
 
-/// An ACL in its serialized form, which takes a fraction of the memory of its entries. Its strings are valid UTF-8.
+/// An ACL in its serialized form, which takes a fraction of the memory of its entries. Its strings
+/// are valid UTF-8.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct StoredAcl(Arc<[u8]>);
 
@@ -44,13 +45,16 @@ impl StoredAcl {
         Ok(Self(bytes.into()))
     }
 
-    /// Returns the ACL as a server has it after reading its own encoding, which turns each half of a character above U+FFFF into U+FFFD.
+    /// Returns the ACL as a server has it after reading its own encoding, which turns each half of
+    /// a character above U+FFFF into U+FFFD.
     pub(crate) fn as_reread(&self) -> Self {
         let is_wide = |character: char| character.len_utf16() == 2;
         if self.entries().all(|entry| !entry.id.contains(is_wide)) {
             return self.clone();
         }
-        self.entries().map(|entry| Acl { id: entry.id.replace(is_wide, "\u{fffd}\u{fffd}"), ..entry }).collect()
+        self.entries()
+            .map(|entry| Acl { id: entry.id.replace(is_wide, "\u{fffd}\u{fffd}"), ..entry })
+            .collect()
     }
 
     pub fn as_bytes(&self) -> &[u8] {
@@ -63,8 +67,17 @@ impl StoredAcl {
         iter::from_fn(move || {
             // The bytes were checked when they were read, so the only error is their end.
             let permissions = decoder.i32().ok()?;
-            let [read, write, create, delete, admin] = PERMISSION_BITS.map(|bit| permissions & bit != 0);
-            Some(Acl { scheme: decoder.string().ok()?, id: decoder.string().ok()?, read, write, create, delete, admin })
+            let [read, write, create, delete, admin] =
+                PERMISSION_BITS.map(|bit| permissions & bit != 0);
+            Some(Acl {
+                scheme: decoder.string().ok()?,
+                id: decoder.string().ok()?,
+                read,
+                write,
+                create,
+                delete,
+                admin,
+            })
         })
     }
 }
@@ -89,7 +102,10 @@ impl FromIterator<Acl> for StoredAcl {
         let mut bytes = vec![0; 4];
         let mut count = 0;
         for Acl { scheme, id, read, write, create, delete, admin } in entries {
-            let granted = PERMISSION_BITS.into_iter().zip([read, write, create, delete, admin]).filter(|(_, is_granted)| *is_granted);
+            let granted = PERMISSION_BITS
+                .into_iter()
+                .zip([read, write, create, delete, admin])
+                .filter(|(_, is_granted)| *is_granted);
             push_entry(&mut bytes, granted.map(|(bit, _)| bit).sum(), &scheme, &id);
             count += 1;
         }

@@ -1,4 +1,5 @@
-//! Unpacks a snapshot. Its first bytes tell the compression, because a downloaded file has often lost its name.
+//! Unpacks a snapshot. Its first bytes tell the compression, because a downloaded file has often
+//! lost its name.
 
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
@@ -16,11 +17,15 @@ pub fn unpack<'a>(mut source: impl Read + 'a) -> io::Result<Box<dyn BufRead + 'a
     let mut start = Vec::new();
     source.by_ref().take(SNAPPY_HEADER_BYTES).read_to_end(&mut start)?;
     if start.starts_with(SNAPPY_MAGIC) {
-        return Ok(Box::new(BufReader::with_capacity(BUFFER_BYTES, SnappyBlocks { source, block: Cursor::default() })));
+        return Ok(Box::new(BufReader::with_capacity(
+            BUFFER_BYTES,
+            SnappyBlocks { source, block: Cursor::default() },
+        )));
     }
     let is_gzip = start.starts_with(GZIP_MAGIC);
     let whole = Cursor::new(start).chain(source);
-    let unpacked: Box<dyn Read + 'a> = if is_gzip { Box::new(GzDecoder::new(whole)) } else { Box::new(whole) };
+    let unpacked: Box<dyn Read + 'a> =
+        if is_gzip { Box::new(GzDecoder::new(whole)) } else { Box::new(whole) };
     Ok(Box::new(BufReader::with_capacity(BUFFER_BYTES, unpacked)))
 }
 
@@ -32,12 +37,15 @@ struct SnappyBlocks<R> {
 
 impl<R: Read> SnappyBlocks<R> {
     fn next_block(&mut self) -> io::Result<Option<Vec<u8>>> {
-        let too_large = || io::Error::new(io::ErrorKind::InvalidData, "a snappy block is too large");
+        let too_large =
+            || io::Error::new(io::ErrorKind::InvalidData, "a snappy block is too large");
         let mut length = Vec::new();
         if self.source.by_ref().take(4).read_to_end(&mut length)? == 0 {
             return Ok(None);
         }
-        let length = u32::from_be_bytes(length.try_into().map_err(|_| io::ErrorKind::UnexpectedEof)?) as usize;
+        let length =
+            u32::from_be_bytes(length.try_into().map_err(|_| io::ErrorKind::UnexpectedEof)?)
+                as usize;
         if length > MAX_BLOCK_BYTES {
             return Err(too_large());
         }

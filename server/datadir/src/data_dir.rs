@@ -10,7 +10,10 @@ use std::{
 
 use menagerie_model::Zxid;
 
-use crate::{Error, ErrorKind, LoadError, LogReader, SnapshotReader, Transaction, Tree, compression, log, snapshot};
+use crate::{
+    Error, ErrorKind, LoadError, LogReader, SnapshotReader, Transaction, Tree, compression, log,
+    snapshot,
+};
 
 const VERSION_FOLDER: &str = "version-2";
 /// Reaches `zookeeper/data/version-2` in a copy of a volume.
@@ -36,7 +39,10 @@ impl FileName {
     pub fn parse(name: &str) -> Option<Self> {
         let zxid = |hex| u64::from_str_radix(hex, 16).ok().map(Zxid);
         match name.strip_prefix("snapshot.") {
-            Some(rest) => zxid(rest.strip_suffix(".gz").or(rest.strip_suffix(".snappy")).unwrap_or(rest)).map(Self::Snapshot),
+            Some(rest) => {
+                zxid(rest.strip_suffix(".gz").or(rest.strip_suffix(".snappy")).unwrap_or(rest))
+                    .map(Self::Snapshot)
+            }
             None => zxid(name.strip_prefix("log.")?).map(Self::Log),
         }
     }
@@ -51,7 +57,8 @@ pub struct Loaded {
     pub zxid: Zxid,
     /// The time of that transaction, if it came from a log.
     pub time_ms: Option<i64>,
-    /// Whether the tree has the digest that the leader logged with that transaction. `None` if there is none.
+    /// Whether the tree has the digest that the leader logged with that transaction. `None` if
+    /// there is none.
     pub matches_digest: Option<bool>,
     pub warnings: Vec<Warning>,
 }
@@ -61,7 +68,8 @@ pub struct Loaded {
 pub enum Warning {
     /// An older snapshot and more logs were used instead.
     SnapshotSkipped(LoadError),
-    /// A log ends within a transaction. The server can't have acknowledged that one, unless it is the copy that is incomplete.
+    /// A log ends within a transaction. The server can't have acknowledged that one, unless it is
+    /// the copy that is incomplete.
     LogUnfinished { path: PathBuf, offset: u64 },
 }
 
@@ -70,40 +78,61 @@ impl fmt::Display for Warning {
         match self {
             Self::SnapshotSkipped(error) => write!(f, "used an older snapshot: {error}"),
             Self::LogUnfinished { path, offset } => {
-                write!(f, "{} is cut off at byte {offset}: if its copy is incomplete, later writes are missing", path.display())
+                write!(
+                    f,
+                    "{} is cut off at byte {offset}: if its copy is incomplete, later writes are \
+                     missing",
+                    path.display()
+                )
             }
         }
     }
 }
 
 impl DataDir {
-    /// Looks in the folder itself, and up to three levels below it, so that `dataDir` and `dataLogDir` may differ.
+    /// Looks in the folder itself, and up to three levels below it, so that `dataDir` and
+    /// `dataLogDir` may differ.
     ///
     /// Returns `None` unless a file has both the name and the first bytes of a snapshot or a log.
     pub fn find(folder: &Path) -> Result<Option<Self>, LoadError> {
         let mut found = Self::default();
         found.search(folder, 0, &mut HashSet::new())?;
-        if !found.snapshots.iter().any(|(_, path)| is_snapshot(path)) && !found.logs.iter().any(|(_, path)| has_magic(path, log::MAGIC)) {
+        if !found.snapshots.iter().any(|(_, path)| is_snapshot(path))
+            && !found.logs.iter().any(|(_, path)| has_magic(path, log::MAGIC))
+        {
             return Ok(None);
         }
         for files in [&mut found.snapshots, &mut found.logs] {
             files.sort();
             let mut folders = files.iter().filter_map(|(_, path)| path.parent());
-            if let Some((first, second)) = folders.next().and_then(|first| Some((first, folders.find(|other| *other != first)?))) {
-                return Err(LoadError::SeveralServers { first: first.into(), second: second.into() });
+            if let Some((first, second)) = folders
+                .next()
+                .and_then(|first| Some((first, folders.find(|other| *other != first)?)))
+            {
+                return Err(LoadError::SeveralServers {
+                    first: first.into(),
+                    second: second.into(),
+                });
             }
         }
         Ok(Some(found))
     }
 
-    fn search(&mut self, folder: &Path, depth: usize, visited: &mut HashSet<PathBuf>) -> Result<(), LoadError> {
+    fn search(
+        &mut self,
+        folder: &Path,
+        depth: usize,
+        visited: &mut HashSet<PathBuf>,
+    ) -> Result<(), LoadError> {
         if folder.canonicalize().is_ok_and(|target| !visited.insert(target)) {
             return Ok(());
         }
         let holds_files = depth == 0 || folder.ends_with(VERSION_FOLDER);
         let entries = match fs::read_dir(folder).and_then(Iterator::collect::<io::Result<Vec<_>>>) {
             Ok(entries) => entries,
-            Err(error) if holds_files => return Err(LoadError::Open { path: folder.into(), error }),
+            Err(error) if holds_files => {
+                return Err(LoadError::Open { path: folder.into(), error });
+            }
             // Such as `lost+found`.
             Err(_) => return Ok(()),
         };
@@ -120,7 +149,9 @@ impl DataDir {
                 // In other folders, the name alone could be that of a rotated text log.
                 let counts = |magic| holds_files || has_magic(&path, magic);
                 match FileName::parse(&name) {
-                    Some(FileName::Snapshot(zxid)) if counts(snapshot::MAGIC) => self.snapshots.push((zxid, path)),
+                    Some(FileName::Snapshot(zxid)) if counts(snapshot::MAGIC) => {
+                        self.snapshots.push((zxid, path))
+                    }
                     Some(FileName::Log(zxid)) if counts(log::MAGIC) => self.logs.push((zxid, path)),
                     _ => {}
                 }
@@ -134,11 +165,14 @@ impl DataDir {
         [&self.snapshots, &self.logs]
     }
 
-    /// Loads the newest usable snapshot, and replays the logs to their end. The tree may take up to `max_bytes`.
+    /// Loads the newest usable snapshot, and replays the logs to their end. The tree may take up to
+    /// `max_bytes`.
     ///
     /// The end of a voter's log can hold transactions that the ensemble never committed.
     pub fn load(&self, max_bytes: u64) -> Result<Loaded, LoadError> {
-        let [older @ .., newest] = self.snapshots.as_slice() else { return Err(LoadError::NoSnapshot) };
+        let [older @ .., newest] = self.snapshots.as_slice() else {
+            return Err(LoadError::NoSnapshot);
+        };
         if self.logs.is_empty() {
             return Err(LoadError::NoLogs);
         }
@@ -148,7 +182,10 @@ impl DataDir {
             Err(error) => return Err(error),
         };
         // A server that is stopped while it writes a snapshot leaves a damaged one.
-        let fallback = older.iter().rev().find_map(|(start, path)| Some((load_snapshot(path, max_bytes).ok()?, *start)));
+        let fallback = older
+            .iter()
+            .rev()
+            .find_map(|(start, path)| Some((load_snapshot(path, max_bytes).ok()?, *start)));
         match fallback.map(|(base, start)| self.replay(base, start, max_bytes)) {
             Some(Ok(mut loaded)) if has_reached(loaded.zxid, newest.0) => {
                 loaded.warnings.push(Warning::SnapshotSkipped(damage));
@@ -164,7 +201,11 @@ impl DataDir {
         let mut loaded = Loaded { zxid: start, ..base };
         let mut digest = None;
         // A log is named after its first transaction.
-        let first = self.logs.iter().rposition(|(zxid, _)| zxid.0 <= start.0.saturating_add(1)).unwrap_or(0);
+        let first = self
+            .logs
+            .iter()
+            .rposition(|(zxid, _)| zxid.0 <= start.0.saturating_add(1))
+            .unwrap_or(0);
         for (_, path) in &self.logs[first..] {
             for result in read_log(open(path)?) {
                 match result {
@@ -176,7 +217,12 @@ impl DataDir {
                         loaded.tree.apply(transaction);
                         check_size(&loaded.tree, max_bytes)?;
                     }
-                    Ok(transaction) => return Err(LoadError::Gap { after: loaded.zxid, before: transaction.zxid }),
+                    Ok(transaction) => {
+                        return Err(LoadError::Gap {
+                            after: loaded.zxid,
+                            before: transaction.zxid,
+                        });
+                    }
                     // After a crash, a server goes on in a new log.
                     Err(Error { kind: ErrorKind::Truncated, offset }) => {
                         loaded.warnings.push(Warning::LogUnfinished { path: path.clone(), offset });
@@ -186,10 +232,15 @@ impl DataDir {
             }
         }
         if !has_reached(loaded.zxid, needed) {
-            return Err(LoadError::LogsEndEarly { snapshot: loaded.snapshot, reached: loaded.zxid, needed });
+            return Err(LoadError::LogsEndEarly {
+                snapshot: loaded.snapshot,
+                reached: loaded.zxid,
+                needed,
+            });
         }
         loaded.matches_digest = digest.map(|digest| loaded.tree.has_digest(digest));
-        // Within an epoch the zxids prove that nothing is missing. With other characters, the server's charset may be the cause.
+        // Within an epoch the zxids prove that nothing is missing. With other characters, the
+        // server's charset may be the cause.
         if loaded.matches_digest == Some(false)
             && loaded.zxid.epoch() > start.epoch()
             && loaded.tree.znodes().keys().all(|path| path.is_ascii())
@@ -220,7 +271,14 @@ pub fn load_snapshot(path: &Path, max_bytes: u64) -> Result<Loaded, LoadError> {
         tree.insert(znode_path, znode);
         check_size(&tree, max_bytes)?;
     }
-    Ok(Loaded { tree, snapshot: path.into(), zxid: reader.newest_zxid(), time_ms: None, matches_digest: None, warnings: Vec::new() })
+    Ok(Loaded {
+        tree,
+        snapshot: path.into(),
+        zxid: reader.newest_zxid(),
+        time_ms: None,
+        matches_digest: None,
+        warnings: Vec::new(),
+    })
 }
 
 /// Returns whether the file begins like a snapshot, whatever its name.
@@ -232,16 +290,21 @@ fn has_magic(path: &Path, magic: [u8; 4]) -> bool {
     let mut start = [0; 4];
     // Reading from a pipe would take its first bytes from the next reader.
     path.is_file()
-        && File::open(path).and_then(compression::unpack).and_then(|mut file| file.read_exact(&mut start)).is_ok()
+        && File::open(path)
+            .and_then(compression::unpack)
+            .and_then(|mut file| file.read_exact(&mut start))
+            .is_ok()
         && start == magic
 }
 
-/// Returns whether no transaction can lie between the two, as far as zxids tell: an epoch may end with any of them.
+/// Returns whether no transaction can lie between the two, as far as zxids tell: an epoch may end
+/// with any of them.
 pub const fn follows(previous: Zxid, next: Zxid) -> bool {
     next.0 - 1 == previous.0 || next.epoch() > previous.epoch() && next.counter() == 1
 }
 
-/// Returns whether `zxid` is as far as `needed`. No transaction has an epoch's first zxid, so the previous epoch reaches that.
+/// Returns whether `zxid` is as far as `needed`. No transaction has an epoch's first zxid, so the
+/// previous epoch reaches that.
 pub const fn has_reached(zxid: Zxid, needed: Zxid) -> bool {
     zxid.0 >= needed.0 || needed.counter() == 0 && zxid.epoch() + 1 == needed.epoch()
 }

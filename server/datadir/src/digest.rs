@@ -1,6 +1,8 @@
-//! ZooKeeper's digest of a tree: the sum of a CRC-32 for each znode outside `/zookeeper/`, over its path, data and stat.
+//! ZooKeeper's digest of a tree: the sum of a CRC-32 for each znode outside `/zookeeper/`, over its
+//! path, data and stat.
 //!
-//! A server encodes the paths in its JVM's charset, which is ASCII in many containers. So each value is kept for that and for UTF-8.
+//! A server encodes the paths in its JVM's charset, which is ASCII in many containers. So each
+//! value is kept for that and for UTF-8.
 
 use crc32fast::Hasher;
 
@@ -22,7 +24,8 @@ impl DataDigest {
         if path.is_ascii() {
             return Self([utf8; 2]);
         }
-        let ascii: Vec<u8> = path.chars().map(|c| if c.is_ascii() { c as u8 } else { b'?' }).collect();
+        let ascii: Vec<u8> =
+            path.chars().map(|c| if c.is_ascii() { c as u8 } else { b'?' }).collect();
         Self([utf8, checksum(&ascii)])
     }
 }
@@ -37,9 +40,16 @@ impl TreeDigest {
             return;
         }
         let mut fields = [0; 60];
-        fields[..24].copy_from_slice([stat.czxid, stat.mzxid, stat.pzxid].map(|zxid| zxid.0.to_be_bytes()).as_flattened());
-        fields[24..40].copy_from_slice([stat.ctime_ms, stat.mtime_ms].map(i64::to_be_bytes).as_flattened());
-        fields[40..52].copy_from_slice([stat.version, stat.created_children, stat.aversion].map(i32::to_be_bytes).as_flattened());
+        fields[..24].copy_from_slice(
+            [stat.czxid, stat.mzxid, stat.pzxid].map(|zxid| zxid.0.to_be_bytes()).as_flattened(),
+        );
+        fields[24..40]
+            .copy_from_slice([stat.ctime_ms, stat.mtime_ms].map(i64::to_be_bytes).as_flattened());
+        fields[40..52].copy_from_slice(
+            [stat.version, stat.created_children, stat.aversion]
+                .map(i32::to_be_bytes)
+                .as_flattened(),
+        );
         fields[52..].copy_from_slice(&stat.lifetime.to_owner().to_be_bytes());
         for (sum, start) in self.0.iter_mut().zip(data.0) {
             let mut crc = Hasher::new_with_initial(start);

@@ -8,7 +8,8 @@ use menagerie_model::Zxid;
 #[derive(Debug, thiserror::Error)]
 #[error("{kind} at byte {offset}")]
 pub struct Error {
-    /// The start of the faulty field, or of its record in a log. In a compressed file, it counts the unpacked bytes.
+    /// The start of the faulty field, or of its record in a log. In a compressed file, it counts
+    /// the unpacked bytes.
     pub offset: u64,
     pub kind: ErrorKind,
 }
@@ -60,7 +61,9 @@ pub enum LoadError {
     Gap { after: Zxid, before: Zxid },
     #[error("the logs end at {reached}, but {} has changes up to {needed}", snapshot.display())]
     LogsEndEarly { snapshot: PathBuf, reached: Zxid, needed: Zxid },
-    #[error("the tree lacks the logged digest, so the end of an epoch is probably missing from the logs")]
+    #[error(
+        "the tree lacks the logged digest, so the end of an epoch is probably missing from the logs"
+    )]
     DigestDiffers,
     #[error("the znodes need more than {max_bytes} bytes of memory")]
     TooLarge { max_bytes: u64 },

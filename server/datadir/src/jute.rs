@@ -1,4 +1,5 @@
-//! Decodes jute, ZooKeeper's serialization: big-endian numbers, and lists and bytes that follow their length.
+//! Decodes jute, ZooKeeper's serialization: big-endian numbers, and lists and bytes that follow
+//! their length.
 
 use std::io::{BufRead, ErrorKind::Interrupted};
 
@@ -25,7 +26,8 @@ impl<R: BufRead> Decoder<R> {
         Self { source, offset: 0, checksum: None }
     }
 
-    /// Creates a decoder that also keeps the checksum of all that it has read, as a snapshot needs. A log has one for each record.
+    /// Creates a decoder that also keeps the checksum of all that it has read, as a snapshot needs.
+    /// A log has one for each record.
     pub fn with_checksum(source: R) -> Self {
         Self { checksum: Some(Adler32::new()), ..Self::new(source) }
     }
@@ -35,7 +37,11 @@ impl<R: BufRead> Decoder<R> {
     }
 
     /// Passes up to `limit` bytes to `take`, in pieces. Returns whether the file had that many.
-    pub fn consume(&mut self, mut limit: usize, mut take: impl FnMut(&[u8])) -> Result<bool, Error> {
+    pub fn consume(
+        &mut self,
+        mut limit: usize,
+        mut take: impl FnMut(&[u8]),
+    ) -> Result<bool, Error> {
         while limit > 0 {
             let buffer = match self.source.fill_buf() {
                 Ok([]) => return Ok(false),
@@ -56,7 +62,10 @@ impl<R: BufRead> Decoder<R> {
     }
 
     pub fn is_at_end(&mut self) -> Result<bool, Error> {
-        self.source.fill_buf().map(<[u8]>::is_empty).map_err(|error| ErrorKind::from(error).at(self.offset))
+        self.source
+            .fill_buf()
+            .map(<[u8]>::is_empty)
+            .map_err(|error| ErrorKind::from(error).at(self.offset))
     }
 
     pub fn array<const N: usize>(&mut self) -> Result<[u8; N], Error> {
@@ -97,7 +106,8 @@ impl<R: BufRead> Decoder<R> {
         match self.i32()? {
             NULL => Ok(None),
             length => {
-                let length = usize::try_from(length).ok().filter(|length| *length <= MAX_FIELD_BYTES);
+                let length =
+                    usize::try_from(length).ok().filter(|length| *length <= MAX_FIELD_BYTES);
                 length.map(Some).ok_or(ErrorKind::Invalid("length").at(start))
             }
         }
@@ -107,16 +117,24 @@ impl<R: BufRead> Decoder<R> {
         let start = self.offset;
         let Some(length) = self.length()? else { return Ok(None) };
         let mut bytes = Vec::new();
-        if self.consume(length, |piece| bytes.extend_from_slice(piece))? { Ok(Some(bytes)) } else { Err(ErrorKind::Truncated.at(start)) }
+        if self.consume(length, |piece| bytes.extend_from_slice(piece))? {
+            Ok(Some(bytes))
+        } else {
+            Err(ErrorKind::Truncated.at(start))
+        }
     }
 
     /// Reads a string, whatever its bytes. Null becomes empty.
     pub fn string(&mut self) -> Result<String, Error> {
-        Ok(String::from_utf8(self.bytes()?.unwrap_or_default()).unwrap_or_else(|error| join_surrogates(error.as_bytes())))
+        Ok(String::from_utf8(self.bytes()?.unwrap_or_default())
+            .unwrap_or_else(|error| join_surrogates(error.as_bytes())))
     }
 
     /// Reads a list. Null becomes empty.
-    pub fn list<T>(&mut self, mut item: impl FnMut(&mut Self) -> Result<T, Error>) -> Result<Vec<T>, Error> {
+    pub fn list<T>(
+        &mut self,
+        mut item: impl FnMut(&mut Self) -> Result<T, Error>,
+    ) -> Result<Vec<T>, Error> {
         let start = self.offset;
         let mut items = Vec::new();
         for _ in 0..self.length()?.unwrap_or(0) {

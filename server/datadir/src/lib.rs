@@ -1,14 +1,18 @@
 //! Reads the files in which ZooKeeper 3.4.14 to 3.9 keeps its data.
 //!
-//! [`SnapshotReader`] and [`LogReader`] stream one file each. [`DataDir`] combines the files of a server into the [`Tree`] that it would
-//! load, and an [`Overlay`] does the same without holding the tree. [`SnapshotWriter`] and [`LogFile`] build such files.
+//! [`SnapshotReader`] and [`LogReader`] stream one file each. [`DataDir`] combines the files of a
+//! server into the [`Tree`] that it would load, and an [`Overlay`] does the same without holding
+//! the tree. [`SnapshotWriter`] and [`LogFile`] build such files.
 //!
-//! The crate does blocking I/O, creates no file, and depends on no other crate of Menagerie except the model.
+//! The crate does blocking I/O, creates no file, and depends on no other crate of Menagerie except
+//! the model.
 //!
 //! # Invariants
 //!
-//! - A damaged or cut file gives an error with its offset. No length in a file is trusted before its bytes have arrived.
-//! - A [`DataDir`] is replayed without a gap in its zxids, and the result is compared with the leader's digest.
+//! - A damaged or cut file gives an error with its offset. No length in a file is trusted before
+//!   its bytes have arrived.
+//! - A [`DataDir`] is replayed without a gap in its zxids, and the result is compared with the
+//!   leader's digest.
 
 mod acl;
 mod compression;
@@ -26,7 +30,9 @@ mod tree;
 mod znode;
 
 pub use acl::{RetainedAcl, StoredAcl};
-pub use data_dir::{DataDir, FileName, Loaded, Warning, follows, has_reached, is_snapshot, load_snapshot};
+pub use data_dir::{
+    DataDir, FileName, Loaded, Warning, follows, has_reached, is_snapshot, load_snapshot,
+};
 pub use digest::{DataDigest, TreeDigest};
 pub use error::{Error, ErrorKind, LoadError};
 pub use jute::MAX_FIELD_BYTES;

@@ -1,4 +1,5 @@
-//! Streams a transaction log: a header, then records of checksum, length, transaction and end mark, then zeros as padding.
+//! Streams a transaction log: a header, then records of checksum, length, transaction and end mark,
+//! then zeros as padding.
 
 use std::io::{BufReader, Read};
 
@@ -12,9 +13,11 @@ pub const END_MARK: u8 = b'B';
 const PREFIX_BYTES: usize = 12;
 static ZEROS: [u8; BUFFER_BYTES] = [0; BUFFER_BYTES];
 
-/// An iterator over the transactions of a log. Each is verified, and the iterator ends after an error.
+/// An iterator over the transactions of a log. Each is verified, and the iterator ends after an
+/// error.
 ///
-/// [`ErrorKind::Truncated`] means that the last record is unfinished, as after a crash or in a copy from a running server.
+/// [`ErrorKind::Truncated`] means that the last record is unfinished, as after a crash or in a copy
+/// from a running server.
 pub struct LogReader<R> {
     decoder: Decoder<BufReader<R>>,
     record: Vec<u8>,
@@ -35,12 +38,20 @@ impl<R: Read> LogReader<R> {
     pub fn resume(source: R, offset: u64) -> Self {
         let mut decoder = Decoder::new(BufReader::with_capacity(BUFFER_BYTES, source));
         decoder.offset = offset;
-        Self { decoder, record: Vec::new(), record_offset: offset, checks_end: true, has_ended: false }
+        Self {
+            decoder,
+            record: Vec::new(),
+            record_offset: offset,
+            checks_end: true,
+            has_ended: false,
+        }
     }
 
-    /// Ends at the first record that isn't whole, without reading the up to 64 MiB of padding behind it.
+    /// Ends at the first record that isn't whole, without reading the up to 64 MiB of padding
+    /// behind it.
     ///
-    /// For a log that is being written. The caller must know how far it has to reach, because damage then looks like its end.
+    /// For a log that is being written. The caller must know how far it has to reach, because
+    /// damage then looks like its end.
     #[must_use]
     pub fn without_end_check(self) -> Self {
         Self { checks_end: false, ..self }
@@ -73,7 +84,8 @@ impl<R: Read> LogReader<R> {
         }
         let mut prefix = Decoder::new(self.record.as_slice());
         let checksum = prefix.u64()?;
-        let length = prefix.length().ok().flatten().ok_or(ErrorKind::Invalid("length").at(start))?;
+        let length =
+            prefix.length().ok().flatten().ok_or(ErrorKind::Invalid("length").at(start))?;
         let is_whole = self.read_record(length + 1)? && self.record[length] == END_MARK;
         if !is_whole && !self.checks_end {
             return Ok(None);
@@ -96,7 +108,8 @@ impl<R: Read> LogReader<R> {
         if starts_with_transaction(&self.record, checksum) {
             return Ok(ErrorKind::Invalid("length"));
         }
-        let is_unwritten = self.record.get(length).is_none_or(|mark| *mark == 0) && self.is_rest_zero()?;
+        let is_unwritten =
+            self.record.get(length).is_none_or(|mark| *mark == 0) && self.is_rest_zero()?;
         Ok(if is_unwritten { ErrorKind::Truncated } else { ErrorKind::Invalid("end mark") })
     }
 
@@ -108,7 +121,9 @@ impl<R: Read> LogReader<R> {
 
     fn is_rest_zero(&mut self) -> Result<bool, Error> {
         let mut are_all_zero = true;
-        while are_all_zero && self.decoder.consume(BUFFER_BYTES, |piece| are_all_zero &= is_zero(piece))? {}
+        while are_all_zero
+            && self.decoder.consume(BUFFER_BYTES, |piece| are_all_zero &= is_zero(piece))?
+        {}
         Ok(are_all_zero)
     }
 }
@@ -133,10 +148,13 @@ fn is_zero(bytes: &[u8]) -> bool {
 /// Returns whether a whole transaction with this checksum ends before the bytes do.
 fn starts_with_transaction(bytes: &[u8], checksum: u64) -> bool {
     let mut running = Adler32::new();
-    bytes.split_inclusive(|byte| *byte == END_MARK).filter_map(|piece| piece.strip_suffix(&[END_MARK])).any(|piece| {
-        running.write(piece);
-        let matches = u64::from(running.finish()) == checksum;
-        running.write(&[END_MARK]);
-        matches
-    })
+    bytes
+        .split_inclusive(|byte| *byte == END_MARK)
+        .filter_map(|piece| piece.strip_suffix(&[END_MARK]))
+        .any(|piece| {
+            running.write(piece);
+            let matches = u64::from(running.finish()) == checksum;
+            running.write(&[END_MARK]);
+            matches
+        })
 }

@@ -9,7 +9,8 @@ use crate::{
     transaction::{CLOSE_SESSION, DELETE},
 };
 
-/// A log that a server can load. It has no padding, which a server doesn't need, because it never appends to an existing log.
+/// A log that a server can load. It has no padding, which a server doesn't need, because it never
+/// appends to an existing log.
 pub struct LogFile {
     /// The name that a server expects, which has the first zxid.
     pub name: String,
@@ -35,7 +36,10 @@ impl LogFile {
     }
 
     pub fn push_delete(&mut self, zxid: Zxid, time_ms: i64, session: SessionId, path: &str) {
-        self.push(&[&header(zxid, time_ms, session, DELETE)[..], &length(path.len()), path.as_bytes()].concat());
+        self.push(
+            &[&header(zxid, time_ms, session, DELETE)[..], &length(path.len()), path.as_bytes()]
+                .concat(),
+        );
     }
 
     /// Appends the end of a session that has no ephemeral znodes left.
@@ -51,5 +55,12 @@ impl LogFile {
 
 fn header(zxid: Zxid, time_ms: i64, session: SessionId, code: i32) -> Vec<u8> {
     let cxid = 0_i32;
-    [&session.0.to_be_bytes()[..], &cxid.to_be_bytes(), &zxid.0.to_be_bytes(), &time_ms.to_be_bytes(), &code.to_be_bytes()].concat()
+    [
+        &session.0.to_be_bytes()[..],
+        &cxid.to_be_bytes(),
+        &zxid.0.to_be_bytes(),
+        &time_ms.to_be_bytes(),
+        &code.to_be_bytes(),
+    ]
+    .concat()
 }

@@ -1,6 +1,8 @@
-//! Replays transactions without the tree in memory: folds them into one patch for each path, and applies those to a streamed snapshot.
+//! Replays transactions without the tree in memory: folds them into one patch for each path, and
+//! applies those to a streamed snapshot.
 //!
-//! No patch depends on another, so a caller may keep only some paths, such as a subtree or as many as fit into memory.
+//! No patch depends on another, so a caller may keep only some paths, such as a subtree or as many
+//! as fit into memory.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -32,7 +34,8 @@ impl Retained for Option<Vec<u8>> {
 
 /// The effect of a series of transactions on a snapshot.
 ///
-/// A session's end removes only the ephemeral znodes that its transaction lists, which is none without `closeSessionTxn.enabled`.
+/// A session's end removes only the ephemeral znodes that its transaction lists, which is none
+/// without `closeSessionTxn.enabled`.
 pub struct Overlay<D, A = StoredAcl> {
     patches: BTreeMap<String, Patch<D, A>>,
     acls: HashSet<A>,
@@ -79,7 +82,8 @@ impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
         self.bytes
     }
 
-    /// Declares that the snapshot has no trace of later transactions. A znode that they create and delete then costs no memory.
+    /// Declares that the snapshot has no trace of later transactions. A znode that they create and
+    /// delete then costs no memory.
     pub const fn pass_snapshot(&mut self) {
         self.is_past_snapshot = true;
     }
@@ -91,19 +95,30 @@ impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
             match change {
                 Change::Create { path, data, acl, lifetime, parent_created_children } => {
                     if keeps(parent_of(&path)) {
-                        self.change(parent_of(&path), Changes { child_created: Some((parent_created_children, zxid)), ..Changes::NONE });
+                        self.change(
+                            parent_of(&path),
+                            Changes {
+                                child_created: Some((parent_created_children, zxid)),
+                                ..Changes::NONE
+                            },
+                        );
                     }
                     if keeps(&path) {
                         let stat = Stat::created(zxid, time_ms, lifetime);
-                        let znode = Znode { data: D::new(&path, data), acl: Some(self.intern(acl)), stat };
+                        let znode =
+                            Znode { data: D::new(&path, data), acl: Some(self.intern(acl)), stat };
                         let is_new = self.take(&path).is_none() && self.is_past_snapshot;
                         self.put(path, Patch::Created { znode, is_new });
                     }
                 }
                 Change::Delete { path } => self.delete(path, zxid, &keeps),
-                Change::CloseSession { ephemerals } => ephemerals.into_iter().flatten().for_each(|path| self.delete(path, zxid, &keeps)),
+                Change::CloseSession { ephemerals } => ephemerals
+                    .into_iter()
+                    .flatten()
+                    .for_each(|path| self.delete(path, zxid, &keeps)),
                 Change::SetData { path, data, version } if keeps(&path) => {
-                    let data = Some(DataWrite { data: D::new(&path, data), zxid, time_ms, version });
+                    let data =
+                        Some(DataWrite { data: D::new(&path, data), zxid, time_ms, version });
                     self.change(&path, Changes { data, ..Changes::NONE });
                 }
                 Change::SetAcl { path, acl, aversion } if keeps(&path) => {
@@ -123,9 +138,12 @@ impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
         self.bytes = patches.chain(self.acls.iter().map(acl_bytes)).sum();
     }
 
-    /// Returns each changed path with its share of the memory. An ACL counts for every path that has it.
+    /// Returns each changed path with its share of the memory. An ACL counts for every path that
+    /// has it.
     pub fn sizes(&self) -> impl Iterator<Item = (&str, usize)> {
-        self.patches.iter().map(|(path, patch)| (path.as_str(), patch.bytes(path) + patch.acl().map_or(0, acl_bytes)))
+        self.patches.iter().map(|(path, patch)| {
+            (path.as_str(), patch.bytes(path) + patch.acl().map_or(0, acl_bytes))
+        })
     }
 
     /// Returns what has become of one of the snapshot's znodes, or `None` if it was deleted.
@@ -143,11 +161,12 @@ impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
         }
     }
 
-    /// Returns the znodes that the snapshot lacked, with parents first. Call it after all its znodes were merged.
+    /// Returns the znodes that the snapshot lacked, with parents first. Call it after all its
+    /// znodes were merged.
     pub fn into_created(self) -> impl Iterator<Item = (String, Znode<D, A>)> {
-        self.patches
-            .into_iter()
-            .filter_map(|(path, patch)| if let Patch::Created { znode, .. } = patch { Some((path, znode)) } else { None })
+        self.patches.into_iter().filter_map(|(path, patch)| {
+            if let Patch::Created { znode, .. } = patch { Some((path, znode)) } else { None }
+        })
     }
 
     fn delete(&mut self, path: String, zxid: Zxid, keeps: impl Fn(&str) -> bool) {
@@ -160,7 +179,9 @@ impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
     }
 
     fn change(&mut self, path: &str, changes: Changes<D, A>) {
-        let Some(patch) = self.patches.get_mut(path) else { return self.put(path.to_owned(), Patch::Changed(changes)) };
+        let Some(patch) = self.patches.get_mut(path) else {
+            return self.put(path.to_owned(), Patch::Changed(changes));
+        };
         self.bytes -= patch.bytes(path);
         match patch {
             Patch::Created { znode, .. } => changes.apply_to(znode),
@@ -230,7 +251,9 @@ impl<D, A> Changes<D, A> {
             znode.acl = Some(acl);
             stat.aversion = aversion;
         }
-        if let Some((count, zxid)) = self.child_created.filter(|(count, _)| *count > stat.created_children) {
+        if let Some((count, zxid)) =
+            self.child_created.filter(|(count, _)| *count > stat.created_children)
+        {
             stat.created_children = count;
             stat.pzxid = zxid;
         }

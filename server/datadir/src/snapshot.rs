@@ -1,11 +1,13 @@
-//! Streams a snapshot: a header, the sessions, the ACLs, the znodes with parents first, and up to three checksummed endings.
+//! Streams a snapshot: a header, the sessions, the ACLs, the znodes with parents first, and up to
+//! three checksummed endings.
 
 use std::io::{BufRead, Read};
 
 use menagerie_model::Zxid;
 
 use crate::{
-    Error, ErrorKind, Lifetime, RetainedAcl, SessionId, Stat, StoredAcl, Znode, compression, jute::Decoder, transaction::DIGEST_VERSION,
+    Error, ErrorKind, Lifetime, RetainedAcl, SessionId, Stat, StoredAcl, Znode, compression,
+    jute::Decoder, transaction::DIGEST_VERSION,
 };
 
 pub const MAGIC: [u8; 4] = *b"ZKSN";
@@ -18,11 +20,14 @@ const DEFAULT_MAX_ACL_BYTES: usize = 256 << 20;
 /// A path with its znode.
 type Entry<A> = (String, Znode<Option<Vec<u8>>, A>);
 
-/// An iterator over the paths and znodes of a snapshot. It holds the sessions, the distinct ACLs and one znode.
+/// An iterator over the paths and znodes of a snapshot. It holds the sessions, the distinct ACLs
+/// and one znode.
 ///
-/// The checksum comes last, so no item is verified until the iterator has ended. It also ends after an error.
+/// The checksum comes last, so no item is verified until the iterator has ended. It also ends after
+/// an error.
 ///
-/// A snapshot is written while clients write, so it isn't the state of one moment: see [`Self::newest_zxid`].
+/// A snapshot is written while clients write, so it isn't the state of one moment: see
+/// [`Self::newest_zxid`].
 pub struct SnapshotReader<'a, A = StoredAcl> {
     decoder: Decoder<Box<dyn BufRead + 'a>>,
     sessions: Vec<(SessionId, i32)>,
@@ -34,16 +39,24 @@ pub struct SnapshotReader<'a, A = StoredAcl> {
 }
 
 impl<'a> SnapshotReader<'a> {
-    /// Reads up to the first znode. The source may be plain, gzip or snappy, and needn't be buffered.
+    /// Reads up to the first znode. The source may be plain, gzip or snappy, and needn't be
+    /// buffered.
     pub fn new(source: impl Read + 'a) -> Result<Self, Error> {
         Self::with_acls(source, DEFAULT_MAX_ACL_BYTES, |_| {})
     }
 }
 
 impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
-    /// Works like [`SnapshotReader::new`], but shows each listed ACL to `inspect`, and keeps only an `A` of it, in up to `max_bytes`.
-    pub fn with_acls(source: impl Read + 'a, max_bytes: usize, mut inspect: impl FnMut(&StoredAcl)) -> Result<Self, Error> {
-        let mut decoder = Decoder::with_checksum(compression::unpack(source).map_err(|error| ErrorKind::from(error).at(0))?);
+    /// Works like [`SnapshotReader::new`], but shows each listed ACL to `inspect`, and keeps only
+    /// an `A` of it, in up to `max_bytes`.
+    pub fn with_acls(
+        source: impl Read + 'a,
+        max_bytes: usize,
+        mut inspect: impl FnMut(&StoredAcl),
+    ) -> Result<Self, Error> {
+        let mut decoder = Decoder::with_checksum(
+            compression::unpack(source).map_err(|error| ErrorKind::from(error).at(0))?,
+        );
         decoder.header(MAGIC)?;
         let sessions = decoder.list(|session| Ok((SessionId(session.u64()?), session.i32()?)))?;
         let mut acls = vec![(OPEN_ACL_ID, A::new(StoredAcl::open()))];
@@ -68,12 +81,14 @@ impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
         &self.sessions
     }
 
-    /// Returns the newest transaction that left a trace in what was read so far. The logs must be replayed at least up to it.
+    /// Returns the newest transaction that left a trace in what was read so far. The logs must be
+    /// replayed at least up to it.
     pub const fn newest_zxid(&self) -> Zxid {
         self.newest_zxid
     }
 
-    /// Returns the server's digest of its tree after a transaction, once the iterator has ended. `None` if digests are off.
+    /// Returns the server's digest of its tree after a transaction, once the iterator has ended.
+    /// `None` if digests are off.
     pub const fn digest(&self) -> Option<(Zxid, u64)> {
         self.digest
     }
@@ -89,7 +104,11 @@ impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
         };
         let data = decoder.bytes()?;
         let acl_id = decoder.i64()?;
-        let acl = self.acls.binary_search_by_key(&acl_id, |(id, _)| *id).ok().map(|index| self.acls[index].1.clone());
+        let acl = self
+            .acls
+            .binary_search_by_key(&acl_id, |(id, _)| *id)
+            .ok()
+            .map(|index| self.acls[index].1.clone());
         let stat = Stat {
             czxid: decoder.zxid()?,
             mzxid: decoder.zxid()?,
@@ -101,15 +120,16 @@ impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
             lifetime: Lifetime::from_owner(decoder.u64()?),
             pzxid: decoder.zxid()?,
         };
-        // A server stamps this one with the version in its dynamic configuration file, which can outlive its data.
+        // A server stamps this one with the version in its dynamic configuration file, which can
+        // outlive its data.
         if path != "/zookeeper/config" {
             self.newest_zxid = self.newest_zxid.max(stat.mzxid).max(stat.pzxid);
         }
         Ok(Some((path, Znode { data, acl, stat })))
     }
 
-    /// Reads the checksum of the znodes. The tree's digest and, from 3.9 on, the last zxid may follow. Both begin with a zxid, and end
-    /// with another checksum.
+    /// Reads the checksum of the znodes. The tree's digest and, from 3.9 on, the last zxid may
+    /// follow. Both begin with a zxid, and end with another checksum.
     fn read_endings(&mut self) -> Result<(), Error> {
         self.read_checksum()?;
         for _ in 0..2 {
@@ -132,7 +152,11 @@ impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
                 self.read_checksum()?;
             }
         }
-        if self.decoder.is_at_end()? { Ok(()) } else { Err(ErrorKind::Invalid("data after the end").at(self.decoder.offset)) }
+        if self.decoder.is_at_end()? {
+            Ok(())
+        } else {
+            Err(ErrorKind::Invalid("data after the end").at(self.decoder.offset))
+        }
     }
 
     fn read_checksum(&mut self) -> Result<(), Error> {
@@ -147,7 +171,11 @@ impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
             return Err(ErrorKind::Checksum.at(start));
         }
         let mark = self.decoder.offset;
-        if self.decoder.string()? == END_MARK { Ok(()) } else { Err(ErrorKind::Invalid("end mark").at(mark)) }
+        if self.decoder.string()? == END_MARK {
+            Ok(())
+        } else {
+            Err(ErrorKind::Invalid("end mark").at(mark))
+        }
     }
 }
 

@@ -1,4 +1,5 @@
-//! Writes a snapshot in the layout that every release loads, whatever its settings: uncompressed, and without the optional endings.
+//! Writes a snapshot in the layout that every release loads, whatever its settings: uncompressed,
+//! and without the optional endings.
 
 use std::io::{self, Write};
 
@@ -19,7 +20,8 @@ impl AclId {
     pub const OPEN: Self = Self(OPEN_ACL_ID);
 }
 
-/// Takes all ACLs first, then the znodes with parents before their children. Its target should be buffered.
+/// Takes all ACLs first, then the znodes with parents before their children. Its target should be
+/// buffered.
 pub struct SnapshotWriter<W> {
     target: W,
     checksum: Adler32,
@@ -30,16 +32,33 @@ pub struct SnapshotWriter<W> {
 }
 
 impl<W: Write> SnapshotWriter<W> {
-    /// Writes the open sessions with their timeouts in milliseconds, and announces the number of ACLs.
-    pub fn new(target: W, sessions: impl ExactSizeIterator<Item = (SessionId, i32)>, acls: usize) -> io::Result<Self> {
+    /// Writes the open sessions with their timeouts in milliseconds, and announces the number of
+    /// ACLs.
+    pub fn new(
+        target: W,
+        sessions: impl ExactSizeIterator<Item = (SessionId, i32)>,
+        acls: usize,
+    ) -> io::Result<Self> {
         let database_id = -1_i64;
-        let mut record = [&MAGIC[..], &FORMAT_VERSION.to_be_bytes(), &database_id.to_be_bytes(), &length(sessions.len())].concat();
+        let mut record = [
+            &MAGIC[..],
+            &FORMAT_VERSION.to_be_bytes(),
+            &database_id.to_be_bytes(),
+            &length(sessions.len()),
+        ]
+        .concat();
         for (session, timeout_ms) in sessions {
             record.extend(session.0.to_be_bytes());
             record.extend(timeout_ms.to_be_bytes());
         }
         record.extend(length(acls));
-        let mut writer = Self { target, checksum: Adler32::new(), record, announced_acls: acls, written_acls: 0 };
+        let mut writer = Self {
+            target,
+            checksum: Adler32::new(),
+            record,
+            announced_acls: acls,
+            written_acls: 0,
+        };
         writer.write_record()?;
         Ok(writer)
     }
@@ -53,18 +72,34 @@ impl<W: Write> SnapshotWriter<W> {
     }
 
     /// Fails unless exactly the announced ACLs were written.
-    pub fn write_znode(&mut self, path: &str, data: Option<&[u8]>, acl: AclId, stat: &Stat) -> io::Result<()> {
+    pub fn write_znode(
+        &mut self,
+        path: &str,
+        data: Option<&[u8]>,
+        acl: AclId,
+        stat: &Stat,
+    ) -> io::Result<()> {
         if self.written_acls != self.announced_acls {
-            return Err(io::Error::other(format!("{} of {} ACLs were found", self.written_acls, self.announced_acls)));
+            return Err(io::Error::other(format!(
+                "{} of {} ACLs were found",
+                self.written_acls, self.announced_acls
+            )));
         }
         self.push_field(Some(if path == "/" { b"" } else { path.as_bytes() }));
         self.push_field(data);
         let record = &mut self.record;
         record.extend(acl.0.to_be_bytes());
         record.extend_from_slice([stat.czxid.0, stat.mzxid.0].map(u64::to_be_bytes).as_flattened());
-        record.extend_from_slice([stat.ctime_ms, stat.mtime_ms].map(i64::to_be_bytes).as_flattened());
-        record.extend_from_slice([stat.version, stat.created_children, stat.aversion].map(i32::to_be_bytes).as_flattened());
-        record.extend_from_slice([stat.lifetime.to_owner(), stat.pzxid.0].map(u64::to_be_bytes).as_flattened());
+        record
+            .extend_from_slice([stat.ctime_ms, stat.mtime_ms].map(i64::to_be_bytes).as_flattened());
+        record.extend_from_slice(
+            [stat.version, stat.created_children, stat.aversion]
+                .map(i32::to_be_bytes)
+                .as_flattened(),
+        );
+        record.extend_from_slice(
+            [stat.lifetime.to_owner(), stat.pzxid.0].map(u64::to_be_bytes).as_flattened(),
+        );
         self.write_record()
     }
 

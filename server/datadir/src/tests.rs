@@ -22,7 +22,13 @@ fn recording(name: &str) -> PathBuf {
 
 /// Lists a server's files that start with `prefix`, oldest first.
 fn files(data_dir: &Path, prefix: &str) -> Vec<PathBuf> {
-    let zxid = |path: &PathBuf| u64::from_str_radix(path.file_name()?.to_str()?.strip_prefix(prefix)?.split('.').next()?, 16).ok();
+    let zxid = |path: &PathBuf| {
+        u64::from_str_radix(
+            path.file_name()?.to_str()?.strip_prefix(prefix)?.split('.').next()?,
+            16,
+        )
+        .ok()
+    };
     let all = fs::read_dir(data_dir.join("version-2")).unwrap().map(|entry| entry.unwrap().path());
     let mut files: Vec<PathBuf> = all.filter(|path| zxid(path).is_some()).collect();
     files.sort_by_key(zxid);

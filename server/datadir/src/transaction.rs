@@ -82,9 +82,11 @@ pub enum Change {
 type Fields<'a> = Decoder<&'a [u8]>;
 
 impl Transaction {
-    /// Returns the tree's digest, given the one before. Some transactions that leave the tree alone have none of their own.
+    /// Returns the tree's digest, given the one before. Some transactions that leave the tree alone
+    /// have none of their own.
     pub fn digest_after(&self, before: Option<u64>) -> Option<u64> {
-        let keeps_tree = matches!(self.changes[..], [Change::CreateSession { .. } | Change::Refused { .. }]);
+        let keeps_tree =
+            matches!(self.changes[..], [Change::CreateSession { .. } | Change::Refused { .. }]);
         self.tree_digest.or(if keeps_tree { before } else { None })
     }
 
@@ -100,7 +102,11 @@ impl Transaction {
             CLOSE_SESSION => vec![decode_close_session(&mut fields, record)?],
             code => vec![decode_change(&mut fields, code, session)?],
         };
-        let tree_digest = if !fields.is_at_end()? && fields.i32()? == DIGEST_VERSION { Some(fields.u64()?) } else { None };
+        let tree_digest = if !fields.is_at_end()? && fields.i32()? == DIGEST_VERSION {
+            Some(fields.u64()?)
+        } else {
+            None
+        };
         Ok(Self { zxid, time_ms, session, cxid, changes, tree_digest })
     }
 }
@@ -117,19 +123,23 @@ fn decode_multi(fields: &mut Fields<'_>, session: SessionId) -> Result<Vec<Chang
         }
     }
     // The operations before a failed one are logged as if they had succeeded.
-    if let Some(first_failure) = changes.iter().position(|change| matches!(change, Change::Refused { .. })) {
+    if let Some(first_failure) =
+        changes.iter().position(|change| matches!(change, Change::Refused { .. }))
+    {
         changes = vec![changes.swap_remove(first_failure)];
     }
     Ok(changes)
 }
 
-/// The list and the digest are both optional, and nothing marks which is there. Only a digest alone is 12 bytes that start with its
-/// version: a list of two paths is longer.
+/// The list and the digest are both optional, and nothing marks which is there. Only a digest alone
+/// is 12 bytes that start with its version: a list of two paths is longer.
 fn decode_close_session(fields: &mut Fields<'_>, record: &[u8]) -> Result<Change, Error> {
     let rest = &record[fields.offset as usize..];
     let is_only_digest = rest.len() == 12 && rest.starts_with(&DIGEST_VERSION.to_be_bytes());
     let has_list = !rest.is_empty() && !is_only_digest;
-    Ok(Change::CloseSession { ephemerals: if has_list { Some(fields.list(decode_path)?) } else { None } })
+    Ok(Change::CloseSession {
+        ephemerals: if has_list { Some(fields.list(decode_path)?) } else { None },
+    })
 }
 
 fn decode_change(fields: &mut Fields<'_>, code: i32, session: SessionId) -> Result<Change, Error> {
@@ -149,8 +159,16 @@ fn decode_change(fields: &mut Fields<'_>, code: i32, session: SessionId) -> Resu
             Change::Create { path, data, acl, lifetime, parent_created_children }
         }
         DELETE | DELETE_CONTAINER => Change::Delete { path: decode_path(fields)? },
-        SET_DATA | RECONFIG => Change::SetData { path: decode_path(fields)?, data: fields.bytes()?, version: fields.i32()? },
-        SET_ACL => Change::SetAcl { path: decode_path(fields)?, acl: StoredAcl::decode(fields)?, aversion: fields.i32()? },
+        SET_DATA | RECONFIG => Change::SetData {
+            path: decode_path(fields)?,
+            data: fields.bytes()?,
+            version: fields.i32()?,
+        },
+        SET_ACL => Change::SetAcl {
+            path: decode_path(fields)?,
+            acl: StoredAcl::decode(fields)?,
+            aversion: fields.i32()?,
+        },
         CHECK => Change::Check { path: decode_path(fields)?, version: fields.i32()? },
         CREATE_SESSION => Change::CreateSession { timeout_ms: fields.i32()? },
         ERROR => Change::Refused { code: fields.i32()? },
@@ -160,5 +178,7 @@ fn decode_change(fields: &mut Fields<'_>, code: i32, session: SessionId) -> Resu
 
 fn decode_path(fields: &mut Fields<'_>) -> Result<String, Error> {
     let start = fields.offset;
-    Some(fields.string()?).filter(|path| path.starts_with('/')).ok_or(ErrorKind::Invalid("path").at(start))
+    Some(fields.string()?)
+        .filter(|path| path.starts_with('/'))
+        .ok_or(ErrorKind::Invalid("path").at(start))
 }

@@ -4,14 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::Zxid;
 
-use crate::{Change, DataDigest, Lifetime, SessionId, Stat, Transaction, TreeDigest, Znode, parent_of};
+use crate::{
+    Change, DataDigest, Lifetime, SessionId, Stat, Transaction, TreeDigest, Znode, parent_of,
+};
 
 /// An estimate of what a znode costs beside its path, data and ACL.
 const OVERHEAD_BYTES: usize = 256;
 
 /// The znodes by path, and the open sessions.
 ///
-/// The counts in `/zookeeper/quota/…/zookeeper_stats` aren't kept current: no transaction has them, and a server recounts them.
+/// The counts in `/zookeeper/quota/…/zookeeper_stats` aren't kept current: no transaction has them,
+/// and a server recounts them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tree {
     znodes: BTreeMap<String, Znode>,
@@ -61,15 +64,20 @@ impl Tree {
 
     /// Applies the next transaction.
     ///
-    /// Parts of a snapshot are ahead of it, so a znode may exist already, or be gone. Each change therefore sets values instead of
-    /// advancing them, and the tree is exact once the replay has passed the snapshot's newest zxid.
+    /// Parts of a snapshot are ahead of it, so a znode may exist already, or be gone. Each change
+    /// therefore sets values instead of advancing them, and the tree is exact once the replay has
+    /// passed the snapshot's newest zxid.
     pub fn apply(&mut self, transaction: Transaction) {
         let Transaction { zxid, time_ms, session, changes, .. } = transaction;
         for change in changes {
             match change {
                 Change::Create { path, data, acl, lifetime, parent_created_children } => {
                     let stat = Stat::created(zxid, time_ms, lifetime);
-                    self.create(path, Znode { data, acl: Some(acl), stat }, parent_created_children);
+                    self.create(
+                        path,
+                        Znode { data, acl: Some(acl), stat },
+                        parent_created_children,
+                    );
                 }
                 Change::Delete { path } => self.delete(&path, zxid),
                 Change::SetData { path, data, version } => self.update(&path, |znode| {
@@ -80,10 +88,16 @@ impl Tree {
                     znode.acl = Some(acl);
                     znode.stat.aversion = aversion;
                 }),
-                Change::CreateSession { timeout_ms } => drop(self.sessions.insert(session, timeout_ms)),
+                Change::CreateSession { timeout_ms } => {
+                    self.sessions.insert(session, timeout_ms);
+                }
                 Change::CloseSession { ephemerals } => {
                     self.sessions.remove(&session);
-                    for path in ephemerals.into_iter().flatten().chain(self.ephemerals.remove(&session).unwrap_or_default()) {
+                    for path in ephemerals
+                        .into_iter()
+                        .flatten()
+                        .chain(self.ephemerals.remove(&session).unwrap_or_default())
+                    {
                         self.delete(&path, zxid);
                     }
                 }

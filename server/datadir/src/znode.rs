@@ -7,11 +7,13 @@ use crate::StoredAcl;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SessionId(pub u64);
 
-/// A znode. By default `D` is its data, with `None` for null, which some applications tell from empty.
+/// A znode. By default `D` is its data, with `None` for null, which some applications tell from
+/// empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Znode<D = Option<Vec<u8>>, A = StoredAcl> {
     pub data: D,
-    /// `None` if the ACL first appeared while the snapshot was written, which lists all ACLs at its start. The log has it.
+    /// `None` if the ACL first appeared while the snapshot was written, which lists all ACLs at its
+    /// start. The log has it.
     pub acl: Option<A>,
     pub stat: Stat,
 }
@@ -24,7 +26,8 @@ pub struct Stat {
     pub ctime_ms: i64,
     pub mtime_ms: i64,
     pub version: i32,
-    /// The number of the next sequential child. Clients see twice this, minus the number of children, as `cversion`.
+    /// The number of the next sequential child. Clients see twice this, minus the number of
+    /// children, as `cversion`.
     pub created_children: i32,
     pub aversion: i32,
     pub lifetime: Lifetime,
@@ -48,7 +51,10 @@ impl Stat {
 
 /// Returns a path's parent. The root is its own.
 pub fn parent_of(path: &str) -> &str {
-    path.rsplit_once('/').map(|(parent, _)| parent).filter(|parent| !parent.is_empty()).unwrap_or("/")
+    path.rsplit_once('/')
+        .map(|(parent, _)| parent)
+        .filter(|parent| !parent.is_empty())
+        .unwrap_or("/")
 }
 
 /// The condition under which ZooKeeper deletes a znode by itself.
@@ -61,7 +67,8 @@ pub enum Lifetime {
 }
 
 const CONTAINER_OWNER: u64 = 1 << 63;
-/// The upper 24 bits of a TTL znode's owner. They could also start a session of server 255, an ID that TTLs rule out.
+/// The upper 24 bits of a TTL znode's owner. They could also start a session of server 255, an ID
+/// that TTLs rule out.
 const TTL_OWNER: u64 = 0xff << 56;
 const TTL_MASK: u64 = (1 << 40) - 1;
 

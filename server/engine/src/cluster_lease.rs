@@ -1,7 +1,8 @@
 //! Locks an ensemble with a Kubernetes Lease next to its StatefulSet.
 //!
-//! The lease in Postgres isn't enough: another installation has its own database, and a cluster configured under two names has two rows.
-//! Without permission to write Leases, nothing prevents such concurrent operations.
+//! The lease in Postgres isn't enough: another installation has its own database, and a cluster
+//! configured under two names has two rows. Without permission to write Leases, nothing prevents
+//! such concurrent operations.
 
 use menagerie_kubernetes::{LeaseHolder, LeaseState, lease_name};
 use menagerie_model::{
@@ -17,8 +18,8 @@ use super::{Engine, conditions::check, halt::Halt, heartbeat::lease_duration, ru
 
 /// Acquires the Lease before the first remaining step.
 ///
-/// If it has another holder, waits for one lease duration. A renewal in that time pauses this operation. Otherwise the holder is considered
-/// dead.
+/// If it has another holder, waits for one lease duration. A renewal in that time pauses this
+/// operation. Otherwise the holder is considered dead.
 pub(super) async fn acquire(run: &mut Run<'_>) -> Result<(), Halt> {
     if run.plan.intent.action() == ActionKind::Create {
         return Ok(());
@@ -30,16 +31,27 @@ pub(super) async fn acquire(run: &mut Run<'_>) -> Result<(), Halt> {
     let mut first_seen: Option<(String, Instant)> = None;
     loop {
         let claimant = LeaseHolder { id: &run.id.0, duration, now: run.engine.clock.now() };
-        let expired_version = first_seen.as_ref().filter(|(_, since)| since.elapsed() > duration).map(|(version, _)| version.as_str());
+        let expired_version = first_seen
+            .as_ref()
+            .filter(|(_, since)| since.elapsed() > duration)
+            .map(|(version, _)| version.as_str());
         match cluster.acquire_lease(&run.name.namespace, &set, claimant, expired_version).await {
             Ok(LeaseState::Acquired | LeaseState::Unknown) => return Ok(()),
             Ok(LeaseState::Free) => {}
             Ok(LeaseState::HeldByOther { holder, version }) => {
                 if first_seen.as_ref().is_some_and(|(before, _)| *before != version) {
-                    return Err(Halt::Blocked(FailureReason::GuardFailed { fact: GuardFact::LeaseHeldByOther { holder } }));
+                    return Err(Halt::Blocked(FailureReason::GuardFailed {
+                        fact: GuardFact::LeaseHeldByOther { holder },
+                    }));
                 }
                 let evidence = format!("Lease {}: {holder}", lease_name(&set));
-                run.save_checks(vec![check(Condition::GuardsPass, false, evidence, run.engine.clock.now())]).await?;
+                run.save_checks(vec![check(
+                    Condition::GuardsPass,
+                    false,
+                    evidence,
+                    run.engine.clock.now(),
+                )])
+                .await?;
                 first_seen.get_or_insert_with(|| (version, Instant::now()));
             }
             Err(error) => run.wait_to_retry(error).await?,
@@ -48,7 +60,8 @@ pub(super) async fn acquire(run: &mut Run<'_>) -> Result<(), Halt> {
     }
 }
 
-/// Releases the Lease. Call it before recording that the work has stopped. If it fails, the next operation waits for the Lease to expire.
+/// Releases the Lease. Call it before recording that the work has stopped. If it fails, the next
+/// operation waits for the Lease to expire.
 pub(super) async fn release(run: &Run<'_>) {
     let Ok(cluster) = run.cluster() else { return };
     let set = run.engine.state.stateful_set(&run.name);
@@ -56,7 +69,14 @@ pub(super) async fn release(run: &Run<'_>) {
     for _ in 0..3 {
         match cluster.release_lease(&run.name.namespace, &set, &run.id.0).await {
             Ok(_) => return,
-            Err(error) => debug!(operation.id = %run.id, error = %error, "could not release the Lease of ensemble `{}`", run.name),
+            Err(error) => {
+                debug!(
+                    operation.id = %run.id,
+                    error = %error,
+                    "could not release the Lease of ensemble `{}`",
+                    run.name
+                )
+            }
         }
     }
 }
@@ -69,11 +89,18 @@ pub(super) async fn renew_until_lost(engine: &Engine, name: &EnsembleName, id: &
         sleep(duration / 3).await;
         let Some(cluster) = engine.clusters.find(&name.cluster) else { continue };
         let claimant = LeaseHolder { id: &id.0, duration, now: engine.clock.now() };
-        match cluster.renew_lease(&name.namespace, &engine.state.stateful_set(name), claimant).await {
+        match cluster.renew_lease(&name.namespace, &engine.state.stateful_set(name), claimant).await
+        {
             Ok(LeaseState::Acquired) => was_held = true,
             Ok(LeaseState::HeldByOther { .. }) if was_held => return,
             Ok(_) => {}
-            Err(error) => debug!(operation.id = %id, error = %error, "could not renew the Lease of ensemble `{name}`"),
+            Err(error) => {
+                debug!(
+                    operation.id = %id,
+                    error = %error,
+                    "could not renew the Lease of ensemble `{name}`"
+                )
+            }
         }
     }
 }

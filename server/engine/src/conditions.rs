@@ -1,5 +1,5 @@
-//! The conditions that steps wait for. Each is a pure function of one snapshot and carries its evidence. A condition that can't be
-//! evaluated is not met.
+//! The conditions that steps wait for. Each is a pure function of one snapshot and carries its
+//! evidence. A condition that can't be evaluated is not met.
 
 use menagerie_model::{
     Member, MyId, Quorum, Timestamp, Uid, Zxid,
@@ -9,12 +9,19 @@ use menagerie_model::{
 
 use super::snapshot::{LeaderCounts, Snapshot, serving_srvr};
 
-/// The tolerated difference between znode counts: a fixed number, plus the count divided by the second value.
+/// The tolerated difference between znode counts: a fixed number, plus the count divided by the
+/// second value.
 ///
-/// Two members are read up to one poll interval apart, so a difference of a few writes means nothing.
+/// Two members are read up to one poll interval apart, so a difference of a few writes means
+/// nothing.
 const ZNODE_TOLERANCE: (u64, u64) = (16, 50);
 
-pub(super) fn check(condition: Condition, met: bool, evidence: impl Into<String>, at: Timestamp) -> Check {
+pub(super) fn check(
+    condition: Condition,
+    met: bool,
+    evidence: impl Into<String>,
+    at: Timestamp,
+) -> Check {
     Check { condition, met, evidence: evidence.into(), at }
 }
 
@@ -37,7 +44,9 @@ pub(super) fn restart_checks(
     target_zxid: Option<Zxid>,
     expected: ExpectedVoters,
 ) -> Vec<Check> {
-    let Some(member) = snapshot.member(myid) else { return vec![check(Condition::NewPodReady, false, "no pod", snapshot.at)] };
+    let Some(member) = snapshot.member(myid) else {
+        return vec![check(Condition::NewPodReady, false, "no pod", snapshot.at)];
+    };
     vec![
         new_pod_ready(snapshot, member.facts.as_deref(), old_uid),
         member_serving(snapshot, member),
@@ -52,20 +61,29 @@ fn new_pod_ready(snapshot: &Snapshot, facts: Option<&PodFacts>, old_uid: &Uid) -
     let short = |uid: &str| uid.chars().take(8).collect::<String>();
     let (met, evidence) = match facts {
         None => (false, format!("{} → none", short(old_uid))),
-        Some(pod) if pod.uid == *old_uid => (false, format!("{} {}", short(&pod.uid), if pod.terminating { "terminating" } else { "old" })),
+        Some(pod) if pod.uid == *old_uid => (
+            false,
+            format!("{} {}", short(&pod.uid), if pod.terminating { "terminating" } else { "old" }),
+        ),
         Some(pod) => {
-            let state = pod.reason.as_deref().unwrap_or(if pod.ready { "Ready" } else { "not Ready" });
-            (pod.ready && !pod.terminating, format!("{} → {} {state}", short(old_uid), short(&pod.uid)))
+            let state =
+                pod.reason.as_deref().unwrap_or(if pod.ready { "Ready" } else { "not Ready" });
+            (
+                pod.ready && !pod.terminating,
+                format!("{} → {} {state}", short(old_uid), short(&pod.uid)),
+            )
         }
     };
     check(Condition::NewPodReady, met, evidence, snapshot.at)
 }
 
-/// Checks that the member is serving and, if it reports a peer state (3.6 and later), is in the broadcast phase.
+/// Checks that the member is serving and, if it reports a peer state (3.6 and later), is in the
+/// broadcast phase.
 pub(super) fn member_serving(snapshot: &Snapshot, member: &Member) -> Check {
     let srvr = serving_srvr(member);
     let peer_state = member.mntr.as_ref().and_then(|mntr| mntr.value.peer_state.as_deref());
-    let is_settled = peer_state.is_none_or(|state| state.ends_with("broadcast") || member.state == MemberState::Observer);
+    let is_settled = peer_state
+        .is_none_or(|state| state.ends_with("broadcast") || member.state == MemberState::Observer);
     let mode = mode_name(member.state).to_owned();
     let evidence = match (srvr, peer_state) {
         (Some(_), Some(state)) => format!("{mode} {state}"),
@@ -90,9 +108,11 @@ const fn mode_name(state: MemberState) -> &'static str {
     }
 }
 
-/// Checks that the leader counts every other voter as synced, and that none of their pods is terminating.
+/// Checks that the leader counts every other voter as synced, and that none of their pods is
+/// terminating.
 ///
-/// If the leader can't be queried (`mntr` not whitelisted, no AdminServer), relies on each voter reporting itself as a follower.
+/// If the leader can't be queried (`mntr` not whitelisted, no AdminServer), relies on each voter
+/// reporting itself as a follower.
 pub(super) fn synced(snapshot: &Snapshot) -> Check {
     synced_except(snapshot, 0)
 }
@@ -106,7 +126,9 @@ fn synced_except(snapshot: &Snapshot, down: u16) -> Check {
             (all_serving && others + 1 + down >= voters, format!("{} of {voters}", others + 1))
         }
         LeaderCounts::Stale => (false, format!("{serving} of {voters} answer")),
-        LeaderCounts::Current(_) | LeaderCounts::Unavailable => (all_serving, format!("{serving} of {voters} answer")),
+        LeaderCounts::Current(_) | LeaderCounts::Unavailable => {
+            (all_serving, format!("{serving} of {voters} answer"))
+        }
     };
     check(Condition::SyncedWithLeader, met, evidence, snapshot.at)
 }
@@ -123,11 +145,13 @@ fn zxid_reached(snapshot: &Snapshot, member: &Member, target_zxid: Option<Zxid>)
 
 /// Returns whether `zxid` has reached the target, and the evidence.
 ///
-/// After an election, the leader reports counter 0 of the new epoch, while followers report the older zxid until the first write.
+/// After an election, the leader reports counter 0 of the new epoch, while followers report the
+/// older zxid until the first write.
 fn compare_zxids(zxid: Zxid, target_zxid: Zxid, leader: Zxid) -> (bool, String) {
     let is_epoch_empty = leader.counter() == 0 && zxid.epoch() < leader.epoch();
     let met = is_epoch_empty || zxid.epoch() == leader.epoch() && zxid >= target_zxid;
-    let behind = (zxid.epoch() == leader.epoch()).then(|| leader.counter().saturating_sub(zxid.counter()));
+    let behind =
+        (zxid.epoch() == leader.epoch()).then(|| leader.counter().saturating_sub(zxid.counter()));
     let evidence = match behind {
         Some(0) | None => zxid.to_string(),
         Some(behind) => format!("{zxid}, {behind} behind"),
@@ -139,7 +163,8 @@ fn compare_zxids(zxid: Zxid, target_zxid: Zxid, leader: Zxid) -> (bool, String) 
 pub(super) fn one_leader(snapshot: &Snapshot, voters: u16) -> Check {
     let leader = snapshot.leader();
     let current_voters = snapshot.status.quorum.voters;
-    let leader_label = leader.map_or_else(|| "none".to_owned(), |leader| format!("member {}", leader.myid));
+    let leader_label =
+        leader.map_or_else(|| "none".to_owned(), |leader| format!("member {}", leader.myid));
     check(
         Condition::OneLeader,
         leader.is_some() && current_voters == voters,
@@ -153,14 +178,18 @@ pub(super) const fn is_clearly_fewer(znodes: u64, baseline: u64) -> bool {
     znodes + ZNODE_TOLERANCE.0 + baseline / ZNODE_TOLERANCE.1 < baseline
 }
 
-/// Checks that the member has about as many znodes as the leader. This reveals a wiped volume before the next pod is touched.
+/// Checks that the member has about as many znodes as the leader. This reveals a wiped volume
+/// before the next pod is touched.
 pub(super) fn znodes_equal(snapshot: &Snapshot, member: &Member) -> Check {
     let srvr = serving_srvr(member);
     let leader = snapshot.leader().and_then(serving_srvr);
     let (met, evidence) = match (srvr, leader) {
         (Some(srvr), Some(leader)) => {
             let tolerance = ZNODE_TOLERANCE.0 + leader.znodes / ZNODE_TOLERANCE.1;
-            (srvr.znodes.abs_diff(leader.znodes) <= tolerance, format!("{} of {}", srvr.znodes, leader.znodes))
+            (
+                srvr.znodes.abs_diff(leader.znodes) <= tolerance,
+                format!("{} of {}", srvr.znodes, leader.znodes),
+            )
         }
         _ => (false, "–".to_owned()),
     };
@@ -169,7 +198,11 @@ pub(super) fn znodes_equal(snapshot: &Snapshot, member: &Member) -> Check {
 
 /// Checks that the expected voters are serving under one leader and are synced with it.
 pub(super) fn ensemble_checks(snapshot: &Snapshot, expected: ExpectedVoters) -> [Check; 3] {
-    [voters_serving(snapshot, expected), one_leader(snapshot, expected.voters), synced_except(snapshot, expected.down)]
+    [
+        voters_serving(snapshot, expected),
+        one_leader(snapshot, expected.voters),
+        synced_except(snapshot, expected.down),
+    ]
 }
 
 fn voters_serving(snapshot: &Snapshot, expected: ExpectedVoters) -> Check {

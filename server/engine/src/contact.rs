@@ -1,7 +1,9 @@
-//! Checks that the voters that stay are in contact with their leader, which polls can't show in the first seconds of a partition.
+//! Checks that the voters that stay are in contact with their leader, which polls can't show in the
+//! first seconds of a partition.
 //!
-//! A silent voter delays a step, but doesn't block it. Once `syncLimit` has passed, a partition shows in the polls. If they still pass, the
-//! silence has another cause, and a restart may be its cure.
+//! A silent voter delays a step, but doesn't block it. Once `syncLimit` has passed, a partition
+//! shows in the polls. If they still pass, the silence has another cause, and a restart may be its
+//! cure.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -37,9 +39,14 @@ enum Voter {
 impl ContactCheck {
     /// Opens a session with each serving voter except the target, unless the last result is recent.
     ///
-    /// Returns whether the result has changed. Earlier polls are then stale: a member that notices a partition closes its connections,
-    /// which ends its silence.
-    pub async fn refresh(&mut self, run: &mut Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> bool {
+    /// Returns whether the result has changed. Earlier polls are then stale: a member that notices
+    /// a partition closes its connections, which ends its silence.
+    pub async fn refresh(
+        &mut self,
+        run: &mut Run<'_>,
+        snapshot: &Snapshot,
+        target: Option<MyId>,
+    ) -> bool {
         if self.checked_at.is_some_and(|checked_at| checked_at.elapsed() < MAX_AGE) {
             return false;
         }
@@ -48,7 +55,8 @@ impl ContactCheck {
         let mut has_changed = self.record(contacts, checked_at);
         // The first use of the ensemble's own limit costs a request to Kubernetes.
         if !self.awaited_pods().is_empty() {
-            let limit = Duration::from_secs(run.steady_period_s(LEADER_LOSS_TIMEOUT_S).await.into());
+            let limit =
+                Duration::from_secs(run.steady_period_s(LEADER_LOSS_TIMEOUT_S).await.into());
             has_changed |= self.mark_overdue(checked_at, limit);
         }
         has_changed
@@ -56,7 +64,11 @@ impl ContactCheck {
 
     /// Returns the pods that the step must still wait for.
     pub fn awaited_pods(&self) -> Vec<&str> {
-        self.voters.iter().filter(|(_, voter)| matches!(voter, Voter::Awaited { .. })).map(|(pod, _)| pod.as_str()).collect()
+        self.voters
+            .iter()
+            .filter(|(_, voter)| matches!(voter, Voter::Awaited { .. }))
+            .map(|(pod, _)| pod.as_str())
+            .collect()
     }
 
     fn record(&mut self, contacts: Vec<(String, Contact)>, now: Instant) -> bool {
@@ -65,7 +77,9 @@ impl ContactCheck {
             let voter = match (contact, self.voters.get(&pod).copied()) {
                 (Contact::Responded, _) => Voter::Responded,
                 (Contact::Refused, _) => Voter::Refused,
-                (Contact::Silent, Some(silent @ (Voter::Awaited { .. } | Voter::Overdue))) => silent,
+                (Contact::Silent, Some(silent @ (Voter::Awaited { .. } | Voter::Overdue))) => {
+                    silent
+                }
                 (Contact::Silent, _) => Voter::Awaited { since: now },
             };
             voters.insert(pod, voter);
@@ -75,7 +89,8 @@ impl ContactCheck {
         has_changed
     }
 
-    /// Ends the wait for each voter that has been silent for `limit`, and returns whether there was one.
+    /// Ends the wait for each voter that has been silent for `limit`, and returns whether there was
+    /// one.
     fn mark_overdue(&mut self, now: Instant, limit: Duration) -> bool {
         let mut has_changed = false;
         for voter in self.voters.values_mut() {
@@ -88,9 +103,14 @@ impl ContactCheck {
     }
 }
 
-async fn test_voters(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Vec<(String, Contact)> {
-    let staying =
-        snapshot.status.members.iter().filter(|member| member.votes() && member.state.is_serving() && Some(member.myid) != target);
+async fn test_voters(
+    run: &Run<'_>,
+    snapshot: &Snapshot,
+    target: Option<MyId>,
+) -> Vec<(String, Contact)> {
+    let staying = snapshot.status.members.iter().filter(|member| {
+        member.votes() && member.state.is_serving() && Some(member.myid) != target
+    });
     let pods: Vec<&String> = staying.map(|member| &member.pod).collect();
     let hosts = run.services.hosts_of(&run.name).await;
     let tested = hosts.hosts.iter().filter(|host| pods.contains(&&host.pod));
@@ -119,7 +139,11 @@ mod tests {
         for (at_s, [first, second], has_changed, awaited) in rounds {
             let contacts = vec![("zk-0".into(), first), ("zk-1".into(), second)];
             let now = start + Duration::from_secs(at_s);
-            assert_eq!(check.record(contacts, now) | check.mark_overdue(now, WAIT), has_changed, "at {at_s} s");
+            assert_eq!(
+                check.record(contacts, now) | check.mark_overdue(now, WAIT),
+                has_changed,
+                "at {at_s} s"
+            );
             assert_eq!(check.awaited_pods(), awaited, "at {at_s} s");
         }
     }

@@ -1,7 +1,7 @@
 //! Deletes an ensemble.
 //!
-//! Once its object is gone the ensemble has no snapshot, so these steps query Kubernetes instead. Each starts from the current state, so
-//! that the operation can resume after a crash.
+//! Once its object is gone the ensemble has no snapshot, so these steps query Kubernetes instead.
+//! Each starts from the current state, so that the operation can resume after a crash.
 
 use menagerie_kubernetes::{DeleteOutcome, WriteError};
 use menagerie_model::{
@@ -14,12 +14,16 @@ use tokio::time::Instant;
 
 use super::{conditions::check, guard, halt::Halt, run::Run};
 
-/// How long everything must stay gone. An operator may recreate a StatefulSet while it cleans up a deleted object. Within this time, that
-/// StatefulSet appears and is garbage-collected.
+/// How long everything must stay gone. An operator may recreate a StatefulSet while it cleans up a
+/// deleted object. Within this time, that StatefulSet appears and is garbage-collected.
 const OPERATOR_CLEANUP_S: i64 = 4;
 
 /// Deletes the ensemble's top-level object, and waits until it and the members' pods are gone.
-pub(super) async fn delete_object(run: &mut Run<'_>, object: &ObjectRef, stateful_sets: &[String]) -> Result<(), Halt> {
+pub(super) async fn delete_object(
+    run: &mut Run<'_>,
+    object: &ObjectRef,
+    stateful_sets: &[String],
+) -> Result<(), Halt> {
     if pending_finalizers(run, object).await?.is_some() {
         guard::ensure_allowed(run).await?;
         if request_deletion(run, object).await? == DeleteOutcome::Replaced {
@@ -34,7 +38,8 @@ pub(super) async fn delete_object(run: &mut Run<'_>, object: &ObjectRef, statefu
         let now = run.engine.clock.now();
         let is_gone = remaining.is_none() && pods.is_empty();
         gone_since = if is_gone { gone_since.or(Some(now)) } else { None };
-        let evidence = remaining.as_ref().map(|finalizers| finalizers.join(", ")).unwrap_or_default();
+        let evidence =
+            remaining.as_ref().map(|finalizers| finalizers.join(", ")).unwrap_or_default();
         let checks: Vec<Check> = vec![
             check(Condition::ObjectGone, remaining.is_none(), evidence, now),
             check(Condition::PodsGone, pods.is_empty(), pods.join(", "), now),
@@ -51,7 +56,11 @@ pub(super) async fn delete_object(run: &mut Run<'_>, object: &ObjectRef, statefu
 }
 
 /// Removes a finalizer that no controller handles, before it can block the deletion.
-pub(super) async fn remove_finalizer(run: &mut Run<'_>, object: &ObjectRef, finalizer: &str) -> Result<(), Halt> {
+pub(super) async fn remove_finalizer(
+    run: &mut Run<'_>,
+    object: &ObjectRef,
+    finalizer: &str,
+) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     let uid = run.plan.uid.clone();
@@ -66,10 +75,17 @@ pub(super) async fn remove_finalizer(run: &mut Run<'_>, object: &ObjectRef, fina
             error => run.wait_to_retry(error).await?,
         }
     }
-    run.save_checks(vec![check(Condition::FinalizerRemoved, true, finalizer, run.engine.clock.now())]).await
+    run.save_checks(vec![check(
+        Condition::FinalizerRemoved,
+        true,
+        finalizer,
+        run.engine.clock.now(),
+    )])
+    .await
 }
 
-/// Fails if one of the deleted StatefulSets has been recreated, because the claim then belongs to its member.
+/// Fails if one of the deleted StatefulSets has been recreated, because the claim then belongs to
+/// its member.
 pub(super) async fn ensure_not_recreated(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
@@ -105,31 +121,44 @@ async fn request_deletion(run: &mut Run<'_>, object: &ObjectRef) -> Result<Delet
     run.with_retry(|| cluster.delete_object(&namespace, object, &uid, false)).await
 }
 
-async fn pending_finalizers(run: &mut Run<'_>, object: &ObjectRef) -> Result<Option<Vec<String>>, Halt> {
+async fn pending_finalizers(
+    run: &mut Run<'_>,
+    object: &ObjectRef,
+) -> Result<Option<Vec<String>>, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     let uid = run.plan.uid.clone();
     run.with_retry(|| cluster.pending_finalizers(&namespace, object, &uid)).await
 }
 
-/// Returns the StatefulSets and pods that still exist. Assumes that the StatefulSets do while the cluster is unreachable or not yet synced.
+/// Returns the StatefulSets and pods that still exist. Assumes that the StatefulSets do while the
+/// cluster is unreachable or not yet synced.
 fn remaining_workloads(run: &Run<'_>, stateful_sets: &[String]) -> Result<Vec<String>, Halt> {
     let cluster = run.cluster()?;
     if !cluster.state().ready || cluster.unreachable_since().is_some() {
         return Ok(stateful_sets.to_vec());
     }
-    Ok(stateful_sets.iter().flat_map(|set| cluster.remaining_objects(&run.name.namespace, set)).collect())
+    Ok(stateful_sets
+        .iter()
+        .flat_map(|set| cluster.remaining_objects(&run.name.namespace, set))
+        .collect())
 }
 
-/// Builds the failure for a deletion that timed out. Names any stuck finalizers, so that the user can find the responsible controller.
+/// Builds the failure for a deletion that timed out. Names any stuck finalizers, so that the user
+/// can find the responsible controller.
 fn timeout_error(run: &Run<'_>, object: &ObjectRef, remaining: Option<Vec<String>>) -> Halt {
     match remaining {
-        Some(finalizers) if !finalizers.is_empty() => {
-            Halt::Failed(FailureReason::DeletionHangs { object: format!("{} {}", object.kind, object.name), finalizers })
-        }
+        Some(finalizers) if !finalizers.is_empty() => Halt::Failed(FailureReason::DeletionHangs {
+            object: format!("{} {}", object.kind, object.name),
+            finalizers,
+        }),
         remaining => {
-            let condition = if remaining.is_some() { Condition::ObjectGone } else { Condition::PodsGone };
-            Halt::Failed(FailureReason::TimedOut { condition, after_s: run.engine.config.operation.step_timeout_s })
+            let condition =
+                if remaining.is_some() { Condition::ObjectGone } else { Condition::PodsGone };
+            Halt::Failed(FailureReason::TimedOut {
+                condition,
+                after_s: run.engine.config.operation.step_timeout_s,
+            })
         }
     }
 }

@@ -1,8 +1,10 @@
-//! Removes a member's pod. Rechecks the guards before each attempt, and waits while a PodDisruptionBudget blocks the eviction.
+//! Removes a member's pod. Rechecks the guards before each attempt, and waits while a
+//! PodDisruptionBudget blocks the eviction.
 //!
 //! # Invariants
 //!
-//! - A member that the quorum needs is never removed while another member's pod is about to terminate.
+//! - A member that the quorum needs is never removed while another member's pod is about to
+//!   terminate.
 
 use std::time::Duration;
 
@@ -24,13 +26,20 @@ use super::{
     snapshot::Snapshot,
 };
 
-/// The delay between eviction attempts. A budget is recalculated when a pod becomes Ready or a drain ends.
+/// The delay between eviction attempts. A budget is recalculated when a pod becomes Ready or a
+/// drain ends.
 const RETRY_DELAY: Duration = Duration::from_secs(3);
 
 /// Evicts the pod with this UID.
 ///
-/// Deletes it instead if the member isn't serving, because a PodDisruptionBudget could block the eviction forever.
-pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &Uid) -> Result<(), Halt> {
+/// Deletes it instead if the member isn't serving, because a PodDisruptionBudget could block the
+/// eviction forever.
+pub(super) async fn remove_pod(
+    run: &mut Run<'_>,
+    myid: MyId,
+    pod: &str,
+    uid: &Uid,
+) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     loop {
@@ -41,7 +50,10 @@ pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &U
             run.check_deadline(Condition::GuardsPass)?;
             continue;
         }
-        let is_serving = run.snapshot().await?.and_then(|snapshot| snapshot.member(myid).map(|member| member.state.is_serving()));
+        let is_serving = run
+            .snapshot()
+            .await?
+            .and_then(|snapshot| snapshot.member(myid).map(|member| member.state.is_serving()));
         let result = if is_serving == Some(true) {
             cluster.evict_pod(&namespace, &stateful_set(run), pod, uid).await
         } else {
@@ -50,10 +62,19 @@ pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &U
         match result {
             Ok(EvictOutcome::Removed(_)) => return Ok(()),
             Ok(EvictOutcome::Blocked { message }) => {
-                run.save_checks(vec![check(Condition::BudgetAllows, false, message, run.engine.clock.now())]).await?;
+                run.save_checks(vec![check(
+                    Condition::BudgetAllows,
+                    false,
+                    message,
+                    run.engine.clock.now(),
+                )])
+                .await?;
                 if Instant::now() >= run.deadline {
                     let after_s = run.engine.config.operation.step_timeout_s;
-                    return Err(Halt::Blocked(FailureReason::TimedOut { condition: Condition::BudgetAllows, after_s }));
+                    return Err(Halt::Blocked(FailureReason::TimedOut {
+                        condition: Condition::BudgetAllows,
+                        after_s,
+                    }));
                 }
                 run.sleep(RETRY_DELAY).await?;
             }
@@ -62,9 +83,17 @@ pub(super) async fn remove_pod(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &U
     }
 }
 
-/// Force-deletes the pod that a scale-down removes if its node is lost. It would otherwise stay terminating forever.
-pub(super) async fn force_delete_on_lost_node(run: &mut Run<'_>, snapshot: &Snapshot) -> Result<(), Halt> {
-    let (Step::StopMember { pod, .. } | Step::ShrinkByOwner { pod, .. }) = &run.progress.steps[run.step_index].step else { return Ok(()) };
+/// Force-deletes the pod that a scale-down removes if its node is lost. It would otherwise stay
+/// terminating forever.
+pub(super) async fn force_delete_on_lost_node(
+    run: &mut Run<'_>,
+    snapshot: &Snapshot,
+) -> Result<(), Halt> {
+    let (Step::StopMember { pod, .. } | Step::ShrinkByOwner { pod, .. }) =
+        &run.progress.steps[run.step_index].step
+    else {
+        return Ok(());
+    };
     let Some(facts) = snapshot.pod(pod).filter(|facts| facts.terminating) else { return Ok(()) };
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();

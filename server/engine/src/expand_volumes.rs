@@ -20,7 +20,11 @@ use super::{
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Requests the size for all claims, and waits until each has it.
-pub(super) async fn expand_claims(run: &mut Run<'_>, claims: &[GrowingClaim], storage: &str) -> Result<(), Halt> {
+pub(super) async fn expand_claims(
+    run: &mut Run<'_>,
+    claims: &[GrowingClaim],
+    storage: &str,
+) -> Result<(), Halt> {
     guard::ensure_allowed(run).await?;
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
@@ -29,19 +33,31 @@ pub(super) async fn expand_claims(run: &mut Run<'_>, claims: &[GrowingClaim], st
         let mut pending = Vec::new();
         for claim in claims {
             let object = format!("PersistentVolumeClaim {}", claim.name);
-            match run.with_retry(|| cluster.expand_claim(&namespace, claim, storage, false)).await? {
+            match run.with_retry(|| cluster.expand_claim(&namespace, claim, storage, false)).await?
+            {
                 Expansion::Done => {}
                 // A file system grows only while a pod has it mounted.
                 Expansion::AwaitsNode(_) if is_stopped => {}
-                Expansion::Pending(state) | Expansion::AwaitsNode(state) => pending.push(format!("; {}: {state}", claim.name)),
+                Expansion::Pending(state) | Expansion::AwaitsNode(state) => {
+                    pending.push(format!("; {}: {state}", claim.name))
+                }
                 Expansion::Infeasible(state) => {
-                    return Err(Halt::Failed(FailureReason::KubernetesRefused { message: format!("{object}: {state}") }));
+                    return Err(Halt::Failed(FailureReason::KubernetesRefused {
+                        message: format!("{object}: {state}"),
+                    }));
                 }
                 Expansion::Gone => return Err(Halt::conflict(object)),
             }
         }
-        let evidence = format!("{} of {}{}", claims.len() - pending.len(), claims.len(), pending.concat());
-        run.save_checks(vec![check(Condition::VolumesExpanded, pending.is_empty(), evidence, run.engine.clock.now())]).await?;
+        let evidence =
+            format!("{} of {}{}", claims.len() - pending.len(), claims.len(), pending.concat());
+        run.save_checks(vec![check(
+            Condition::VolumesExpanded,
+            pending.is_empty(),
+            evidence,
+            run.engine.clock.now(),
+        )])
+        .await?;
         if pending.is_empty() {
             return Ok(());
         }
@@ -72,18 +88,26 @@ pub(super) async fn recover_members(run: &mut Run<'_>, pods: &[PlannedPod]) -> R
     .await
 }
 
-/// Deletes a crashed pod, which Kubernetes would restart only after up to five minutes. In any doubt, it is left to Kubernetes.
+/// Deletes a crashed pod, which Kubernetes would restart only after up to five minutes. In any
+/// doubt, it is left to Kubernetes.
 async fn skip_back_off(run: &mut Run<'_>, planned: &PlannedPod) -> Result<(), Halt> {
     let services = run.services;
     let Some(snapshot) = run.snapshot().await? else { return Ok(()) };
-    if services.preflight_blocker(&snapshot.observed, &run.plan.intent, &planned.pod).await.is_some() {
+    if services
+        .preflight_blocker(&snapshot.observed, &run.plan.intent, &planned.pod)
+        .await
+        .is_some()
+    {
         return Ok(());
     }
     let cluster = run.cluster()?;
     // The server may start at any time, so each attempt looks again.
     while let Some(snapshot) = run.snapshot().await?
-        && snapshot.member_in(&planned.pod).is_some_and(|member| services.can_skip_back_off(&snapshot.status, &snapshot.observed, member))
-        && let Err(error) = cluster.delete_pod(&run.name.namespace, &planned.pod, &planned.uid, false).await
+        && snapshot.member_in(&planned.pod).is_some_and(|member| {
+            services.can_skip_back_off(&snapshot.status, &snapshot.observed, member)
+        })
+        && let Err(error) =
+            cluster.delete_pod(&run.name.namespace, &planned.pod, &planned.uid, false).await
     {
         run.wait_to_retry(error).await?;
     }
@@ -91,7 +115,10 @@ async fn skip_back_off(run: &mut Run<'_>, planned: &PlannedPod) -> Result<(), Ha
 }
 
 fn recovery_checks(snapshot: &Snapshot, pod: &str) -> Vec<Check> {
-    let Some(member) = snapshot.member_in(pod) else { return vec![check(Condition::RespondsToSrvr, false, pod, snapshot.at)] };
-    let checks = [conditions::member_serving(snapshot, member), conditions::znodes_equal(snapshot, member)];
+    let Some(member) = snapshot.member_in(pod) else {
+        return vec![check(Condition::RespondsToSrvr, false, pod, snapshot.at)];
+    };
+    let checks =
+        [conditions::member_serving(snapshot, member), conditions::znodes_equal(snapshot, member)];
     checks.map(|check| Check { evidence: format!("{pod}: {}", check.evidence), ..check }).into()
 }

@@ -1,7 +1,7 @@
 //! Rechecks the plan's guards before every disruptive action.
 //!
-//! Only poll results newer than the start of the check and the last pod change count. Guards change nothing, and a failing guard pauses the
-//! operation.
+//! Only poll results newer than the start of the check and the last pod change count. Guards change
+//! nothing, and a failing guard pauses the operation.
 
 use std::time::Duration;
 
@@ -23,9 +23,11 @@ use super::{
     snapshot::Snapshot,
 };
 
-/// How long a guard may fail before the operation pauses. Poll results arrive every second, and an election takes a few seconds.
+/// How long a guard may fail before the operation pauses. Poll results arrive every second, and an
+/// election takes a few seconds.
 const GRACE_PERIOD: Duration = Duration::from_secs(30);
-/// The age beyond which a snapshot is retaken instead of acted on. Saving the evidence may have to wait for Postgres.
+/// The age beyond which a snapshot is retaken instead of acted on. Saving the evidence may have to
+/// wait for Postgres.
 pub(super) const MAX_SNAPSHOT_AGE: Duration = Duration::from_secs(2);
 
 /// The member that is about to be removed.
@@ -34,7 +36,8 @@ pub(super) enum Target {
     /// No member is being removed yet.
     NoMember,
     Member(MyId),
-    /// The plan's first member, according to the current snapshot. In a scaling, it is a voter that is down and that the scaling heals.
+    /// The plan's first member, according to the current snapshot. In a scaling, it is a voter that
+    /// is down and that the scaling heals.
     First,
 }
 
@@ -43,14 +46,14 @@ impl Target {
         match self {
             Self::NoMember => None,
             Self::Member(myid) => Some(myid),
-            Self::First => {
-                restart::current_first_member(&run.plan, &snapshot.status.members).or_else(|| run.healed_voters(snapshot).first().copied())
-            }
+            Self::First => restart::current_first_member(&run.plan, &snapshot.status.members)
+                .or_else(|| run.healed_voters(snapshot).first().copied()),
         }
     }
 }
 
-/// Rechecks the guards before a step that relies on the quorum: it may disrupt the plan's first member, or change who votes.
+/// Rechecks the guards before a step that relies on the quorum: it may disrupt the plan's first
+/// member, or change who votes.
 pub(super) async fn recheck(run: &mut Run<'_>) -> Result<(), Halt> {
     await_pass(run, Target::First).await
 }
@@ -60,13 +63,17 @@ pub(super) async fn await_pass(run: &mut Run<'_>, target: Target) -> Result<(), 
     await_passing_snapshot(run, target).await.map(drop)
 }
 
-/// Like [`await_pass`], for a step that chooses its pods by the snapshot. A later one might not pass.
-pub(super) async fn await_passing_snapshot(run: &mut Run<'_>, target: Target) -> Result<Snapshot, Halt> {
+/// Like [`await_pass`], for a step that chooses its pods by the snapshot. A later one might not
+/// pass.
+pub(super) async fn await_passing_snapshot(
+    run: &mut Run<'_>,
+    target: Target,
+) -> Result<Snapshot, Halt> {
     let mut deadline = Instant::now() + GRACE_PERIOD;
     let may_affect_quorum = !matches!(target, Target::NoMember);
     if may_affect_quorum {
-        // The voters and their weights decide the quorum margin and whom the contact check asks, so this comes first. If no member
-        // responds, the last known configuration applies.
+        // The voters and their weights decide the quorum margin and whom the contact check asks, so
+        // this comes first. If no member responds, the last known configuration applies.
         run.services.refresh_committed_config(&run.name).await;
     }
     let mut freshness = FreshnessCheck::new();
@@ -87,25 +94,42 @@ pub(super) async fn await_passing_snapshot(run: &mut Run<'_>, target: Target) ->
         };
         let is_fresh = snapshot.as_ref().is_some_and(|snapshot| freshness.is_fresh(run, snapshot));
         let silent_pods = contact.awaited_pods();
-        let evidence = snapshot.as_ref().map_or_else(String::new, |snapshot| format_evidence(snapshot, &silent_pods));
+        let evidence = snapshot
+            .as_ref()
+            .map_or_else(String::new, |snapshot| format_evidence(snapshot, &silent_pods));
         let passes = blocker.is_none() && is_fresh && silent_pods.is_empty();
-        run.save_checks(vec![check(Condition::GuardsPass, passes, evidence, run.engine.clock.now())]).await?;
+        run.save_checks(vec![check(
+            Condition::GuardsPass,
+            passes,
+            evidence,
+            run.engine.clock.now(),
+        )])
+        .await?;
         match (snapshot, &blocker) {
-            (Some(snapshot), _) if passes && snapshot_at.elapsed() < MAX_SNAPSHOT_AGE => return Ok(snapshot),
+            (Some(snapshot), _) if passes && snapshot_at.elapsed() < MAX_SNAPSHOT_AGE => {
+                return Ok(snapshot);
+            }
             // Saving the evidence was slow, so the earlier poll results are stale.
             _ if passes => freshness = FreshnessCheck::new(),
-            (Some(snapshot), Some(fact)) if is_transient(fact, &snapshot) => deadline = run.deadline.min(Instant::now() + GRACE_PERIOD),
-            (_, None) if !silent_pods.is_empty() => deadline = run.deadline.min(Instant::now() + GRACE_PERIOD),
+            (Some(snapshot), Some(fact)) if is_transient(fact, &snapshot) => {
+                deadline = run.deadline.min(Instant::now() + GRACE_PERIOD)
+            }
+            (_, None) if !silent_pods.is_empty() => {
+                deadline = run.deadline.min(Instant::now() + GRACE_PERIOD)
+            }
             _ => {}
         }
         if !passes && Instant::now() >= deadline {
-            return Err(Halt::Blocked(FailureReason::GuardFailed { fact: blocker.unwrap_or(GuardFact::StateUnknown) }));
+            return Err(Halt::Blocked(FailureReason::GuardFailed {
+                fact: blocker.unwrap_or(GuardFact::StateUnknown),
+            }));
         }
         run.tick().await?;
     }
 }
 
-/// Rechecks that the plan is still allowed, for steps that require nothing of the members. A deletion, for example, needs no quorum.
+/// Rechecks that the plan is still allowed, for steps that require nothing of the members. A
+/// deletion, for example, needs no quorum.
 pub(super) async fn ensure_allowed(run: &mut Run<'_>) -> Result<(), Halt> {
     if run.plan.is_for_outage() {
         // It has guards of its own, and members that crash are unknown for moments.
@@ -114,19 +138,29 @@ pub(super) async fn ensure_allowed(run: &mut Run<'_>) -> Result<(), Halt> {
     let deadline = Instant::now() + GRACE_PERIOD;
     loop {
         let snapshot = run.snapshot().await?;
-        let blocker = snapshot.as_ref().map(|snapshot| run.services.blocker(&snapshot.status, &snapshot.observed, &run.plan.intent));
+        let blocker = snapshot.as_ref().map(|snapshot| {
+            run.services.blocker(&snapshot.status, &snapshot.observed, &run.plan.intent)
+        });
         match blocker {
             Some(None) => return Ok(()),
             Some(Some(fact)) => return Err(Halt::Blocked(FailureReason::GuardFailed { fact })),
-            None if Instant::now() >= deadline => return Err(Halt::Blocked(FailureReason::GuardFailed { fact: GuardFact::StateUnknown })),
+            None if Instant::now() >= deadline => {
+                return Err(Halt::Blocked(FailureReason::GuardFailed {
+                    fact: GuardFact::StateUnknown,
+                }));
+            }
             None => run.tick().await?,
         }
     }
 }
 
-/// Returns whether the blocker is a voter whose pod is being replaced, as in a node drain. It can't be back before the new pod has started.
+/// Returns whether the blocker is a voter whose pod is being replaced, as in a node drain. It can't
+/// be back before the new pod has started.
 fn is_transient(fact: &GuardFact, snapshot: &Snapshot) -> bool {
-    matches!(fact, GuardFact::VoterDown { myid, .. } if snapshot.member(*myid).is_some_and(margin::is_being_replaced))
+    matches!(
+        fact,
+        GuardFact::VoterDown { myid, .. } if snapshot.member(*myid).is_some_and(margin::is_being_replaced)
+    )
 }
 
 /// Returns the first of these guards that fails:
@@ -137,15 +171,24 @@ fn is_transient(fact: &GuardFact, snapshot: &Snapshot) -> bool {
 fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Option<GuardFact> {
     if run.plan.is_for_outage() {
         let step = &run.progress.steps[run.step_index].step;
-        return run.services.outage_blocker(&snapshot.status, &snapshot.observed, &run.plan.intent, step);
+        return run.services.outage_blocker(
+            &snapshot.status,
+            &snapshot.observed,
+            &run.plan.intent,
+            step,
+        );
     }
     let fact = run.services.blocker(&snapshot.status, &snapshot.observed, &run.plan.intent);
     if fact.is_some() {
         return fact;
     }
     let member = target.and_then(|myid| snapshot.member(myid));
-    if let Some(member) = member.filter(|member| snapshot.status.is_critical(member.myid) && !run.plan.expects_outage_for(member)) {
-        return Some(GuardFact::Restart(RestartFact::QuorumStops { pods: vec![member.pod.clone()] }));
+    if let Some(member) = member.filter(|member| {
+        snapshot.status.is_critical(member.myid) && !run.plan.expects_outage_for(member)
+    }) {
+        return Some(GuardFact::Restart(RestartFact::QuorumStops {
+            pods: vec![member.pod.clone()],
+        }));
     }
     let is_target_down = member.is_some_and(|member| !member.state.is_serving());
     let Quorum { voters, serving } = snapshot.status.quorum;
@@ -155,8 +198,14 @@ fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Op
 
 fn format_evidence(snapshot: &Snapshot, silent_pods: &[&str]) -> String {
     let Quorum { voters, serving } = snapshot.status.quorum;
-    let leader = snapshot.leader().map_or_else(|| "no leader".to_owned(), |leader| format!("leader {}", leader.myid));
-    let silence = if silent_pods.is_empty() { String::new() } else { format!(", no session with {}", silent_pods.join(", ")) };
+    let leader = snapshot
+        .leader()
+        .map_or_else(|| "no leader".to_owned(), |leader| format!("leader {}", leader.myid));
+    let silence = if silent_pods.is_empty() {
+        String::new()
+    } else {
+        format!(", no session with {}", silent_pods.join(", "))
+    };
     format!("{serving} of {voters}, {leader}{silence}")
 }
 
@@ -172,21 +221,34 @@ impl FreshnessCheck {
         Self { pods: None, since: Instant::now() }
     }
 
-    /// Returns whether every serving member has confirmed its state since the check started and since the last pod change.
+    /// Returns whether every serving member has confirmed its state since the check started and
+    /// since the last pod change.
     fn is_fresh(&mut self, run: &Run<'_>, snapshot: &Snapshot) -> bool {
         let pod = |member: &menagerie_model::Member| {
             let facts = member.facts.as_deref();
-            (member.pod.clone(), facts.map(|facts| facts.uid.clone()), facts.is_some_and(|facts| facts.terminating))
+            (
+                member.pod.clone(),
+                facts.map(|facts| facts.uid.clone()),
+                facts.is_some_and(|facts| facts.terminating),
+            )
         };
         let pods: Vec<_> = snapshot.status.members.iter().map(pod).collect();
         if self.pods.as_ref().is_some_and(|before| *before != pods) {
             self.since = Instant::now();
         }
         self.pods = Some(pods);
-        let serving_pods = snapshot.status.members.iter().filter(|member| member.state.is_serving()).map(|member| member.pod.clone());
+        let serving_pods = snapshot
+            .status
+            .members
+            .iter()
+            .filter(|member| member.state.is_serving())
+            .map(|member| member.pod.clone());
         // Without a quorum, those that wait are the ones that could have formed one since.
-        let is_waiting = |member: &&menagerie_model::Member| run.plan.is_for_outage() && member.state == MemberState::NotServing;
-        let waiting_pods = snapshot.status.members.iter().filter(is_waiting).map(|member| member.pod.as_str());
+        let is_waiting = |member: &&menagerie_model::Member| {
+            run.plan.is_for_outage() && member.state == MemberState::NotServing
+        };
+        let waiting_pods =
+            snapshot.status.members.iter().filter(is_waiting).map(|member| member.pod.as_str());
         let since = run.engine.clock.now().plus_ms(-(self.since.elapsed().as_millis() as i64));
         run.engine.state.all_serving_since(&run.name, serving_pods, self.since)
             && run.engine.state.all_waiting_since(&run.name, waiting_pods, since)

@@ -45,7 +45,8 @@ impl fmt::Display for Halt {
     }
 }
 
-/// Converts a write error that won't be retried into a step failure, preserving the message from Kubernetes.
+/// Converts a write error that won't be retried into a step failure, preserving the message from
+/// Kubernetes.
 impl From<WriteError> for Halt {
     fn from(error: WriteError) -> Self {
         Halt::Failed(match error {

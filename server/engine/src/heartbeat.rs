@@ -1,4 +1,5 @@
-//! Renews an operation's lease in Postgres while the operation runs, and signals when the lease is lost.
+//! Renews an operation's lease in Postgres while the operation runs, and signals when the lease is
+//! lost.
 
 use std::time::Duration;
 
@@ -14,25 +15,39 @@ pub(super) fn lease_duration(engine: &Engine) -> Duration {
     Duration::from_secs(u64::from(engine.config.operation.lease_s))
 }
 
-/// Renews the lease three times per lease duration. Returns once another engine has taken it, or it is about to expire.
+/// Renews the lease three times per lease duration. Returns once another engine has taken it, or it
+/// is about to expire.
 ///
 /// Uses the monotonic clock and gives up early, so that this engine stops before another may start.
 pub(super) async fn renew_until_lost(engine: &Engine, holder: &str, id: &OperationId) {
     let duration = lease_duration(engine);
     let renew = move || async move {
         let result = engine.store.renew_lease(id, holder, duration).await;
-        result.inspect_err(|error| warn!(operation.id = %id, error = %error, "could not renew the lease of operation {id}")).ok()
+        result
+            .inspect_err(|error| {
+                warn!(
+                    operation.id = %id,
+                    error = %error,
+                    "could not renew the lease of operation {id}"
+                )
+            })
+            .ok()
     };
     keep_renewing(duration, renew).await;
 }
 
-/// Calls `renew`, which yields `None` on failure, until the lease is lost or only a tenth of it is left.
-async fn keep_renewing<F: Future<Output = Option<Lease>>>(duration: Duration, mut renew: impl FnMut() -> F) {
+/// Calls `renew`, which yields `None` on failure, until the lease is lost or only a tenth of it is
+/// left.
+async fn keep_renewing<F: Future<Output = Option<Lease>>>(
+    duration: Duration,
+    mut renew: impl FnMut() -> F,
+) {
     let usable = duration * 9 / 10;
     let mut requested_at = Instant::now();
     let mut deadline = requested_at + usable;
     loop {
-        // Counted from the request, so that a slow renewal doesn't leave less time for the next one.
+        // Counted from the request, so that a slow renewal doesn't leave less time for the next
+        // one.
         sleep_until(deadline.min(requested_at + duration / 3)).await;
         requested_at = Instant::now();
         if requested_at >= deadline {

@@ -1,6 +1,8 @@
-//! Records the last known good template and settings, which a rollback needs once the members have stopped serving.
+//! Records the last known good template and settings, which a rollback needs once the members have
+//! stopped serving.
 //!
-//! A refused write doesn't fail the step. The values are then known only while some member is serving.
+//! A refused write doesn't fail the step. The values are then known only while some member is
+//! serving.
 
 use menagerie_kubernetes::WriteError;
 use menagerie_model::{
@@ -22,10 +24,22 @@ pub(super) async fn record(run: &mut Run<'_>) -> Result<(), Halt> {
 /// Records the newest template and settings, with which a member has just loaded its data.
 pub(super) async fn record_newest(run: &mut Run<'_>) -> Result<(), Halt> {
     let snapshot = run.await_snapshot().await?;
-    write_update(run, &snapshot, &LastGoodUpdate { revision: snapshot.observed.last_known_good.newest.clone(), settings: true }).await
+    write_update(
+        run,
+        &snapshot,
+        &LastGoodUpdate {
+            revision: snapshot.observed.last_known_good.newest.clone(),
+            settings: true,
+        },
+    )
+    .await
 }
 
-async fn write_update(run: &mut Run<'_>, snapshot: &Snapshot, update: &LastGoodUpdate) -> Result<(), Halt> {
+async fn write_update(
+    run: &mut Run<'_>,
+    snapshot: &Snapshot,
+    update: &LastGoodUpdate,
+) -> Result<(), Halt> {
     let Some(object) = ObjectRef::top(&snapshot.status) else { return Ok(()) };
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
@@ -33,7 +47,10 @@ async fn write_update(run: &mut Run<'_>, snapshot: &Snapshot, update: &LastGoodU
 }
 
 /// Records the current values just before they are overwritten.
-pub(super) async fn record_settings(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(), Halt> {
+pub(super) async fn record_settings(
+    run: &mut Run<'_>,
+    changes: &[SettingChange],
+) -> Result<(), Halt> {
     let Some(snapshot) = run.snapshot().await? else { return Ok(()) };
     let Some(object) = ObjectRef::top(&snapshot.status) else { return Ok(()) };
     let pending = snapshot.observed.last_known_good.merge_settings(changes);
@@ -52,7 +69,12 @@ where
             Ok(()) => return Ok(()),
             Err(error) if error.is_unreachable() => run.wait_to_retry(error).await?,
             Err(error) => {
-                tracing::info!(ensemble.name = %run.name, error = %error, "could not record the last known good state of `{}`", run.name);
+                tracing::info!(
+                    ensemble.name = %run.name,
+                    error = %error,
+                    "could not record the last known good state of `{}`",
+                    run.name
+                );
                 return Ok(());
             }
         }

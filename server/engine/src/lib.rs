@@ -1,6 +1,8 @@
-//! The operation engine: leases an operation, runs its steps, records their evidence and finishes it.
+//! The operation engine: leases an operation, runs its steps, records their evidence and finishes
+//! it.
 //!
-//! It never decides which steps an operation has. It changes nothing without a stored record, or without holding the lease.
+//! It never decides which steps an operation has. It changes nothing without a stored record, or
+//! without holding the lease.
 //!
 //! This crate must not depend on the services, the messages or the types of pages.
 
@@ -60,7 +62,8 @@ use tracing::{Instrument, error, info, warn};
 
 use self::{halt::Halt, run::Run, services::Services};
 
-/// How often to look for operations left by dead replicas. Local requests wake the loop immediately.
+/// How often to look for operations left by dead replicas. Local requests wake the loop
+/// immediately.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The limit per replica. Operations spend nearly all their time waiting.
 const MAX_CONCURRENT_OPERATIONS: usize = 32;
@@ -79,7 +82,8 @@ pub struct Engine {
 }
 
 impl Engine {
-    /// Runs operations until cancelled, then lets their current checks finish and releases the leases.
+    /// Runs operations until cancelled, then lets their current checks finish and releases the
+    /// leases.
     pub async fn run(self, stop: CancellationToken) {
         let engine = Arc::new(self);
         let holder: Arc<str> = format!("{}-{}", std::process::id(), uuid::Uuid::now_v7()).into();
@@ -88,7 +92,10 @@ impl Engine {
             while running.len() < MAX_CONCURRENT_OPERATIONS {
                 let Some(operation) = lease_next(&engine, &holder).await else { break };
                 let span = span::operation(&operation.row.id, &operation.row.ensemble);
-                running.spawn(execute(engine.clone(), holder.clone(), operation, stop.clone()).instrument(span));
+                running.spawn(
+                    execute(engine.clone(), holder.clone(), operation, stop.clone())
+                        .instrument(span),
+                );
             }
             tokio::select! {
                 () = stop.cancelled() => {}
@@ -108,14 +115,22 @@ impl Engine {
 
 async fn lease_next(engine: &Engine, holder: &str) -> Option<Operation> {
     let duration = heartbeat::lease_duration(engine);
-    // In a cluster that isn't synced yet, or isn't configured on this replica, every ensemble would appear to be gone.
-    let ready_clusters: Vec<String> =
-        engine.clusters.iter().filter(|cluster| cluster.state().ready).map(|cluster| cluster.name().to_owned()).collect();
+    // In a cluster that isn't synced yet, or isn't configured on this replica, every ensemble would
+    // appear to be gone.
+    let ready_clusters: Vec<String> = engine
+        .clusters
+        .iter()
+        .filter(|cluster| cluster.state().ready)
+        .map(|cluster| cluster.name().to_owned())
+        .collect();
     match engine.store.lease_next(holder, engine.clock.now(), duration, &ready_clusters).await {
         Ok(leased) => leased,
         Err(error) if error.is_unavailable() => None,
         Err(error) => {
-            error!(error = %menagerie_core::error::Error::from(error).chain(), "could not lease the next operation");
+            error!(
+                error = %menagerie_core::error::Error::from(error).chain(),
+                "could not lease the next operation"
+            );
             None
         }
     }
@@ -123,11 +138,22 @@ async fn lease_next(engine: &Engine, holder: &str) -> Option<Operation> {
 
 /// Runs a leased operation, concurrently with its heartbeats.
 ///
-/// If a lease is lost, the work is dropped at its next await point. That is safe because the next engine checks the state before it acts.
-async fn execute(engine: Arc<Engine>, holder: Arc<str>, operation: Operation, stop: CancellationToken) {
+/// If a lease is lost, the work is dropped at its next await point. That is safe because the next
+/// engine checks the state before it acts.
+async fn execute(
+    engine: Arc<Engine>,
+    holder: Arc<str>,
+    operation: Operation,
+    stop: CancellationToken,
+) {
     let id = operation.row.id.clone();
     let name = operation.row.ensemble.clone();
-    info!(operation.id = %id, ensemble.name = %name, "running {} on `{name}`", operation.row.action.key());
+    info!(
+        operation.id = %id,
+        ensemble.name = %name,
+        "running {} on `{name}`",
+        operation.row.action.key()
+    );
     let mut run = Run::new(&engine, &holder, operation, &stop);
     let halt = tokio::select! {
         biased;
@@ -136,7 +162,12 @@ async fn execute(engine: Arc<Engine>, holder: Arc<str>, operation: Operation, st
         halt = run.finish() => halt,
     };
     match &halt {
-        Halt::LeaseLost => warn!(operation.id = %id, "lost the lease of operation {id}: this replica stops working on it"),
+        Halt::LeaseLost => {
+            warn!(
+                operation.id = %id,
+                "lost the lease of operation {id}: this replica stops working on it"
+            )
+        }
         halt => info!(operation.id = %id, ensemble.name = %name, "operation {id} {halt}"),
     }
     engine.notify_operations_changed();

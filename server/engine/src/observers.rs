@@ -3,7 +3,8 @@
 //! # Invariants
 //!
 //! - No voter loses its vote here.
-//! - The StatefulSet records every observer of the configuration, also after an interruption, so that the next plan releases it.
+//! - The StatefulSet records every observer of the configuration, also after an interruption, so
+//!   that the next plan releases it.
 
 use std::collections::BTreeSet;
 
@@ -40,9 +41,16 @@ pub(super) async fn set(run: &mut Run<'_>, wanted: &[MyId]) -> Result<(), Halt> 
             Ok(session) => {
                 record(run, &Vec::from_iter(both.iter().copied())).await?;
                 let config = &session.config;
-                let leaving = Vec::from_iter(listed(config).iter().filter(|myid| !wanted.contains(myid)).map(ToString::to_string));
+                let leaving = Vec::from_iter(
+                    listed(config)
+                        .iter()
+                        .filter(|myid| !wanted.contains(myid))
+                        .map(ToString::to_string),
+                );
                 let result = match joining_lines(config, &run.name.name, wanted) {
-                    Some(joining) => session.user.reconfig(&joining, &leaving, config.version).await,
+                    Some(joining) => {
+                        session.user.reconfig(&joining, &leaving, config.version).await
+                    }
                     None => Err(ReconfigError::NoConfig),
                 };
                 match result {
@@ -57,28 +65,37 @@ pub(super) async fn set(run: &mut Run<'_>, wanted: &[MyId]) -> Result<(), Halt> 
     record(run, wanted).await?;
     // A member that was down before the change doesn't hold it up.
     let started: Vec<MyId> = wanted.iter().copied().filter(|myid| has_joined(run, *myid)).collect();
-    run.wait_until(0, |snapshot| vec![roles_taken(snapshot, wanted, &started), conditions::synced(snapshot)]).await
+    run.wait_until(0, |snapshot| {
+        vec![roles_taken(snapshot, wanted, &started), conditions::synced(snapshot)]
+    })
+    .await
 }
 
 /// Returns whether an earlier step has started the member or taken its vote while it served.
 fn has_joined(run: &Run<'_>, member: MyId) -> bool {
-    let was_down = run
-        .plan
-        .guards
-        .iter()
-        .any(|guard| matches!(guard.fact, GuardFact::Scale(ScaleFact::VoterFixedByScaling { myid, .. }) if myid == member));
+    let was_down = run.plan.guards.iter().any(|guard| {
+        matches!(
+            guard.fact,
+            GuardFact::Scale(ScaleFact::VoterFixedByScaling { myid, .. }) if myid == member
+        )
+    });
     run.progress.steps[..run.step_index].iter().any(|record| match &record.step {
         Step::StartMember { myid, .. } => *myid == member,
         step => !was_down && step.vote_change().is_some_and(|(_, myids)| myids.contains(&member)),
     })
 }
 
-/// Checks that the members in `started` serve as observers, and that no serving member has a role that it shouldn't.
+/// Checks that the members in `started` serve as observers, and that no serving member has a role
+/// that it shouldn't.
 fn roles_taken(snapshot: &Snapshot, wanted: &[MyId], started: &[MyId]) -> Check {
     let serving = || snapshot.status.members.iter().filter(|member| serving_srvr(member).is_some());
-    let observing: Vec<MyId> = serving().filter(|member| member.state == MemberState::Observer).map(|member| member.myid).collect();
+    let observing: Vec<MyId> = serving()
+        .filter(|member| member.state == MemberState::Observer)
+        .map(|member| member.myid)
+        .collect();
     let is_met = snapshot.observed.startup.observers == wanted
-        && serving().all(|member| observing.contains(&member.myid) == wanted.contains(&member.myid))
+        && serving()
+            .all(|member| observing.contains(&member.myid) == wanted.contains(&member.myid))
         && started.iter().all(|myid| observing.contains(myid));
     let ids: Vec<String> = observing.iter().map(ToString::to_string).collect();
     check(
@@ -91,8 +108,13 @@ fn roles_taken(snapshot: &Snapshot, wanted: &[MyId], started: &[MyId]) -> Check 
 
 async fn record(run: &mut Run<'_>, observers: &[MyId]) -> Result<(), Halt> {
     let cluster = run.cluster()?;
-    let (namespace, set, uid) = (run.name.namespace.clone(), scale::stateful_set(run), run.plan.uid.clone());
-    let target = if let Intent::ScaleWithObservers { observers, .. } = run.plan.intent { observers } else { 0 };
+    let (namespace, set, uid) =
+        (run.name.namespace.clone(), scale::stateful_set(run), run.plan.uid.clone());
+    let target = if let Intent::ScaleWithObservers { observers, .. } = run.plan.intent {
+        observers
+    } else {
+        0
+    };
     run.with_retry(|| cluster.record_observers(&namespace, &set, &uid, observers, target)).await
 }
 
@@ -102,6 +124,8 @@ fn listed(config: &EnsembleConfig) -> Vec<MyId> {
 
 fn joining_lines(config: &EnsembleConfig, ensemble: &str, wanted: &[MyId]) -> Option<Vec<String>> {
     let listed = listed(config);
-    let line = |myid: &MyId| Some(votes::server_line(config, ensemble, *myid)?.replacen(":participant", ":observer", 1));
+    let line = |myid: &MyId| {
+        Some(votes::server_line(config, ensemble, *myid)?.replacen(":participant", ":observer", 1))
+    };
     wanted.iter().filter(|myid| !listed.contains(myid)).map(line).collect()
 }

@@ -29,10 +29,20 @@ const MAX_RESTARTS: u32 = 2;
 const LASTING_SERVICE: Duration = Duration::from_secs(60);
 
 /// Replaces the pod, and waits until its successor has loaded its data.
-pub(super) async fn try_change(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &Uid) -> Result<(), Halt> {
+pub(super) async fn try_change(
+    run: &mut Run<'_>,
+    myid: MyId,
+    pod: &str,
+    uid: &Uid,
+) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     // The quorum may come back at any time, so each attempt checks again.
-    while run.await_snapshot().await?.pod(pod).is_some_and(|facts| facts.uid == *uid && !facts.terminating) {
+    while run
+        .await_snapshot()
+        .await?
+        .pod(pod)
+        .is_some_and(|facts| facts.uid == *uid && !facts.terminating)
+    {
         preflight::await_pass(run, pod).await?;
         guard::await_pass(run, Target::NoMember).await?;
         match cluster.delete_pod(&run.name.namespace, pod, uid, false).await {
@@ -44,7 +54,13 @@ pub(super) async fn try_change(run: &mut Run<'_>, myid: MyId, pod: &str, uid: &U
 }
 
 /// Tries the settings on one pod, and writes them for all if it loads its data.
-pub(super) async fn try_settings(run: &mut Run<'_>, object: &SettingsObject, myid: MyId, pod: &str, uid: &Uid) -> Result<(), Halt> {
+pub(super) async fn try_settings(
+    run: &mut Run<'_>,
+    object: &SettingsObject,
+    myid: MyId,
+    pod: &str,
+    uid: &Uid,
+) -> Result<(), Halt> {
     let trial = async {
         if settings::trial::begin(run, object, pod, uid).await? {
             try_change(run, myid, pod, uid).await?;
@@ -67,32 +83,52 @@ pub(super) async fn try_settings(run: &mut Run<'_>, object: &SettingsObject, myi
     Err(halt)
 }
 
-/// Replaces the other pods as soon as they don't serve. One that serves may only do so for moments, until it meets the fault again.
+/// Replaces the other pods as soon as they don't serve. One that serves may only do so for moments,
+/// until it meets the fault again.
 pub(super) async fn replace_others(run: &mut Run<'_>, pods: &[PlannedPod]) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let mut serving_since = Instant::now();
     loop {
         let snapshot = guard::await_passing_snapshot(run, Target::NoMember).await?;
-        let is_old = |planned: &&PlannedPod| snapshot.pod(&planned.pod).is_some_and(|facts| facts.uid == planned.uid && !facts.terminating);
+        let is_old = |planned: &&PlannedPod| {
+            snapshot
+                .pod(&planned.pod)
+                .is_some_and(|facts| facts.uid == planned.uid && !facts.terminating)
+        };
         let old: Vec<&PlannedPod> = pods.iter().filter(is_old).collect();
-        let serves = |pod: &str| snapshot.status.members.iter().any(|member| member.pod == pod && member.state.is_serving());
+        let serves = |pod: &str| {
+            snapshot
+                .status
+                .members
+                .iter()
+                .any(|member| member.pod == pod && member.state.is_serving())
+        };
         for planned in old.iter().filter(|planned| !serves(&planned.pod)) {
             serving_since = Instant::now();
-            if let Err(error) = cluster.delete_pod(&run.name.namespace, &planned.pod, &planned.uid, false).await {
+            if let Err(error) =
+                cluster.delete_pod(&run.name.namespace, &planned.pod, &planned.uid, false).await
+            {
                 run.wait_to_retry(error).await?;
                 break;
             }
         }
         if old.is_empty() || serving_since.elapsed() >= LASTING_SERVICE {
             let is_outdated = |member: &Member| {
-                member.facts.as_ref().is_some_and(|facts| !facts.terminating) && !snapshot.observed.last_known_good.is_newest_in(member)
+                member.facts.as_ref().is_some_and(|facts| !facts.terminating)
+                    && !snapshot.observed.last_known_good.is_newest_in(member)
             };
-            let mut others = snapshot.status.members.iter().filter(|member| pods.iter().any(|planned| planned.pod == member.pod));
+            let mut others = snapshot
+                .status
+                .members
+                .iter()
+                .filter(|member| pods.iter().any(|planned| planned.pod == member.pod));
             if old.is_empty() && !others.any(is_outdated) {
                 settings::trial::credit(run).await?;
             }
             let evidence = format!("{} of {}", pods.len() - old.len(), pods.len());
-            return run.save_checks(vec![check(Condition::PodsReplaced, true, evidence, snapshot.at)]).await;
+            return run
+                .save_checks(vec![check(Condition::PodsReplaced, true, evidence, snapshot.at)])
+                .await;
         }
         run.check_deadline(Condition::PodsReplaced)?;
         run.tick().await?;
@@ -100,9 +136,20 @@ pub(super) async fn replace_others(run: &mut Run<'_>, pods: &[PlannedPod]) -> Re
 }
 
 /// Starts the first member, and stops it again whether or not it has loaded its data.
-pub(super) async fn try_while_stopped(run: &mut Run<'_>, myid: MyId, members: u16) -> Result<(), Halt> {
+pub(super) async fn try_while_stopped(
+    run: &mut Run<'_>,
+    myid: MyId,
+    members: u16,
+) -> Result<(), Halt> {
     let is_on_trial = |current: &LiveStopState| current.replicas == Some(1);
-    match stop::write(run, &StopCommand::Trial { members, is_running: true }, is_on_trial, |current| current.is_stopped).await {
+    match stop::write(
+        run,
+        &StopCommand::Trial { members, is_running: true },
+        is_on_trial,
+        |current| current.is_stopped,
+    )
+    .await
+    {
         // This step can't be aborted, so a pause could last for good.
         Err(Halt::Blocked(reason)) => return Err(Halt::Failed(reason)),
         started => started?,
@@ -115,7 +162,13 @@ pub(super) async fn try_while_stopped(run: &mut Run<'_>, myid: MyId, members: u1
         return result;
     }
     run.renew_deadline();
-    stop::write(run, &StopCommand::Trial { members, is_running: false }, |current| current.is_stopped, is_on_trial).await?;
+    stop::write(
+        run,
+        &StopCommand::Trial { members, is_running: false },
+        |current| current.is_stopped,
+        is_on_trial,
+    )
+    .await?;
     result?;
     run.wait_until(0, |snapshot| vec![stop::pods_gone(snapshot)]).await
 }
@@ -124,8 +177,15 @@ async fn await_loaded(run: &mut Run<'_>, myid: MyId, replaced: Option<&str>) -> 
     let steady_s = run.engine.config.operation.steady_s;
     run.wait_until(steady_s, |snapshot| {
         let member = snapshot.member(myid);
-        let has_loaded = member.is_some_and(|member| outage::has_loaded(&snapshot.observed.last_known_good, member, replaced));
-        vec![check(Condition::DataLoaded, has_loaded, member.map_or("", |member| &member.pod), snapshot.at)]
+        let has_loaded = member.is_some_and(|member| {
+            outage::has_loaded(&snapshot.observed.last_known_good, member, replaced)
+        });
+        vec![check(
+            Condition::DataLoaded,
+            has_loaded,
+            member.map_or("", |member| &member.pod),
+            snapshot.at,
+        )]
     })
     .await
 }
@@ -133,9 +193,13 @@ async fn await_loaded(run: &mut Run<'_>, myid: MyId, replaced: Option<&str>) -> 
 impl Run<'_> {
     /// Fails the operation if the member that tries the change keeps crashing with it.
     pub fn check_trial(&self, snapshot: &Snapshot) -> Result<(), Halt> {
-        let Some((myid, replaced)) = self.progress.steps[self.step_index].step.trial() else { return Ok(()) };
+        let Some((myid, replaced)) = self.progress.steps[self.step_index].step.trial() else {
+            return Ok(());
+        };
         let pod = snapshot.member(myid).and_then(|member| member.facts.as_deref());
-        if !pod.is_some_and(|pod| Some(pod.uid.as_str()) != replaced && !pod.terminating && pod.restarts > MAX_RESTARTS) {
+        if !pod.is_some_and(|pod| {
+            Some(pod.uid.as_str()) != replaced && !pod.terminating && pod.restarts > MAX_RESTARTS
+        }) {
             return Ok(());
         }
         let cause = snapshot.status.all_findings().find_map(|finding| finding.down_cause(myid));

@@ -1,4 +1,5 @@
-//! Records how the work on an operation stopped. Completed work is never reported as failed just because recording it was delayed.
+//! Records how the work on an operation stopped. Completed work is never reported as failed just
+//! because recording it was delayed.
 
 use menagerie_core::error::LogError;
 use menagerie_model::operations::{OperationState, StepState};
@@ -12,7 +13,8 @@ use super::{
 };
 
 impl Run<'_> {
-    /// Retries until the outcome is recorded or the lease is lost. In the latter case, the next engine finds every step as it is.
+    /// Retries until the outcome is recorded or the lease is lost. In the latter case, the next
+    /// engine finds every step as it is.
     pub async fn record_outcome(&mut self, halt: Halt) -> Halt {
         let now = self.engine.clock.now();
         if let Some(record) = self.progress.steps.get_mut(self.step_index) {
@@ -42,7 +44,14 @@ impl Run<'_> {
                     return halt;
                 }
                 Ok(Lease::Lost) => return Halt::LeaseLost,
-                Err(error) => warn!(operation.id = %self.id, error = %error, "could not record how operation {} stopped", self.id),
+                Err(error) => {
+                    warn!(
+                        operation.id = %self.id,
+                        error = %error,
+                        "could not record how operation {} stopped",
+                        self.id
+                    )
+                }
             }
             sleep(RETRY_DELAY).await;
         }
@@ -69,11 +78,16 @@ impl Run<'_> {
                     .save_progress(&self.id, self.holder, &self.progress)
                     .await
                     .ok_or_warn("could not save the progress before shutting down");
-                store.release_lease(&self.id, self.holder).await.ok_or_warn("could not release the lease before shutting down");
+                store
+                    .release_lease(&self.id, self.holder)
+                    .await
+                    .ok_or_warn("could not release the lease before shutting down");
                 return Ok(Lease::Held { control_request: None });
             }
             Halt::Paused => return store.pause_operation(&self.id, self.holder, None).await,
-            Halt::Blocked(failure) => return store.pause_operation(&self.id, self.holder, Some(failure)).await,
+            Halt::Blocked(failure) => {
+                return store.pause_operation(&self.id, self.holder, Some(failure)).await;
+            }
             Halt::Succeeded => OperationOutcome::Succeeded,
             Halt::Aborted => OperationOutcome::Aborted,
             Halt::Failed(failure) => OperationOutcome::Failed(failure.clone()),

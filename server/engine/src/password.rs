@@ -1,4 +1,5 @@
-//! Replaces the SASL password of an OpenSaola ensemble. Only the members that don't accept it afterwards are restarted.
+//! Replaces the SASL password of an OpenSaola ensemble. Only the members that don't accept it
+//! afterwards are restarted.
 
 use std::time::Duration;
 
@@ -40,7 +41,14 @@ pub(super) async fn write(run: &mut Run<'_>, restores: bool) -> Result<(), Halt>
 
 /// Deletes the previous password, once every member accepts the declared one.
 pub(super) async fn end(run: &mut Run<'_>) -> Result<(), Halt> {
-    let pods: Vec<String> = run.await_snapshot().await?.status.members.iter().map(|member| member.pod.clone()).collect();
+    let pods: Vec<String> = run
+        .await_snapshot()
+        .await?
+        .status
+        .members
+        .iter()
+        .map(|member| member.pod.clone())
+        .collect();
     await_logins(run, &pods).await?;
     let cluster = run.cluster()?;
     let login = fetch_written_login(run).await?;
@@ -56,7 +64,14 @@ pub(super) async fn await_logins(run: &mut Run<'_>, pods: &[String]) -> Result<(
         let at = run.await_snapshot().await?.at;
         let accepting = run.services.pods_accepting(&run.name, &login.user, &login.password).await;
         let is_met = pods.iter().all(|pod| accepting.contains(pod));
-        run.save_checks([earlier_checks.clone(), vec![check(Condition::AccessVerified, is_met, &login.user, at)]].concat()).await?;
+        run.save_checks(
+            [
+                earlier_checks.clone(),
+                vec![check(Condition::AccessVerified, is_met, &login.user, at)],
+            ]
+            .concat(),
+        )
+        .await?;
         if is_met {
             return Ok(());
         }
@@ -74,7 +89,8 @@ async fn write_password(run: &mut Run<'_>, restores: bool) -> Result<(), Halt> {
         let result = match rotation.map(|rotation| rotation.into_target(restores)) {
             Some(password) if login.has_password(&password) => return Ok(()),
             Some(password) => {
-                guard::await_pass(run, if is_new { Target::NoMember } else { Target::First }).await?;
+                guard::await_pass(run, if is_new { Target::NoMember } else { Target::First })
+                    .await?;
                 // The status of the `Middleware` may have changed during that wait.
                 let latest = fetch_login(run).await?;
                 if !latest.has_password(&login.password) {
@@ -93,32 +109,47 @@ async fn write_password(run: &mut Run<'_>, restores: bool) -> Result<(), Halt> {
     }
 }
 
-/// Waits until OpenSaola has passed the password on, and no rollout has run for as long as the operator may need to begin one.
+/// Waits until OpenSaola has passed the password on, and no rollout has run for as long as the
+/// operator may need to begin one.
 async fn await_operator(run: &mut Run<'_>) -> Result<(), Halt> {
     // A rollout would wait for that voter, which only a later step replaces.
-    let has_down_voter = run.plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::VoterRestartsFirst { .. }));
+    let has_down_voter = run
+        .plan
+        .guards
+        .iter()
+        .any(|guard| matches!(guard.fact, GuardFact::VoterRestartsFirst { .. }));
     let members = run.plan.now.voters.len() as u32;
     run.renew_deadline();
-    run.deadline += Duration::from_secs(run.engine.config.operation.step_timeout_s.into()) * members;
+    run.deadline +=
+        Duration::from_secs(run.engine.config.operation.step_timeout_s.into()) * members;
     run.wait_until(platform::OPERATOR_S, |snapshot| {
         let is_passed_on = snapshot.status.chain.iter().all(|layer| !layer.behind);
         let is_settled = has_down_voter || !snapshot.observed.rolling_out;
         let updated = format!("{} of {members}", snapshot.observed.updated_replicas);
-        let caught_up = check(Condition::OwnerCaughtUp, is_passed_on && is_settled, updated, snapshot.at);
-        [caught_up].into_iter().chain((!has_down_voter).then(|| conditions::synced(snapshot))).collect()
+        let caught_up =
+            check(Condition::OwnerCaughtUp, is_passed_on && is_settled, updated, snapshot.at);
+        [caught_up]
+            .into_iter()
+            .chain((!has_down_voter).then(|| conditions::synced(snapshot)))
+            .collect()
     })
     .await
 }
 
-/// Fails unless the `Middleware` still has the password that the operation wrote. A GitOps tool may have reverted it.
+/// Fails unless the `Middleware` still has the password that the operation wrote. A GitOps tool may
+/// have reverted it.
 async fn fetch_written_login(run: &mut Run<'_>) -> Result<LiveLogin, Halt> {
     let cluster = run.cluster()?;
     let login = fetch_login(run).await?;
-    let restores = run.plan.steps.iter().any(|planned| planned.step == Step::Security(SecurityStep::WritePassword { restores: true }));
+    let restores = run.plan.steps.iter().any(|planned| {
+        planned.step == Step::Security(SecurityStep::WritePassword { restores: true })
+    });
     let is_written = match run.with_retry(|| cluster.fetch_rotation(&login)).await? {
         Some(rotation) => login.has_password(&rotation.into_target(restores)),
         // An earlier engine may have deleted the Secret.
-        None => run.progress.steps[run.step_index].step == Step::Security(SecurityStep::EndRotation),
+        None => {
+            run.progress.steps[run.step_index].step == Step::Security(SecurityStep::EndRotation)
+        }
     };
     if is_written { Ok(login) } else { Err(Halt::conflict(login.title())) }
 }

@@ -1,8 +1,8 @@
 //! Changes the pod template.
 //!
-//! The template is written once, and only over the values that the plan saw. Each pod is then read to see whether it has the new values.
-//! With Menagerie's layout, each member is restarted in its own step (`restart`). If the owner replaces the pods, `await_pods` watches
-//! them.
+//! The template is written once, and only over the values that the plan saw. Each pod is then read
+//! to see whether it has the new values. With Menagerie's layout, each member is restarted in its
+//! own step (`restart`). If the owner replaces the pods, `await_pods` watches them.
 
 mod direct;
 mod rollout;
@@ -29,7 +29,8 @@ use super::{
 
 pub(super) use rollout::await_pods;
 
-/// Writes the planned template and waits until new pods would use it. A pod deleted earlier would come back with the old template.
+/// Writes the planned template and waits until new pods would use it. A pod deleted earlier would
+/// come back with the old template.
 pub(super) async fn write(run: &mut Run<'_>, object: &PodObject) -> Result<(), Halt> {
     let changes = changes(run);
     last_known_good::record(run).await?;
@@ -37,8 +38,13 @@ pub(super) async fn write(run: &mut Run<'_>, object: &PodObject) -> Result<(), H
     loop {
         let current = read_template(run, object).await?;
         let met = all_applied(&changes, &current.values) && current.is_effective;
-        run.save_checks(vec![check(Condition::TemplateWritten, met, format_evidence(&changes, &current.values), run.engine.clock.now())])
-            .await?;
+        run.save_checks(vec![check(
+            Condition::TemplateWritten,
+            met,
+            format_evidence(&changes, &current.values),
+            run.engine.clock.now(),
+        )])
+        .await?;
         if met {
             return Ok(());
         }
@@ -61,7 +67,9 @@ impl Write for ChangeTemplate<'_> {
 
     async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<LivePodTemplate>, Halt> {
         let current = read_template(run, self.object).await?;
-        if self.changes.iter().any(|change| !change.is_applied(&current.values) && !change.is_untouched(&current.values)) {
+        if self.changes.iter().any(|change| {
+            !change.is_applied(&current.values) && !change.is_untouched(&current.values)
+        }) {
             return Ok(Found::Changed);
         }
         Ok(Found::applied_if(all_applied(self.changes, &current.values), current))
@@ -71,7 +79,12 @@ impl Write for ChangeTemplate<'_> {
         guard::recheck(run).await
     }
 
-    async fn patch(&self, cluster: &Cluster, namespace: &str, current: LivePodTemplate) -> Result<(), WriteError> {
+    async fn patch(
+        &self,
+        cluster: &Cluster,
+        namespace: &str,
+        current: LivePodTemplate,
+    ) -> Result<(), WriteError> {
         cluster.write_pod_template(namespace, self.object, &current, self.changes, false).await
     }
 }
@@ -86,7 +99,12 @@ async fn read_template(run: &mut Run<'_>, object: &PodObject) -> Result<LivePodT
 }
 
 /// Reads the values from the pod itself. Returns `None` if there is no pod with this UID.
-async fn pod_values(run: &mut Run<'_>, object: &PodObject, pod: &str, uid: &Uid) -> Result<Option<PodValues>, Halt> {
+async fn pod_values(
+    run: &mut Run<'_>,
+    object: &PodObject,
+    pod: &str,
+    uid: &Uid,
+) -> Result<Option<PodValues>, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.pod_values(&namespace, object, pod, uid)).await
@@ -115,7 +133,9 @@ fn all_applied(changes: &[PodChange], values: &PodValues) -> bool {
 /// Formats the current values of the changed fields on one line.
 fn format_evidence(changes: &[PodChange], values: &PodValues) -> String {
     let format_field = |change: &PodChange| {
-        let value = values.get(&change.key).map_or_else(|| "–".to_owned(), |value| value.replace('\n', " "));
+        let value = values
+            .get(&change.key)
+            .map_or_else(|| "–".to_owned(), |value| value.replace('\n', " "));
         format!("{}: {value}", change.key.key())
     };
     changes.iter().map(format_field).collect::<Vec<_>>().join(", ")

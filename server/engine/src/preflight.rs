@@ -1,7 +1,7 @@
 //! Checks that a pod can be recreated, right before it is removed.
 //!
-//! A node cordoned or a Secret deleted since planning must not cost a member. The check changes nothing, and a blocker pauses the
-//! operation.
+//! A node cordoned or a Secret deleted since planning must not cost a member. The check changes
+//! nothing, and a blocker pauses the operation.
 
 use std::time::Duration;
 
@@ -10,7 +10,8 @@ use tokio::time::Instant;
 
 use super::{conditions::check, halt::Halt, run::Run};
 
-/// How long a blocker is tolerated. It may be transient, such as another pod starting or a node that is briefly not ready.
+/// How long a blocker is tolerated. It may be transient, such as another pod starting or a node
+/// that is briefly not ready.
 const GRACE_PERIOD: Duration = Duration::from_secs(30);
 
 /// Waits until nothing would prevent this pod from being recreated, or pauses the operation.
@@ -19,8 +20,13 @@ pub(super) async fn await_pass(run: &mut Run<'_>, pod: &str) -> Result<(), Halt>
     loop {
         if let Some(snapshot) = run.snapshot().await? {
             let services = run.services;
-            let Some(fact) = services.preflight_blocker(&snapshot.observed, &run.plan.intent, pod).await else { return Ok(()) };
-            run.save_checks(vec![check(Condition::GuardsPass, false, pod, run.engine.clock.now())]).await?;
+            let Some(fact) =
+                services.preflight_blocker(&snapshot.observed, &run.plan.intent, pod).await
+            else {
+                return Ok(());
+            };
+            run.save_checks(vec![check(Condition::GuardsPass, false, pod, run.engine.clock.now())])
+                .await?;
             if Instant::now() >= deadline {
                 return Err(Halt::Blocked(FailureReason::GuardFailed { fact }));
             }

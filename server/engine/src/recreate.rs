@@ -3,9 +3,10 @@
 //! # Invariants
 //!
 //! - The manifest is in Postgres before the StatefulSet is deleted, so any engine can finish.
-//! - Without the StatefulSet, nothing replaces a lost pod. So the step then can't time out, pause or be aborted.
-//! - The controller stops owning the claims first. With a stale cache it could otherwise add the owner back to an orphaned claim, which
-//!   would be garbage-collected with its data.
+//! - Without the StatefulSet, nothing replaces a lost pod. So the step then can't time out, pause
+//!   or be aborted.
+//! - The controller stops owning the claims first. With a stale cache it could otherwise add the
+//!   owner back to an orphaned claim, which would be garbage-collected with its data.
 
 use std::time::Duration;
 
@@ -47,7 +48,10 @@ impl Change<'_> {
 
 pub(super) async fn recreate(run: &mut Run<'_>, change: Change<'_>) -> Result<(), Halt> {
     let store = &run.engine.store;
-    let saved = with_postgres(run, || store.recreations()).await?.into_iter().find(|record| record.operation == run.id);
+    let saved = with_postgres(run, || store.recreations())
+        .await?
+        .into_iter()
+        .find(|record| record.operation == run.id);
     let mut record = match saved {
         Some(record) => record,
         None => begin(run, change).await?,
@@ -77,7 +81,12 @@ async fn begin(run: &mut Run<'_>, change: Change<'_>) -> Result<Recreation, Halt
     let cluster = run.cluster()?;
     let name = run.name.clone();
     let live = run.with_retry(|| cluster.fetch_stateful_set(&name.namespace, &name.name)).await?;
-    let set = change.apply(live.filter(|live| cluster.ensemble_uid(&live.uid()) == run.plan.uid && !live.is_terminating()).ok_or(GONE)?);
+    let set = change.apply(
+        live.filter(|live| {
+            cluster.ensemble_uid(&live.uid()) == run.plan.uid && !live.is_terminating()
+        })
+        .ok_or(GONE)?,
+    );
     run.with_retry(|| cluster.check_recreation(&set)).await?;
     let record = Recreation {
         operation: run.id.clone(),
@@ -95,7 +104,11 @@ async fn begin(run: &mut Run<'_>, change: Change<'_>) -> Result<Recreation, Halt
 }
 
 /// Drives the StatefulSet from any state to its successor, and returns the successor's UID.
-async fn replace(run: &mut Run<'_>, record: &mut Recreation, change: Change<'_>) -> Result<Uid, Halt> {
+async fn replace(
+    run: &mut Run<'_>,
+    record: &mut Recreation,
+    change: Change<'_>,
+) -> Result<Uid, Halt> {
     let cluster = run.cluster()?;
     let mut saved = record.manifest.as_ref().and_then(FullStatefulSet::from_json).ok_or(GONE)?;
     let token = saved.token().cloned().ok_or(GONE)?;
@@ -104,14 +117,26 @@ async fn replace(run: &mut Run<'_>, record: &mut Recreation, change: Change<'_>)
             Ok(Some(live)) if live.token() == Some(&token) => return Ok(live.uid()),
             Ok(Some(live)) if live.uid() != saved.uid() => return Err(GONE),
             // Someone else has deleted it.
-            Ok(live) if !record.is_deleting && live.as_ref().is_none_or(FullStatefulSet::is_terminating) => return Err(GONE),
+            Ok(live)
+                if !record.is_deleting
+                    && live.as_ref().is_none_or(FullStatefulSet::is_terminating) =>
+            {
+                return Err(GONE);
+            }
             Ok(Some(live)) if live.is_terminating() => {
-                report(run, false, format!("terminating, finalizers: {}", live.finalizers().join(", "))).await?;
+                report(
+                    run,
+                    false,
+                    format!("terminating, finalizers: {}", live.finalizers().join(", ")),
+                )
+                .await?;
                 Ok(())
             }
             Ok(Some(live)) => {
-                // Edits by others are kept. The retention policy is the one field that this step has changed.
-                saved = change.apply(live.clone()).with_retention_of(&saved).with_token(token.clone());
+                // Edits by others are kept. The retention policy is the one field that this step
+                // has changed.
+                saved =
+                    change.apply(live.clone()).with_retention_of(&saved).with_token(token.clone());
                 record.manifest = Some(saved.to_json());
                 record.is_deleting |= !live.owns_claims() && live.is_observed();
                 save(run, record).await?;
@@ -137,8 +162,13 @@ async fn replace(run: &mut Run<'_>, record: &mut Recreation, change: Change<'_>)
     }
 }
 
-/// Makes the next write on the way to the deletion. Fails only if that is known not to have happened.
-async fn advance_deletion(run: &Run<'_>, live: &FullStatefulSet, is_deleting: bool) -> Result<(), Halt> {
+/// Makes the next write on the way to the deletion. Fails only if that is known not to have
+/// happened.
+async fn advance_deletion(
+    run: &Run<'_>,
+    live: &FullStatefulSet,
+    is_deleting: bool,
+) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     // A deletion that got no response may still be applied.
     if !is_deleting {
@@ -178,7 +208,8 @@ async fn await_stand_in(run: &Run<'_>, is_expected: bool) -> Result<(), Halt> {
 }
 
 async fn report(run: &mut Run<'_>, is_done: bool, evidence: String) -> Result<(), Halt> {
-    run.save_checks(vec![check(Condition::PodsAdopted, is_done, evidence, run.engine.clock.now())]).await
+    run.save_checks(vec![check(Condition::PodsAdopted, is_done, evidence, run.engine.clock.now())])
+        .await
 }
 
 async fn save(run: &Run<'_>, record: &Recreation) -> Result<(), Halt> {
@@ -186,7 +217,10 @@ async fn save(run: &Run<'_>, record: &Recreation) -> Result<(), Halt> {
 }
 
 /// Retries a query. The heartbeat decides when the outage has lasted too long.
-async fn with_postgres<T, F: Future<Output = menagerie_store::Result<T>>>(run: &Run<'_>, query: impl Fn() -> F) -> Result<T, Halt> {
+async fn with_postgres<T, F: Future<Output = menagerie_store::Result<T>>>(
+    run: &Run<'_>,
+    query: impl Fn() -> F,
+) -> Result<T, Halt> {
     loop {
         match query().await {
             Ok(value) => return Ok(value),

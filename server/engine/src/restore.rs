@@ -1,11 +1,13 @@
-//! Runs a restore or a recovery: holds the members, saves their data, puts the backup's files beside it, and switches them all at once.
+//! Runs a restore or a recovery: holds the members, saves their data, puts the backup's files
+//! beside it, and switches them all at once.
 //!
 //! # Invariants
 //!
 //! - An operation that ends before the switch lets the members start with their earlier data.
 //! - The members switch only to files that the ensemble's own image has loaded, with its settings.
 //! - A lost member's claim is deleted only once the store has the data that the plan has promised.
-//! - The earlier data is removed only after it was saved, and after the restored tree was found equal to the backup.
+//! - The earlier data is removed only after it was saved, and after the restored tree was found
+//!   equal to the backup.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -41,7 +43,8 @@ use super::{
 /// For steps that only read, or that start over.
 const ATTEMPTS: u8 = 3;
 const RETRY_DELAY: Duration = Duration::from_secs(5);
-/// A new pod that runs this long without being held has started from an outdated copy of the ConfigMap.
+/// A new pod that runs this long without being held has started from an outdated copy of the
+/// ConfigMap.
 const HOLD_GRACE: Duration = Duration::from_secs(15);
 /// A pod on an unreachable node never responds.
 const EXEC_TIMEOUT: Duration = Duration::from_secs(15);
@@ -55,7 +58,11 @@ pub(super) async fn run_step(run: &mut Run<'_>, step: &RestoreStep) -> Result<()
             for _ in 1..ATTEMPTS {
                 match move_data(run, step).await {
                     Err(Halt::Failed(FailureReason::RestoreFailed { reason, .. })) => {
-                        warn!(operation.id = %run.id, error = reason, "will repeat a step of the restore");
+                        warn!(
+                            operation.id = %run.id,
+                            error = reason,
+                            "will repeat a step of the restore"
+                        );
                         run.sleep(RETRY_DELAY).await?;
                     }
                     result => return result,
@@ -75,10 +82,15 @@ async fn move_data(run: &mut Run<'_>, step: &RestoreStep) -> Result<(), Halt> {
     }
 }
 
-/// Lets held members go on after a failure or an abort. Returns `halt`, with whether they had already switched.
+/// Lets held members go on after a failure or an abort. Returns `halt`, with whether they had
+/// already switched.
 pub(super) async fn release_members(run: &mut Run<'_>, mut halt: Halt) -> Halt {
-    let has_held = find_step(run, |step| matches!(step, RestoreStep::Hold { .. })).is_some_and(|record| record.started_at.is_some());
-    if !has_held || !matches!(halt, Halt::Failed(_) | Halt::Aborted) || matches!(halt, Halt::Failed(FailureReason::EnsembleGone)) {
+    let has_held = find_step(run, |step| matches!(step, RestoreStep::Hold { .. }))
+        .is_some_and(|record| record.started_at.is_some());
+    if !has_held
+        || !matches!(halt, Halt::Failed(_) | Halt::Aborted)
+        || matches!(halt, Halt::Failed(FailureReason::EnsembleGone))
+    {
         return halt;
     }
     run.renew_deadline();
@@ -106,7 +118,8 @@ async fn release(run: &mut Run<'_>) -> Result<bool, Halt> {
     };
     if !is_switched {
         // They only take space.
-        join_all(members(run).iter().map(|member| timeout(EXEC_TIMEOUT, member.files.discard()))).await;
+        join_all(members(run).iter().map(|member| timeout(EXEC_TIMEOUT, member.files.discard())))
+            .await;
     }
     recreate_held_pods(run).await?;
     Ok(is_switched)
@@ -121,8 +134,14 @@ fn members(run: &Run<'_>) -> Vec<RestoreMember> {
     run.services.restore_members(&run.name, restore_id(run))
 }
 
-fn find_step<'a>(run: &'a Run<'_>, is_wanted: impl Fn(&RestoreStep) -> bool) -> Option<&'a StepRecord> {
-    run.progress.steps.iter().find(|record| matches!(&record.step, Step::Restore(step) if is_wanted(step)))
+fn find_step<'a>(
+    run: &'a Run<'_>,
+    is_wanted: impl Fn(&RestoreStep) -> bool,
+) -> Option<&'a StepRecord> {
+    run.progress
+        .steps
+        .iter()
+        .find(|record| matches!(&record.step, Step::Restore(step) if is_wanted(step)))
 }
 
 fn failed(reason: String) -> Halt {
@@ -133,12 +152,21 @@ fn refused(fact: RestoreFact) -> Halt {
     Halt::Failed(FailureReason::GuardFailed { fact: GuardFact::Restore(fact) })
 }
 
-async fn record(run: &mut Run<'_>, condition: Condition, met: bool, evidence: impl Into<String>) -> Result<(), Halt> {
+async fn record(
+    run: &mut Run<'_>,
+    condition: Condition,
+    met: bool,
+    evidence: impl Into<String>,
+) -> Result<(), Halt> {
     run.save_checks(vec![check(condition, met, evidence.into(), run.engine.clock.now())]).await
 }
 
 /// Waits for work that grows with the data, so the step's timeout doesn't apply.
-async fn supervise<T>(run: &mut Run<'_>, condition: Condition, work: impl Future<Output = Result<T, Error>>) -> Result<T, Halt> {
+async fn supervise<T>(
+    run: &mut Run<'_>,
+    condition: Condition,
+    work: impl Future<Output = Result<T, Error>>,
+) -> Result<T, Halt> {
     record(run, condition, false, "").await?;
     let after_s = u32::from(run.engine.config.backup.max_minutes) * 60;
     match run.until_interrupted(timeout(Duration::from_secs(after_s.into()), work)).await? {
@@ -152,7 +180,8 @@ async fn verify(run: &mut Run<'_>) -> Result<(), Halt> {
     let services = run.services;
     let name = run.name.clone();
     let intent = run.plan.intent.clone();
-    let (evidence, contents) = supervise(run, Condition::BackupVerified, services.verify_restore(&name, &intent)).await?;
+    let (evidence, contents) =
+        supervise(run, Condition::BackupVerified, services.verify_restore(&name, &intent)).await?;
     // The plan knew only the backup, and not what the logs add to it.
     if matches!(intent, Intent::Restore { .. }) {
         let settings = services.own_settings(&name).await.map_err(|error| failed(error.chain()))?;
@@ -185,13 +214,18 @@ fn lost_members(run: &Run<'_>) -> Vec<LostMember> {
     lost.flatten().cloned().collect()
 }
 
-/// Deletes the claims and pods of members that were given up, and waits until their successors are held.
-async fn replace_lost(run: &mut Run<'_>, lost: Vec<LostMember>) -> Result<Vec<RestoreMember>, Halt> {
+/// Deletes the claims and pods of members that were given up, and waits until their successors are
+/// held.
+async fn replace_lost(
+    run: &mut Run<'_>,
+    lost: Vec<LostMember>,
+) -> Result<Vec<RestoreMember>, Halt> {
     for mut planned in lost {
         if replace::claim_exists(run, &planned).await?
             && let Some(member) = run.await_snapshot().await?.member(planned.myid)
         {
-            // Its node may have come back since the hold, and the ensemble may have taken writes again.
+            // Its node may have come back since the hold, and the ensemble may have taken writes
+            // again.
             check_member(run, member, true)?;
             // A pod that is newer than the plan would keep the claim from going.
             planned.uid = member.facts.as_ref().map(|facts| facts.uid.clone());
@@ -207,13 +241,12 @@ async fn replace_lost(run: &mut Run<'_>, lost: Vec<LostMember>) -> Result<Vec<Re
 async fn await_available(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), Halt> {
     loop {
         let snapshot = run.await_snapshot().await?;
-        match snapshot
-            .status
-            .desired_members()
-            .try_for_each(|member| check_member(run, member, lost.iter().any(|lost| lost.myid == member.myid)))
-        {
-            Err(Halt::Failed(FailureReason::GuardFailed { fact: GuardFact::Restore(RestoreFact::MemberUnavailable { .. }) }))
-                if run.check_deadline(Condition::MembersHeld).is_ok() => {}
+        match snapshot.status.desired_members().try_for_each(|member| {
+            check_member(run, member, lost.iter().any(|lost| lost.myid == member.myid))
+        }) {
+            Err(Halt::Failed(FailureReason::GuardFailed {
+                fact: GuardFact::Restore(RestoreFact::MemberUnavailable { .. }),
+            })) if run.check_deadline(Condition::MembersHeld).is_ok() => {}
             result => return result,
         }
         run.tick().await?;
@@ -225,26 +258,41 @@ async fn await_available(run: &mut Run<'_>, lost: &[LostMember]) -> Result<(), H
 fn check_member(run: &Run<'_>, member: &Member, is_given_up: bool) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
-    let resources =
-        MemberResources { node_is_lost: node.is_some_and(|node| cluster.is_node_lost(node) == Some(true)), ..Default::default() };
+    let resources = MemberResources {
+        node_is_lost: node.is_some_and(|node| cluster.is_node_lost(node) == Some(true)),
+        ..Default::default()
+    };
     check_availability(member, &resources, is_given_up).map_err(refused)
 }
 
 /// Returns whether each member is held, or `None` if its container can't be asked.
 async fn ask_held(members: &[RestoreMember]) -> HashMap<MyId, Option<bool>> {
-    let answers = join_all(members.iter().map(|member| timeout(EXEC_TIMEOUT, member.files.is_held()))).await;
-    members.iter().zip(answers).map(|(member, answer)| (member.myid, answer.ok().and_then(Result::ok))).collect()
+    let answers =
+        join_all(members.iter().map(|member| timeout(EXEC_TIMEOUT, member.files.is_held()))).await;
+    members
+        .iter()
+        .zip(answers)
+        .map(|(member, answer)| (member.myid, answer.ok().and_then(Result::ok)))
+        .collect()
 }
 
-/// Waits until every pod but those of `lost` is held, and returns those members. With `recreates`, deletes the pods that aren't.
-async fn await_held(run: &mut Run<'_>, lost: &[LostMember], recreates: bool) -> Result<Vec<RestoreMember>, Halt> {
+/// Waits until every pod but those of `lost` is held, and returns those members. With `recreates`,
+/// deletes the pods that aren't.
+async fn await_held(
+    run: &mut Run<'_>,
+    lost: &[LostMember],
+    recreates: bool,
+) -> Result<Vec<RestoreMember>, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     let is_kept = |myid: MyId| lost.iter().all(|lost| lost.myid != myid);
     let first = run.await_snapshot().await?;
     // The pods that exist now may predate the hold.
-    let mut delete_at: HashMap<Uid, Instant> =
-        first.status.desired_members().filter_map(|member| Some((member.facts.as_ref()?.uid.clone(), Instant::now()))).collect();
+    let mut delete_at: HashMap<Uid, Instant> = first
+        .status
+        .desired_members()
+        .filter_map(|member| Some((member.facts.as_ref()?.uid.clone(), Instant::now())))
+        .collect();
     loop {
         let snapshot = run.await_snapshot().await?;
         let status = &snapshot.status;
@@ -253,7 +301,9 @@ async fn await_held(run: &mut Run<'_>, lost: &[LostMember], recreates: bool) -> 
         let answers = ask_held(&members).await;
         let mut held = 0;
         for member in status.desired_members().filter(|member| is_kept(member.myid)) {
-            let Some(facts) = member.facts.as_deref().filter(|facts| !facts.terminating) else { continue };
+            let Some(facts) = member.facts.as_deref().filter(|facts| !facts.terminating) else {
+                continue;
+            };
             match answers.get(&member.myid).copied().flatten() {
                 Some(true) => {
                     held += usize::from(!member.state.is_serving());
@@ -265,15 +315,20 @@ async fn await_held(run: &mut Run<'_>, lost: &[LostMember], recreates: bool) -> 
                 None => {}
             }
             if recreates && delete_at.get(&facts.uid).is_some_and(|at| *at <= Instant::now()) {
-                run.with_retry(|| cluster.delete_pod(&namespace, &member.pod, &facts.uid, false)).await?;
+                run.with_retry(|| cluster.delete_pod(&namespace, &member.pod, &facts.uid, false))
+                    .await?;
             }
         }
         let expected = usize::from(status.replicas).saturating_sub(lost.len());
         // A pod beyond the replicas would keep running with its earlier data.
-        let has_surplus = status.members.iter().any(|member| member.facts.is_some() && status.position(member.myid) > status.replicas);
+        let has_surplus = status
+            .members
+            .iter()
+            .any(|member| member.facts.is_some() && status.position(member.myid) > status.replicas);
         let are_all_held = held == expected && !has_surplus && status.replicas > 0;
         if recreates || !are_all_held {
-            record(run, Condition::MembersHeld, are_all_held, format!("{held} of {expected}")).await?;
+            record(run, Condition::MembersHeld, are_all_held, format!("{held} of {expected}"))
+                .await?;
         }
         if are_all_held {
             return Ok(members);
@@ -288,7 +343,8 @@ async fn save(run: &mut Run<'_>) -> Result<(), Halt> {
     let members = await_held(run, &lost, false).await?;
     let services = run.services;
     let name = run.name.clone();
-    let saved = supervise(run, Condition::DataSaved, services.save_before_restore(&name, &members)).await?;
+    let saved =
+        supervise(run, Condition::DataSaved, services.save_before_restore(&name, &members)).await?;
     record(run, Condition::DataSaved, saved.is_complete, saved.evidence).await
 }
 
@@ -299,7 +355,8 @@ async fn stage(run: &mut Run<'_>, voters: &[MyId]) -> Result<(), Halt> {
     let name = run.name.clone();
     if matches!(run.plan.intent, Intent::Recover { .. }) {
         let promised = promised_write(&run.plan);
-        supervise(run, Condition::FilesStaged, services.check_recovery_source(&name, promised)).await?;
+        supervise(run, Condition::FilesStaged, services.check_recovery_source(&name, promised))
+            .await?;
     }
     if !lost.is_empty() {
         // Their claims are deleted only for files that ZooKeeper accepts.
@@ -318,12 +375,25 @@ async fn stage(run: &mut Run<'_>, voters: &[MyId]) -> Result<(), Halt> {
 }
 
 /// Returns the last zxid in the files, and evidence that ZooKeeper has loaded them.
-async fn stage_on(run: &mut Run<'_>, members: &[RestoreMember], voters: &[MyId]) -> Result<(Zxid, String), Halt> {
+async fn stage_on(
+    run: &mut Run<'_>,
+    members: &[RestoreMember],
+    voters: &[MyId],
+) -> Result<(Zxid, String), Halt> {
     let services = run.services;
     let name = run.name.clone();
     let intent = run.plan.intent.clone();
-    match supervise(run, Condition::FilesStaged, services.stage_restore(&name, &intent, members, voters)).await? {
-        Staged::Loaded { pod, zxid, znodes } => Ok((zxid, format!("{0} of {0}, zxid {zxid}; {pod} loads {znodes} znodes", members.len()))),
+    match supervise(
+        run,
+        Condition::FilesStaged,
+        services.stage_restore(&name, &intent, members, voters),
+    )
+    .await?
+    {
+        Staged::Loaded { pod, zxid, znodes } => Ok((
+            zxid,
+            format!("{0} of {0}, zxid {zxid}; {pod} loads {znodes} znodes", members.len()),
+        )),
         Staged::Refused(fact) => Err(refused(fact)),
     }
 }
@@ -332,7 +402,8 @@ async fn switch(run: &mut Run<'_>) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let name = run.name.clone();
     loop {
-        // This is the last moment at which an abort keeps the earlier data, unless an earlier attempt has switched after all.
+        // This is the last moment at which an abort keeps the earlier data, unless an earlier
+        // attempt has switched after all.
         if run.save().await? == Some(ControlRequest::Abort) && !release(run).await? {
             return Err(Halt::Aborted);
         }
@@ -356,30 +427,54 @@ async fn recreate_held_pods(run: &mut Run<'_>) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let Some(snapshot) = Snapshot::take(run.engine, &run.name) else { return Ok(()) };
     let answers = ask_held(&members(run)).await;
-    for member in snapshot.status.desired_members().filter(|member| answers.get(&member.myid) == Some(&Some(true))) {
+    for member in snapshot
+        .status
+        .desired_members()
+        .filter(|member| answers.get(&member.myid) == Some(&Some(true)))
+    {
         let Some(facts) = &member.facts else { continue };
-        if let Err(error) = cluster.delete_pod(&run.name.namespace, &member.pod, &facts.uid, false).await {
-            warn!(operation.id = %run.id, %error, "could not recreate {}, so it starts later", member.pod);
+        if let Err(error) =
+            cluster.delete_pod(&run.name.namespace, &member.pod, &facts.uid, false).await
+        {
+            warn!(
+                operation.id = %run.id,
+                %error,
+                "could not recreate {}, so it starts later",
+                member.pod
+            );
         }
     }
     Ok(())
 }
 
 async fn compare(run: &mut Run<'_>) -> Result<(), Halt> {
-    let staged = find_step(run, |step| matches!(step, RestoreStep::Stage { .. })).and_then(|record| record.watermark);
+    let staged = find_step(run, |step| matches!(step, RestoreStep::Stage { .. }))
+        .and_then(|record| record.watermark);
     let staged = staged.ok_or_else(|| failed("the restored zxid wasn't recorded".into()))?.zxid;
     run.await_snapshot().await?;
     let members = members(run);
     let services = run.services;
     let name = run.name.clone();
     let intent = run.plan.intent.clone();
-    let evidence = supervise(run, Condition::TreeEqual, services.compare_restore(&name, &intent, &members, staged)).await?;
+    let evidence = supervise(
+        run,
+        Condition::TreeEqual,
+        services.compare_restore(&name, &intent, &members, staged),
+    )
+    .await?;
     record(run, Condition::TreeEqual, true, evidence).await?;
-    let is_saved = |record: &StepRecord| record.state == StepState::Done && record.checks.iter().all(|check| check.met);
+    let is_saved = |record: &StepRecord| {
+        record.state == StepState::Done && record.checks.iter().all(|check| check.met)
+    };
     if find_step(run, |step| *step == RestoreStep::Save).is_some_and(is_saved) {
         for member in &members {
             if let Err(error) = member.files.remove_earlier_data().await {
-                warn!(operation.id = %run.id, %error, "could not remove the earlier data of member {}", member.myid);
+                warn!(
+                    operation.id = %run.id,
+                    %error,
+                    "could not remove the earlier data of member {}",
+                    member.myid
+                );
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Rolls an ensemble with Menagerie's layout back to its last known good state.
 //!
-//! Restores the earlier pod template and settings, and replaces the pods that couldn't start with the newer ones. Never touches a serving
-//! member.
+//! Restores the earlier pod template and settings, and replaces the pods that couldn't start with
+//! the newer ones. Never touches a serving member.
 
 use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{
@@ -23,7 +23,8 @@ use super::{
     write::{Found, Write},
 };
 
-/// Restores the template of this revision, unless it is already the newest, and waits until new pods would use it.
+/// Restores the template of this revision, unless it is already the newest, and waits until new
+/// pods would use it.
 pub(super) async fn restore_template(run: &mut Run<'_>, revision: &str) -> Result<(), Halt> {
     run.apply(&mut RestoreTemplate { set: stateful_set(run), revision }).await?;
     run.wait_until(0, |snapshot| {
@@ -52,10 +53,13 @@ impl Write for RestoreTemplate<'_> {
     async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<String>, Halt> {
         let cluster = run.cluster()?;
         let namespace = run.name.namespace.clone();
-        let current =
-            run.with_retry(|| cluster.fetch_replicas(&namespace, &self.set)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
+        let current = run
+            .with_retry(|| cluster.fetch_replicas(&namespace, &self.set))
+            .await?
+            .ok_or(Halt::Failed(FailureReason::EnsembleGone))?;
         run.ensure_same_ensemble(&current.uid)?;
-        let is_applied = run.snapshot().await?.is_some_and(|snapshot| is_newest(&snapshot, self.revision));
+        let is_applied =
+            run.snapshot().await?.is_some_and(|snapshot| is_newest(&snapshot, self.revision));
         Ok(Found::applied_if(is_applied, current.resource_version))
     }
 
@@ -63,13 +67,22 @@ impl Write for RestoreTemplate<'_> {
         guard::ensure_allowed(run).await
     }
 
-    async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
+    async fn patch(
+        &self,
+        cluster: &Cluster,
+        namespace: &str,
+        version: String,
+    ) -> Result<(), WriteError> {
         cluster.restore_template(namespace, &self.set, self.revision, &version, false).await
     }
 }
 
 /// Restores the earlier settings, and removes the annotations that record the newer ones.
-pub(super) async fn restore_settings(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
+pub(super) async fn restore_settings(
+    run: &mut Run<'_>,
+    object: &SettingsObject,
+    changes: &[SettingChange],
+) -> Result<(), Halt> {
     settings::write_changes(run, object, changes).await?;
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
@@ -84,21 +97,37 @@ pub(super) async fn replace_pods(run: &mut Run<'_>, pods: &[PlannedPod]) -> Resu
     let namespace = run.name.namespace.clone();
     for planned in pods {
         if run.snapshot().await?.is_some_and(|snapshot| !is_serving(&snapshot, planned)) {
-            run.with_retry(|| cluster.delete_pod(&namespace, &planned.pod, &planned.uid, false)).await?;
+            run.with_retry(|| cluster.delete_pod(&namespace, &planned.pod, &planned.uid, false))
+                .await?;
         }
     }
     run.wait_until(0, |snapshot| {
         let is_new = |planned: &&PlannedPod| {
-            snapshot.pod(&planned.pod).is_some_and(|facts| facts.uid != planned.uid && !facts.terminating) || is_serving(snapshot, planned)
+            snapshot
+                .pod(&planned.pod)
+                .is_some_and(|facts| facts.uid != planned.uid && !facts.terminating)
+                || is_serving(snapshot, planned)
         };
         let replaced = pods.iter().filter(is_new).count();
-        vec![check(Condition::PodsReplaced, replaced == pods.len(), format!("{replaced} of {}", pods.len()), snapshot.at)]
+        vec![check(
+            Condition::PodsReplaced,
+            replaced == pods.len(),
+            format!("{replaced} of {}", pods.len()),
+            snapshot.at,
+        )]
     })
     .await
 }
 
 /// Returns whether the planned pod itself has started serving after all.
 fn is_serving(snapshot: &Snapshot, planned: &PlannedPod) -> bool {
-    let has_planned_uid = |member: &&menagerie_model::Member| member.facts.as_ref().is_some_and(|facts| facts.uid == planned.uid);
-    snapshot.status.members.iter().find(has_planned_uid).is_some_and(|member| member.state.is_serving())
+    let has_planned_uid = |member: &&menagerie_model::Member| {
+        member.facts.as_ref().is_some_and(|facts| facts.uid == planned.uid)
+    };
+    snapshot
+        .status
+        .members
+        .iter()
+        .find(has_planned_uid)
+        .is_some_and(|member| member.state.is_serving())
 }

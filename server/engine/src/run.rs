@@ -1,4 +1,5 @@
-//! Runs one operation step by step. Saves the progress before and after each step, and handles pause and abort requests between steps.
+//! Runs one operation step by step. Saves the progress before and after each step, and handles
+//! pause and abort requests between steps.
 
 use std::{sync::Arc, time::Duration};
 
@@ -26,7 +27,8 @@ use super::{
     settings, stop, tenants, trigger, upgrade, votes,
 };
 
-/// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted too long.
+/// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted
+/// too long.
 pub(super) const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 const ABORT_CHECK_INTERVAL: Duration = Duration::from_secs(2);
@@ -43,14 +45,17 @@ pub(super) struct Run<'a> {
     pub step_index: usize,
     /// The deadline of the current step.
     pub deadline: Instant,
-    /// The time since which the ensemble has been missing from memory. `lost_since` is the same for a voter that should be serving.
+    /// The time since which the ensemble has been missing from memory. `lost_since` is the same for
+    /// a voter that should be serving.
     pub absent_since: Option<Instant>,
     pub lost_since: Option<Instant>,
-    /// How long a member can be partitioned before ZooKeeper notices; `None` until it has been read.
+    /// How long a member can be partitioned before ZooKeeper notices; `None` until it has been
+    /// read.
     pub sync_timeout_s: Option<u16>,
     /// The time since which a new pod has been waiting for a node.
     pub unschedulable_since: Option<Timestamp>,
-    /// The time since which OpenSaola has been rejecting the spec. The problem's own time restarts whenever its message changes.
+    /// The time since which OpenSaola has been rejecting the spec. The problem's own time restarts
+    /// whenever its message changes.
     pub rejected_since: Option<Timestamp>,
     pub holder: &'a str,
     pub id: OperationId,
@@ -62,7 +67,12 @@ pub(super) struct Run<'a> {
 
 impl<'a> Run<'a> {
     /// Resumes an operation from its stored progress.
-    pub fn new(engine: &'a Engine, holder: &'a str, operation: Operation, stop: &'a CancellationToken) -> Self {
+    pub fn new(
+        engine: &'a Engine,
+        holder: &'a str,
+        operation: Operation,
+        stop: &'a CancellationToken,
+    ) -> Self {
         let leader_stats = LeaderStats::resume(&operation, engine.clock.now());
         let created_uid = operation.steps.iter().find_map(|record| record.created_uid.clone());
         Self {
@@ -106,7 +116,8 @@ impl<'a> Run<'a> {
         let mut has_cluster_lease = false;
         for step_index in 0..self.progress.steps.len() {
             self.step_index = step_index;
-            if matches!(self.progress.steps[step_index].state, StepState::Done | StepState::Skipped) {
+            if matches!(self.progress.steps[step_index].state, StepState::Done | StepState::Skipped)
+            {
                 continue;
             }
             if let Err(halt) = self.handle_control_request().await {
@@ -127,8 +138,9 @@ impl<'a> Run<'a> {
         Halt::Succeeded
     }
 
-    /// Returns whether an earlier engine may have left the pods without their StatefulSet, a member of a stopped ensemble running, or a
-    /// member with settings of its own. Nothing may end the operation then.
+    /// Returns whether an earlier engine may have left the pods without their StatefulSet, a member
+    /// of a stopped ensemble running, or a member with settings of its own. Nothing may end the
+    /// operation then.
     fn must_finish_step(&self) -> bool {
         let record = &self.progress.steps[self.step_index];
         matches!(
@@ -140,12 +152,15 @@ impl<'a> Run<'a> {
         ) && record.state == StepState::Running
     }
 
-    /// Saves the progress and honours a pause or abort request, unless that would leave the ensemble with two voters.
+    /// Saves the progress and honours a pause or abort request, unless that would leave the
+    /// ensemble with two voters.
     async fn handle_control_request(&mut self) -> Result<(), Halt> {
         let request = self.save().await?;
-        let can_stop = !self.must_finish_step() && (self.step_index == 0 || self.plan.can_pause_after(self.step_index - 1));
+        let can_stop = !self.must_finish_step()
+            && (self.step_index == 0 || self.plan.can_pause_after(self.step_index - 1));
         let record = &self.progress.steps[self.step_index];
-        let may_be_held = matches!(record.step, Step::Restore(RestoreStep::Hold { .. })) && record.started_at.is_some();
+        let may_be_held = matches!(record.step, Step::Restore(RestoreStep::Hold { .. }))
+            && record.started_at.is_some();
         match request {
             Some(ControlRequest::Pause) if can_stop && !may_be_held => Err(Halt::Paused),
             Some(ControlRequest::Abort) if can_stop => Err(Halt::Aborted),
@@ -167,9 +182,11 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Ends a step that is only waiting for members or volumes, if an abort was requested. That leaves the ensemble as the step's timeout would.
+    /// Ends a step that is only waiting for members or volumes, if an abort was requested. That
+    /// leaves the ensemble as the step's timeout would.
     ///
-    /// A wait for an operator's rollout continues, because the operator would continue too, and the next operation must not overlap it.
+    /// A wait for an operator's rollout continues, because the operator would continue too, and the
+    /// next operation must not overlap it.
     pub async fn check_abort(&mut self) -> Result<(), Halt> {
         let record = &self.progress.steps[self.step_index];
         let only_waits = matches!(
@@ -191,7 +208,8 @@ impl<'a> Run<'a> {
         );
         // Until a restore has switched, its members can go back to their earlier data.
         let can_undo = matches!(&record.step, Step::Restore(step) if *step != RestoreStep::Switch);
-        let can_abort = record.state == StepState::Running && (can_undo || only_waits && self.plan.can_pause_after(self.step_index));
+        let can_abort = record.state == StepState::Running
+            && (can_undo || only_waits && self.plan.can_pause_after(self.step_index));
         if can_abort && self.abort_checked_at.elapsed() >= ABORT_CHECK_INTERVAL {
             self.abort_checked_at = Instant::now();
             if self.save().await? == Some(ControlRequest::Abort) {
@@ -215,17 +233,27 @@ impl<'a> Run<'a> {
         self.save().await?;
         match step {
             Step::Recheck => data_loss::recheck_and_record(self).await,
-            Step::RestartMember { myid, pod, uid, .. } => restart::restart_member(self, myid, &pod, &uid).await,
+            Step::RestartMember { myid, pod, uid, .. } => {
+                restart::restart_member(self, myid, &pod, &uid).await
+            }
             Step::StartMember { myid, .. } => scale::start_member(self, myid).await,
             Step::GiveVote { .. } => votes::promote(self).await,
             Step::TakeVote { .. } => votes::demote(self).await,
             Step::SetObservers { myids } => super::observers::set(self, &myids).await,
             Step::StopMember { myid, pod } => scale::stop_member(self, myid, &pod).await,
-            Step::GrowByOwner { myid, members, .. } => operator_scale::grow(self, myid, members).await,
-            Step::ShrinkByOwner { myid, pod, members, .. } => operator_scale::shrink(self, myid, &pod, members).await,
+            Step::GrowByOwner { myid, members, .. } => {
+                operator_scale::grow(self, myid, members).await
+            }
+            Step::ShrinkByOwner { myid, pod, members, .. } => {
+                operator_scale::shrink(self, myid, &pod, members).await
+            }
             Step::DeleteVolume { claim } => scale::delete_volume(self, &claim).await,
-            Step::DeleteObject { object, stateful_sets } => delete::delete_object(self, &object, &stateful_sets).await,
-            Step::RemoveFinalizer { object, finalizer } => delete::remove_finalizer(self, &object, &finalizer).await,
+            Step::DeleteObject { object, stateful_sets } => {
+                delete::delete_object(self, &object, &stateful_sets).await
+            }
+            Step::RemoveFinalizer { object, finalizer } => {
+                delete::remove_finalizer(self, &object, &finalizer).await
+            }
             Step::DeleteAuxiliary { secret } => delete::delete_auxiliary(self, secret).await,
             Step::WriteObjects { count } => create::write_objects(self, count).await,
             Step::AwaitServing { voters } => create::await_serving(self, voters).await,
@@ -241,26 +269,52 @@ impl<'a> Run<'a> {
             Step::WriteImage { image, .. } => upgrade::write_image(self, &image).await,
             Step::RestoreImage { image, .. } => repair::restore_image(self, &image).await,
             Step::ClearUpgrade { image, .. } => repair::clear_upgrade(self, &image).await,
-            Step::RestoreTemplate { revision, .. } => rollback::restore_template(self, &revision).await,
-            Step::RestoreSettings { object, changes } => rollback::restore_settings(self, &object, &changes).await,
-            Step::ReplacePods { pods } if self.plan.is_for_outage() => Box::pin(outage::replace_others(self, &pods)).await,
+            Step::RestoreTemplate { revision, .. } => {
+                rollback::restore_template(self, &revision).await
+            }
+            Step::RestoreSettings { object, changes } => {
+                rollback::restore_settings(self, &object, &changes).await
+            }
+            Step::ReplacePods { pods } if self.plan.is_for_outage() => {
+                Box::pin(outage::replace_others(self, &pods)).await
+            }
             Step::ReplacePods { pods } => rollback::replace_pods(self, &pods).await,
-            Step::TryChange { myid, pod, uid } => Box::pin(outage::try_change(self, myid, &pod, &uid)).await,
-            Step::TrySettings { object, myid, pod, uid } => Box::pin(outage::try_settings(self, &object, myid, &pod, &uid)).await,
-            Step::TryWhileStopped { myid, members, .. } => Box::pin(outage::try_while_stopped(self, myid, members)).await,
-            Step::SaveMemberData { myid, pod } => Box::pin(replace::save_member_data(self, myid, &pod)).await,
-            Step::SaveTenants { excused, locks_out } => Box::pin(tenants::save(self, &excused, locks_out)).await,
+            Step::TryChange { myid, pod, uid } => {
+                Box::pin(outage::try_change(self, myid, &pod, &uid)).await
+            }
+            Step::TrySettings { object, myid, pod, uid } => {
+                Box::pin(outage::try_settings(self, &object, myid, &pod, &uid)).await
+            }
+            Step::TryWhileStopped { myid, members, .. } => {
+                Box::pin(outage::try_while_stopped(self, myid, members)).await
+            }
+            Step::SaveMemberData { myid, pod } => {
+                Box::pin(replace::save_member_data(self, myid, &pod)).await
+            }
+            Step::SaveTenants { excused, locks_out } => {
+                Box::pin(tenants::save(self, &excused, locks_out)).await
+            }
             Step::ReplaceMember { lost } => Box::pin(replace::replace_member(self, &lost)).await,
-            Step::ExpandClaims { claims, storage } => expand_volumes::expand_claims(self, &claims, &storage).await,
+            Step::ExpandClaims { claims, storage } => {
+                expand_volumes::expand_claims(self, &claims, &storage).await
+            }
             Step::RecoverMembers { pods } => expand_volumes::recover_members(self, &pods).await,
             Step::RecreateStatefulSet { template, storage } => {
-                recreate::recreate(self, Change::TemplateSize { template: &template, storage: &storage }).await
+                recreate::recreate(
+                    self,
+                    Change::TemplateSize { template: &template, storage: &storage },
+                )
+                .await
             }
             Step::Adoption(step) => Box::pin(adopt::run_step(self, &step)).await,
             Step::Security(step) => Box::pin(security::run_step(self, &step)).await,
             Step::Restore(step) => Box::pin(restore::run_step(self, &step)).await,
-            Step::AwaitDeployment { version, replicas } => deployment::await_deployment(self, &version, replicas).await,
-            Step::AwaitSettings { before, replicas } => Box::pin(deployment::await_settings(self, &before, replicas)).await,
+            Step::AwaitDeployment { version, replicas } => {
+                deployment::await_deployment(self, &version, replicas).await
+            }
+            Step::AwaitSettings { before, replicas } => {
+                Box::pin(deployment::await_settings(self, &before, replicas)).await
+            }
             Step::TriggerRestart { trigger, pods } => trigger::trigger(self, &trigger, &pods).await,
             Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,
             Step::AwaitRollout { version, .. } => rollout::await_rollout(self, &version).await,
@@ -272,9 +326,13 @@ impl<'a> Run<'a> {
         Ok(())
     }
 
-    /// Returns the ensemble's Kubernetes cluster. If the cluster is no longer configured, the ensemble counts as gone.
+    /// Returns the ensemble's Kubernetes cluster. If the cluster is no longer configured, the
+    /// ensemble counts as gone.
     pub fn cluster(&self) -> Result<Arc<Cluster>, Halt> {
-        self.engine.clusters.find(&self.name.cluster).ok_or(Halt::Failed(FailureReason::EnsembleGone))
+        self.engine
+            .clusters
+            .find(&self.name.cluster)
+            .ok_or(Halt::Failed(FailureReason::EnsembleGone))
     }
 
     /// Returns the failure for a StatefulSet that was changed during the operation.
@@ -290,17 +348,22 @@ impl<'a> Run<'a> {
 
     /// Restarts the timeout, for a step or for the next member within it.
     pub fn renew_deadline(&mut self) {
-        self.deadline = Instant::now() + Duration::from_secs(u64::from(self.engine.config.operation.step_timeout_s));
+        self.deadline = Instant::now()
+            + Duration::from_secs(u64::from(self.engine.config.operation.step_timeout_s));
     }
 
     /// Fails the step if its deadline has passed.
     pub fn check_deadline(&self, condition: Condition) -> Result<(), Halt> {
         let after_s = self.engine.config.operation.step_timeout_s;
-        if Instant::now() < self.deadline { Ok(()) } else { Err(Halt::Failed(FailureReason::TimedOut { condition, after_s })) }
+        if Instant::now() < self.deadline {
+            Ok(())
+        } else {
+            Err(Halt::Failed(FailureReason::TimedOut { condition, after_s }))
+        }
     }
 
-    /// Saves the progress and returns any pending control request. Waits while Postgres is unavailable, because nothing may be done without
-    /// a record.
+    /// Saves the progress and returns any pending control request. Waits while Postgres is
+    /// unavailable, because nothing may be done without a record.
     pub async fn save(&mut self) -> Result<Option<ControlRequest>, Halt> {
         self.leader_stats.update(&self.engine.state, self.engine.clock, &mut self.progress);
         loop {
@@ -310,7 +373,14 @@ impl<'a> Run<'a> {
                     return Ok(request);
                 }
                 Ok(Lease::Lost) => return Err(Halt::LeaseLost),
-                Err(error) => warn!(operation.id = %self.id, error = %error, "could not save the progress of operation {}", self.id),
+                Err(error) => {
+                    warn!(
+                        operation.id = %self.id,
+                        error = %error,
+                        "could not save the progress of operation {}",
+                        self.id
+                    )
+                }
             }
             if self.stop.is_cancelled() {
                 return Err(Halt::ShuttingDown);
@@ -320,8 +390,8 @@ impl<'a> Run<'a> {
     }
 }
 
-/// The longest leaderless period and the number of elections during an operation. Combines the measurements of previous engines with
-/// those that the probes have made since this engine started.
+/// The longest leaderless period and the number of elections during an operation. Combines the
+/// measurements of previous engines with those that the probes have made since this engine started.
 struct LeaderStats {
     name: EnsembleName,
     since: Timestamp,

@@ -1,5 +1,5 @@
-//! Starts and stops members through `spec.replicas`, and deletes the volumes of removed members. Never stops a member that still votes;
-//! `votes` changes the voters.
+//! Starts and stops members through `spec.replicas`, and deletes the volumes of removed members.
+//! Never stops a member that still votes; `votes` changes the voters.
 
 mod volume;
 
@@ -22,7 +22,8 @@ use super::{
 
 pub(super) use volume::delete_volume;
 
-/// Starts the next member, which joins without a vote, and waits until the leader counts it as synced.
+/// Starts the next member, which joins without a vote, and waits until the leader counts it as
+/// synced.
 ///
 /// A member that was stopped outside Menagerie still has its vote, and rejoins as a voter.
 pub(super) async fn start_member(run: &mut Run<'_>, myid: MyId) -> Result<(), Halt> {
@@ -62,11 +63,17 @@ pub(super) fn all_joined(snapshot: &Snapshot, myids: &[MyId]) -> Vec<Check> {
     merged
 }
 
-/// Checks that a joining member has a running pod, is serving, is counted by the leader, and has the data.
+/// Checks that a joining member has a running pod, is serving, is counted by the leader, and has
+/// the data.
 pub(super) fn joined(snapshot: &Snapshot, myid: MyId) -> Vec<Check> {
-    let Some(member) = snapshot.member(myid) else { return vec![check(Condition::PodsStarted, false, "none", snapshot.at)] };
+    let Some(member) = snapshot.member(myid) else {
+        return vec![check(Condition::PodsStarted, false, "none", snapshot.at)];
+    };
     let facts = member.facts.as_deref();
-    let phase = facts.map_or_else(|| "none".to_owned(), |facts| facts.reason.clone().unwrap_or_else(|| facts.phase.clone()));
+    let phase = facts.map_or_else(
+        || "none".to_owned(),
+        |facts| facts.reason.clone().unwrap_or_else(|| facts.phase.clone()),
+    );
     // A member on a draining node still responds, but would take its vote with it.
     let is_running = facts.is_some_and(|facts| facts.phase == "Running" && !facts.terminating);
     vec![
@@ -77,24 +84,46 @@ pub(super) fn joined(snapshot: &Snapshot, myid: MyId) -> Vec<Check> {
     ]
 }
 
-/// Checks that the leader counts every serving member without a role as synced. One that is down may be about to leave.
+/// Checks that the leader counts every serving member without a role as synced. One that is down
+/// may be about to leave.
 ///
 /// If the leader can't be queried, relies on their own responses.
 fn non_voters_synced(snapshot: &Snapshot) -> Check {
     let observers = &snapshot.observed.startup.observers;
-    let non_voters = snapshot.status.members.iter().filter(|member| !member.votes() && !observers.contains(&member.myid));
+    let non_voters = snapshot
+        .status
+        .members
+        .iter()
+        .filter(|member| !member.votes() && !observers.contains(&member.myid));
     let total = non_voters.filter(|member| serving_srvr(member).is_some()).count() as u16;
     let synced = match snapshot.leader_counts() {
         LeaderCounts::Current(counts) => counts.synced_non_voting.unwrap_or(total),
         LeaderCounts::Stale => 0,
         LeaderCounts::Unavailable => total,
     };
-    check(Condition::SyncedWithLeader, synced >= total, format!("{synced} of {total} without a vote"), snapshot.at)
+    check(
+        Condition::SyncedWithLeader,
+        synced >= total,
+        format!("{synced} of {total} without a vote"),
+        snapshot.at,
+    )
 }
 
-/// Changes `spec.replicas` from `from` to `to`, unless it already satisfies `is_done`. Any other value is a conflicting change.
-async fn write_replicas(run: &mut Run<'_>, from: u16, to: u16, is_done: impl Fn(u16) -> bool + Send + Sync) -> Result<(), Halt> {
-    let mut write = SetReplicas { namespace: run.name.namespace.clone(), set: stateful_set(run), from, to, is_done };
+/// Changes `spec.replicas` from `from` to `to`, unless it already satisfies `is_done`. Any other
+/// value is a conflicting change.
+async fn write_replicas(
+    run: &mut Run<'_>,
+    from: u16,
+    to: u16,
+    is_done: impl Fn(u16) -> bool + Send + Sync,
+) -> Result<(), Halt> {
+    let mut write = SetReplicas {
+        namespace: run.name.namespace.clone(),
+        set: stateful_set(run),
+        from,
+        to,
+        is_done,
+    };
     run.apply(&mut write).await
 }
 
@@ -128,7 +157,12 @@ impl<F: Fn(u16) -> bool + Send + Sync> Write for SetReplicas<F> {
         Ok(())
     }
 
-    async fn patch(&self, cluster: &Cluster, namespace: &str, version: String) -> Result<(), WriteError> {
+    async fn patch(
+        &self,
+        cluster: &Cluster,
+        namespace: &str,
+        version: String,
+    ) -> Result<(), WriteError> {
         cluster.set_replicas(namespace, &self.set, self.to, &version, false).await
     }
 }
@@ -137,7 +171,9 @@ async fn read_replicas(run: &mut Run<'_>) -> Result<menagerie_kubernetes::LiveRe
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     let set = stateful_set(run);
-    run.with_retry(|| cluster.fetch_replicas(&namespace, &set)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
+    run.with_retry(|| cluster.fetch_replicas(&namespace, &set))
+        .await?
+        .ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 
 /// Returns the name of the StatefulSet after which the pods are named.

@@ -1,4 +1,5 @@
-//! The steps of a change to TLS or SASL, apart from the restarts, and the checks that each restart adds.
+//! The steps of a change to TLS or SASL, apart from the restarts, and the checks that each restart
+//! adds.
 //!
 //! A round's template is written only while every pod can connect to members that start with it.
 
@@ -40,7 +41,9 @@ async fn begin_round(run: &mut Run<'_>, from: &Security, to: &Security) -> Resul
         let (live, state, snapshot) = read_settled(run).await?;
         if state.template == *to && live.is_effective {
             let revision = snapshot.observed.last_known_good.newest.clone().unwrap_or_default();
-            return run.save_checks(vec![check(Condition::TemplateWritten, true, revision, snapshot.at)]).await;
+            return run
+                .save_checks(vec![check(Condition::TemplateWritten, true, revision, snapshot.at)])
+                .await;
         }
         if ![from, to].contains(&&state.template) || !state.can_restart_with(to) {
             return Err(run.conflict());
@@ -71,13 +74,22 @@ async fn await_certificates(run: &mut Run<'_>, security: &Security) -> Result<()
     let cluster = run.cluster()?;
     let name = run.name.clone();
     let clock = run.engine.clock;
-    let Some(source) = final_configuration(run).and_then(|last| last.certificate_source().cloned()) else { return Ok(()) };
+    let Some(source) = final_configuration(run).and_then(|last| last.certificate_source().cloned())
+    else {
+        return Ok(());
+    };
     while security.trusted_sources().any(|trusted| *trusted == source)
-        && let Some(problem) = run.with_retry(|| cluster.certificate_problem(&name, &source, clock.now())).await?
+        && let Some(problem) =
+            run.with_retry(|| cluster.certificate_problem(&name, &source, clock.now())).await?
     {
         let secret = source.object_name(&name.name);
-        let evidence = if let CertificateProblem::NotIssued(message) = &problem { format!("{secret}: {message}") } else { secret.clone() };
-        run.save_checks(vec![check(Condition::CertificateReady, false, evidence, clock.now())]).await?;
+        let evidence = if let CertificateProblem::NotIssued(message) = &problem {
+            format!("{secret}: {message}")
+        } else {
+            secret.clone()
+        };
+        run.save_checks(vec![check(Condition::CertificateReady, false, evidence, clock.now())])
+            .await?;
         if Instant::now() >= run.deadline {
             return Err(Halt::Blocked(FailureReason::GuardFailed {
                 fact: GuardFact::Security(SecurityFact::Certificate { secret, problem }),
@@ -105,28 +117,40 @@ pub(super) async fn uid_to_remove(run: &mut Run<'_>, pod: &str) -> Result<Option
         return Err(run.conflict());
     }
     let is_outdated = state.pods.get(pod) != Some(&state.template);
-    Ok(snapshot.pod(pod).filter(|facts| is_outdated && !facts.terminating).map(|facts| facts.uid.clone()))
+    Ok(snapshot
+        .pod(pod)
+        .filter(|facts| is_outdated && !facts.terminating)
+        .map(|facts| facts.uid.clone()))
 }
 
-/// Waits until the restarted member serves and refuses clients as the round says. Does nothing in other operations.
+/// Waits until the restarted member serves and refuses clients as the round says. Does nothing in
+/// other operations.
 pub(super) async fn verify_member(run: &mut Run<'_>, pod: &str) -> Result<(), Halt> {
     if password::is_rotation(run) {
         return password::await_logins(run, &[pod.to_owned()]).await;
     }
-    let Some((from, to)) = current_round(run).map(|(from, to)| (from.clone(), to.clone())) else { return Ok(()) };
+    let Some((from, to)) = current_round(run).map(|(from, to)| (from.clone(), to.clone())) else {
+        return Ok(());
+    };
     let mut earlier_checks = run.progress.steps[run.step_index].checks.clone();
     earlier_checks.retain(|check| check.condition != Condition::AccessVerified);
     loop {
         let snapshot = run.await_snapshot().await?;
         let has_round = state_of(&snapshot).pods.get(pod) == Some(&to);
-        let results = match snapshot.status.members.iter().find(|member| member.pod == pod && has_round) {
-            Some(member) => run.services.verify_access(&run.name, member, &from, &to).await,
-            None => vec![(pod.to_owned(), false)],
-        };
+        let results =
+            match snapshot.status.members.iter().find(|member| member.pod == pod && has_round) {
+                Some(member) => run.services.verify_access(&run.name, member, &from, &to).await,
+                None => vec![(pod.to_owned(), false)],
+            };
         let is_met = results.iter().all(|(_, is_met)| *is_met);
         // While some are unmet, only those are listed.
-        let listed: Vec<String> = results.into_iter().filter(|result| result.1 == is_met).map(|(expectation, _)| expectation).collect();
-        let verified = check(Condition::AccessVerified, is_met, listed.join(", "), run.engine.clock.now());
+        let listed: Vec<String> = results
+            .into_iter()
+            .filter(|result| result.1 == is_met)
+            .map(|(expectation, _)| expectation)
+            .collect();
+        let verified =
+            check(Condition::AccessVerified, is_met, listed.join(", "), run.engine.clock.now());
         run.save_checks([earlier_checks.clone(), vec![verified]].concat()).await?;
         if is_met {
             return Ok(());
@@ -146,14 +170,19 @@ fn final_configuration<'a>(run: &'a Run<'_>) -> Option<&'a Security> {
 }
 
 fn round_of(step: &Step) -> Option<(&Security, &Security)> {
-    if let Step::Security(SecurityStep::BeginRound { from, to, .. }) = step { Some((from, to)) } else { None }
+    if let Step::Security(SecurityStep::BeginRound { from, to, .. }) = step {
+        Some((from, to))
+    } else {
+        None
+    }
 }
 
 fn state_of(snapshot: &Snapshot) -> SecurityState {
     current_state(&snapshot.status, snapshot.observed.startup.security.as_deref())
 }
 
-/// Fetches the objects, once this replica's cache has the same configuration, and the controller has seen it.
+/// Fetches the objects, once this replica's cache has the same configuration, and the controller
+/// has seen it.
 async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSecurity, SecurityState, Snapshot), Halt> {
     let cluster = run.cluster()?;
     let name = run.name.clone();
@@ -168,7 +197,10 @@ async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSecurity, SecurityState,
             return Err(run.conflict());
         }
         let is_observed = live.is_effective || !snapshot.observed.update_strategy.is_on_delete();
-        if live.security.as_ref() == Some(&state.template) && is_observed && run.engine.state.is_listed(&name.cluster) {
+        if live.security.as_ref() == Some(&state.template)
+            && is_observed
+            && run.engine.state.is_listed(&name.cluster)
+        {
             return Ok((live, state, snapshot));
         }
         run.check_deadline(Condition::TemplateWritten)?;

@@ -1,7 +1,8 @@
 //! Changes settings.
 //!
-//! They are written once, and only over the values that the plan saw. The step then waits for the ConfigMap that members read, which an
-//! operator updates itself. Restarting the members is a separate step.
+//! They are written once, and only over the values that the plan saw. The step then waits for the
+//! ConfigMap that members read, which an operator updates itself. Restarting the members is a
+//! separate step.
 //!
 //! # Invariants
 //!
@@ -40,12 +41,19 @@ pub(super) async fn write(run: &mut Run<'_>, object: &SettingsObject) -> Result<
 }
 
 /// Marks all running members as having other settings than the declared ones.
-pub(super) async fn require_restart(run: &mut Run<'_>, object: &SettingsObject) -> Result<(), Halt> {
+pub(super) async fn require_restart(
+    run: &mut Run<'_>,
+    object: &SettingsObject,
+) -> Result<(), Halt> {
     record_write_time(run, object, run.engine.clock.now()).await
 }
 
 /// Writes these changes and waits for the ConfigMap, without recording the time of the write.
-pub(super) async fn write_changes(run: &mut Run<'_>, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
+pub(super) async fn write_changes(
+    run: &mut Run<'_>,
+    object: &SettingsObject,
+    changes: &[SettingChange],
+) -> Result<(), Halt> {
     run.apply(&mut ChangeSettings { object, changes }).await?;
     if let Some(is_on) = metrics_switch(changes) {
         let cluster = run.cluster()?;
@@ -55,11 +63,15 @@ pub(super) async fn write_changes(run: &mut Run<'_>, object: &SettingsObject, ch
     }
     loop {
         let values = read_effective(run, object).await?;
-        let met = values.as_ref().is_some_and(|values| changes.iter().all(|change| change.is_applied(values, object.source)));
+        let met = values.as_ref().is_some_and(|values| {
+            changes.iter().all(|change| change.is_applied(values, object.source))
+        });
         let evidence = values.map(|values| format_evidence(changes, &values)).unwrap_or_default();
         let written = check(Condition::SettingsWritten, met, evidence, run.engine.clock.now());
         let idle = if met { None } else { find_idle_owner(run, object, &written).await? };
-        let owner_check = idle.as_ref().map(|(problem, since)| idle_owner_check(problem, *since, run.engine.clock.now()));
+        let owner_check = idle
+            .as_ref()
+            .map(|(problem, since)| idle_owner_check(problem, *since, run.engine.clock.now()));
         run.save_checks([written].into_iter().chain(owner_check).collect()).await?;
         if met {
             return Ok(());
@@ -69,8 +81,8 @@ pub(super) async fn write_changes(run: &mut Run<'_>, object: &SettingsObject, ch
     }
 }
 
-/// Returns the problem of an operator that hasn't propagated the settings for a minute. No watched object shows this, because only the
-/// operator deals with the ConfigMap.
+/// Returns the problem of an operator that hasn't propagated the settings for a minute. No watched
+/// object shows this, because only the operator deals with the ConfigMap.
 async fn find_idle_owner(
     run: &mut Run<'_>,
     object: &SettingsObject,
@@ -80,14 +92,23 @@ async fn find_idle_owner(
     if object.source == SettingsSource::ConfigMap {
         return Ok(None);
     }
-    let writer = snapshot.status.chain.iter().rev().find(|layer| layer.kind == SettingsSource::Pravega.kind());
+    let writer = snapshot
+        .status
+        .chain
+        .iter()
+        .rev()
+        .find(|layer| layer.kind == SettingsSource::Pravega.kind());
     let suspected = writer.map(|writer| {
         let change = UnappliedChange::Settings { config_map: object.config_map.clone() };
-        OperatorProblem::NotReconciled { object: format!("{} {}", writer.kind, writer.name), change }
+        OperatorProblem::NotReconciled {
+            object: format!("{} {}", writer.kind, writer.name),
+            change,
+        }
     });
     let since = run.unchanged_since(written);
-    Ok(idle_owner(&snapshot)
-        .or(suspected.filter(|problem| since.seconds_until(snapshot.at) >= problem.grace_period_s()).map(|problem| (problem, since))))
+    Ok(idle_owner(&snapshot).or(suspected
+        .filter(|problem| since.seconds_until(snapshot.at) >= problem.grace_period_s())
+        .map(|problem| (problem, since))))
 }
 
 struct ChangeSettings<'a> {
@@ -115,31 +136,50 @@ impl Write for ChangeSettings<'_> {
         prepare_write(run, self.changes).await
     }
 
-    async fn patch(&self, cluster: &Cluster, namespace: &str, current: LiveSettings) -> Result<(), WriteError> {
+    async fn patch(
+        &self,
+        cluster: &Cluster,
+        namespace: &str,
+        current: LiveSettings,
+    ) -> Result<(), WriteError> {
         cluster.write_settings(namespace, self.object, &current, self.changes, false).await
     }
 }
 
-/// Fails on a concurrent change, which must not be overwritten: the user who confirmed the plan hasn't seen it.
-fn ensure_untouched(current: &LiveSettings, object: &SettingsObject, changes: &[SettingChange]) -> Result<(), Halt> {
-    let is_as_planned = |change: &SettingChange| change.is_applied(&current.values, object.source) || change.is_untouched(&current.values);
+/// Fails on a concurrent change, which must not be overwritten: the user who confirmed the plan
+/// hasn't seen it.
+fn ensure_untouched(
+    current: &LiveSettings,
+    object: &SettingsObject,
+    changes: &[SettingChange],
+) -> Result<(), Halt> {
+    let is_as_planned = |change: &SettingChange| {
+        change.is_applied(&current.values, object.source) || change.is_untouched(&current.values)
+    };
     if changes.iter().all(is_as_planned) { Ok(()) } else { Err(Halt::conflict(object.title())) }
 }
 
-/// Records the time of the write, so that any replica can tell, however much later, that members started before it have the old values.
-async fn record_write_time(run: &mut Run<'_>, object: &SettingsObject, at: Timestamp) -> Result<(), Halt> {
+/// Records the time of the write, so that any replica can tell, however much later, that members
+/// started before it have the old values.
+async fn record_write_time(
+    run: &mut Run<'_>,
+    object: &SettingsObject,
+    at: Timestamp,
+) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     let set = stateful_set(run);
     run.with_retry(|| cluster.record_settings_written(&namespace, object, &set, at)).await
 }
 
-/// Rechecks the guards and records the current values. A rollback touches no serving member, so it only needs the plan to still be allowed.
+/// Rechecks the guards and records the current values. A rollback touches no serving member, so it
+/// only needs the plan to still be allowed.
 async fn prepare_write(run: &mut Run<'_>, changes: &[SettingChange]) -> Result<(), Halt> {
     if matches!(run.plan.intent, Intent::Repair | Intent::Start) {
         return guard::ensure_allowed(run).await;
     }
-    // A trial rechecks the guards before it deletes its pod, and may have brought the quorum back since.
+    // A trial rechecks the guards before it deletes its pod, and may have brought the quorum back
+    // since.
     if !matches!(run.progress.steps[run.step_index].step, Step::TrySettings { .. }) {
         guard::recheck(run).await?;
     }
@@ -151,11 +191,16 @@ async fn read(run: &mut Run<'_>, object: &SettingsObject) -> Result<LiveSettings
     let namespace = run.name.namespace.clone();
     let current = run.with_retry(|| cluster.settings(&namespace, object)).await?;
     // An object recreated under the same name belongs to a different ensemble.
-    let matching = current.filter(|current| object.source == SettingsSource::ConfigMap || current.uid == run.plan.uid);
+    let matching = current.filter(|current| {
+        object.source == SettingsSource::ConfigMap || current.uid == run.plan.uid
+    });
     matching.ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 
-async fn read_effective(run: &mut Run<'_>, object: &SettingsObject) -> Result<Option<SettingValues>, Halt> {
+async fn read_effective(
+    run: &mut Run<'_>,
+    object: &SettingsObject,
+) -> Result<Option<SettingValues>, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.rendered_settings(&namespace, object)).await

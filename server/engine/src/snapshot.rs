@@ -1,4 +1,5 @@
-//! A snapshot of an ensemble's in-memory state: its objects from the watch, and its members from their latest polls.
+//! A snapshot of an ensemble's in-memory state: its objects from the watch, and its members from
+//! their latest polls.
 
 use std::sync::Arc;
 
@@ -43,16 +44,27 @@ impl Snapshot {
 
     /// Returns the leader, or `None` if there is none or two members claim to lead.
     pub fn leader(&self) -> Option<&Member> {
-        let has_two_leaders = self.status.findings.iter().any(|finding| matches!(finding, Finding::TwoLeaders { .. }));
-        if has_two_leaders { None } else { self.status.leader.and_then(|index| self.status.members.get(usize::from(index))) }
+        let has_two_leaders = self
+            .status
+            .findings
+            .iter()
+            .any(|finding| matches!(finding, Finding::TwoLeaders { .. }));
+        if has_two_leaders {
+            None
+        } else {
+            self.status.leader.and_then(|index| self.status.members.get(usize::from(index)))
+        }
     }
 
-    /// Returns the leader's follower counts. They are stale if they predate the last state change of any voter, including the leader.
+    /// Returns the leader's follower counts. They are stale if they predate the last state change
+    /// of any voter, including the leader.
     pub fn leader_counts(&self) -> LeaderCounts<'_> {
         let voters = self.status.members.iter().filter(|member| member.votes());
         let changed_at = voters.filter_map(|voter| voter.since).max();
         match self.leader().map(|leader| leader.mntr.as_deref()) {
-            Some(Some(observation)) if changed_at.is_none_or(|changed| observation.at >= changed) => {
+            Some(Some(observation))
+                if changed_at.is_none_or(|changed| observation.at >= changed) =>
+            {
                 LeaderCounts::Current(&observation.value)
             }
             Some(Some(_)) => LeaderCounts::Stale,
@@ -72,5 +84,9 @@ pub(super) enum LeaderCounts<'a> {
 
 /// Returns the member's `srvr` response if it is currently serving.
 pub(super) fn serving_srvr(member: &Member) -> Option<&Srvr> {
-    if member.state.is_serving() { member.srvr.as_ref().map(|observation| &observation.value) } else { None }
+    if member.state.is_serving() {
+        member.srvr.as_ref().map(|observation| &observation.value)
+    } else {
+        None
+    }
 }

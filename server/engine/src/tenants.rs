@@ -9,25 +9,51 @@ use tracing::warn;
 
 use super::{conditions::check, guard, halt::Halt, run::Run};
 
-/// Saves the tenants, or pauses the operation. Each backup has a time limit of its own, so the step's doesn't apply.
-pub(super) async fn save(run: &mut Run<'_>, excused: &[EnsembleName], locks_out: bool) -> Result<(), Halt> {
+/// Saves the tenants, or pauses the operation. Each backup has a time limit of its own, so the
+/// step's doesn't apply.
+pub(super) async fn save(
+    run: &mut Run<'_>,
+    excused: &[EnsembleName],
+    locks_out: bool,
+) -> Result<(), Halt> {
     guard::ensure_allowed(run).await?;
     let (services, name) = (run.services, run.name.clone());
     run.save_checks(vec![check(Condition::DataSaved, false, "", run.engine.clock.now())]).await?;
     let unsaved = run
         .until_interrupted(services.save_tenants(&name, excused, locks_out))
         .await?
-        .map_err(|error| Halt::Blocked(FailureReason::GuardFailed { fact: SharingFact::SaveFailed { reason: error.chain() }.into() }))?;
+        .map_err(|error| {
+            Halt::Blocked(FailureReason::GuardFailed {
+                fact: SharingFact::SaveFailed { reason: error.chain() }.into(),
+            })
+        })?;
     let names: Vec<String> = unsaved.iter().map(ToString::to_string).collect();
-    let evidence = if names.is_empty() { String::new() } else { format!("without {}", names.join(", ")) };
-    run.save_checks(vec![check(Condition::DataSaved, names.is_empty(), evidence, run.engine.clock.now())]).await
+    let evidence =
+        if names.is_empty() { String::new() } else { format!("without {}", names.join(", ")) };
+    run.save_checks(vec![check(
+        Condition::DataSaved,
+        names.is_empty(),
+        evidence,
+        run.engine.clock.now(),
+    )])
+    .await
 }
 
 pub(super) async fn close_root(run: &mut Run<'_>) -> Result<(), Halt> {
     while let Err(error) = run.services.close_root(&run.name).await {
-        warn!(operation.id = %run.id, error = error.chain(), "could not close the root of a shared ensemble");
+        warn!(
+            operation.id = %run.id,
+            error = error.chain(),
+            "could not close the root of a shared ensemble"
+        );
         run.check_deadline(Condition::AccessVerified)?;
         run.tick().await?;
     }
-    run.save_checks(vec![check(Condition::AccessVerified, true, "/, /zookeeper/quota", run.engine.clock.now())]).await
+    run.save_checks(vec![check(
+        Condition::AccessVerified,
+        true,
+        "/, /zookeeper/quota",
+        run.engine.clock.now(),
+    )])
+    .await
 }

@@ -1,7 +1,8 @@
 //! Has an ensemble's owner restart its members.
 //!
-//! The trigger is written once, even if another engine resumes the operation. If the owner doesn't begin within a minute, the trigger is
-//! removed and the step fails. Progress is judged by the pods and members, because an operator's status doesn't report restarts.
+//! The trigger is written once, even if another engine resumes the operation. If the owner doesn't
+//! begin within a minute, the trigger is removed and the step fails. Progress is judged by the pods
+//! and members, because an operator's status doesn't report restarts.
 
 use menagerie_kubernetes::{Cluster, LiveTrigger, RestartRequest, WriteError};
 use menagerie_model::{
@@ -20,27 +21,45 @@ use super::{
     write::{Found, Write},
 };
 
-/// How long the owner has to begin. A working operator begins within a second, and the pravega operator reconciles everything every 30 s.
+/// How long the owner has to begin. A working operator begins within a second, and the pravega
+/// operator reconciles everything every 30 s.
 const START_TIMEOUT_S: i64 = 60;
 
-/// Writes the trigger, unless this operation already has, and waits until a pod or a revision has changed.
-pub(super) async fn trigger(run: &mut Run<'_>, trigger: &RestartTrigger, pods: &[PlannedPod]) -> Result<(), Halt> {
+/// Writes the trigger, unless this operation already has, and waits until a pod or a revision has
+/// changed.
+pub(super) async fn trigger(
+    run: &mut Run<'_>,
+    trigger: &RestartTrigger,
+    pods: &[PlannedPod],
+) -> Result<(), Halt> {
     let request = RestartRequest { id: run.id.0.clone(), at: run.requested_at };
     run.apply(&mut SetTrigger { trigger, request: &request }).await?;
     let written = check(Condition::TriggerWritten, true, trigger.object(), run.engine.clock.now());
     // If a previous engine wrote the trigger, its saved check has the time.
     let saved = &run.progress.steps[run.step_index].checks;
-    let written = saved.iter().find(|saved| saved.condition == written.condition && saved.met).cloned().unwrap_or(written);
+    let written = saved
+        .iter()
+        .find(|saved| saved.condition == written.condition && saved.met)
+        .cloned()
+        .unwrap_or(written);
     loop {
         let snapshot = run.snapshot().await?;
-        let evidence = snapshot.as_ref().and_then(|snapshot| restart_evidence(snapshot, trigger, pods));
-        let started = check(Condition::RestartBegun, evidence.is_some(), evidence.clone().unwrap_or_default(), run.engine.clock.now());
+        let evidence =
+            snapshot.as_ref().and_then(|snapshot| restart_evidence(snapshot, trigger, pods));
+        let started = check(
+            Condition::RestartBegun,
+            evidence.is_some(),
+            evidence.clone().unwrap_or_default(),
+            run.engine.clock.now(),
+        );
         run.save_checks(vec![written.clone(), started]).await?;
         if evidence.is_some() {
             return Ok(());
         }
         if let Some(reason) = refusal_reason(run, trigger, &request).await? {
-            return Err(Halt::Failed(FailureReason::OwnerIdle { problem: OperatorProblem::Refused { object: trigger.object(), reason } }));
+            return Err(Halt::Failed(FailureReason::OwnerIdle {
+                problem: OperatorProblem::Refused { object: trigger.object(), reason },
+            }));
         }
         if written.at.seconds_until(run.engine.clock.now()) >= START_TIMEOUT_S {
             return Err(withdraw(run, trigger, &request, &written).await?);
@@ -49,7 +68,8 @@ pub(super) async fn trigger(run: &mut Run<'_>, trigger: &RestartTrigger, pods: &
     }
 }
 
-/// Waits until each pod has a serving replacement, and then until all are steady under one leader. Each pod gets a full step timeout.
+/// Waits until each pod has a serving replacement, and then until all are steady under one leader.
+/// Each pod gets a full step timeout.
 pub(super) async fn await_restart(run: &mut Run<'_>, pods: &[PlannedPod]) -> Result<(), Halt> {
     for required in 1..=pods.len() {
         run.renew_deadline();
@@ -61,15 +81,24 @@ pub(super) async fn await_restart(run: &mut Run<'_>, pods: &[PlannedPod]) -> Res
     run.wait_until(steady_s, |snapshot| {
         let all = pods_replaced(snapshot, pods, pods.len());
         let ended = Check { met: all.met && !snapshot.observed.rolling_out, ..all };
-        [ended].into_iter().chain(conditions::ensemble_checks(snapshot, ExpectedVoters { voters, down: 0 })).collect()
+        [ended]
+            .into_iter()
+            .chain(conditions::ensemble_checks(snapshot, ExpectedVoters { voters, down: 0 }))
+            .collect()
     })
     .await
 }
 
-/// Returns evidence that the restart has begun: a planned pod that is terminating or replaced, or a template that an operator changed.
-/// Menagerie's own template change doesn't count.
-fn restart_evidence(snapshot: &Snapshot, trigger: &RestartTrigger, pods: &[PlannedPod]) -> Option<String> {
-    let is_gone = |planned: &&PlannedPod| snapshot.pod(&planned.pod).is_none_or(|facts| facts.terminating || facts.uid != planned.uid);
+/// Returns evidence that the restart has begun: a planned pod that is terminating or replaced, or a
+/// template that an operator changed. Menagerie's own template change doesn't count.
+fn restart_evidence(
+    snapshot: &Snapshot,
+    trigger: &RestartTrigger,
+    pods: &[PlannedPod],
+) -> Option<String> {
+    let is_gone = |planned: &&PlannedPod| {
+        snapshot.pod(&planned.pod).is_none_or(|facts| facts.terminating || facts.uid != planned.uid)
+    };
     let by_owner = !matches!(trigger, RestartTrigger::Template { .. });
     let revision = || (by_owner && snapshot.observed.rolling_out).then(|| "revision".to_owned());
     pods.iter().find(is_gone).map(|planned| planned.pod.clone()).or_else(revision)
@@ -78,12 +107,21 @@ fn restart_evidence(snapshot: &Snapshot, trigger: &RestartTrigger, pods: &[Plann
 fn pods_replaced(snapshot: &Snapshot, pods: &[PlannedPod], required: usize) -> Check {
     let is_new = |planned: &&PlannedPod| {
         let member = snapshot.member_in(&planned.pod);
-        let is_replacement =
-            |member: &&Member| member.facts.as_ref().is_some_and(|facts| facts.uid != planned.uid && facts.ready && !facts.terminating);
+        let is_replacement = |member: &&Member| {
+            member
+                .facts
+                .as_ref()
+                .is_some_and(|facts| facts.uid != planned.uid && facts.ready && !facts.terminating)
+        };
         member.filter(is_replacement).is_some_and(|member| serving_srvr(member).is_some())
     };
     let count = pods.iter().filter(is_new).count();
-    check(Condition::PodsReplaced, count >= required, format!("{count} of {}", pods.len()), snapshot.at)
+    check(
+        Condition::PodsReplaced,
+        count >= required,
+        format!("{count} of {}", pods.len()),
+        snapshot.at,
+    )
 }
 
 struct SetTrigger<'a> {
@@ -107,25 +145,45 @@ impl Write for SetTrigger<'_> {
         guard::await_pass(run, Target::NoMember).await
     }
 
-    async fn patch(&self, cluster: &Cluster, namespace: &str, current: LiveTrigger) -> Result<(), WriteError> {
+    async fn patch(
+        &self,
+        cluster: &Cluster,
+        namespace: &str,
+        current: LiveTrigger,
+    ) -> Result<(), WriteError> {
         cluster.set_trigger(namespace, self.trigger, self.request, &current, false).await
     }
 }
 
-async fn read(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<LiveTrigger, Halt> {
+async fn read(
+    run: &mut Run<'_>,
+    trigger: &RestartTrigger,
+    request: &RestartRequest,
+) -> Result<LiveTrigger, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
-    run.with_retry(|| cluster.fetch_trigger(&namespace, trigger, request)).await?.ok_or(Halt::Failed(FailureReason::EnsembleGone))
+    run.with_retry(|| cluster.fetch_trigger(&namespace, trigger, request))
+        .await?
+        .ok_or(Halt::Failed(FailureReason::EnsembleGone))
 }
 
-async fn refusal_reason(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest) -> Result<Option<String>, Halt> {
+async fn refusal_reason(
+    run: &mut Run<'_>,
+    trigger: &RestartTrigger,
+    request: &RestartRequest,
+) -> Result<Option<String>, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     run.with_retry(|| cluster.restart_action_error(&namespace, trigger, request)).await
 }
 
 /// Removes the trigger, records that as evidence, and returns the step's failure.
-async fn withdraw(run: &mut Run<'_>, trigger: &RestartTrigger, request: &RestartRequest, written: &Check) -> Result<Halt, Halt> {
+async fn withdraw(
+    run: &mut Run<'_>,
+    trigger: &RestartTrigger,
+    request: &RestartRequest,
+    written: &Check,
+) -> Result<Halt, Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     let removed = loop {
@@ -136,8 +194,14 @@ async fn withdraw(run: &mut Run<'_>, trigger: &RestartTrigger, request: &Restart
         }
     };
     let now: Timestamp = run.engine.clock.now();
-    let not_started = check(Condition::RestartBegun, false, format!("nothing in {START_TIMEOUT_S} s"), now);
-    let withdrawn = (!removed.is_empty()).then(|| check(Condition::TriggerRemoved, true, removed.join(", "), now));
+    let not_started =
+        check(Condition::RestartBegun, false, format!("nothing in {START_TIMEOUT_S} s"), now);
+    let withdrawn = (!removed.is_empty())
+        .then(|| check(Condition::TriggerRemoved, true, removed.join(", "), now));
     run.save_checks([written.clone(), not_started].into_iter().chain(withdrawn).collect()).await?;
-    Ok(Halt::Failed(FailureReason::TriggerIgnored { object: trigger.object(), after_s: START_TIMEOUT_S as u32, removed }))
+    Ok(Halt::Failed(FailureReason::TriggerIgnored {
+        object: trigger.object(),
+        after_s: START_TIMEOUT_S as u32,
+        removed,
+    }))
 }

@@ -1,14 +1,16 @@
 //! The conditional write, through which steps change the object that users declare.
 //!
-//! A write names the resource version that was read, so it never overwrites a change that it hasn't seen. Kubernetes also refuses it after
-//! a mere status update, so a refusal only means that the object must be read again.
+//! A write names the resource version that was read, so it never overwrites a change that it hasn't
+//! seen. Kubernetes also refuses it after a mere status update, so a refusal only means that the
+//! object must be read again.
 
 use menagerie_kubernetes::{Cluster, WriteError};
 use menagerie_model::{Uid, operations::FailureReason};
 
 use super::{halt::Halt, run::Run};
 
-/// Operators write back defaults and status all the time, but not between a read and a write this often in a row.
+/// Operators write back defaults and status all the time, but not between a read and a write this
+/// often in a row.
 const MAX_ATTEMPTS: usize = 8;
 
 /// The state in which a step finds the object that it is about to change.
@@ -17,7 +19,8 @@ pub(super) enum Found<T> {
     Applied,
     /// The object is as the plan saw it.
     Pending(T),
-    /// Someone else has changed what the step would write, and the user who confirmed the plan hasn't seen that.
+    /// Someone else has changed what the step would write, and the user who confirmed the plan
+    /// hasn't seen that.
     Changed,
 }
 
@@ -38,12 +41,20 @@ pub(super) trait Write: Send + Sync {
     /// Returns the object's kind and name, for the failure.
     fn object(&self) -> String;
 
-    fn read(&mut self, run: &mut Run<'_>) -> impl Future<Output = Result<Found<Self::Current>, Halt>> + Send;
+    fn read(
+        &mut self,
+        run: &mut Run<'_>,
+    ) -> impl Future<Output = Result<Found<Self::Current>, Halt>> + Send;
 
     /// Checks what must hold before the write. It runs once, and only if a write is needed.
     fn guard(&self, run: &mut Run<'_>) -> impl Future<Output = Result<(), Halt>> + Send;
 
-    fn patch(&self, cluster: &Cluster, namespace: &str, current: Self::Current) -> impl Future<Output = Result<(), WriteError>> + Send;
+    fn patch(
+        &self,
+        cluster: &Cluster,
+        namespace: &str,
+        current: Self::Current,
+    ) -> impl Future<Output = Result<(), WriteError>> + Send;
 }
 
 impl Run<'_> {
@@ -71,7 +82,8 @@ impl Run<'_> {
         Err(Halt::conflict(write.object()))
     }
 
-    /// Fails if the object was recreated under its name, because it then belongs to another ensemble.
+    /// Fails if the object was recreated under its name, because it then belongs to another
+    /// ensemble.
     pub fn ensure_same_ensemble(&self, uid: &Uid) -> Result<(), Halt> {
         if uid == &self.plan.uid { Ok(()) } else { Err(Halt::Failed(FailureReason::EnsembleGone)) }
     }

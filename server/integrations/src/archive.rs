@@ -1,4 +1,5 @@
-//! Storage for backup files, in a folder or a bucket. A file only appears under its key once it is complete.
+//! Storage for backup files, in a folder or a bucket. A file only appears under its key once it is
+//! complete.
 
 mod bucket;
 mod folder;
@@ -38,7 +39,8 @@ pub trait Archive: Display + Send + Sync {
     /// Removes a file if it exists.
     async fn remove(&self, key: &str) -> io::Result<()>;
 
-    /// Lists the folders and files directly below a key, or at the top for an empty one. Only a scan needs the permission for this.
+    /// Lists the folders and files directly below a key, or at the top for an empty one. Only a
+    /// scan needs the permission for this.
     async fn list(&self, key: &str) -> io::Result<Listing>;
 
     /// Tests the store by writing, reading and removing a file.
@@ -52,7 +54,8 @@ pub trait Archive: Display + Send + Sync {
 
 /// Opens the configured store, if any.
 pub fn from_config(config: &BackupConfig) -> io::Result<Option<Box<dyn Archive>>> {
-    let provider = config.s3.clone().map(Provider::S3).or_else(|| config.gcs.clone().map(Provider::Gcs));
+    let provider =
+        config.s3.clone().map(Provider::S3).or_else(|| config.gcs.clone().map(Provider::Gcs));
     Ok(match (provider.or_else(|| config.azure.clone().map(Provider::Azure)), &config.folder) {
         (Some(provider), _) => Some(Box::new(Bucket::new(provider)?)),
         (None, Some(folder)) => Some(Box::new(folder::Folder(folder.clone()))),

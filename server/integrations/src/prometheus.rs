@@ -1,4 +1,5 @@
-//! Queries Prometheus for the kubelet's pod and volume metrics, and for member metrics that predate Menagerie's own history.
+//! Queries Prometheus for the kubelet's pod and volume metrics, and for member metrics that predate
+//! Menagerie's own history.
 
 mod history;
 mod usage;
@@ -17,8 +18,14 @@ pub use usage::Usages;
 /// Short, because a page load waits for the query.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-static CLIENT: LazyLock<Client> =
-    LazyLock::new(|| http_client().redirect(Policy::none()).timeout(TIMEOUT).pool_max_idle_per_host(0).build().unwrap_or_default());
+static CLIENT: LazyLock<Client> = LazyLock::new(|| {
+    http_client()
+        .redirect(Policy::none())
+        .timeout(TIMEOUT)
+        .pool_max_idle_per_host(0)
+        .build()
+        .unwrap_or_default()
+});
 
 /// A client for one cluster's Prometheus.
 #[derive(Clone, Copy, Debug)]
@@ -55,11 +62,26 @@ struct TimeSeries {
 }
 
 impl Prometheus<'_> {
-    async fn query(self, endpoint: &str, form: &[(&str, String)]) -> Result<Vec<TimeSeries>, PrometheusError> {
-        let request = CLIENT.post(format!("{}/api/v1/{endpoint}", self.0.url.expose_secret().trim_end_matches('/'))).form(form);
-        let request = self.0.read_token()?.iter().fold(request, |request, token| request.bearer_auth(token.expose_secret()));
-        let request = self.0.tenant.iter().fold(request, |request, tenant| request.header("X-Scope-OrgID", tenant));
-        let response = async { request.send().await?.error_for_status()?.json::<QueryResponse>().await };
+    async fn query(
+        self,
+        endpoint: &str,
+        form: &[(&str, String)],
+    ) -> Result<Vec<TimeSeries>, PrometheusError> {
+        let request = CLIENT
+            .post(format!("{}/api/v1/{endpoint}", self.0.url.expose_secret().trim_end_matches('/')))
+            .form(form);
+        let request = self
+            .0
+            .read_token()?
+            .iter()
+            .fold(request, |request, token| request.bearer_auth(token.expose_secret()));
+        let request = self
+            .0
+            .tenant
+            .iter()
+            .fold(request, |request, tenant| request.header("X-Scope-OrgID", tenant));
+        let response =
+            async { request.send().await?.error_for_status()?.json::<QueryResponse>().await };
         Ok(response.await.map_err(|error| PrometheusError::Http(error.without_url()))?.data.result)
     }
 
@@ -67,9 +89,12 @@ impl Prometheus<'_> {
     ///
     /// The values are Kubernetes names, so only dots need escaping.
     fn matchers(self, labels: &[(&str, &[&str])]) -> String {
-        let one_of = |(label, values): &(&str, &[&str])| format!("{label}=~{:?}", values.join("|").replace('.', "[.]"));
-        let configured =
-            Some(self.0.matchers.trim().trim_matches(['{', '}', ','])).filter(|configured| !configured.is_empty()).map(str::to_owned);
+        let one_of = |(label, values): &(&str, &[&str])| {
+            format!("{label}=~{:?}", values.join("|").replace('.', "[.]"))
+        };
+        let configured = Some(self.0.matchers.trim().trim_matches(['{', '}', ',']))
+            .filter(|configured| !configured.is_empty())
+            .map(str::to_owned);
         labels.iter().map(one_of).chain(configured).collect::<Vec<_>>().join(",")
     }
 }

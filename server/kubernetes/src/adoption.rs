@@ -1,7 +1,7 @@
 //! Converts a StatefulSet that Menagerie didn't create into one of its own.
 //!
-//! `source` reads how the original starts its server, `settings` and `template` build the equivalent, and `write` moves the StatefulSet
-//! through the stages.
+//! `source` reads how the original starts its server, `settings` and `template` build the
+//! equivalent, and `write` moves the StatefulSet through the stages.
 //!
 //! # Invariants
 //!
@@ -75,30 +75,51 @@ pub struct Conversion {
 impl Conversion {
     /// Hashes what the members will start with.
     pub fn digest(&self) -> String {
-        hex::encode(Sha256::new().chain_update(self.template.to_string()).chain_update(&self.bundle.zoo_cfg).finalize())
+        hex::encode(
+            Sha256::new()
+                .chain_update(self.template.to_string())
+                .chain_update(&self.bundle.zoo_cfg)
+                .finalize(),
+        )
     }
 
     pub fn planned(&self, live: &LiveSet) -> PlannedConversion {
         let EnsembleName { namespace, name, .. } = &self.bundle.ensemble;
         let mut writes = self.bundle.writes();
-        let publish = |service| (format!("Service {namespace}/{service}"), vec![DiffLine::Added("publishNotReadyAddresses: true".into())]);
+        let publish = |service| {
+            (
+                format!("Service {namespace}/{service}"),
+                vec![DiffLine::Added("publishNotReadyAddresses: true".into())],
+            )
+        };
         writes.extend(self.service_to_patch.as_ref().map(publish));
         let mut lines = vec![DiffLine::Added("updateStrategy.type: OnDelete".into())];
-        lines.extend(diff_lines(&without_commands(&live.spec["template"]), &without_commands(&self.template), |name| format!(".{name}")));
+        lines.extend(diff_lines(
+            &without_commands(&live.spec["template"]),
+            &without_commands(&self.template),
+            |name| format!(".{name}"),
+        ));
         writes.push((format!("StatefulSet {namespace}/{name}"), lines));
         PlannedConversion { image: self.image.clone(), digest: self.digest(), writes }
     }
 }
 
 impl Cluster {
-    /// Works out how a StatefulSet would run `image` under Menagerie. The inner error is the reason why it can't.
-    pub async fn convert(&self, live: &LiveSet, running: &Running, image: &str) -> Result<Result<Conversion, AdoptionFact>, WriteError> {
+    /// Works out how a StatefulSet would run `image` under Menagerie. The inner error is the reason
+    /// why it can't.
+    pub async fn convert(
+        &self,
+        live: &LiveSet,
+        running: &Running,
+        image: &str,
+    ) -> Result<Result<Conversion, AdoptionFact>, WriteError> {
         let EnsembleName { namespace, name, .. } = &live.name;
         let maps = self.fetch_config_maps(namespace, live.references().1).await?;
-        let mut conversion = match convert(live, &maps, running, image, self.assigns_uids(namespace).await) {
-            Ok(conversion) => conversion,
-            Err(refusal) => return Ok(Err(refusal)),
-        };
+        let mut conversion =
+            match convert(live, &maps, running, image, self.assigns_uids(namespace).await) {
+                Ok(conversion) => conversion,
+                Err(refusal) => return Ok(Err(refusal)),
+            };
         let service = live.pod_management().service;
         match self.publishes_unready_pods(live).await? {
             Some(publishes) => conversion.service_to_patch = (!publishes).then_some(service),
@@ -114,11 +135,20 @@ impl Cluster {
     }
 
     /// Returns the fields that Menagerie's template needs, if the StatefulSet has others.
-    pub async fn needed_pod_management(&self, live: &LiveSet) -> Result<Option<PodManagement>, WriteError> {
+    pub async fn needed_pod_management(
+        &self,
+        live: &LiveSet,
+    ) -> Result<Option<PodManagement>, WriteError> {
         let current = live.pod_management();
-        let keeps_service = live.replicas() > 1 || self.publishes_unready_pods(live).await?.is_some();
-        let service = if keeps_service { current.service.clone() } else { format!("{}-headless", live.name.name) };
-        Ok(Some(PodManagement { policy: "Parallel".into(), service }).filter(|needed| *needed != current))
+        let keeps_service =
+            live.replicas() > 1 || self.publishes_unready_pods(live).await?.is_some();
+        let service = if keeps_service {
+            current.service.clone()
+        } else {
+            format!("{}-headless", live.name.name)
+        };
+        Ok(Some(PodManagement { policy: "Parallel".into(), service })
+            .filter(|needed| *needed != current))
     }
 }
 
@@ -126,7 +156,9 @@ impl Cluster {
 fn without_commands(value: &Value) -> Value {
     match value {
         Value::Object(fields) => {
-            let kept = fields.iter().filter(|(key, _)| !["command", "args", "httpHeaders"].contains(&key.as_str()));
+            let kept = fields
+                .iter()
+                .filter(|(key, _)| !["command", "args", "httpHeaders"].contains(&key.as_str()));
             kept.map(|(key, value)| (key.clone(), without_commands(value))).collect()
         }
         Value::Array(items) => items.iter().map(without_commands).collect(),
@@ -134,44 +166,89 @@ fn without_commands(value: &Value) -> Value {
     }
 }
 
-fn convert(live: &LiveSet, maps: &ConfigMaps, running: &Running, image: &str, assigns_uids: bool) -> Result<Conversion, AdoptionFact> {
+fn convert(
+    live: &LiveSet,
+    maps: &ConfigMaps,
+    running: &Running,
+    image: &str,
+    assigns_uids: bool,
+) -> Result<Conversion, AdoptionFact> {
     let pod = OriginalPod::new(&live.set, maps)?;
     let mut source = Source::read(&pod)?;
     let first_id = check_server_list(live, running, &source)?;
     let mut facts = Vec::from_iter(place_directories(live, &pod, running, &mut source)?);
     let has_second_round = live.replicas() > 1 && !running.is_versioned;
     let zoo_cfg = settings::convert(&pod, &mut source)?;
-    let template = template::build(live, &pod, &mut source, &template::Target { image, first_id, has_second_round, assigns_uids })?;
+    let template = template::build(
+        live,
+        &pod,
+        &mut source,
+        &template::Target { image, first_id, has_second_round, assigns_uids },
+    )?;
     let Source { family, directories, carried_over, left_behind, .. } = source;
-    facts.push(AdoptionFact::Layout { family, data_dir: directories.data, log_dir: directories.log });
+    facts.push(AdoptionFact::Layout {
+        family,
+        data_dir: directories.data,
+        log_dir: directories.log,
+    });
     facts.push(AdoptionFact::CarriedOver { names: carried_over });
-    facts.extend((!left_behind.is_empty()).then_some(AdoptionFact::LeftBehind { names: left_behind }));
+    facts.extend(
+        (!left_behind.is_empty()).then_some(AdoptionFact::LeftBehind { names: left_behind }),
+    );
     let selector = pod.set.selector.match_labels.clone().unwrap_or_default();
-    let bundle = AdoptedBundle { ensemble: live.name.clone(), zoo_cfg, selector, needs_headless_service: false, needs_budget: false };
-    Ok(Conversion { facts, has_second_round, image: image.to_owned(), template, bundle, service_to_patch: None })
+    let bundle = AdoptedBundle {
+        ensemble: live.name.clone(),
+        zoo_cfg,
+        selector,
+        needs_headless_service: false,
+        needs_budget: false,
+    };
+    Ok(Conversion {
+        facts,
+        has_second_round,
+        image: image.to_owned(),
+        template,
+        bundle,
+        service_to_patch: None,
+    })
 }
 
 /// Checks that the start script would write the same server list, and returns the first ID.
-fn check_server_list(live: &LiveSet, running: &Running, source: &Source) -> Result<MyId, AdoptionFact> {
+fn check_server_list(
+    live: &LiveSet,
+    running: &Running,
+    source: &Source,
+) -> Result<MyId, AdoptionFact> {
     let members = usize::from(live.replicas());
     let first_id = running.servers.first().map_or(1, |(myid, _)| *myid);
-    if running.servers.len().max(1) != members || members > MAX_MEMBERS.into() || first_id > MAX_SERVER_ID - MAX_MEMBERS {
+    if running.servers.len().max(1) != members
+        || members > MAX_MEMBERS.into()
+        || first_id > MAX_SERVER_ID - MAX_MEMBERS
+    {
         return Err(Refusal::ServerList.of("/zookeeper/config"));
     }
     if members == 1 {
         return Ok(first_id);
     }
-    if source.settings.get("reconfigEnabled").is_some_and(|value| value.eq_ignore_ascii_case("true")) != running.is_versioned {
+    if source
+        .settings
+        .get("reconfigEnabled")
+        .is_some_and(|value| value.eq_ignore_ascii_case("true"))
+        != running.is_versioned
+    {
         return Err(Refusal::ServerList.of("reconfigEnabled"));
     }
     let service = live.pod_management().service;
     for (ordinal, (myid, line)) in (0..MAX_MEMBERS).zip(&running.servers) {
         let (host, client) = line.split_once(":2888:3888:participant").unwrap_or_default();
-        let qualified = format!("{}-{ordinal}.{service}.{}.svc.", live.name.name, live.name.namespace);
+        let qualified =
+            format!("{}-{ordinal}.{service}.{}.svc.", live.name.name, live.name.namespace);
         let dotted = format!("{host}.");
-        let is_pod = host.contains('.') && (qualified.starts_with(&dotted) || dotted.starts_with(&qualified));
+        let is_pod = host.contains('.')
+            && (qualified.starts_with(&dotted) || dotted.starts_with(&qualified));
         let has_client_port = client == ";0.0.0.0:2181";
-        // A versioned list replaces the script's. In a static one, each server may name itself by the wildcard address.
+        // A versioned list replaces the script's. In a static one, each server may name itself by
+        // the wildcard address.
         let is_usable = if running.is_versioned {
             is_pod && has_client_port
         } else {
@@ -184,7 +261,8 @@ fn check_server_list(live: &LiveSet, running: &Running, source: &Source) -> Resu
     Ok(first_id)
 }
 
-/// Checks that the data is on claims. A log that is lost with each pod anyway moves to the data volume, if other members have a copy.
+/// Checks that the data is on claims. A log that is lost with each pod anyway moves to the data
+/// volume, if other members have a copy.
 fn place_directories(
     live: &LiveSet,
     pod: &OriginalPod,
@@ -193,7 +271,9 @@ fn place_directories(
 ) -> Result<Option<AdoptionFact>, AdoptionFact> {
     let Directories { data, log } = &source.directories;
     // Some releases report the two in each other's place.
-    let agrees = |reported: &&Directories| [(data, log), (log, data)].contains(&(&reported.data, &reported.log));
+    let agrees = |reported: &&Directories| {
+        [(data, log), (log, data)].contains(&(&reported.data, &reported.log))
+    };
     if let Some(reported) = running.directories.iter().find(|reported| !agrees(reported)) {
         return Err(Refusal::DirectoriesDiffer.of(format!("{}, {}", reported.data, reported.log)));
     }
@@ -207,9 +287,14 @@ fn place_directories(
     if live.replicas() < 3 || pod.volume_at(log).is_some_and(|volume| volume.empty_dir.is_none()) {
         return Err(Refusal::NoVolume.of(log));
     }
-    // The original refuses logs beside its snapshots. Each attempt gets a new folder, because the logs of an undone one have a gap.
+    // The original refuses logs beside its snapshots. Each attempt gets a new folder, because the
+    // logs of an undone one have a gap.
     let meta = &live.set.metadata;
-    source.directories.log = format!("{data}/log-{:.8}-{}", meta.uid.as_deref().unwrap_or_default(), meta.generation.unwrap_or_default());
+    source.directories.log = format!(
+        "{data}/log-{:.8}-{}",
+        meta.uid.as_deref().unwrap_or_default(),
+        meta.generation.unwrap_or_default()
+    );
     // Until now each new pod has emptied the log directory.
     if source.settings.get("autopurge.purgeInterval").is_none_or(|hours| hours == "0") {
         source.settings.insert("autopurge.purgeInterval".into(), "1".into());

@@ -1,7 +1,8 @@
 //! Builds the Kubernetes objects of a new ensemble.
 //!
-//! This is deterministic except for the super-user's password, which is generated once. A release that changes the members' layout must
-//! increase `BUNDLE_VERSION` and keep supporting earlier bundles.
+//! This is deterministic except for the super-user's password, which is generated once. A release
+//! that changes the members' layout must increase `BUNDLE_VERSION` and keep supporting earlier
+//! bundles.
 
 pub(crate) mod adopted;
 mod apply;
@@ -70,7 +71,8 @@ pub(super) struct Target {
     /// Whether the namespace doesn't exist yet.
     creates_namespace: bool,
     poller: PollSource,
-    /// Whether Menagerie lacks permission to write a NetworkPolicy. If so, the ensemble is created without one.
+    /// Whether Menagerie lacks permission to write a NetworkPolicy. If so, the ensemble is created
+    /// without one.
     is_policy_forbidden: bool,
     /// Whether the cluster assigns user IDs to pods, as OpenShift does.
     assigns_uids: bool,
@@ -79,31 +81,47 @@ pub(super) struct Target {
 /// Returns the objects in write order, with the pods' dependencies before the StatefulSet.
 ///
 /// Omits the Secret, which is created once and never rewritten.
-pub(super) fn build_objects(ensemble: &EnsembleName, spec: &CreateSpec, target: &Target) -> Vec<BundleObject> {
+pub(super) fn build_objects(
+    ensemble: &EnsembleName,
+    spec: &CreateSpec,
+    target: &Target,
+) -> Vec<BundleObject> {
     let bundle = Bundle { ensemble, spec };
-    let namespace = target.creates_namespace.then(|| bundle.cluster_scoped::<Namespace>(&ensemble.namespace, &json!({})));
+    let namespace = target
+        .creates_namespace
+        .then(|| bundle.cluster_scoped::<Namespace>(&ensemble.namespace, &json!({})));
     let custom_resource = match spec.driver {
-        DriverKind::Pravega => {
-            Some(bundle.namespaced::<Custom<Pravega>>(&ensemble.name, bundle.with_pod_overrides(pravega::body(&bundle))))
-        }
+        DriverKind::Pravega => Some(bundle.namespaced::<Custom<Pravega>>(
+            &ensemble.name,
+            bundle.with_pod_overrides(pravega::body(&bundle)),
+        )),
         DriverKind::OpenSaola => Some(opensaola::build(&bundle)),
-        DriverKind::Stackable => {
-            Some(bundle.namespaced::<Custom<Stackable>>(&ensemble.name, bundle.with_pod_overrides(stackable::body(&bundle))))
-        }
-        DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => None,
+        DriverKind::Stackable => Some(bundle.namespaced::<Custom<Stackable>>(
+            &ensemble.name,
+            bundle.with_pod_overrides(stackable::body(&bundle)),
+        )),
+        DriverKind::StatefulSet
+        | DriverKind::Foreign
+        | DriverKind::Address
+        | DriverKind::Tenant => None,
     };
     if custom_resource.is_some() {
         return namespace.into_iter().chain(custom_resource).collect();
     }
     let objects = [
         bundle.namespaced::<ConfigMap>(&bundle.config_map_name(), config_map::for_spec(spec)),
-        bundle.namespaced::<Service>(&bundle.headless_service(), headless_service_body(&bundle.selector())),
+        bundle.namespaced::<Service>(
+            &bundle.headless_service(),
+            headless_service_body(&bundle.selector()),
+        ),
         bundle.namespaced::<Service>(&bundle.client_service(), client_service_body(&bundle)),
         bundle.namespaced::<PodDisruptionBudget>(&ensemble.name, budget_body(&bundle.selector())),
     ];
-    let policy = (spec.network_policy && !target.is_policy_forbidden)
-        .then(|| bundle.namespaced::<NetworkPolicy>(&ensemble.name, policy::body(&bundle, &target.poller)));
-    let mut stateful_set = bundle.with_pod_overrides(stateful_set::body(&bundle, target.assigns_uids));
+    let policy = (spec.network_policy && !target.is_policy_forbidden).then(|| {
+        bundle.namespaced::<NetworkPolicy>(&ensemble.name, policy::body(&bundle, &target.poller))
+    });
+    let mut stateful_set =
+        bundle.with_pod_overrides(stateful_set::body(&bundle, target.assigns_uids));
     if !spec.security.is_default() {
         template::apply(&mut stateful_set["spec"]["template"], &ensemble.name, &spec.security);
     }
@@ -114,18 +132,28 @@ pub(super) fn build_objects(ensemble: &EnsembleName, spec: &CreateSpec, target: 
     namespace.into_iter().chain(objects).chain(policy).chain([stateful_set]).collect()
 }
 
-/// Renders the bundle for review. The Secret is listed without its content, which doesn't exist yet.
+/// Renders the bundle for review. The Secret is listed without its content, which doesn't exist
+/// yet.
 pub(super) fn writes(ensemble: &EnsembleName, spec: &CreateSpec, target: &Target) -> Vec<Write> {
     let bundle = Bundle { ensemble, spec };
     let mut objects = build_objects(ensemble, spec, target);
     if needs_secret(spec) {
-        let secret = bundle.namespaced::<Secret>(&mark::super_secret(&ensemble.name), secret::placeholder_body());
+        let secret = bundle
+            .namespaced::<Secret>(&mark::super_secret(&ensemble.name), secret::placeholder_body());
         objects.insert(usize::from(target.creates_namespace), secret);
     }
-    objects.iter().map(|object| Write { object: object.display_name(), step: 0, lines: yaml_lines(&object.value) }).collect()
+    objects
+        .iter()
+        .map(|object| Write {
+            object: object.display_name(),
+            step: 0,
+            lines: yaml_lines(&object.value),
+        })
+        .collect()
 }
 
-/// Returns whether Menagerie creates the super-user Secret. Operators manage the super-user themselves, or have none.
+/// Returns whether Menagerie creates the super-user Secret. Operators manage the super-user
+/// themselves, or have none.
 pub(super) fn needs_secret(spec: &CreateSpec) -> bool {
     spec.driver == DriverKind::StatefulSet
 }
@@ -159,13 +187,18 @@ impl Bundle<'_> {
         format!("{}-client", self.ensemble.name)
     }
 
-    /// Returns the labels that select the members. They must never change, because a StatefulSet's selector is immutable.
+    /// Returns the labels that select the members. They must never change, because a StatefulSet's
+    /// selector is immutable.
     fn selector(&self) -> BTreeMap<&'static str, String> {
-        BTreeMap::from([("app.kubernetes.io/name", "zookeeper".into()), ("app.kubernetes.io/instance", self.ensemble.name.clone())])
+        BTreeMap::from([
+            ("app.kubernetes.io/name", "zookeeper".into()),
+            ("app.kubernetes.io/instance", self.ensemble.name.clone()),
+        ])
     }
 
     fn as_parent(&self, cluster: &Cluster, config_map_uid: String, now: Timestamp) -> Parent {
-        let selector = self.selector().into_iter().map(|(key, value)| (key.to_owned(), value)).collect();
+        let selector =
+            self.selector().into_iter().map(|(key, value)| (key.to_owned(), value)).collect();
         Parent {
             ensemble: self.ensemble.clone(),
             config_map_uid,
@@ -185,9 +218,21 @@ impl Bundle<'_> {
 
     /// Applies the requested pod template settings, other than resources, to `body`.
     fn with_pod_overrides(&self, body: Value) -> Value {
-        let Some(source) = PodTemplateSource::for_driver(self.spec.driver, ScalingMethod::Menagerie) else { return body };
-        let group = if source == PodTemplateSource::Stackable { ROLE_GROUP.to_owned() } else { String::new() };
-        apply_pod_changes(body, &PodObject { source, name: self.ensemble.name.clone(), group }, &self.spec.pods)
+        let Some(source) =
+            PodTemplateSource::for_driver(self.spec.driver, ScalingMethod::Menagerie)
+        else {
+            return body;
+        };
+        let group = if source == PodTemplateSource::Stackable {
+            ROLE_GROUP.to_owned()
+        } else {
+            String::new()
+        };
+        apply_pod_changes(
+            body,
+            &PodObject { source, name: self.ensemble.name.clone(), group },
+            &self.spec.pods,
+        )
     }
 
     fn namespaced<K: Resource<DynamicType = ()>>(&self, name: &str, body: Value) -> BundleObject {
@@ -205,23 +250,41 @@ impl Bundle<'_> {
         build_object::<K>(name, namespace, metadata, body)
     }
 
-    /// Builds a cluster-scoped object without Menagerie's labels, because a namespace outlives the ensemble.
-    fn cluster_scoped<K: Resource<DynamicType = ()>>(&self, name: &str, body: &Value) -> BundleObject {
+    /// Builds a cluster-scoped object without Menagerie's labels, because a namespace outlives the
+    /// ensemble.
+    fn cluster_scoped<K: Resource<DynamicType = ()>>(
+        &self,
+        name: &str,
+        body: &Value,
+    ) -> BundleObject {
         build_object::<K>(name, String::new(), json!({"name": name}), body.clone())
     }
 }
 
-fn build_object<K: Resource<DynamicType = ()>>(name: &str, namespace: String, metadata: Value, body: Value) -> BundleObject {
-    let mut value = json!({"apiVersion": K::api_version(&()), "kind": K::kind(&()), "metadata": metadata});
+fn build_object<K: Resource<DynamicType = ()>>(
+    name: &str,
+    namespace: String,
+    metadata: Value,
+    body: Value,
+) -> BundleObject {
+    let mut value =
+        json!({"apiVersion": K::api_version(&()), "kind": K::kind(&()), "metadata": metadata});
     if let (Some(object), Value::Object(body)) = (value.as_object_mut(), body) {
         object.extend(body);
     }
-    BundleObject { resource: ApiResource::erase::<K>(&()), name: name.into(), namespace, value, create_only: false }
+    BundleObject {
+        resource: ApiResource::erase::<K>(&()),
+        name: name.into(),
+        namespace,
+        value,
+        create_only: false,
+    }
 }
 
 /// Builds the headless Service for peer discovery.
 ///
-/// Members must find each other before any of them serves, so addresses that are not ready are published.
+/// Members must find each other before any of them serves, so addresses that are not ready are
+/// published.
 fn headless_service_body(selector: &impl Serialize) -> Value {
     json!({"spec": {
         "clusterIP": "None",
@@ -235,7 +298,8 @@ fn headless_service_body(selector: &impl Serialize) -> Value {
     }})
 }
 
-/// Builds the client Service. It only routes to serving members, because that is what the readiness probe checks.
+/// Builds the client Service. It only routes to serving members, because that is what the readiness
+/// probe checks.
 fn client_service_body(bundle: &Bundle) -> Value {
     json!({"spec": {
         "selector": bundle.selector(),

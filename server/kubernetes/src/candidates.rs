@@ -1,5 +1,5 @@
-//! Candidates: workloads that might run ZooKeeper, and the results of probing their pods. A workload is evaluated again whenever it
-//! changes.
+//! Candidates: workloads that might run ZooKeeper, and the results of probing their pods. A
+//! workload is evaluated again whenever it changes.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -42,18 +42,32 @@ impl Cluster {
 
     /// Re-evaluates whether the workloads with this name are candidates.
     pub fn refresh_candidate(&self, namespace: &str, name: &str) {
-        let set = self.objects.stateful_sets.find(namespace, name).and_then(|set| self.stateful_set_candidate(&set));
+        let set = self
+            .objects
+            .stateful_sets
+            .find(namespace, name)
+            .and_then(|set| self.stateful_set_candidate(&set));
         let pods = self.objects.pods.in_namespace(namespace).into_iter();
-        let pods = pods.filter(|pod| driver::is_candidate_pod(pod) && driver::workload_name(pod).as_deref() == Some(name));
-        let candidates: Vec<Candidate> = set.into_iter().chain(pods.filter_map(|pod| self.pod_candidate(&pod))).collect();
+        let pods = pods.filter(|pod| {
+            driver::is_candidate_pod(pod) && driver::workload_name(pod).as_deref() == Some(name)
+        });
+        let candidates: Vec<Candidate> =
+            set.into_iter().chain(pods.filter_map(|pod| self.pod_candidate(&pod))).collect();
         let mut pending = self.candidates.pending.lock();
-        pending.retain(|_, candidate| (candidate.target.namespace.as_str(), candidate.name.as_str()) != (namespace, name));
+        pending.retain(|_, candidate| {
+            (candidate.target.namespace.as_str(), candidate.name.as_str()) != (namespace, name)
+        });
         pending.extend(candidates.into_iter().map(|candidate| (candidate.uid.clone(), candidate)));
     }
 
     /// Rebuilds the list of candidates from all workloads.
     pub fn refresh_all_candidates(&self) {
-        let sets = self.objects.stateful_sets.all().into_iter().filter_map(|set| self.stateful_set_candidate(&set));
+        let sets = self
+            .objects
+            .stateful_sets
+            .all()
+            .into_iter()
+            .filter_map(|set| self.stateful_set_candidate(&set));
         let pods = self.objects.pods.all().into_iter().filter(|pod| driver::is_candidate_pod(pod));
         let candidates = sets.chain(pods.filter_map(|pod| self.pod_candidate(&pod)));
         let candidates = candidates.map(|candidate| (candidate.uid.clone(), candidate)).collect();
@@ -62,20 +76,31 @@ impl Cluster {
 
     fn stateful_set_candidate(&self, set: &StatefulSet) -> Option<Candidate> {
         let uid = set.metadata.uid.clone()?;
-        if self.candidates.probe_result(Some(&uid)).is_some() || !self.objects.owners.for_stateful_set(set).is_empty() {
+        if self.candidates.probe_result(Some(&uid)).is_some()
+            || !self.objects.owners.for_stateful_set(set).is_empty()
+        {
             return None;
         }
         let (_, container) = driver::candidate_evidence(set)?;
         let namespace = set.metadata.namespace.clone()?;
         let name = set.metadata.name.clone()?;
-        let is_probeable = |pod: &Pod| pod.controller().map(|controller| &controller.uid) == Some(&uid) && pod.status.pod_ip.is_some();
-        let pod = self.objects.pods.in_namespace(&namespace).into_iter().find(|pod| is_probeable(pod))?;
-        Some(Candidate { uid: uid.into(), name, target: probe_target(&pod, driver::client_port(container))? })
+        let is_probeable = |pod: &Pod| {
+            pod.controller().map(|controller| &controller.uid) == Some(&uid)
+                && pod.status.pod_ip.is_some()
+        };
+        let pod =
+            self.objects.pods.in_namespace(&namespace).into_iter().find(|pod| is_probeable(pod))?;
+        Some(Candidate {
+            uid: uid.into(),
+            name,
+            target: probe_target(&pod, driver::client_port(container))?,
+        })
     }
 
     fn pod_candidate(&self, pod: &Pod) -> Option<Candidate> {
         let uid = driver::workload_uid(pod)?.to_owned();
-        let is_pending = self.candidates.probe_result(Some(&uid)).is_none() && pod.status.pod_ip.is_some();
+        let is_pending =
+            self.candidates.probe_result(Some(&uid)).is_none() && pod.status.pod_ip.is_some();
         is_pending.then(|| {
             Some(Candidate {
                 uid: uid.into(),
@@ -85,14 +110,17 @@ impl Cluster {
         })?
     }
 
-    /// Records whether the candidate's pod responded as a ZooKeeper server, and marks the workload as changed.
+    /// Records whether the candidate's pod responded as a ZooKeeper server, and marks the workload
+    /// as changed.
     pub fn record_probe(&self, candidate: &Candidate, is_zookeeper: bool) {
         self.candidates.pending.lock().remove(&candidate.uid);
-        *self.candidates.probe_results.write().entry(candidate.uid.clone()).or_default() |= is_zookeeper;
+        *self.candidates.probe_results.write().entry(candidate.uid.clone()).or_default() |=
+            is_zookeeper;
         self.changes.touch(&candidate.target.namespace, &candidate.name);
     }
 
-    /// Accepts the results of earlier probes that found ZooKeeper. A probe by this replica that got no response doesn't overrule them.
+    /// Accepts the results of earlier probes that found ZooKeeper. A probe by this replica that got
+    /// no response doesn't overrule them.
     pub fn restore_confirmed(&self, uids: Vec<Uid>) {
         if !uids.is_empty() {
             self.candidates.probe_results.write().extend(uids.into_iter().map(|uid| (uid, true)));
@@ -100,22 +128,38 @@ impl Cluster {
         }
     }
 
-    /// Returns the UIDs of the existing workloads that are listed only because a probe found ZooKeeper.
+    /// Returns the UIDs of the existing workloads that are listed only because a probe found
+    /// ZooKeeper.
     pub fn confirmed_workloads(&self) -> BTreeSet<Uid> {
-        let sets = self.objects.stateful_sets.all().into_iter().filter(|set| self.is_confirmed_zookeeper(set));
-        let pods = self.objects.pods.all().into_iter().filter(|pod| !pod.is_in_stateful_set() && self.is_confirmed_zookeeper_pod(pod));
+        let sets = self
+            .objects
+            .stateful_sets
+            .all()
+            .into_iter()
+            .filter(|set| self.is_confirmed_zookeeper(set));
+        let pods = self
+            .objects
+            .pods
+            .all()
+            .into_iter()
+            .filter(|pod| !pod.is_in_stateful_set() && self.is_confirmed_zookeeper_pod(pod));
         let set_uids = sets.filter_map(|set| set.metadata.uid.clone());
-        set_uids.chain(pods.filter_map(|pod| driver::workload_uid(&pod).map(str::to_owned))).map(Uid::from).collect()
+        set_uids
+            .chain(pods.filter_map(|pod| driver::workload_uid(&pod).map(str::to_owned)))
+            .map(Uid::from)
+            .collect()
     }
 
     /// Returns whether a probe found ZooKeeper and the StatefulSet itself is still inconclusive.
     pub(super) fn is_confirmed_zookeeper(&self, set: &StatefulSet) -> bool {
-        self.candidates.probe_result(set.metadata.uid.as_deref()) == Some(true) && driver::candidate_evidence(set).is_some()
+        self.candidates.probe_result(set.metadata.uid.as_deref()) == Some(true)
+            && driver::candidate_evidence(set).is_some()
     }
 
     /// Like `is_confirmed_zookeeper`, for a pod that doesn't belong to a StatefulSet.
     pub(super) fn is_confirmed_zookeeper_pod(&self, pod: &Pod) -> bool {
-        self.candidates.probe_result(driver::workload_uid(pod)) == Some(true) && driver::is_candidate_pod(pod)
+        self.candidates.probe_result(driver::workload_uid(pod)) == Some(true)
+            && driver::is_candidate_pod(pod)
     }
 }
 

@@ -13,7 +13,8 @@ const MAX_NAMES: usize = 2_000;
 /// The StatefulSets to observe again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Changed {
-    /// All of them: a watch relisted, the cluster became unreachable or recovered, or too many changed at once.
+    /// All of them: a watch relisted, the cluster became unreachable or recovered, or too many
+    /// changed at once.
     Everything,
     /// These, by namespace and name. Some may no longer exist.
     Only(BTreeSet<(String, String)>),

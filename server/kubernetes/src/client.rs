@@ -1,5 +1,5 @@
-//! A Kubernetes cluster's client, caches and reachability. Construction never waits for the network, so an unreachable cluster blocks
-//! nothing.
+//! A Kubernetes cluster's client, caches and reachability. Construction never waits for the
+//! network, so an unreachable cluster blocks nothing.
 
 use std::{sync::Arc, time::Duration};
 
@@ -56,8 +56,8 @@ pub struct Cluster {
     heartbeat: Mutex<Heartbeat>,
 }
 
-/// The state of the periodic API server check. Watches notice a broken connection at once, but not a server that keeps it open without
-/// responding.
+/// The state of the periodic API server check. Watches notice a broken connection at once, but not
+/// a server that keeps it open without responding.
 #[derive(Default)]
 struct Heartbeat {
     missed: u32,
@@ -70,16 +70,21 @@ impl Cluster {
         Self::with_access(config, Access::new(config.clone()))
     }
 
-    /// Like [`Self::connect`], for a cluster that was added in the console. Follows changes of its token and authority.
+    /// Like [`Self::connect`], for a cluster that was added in the console. Follows changes of its
+    /// token and authority.
     pub fn connect_added(access: watch::Receiver<TokenAccess>) -> Self {
         let connection = access.borrow().connection.clone();
         let config = ClusterConfig {
             namespace: Some(connection.namespace).filter(|namespace| !namespace.is_empty()),
-            // Another cluster's pod addresses may belong to something else in Menagerie's own network.
+            // Another cluster's pod addresses may belong to something else in Menagerie's own
+            // network.
             route: Route::PortForward,
             ..ClusterConfig::named(connection.name)
         };
-        Self { is_in_cluster: false, ..Self::with_access(&config, Access::with_token(config.name.clone(), access)) }
+        Self {
+            is_in_cluster: false,
+            ..Self::with_access(&config, Access::with_token(config.name.clone(), access))
+        }
     }
 
     fn with_access(config: &ClusterConfig, access: Access) -> Self {
@@ -110,14 +115,26 @@ impl Cluster {
 
     /// Runs the watches until the future is dropped.
     ///
-    /// The future is boxed so that this crate compiles the objects' deserialisers, which the crates above it then share.
+    /// The future is boxed so that this crate compiles the objects' deserialisers, which the crates
+    /// above it then share.
     pub fn watch(&self, clock: Clock) -> BoxFuture<'_, ()> {
         let client = self.client.clone();
         let package_namespace = &*self.package_namespace;
         let namespace = self.namespace.as_deref();
-        let context = WatchContext { cluster: &self.name, namespace, package_namespace, client, clock, changes: &self.changes };
+        let context = WatchContext {
+            cluster: &self.name,
+            namespace,
+            package_namespace,
+            client,
+            clock,
+            changes: &self.changes,
+        };
         Box::pin(async move {
-            tokio::join!(self.objects.watch(&context), self.run_heartbeat(clock), self.permissions.run(self));
+            tokio::join!(
+                self.objects.watch(&context),
+                self.run_heartbeat(clock),
+                self.permissions.run(self)
+            );
         })
     }
 
@@ -126,7 +143,8 @@ impl Cluster {
         self.changes.take().await
     }
 
-    /// Returns readiness, reachability and missing permissions. The caller fills in the number of ensembles.
+    /// Returns readiness, reachability and missing permissions. The caller fills in the number of
+    /// ensembles.
     pub fn state(&self) -> ClusterState {
         let cache = self.objects.status();
         let heartbeat = self.heartbeat.lock().unreachable_since;
@@ -166,14 +184,16 @@ impl Cluster {
         self.stateful_set(namespace, name).is_some()
     }
 
-    /// Returns the usable namespaces. A configured namespace is included even without permission to read its object.
+    /// Returns the usable namespaces. A configured namespace is included even without permission to
+    /// read its object.
     pub(super) fn namespaces(&self) -> Vec<String> {
         if self.objects.namespaces.status().forbidden.is_some()
             && let Some(only) = self.namespace.as_ref()
         {
             return vec![only.clone()];
         }
-        let mut namespaces: Vec<String> = self.objects.namespaces.all().iter().filter_map(|n| n.metadata.name.clone()).collect();
+        let mut namespaces: Vec<String> =
+            self.objects.namespaces.all().iter().filter_map(|n| n.metadata.name.clone()).collect();
         namespaces.sort();
         namespaces
     }
@@ -184,7 +204,12 @@ impl Cluster {
         let classes = self.objects.storage_classes.all();
         let mut storage_classes: Vec<StorageClass> = classes
             .iter()
-            .filter_map(|c| Some(StorageClass { name: c.metadata.name.clone()?, default: is_default(&c.metadata) }))
+            .filter_map(|c| {
+                Some(StorageClass {
+                    name: c.metadata.name.clone()?,
+                    default: is_default(&c.metadata),
+                })
+            })
             .collect();
         storage_classes.sort_by(|a, b| b.default.cmp(&a.default).then_with(|| a.name.cmp(&b.name)));
         let owners = &self.objects.owners;
@@ -211,7 +236,9 @@ impl Cluster {
         loop {
             let sent_at = clock.now();
             let has_missed_one = self.heartbeat.lock().missed == 1;
-            let ping = async { if has_missed_one { self.ping_each_connection().await } else { self.ping().await } };
+            let ping = async {
+                if has_missed_one { self.ping_each_connection().await } else { self.ping().await }
+            };
             let alive = tokio::time::timeout(HEARTBEAT_TIMEOUT, ping).await.unwrap_or(false);
             if self.heartbeat.lock().record(alive, sent_at) {
                 self.changes.touch_everything();
@@ -227,12 +254,15 @@ impl Cluster {
 
     /// Sends more and more pings until one ends, and closes the connections of the others.
     ///
-    /// A gateway may have dropped all connections silently. Each ping takes one from kube's pool, which can't be emptied otherwise.
+    /// A gateway may have dropped all connections silently. Each ping takes one from kube's pool,
+    /// which can't be emptied otherwise.
     async fn ping_each_connection(&self) -> bool {
         let mut pings = FuturesUnordered::new();
         loop {
             pings.push(self.ping());
-            if let Ok(Some(alive)) = tokio::time::timeout(CONNECTION_SEARCH_INTERVAL, pings.next()).await {
+            if let Ok(Some(alive)) =
+                tokio::time::timeout(CONNECTION_SEARCH_INTERVAL, pings.next()).await
+            {
                 return alive;
             }
         }
@@ -257,8 +287,13 @@ impl Heartbeat {
 
 /// Checks for the default class annotation, or its pre-1.6 form, which some installers still write.
 fn is_default(meta: &k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta) -> bool {
-    let keys = ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
-    meta.annotations.as_ref().is_some_and(|a| keys.iter().any(|key| a.get(*key).is_some_and(|v| v == "true")))
+    let keys = [
+        "storageclass.kubernetes.io/is-default-class",
+        "storageclass.beta.kubernetes.io/is-default-class",
+    ];
+    meta.annotations
+        .as_ref()
+        .is_some_and(|a| keys.iter().any(|key| a.get(*key).is_some_and(|v| v == "true")))
 }
 
 #[cfg(test)]

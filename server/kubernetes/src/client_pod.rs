@@ -28,7 +28,8 @@ impl Default for PodsByAddress {
 }
 
 impl Cluster {
-    /// Returns the pod for each address, in order. An address shared by several pods, as with host networking, yields `None`.
+    /// Returns the pod for each address, in order. An address shared by several pods, as with host
+    /// networking, yields `None`.
     pub async fn pods_at(&self, addresses: Vec<String>) -> Vec<Option<ClientPod>> {
         let cache = &self.pods_by_address.0;
         let mut lookups = 0;
@@ -36,7 +37,13 @@ impl Cluster {
             let is_cached = cache.contains_key(&address);
             lookups += usize::from(!is_cached);
             let is_allowed = is_cached || lookups <= MAX_LOOKUPS;
-            async move { if is_allowed { cache.get_with(address.clone(), self.pod_at(address)).await } else { None } }
+            async move {
+                if is_allowed {
+                    cache.get_with(address.clone(), self.pod_at(address)).await
+                } else {
+                    None
+                }
+            }
         };
         let requests: Vec<_> = addresses.into_iter().map(find).collect();
         stream::iter(requests).buffered(MAX_CONCURRENT_LOOKUPS).collect().await
@@ -47,14 +54,20 @@ impl Cluster {
             Some(namespace) => Api::namespaced(self.client.clone(), namespace),
             None => Api::all(self.client.clone()),
         };
-        // The field has no index, so the API server's cache should answer instead of etcd. It ignores a limit.
+        // The field has no index, so the API server's cache should answer instead of etcd. It
+        // ignores a limit.
         let params = ListParams::default().fields(&format!("status.podIP={address}")).match_any();
-        let matching =
-            with_timeout(format!("the pod at {address}"), pods.list(&params)).await.ok_or_debug("could not find a client's pod")?.items;
+        let matching = with_timeout(format!("the pod at {address}"), pods.list(&params))
+            .await
+            .ok_or_debug("could not find a client's pod")?
+            .items;
         let [pod] = <[Pod; 1]>::try_from(matching).ok()?;
         let workload = controller(&pod.metadata).map(|owner| match owner.kind.as_str() {
             // Show the Deployment, since the hash in a ReplicaSet's name is meaningless to users.
-            "ReplicaSet" => format!("Deployment {}", owner.name.rsplit_once('-').map_or(owner.name.as_str(), |(name, _)| name)),
+            "ReplicaSet" => format!(
+                "Deployment {}",
+                owner.name.rsplit_once('-').map_or(owner.name.as_str(), |(name, _)| name)
+            ),
             kind => format!("{kind} {}", owner.name),
         });
         Some(ClientPod {

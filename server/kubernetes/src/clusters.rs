@@ -25,7 +25,10 @@ pub struct Clusters {
 impl Clusters {
     /// Starts connecting in the background. Must be called within a Tokio runtime.
     pub fn connect(configs: &[ClusterConfig]) -> Self {
-        Self { configured: configs.iter().map(|config| Arc::new(Cluster::connect(config))).collect(), added: Arc::default() }
+        Self {
+            configured: configs.iter().map(|config| Arc::new(Cluster::connect(config))).collect(),
+            added: Arc::default(),
+        }
     }
 
     /// Returns the clusters of the configuration file, which never change.
@@ -41,17 +44,27 @@ impl Clusters {
     }
 
     pub fn find(&self, name: &str) -> Option<Arc<Cluster>> {
-        self.configured.iter().find(|cluster| cluster.name() == name).cloned().or_else(|| self.added.read().as_ref()?.get(name).cloned())
+        self.configured
+            .iter()
+            .find(|cluster| cluster.name() == name)
+            .cloned()
+            .or_else(|| self.added.read().as_ref()?.get(name).cloned())
     }
 
     /// Returns the way to the members of the ensembles that have this cluster in their name.
     pub fn route(&self, cluster: &str) -> Option<MemberRoute> {
-        if cluster == BY_ADDRESS { Some(MemberRoute::Direct) } else { self.find(cluster).map(MemberRoute::Cluster) }
+        if cluster == BY_ADDRESS {
+            Some(MemberRoute::Direct)
+        } else {
+            self.find(cluster).map(MemberRoute::Cluster)
+        }
     }
 
     /// Replaces the added clusters. The caller runs their watches.
     pub fn set_added(&self, clusters: impl IntoIterator<Item = Arc<Cluster>>) {
-        *self.added.write() = Some(clusters.into_iter().map(|cluster| (cluster.name().to_owned(), cluster)).collect());
+        *self.added.write() = Some(
+            clusters.into_iter().map(|cluster| (cluster.name().to_owned(), cluster)).collect(),
+        );
     }
 
     /// Returns whether the added clusters are known yet.

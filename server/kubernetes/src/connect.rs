@@ -1,7 +1,8 @@
-//! Connects to a member by its pod's address, or through the API server's port-forward if there is no route.
+//! Connects to a member by its pod's address, or through the API server's port-forward if there is
+//! no route.
 //!
-//! The working transport is cached per namespace and port, because network policies apply at that level. This module knows nothing about
-//! ZooKeeper.
+//! The working transport is cached per namespace and port, because network policies apply at that
+//! level. This module knows nothing about ZooKeeper.
 
 mod bridge;
 mod forward;
@@ -45,8 +46,8 @@ pub struct PodPort {
     pub port: u16,
 }
 
-/// A stream to a member. Through a port-forward, EOF arrives a second late (measured), so readers should stop once the response is
-/// complete.
+/// A stream to a member. Through a port-forward, EOF arrives a second late (measured), so readers
+/// should stop once the response is complete.
 pub trait MemberStream: AsyncRead + AsyncWrite + Unpin + Send {}
 impl<T: AsyncRead + AsyncWrite + Unpin + Send> MemberStream for T {}
 
@@ -84,7 +85,8 @@ struct Choice {
     made_at: Instant,
 }
 
-/// The last working transport by namespace and port, and whether the last detection failed for both.
+/// The last working transport by namespace and port, and whether the last detection failed for
+/// both.
 #[derive(Default)]
 pub(super) struct TransportCache {
     working: Mutex<HashMap<(String, u16), Choice>>,
@@ -93,7 +95,11 @@ pub(super) struct TransportCache {
 
 impl TransportCache {
     fn get(&self, target: &PodPort) -> Option<Choice> {
-        self.working.lock().get(&(target.namespace.clone(), target.port)).filter(|choice| choice.made_at.elapsed() < TRANSPORT_TTL).copied()
+        self.working
+            .lock()
+            .get(&(target.namespace.clone(), target.port))
+            .filter(|choice| choice.made_at.elapsed() < TRANSPORT_TTL)
+            .copied()
     }
 
     fn insert(&self, target: &PodPort, transport: Transport, is_on_trial: bool) {
@@ -102,9 +108,12 @@ impl TransportCache {
         self.both_failed.store(false, Ordering::Relaxed);
     }
 
-    /// Records what a stream has shown. A silent direct connection gives the port-forward a trial, and if that is silent too, the member is.
+    /// Records what a stream has shown. A silent direct connection gives the port-forward a trial,
+    /// and if that is silent too, the member is.
     fn record_trial(&self, target: &PodPort, transport: Transport, has_responded: bool) {
-        let is_open = self.get(target).is_some_and(|choice| choice.is_on_trial && choice.transport == transport);
+        let is_open = self
+            .get(target)
+            .is_some_and(|choice| choice.is_on_trial && choice.transport == transport);
         match (transport, has_responded) {
             (Transport::Direct, true) => self.insert(target, Transport::Direct, false),
             _ if !is_open => {}
@@ -117,30 +126,43 @@ impl TransportCache {
 
 impl Cluster {
     /// Opens a stream to a member.
-    pub async fn open_stream(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
+    pub async fn open_stream(
+        &self,
+        target: &PodPort,
+    ) -> Result<Box<dyn MemberStream>, ConnectError> {
         let on_trial = self.transports.get(target).filter(|choice| choice.is_on_trial);
         match (self.transport(target), on_trial) {
             (None, _) => self.detect_transport(target).await,
             (Some(Transport::Direct), None) => connect_direct(target, CONNECT_TIMEOUT).await,
             (Some(Transport::PortForward), None) => self.forward(target, Duration::ZERO).await,
-            (Some(Transport::Direct), Some(_)) => {
-                Ok(self.on_trial(target, Transport::Direct, connect_direct(target, CONNECT_TIMEOUT).await?))
-            }
+            (Some(Transport::Direct), Some(_)) => Ok(self.on_trial(
+                target,
+                Transport::Direct,
+                connect_direct(target, CONNECT_TIMEOUT).await?,
+            )),
             (Some(Transport::PortForward), Some(_)) => self.try_forward(target).await,
         }
     }
 
     /// Opens a stream to a member, or gives up after `time_limit`.
-    pub async fn open_stream_within(&self, target: &PodPort, time_limit: Duration) -> Result<Box<dyn MemberStream>, ConnectError> {
+    pub async fn open_stream_within(
+        &self,
+        target: &PodPort,
+        time_limit: Duration,
+    ) -> Result<Box<dyn MemberStream>, ConnectError> {
         timeout(time_limit, self.open_stream(target)).await.unwrap_or(Err(ConnectError::TimedOut))
     }
 
     /// Opens a port-forward whatever the route, because that is encrypted up to the pod's node.
-    pub async fn open_encrypted(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
+    pub async fn open_encrypted(
+        &self,
+        target: &PodPort,
+    ) -> Result<Box<dyn MemberStream>, ConnectError> {
         self.forward(target, Duration::ZERO).await
     }
 
-    /// Opens a port-forward in place of direct connections that got no response, or returns to those if it can't.
+    /// Opens a port-forward in place of direct connections that got no response, or returns to
+    /// those if it can't.
     async fn try_forward(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
         if self.missing_permissions(&[PORT_FORWARD], &target.namespace).is_empty() {
             match self.forward(target, Duration::ZERO).await {
@@ -152,15 +174,26 @@ impl Cluster {
         connect_direct(target, CONNECT_TIMEOUT).await
     }
 
-    fn on_trial(&self, target: &PodPort, transport: Transport, stream: Box<dyn MemberStream>) -> Box<dyn MemberStream> {
+    fn on_trial(
+        &self,
+        target: &PodPort,
+        transport: Transport,
+        stream: Box<dyn MemberStream>,
+    ) -> Box<dyn MemberStream> {
         let (transports, target) = (self.transports.clone(), target.clone());
-        Box::new(TrialStream::new(stream, move |has_responded| transports.record_trial(&target, transport, has_responded)))
+        Box::new(TrialStream::new(stream, move |has_responded| {
+            transports.record_trial(&target, transport, has_responded)
+        }))
     }
 
     /// Returns an endpoint for libraries that only accept a socket address.
     ///
-    /// Other local processes can use a loopback listener while it exists, but get no more access than any client of the ensemble.
-    pub async fn endpoint(self: &Arc<Self>, target: PodPort) -> Result<MemberEndpoint, ConnectError> {
+    /// Other local processes can use a loopback listener while it exists, but get no more access
+    /// than any client of the ensemble.
+    pub async fn endpoint(
+        self: &Arc<Self>,
+        target: PodPort,
+    ) -> Result<MemberEndpoint, ConnectError> {
         let transport = match self.transport(&target) {
             Some(transport) => transport,
             None => {
@@ -174,10 +207,13 @@ impl Cluster {
         MemberRoute::Cluster(self.clone()).bridge(target, None).await
     }
 
-    /// Connects to the pod's address. Returns `None` if that fails, or if members are only reached by port-forward.
+    /// Connects to the pod's address. Returns `None` if that fails, or if members are only reached
+    /// by port-forward.
     pub async fn open_directly(&self, target: &PodPort) -> Option<Box<dyn MemberStream>> {
         if self.transport(target) == Some(Transport::Direct) {
-            connect_direct(target, CONNECT_TIMEOUT).await.ok_or_debug("could not connect to a member directly")
+            connect_direct(target, CONNECT_TIMEOUT)
+                .await
+                .ok_or_debug("could not connect to a member directly")
         } else {
             None
         }
@@ -193,8 +229,12 @@ impl Cluster {
 
     /// Tries a direct connection, then a port-forward, and caches the one that works.
     ///
-    /// A refused connection comes from the pod, so it also proves the route. A missing pod proves nothing.
-    async fn detect_transport(&self, target: &PodPort) -> Result<Box<dyn MemberStream>, ConnectError> {
+    /// A refused connection comes from the pod, so it also proves the route. A missing pod proves
+    /// nothing.
+    async fn detect_transport(
+        &self,
+        target: &PodPort,
+    ) -> Result<Box<dyn MemberStream>, ConnectError> {
         let direct_result = connect_direct(target, CONNECT_TIMEOUT).await;
         if matches!(direct_result, Ok(_) | Err(ConnectError::Refused)) {
             self.transports.insert(target, Transport::Direct, true);
@@ -213,30 +253,45 @@ impl Cluster {
         }
     }
 
-    /// Returns whether members need a port-forward, according to the configuration and the attempts so far.
+    /// Returns whether members need a port-forward, according to the configuration and the attempts
+    /// so far.
     pub(super) fn needs_forward(&self) -> bool {
-        self.route == Route::PortForward || (self.route == Route::Auto && self.transports.both_failed.load(Ordering::Relaxed))
+        self.route == Route::PortForward
+            || (self.route == Route::Auto && self.transports.both_failed.load(Ordering::Relaxed))
     }
 
-    async fn forward(&self, target: &PodPort, refusal_timeout: Duration) -> Result<Box<dyn MemberStream>, ConnectError> {
+    async fn forward(
+        &self,
+        target: &PodPort,
+        refusal_timeout: Duration,
+    ) -> Result<Box<dyn MemberStream>, ConnectError> {
         Ok(Box::new(forward::open(self.client.clone(), target, refusal_timeout).await?))
     }
 }
 
 fn socket_addr(target: &PodPort) -> Result<SocketAddr, ConnectError> {
-    let ip = target.ip.as_deref().ok_or_else(|| ConnectError::NoRoute("the pod has no address".into()))?;
-    let ip: IpAddr = ip.parse().map_err(|_| ConnectError::NoRoute(format!("`{ip}` is not an IP address")))?;
+    let ip = target
+        .ip
+        .as_deref()
+        .ok_or_else(|| ConnectError::NoRoute("the pod has no address".into()))?;
+    let ip: IpAddr =
+        ip.parse().map_err(|_| ConnectError::NoRoute(format!("`{ip}` is not an IP address")))?;
     Ok(SocketAddr::new(ip, target.port))
 }
 
-async fn connect_direct(target: &PodPort, time_limit: Duration) -> Result<Box<dyn MemberStream>, ConnectError> {
+async fn connect_direct(
+    target: &PodPort,
+    time_limit: Duration,
+) -> Result<Box<dyn MemberStream>, ConnectError> {
     match timeout(time_limit, TcpStream::connect(socket_addr(target)?)).await {
         Ok(Ok(stream)) => {
             // Requests are small, so Nagle's algorithm could delay the second one until an ACK.
             drop(stream.set_nodelay(true));
             Ok(Box::new(stream))
         }
-        Ok(Err(error)) if error.kind() == io::ErrorKind::ConnectionRefused => Err(ConnectError::Refused),
+        Ok(Err(error)) if error.kind() == io::ErrorKind::ConnectionRefused => {
+            Err(ConnectError::Refused)
+        }
         Ok(Err(error)) if error.kind() == io::ErrorKind::TimedOut => Err(ConnectError::TimedOut),
         Ok(Err(error)) => Err(ConnectError::NoRoute(error.to_string())),
         Err(_) => Err(ConnectError::TimedOut),

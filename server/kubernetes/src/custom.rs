@@ -1,6 +1,7 @@
 //! Operators' custom resources, with one Rust type per kind so that each has its own watch.
 //!
-//! `spec` and `status` stay untyped, because one object with an unexpected shape must not break the watch for all others.
+//! `spec` and `status` stay untyped, because one object with an unexpected shape must not break the
+//! watch for all others.
 //!
 //! # Invariants
 //!
@@ -22,8 +23,8 @@ use super::{
 };
 
 pub use kinds::{
-    CustomKind, Middleware, MiddlewareAction, MiddlewareBaseline, MiddlewareOperator, MiddlewareOperatorBaseline, MiddlewarePackage,
-    Pravega, Stackable,
+    CustomKind, Middleware, MiddlewareAction, MiddlewareBaseline, MiddlewareOperator,
+    MiddlewareOperatorBaseline, MiddlewarePackage, Pravega, Stackable,
 };
 
 /// An object of the kind `K`.
@@ -89,11 +90,16 @@ impl<K: CustomKind> Resource for Custom<K> {
 }
 
 impl<K: CustomKind> Watched for Custom<K> {
-    /// Ignores OpenSaola's other middleware. An object without the component label is recognised by its baseline.
+    /// Ignores OpenSaola's other middleware. An object without the component label is recognised by
+    /// its baseline.
     fn is_relevant(&self) -> bool {
-        let component = self.metadata.labels.as_ref().and_then(|labels| labels.get("middleware.cn/component"));
-        let is_labelled = component.is_some_and(|component| component.eq_ignore_ascii_case("zookeeper"));
-        K::GROUP != Middleware::GROUP || is_labelled || component.is_none() && self.body.spec["baseline"] == BASELINE
+        let component =
+            self.metadata.labels.as_ref().and_then(|labels| labels.get("middleware.cn/component"));
+        let is_labelled =
+            component.is_some_and(|component| component.eq_ignore_ascii_case("zookeeper"));
+        K::GROUP != Middleware::GROUP
+            || is_labelled
+            || component.is_none() && self.body.spec["baseline"] == BASELINE
     }
 
     fn pruned(self) -> Self {
@@ -102,7 +108,11 @@ impl<K: CustomKind> Watched for Custom<K> {
         let finalizers = self.metadata.finalizers.clone();
         let mut metadata = ObjectMeta { finalizers, ..prune_metadata(self.metadata) };
         // Keep the annotation but redact its value, which may contain secrets.
-        if let Some(saved_fields) = metadata.annotations.as_mut().and_then(|annotations| annotations.get_mut(SAVED_DEPLOYMENT)) {
+        if let Some(saved_fields) = metadata
+            .annotations
+            .as_mut()
+            .and_then(|annotations| annotations.get_mut(SAVED_DEPLOYMENT))
+        {
             REDACTED.clone_into(saved_fields);
         }
         Self { metadata, body: Arc::new(body), kind: PhantomData }
@@ -111,20 +121,26 @@ impl<K: CustomKind> Watched for Custom<K> {
 
 /// The publicly known default password of OpenSaola's package.
 pub const DEFAULT_PASSWORD: &str = "Hc@Cloud01";
-/// The placeholder for the default password. The cache only records whether a password is the default, never its value.
+/// The placeholder for the default password. The cache only records whether a password is the
+/// default, never its value.
 pub const REDACTED_DEFAULT: &str = "(the package's public default)";
 const REDACTED: &str = "(set)";
 
-/// Redacts passwords and environment variable values at any depth, because cached objects end up on pages and in dumps.
+/// Redacts passwords and environment variable values at any depth, because cached objects end up on
+/// pages and in dumps.
 pub fn redact_secrets(value: &mut Value) {
     match value {
         Value::Object(map) => {
             for (key, value) in map {
                 match (key.to_ascii_lowercase(), &mut *value) {
                     (key, Value::String(secret)) if key.contains("password") => {
-                        *secret = if secret == DEFAULT_PASSWORD { REDACTED_DEFAULT } else { REDACTED }.to_owned();
+                        *secret =
+                            if secret == DEFAULT_PASSWORD { REDACTED_DEFAULT } else { REDACTED }
+                                .to_owned();
                     }
-                    (key, Value::Array(variables)) if key == "env" => variables.iter_mut().for_each(redact_variable),
+                    (key, Value::Array(variables)) if key == "env" => {
+                        variables.iter_mut().for_each(redact_variable)
+                    }
                     _ => redact_secrets(value),
                 }
             }
@@ -159,7 +175,13 @@ mod tests {
         let mut spec = json!({
             "sasl": {"user": "super", "password": DEFAULT_PASSWORD},
             "acl": {"superPassword": "mine"},
-            "pod": {"env": [{"name": "TOKEN", "value": "secret"}, {"name": "WATCH_NAMESPACE", "value": "orders"}, {"name": "TZ", "valueFrom": {"fieldRef": {"fieldPath": "x"}}}]},
+            "pod": {
+                "env": [
+                    {"name": "TOKEN", "value": "secret"},
+                    {"name": "WATCH_NAMESPACE", "value": "orders"},
+                    {"name": "TZ", "valueFrom": {"fieldRef": {"fieldPath": "x"}}},
+                ],
+            },
         });
         redact_secrets(&mut spec);
         assert_eq!(
@@ -167,7 +189,13 @@ mod tests {
             json!({
                 "sasl": {"user": "super", "password": REDACTED_DEFAULT},
                 "acl": {"superPassword": REDACTED},
-                "pod": {"env": [{"name": "TOKEN", "value": REDACTED}, {"name": "WATCH_NAMESPACE", "value": "orders"}, {"name": "TZ", "valueFrom": {"fieldRef": {"fieldPath": "x"}}}]},
+                "pod": {
+                    "env": [
+                        {"name": "TOKEN", "value": REDACTED},
+                        {"name": "WATCH_NAMESPACE", "value": "orders"},
+                        {"name": "TZ", "valueFrom": {"fieldRef": {"fieldPath": "x"}}},
+                    ],
+                },
             })
         );
     }
@@ -175,11 +203,16 @@ mod tests {
     #[test]
     fn unlabelled_middleware_is_recognised_by_baseline() {
         let middleware = |labels: Value, baseline: &str| -> Custom<Middleware> {
-            serde_json::from_value(json!({"metadata": {"name": "zk", "labels": labels}, "spec": {"baseline": baseline}})).unwrap()
+            serde_json::from_value(json!({
+                "metadata": {"name": "zk", "labels": labels},
+                "spec": {"baseline": baseline},
+            }))
+            .unwrap()
         };
         assert!(
             middleware(json!({}), BASELINE).is_relevant()
-                && middleware(json!({"middleware.cn/component": "ZooKeeper"}), "other").is_relevant()
+                && middleware(json!({"middleware.cn/component": "ZooKeeper"}), "other")
+                    .is_relevant()
         );
         assert!(
             !middleware(json!({}), "redis-cluster").is_relevant()
@@ -189,7 +222,9 @@ mod tests {
 
     #[test]
     fn object_of_any_shape_deserialises() {
-        let malformed: Custom<Pravega> = serde_json::from_value(json!({"metadata": {"name": "zk"}, "spec": "text", "extra": 1})).unwrap();
+        let malformed: Custom<Pravega> =
+            serde_json::from_value(json!({"metadata": {"name": "zk"}, "spec": "text", "extra": 1}))
+                .unwrap();
         assert_eq!(malformed.body.spec, json!("text"));
         assert_eq!(malformed.body.status, Value::Null);
     }

@@ -1,8 +1,10 @@
-//! Drivers: turn Kubernetes objects into an observed ensemble, and build the patches that change it, with one module per deployment
-//! method. They are pure, with no client or clock; `write` sends the patches.
+//! Drivers: turn Kubernetes objects into an observed ensemble, and build the patches that change
+//! it, with one module per deployment method. They are pure, with no client or clock; `write` sends
+//! the patches.
 //!
-//! Members, volumes and ports come from the StatefulSets, which every supported operator creates. A driver adds what the custom resources
-//! above them report, and how to change those. Pods without a StatefulSet are shown too, but never changed.
+//! Members, volumes and ports come from the StatefulSets, which every supported operator creates. A
+//! driver adds what the custom resources above them report, and how to change those. Pods without a
+//! StatefulSet are shown too, but never changed.
 
 mod drift;
 mod evidence;
@@ -43,8 +45,8 @@ use serde_json::Value;
 use super::{deployer, endpoint_slice::EndpointSlice, mark, owners::OwnerObject, pod::Pod};
 
 pub use other_workloads::{
-    Workload, client_port as workload_client_port, is_candidate as is_candidate_pod, is_zookeeper_pod, observe as observe_workload,
-    workload_name, workload_uid,
+    Workload, client_port as workload_client_port, is_candidate as is_candidate_pod,
+    is_zookeeper_pod, observe as observe_workload, workload_name, workload_uid,
 };
 pub(crate) use recognise::COMMANDS;
 pub use recognise::{Container, candidate_evidence, is_opted_out, recognise};
@@ -62,7 +64,8 @@ pub trait Driver: Sync {
     /// Returns the declared member count and the path of its field.
     fn size(&self, owner: &OwnerObject) -> OwnerSize;
 
-    /// Returns whether the operator reports that it has applied the spec. This is necessary before the next change, but never sufficient.
+    /// Returns whether the operator reports that it has applied the spec. This is necessary before
+    /// the next change, but never sufficient.
     fn is_reconciled(&self, owner: &OwnerObject) -> bool;
 
     /// Returns whether the spec says to delete the volumes with the resource.
@@ -83,13 +86,16 @@ pub trait Driver: Sync {
         self.size(owner).declared == Some(0)
     }
 
-    /// Returns the known problems of this operator that currently apply. Their duration is tracked elsewhere.
+    /// Returns the known problems of this operator that currently apply. Their duration is tracked
+    /// elsewhere.
     fn problems(&self, owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<OperatorProblem>;
 
-    /// Builds the merge patch that gives `spec` the members' image. Returns `None` if the operator chooses the image.
+    /// Builds the merge patch that gives `spec` the members' image. Returns `None` if the operator
+    /// chooses the image.
     fn image_patch(&self, spec: &Value, image: &str) -> Option<Value>;
 
-    /// Builds the merge patch for the spec that stops or starts the members. Returns `None` if the resource has no such field.
+    /// Builds the merge patch for the spec that stops or starts the members. Returns `None` if the
+    /// resource has no such field.
     fn stop_patch(&self, _is_stopped: bool) -> Option<Value> {
         None
     }
@@ -111,7 +117,8 @@ pub struct EnsembleObjects {
     pub related: RelatedObjects,
     /// Whether the objects were inconclusive and a probe confirmed that the pod runs ZooKeeper.
     pub is_confirmed: bool,
-    /// The StatefulSets, by name: usually one, one per role group for Stackable, or none if the operator hasn't created any.
+    /// The StatefulSets, by name: usually one, one per role group for Stackable, or none if the
+    /// operator hasn't created any.
     pub sets: Vec<StatefulSetObjects>,
 }
 
@@ -127,7 +134,8 @@ pub struct RelatedObjects {
 /// A StatefulSet and the objects that belong to it.
 pub struct StatefulSetObjects {
     pub stateful_set: Arc<StatefulSet>,
-    /// Pods matched by name. Only the owner reference distinguishes those of an earlier StatefulSet with the same name.
+    /// Pods matched by name. Only the owner reference distinguishes those of an earlier StatefulSet
+    /// with the same name.
     pub pods: Vec<Arc<Pod>>,
     /// Claims matched by name.
     pub claims: Vec<Arc<PersistentVolumeClaim>>,
@@ -135,7 +143,8 @@ pub struct StatefulSetObjects {
     pub services: Vec<Arc<Service>>,
     /// Services that select a single pod by name.
     pub pod_services: Vec<Arc<Service>>,
-    /// Services that also select another ensemble's pods, as pairs of Service name and that ensemble's StatefulSet.
+    /// Services that also select another ensemble's pods, as pairs of Service name and that
+    /// ensemble's StatefulSet.
     pub shared_services: Vec<(String, String)>,
     /// Newest first.
     pub events: Vec<Arc<KubeEvent>>,
@@ -152,12 +161,21 @@ pub(crate) fn driver(kind: DriverKind) -> &'static dyn Driver {
     match kind {
         DriverKind::OpenSaola => &opensaola::OpenSaola,
         DriverKind::Stackable => &stackable::Stackable,
-        DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => &pravega::Pravega,
+        DriverKind::Pravega
+        | DriverKind::StatefulSet
+        | DriverKind::Foreign
+        | DriverKind::Address
+        | DriverKind::Tenant => &pravega::Pravega,
     }
 }
 
-/// Builds the ensemble from its objects. Returns `None` without enough evidence that it is ZooKeeper.
-pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> Option<ObservedEnsemble> {
+/// Builds the ensemble from its objects. Returns `None` without enough evidence that it is
+/// ZooKeeper.
+pub fn observe(
+    cluster: &str,
+    objects: &EnsembleObjects,
+    seen_at: Timestamp,
+) -> Option<ObservedEnsemble> {
     if objects.owners.is_empty() && !objects.is_confirmed {
         recognise(&objects.sets.first()?.stateful_set)?;
     }
@@ -166,7 +184,8 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
     let kind = objects.owners.first().map_or("StatefulSet", |owner| owner.kind);
     let sets = stateful_set::summarise(objects)?;
     let size = objects.owners.first().map(|owner| owner.driver().size(owner));
-    let has_unknown_owner = objects.sets.iter().any(|set| evidence::unknown_owner(objects, set).is_some());
+    let has_unknown_owner =
+        objects.sets.iter().any(|set| evidence::unknown_owner(objects, set).is_some());
     Some(ObservedEnsemble {
         name: EnsembleName::new(cluster, meta.namespace.clone()?, &objects.name),
         uid: meta.uid.clone()?.into(),
@@ -183,13 +202,20 @@ pub fn observe(cluster: &str, objects: &EnsembleObjects, seen_at: Timestamp) -> 
         deployer: deployer::recognize(kind, meta).map(Arc::new),
         evidence: evidence::collect(objects),
         stateful_set: objects.sets.first().and_then(|set| set.stateful_set.metadata.name.clone()),
-        replicas: if objects.sets.is_empty() { size.as_ref().and_then(|s| s.declared).unwrap_or_default() } else { sets.replicas },
+        replicas: if objects.sets.is_empty() {
+            size.as_ref().and_then(|s| s.declared).unwrap_or_default()
+        } else {
+            sets.replicas
+        },
         requirements: sets.requirements,
         colocated: sets.colocated,
         size,
         volumes_deleted_by: volumes_deleted_by(objects).or(sets.volumes_deleted_by),
         volumes_deleted_on_scale_by: sets.volumes_deleted_on_scale_by,
-        stale_finalizer: objects.owners.first().and_then(|owner| owner.driver().stale_finalizer(owner)),
+        stale_finalizer: objects
+            .owners
+            .first()
+            .and_then(|owner| owner.driver().stale_finalizer(owner)),
         stopped: stopped_state(objects, sets.stopped),
         is_reconciled: objects.owners.iter().all(|owner| owner.driver().is_reconciled(owner)),
         default_password_works: None,
@@ -230,17 +256,24 @@ pub fn created_at(meta: &ObjectMeta) -> Option<Timestamp> {
 
 /// Returns whether the slice routes to one of the pods.
 pub(crate) fn routes_to(slice: &EndpointSlice, pods: &[Arc<Pod>]) -> bool {
-    slice.targets().any(|target| target.uid.is_some() && pods.iter().any(|pod| pod.metadata.uid == target.uid))
+    slice
+        .targets()
+        .any(|target| target.uid.is_some() && pods.iter().any(|pod| pod.metadata.uid == target.uid))
 }
 
-/// Returns the stopped state. Under an operator, the custom resource decides: a StatefulSet scaled to zero is an accident unless the
-/// resource declares it.
+/// Returns the stopped state. Under an operator, the custom resource decides: a StatefulSet scaled
+/// to zero is an accident unless the resource declares it.
 fn stopped_state(objects: &EnsembleObjects, from_sets: Option<Stopped>) -> Option<Stopped> {
     let Some(owner) = objects.owners.first() else { return from_sets };
     let declared = owner.driver().size(owner).declared.filter(|members| *members > 0);
     let counted = from_sets.map_or(0, |stopped| stopped.members);
     let members = declared.unwrap_or(counted);
-    owner.driver().is_stopped(owner).then_some(Stopped { members, is_recorded: declared.is_some(), since: None, by: None })
+    owner.driver().is_stopped(owner).then_some(Stopped {
+        members,
+        is_recorded: declared.is_some(),
+        since: None,
+        by: None,
+    })
 }
 
 /// Returns the topmost custom resource whose deletion also deletes the volumes.
@@ -248,13 +281,17 @@ fn volumes_deleted_by(objects: &EnsembleObjects) -> Option<String> {
     objects.owners.iter().find(|owner| owner.driver().deletes_volumes(owner)).map(facts::title)
 }
 
-/// Reads the annotations of `top`, the user's topmost resource. With several StatefulSets there is no single newest revision.
+/// Reads the annotations of `top`, the user's topmost resource. With several StatefulSets there is
+/// no single newest revision.
 fn last_known_good(objects: &EnsembleObjects, top: &ObjectMeta) -> LastKnownGood {
     let newest = match objects.sets.as_slice() {
-        [only] => only.stateful_set.status.as_ref().and_then(|status| status.update_revision.clone()),
+        [only] => {
+            only.stateful_set.status.as_ref().and_then(|status| status.update_revision.clone())
+        }
         _ => None,
     };
-    let recorded = top.annotations.as_ref().and_then(|annotations| annotations.get(mark::LAST_GOOD_REVISION));
+    let recorded =
+        top.annotations.as_ref().and_then(|annotations| annotations.get(mark::LAST_GOOD_REVISION));
     LastKnownGood {
         newest,
         recorded: if objects.owners.is_empty() { recorded.cloned() } else { None },

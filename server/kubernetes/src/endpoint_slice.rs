@@ -1,8 +1,12 @@
-//! A minimal EndpointSlice type for the cache. Only the pods behind a Service matter, and a full endpoint takes half a kilobyte.
+//! A minimal EndpointSlice type for the cache. Only the pods behind a Service matter, and a full
+//! endpoint takes half a kilobyte.
 
 use std::borrow::Cow;
 
-use k8s_openapi::{api::discovery::v1::EndpointSlice as KubeEndpointSlice, apimachinery::pkg::apis::meta::v1::ObjectMeta};
+use k8s_openapi::{
+    api::discovery::v1::EndpointSlice as KubeEndpointSlice,
+    apimachinery::pkg::apis::meta::v1::ObjectMeta,
+};
 use kube::{Resource, core::NamespaceResourceScope};
 use serde::Deserialize;
 
@@ -48,7 +52,11 @@ impl Watched for EndpointSlice {
     fn pruned(self) -> Self {
         let ObjectMeta { name, namespace, labels, .. } = self.metadata;
         let service = labels.and_then(|mut labels| labels.remove(SERVICE_LABEL));
-        Self { metadata: ObjectMeta { name, namespace, ..ObjectMeta::default() }, endpoints: self.endpoints, service }
+        Self {
+            metadata: ObjectMeta { name, namespace, ..ObjectMeta::default() },
+            endpoints: self.endpoints,
+            service,
+        }
     }
 }
 
@@ -89,13 +97,26 @@ mod tests {
 
     #[test]
     fn cached_slice_keeps_its_service_and_pods() {
-        let metadata = json!({"name": "zk-x7k2p", "namespace": "prod", "labels": {SERVICE_LABEL: "zk"}});
-        let pod = json!({"addresses": ["10.0.0.7"], "targetRef": {"kind": "Pod", "name": "zk-0", "uid": "u0"}});
-        let slice = |endpoints| from_value::<EndpointSlice>(json!({"metadata": metadata, "endpoints": endpoints})).unwrap();
+        let metadata =
+            json!({"name": "zk-x7k2p", "namespace": "prod", "labels": {SERVICE_LABEL: "zk"}});
+        let pod = json!({
+            "addresses": ["10.0.0.7"],
+            "targetRef": {"kind": "Pod", "name": "zk-0", "uid": "u0"},
+        });
+        let slice = |endpoints| {
+            from_value::<EndpointSlice>(json!({"metadata": metadata, "endpoints": endpoints}))
+                .unwrap()
+        };
 
         let cached = slice(json!([{"addresses": ["10.0.0.8"]}, pod])).into_cached();
         assert_eq!(cached.service.as_deref(), Some("zk"));
-        assert_eq!(cached.targets().map(|pod| (pod.name.as_deref(), pod.uid.as_deref())).collect::<Vec<_>>(), [(Some("zk-0"), Some("u0"))]);
+        assert_eq!(
+            cached
+                .targets()
+                .map(|pod| (pod.name.as_deref(), pod.uid.as_deref()))
+                .collect::<Vec<_>>(),
+            [(Some("zk-0"), Some("u0"))]
+        );
         assert!(cached.is_relevant() && !slice(json!(null)).is_relevant());
     }
 }

@@ -1,7 +1,7 @@
 //! Recent Kubernetes events about StatefulSets and their pods and claims.
 //!
-//! Keeps the newest twenty per stem, which is the object's name without its ordinal. The log is bounded because any workload in the cluster
-//! can produce events.
+//! Keeps the newest twenty per stem, which is the object's name without its ordinal. The log is
+//! bounded because any workload in the cluster can produce events.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -25,7 +25,8 @@ pub(super) struct Stem {
     pub name: String,
 }
 
-/// One stem's events by UID. A repeated event arrives as an update of the same object. The fleet state shares them.
+/// One stem's events by UID. A repeated event arrives as an update of the same object. The fleet
+/// state shares them.
 type Bucket = BTreeMap<String, Arc<KubeEvent>>;
 
 #[derive(Default)]
@@ -50,7 +51,12 @@ impl EventLog {
     /// Returns the latest events across these stems, newest first.
     pub(super) fn newest(&self, stems: &[Stem]) -> Vec<Arc<KubeEvent>> {
         let buckets = self.buckets.lock();
-        let mut events: Vec<Arc<KubeEvent>> = stems.iter().filter_map(|stem| buckets.get(stem)).flat_map(Bucket::values).cloned().collect();
+        let mut events: Vec<Arc<KubeEvent>> = stems
+            .iter()
+            .filter_map(|stem| buckets.get(stem))
+            .flat_map(Bucket::values)
+            .cloned()
+            .collect();
         events.sort_by(|a, b| b.at.cmp(&a.at).then_with(|| a.object.cmp(&b.object)));
         events.truncate(MAX_EVENTS);
         events
@@ -60,7 +66,10 @@ impl EventLog {
 fn insert(buckets: &mut HashMap<Stem, Bucket>, event: &CoreEvent) -> Option<Stem> {
     let stem = event_stem(event)?;
     if !buckets.contains_key(&stem) && buckets.len() >= MAX_STEMS {
-        let oldest = buckets.iter().min_by_key(|(_, bucket)| bucket.values().map(|e| e.at).max()).map(|(stem, _)| stem.clone());
+        let oldest = buckets
+            .iter()
+            .min_by_key(|(_, bucket)| bucket.values().map(|e| e.at).max())
+            .map(|(stem, _)| stem.clone());
         oldest.and_then(|stem| buckets.remove(&stem));
     }
     let bucket = buckets.entry(stem.clone()).or_default();
@@ -101,7 +110,8 @@ pub(super) fn strip_ordinal(name: &str) -> Option<&str> {
     (!ordinal.is_empty() && ordinal.bytes().all(|b| b.is_ascii_digit())).then_some(stem)
 }
 
-/// Converts an event. The two versions of the events API store the time and count in different fields.
+/// Converts an event. The two versions of the events API store the time and count in different
+/// fields.
 pub(super) fn parse_event(event: &CoreEvent) -> Option<KubeEvent> {
     let series = event.series.as_ref();
     let at = series
@@ -114,8 +124,17 @@ pub(super) fn parse_event(event: &CoreEvent) -> Option<KubeEvent> {
         warning: event.type_.as_deref() == Some("Warning"),
         reason: event.reason.clone().unwrap_or_default(),
         message: event.message.clone().unwrap_or_default().trim().to_owned(),
-        object: format!("{} {}", object.kind.as_deref().unwrap_or_default(), object.name.as_deref().unwrap_or_default()),
-        count: series.and_then(|series| series.count).or(event.count).and_then(|count| u32::try_from(count).ok()).unwrap_or(1).max(1),
+        object: format!(
+            "{} {}",
+            object.kind.as_deref().unwrap_or_default(),
+            object.name.as_deref().unwrap_or_default()
+        ),
+        count: series
+            .and_then(|series| series.count)
+            .or(event.count)
+            .and_then(|count| u32::try_from(count).ok())
+            .unwrap_or(1)
+            .max(1),
         at: Timestamp::from_ms(at),
     })
 }
@@ -143,9 +162,18 @@ mod tests {
     #[test]
     fn events_are_merged_newest_first() {
         let log = EventLog::default();
-        assert_eq!(log.apply(Event::Apply(event("a", "Pod", "zk-2", 1, 1))), Some(stem(false, "zk")));
-        assert_eq!(log.apply(Event::Apply(event("b", "PersistentVolumeClaim", "data-zk-0", 3, 1))), Some(stem(true, "data-zk")));
-        assert_eq!(log.apply(Event::Apply(event("c", "StatefulSet", "zk", 2, 1))), Some(stem(false, "zk")));
+        assert_eq!(
+            log.apply(Event::Apply(event("a", "Pod", "zk-2", 1, 1))),
+            Some(stem(false, "zk"))
+        );
+        assert_eq!(
+            log.apply(Event::Apply(event("b", "PersistentVolumeClaim", "data-zk-0", 3, 1))),
+            Some(stem(true, "data-zk"))
+        );
+        assert_eq!(
+            log.apply(Event::Apply(event("c", "StatefulSet", "zk", 2, 1))),
+            Some(stem(false, "zk"))
+        );
         let events = log.newest(&[stem(false, "zk"), stem(true, "data-zk")]);
         let objects: Vec<_> = events.iter().map(|e| e.object.as_str()).collect();
         assert_eq!(objects, ["PersistentVolumeClaim data-zk-0", "StatefulSet zk", "Pod zk-2"]);
@@ -157,7 +185,10 @@ mod tests {
         let log = EventLog::default();
         log.apply(Event::Apply(event("a", "Pod", "zk-2", 1, 1)));
         log.apply(Event::Apply(event("a", "Pod", "zk-2", 5, 7)));
-        assert_eq!(log.newest(&[stem(false, "zk")]).iter().map(|e| e.count).collect::<Vec<_>>(), [7]);
+        assert_eq!(
+            log.newest(&[stem(false, "zk")]).iter().map(|e| e.count).collect::<Vec<_>>(),
+            [7]
+        );
         log.apply(Event::Delete(event("a", "Pod", "zk-2", 5, 7)));
         assert!(log.newest(&[stem(false, "zk")]).is_empty());
     }
@@ -181,6 +212,9 @@ mod tests {
         log.apply(Event::Init);
         log.apply(Event::InitApply(event("new", "Pod", "zk-1", 2, 1)));
         log.apply(Event::InitDone);
-        assert_eq!(log.newest(&[stem(false, "zk")]).iter().map(|e| e.object.clone()).collect::<Vec<_>>(), ["Pod zk-1"]);
+        assert_eq!(
+            log.newest(&[stem(false, "zk")]).iter().map(|e| e.object.clone()).collect::<Vec<_>>(),
+            ["Pod zk-1"]
+        );
     }
 }

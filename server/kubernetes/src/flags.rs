@@ -1,5 +1,5 @@
-//! Environment variables that hold JVM flags or `zoo.cfg` settings. They may also hold passwords, so only the heap size and a few security
-//! settings are cached.
+//! Environment variables that hold JVM flags or `zoo.cfg` settings. They may also hold passwords,
+//! so only the heap size and a few security settings are cached.
 
 /// The heap in MiB, for the start script of ensembles that Menagerie creates.
 pub const HEAP_MB_VAR: &str = "HEAP_MB";
@@ -26,12 +26,15 @@ pub const JAAS_FLAG: &str = "-Djava.security.auth.login.config=";
 
 /// Returns whether the variable holds JVM flags or settings.
 pub fn is_flag_var(name: &str) -> bool {
-    [TOOL_OPTIONS_VAR, KAFKA_OPTIONS_VAR, EXTRA_CONFIG_VAR].contains(&name) || JVM_FLAG_VARS.contains(&name)
+    [TOOL_OPTIONS_VAR, KAFKA_OPTIONS_VAR, EXTRA_CONFIG_VAR].contains(&name)
+        || JVM_FLAG_VARS.contains(&name)
 }
 
 /// Removes everything but the heap size, the JAAS file and the known settings from a value.
 pub fn keep_relevant(value: &str) -> String {
-    let is_relevant = |word: &&str| parse_heap(word).is_some() || parse_setting(word).is_some() || word.contains(JAAS_FLAG);
+    let is_relevant = |word: &&str| {
+        parse_heap(word).is_some() || parse_setting(word).is_some() || word.contains(JAAS_FLAG)
+    };
     let words: Vec<&str> = value.split_whitespace().filter(is_relevant).collect();
     words.join(" ")
 }
@@ -58,12 +61,20 @@ pub fn parse_mib(amount: &str) -> Option<u32> {
 pub fn parse_setting(word: &str) -> Option<(&str, &str)> {
     let word = word.trim_matches(['"', '\'']);
     let (key, value) = word.strip_prefix("-Dzookeeper.").unwrap_or(word).split_once('=')?;
-    ([SKIP_ACL, SECURE_PORT, FIPS_MODE].contains(&key) || SNAPSHOT_KEYS.contains(&key)).then_some((key, value))
+    ([SKIP_ACL, SECURE_PORT, FIPS_MODE].contains(&key) || SNAPSHOT_KEYS.contains(&key))
+        .then_some((key, value))
 }
 
-/// Returns whether the AdminServer's snapshot and restore commands, which copy and replace the entire database, are both disabled.
-pub fn are_snapshots_disabled<'a>(settings: impl Iterator<Item = (&'a str, &'a str)> + Clone) -> bool {
-    let is_off = |key: &&str| settings.clone().any(|(setting, value)| setting == *key && !value.eq_ignore_ascii_case("true"));
+/// Returns whether the AdminServer's snapshot and restore commands, which copy and replace the
+/// entire database, are both disabled.
+pub fn are_snapshots_disabled<'a>(
+    settings: impl Iterator<Item = (&'a str, &'a str)> + Clone,
+) -> bool {
+    let is_off = |key: &&str| {
+        settings
+            .clone()
+            .any(|(setting, value)| setting == *key && !value.eq_ignore_ascii_case("true"))
+    };
     SNAPSHOT_KEYS.iter().all(is_off)
 }
 
@@ -73,9 +84,13 @@ mod tests {
 
     #[test]
     fn keep_relevant_drops_passwords_and_other_flags() {
-        let flags = "-Xms1g -Xmx2g -Dzookeeper.ssl.keyStore.password=hunter2 -Dzookeeper.skipACL=yes -Dadmin=x";
+        let flags = "-Xms1g -Xmx2g -Dzookeeper.ssl.keyStore.password=hunter2 \
+            -Dzookeeper.skipACL=yes -Dadmin=x";
         assert_eq!(keep_relevant(flags), "-Xmx2g -Dzookeeper.skipACL=yes");
-        assert_eq!(keep_relevant("ssl.keyStore.password=hunter2 admin.snapshot.enabled=false"), "admin.snapshot.enabled=false");
+        assert_eq!(
+            keep_relevant("ssl.keyStore.password=hunter2 admin.snapshot.enabled=false"),
+            "admin.snapshot.enabled=false"
+        );
         assert_eq!(keep_relevant("hunter2"), "");
     }
 }

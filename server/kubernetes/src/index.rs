@@ -1,6 +1,7 @@
 //! The cached objects of one kind, ordered by namespace and name.
 //!
-//! kube's `Store` is one hash map, so each lookup by namespace scans the whole cluster. A pass over the fleet makes several per ensemble.
+//! kube's `Store` is one hash map, so each lookup by namespace scans the whole cluster. A pass over
+//! the fleet makes several per ensemble.
 
 use std::{collections::BTreeMap, ops::Bound, sync::Arc};
 
@@ -44,15 +45,24 @@ impl<K: Resource> ObjectIndex<K> {
         self.0.get(namespace).into_iter().flat_map(BTreeMap::values)
     }
 
-    /// Returns the objects named `STEM-ORDINAL`, as a StatefulSet names its pods and claims, with ordinals below `end` in ascending order.
+    /// Returns the objects named `STEM-ORDINAL`, as a StatefulSet names its pods and claims, with
+    /// ordinals below `end` in ascending order.
     pub(super) fn numbered(&self, namespace: &str, stem: &str, end: u16) -> Vec<Arc<K>> {
         let Some(objects) = self.0.get(namespace) else { return Vec::new() };
         let prefix = format!("{stem}-");
-        let from_prefix = objects.range::<str, _>((Bound::Included(prefix.as_str()), Bound::Unbounded));
-        let suffixes = from_prefix.map_while(|(name, object)| Some((name.strip_prefix(&prefix)?, object)));
-        let mut numbered: Vec<_> = suffixes.filter_map(|(suffix, object)| Some((parse_ordinal(suffix)?, object))).collect();
+        let from_prefix =
+            objects.range::<str, _>((Bound::Included(prefix.as_str()), Bound::Unbounded));
+        let suffixes =
+            from_prefix.map_while(|(name, object)| Some((name.strip_prefix(&prefix)?, object)));
+        let mut numbered: Vec<_> = suffixes
+            .filter_map(|(suffix, object)| Some((parse_ordinal(suffix)?, object)))
+            .collect();
         numbered.sort_unstable_by_key(|(ordinal, _)| *ordinal);
-        numbered.into_iter().take_while(|(ordinal, _)| *ordinal < end).map(|(_, object)| object.clone()).collect()
+        numbered
+            .into_iter()
+            .take_while(|(ordinal, _)| *ordinal < end)
+            .map(|(_, object)| object.clone())
+            .collect()
     }
 }
 
@@ -84,7 +94,10 @@ mod tests {
     #[test]
     fn numbered_objects_exclude_similar_names_and_other_namespaces() {
         let mut index = ObjectIndex::default();
-        for name in ["zk", "zk-10", "zk-2", "zk-0", "zk-01", "zk-0-1", "zk-a-1", "zk-", "zk1", "zk-256", "zk-99999", "zl-1"] {
+        for name in [
+            "zk", "zk-10", "zk-2", "zk-0", "zk-01", "zk-0-1", "zk-a-1", "zk-", "zk1", "zk-256",
+            "zk-99999", "zl-1",
+        ] {
             index.insert(object("prod", name));
         }
         index.insert(object("test", "zk-1"));

@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-/// Wraps `part` in one object per key, as in `{"spec": {"replicas": 5}}`. A `part` that changes nothing stays `null`.
+/// Wraps `part` in one object per key, as in `{"spec": {"replicas": 5}}`. A `part` that changes
+/// nothing stays `null`.
 pub(crate) fn nest(path: &[impl AsRef<str>], part: Value) -> Value {
     if part.is_null() {
         return part;
@@ -48,7 +49,10 @@ mod tests {
 
     #[test]
     fn nested_patch_contains_only_its_part() {
-        assert_eq!(nest(&["spec", "necessary", "replicas"], json!(5)), json!({"spec": {"necessary": {"replicas": 5}}}));
+        assert_eq!(
+            nest(&["spec", "necessary", "replicas"], json!(5)),
+            json!({"spec": {"necessary": {"replicas": 5}}})
+        );
         assert_eq!(nest(&["spec"], Value::Null), Value::Null);
     }
 }

@@ -1,9 +1,10 @@
 //! Menagerie's only Kubernetes client.
 //!
-//! A [`Cluster`] runs one reflector per kind, connects to members and performs writes. The drivers in [`driver`] turn the cached objects
-//! into observed ensembles.
+//! A [`Cluster`] runs one reflector per kind, connects to members and performs writes. The drivers
+//! in [`driver`] turn the cached objects into observed ensembles.
 //!
-//! This crate must not depend on the store, the ZooKeeper client or the fleet state, and never decides whether an action is allowed.
+//! This crate must not depend on the store, the ZooKeeper client or the fleet state, and never
+//! decides whether an action is allowed.
 
 pub mod adoption;
 mod bundle;
@@ -66,12 +67,15 @@ pub use log::{LogRequest, READ_LOG};
 pub use metrics::{MANAGE_SERVICE_MONITORS, metrics_switch};
 pub use opensaola::PackageStatus;
 pub use orphans::HiddenStatefulSet;
-pub use permissions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
+pub use permissions::{
+    EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions,
+};
 pub use preflight::{PodsChange, PreflightRequest};
 pub use security::{LiveSecurity, MANAGE_CERTIFICATES};
 pub use tenant_secret::TenantSecret;
 pub use write::{
-    DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, LeaseHolder, LeaseState, LiveImage, LiveLogin, LiveOperator,
-    LivePackage, LivePodTemplate, LiveReplicas, LiveSettings, LiveSize, LiveStopState, LiveTrigger, PatchTarget, RestartRequest, Rotation,
+    DeleteOutcome, EarlierTemplate, EvictOutcome, Expansion, FullStatefulSet, LeaseHolder,
+    LeaseState, LiveImage, LiveLogin, LiveOperator, LivePackage, LivePodTemplate, LiveReplicas,
+    LiveSettings, LiveSize, LiveStopState, LiveTrigger, PatchTarget, RestartRequest, Rotation,
     WriteError, lease_name,
 };

@@ -1,4 +1,5 @@
-//! Reads a server's container log. Logs are passed through and never stored, because they may contain anything.
+//! Reads a server's container log. Logs are passed through and never stored, because they may
+//! contain anything.
 
 use std::{io, time::Duration};
 
@@ -33,23 +34,40 @@ pub struct LogRequest<'a> {
 
 impl Cluster {
     /// Streams log lines, each prefixed with its timestamp and a space.
-    pub async fn log_lines(&self, namespace: &str, request: &LogRequest<'_>) -> Result<BoxStream<'static, io::Result<String>>, WriteError> {
+    pub async fn log_lines(
+        &self,
+        namespace: &str,
+        request: &LogRequest<'_>,
+    ) -> Result<BoxStream<'static, io::Result<String>>, WriteError> {
         let params = LogParams {
             container: self.container_name(namespace, request.pod, request.image),
             previous: request.previous,
             tail_lines: Some(request.tail.into()),
-            since_time: request.since.and_then(|since| jiff::Timestamp::from_millisecond(since.ms()).ok()),
+            since_time: request
+                .since
+                .and_then(|since| jiff::Timestamp::from_millisecond(since.ms()).ok()),
             timestamps: true,
             ..LogParams::default()
         };
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        let log = with_timeout(format!("the log of Pod {}", request.pod), pods.log_stream(request.pod, &params)).await?;
-        let next = |mut log| async move { Ok(timeout(READ_TIMEOUT, read_line(&mut log)).await??.map(|line| (line, log))) };
+        let log = with_timeout(
+            format!("the log of Pod {}", request.pod),
+            pods.log_stream(request.pod, &params),
+        )
+        .await?;
+        let next = |mut log| async move {
+            Ok(timeout(READ_TIMEOUT, read_line(&mut log)).await??.map(|line| (line, log)))
+        };
         Ok(stream::try_unfold(Box::pin(log), next).boxed())
     }
 
     /// Visits each of [`Self::log_lines`].
-    pub async fn visit_log_lines(&self, namespace: &str, request: &LogRequest<'_>, mut visit: impl FnMut(&str) + Send) -> io::Result<()> {
+    pub async fn visit_log_lines(
+        &self,
+        namespace: &str,
+        request: &LogRequest<'_>,
+        mut visit: impl FnMut(&str) + Send,
+    ) -> io::Result<()> {
         let mut lines = self.log_lines(namespace, request).await.map_err(io::Error::other)?;
         while let Some(line) = lines.next().await {
             visit(&line?);
@@ -57,9 +75,18 @@ impl Cluster {
         Ok(())
     }
 
-    pub(crate) fn container_name(&self, namespace: &str, pod: &str, image: Option<&str>) -> Option<String> {
+    pub(crate) fn container_name(
+        &self,
+        namespace: &str,
+        pod: &str,
+        image: Option<&str>,
+    ) -> Option<String> {
         let pod = self.objects.pods.find(namespace, pod)?;
-        pod.spec.containers.iter().find(|container| container.image.as_deref() == image).map(|container| container.name.clone())
+        pod.spec
+            .containers
+            .iter()
+            .find(|container| container.image.as_deref() == image)
+            .map(|container| container.name.clone())
     }
 }
 
@@ -77,7 +104,10 @@ async fn read_line(log: &mut (impl AsyncBufRead + Unpin)) -> io::Result<Option<S
             break;
         }
     }
-    Ok((length > 0).then(|| String::from_utf8_lossy(&bytes).trim_end().to_owned() + if length > MAX_LINE_BYTES { " …" } else { "" }))
+    Ok((length > 0).then(|| {
+        String::from_utf8_lossy(&bytes).trim_end().to_owned()
+            + if length > MAX_LINE_BYTES { " …" } else { "" }
+    }))
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! Lets Prometheus find the members of Menagerie's own ensembles, while they run ZooKeeper's Prometheus provider.
+//! Lets Prometheus find the members of Menagerie's own ensembles, while they run ZooKeeper's
+//! Prometheus provider.
 
 use k8s_openapi::api::core::v1::Service;
 use kube::api::{ApiResource, GroupVersionKind};
@@ -39,10 +40,15 @@ impl Cluster {
         dry_run: bool,
     ) -> Result<Vec<(String, Vec<DiffLine>)>, WriteError> {
         let objects = self.fetch_own_objects(name).await?;
-        let (set, config_map) = objects.ok_or_else(|| WriteError::NotFound { object: format!("StatefulSet {}", name.name) })?;
+        let (set, config_map) = objects
+            .ok_or_else(|| WriteError::NotFound { object: format!("StatefulSet {}", name.name) })?;
         let parent = Parent::new(self, name, &set, &config_map, now);
         // An adopted ensemble may have brought another port.
-        let port = config_map.data.as_ref().and_then(|data| configured_port(data.get("zoo.cfg")?)).unwrap_or(METRICS_PORT);
+        let port = config_map
+            .data
+            .as_ref()
+            .and_then(|data| configured_port(data.get("zoo.cfg")?))
+            .unwrap_or(METRICS_PORT);
         let objects = self.metrics_objects(&parent, port).await?;
         let mut writes = describe(name, &objects);
         if is_on {
@@ -63,8 +69,13 @@ impl Cluster {
         Ok(writes)
     }
 
-    /// Returns the kind and body of a Service and, if Menagerie can create one, of a ServiceMonitor.
-    pub(crate) async fn metrics_objects(&self, parent: &Parent, port: u16) -> Result<Vec<(ApiResource, Value)>, WriteError> {
+    /// Returns the kind and body of a Service and, if Menagerie can create one, of a
+    /// ServiceMonitor.
+    pub(crate) async fn metrics_objects(
+        &self,
+        parent: &Parent,
+        port: u16,
+    ) -> Result<Vec<(ApiResource, Value)>, WriteError> {
         // The members that don't serve are the ones to look at.
         let service = json!({"spec": {
             "clusterIP": "None",
@@ -73,10 +84,18 @@ impl Cluster {
             "ports": [{"name": "metrics", "port": port, "targetPort": port}],
         }});
         let mut objects = vec![(ApiResource::erase::<Service>(&()), service)];
-        let monitor = ApiResource::from_gvk(&GroupVersionKind::gvk(MONITORING, "v1", "ServiceMonitor"));
-        if self.missing_permissions(MANAGE_SERVICE_MONITORS, &parent.ensemble.namespace).is_empty() && self.serves(&monitor).await? {
-            let labels = json!({"app.kubernetes.io/instance": parent.ensemble.name, mark::MANAGED_BY: mark::MANAGER});
-            objects.push((monitor, json!({"spec": {"selector": {"matchLabels": labels}, "endpoints": [{"port": "metrics"}]}})));
+        let monitor =
+            ApiResource::from_gvk(&GroupVersionKind::gvk(MONITORING, "v1", "ServiceMonitor"));
+        if self.missing_permissions(MANAGE_SERVICE_MONITORS, &parent.ensemble.namespace).is_empty()
+            && self.serves(&monitor).await?
+        {
+            let labels = json!({
+                "app.kubernetes.io/instance": parent.ensemble.name,
+                mark::MANAGED_BY: mark::MANAGER,
+            });
+            objects.push((monitor, json!({
+                "spec": {"selector": {"matchLabels": labels}, "endpoints": [{"port": "metrics"}]},
+            })));
         }
         Ok(objects)
     }
@@ -88,17 +107,26 @@ impl Cluster {
         dry_run: bool,
     ) -> Result<(), WriteError> {
         for (resource, body) in objects {
-            self.create_owned(parent, &resource, &object_name(&parent.ensemble), body, dry_run).await?;
+            self.create_owned(parent, &resource, &object_name(&parent.ensemble), body, dry_run)
+                .await?;
         }
         Ok(())
     }
 }
 
 /// Returns the title and content of each object, for review.
-pub(crate) fn describe(name: &EnsembleName, objects: &[(ApiResource, Value)]) -> Vec<(String, Vec<DiffLine>)> {
+pub(crate) fn describe(
+    name: &EnsembleName,
+    objects: &[(ApiResource, Value)],
+) -> Vec<(String, Vec<DiffLine>)> {
     objects
         .iter()
-        .map(|(resource, body)| (format!("{} {}/{}", resource.kind, name.namespace, object_name(name)), yaml_lines(body)))
+        .map(|(resource, body)| {
+            (
+                format!("{} {}/{}", resource.kind, name.namespace, object_name(name)),
+                yaml_lines(body),
+            )
+        })
         .collect()
 }
 

@@ -1,5 +1,5 @@
-//! A minimal Node type for the cache. A full status lists every image on the node and is rewritten every few minutes, so only the fields
-//! that affect scheduling are deserialised.
+//! A minimal Node type for the cache. A full status lists every image on the node and is rewritten
+//! every few minutes, so only the fields that affect scheduling are deserialised.
 
 use std::borrow::Cow;
 
@@ -82,7 +82,11 @@ impl Node {
     fn to_model(&self) -> node::Node {
         let mut taints: Vec<node::Taint> = self.spec.taints.iter().filter_map(taint).collect();
         if self.spec.unschedulable && taints.iter().all(|taint| taint.key != CORDONED) {
-            taints.push(node::Taint { key: CORDONED.into(), value: None, effect: TolerationEffect::NoSchedule });
+            taints.push(node::Taint {
+                key: CORDONED.into(),
+                value: None,
+                effect: TolerationEffect::NoSchedule,
+            });
         }
         node::Node {
             name: self.metadata.name.clone().unwrap_or_default(),
@@ -96,7 +100,11 @@ impl Node {
 
 fn taint(taint: &Taint) -> Option<node::Taint> {
     let value = taint.value.clone().filter(|value| !value.is_empty());
-    Some(node::Taint { key: taint.key.clone(), value, effect: TolerationEffect::from_key(&taint.effect)? })
+    Some(node::Taint {
+        key: taint.key.clone(),
+        value,
+        effect: TolerationEffect::from_key(&taint.effect)?,
+    })
 }
 
 impl Cluster {
@@ -109,7 +117,13 @@ impl Cluster {
 
     /// Returns the names of the nodes last seen as cordoned.
     pub fn cordoned_nodes(&self) -> Vec<String> {
-        self.objects.nodes.all().iter().filter(|node| node.spec.unschedulable).filter_map(|node| node.metadata.name.clone()).collect()
+        self.objects
+            .nodes
+            .all()
+            .iter()
+            .filter(|node| node.spec.unschedulable)
+            .filter_map(|node| node.metadata.name.clone())
+            .collect()
     }
 }
 
@@ -122,14 +136,29 @@ mod tests {
     #[test]
     fn node_parses_scheduling_fields() {
         let raw = json!({
-            "apiVersion": "v1", "kind": "Node",
+            "apiVersion": "v1",
+            "kind": "Node",
             "metadata": {"name": "node-1", "labels": {"disk": "ssd"}},
-            "spec": {"podCIDR": "10.0.0.0/24", "unschedulable": true, "taints": [{"key": "dedicated", "value": "db", "effect": "NoSchedule"}]},
-            "status": {"allocatable": {"cpu": "1900m", "memory": "3884320Ki", "pods": "110"}, "capacity": {"cpu": "2"}, "images": [{"names": ["a"]}]},
+            "spec": {
+                "podCIDR": "10.0.0.0/24",
+                "unschedulable": true,
+                "taints": [{"key": "dedicated", "value": "db", "effect": "NoSchedule"}],
+            },
+            "status": {
+                "allocatable": {"cpu": "1900m", "memory": "3884320Ki", "pods": "110"},
+                "capacity": {"cpu": "2"},
+                "images": [{"names": ["a"]}],
+            },
         });
         let node = serde_json::from_value::<Node>(raw).unwrap().to_model();
-        assert_eq!((node.labels["disk"].as_str(), node.cpu.as_deref(), node.memory.as_deref()), ("ssd", Some("1900m"), Some("3884320Ki")));
+        assert_eq!(
+            (node.labels["disk"].as_str(), node.cpu.as_deref(), node.memory.as_deref()),
+            ("ssd", Some("1900m"), Some("3884320Ki"))
+        );
         let taints: Vec<String> = node.taints.iter().map(ToString::to_string).collect();
-        assert_eq!(taints, ["dedicated=db:NoSchedule", "node.kubernetes.io/unschedulable:NoSchedule"]);
+        assert_eq!(
+            taints,
+            ["dedicated=db:NoSchedule", "node.kubernetes.io/unschedulable:NoSchedule"]
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! The OpenSaola platform in a cluster: packages, baselines, operators and actions.
 //!
-//! New ensembles use the package that owns the baseline. A baseline's name has no version, so it belongs to the enabled package. A
-//! package's state is recorded only on its Secret, of which only the metadata is watched, never the data.
+//! New ensembles use the package that owns the baseline. A baseline's name has no version, so it
+//! belongs to the enabled package. A package's state is recorded only on its Secret, of which only
+//! the metadata is watched, never the data.
 
 mod facts;
 mod lock;
@@ -31,7 +32,8 @@ pub(super) const PACKAGE_VERSION: &str = "middleware.cn/packageversion";
 pub(super) const COMPONENT: &str = "middleware.cn/component";
 /// The label by which OpenSaola recognises a Secret as a package.
 pub(super) const PROJECT: (&str, &str) = ("middleware.cn/project", "opensaola");
-/// OpenSaola's former name. Older packages keep this label value until they are reinstalled, and still work.
+/// OpenSaola's former name. Older packages keep this label value until they are reinstalled, and
+/// still work.
 const LEGACY_PROJECT: &str = "zeus-operator";
 
 /// The reflectors for OpenSaola's kinds.
@@ -41,17 +43,27 @@ pub(super) struct Platform {
     pub baselines: Reflector<Custom<MiddlewareBaseline>>,
     pub operators: Reflector<Custom<MiddlewareOperator>>,
     pub actions: Reflector<Custom<MiddlewareAction>>,
-    /// Package Secrets. Only the packages page depends on them, so a missing permission is reported there.
+    /// Package Secrets. Only the packages page depends on them, so a missing permission is reported
+    /// there.
     pub secrets: Reflector<PartialObjectMeta<Secret>>,
 }
 
 impl Platform {
-    /// Waits for permission, which comes from an optional role, then watches the package Secrets until the future is dropped.
+    /// Waits for permission, which comes from an optional role, then watches the package Secrets
+    /// until the future is dropped.
     pub(super) async fn watch_secrets(&self, context: &WatchContext<'_>) {
-        permissions::wait_until_granted(&context.client, &Permission::new("watch", "", "secrets"), context.package_namespace).await;
+        permissions::wait_until_granted(
+            &context.client,
+            &Permission::new("watch", "", "secrets"),
+            context.package_namespace,
+        )
+        .await;
         let api = Api::namespaced(context.client.clone(), context.package_namespace);
-        let config = Config::default().labels(&format!("{} in ({}, {LEGACY_PROJECT})", PROJECT.0, PROJECT.1));
-        self.secrets.watch_filtered(context, (api, config), |_| context.changes.touch_everything()).await;
+        let config = Config::default()
+            .labels(&format!("{} in ({}, {LEGACY_PROJECT})", PROJECT.0, PROJECT.1));
+        self.secrets
+            .watch_filtered(context, (api, config), |_| context.changes.touch_everything())
+            .await;
     }
 }
 
@@ -66,13 +78,19 @@ impl Cluster {
             return Err(MissingPrerequisite::Platform);
         }
         let (name, version) = self.enabled_package().ok_or(MissingPrerequisite::Package)?;
-        let operator = self.ready_operators().into_iter().next().ok_or(MissingPrerequisite::Operator)?.baseline;
+        let operator = self
+            .ready_operators()
+            .into_iter()
+            .next()
+            .ok_or(MissingPrerequisite::Operator)?
+            .baseline;
         Ok(Package { name, version, operator })
     }
 
     /// Returns the ready operators, sorted by namespace and name.
     pub(super) fn ready_operators(&self) -> Vec<ReadyOperator> {
-        let ready = self.operators().into_iter().filter(|row| row.is_ready && !row.baseline.is_empty());
+        let ready =
+            self.operators().into_iter().filter(|row| row.is_ready && !row.baseline.is_empty());
         ready.map(|row| ReadyOperator { baseline: row.baseline, watches: row.watches }).collect()
     }
 
@@ -82,7 +100,8 @@ impl Cluster {
         all.iter().filter_map(|baseline| baseline.metadata.name.clone()).collect()
     }
 
-    /// Returns the name and version of the package that owns the baseline, which is the enabled one.
+    /// Returns the name and version of the package that owns the baseline, which is the enabled
+    /// one.
     pub fn enabled_package(&self) -> Option<(String, String)> {
         let baseline = self.objects.owners.platform.baselines.find("", BASELINE)?;
         label(&baseline.metadata, PACKAGE_NAME).zip(label(&baseline.metadata, PACKAGE_VERSION))

@@ -1,7 +1,8 @@
 //! The operators' custom resources in one cluster.
 //!
-//! A kind is watched only while periodic discovery finds it, so an operator that isn't installed costs one small request. Ownership is
-//! resolved by UID, never by label, because two ensembles may have the same labels.
+//! A kind is watched only while periodic discovery finds it, so an operator that isn't installed
+//! costs one small request. Ownership is resolved by UID, never by label, because two ensembles may
+//! have the same labels.
 //!
 //! # Invariants
 //!
@@ -20,8 +21,8 @@ use tracing::debug;
 
 use super::{
     custom::{
-        Body, Custom, CustomKind, Middleware, MiddlewareAction, MiddlewareBaseline, MiddlewareOperator, MiddlewarePackage, Pravega,
-        Stackable,
+        Body, Custom, CustomKind, Middleware, MiddlewareAction, MiddlewareBaseline,
+        MiddlewareOperator, MiddlewarePackage, Pravega, Stackable,
     },
     opensaola::Platform,
     prune::Watched,
@@ -44,8 +45,13 @@ const KINDS: [(&str, &str, &[&str]); 4] = [
 ];
 /// Only its presence matters.
 const OPENSHIFT_KIND: KindName = ("securitycontextconstraints", "security.openshift.io");
-const PLATFORM_PLURALS: &[&str] =
-    &[Middleware::PLURAL, MiddlewarePackage::PLURAL, MiddlewareBaseline::PLURAL, MiddlewareOperator::PLURAL, MiddlewareAction::PLURAL];
+const PLATFORM_PLURALS: &[&str] = &[
+    Middleware::PLURAL,
+    MiddlewarePackage::PLURAL,
+    MiddlewareBaseline::PLURAL,
+    MiddlewareOperator::PLURAL,
+    MiddlewareAction::PLURAL,
+];
 
 /// A kind by plural and group.
 type KindName = (&'static str, &'static str);
@@ -64,7 +70,8 @@ pub struct OwnerObject {
     pub body: Arc<Body>,
 }
 
-/// A reflector per custom kind, and the kinds that the cluster serves (`None` before the first discovery).
+/// A reflector per custom kind, and the kinds that the cluster serves (`None` before the first
+/// discovery).
 pub(super) struct Owners {
     pub middlewares: Reflector<Custom<Middleware>>,
     pub pravega: Reflector<Custom<Pravega>>,
@@ -77,12 +84,19 @@ impl Default for Owners {
     fn default() -> Self {
         let served = watch::Sender::new(None);
         let platform = Platform::default();
-        Self { middlewares: Reflector::default(), pravega: Reflector::default(), stackable: Reflector::default(), platform, served }
+        Self {
+            middlewares: Reflector::default(),
+            pravega: Reflector::default(),
+            stackable: Reflector::default(),
+            platform,
+            served,
+        }
     }
 }
 
 impl Owners {
-    /// Watches every served kind until the future is dropped. Calls `on_change` for each changed object.
+    /// Watches every served kind until the future is dropped. Calls `on_change` for each changed
+    /// object.
     pub(super) async fn run(&self, context: &WatchContext<'_>, on_change: impl Fn(&ObjectMeta)) {
         let on_change = &on_change;
         tokio::join!(
@@ -94,9 +108,12 @@ impl Owners {
             self.watch_platform_kind(&self.platform.baselines, context),
             self.watch_platform_kind(&self.platform.operators, context),
             self.watch_platform_kind(&self.platform.actions, context),
-            self.run_while_served(kind_name::<MiddlewarePackage>(), &self.platform.secrets, context, || self
-                .platform
-                .watch_secrets(context)),
+            self.run_while_served(
+                kind_name::<MiddlewarePackage>(),
+                &self.platform.secrets,
+                context,
+                || self.platform.watch_secrets(context)
+            ),
         );
     }
 
@@ -106,7 +123,8 @@ impl Owners {
 
     /// Returns whether discovery has run and every served kind is either synced or forbidden.
     pub(super) fn is_synced(&self) -> bool {
-        self.is_discovered() && self.statuses().iter().all(|status| status.ready || status.forbidden.is_some())
+        self.is_discovered()
+            && self.statuses().iter().all(|status| status.ready || status.forbidden.is_some())
     }
 
     /// Returns whether this driver's CRD is installed.
@@ -115,7 +133,10 @@ impl Owners {
             DriverKind::OpenSaola => kind_name::<Middleware>(),
             DriverKind::Pravega => kind_name::<Pravega>(),
             DriverKind::Stackable => kind_name::<Stackable>(),
-            DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => return false,
+            DriverKind::StatefulSet
+            | DriverKind::Foreign
+            | DriverKind::Address
+            | DriverKind::Tenant => return false,
         };
         self.has_kind(&name)
     }
@@ -146,17 +167,21 @@ impl Owners {
     }
 
     pub(super) fn all(&self) -> Vec<OwnerObject> {
-        let middlewares = self.middlewares.all().into_iter().map(|o| to_owner(DriverKind::OpenSaola, &o));
+        let middlewares =
+            self.middlewares.all().into_iter().map(|o| to_owner(DriverKind::OpenSaola, &o));
         let pravega = self.pravega.all().into_iter().map(|o| to_owner(DriverKind::Pravega, &o));
-        let stackable = self.stackable.all().into_iter().map(|o| to_owner(DriverKind::Stackable, &o));
+        let stackable =
+            self.stackable.all().into_iter().map(|o| to_owner(DriverKind::Stackable, &o));
         middlewares.chain(pravega).chain(stackable).collect()
     }
 
     /// Returns the resources with this name, at most one per kind.
     pub(super) fn find_by_name(&self, namespace: &str, name: &str) -> Vec<OwnerObject> {
-        let middleware = self.middlewares.find(namespace, name).map(|o| to_owner(DriverKind::OpenSaola, &o));
+        let middleware =
+            self.middlewares.find(namespace, name).map(|o| to_owner(DriverKind::OpenSaola, &o));
         let pravega = self.pravega.find(namespace, name).map(|o| to_owner(DriverKind::Pravega, &o));
-        let stackable = self.stackable.find(namespace, name).map(|o| to_owner(DriverKind::Stackable, &o));
+        let stackable =
+            self.stackable.find(namespace, name).map(|o| to_owner(DriverKind::Stackable, &o));
         [middleware, pravega, stackable].into_iter().flatten().collect()
     }
 
@@ -181,7 +206,8 @@ impl Owners {
 
     /// Returns whether the object's controller is of a synced kind but doesn't exist.
     ///
-    /// An operator may recreate a child while it finalises the deleted parent. Kubernetes garbage-collects that child.
+    /// An operator may recreate a child while it finalises the deleted parent. Kubernetes
+    /// garbage-collects that child.
     pub(super) fn is_orphaned(&self, meta: &ObjectMeta) -> bool {
         let Some(owner) = controller(meta) else { return false };
         let kinds = [
@@ -190,8 +216,11 @@ impl Owners {
             (Stackable::KIND, kind_name::<Stackable>(), self.stackable.status()),
         ];
         let group = owner.api_version.split('/').next().unwrap_or_default();
-        let mut matching = kinds.iter().filter(|(kind, (_, known), _)| *kind == owner.kind && *known == group);
-        let is_synced = matching.any(|(_, name, status)| self.has_kind(name) && status.ready && status.forbidden.is_none());
+        let mut matching =
+            kinds.iter().filter(|(kind, (_, known), _)| *kind == owner.kind && *known == group);
+        let is_synced = matching.any(|(_, name, status)| {
+            self.has_kind(name) && status.ready && status.forbidden.is_none()
+        });
         is_synced && self.owner_of(meta).is_none()
     }
 
@@ -200,7 +229,8 @@ impl Owners {
         let group = owner.api_version.split('/').next().unwrap_or_default();
         let candidates = self.find_by_name(meta.namespace.as_deref()?, &owner.name);
         candidates.into_iter().find(|candidate| {
-            let same_kind = candidate.kind == owner.kind && candidate.api_version.split('/').next() == Some(group);
+            let same_kind = candidate.kind == owner.kind
+                && candidate.api_version.split('/').next() == Some(group);
             same_kind && candidate.metadata.uid.as_deref() == Some(owner.uid.as_str())
         })
     }
@@ -216,7 +246,10 @@ impl Owners {
                         changed
                     });
                     if changed {
-                        debug!(cluster.name = context.cluster, "discovered operator kinds: {kinds}");
+                        debug!(
+                            cluster.name = context.cluster,
+                            "discovered operator kinds: {kinds}"
+                        );
                         context.changes.touch_everything();
                     }
                     DISCOVERY_INTERVAL
@@ -239,17 +272,31 @@ impl Owners {
     }
 
     /// Watches one of OpenSaola's supporting kinds cluster-wide, since its objects can be anywhere.
-    async fn watch_platform_kind<K: CustomKind>(&self, kind: &Reflector<Custom<K>>, context: &WatchContext<'_>) {
-        self.run_while_served(kind_name::<K>(), kind, context, || kind.watch_all(context, |_| context.changes.touch_everything())).await;
+    async fn watch_platform_kind<K: CustomKind>(
+        &self,
+        kind: &Reflector<Custom<K>>,
+        context: &WatchContext<'_>,
+    ) {
+        self.run_while_served(kind_name::<K>(), kind, context, || {
+            kind.watch_all(context, |_| context.changes.touch_everything())
+        })
+        .await;
     }
 
-    async fn run_while_served<K, F>(&self, name: KindName, kind: &Reflector<K>, context: &WatchContext<'_>, run: impl Fn() -> F)
-    where
+    async fn run_while_served<K, F>(
+        &self,
+        name: KindName,
+        kind: &Reflector<K>,
+        context: &WatchContext<'_>,
+        run: impl Fn() -> F,
+    ) where
         K: Watched,
         F: Future<Output = ()>,
     {
         let mut served = self.served.subscribe();
-        let has_kind = |served: &Option<Vec<KindName>>| served.as_ref().is_some_and(|served| served.contains(&name));
+        let has_kind = |served: &Option<Vec<KindName>>| {
+            served.as_ref().is_some_and(|served| served.contains(&name))
+        };
         loop {
             if served.wait_for(has_kind).await.is_err() {
                 return;
@@ -278,7 +325,9 @@ async fn discover_kinds(client: &Client) -> kube::Result<Vec<KindName>> {
         let versions = groups.groups.iter().filter(|g| g.name == group).flat_map(|g| &g.versions);
         if versions.into_iter().any(|v| v.group_version == group_version) {
             let resources = client.list_api_group_resources(&group_version).await?.resources;
-            let available = plurals.iter().filter(|plural| resources.iter().any(|resource| resource.name == **plural));
+            let available = plurals
+                .iter()
+                .filter(|plural| resources.iter().any(|resource| resource.name == **plural));
             discovered.extend(available.map(|plural| (*plural, group)));
         }
     }

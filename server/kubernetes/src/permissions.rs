@@ -1,5 +1,6 @@
-//! Menagerie's Kubernetes permissions, checked at start-up and every minute so that plans and pages don't have to. An unknown permission
-//! counts as granted, because a plan's dry run makes the final decision.
+//! Menagerie's Kubernetes permissions, checked at start-up and every minute so that plans and pages
+//! don't have to. An unknown permission counts as granted, because a plan's dry run makes the final
+//! decision.
 //!
 //! # Invariants
 //!
@@ -25,7 +26,9 @@ use parking_lot::RwLock;
 use self::actions::{CREATE_NAMESPACE, all_permissions};
 use super::Cluster;
 
-pub use self::actions::{EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions};
+pub use self::actions::{
+    EVICT, MANAGE_LEASE, MANAGE_NETWORK_POLICY, required_permissions, restart_permissions,
+};
 pub(super) use self::{actions::PORT_FORWARD, review::access_review};
 
 /// Permissions change only when an administrator changes them.
@@ -64,7 +67,8 @@ impl Permissions {
     }
 }
 
-/// Waits until a permission is granted in a namespace, to avoid requests that would be denied. A failed check counts as granted.
+/// Waits until a permission is granted in a namespace, to avoid requests that would be denied. A
+/// failed check counts as granted.
 pub(super) async fn wait_until_granted(client: &Client, permission: &Permission, namespace: &str) {
     while review::is_allowed(client, permission, Some(namespace)).await == Some(false) {
         tokio::time::sleep(REFRESH_INTERVAL).await;
@@ -75,16 +79,23 @@ async fn fetch_missing(cluster: &Cluster) -> Option<Missing> {
     let mut cluster_wide = BTreeSet::new();
     for permission in all_permissions() {
         // When restricted to one namespace, skip the cluster-wide checks.
-        if cluster.namespace.is_some() || !review::is_allowed(&cluster.client, &permission, None).await? {
+        if cluster.namespace.is_some()
+            || !review::is_allowed(&cluster.client, &permission, None).await?
+        {
             cluster_wide.insert(permission);
         }
     }
     let mut denied = HashMap::new();
     if !cluster_wide.is_empty() {
-        let namespaces = cluster.namespace.clone().map_or_else(|| cluster.namespaces(), |only| vec![only]);
+        let namespaces =
+            cluster.namespace.clone().map_or_else(|| cluster.namespaces(), |only| vec![only]);
         for namespace in namespaces.into_iter().take(MAX_NAMESPACES) {
             if let Some(rules) = review::fetch_rules(&cluster.client, &namespace).await? {
-                let missing = cluster_wide.iter().filter(|permission| !rules.allows(permission)).cloned().collect();
+                let missing = cluster_wide
+                    .iter()
+                    .filter(|permission| !rules.allows(permission))
+                    .cloned()
+                    .collect();
                 denied.insert(namespace, missing);
             }
         }
@@ -96,16 +107,28 @@ impl Cluster {
     /// Queries the permissions that no namespace grants. Returns `None` if the check fails.
     pub async fn fetch_missing_permissions(&self) -> Option<Vec<Permission>> {
         let Missing { cluster_wide, denied, .. } = fetch_missing(self).await?;
-        Some(cluster_wide.into_iter().filter(|permission| denied.values().all(|missing| missing.contains(permission))).collect())
+        Some(
+            cluster_wide
+                .into_iter()
+                .filter(|permission| denied.values().all(|missing| missing.contains(permission)))
+                .collect(),
+        )
     }
 
-    /// Asks the API server for a permission that few installations grant, and that the cache therefore leaves out.
+    /// Asks the API server for a permission that few installations grant, and that the cache
+    /// therefore leaves out.
     pub(crate) async fn is_granted(&self, permission: &Permission, namespace: &str) -> bool {
         review::is_allowed(&self.client, permission, Some(namespace)).await == Some(true)
     }
 
-    /// Returns the permissions that an action needs and Menagerie lacks in a namespace, from the cache.
-    pub fn missing_for_action(&self, action: ActionKind, driver: DriverKind, namespace: &str) -> Vec<Permission> {
+    /// Returns the permissions that an action needs and Menagerie lacks in a namespace, from the
+    /// cache.
+    pub fn missing_for_action(
+        &self,
+        action: ActionKind,
+        driver: DriverKind,
+        namespace: &str,
+    ) -> Vec<Permission> {
         let mut missing = self.missing_permissions(required_permissions(action, driver), namespace);
         if matches!(action, ActionKind::Restore | ActionKind::Recover) {
             missing.extend(self.missing_permissions(&[EXEC], namespace));
@@ -113,7 +136,8 @@ impl Cluster {
         missing
     }
 
-    /// Returns whether the cache shows that all of these are granted in a namespace. Background work uses this to avoid denied requests.
+    /// Returns whether the cache shows that all of these are granted in a namespace. Background
+    /// work uses this to avoid denied requests.
     pub fn has_permissions(&self, required: &[Permission], namespace: &str) -> bool {
         let missing = self.permissions.0.read();
         let denied = missing.denied.get(namespace).unwrap_or(&missing.cluster_wide);
@@ -125,7 +149,9 @@ impl Cluster {
         let namespace_exists = self.namespace.as_deref() == Some(namespace)
             || self.objects.namespaces.find("", namespace).is_some()
             || !self.objects.stateful_sets.in_namespace(namespace).is_empty();
-        let required = required.iter().filter(|permission| !namespace_exists || **permission != CREATE_NAMESPACE);
+        let required = required
+            .iter()
+            .filter(|permission| !namespace_exists || **permission != CREATE_NAMESPACE);
         let missing = self.permissions.0.read();
         let is_missing = |permission: &&Permission| match missing.denied.get(namespace) {
             Some(denied) => denied.contains(*permission),

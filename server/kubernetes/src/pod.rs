@@ -1,12 +1,12 @@
-//! A minimal Pod type for the cache. Pods are by far the most numerous objects, and the full type takes several kilobytes even when empty,
-//! so only the fields in use are deserialised.
+//! A minimal Pod type for the cache. Pods are by far the most numerous objects, and the full type
+//! takes several kilobytes even when empty, so only the fields in use are deserialised.
 
 use std::borrow::Cow;
 
 use k8s_openapi::{
     api::core::v1::{
-        Container as KubeContainer, ContainerPort, ContainerStateRunning, ContainerStateTerminated, ContainerStateWaiting, EnvVar,
-        Pod as KubePod, Volume as KubeVolume,
+        Container as KubeContainer, ContainerPort, ContainerStateRunning, ContainerStateTerminated,
+        ContainerStateWaiting, EnvVar, Pod as KubePod, Volume as KubeVolume,
     },
     apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference, Time},
 };
@@ -54,11 +54,13 @@ pub struct Container {
     pub name: String,
     pub image: Option<String>,
     pub volume_mounts: Vec<VolumeMount>,
-    /// The fields needed to recognise ZooKeeper. Dropped for StatefulSet pods, which are recognised by their template.
+    /// The fields needed to recognise ZooKeeper. Dropped for StatefulSet pods, which are recognised
+    /// by their template.
     pub server: Option<Box<KubeContainer>>,
 }
 
-/// The deserialised fields of a container. Environment variables keep only their names, because values may be secrets.
+/// The deserialised fields of a container. Environment variables keep only their names, because
+/// values may be secrets.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct RawContainer {
@@ -89,7 +91,12 @@ impl From<RawContainer> for Container {
             args: raw.args,
             ..KubeContainer::default()
         };
-        Self { name: raw.name, image: raw.image, volume_mounts: raw.volume_mounts, server: Some(Box::new(server)) }
+        Self {
+            name: raw.name,
+            image: raw.image,
+            volume_mounts: raw.volume_mounts,
+            server: Some(Box::new(server)),
+        }
     }
 }
 
@@ -132,9 +139,15 @@ impl From<KubeVolume> for Volume {
 }
 
 impl VolumeKind {
-    /// Classifies a volume. Sources not listed here are network shares and cloud disks that predate claims.
+    /// Classifies a volume. Sources not listed here are network shares and cloud disks that predate
+    /// claims.
     pub fn from_volume(volume: &KubeVolume) -> Self {
-        let read_only = [volume.config_map.is_some(), volume.secret.is_some(), volume.projected.is_some(), volume.downward_api.is_some()];
+        let read_only = [
+            volume.config_map.is_some(),
+            volume.secret.is_some(),
+            volume.projected.is_some(),
+            volume.downward_api.is_some(),
+        ];
         if let Some(claim) = &volume.persistent_volume_claim {
             VolumeKind::Claim(claim.claim_name.clone())
         } else if volume.empty_dir.is_some() || volume.ephemeral.is_some() {

@@ -1,4 +1,5 @@
-//! Prunes objects before they are cached, with an allow-list of fields per kind. At 5,000 pods this cuts memory to a third.
+//! Prunes objects before they are cached, with an allow-list of fields per kind. At 5,000 pods this
+//! cuts memory to a third.
 //!
 //! Most environment variable values are dropped, because they may be secrets.
 
@@ -10,7 +11,8 @@ use std::fmt::Debug;
 use k8s_openapi::{
     api::{
         core::v1::{
-            Namespace, PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus, Secret, Service, ServiceSpec,
+            Namespace, PersistentVolumeClaim, PersistentVolumeClaimSpec,
+            PersistentVolumeClaimStatus, Secret, Service, ServiceSpec,
         },
         policy::v1::{PodDisruptionBudget, PodDisruptionBudgetSpec, PodDisruptionBudgetStatus},
         storage::v1::StorageClass,
@@ -23,7 +25,9 @@ use serde::de::DeserializeOwned;
 use crate::{deployer, node::Node};
 
 /// A kind that this crate watches and caches.
-pub(super) trait Watched: Resource<DynamicType = ()> + Clone + DeserializeOwned + Debug + Send + Sync + 'static {
+pub(super) trait Watched:
+    Resource<DynamicType = ()> + Clone + DeserializeOwned + Debug + Send + Sync + 'static
+{
     /// Returns whether the object is worth caching.
     fn is_relevant(&self) -> bool {
         true
@@ -34,14 +38,15 @@ pub(super) trait Watched: Resource<DynamicType = ()> + Clone + DeserializeOwned 
 
     /// Prunes the object and releases spare capacity.
     ///
-    /// A deserialised `Vec` has capacity for at least four elements, and containers and volumes take a kilobyte each. A clone allocates
-    /// only what it needs.
+    /// A deserialised `Vec` has capacity for at least four elements, and containers and volumes
+    /// take a kilobyte each. A clone allocates only what it needs.
     fn into_cached(self) -> Self {
         self.pruned().clone()
     }
 }
 
-/// Keeps the fields that identify an object and link it to others, and the annotations that Menagerie reads.
+/// Keeps the fields that identify an object and link it to others, and the annotations that
+/// Menagerie reads.
 pub(super) fn prune_metadata(meta: ObjectMeta) -> ObjectMeta {
     ObjectMeta {
         name: meta.name,
@@ -60,12 +65,21 @@ pub(super) fn prune_metadata(meta: ObjectMeta) -> ObjectMeta {
 
 type Annotations = std::collections::BTreeMap<String, String>;
 
-const ANNOTATION_PREFIXES: [&str; 4] =
-    ["menagerie.dev/", "middleware.cn/", "middleware.maintenance.", "restarter.stackable.tech/expires-at."];
+const ANNOTATION_PREFIXES: [&str; 4] = [
+    "menagerie.dev/",
+    "middleware.cn/",
+    "middleware.maintenance.",
+    "restarter.stackable.tech/expires-at.",
+];
 
 fn prune_annotations(annotations: Annotations) -> Annotations {
-    let has_known_prefix = |key: &str| ANNOTATION_PREFIXES.iter().any(|prefix| key.starts_with(prefix));
-    let is_read = |key: &str| has_known_prefix(key) || deployer::ANNOTATIONS.contains(&key) || key.ends_with("/is-default-class");
+    let has_known_prefix =
+        |key: &str| ANNOTATION_PREFIXES.iter().any(|prefix| key.starts_with(prefix));
+    let is_read = |key: &str| {
+        has_known_prefix(key)
+            || deployer::ANNOTATIONS.contains(&key)
+            || key.ends_with("/is-default-class")
+    };
     annotations.into_iter().filter(|(key, _)| is_read(key)).collect()
 }
 
@@ -78,7 +92,9 @@ impl Watched for PartialObjectMeta<Secret> {
 
 impl Watched for Service {
     fn is_relevant(&self) -> bool {
-        self.spec.as_ref().is_some_and(|spec| spec.ports.as_ref().is_some_and(|ports| !ports.is_empty()))
+        self.spec
+            .as_ref()
+            .is_some_and(|spec| spec.ports.as_ref().is_some_and(|ports| !ports.is_empty()))
     }
 
     fn pruned(self) -> Self {
@@ -126,13 +142,21 @@ impl Watched for PodDisruptionBudget {
     }
 }
 
-/// The annotation with the range of user IDs that OpenShift allows in a namespace. It rejects pods that specify others.
+/// The annotation with the range of user IDs that OpenShift allows in a namespace. It rejects pods
+/// that specify others.
 pub(super) const UID_RANGE: &str = "openshift.io/sa.scc.uid-range";
 
 impl Watched for Namespace {
     fn pruned(mut self) -> Self {
-        let uid_range = self.metadata.annotations.take().and_then(|mut annotations| annotations.remove_entry(UID_RANGE));
-        let metadata = ObjectMeta { annotations: uid_range.map(|uid_range| [uid_range].into()), ..prune_metadata(self.metadata) };
+        let uid_range = self
+            .metadata
+            .annotations
+            .take()
+            .and_then(|mut annotations| annotations.remove_entry(UID_RANGE));
+        let metadata = ObjectMeta {
+            annotations: uid_range.map(|uid_range| [uid_range].into()),
+            ..prune_metadata(self.metadata)
+        };
         Namespace { metadata, ..Namespace::default() }
     }
 }

@@ -3,8 +3,9 @@
 //! # Invariants
 //!
 //! - Only a record from Postgres passes an identity on, and only to the one UID that it names.
-//! - During the recreation, the saved manifest stands in for the StatefulSet. So the ensemble stays listed, its claims aren't offered for
-//!   removal, and its orphaned pods don't appear as ensembles of their own.
+//! - During the recreation, the saved manifest stands in for the StatefulSet. So the ensemble stays
+//!   listed, its claims aren't offered for removal, and its orphaned pods don't appear as ensembles
+//!   of their own.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -28,13 +29,22 @@ pub(crate) struct Recreated {
 }
 
 impl Cluster {
-    /// Replaces the known recreations. UIDs are unique across clusters, so origins apply under any name of this one.
+    /// Replaces the known recreations. UIDs are unique across clusters, so origins apply under any
+    /// name of this one.
     pub fn set_recreations(&self, recreations: &[Recreation]) {
-        let origin = |row: &Recreation| Some((row.new_uid.clone()?, (row.ensemble_uid.clone(), row.created_at)));
-        let stand_in = |row: &Recreation| Some(Arc::new(StatefulSet::deserialize(row.manifest.as_ref()?).ok()?.into_cached()));
+        let origin = |row: &Recreation| {
+            Some((row.new_uid.clone()?, (row.ensemble_uid.clone(), row.created_at)))
+        };
+        let stand_in = |row: &Recreation| {
+            Some(Arc::new(StatefulSet::deserialize(row.manifest.as_ref()?).ok()?.into_cached()))
+        };
         let latest = Recreated {
             origins: recreations.iter().filter_map(origin).collect(),
-            stand_ins: recreations.iter().filter(|row| row.ensemble.cluster == self.name()).filter_map(stand_in).collect(),
+            stand_ins: recreations
+                .iter()
+                .filter(|row| row.ensemble.cluster == self.name())
+                .filter_map(stand_in)
+                .collect(),
         };
         if *self.recreated.read() != latest {
             *self.recreated.write() = latest;
@@ -58,7 +68,9 @@ impl Cluster {
 
     /// Returns a StatefulSet or its stand-in, with the ensemble's creation time.
     pub(crate) fn stateful_set(&self, namespace: &str, name: &str) -> Option<Arc<StatefulSet>> {
-        self.stand_in(namespace, name).or_else(|| self.objects.stateful_sets.find(namespace, name)).map(|set| self.backdate(set))
+        self.stand_in(namespace, name)
+            .or_else(|| self.objects.stateful_sets.find(namespace, name))
+            .map(|set| self.backdate(set))
     }
 
     /// Like [`Self::stateful_set`], for all of them.
@@ -69,23 +81,23 @@ impl Cluster {
         sets.into_iter().chain(stand_ins).map(|set| self.backdate(set)).collect()
     }
 
-    /// Makes a stand-in the owner of the pods that have no controller, or the StatefulSet that it stands in for.
+    /// Makes a stand-in the owner of the pods that have no controller, or the StatefulSet that it
+    /// stands in for.
     pub(crate) fn attach_to_stand_in(&self, set: &StatefulSet, pods: &mut [Arc<Pod>]) {
         let (namespace, name) = key(set);
         if self.is_recreating(namespace, name) {
             for pod in pods.iter_mut().filter(|pod| may_belong_to(pod, name)) {
-                Arc::make_mut(pod).metadata.owner_references = Some(Vec::from_iter(set.controller_owner_ref(&())));
+                Arc::make_mut(pod).metadata.owner_references =
+                    Some(Vec::from_iter(set.controller_owner_ref(&())));
             }
         }
     }
 
     pub(crate) fn awaits_adoption(&self, pod: &Pod) -> bool {
         let set = pod.metadata.name.as_deref().and_then(strip_ordinal);
-        pod.metadata
-            .namespace
-            .as_deref()
-            .zip(set)
-            .is_some_and(|(namespace, set)| may_belong_to(pod, set) && self.is_recreating(namespace, set))
+        pod.metadata.namespace.as_deref().zip(set).is_some_and(|(namespace, set)| {
+            may_belong_to(pod, set) && self.is_recreating(namespace, set)
+        })
     }
 
     fn stand_in(&self, namespace: &str, name: &str) -> Option<Arc<StatefulSet>> {
@@ -93,21 +105,32 @@ impl Cluster {
     }
 
     fn backdate(&self, mut set: Arc<StatefulSet>) -> Arc<StatefulSet> {
-        let created_at = set.metadata.uid.as_deref().and_then(|uid| self.recreated.read().origins.get(uid).map(|(_, at)| *at));
+        let created_at = set
+            .metadata
+            .uid
+            .as_deref()
+            .and_then(|uid| self.recreated.read().origins.get(uid).map(|(_, at)| *at));
         if let Some(created_at) = created_at {
-            Arc::make_mut(&mut set).metadata.creation_timestamp = jiff::Timestamp::from_millisecond(created_at.ms()).ok().map(Time);
+            Arc::make_mut(&mut set).metadata.creation_timestamp =
+                jiff::Timestamp::from_millisecond(created_at.ms()).ok().map(Time);
         }
         set
     }
 }
 
 fn key(set: &StatefulSet) -> (&str, &str) {
-    (set.metadata.namespace.as_deref().unwrap_or_default(), set.metadata.name.as_deref().unwrap_or_default())
+    (
+        set.metadata.namespace.as_deref().unwrap_or_default(),
+        set.metadata.name.as_deref().unwrap_or_default(),
+    )
 }
 
-/// The UID can't tell, because the pod's reference leads to the old StatefulSet at first, and to the new one in the end.
+/// The UID can't tell, because the pod's reference leads to the old StatefulSet at first, and to
+/// the new one in the end.
 fn may_belong_to(pod: &Pod, set: &str) -> bool {
-    pod.controller().is_none_or(|owner| owner.api_version == "apps/v1" && owner.kind == "StatefulSet" && owner.name == set)
+    pod.controller().is_none_or(|owner| {
+        owner.api_version == "apps/v1" && owner.kind == "StatefulSet" && owner.name == set
+    })
 }
 
 #[cfg(test)]
@@ -118,8 +141,15 @@ mod tests {
 
     #[test]
     fn stand_in_refuses_the_pod_of_another_controller() {
-        let owner =
-            |api_version, kind, name| json!([{"apiVersion": api_version, "kind": kind, "name": name, "uid": "1", "controller": true}]);
+        let owner = |api_version, kind, name| {
+            json!([{
+                "apiVersion": api_version,
+                "kind": kind,
+                "name": name,
+                "uid": "1",
+                "controller": true,
+            }])
+        };
         for (owners, expected) in [
             (Value::Null, true),
             (owner("apps/v1", "StatefulSet", "zk"), true),
@@ -127,7 +157,10 @@ mod tests {
             (owner("apps.kruise.io/v1beta1", "StatefulSet", "zk"), false),
             (owner("batch/v1", "Job", "zk"), false),
         ] {
-            let pod: Pod = serde_json::from_value(json!({"metadata": {"name": "zk-0", "ownerReferences": owners}})).unwrap();
+            let pod: Pod = serde_json::from_value(
+                json!({"metadata": {"name": "zk-0", "ownerReferences": owners}}),
+            )
+            .unwrap();
             assert_eq!(may_belong_to(&pod, "zk"), expected, "{owners}");
         }
     }

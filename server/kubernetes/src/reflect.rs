@@ -1,5 +1,5 @@
-//! The object cache of one cluster: a reflector per kind, and the mapping from each change to the StatefulSets that it affects. Reads never
-//! send a list request to the API server.
+//! The object cache of one cluster: a reflector per kind, and the mapping from each change to the
+//! StatefulSets that it affects. Reads never send a list request to the API server.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -64,7 +64,8 @@ impl<K: Watched> Reflector<K> {
         self.index.read().all().cloned().collect()
     }
 
-    /// Watches the namespaces in scope until the future is dropped. Calls `on_change` for each object that changes after the initial list.
+    /// Watches the namespaces in scope until the future is dropped. Calls `on_change` for each
+    /// object that changes after the initial list.
     pub(super) async fn watch(&self, context: &WatchContext<'_>, on_change: impl Fn(&K))
     where
         K: Resource<Scope = NamespaceResourceScope>,
@@ -74,16 +75,28 @@ impl<K: Watched> Reflector<K> {
 
     /// Like `watch`, for the entire cluster.
     pub(super) async fn watch_all(&self, context: &WatchContext<'_>, on_change: impl Fn(&K)) {
-        self.watch_filtered(context, (Api::all(context.client.clone()), Config::default()), on_change).await;
+        self.watch_filtered(
+            context,
+            (Api::all(context.client.clone()), Config::default()),
+            on_change,
+        )
+        .await;
     }
 
     /// Like `watch`, with a custom `Api` and selectors.
-    pub(super) async fn watch_filtered(&self, context: &WatchContext<'_>, source: (Api<K>, Config), on_change: impl Fn(&K)) {
+    pub(super) async fn watch_filtered(
+        &self,
+        context: &WatchContext<'_>,
+        source: (Api<K>, Config),
+        on_change: impl Fn(&K),
+    ) {
         // A list replaces the cache only when it is complete.
         let mut listed = ObjectIndex::default();
         let on_event = |event: Event<K>| match event {
             Event::Init => listed = ObjectIndex::default(),
-            Event::InitApply(object) if object.is_relevant() => listed.insert(Arc::new(object.into_cached())),
+            Event::InitApply(object) if object.is_relevant() => {
+                listed.insert(Arc::new(object.into_cached()))
+            }
             Event::InitApply(_) => {}
             Event::InitDone => *self.index.write() = std::mem::take(&mut listed),
             Event::Apply(object) if object.is_relevant() => {
@@ -97,7 +110,11 @@ impl<K: Watched> Reflector<K> {
                 on_change(&object);
             }
         };
-        self.watcher.run(context.cluster, source, context.clock, on_event, || context.changes.touch_everything()).await;
+        self.watcher
+            .run(context.cluster, source, context.clock, on_event, || {
+                context.changes.touch_everything()
+            })
+            .await;
     }
 
     /// Empties the cache when the kind is no longer served.
@@ -134,7 +151,9 @@ impl WatchContext<'_> {
 
     /// Returns the `Api` and selector that watch the Namespace objects in scope.
     fn namespaces(&self) -> (Api<Namespace>, Config) {
-        let filter = self.namespace.map(|namespace| Config::default().fields(&format!("metadata.name={namespace}")));
+        let filter = self
+            .namespace
+            .map(|namespace| Config::default().fields(&format!("metadata.name={namespace}")));
         (Api::all(self.client.clone()), filter.unwrap_or_default())
     }
 }
@@ -156,7 +175,8 @@ pub(super) struct ObjectCache {
     event_watcher: Watcher,
 }
 
-/// The health of all watches of a cluster. A forbidden kind makes the cache neither unsynced nor stale, except for StatefulSets and pods.
+/// The health of all watches of a cluster. A forbidden kind makes the cache neither unsynced nor
+/// stale, except for StatefulSets and pods.
 pub(super) struct CacheStatus {
     pub is_synced: bool,
     /// The earliest failure that may have left the cache stale.
@@ -171,22 +191,36 @@ impl ObjectCache {
         let changes = context.changes;
         let on_pod_change = |pod: &Pod| {
             let workload = workload_name(pod);
-            workload.iter().for_each(|workload| self.touch_set(changes, pod.metadata.namespace.as_deref().unwrap_or_default(), workload));
+            workload.iter().for_each(|workload| {
+                self.touch_set(
+                    changes,
+                    pod.metadata.namespace.as_deref().unwrap_or_default(),
+                    workload,
+                )
+            });
         };
         let on_event = |event| {
             if let Some(stem) = self.events.apply(event) {
                 self.touch_stem(changes, &stem);
             }
         };
-        // The lists compete for the API server, so they start in order of urgency: what exists, then its health, then the events.
+        // The lists compete for the API server, so they start in order of urgency: what exists,
+        // then its health, then the events.
         let watch_dependents = async {
             self.stateful_sets.watcher.first_attempt().await;
             tokio::join!(
                 self.pods.watch(context, on_pod_change),
-                self.services
-                    .watch(context, |service| self.touch_selected(changes, &service.metadata, |set| service_selects(service, set))),
+                self.services.watch(context, |service| self.touch_selected(
+                    changes,
+                    &service.metadata,
+                    |set| service_selects(service, set)
+                )),
                 self.claims.watch(context, |claim| self.touch_claim(changes, &claim.metadata)),
-                self.budgets.watch(context, |budget| self.touch_selected(changes, &budget.metadata, |set| budget_covers(budget, set))),
+                self.budgets.watch(context, |budget| self.touch_selected(
+                    changes,
+                    &budget.metadata,
+                    |set| budget_covers(budget, set)
+                )),
                 self.slices.watch(context, |slice| self.touch_targets(changes, slice)),
                 self.namespaces.watch_filtered(context, context.namespaces(), |_| {}),
                 self.storage_classes.watch_all(context, |_| {}),
@@ -197,7 +231,11 @@ impl ObjectCache {
         let watch_events = async {
             self.pods.watcher.first_attempt().await;
             let source = (context.api::<CoreEvent>(), Config::default());
-            self.event_watcher.run(context.cluster, source, context.clock, on_event, || changes.touch_everything()).await;
+            self.event_watcher
+                .run(context.cluster, source, context.clock, on_event, || {
+                    changes.touch_everything()
+                })
+                .await;
         };
         tokio::join!(
             self.stateful_sets.watch(context, |set| self.touch_chain(changes, &set.metadata)),
@@ -209,7 +247,8 @@ impl ObjectCache {
 
     /// Sums up the watches. Every list of the fleet asks for this, so each is read once.
     pub(super) fn status(&self) -> CacheStatus {
-        let essential = [&self.stateful_sets.watcher, &self.pods.watcher].map(|watcher| (watcher.status(), true));
+        let essential = [&self.stateful_sets.watcher, &self.pods.watcher]
+            .map(|watcher| (watcher.status(), true));
         let others = [
             &self.services.watcher,
             &self.claims.watcher,
@@ -220,19 +259,27 @@ impl ObjectCache {
             &self.nodes.watcher,
             &self.event_watcher,
         ];
-        let mut total = CacheStatus { is_synced: self.owners.is_discovered(), failing_since: None, forbidden: Vec::new() };
+        let mut total = CacheStatus {
+            is_synced: self.owners.is_discovered(),
+            failing_since: None,
+            forbidden: Vec::new(),
+        };
         let others = others.into_iter().map(Watcher::status).chain(self.owners.statuses());
-        for (status, is_essential) in essential.into_iter().chain(others.map(|status| (status, false))) {
+        for (status, is_essential) in
+            essential.into_iter().chain(others.map(|status| (status, false)))
+        {
             if is_essential || status.forbidden.is_none() {
                 total.is_synced &= status.ready;
-                total.failing_since = total.failing_since.into_iter().chain(status.failing_since).min();
+                total.failing_since =
+                    total.failing_since.into_iter().chain(status.failing_since).min();
             }
             total.forbidden.extend(status.forbidden);
         }
         total
     }
 
-    /// Marks the names of the object and its owners as changed, since any of them may be the ensemble's. An extra name costs one lookup.
+    /// Marks the names of the object and its owners as changed, since any of them may be the
+    /// ensemble's. An extra name costs one lookup.
     fn touch_chain(&self, changes: &Changes, meta: &ObjectMeta) {
         let namespace = meta.namespace.as_deref().unwrap_or_default();
         changes.touch(namespace, meta.name.as_deref().unwrap_or_default());
@@ -248,15 +295,23 @@ impl ObjectCache {
         }
     }
 
-    /// Marks every StatefulSet in the namespace that references the claim or matches its name. `<template>-<set>-<ordinal>` is ambiguous,
-    /// because both names may contain dashes.
+    /// Marks every StatefulSet in the namespace that references the claim or matches its name.
+    /// `<template>-<set>-<ordinal>` is ambiguous, because both names may contain dashes.
     fn touch_claim(&self, changes: &Changes, meta: &ObjectMeta) {
         let namespace = meta.namespace.as_deref().unwrap_or_default();
-        for set in self.stateful_sets.in_namespace(namespace).iter().filter(|set| references_claim(set, meta.name.as_deref())) {
+        for set in self
+            .stateful_sets
+            .in_namespace(namespace)
+            .iter()
+            .filter(|set| references_claim(set, meta.name.as_deref()))
+        {
             self.touch_chain(changes, &set.metadata);
         }
         if let Some(stem) = meta.name.as_deref().and_then(strip_ordinal) {
-            self.touch_stem(changes, &Stem { namespace: namespace.into(), is_claim: true, name: stem.into() });
+            self.touch_stem(
+                changes,
+                &Stem { namespace: namespace.into(), is_claim: true, name: stem.into() },
+            );
         }
     }
 
@@ -272,7 +327,12 @@ impl ObjectCache {
         }
     }
 
-    fn touch_selected(&self, changes: &Changes, meta: &ObjectMeta, is_selected: impl Fn(&StatefulSet) -> bool) {
+    fn touch_selected(
+        &self,
+        changes: &Changes,
+        meta: &ObjectMeta,
+        is_selected: impl Fn(&StatefulSet) -> bool,
+    ) {
         let namespace = meta.namespace.as_deref().unwrap_or_default();
         for set in self.stateful_sets.in_namespace(namespace) {
             if is_selected(&set) {
@@ -292,13 +352,18 @@ impl ObjectCache {
 fn references_claim(set: &StatefulSet, claim: Option<&str>) -> bool {
     let pod = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref());
     let mut volumes = pod.into_iter().flat_map(|pod| pod.volumes.iter().flatten());
-    volumes.any(|volume| volume.persistent_volume_claim.as_ref().is_some_and(|source| Some(source.claim_name.as_str()) == claim))
+    volumes.any(|volume| {
+        volume
+            .persistent_volume_claim
+            .as_ref()
+            .is_some_and(|source| Some(source.claim_name.as_str()) == claim)
+    })
 }
 
 pub(super) type Labels = BTreeMap<String, String>;
 
-/// Returns whether a selector matches a StatefulSet's pods. An empty selector, which Kubernetes reads as "none" or "all" depending on the
-/// kind, matches nothing.
+/// Returns whether a selector matches a StatefulSet's pods. An empty selector, which Kubernetes
+/// reads as "none" or "all" depending on the kind, matches nothing.
 pub(super) fn selects(selector: &Labels, set: &StatefulSet) -> bool {
     matches_labels(selector, pod_labels(set))
 }
@@ -309,7 +374,10 @@ fn pod_labels(set: &StatefulSet) -> Option<&Labels> {
 
 /// Like `selects`, for a pod's labels.
 pub(super) fn matches_labels(selector: &Labels, labels: Option<&Labels>) -> bool {
-    !selector.is_empty() && labels.is_some_and(|labels| selector.iter().all(|(key, value)| labels.get(key) == Some(value)))
+    !selector.is_empty()
+        && labels.is_some_and(|labels| {
+            selector.iter().all(|(key, value)| labels.get(key) == Some(value))
+        })
 }
 
 pub(super) fn service_selector(service: &Service) -> Option<&Labels> {
@@ -320,10 +388,14 @@ pub(super) fn service_selects(service: &Service, set: &StatefulSet) -> bool {
     service_selector(service).is_some_and(|selector| selects(selector, set))
 }
 
-/// Returns whether a budget covers a StatefulSet's pods. In `policy/v1` an empty selector matches all pods, and a missing one none.
+/// Returns whether a budget covers a StatefulSet's pods. In `policy/v1` an empty selector matches
+/// all pods, and a missing one none.
 pub(super) fn budget_covers(budget: &PodDisruptionBudget, set: &StatefulSet) -> bool {
-    let Some(selector) = budget.spec.as_ref().and_then(|spec| spec.selector.clone()) else { return false };
-    Selector::try_from(selector).is_ok_and(|selector| pod_labels(set).is_some_and(|labels| selector.matches(labels)))
+    let Some(selector) = budget.spec.as_ref().and_then(|spec| spec.selector.clone()) else {
+        return false;
+    };
+    Selector::try_from(selector)
+        .is_ok_and(|selector| pod_labels(set).is_some_and(|labels| selector.matches(labels)))
 }
 
 #[cfg(test)]
@@ -338,13 +410,23 @@ mod tests {
         let set: StatefulSet = from_value(json!({"metadata": {}, "spec": spec})).unwrap();
         let cases = [
             (json!({"matchLabels": {"app": "zk"}}), true),
-            (json!({"matchExpressions": [{"key": "app", "operator": "In", "values": ["zk"]}]}), true),
-            (json!({"matchLabels": {"app": "zk"}, "matchExpressions": [{"key": "tier", "operator": "Exists"}]}), false),
+            (
+                json!({"matchExpressions": [{"key": "app", "operator": "In", "values": ["zk"]}]}),
+                true,
+            ),
+            (
+                json!({
+                    "matchLabels": {"app": "zk"},
+                    "matchExpressions": [{"key": "tier", "operator": "Exists"}],
+                }),
+                false,
+            ),
             (json!({}), true),
             (json!(null), false),
         ];
         for (selector, expected) in cases {
-            let budget: PodDisruptionBudget = from_value(json!({"metadata": {}, "spec": {"selector": selector}})).unwrap();
+            let budget: PodDisruptionBudget =
+                from_value(json!({"metadata": {}, "spec": {"selector": selector}})).unwrap();
             assert_eq!(budget_covers(&budget.pruned(), &set), expected, "{selector}");
         }
     }

@@ -1,5 +1,5 @@
-//! A watch that retries forever. It lists a kind, follows its changes, and relists after a failure so that nothing stays stale. It tracks
-//! when failures began, and stores no objects.
+//! A watch that retries forever. It lists a kind, follows its changes, and relists after a failure
+//! so that nothing stays stale. It tracks when failures began, and stores no objects.
 
 use std::{fmt::Debug, pin::pin, time::Duration};
 
@@ -16,12 +16,15 @@ use tracing::{info, warn};
 
 use super::clusters::access::{AccessError, DeadConnection};
 
-/// A cap on kube's backoff, which grows to 30 s. Users shouldn't wait that long to see a recovered cluster.
+/// A cap on kube's backoff, which grows to 30 s. Users shouldn't wait that long to see a recovered
+/// cluster.
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(5);
-/// The delay before a broken watch is restarted. It counts as failing only if the restart fails too.
+/// The delay before a broken watch is restarted. It counts as failing only if the restart fails
+/// too.
 const FIRST_RETRY_DELAY: Duration = Duration::from_millis(200);
-/// The lifetime of one watch request. Gateways drop connections silently, so kube restarts a watch that is idle for 5 s
-/// longer. A restart on another dead connection fails 20 s later, when the cache is a minute old.
+/// The lifetime of one watch request. Gateways drop connections silently, so kube restarts a watch
+/// that is idle for 5 s longer. A restart on another dead connection fails 20 s later, when the
+/// cache is a minute old.
 const WATCH_TIMEOUT_SECS: u32 = 35;
 
 /// The health of a watch.
@@ -46,7 +49,12 @@ impl Watcher {
     /// Waits until the first list has completed or failed.
     pub(super) async fn first_attempt(&self) {
         // This can't fail, because `self` holds the sender.
-        drop(self.0.subscribe().wait_for(|status| status.ready || status.failing_since.is_some()).await);
+        drop(
+            self.0
+                .subscribe()
+                .wait_for(|status| status.ready || status.failing_since.is_some())
+                .await,
+        );
     }
 
     /// Resets the status, as if the watch had never run.
@@ -74,7 +82,8 @@ impl Watcher {
             let mut is_listing = false;
             let error = loop {
                 match events.next().await {
-                    // Streaming the initial list outlasted the watch timeout. A paginated list can take as long as it needs.
+                    // Streaming the initial list outlasted the watch timeout. A paginated list can
+                    // take as long as it needs.
                     Some(Ok(Event::Init)) if is_listing && config != paginated => {
                         config = paginated.clone();
                         continue 'restart;
@@ -97,7 +106,8 @@ impl Watcher {
             match FailureKind::from_error(&error) {
                 // The resource version has expired. That is routine: relist after a short delay.
                 FailureKind::Expired => tokio::time::sleep(FIRST_RETRY_DELAY).await,
-                // API servers before 1.32, or with the feature gate off, can't stream the initial list.
+                // API servers before 1.32, or with the feature gate off, can't stream the initial
+                // list.
                 FailureKind::NoStreamingLists if config != paginated => {
                     config = paginated.clone();
                     continue;
@@ -111,38 +121,67 @@ impl Watcher {
                     self.mark_failed::<K>(cluster, failure, &error, since);
                     on_status_change();
                     let delay = backoff.next().unwrap_or(MAX_RETRY_DELAY);
-                    // A starting API server briefly denies everything. Otherwise only an administrator changes permissions, so the backoff
-                    // isn't capped.
-                    tokio::time::sleep(if failure == FailureKind::Forbidden { delay } else { delay.min(MAX_RETRY_DELAY) }).await;
+                    // A starting API server briefly denies everything. Otherwise only an
+                    // administrator changes permissions, so the backoff isn't capped.
+                    tokio::time::sleep(if failure == FailureKind::Forbidden {
+                        delay
+                    } else {
+                        delay.min(MAX_RETRY_DELAY)
+                    })
+                    .await;
                 }
             }
         }
     }
 
     fn mark_healthy<K: Resource<DynamicType = ()>>(&self, cluster: &str) {
-        let previous = self.0.send_replace(WatchStatus { ready: true, forbidden: None, failing_since: None });
+        let previous =
+            self.0.send_replace(WatchStatus { ready: true, forbidden: None, failing_since: None });
         if let Some(since) = previous.failing_since {
-            info!(cluster.name = cluster, kind = %K::kind(&()), "watch of {} recovered; it had been failing since {}", K::plural(&()), since.format_time());
+            info!(
+                cluster.name = cluster,
+                kind = %K::kind(&()),
+                "watch of {} recovered; it had been failing since {}",
+                K::plural(&()),
+                since.format_time()
+            );
         }
     }
 
     /// Records a failure. Logs only the first of a series.
-    fn mark_failed<K: Resource<DynamicType = ()>>(&self, cluster: &str, failure: FailureKind, error: &watcher::Error, since: Timestamp) {
+    fn mark_failed<K: Resource<DynamicType = ()>>(
+        &self,
+        cluster: &str,
+        failure: FailureKind,
+        error: &watcher::Error,
+        since: Timestamp,
+    ) {
         let is_first = self.0.borrow().failing_since.is_none();
         self.0.send_modify(|status| {
             status.failing_since.get_or_insert(since);
-            status.forbidden = (failure == FailureKind::Forbidden).then(|| denied_permission::<K>(error));
+            status.forbidden =
+                (failure == FailureKind::Forbidden).then(|| denied_permission::<K>(error));
         });
         // Missing cluster access is logged elsewhere, once for all kinds.
         if is_first && !is_caused_by::<AccessError>(error) {
             let chain = error.to_string();
-            warn!(cluster.name = cluster, kind = %K::kind(&()), error = %chain, "could not watch {}", K::plural(&()));
+            warn!(
+                cluster.name = cluster,
+                kind = %K::kind(&()),
+                error = %chain,
+                "could not watch {}",
+                K::plural(&())
+            );
         }
     }
 }
 
 fn is_caused_by<E: std::error::Error + 'static>(error: &watcher::Error) -> bool {
-    let (watcher::Error::InitialListFailed(error) | watcher::Error::WatchStartFailed(error)) = error else { return false };
+    let (watcher::Error::InitialListFailed(error) | watcher::Error::WatchStartFailed(error)) =
+        error
+    else {
+        return false;
+    };
     matches!(error, kube::Error::Service(error) if error.is::<E>())
 }
 
@@ -175,7 +214,8 @@ impl FailureKind {
         match status.code {
             410 => FailureKind::Expired,
             422 => FailureKind::NoStreamingLists,
-            // The API server can stream, but its etcd is older than 3.4.31 or 3.5.13. Only the message says so.
+            // The API server can stream, but its etcd is older than 3.4.31 or 3.5.13. Only the
+            // message says so.
             500 if status.message.contains("RequestWatchProgress") => FailureKind::NoStreamingLists,
             403 => FailureKind::Forbidden,
             _ => FailureKind::Other,

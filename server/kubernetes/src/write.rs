@@ -1,6 +1,8 @@
-//! The writes that operations perform, each with a precondition: the UID of a pod or claim, or the resource version of a StatefulSet.
+//! The writes that operations perform, each with a precondition: the UID of a pod or claim, or the
+//! resource version of a StatefulSet.
 //!
-//! With `dry_run`, the API server validates the request and changes nothing. Nothing is retried; conflicts are returned to the caller.
+//! With `dry_run`, the API server validates the request and changes nothing. Nothing is retried;
+//! conflicts are returned to the caller.
 
 mod delete;
 mod error;
@@ -71,22 +73,36 @@ pub enum DeleteOutcome {
 
 impl Cluster {
     /// Deletes the pod if it has this UID. The StatefulSet recreates it.
-    pub async fn delete_pod(&self, namespace: &str, pod: &str, uid: &Uid, dry_run: bool) -> Result<DeleteOutcome, WriteError> {
+    pub async fn delete_pod(
+        &self,
+        namespace: &str,
+        pod: &str,
+        uid: &Uid,
+        dry_run: bool,
+    ) -> Result<DeleteOutcome, WriteError> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         delete_by_uid(&pods, format!("Pod {pod}"), pod, uid, dry_run, None).await
     }
 
     /// Deletes the claim if it has this UID. With most storage classes, this also deletes the data.
-    pub async fn delete_claim(&self, namespace: &str, claim: &str, uid: &Uid) -> Result<DeleteOutcome, WriteError> {
+    pub async fn delete_claim(
+        &self,
+        namespace: &str,
+        claim: &str,
+        uid: &Uid,
+    ) -> Result<DeleteOutcome, WriteError> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
-        delete_by_uid(&claims, format!("PersistentVolumeClaim {claim}"), claim, uid, false, None).await
+        delete_by_uid(&claims, format!("PersistentVolumeClaim {claim}"), claim, uid, false, None)
+            .await
     }
 
-    /// Fetches a claim's UID, or `None` if it doesn't exist. Bypasses the cache, so that a recreated claim is never deleted in place of the
-    /// old one.
+    /// Fetches a claim's UID, or `None` if it doesn't exist. Bypasses the cache, so that a
+    /// recreated claim is never deleted in place of the old one.
     pub async fn claim_uid(&self, namespace: &str, claim: &str) -> Result<Option<Uid>, WriteError> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
-        let live = with_timeout(format!("PersistentVolumeClaim {claim}"), claims.get_metadata_opt(claim)).await?;
+        let live =
+            with_timeout(format!("PersistentVolumeClaim {claim}"), claims.get_metadata_opt(claim))
+                .await?;
         Ok(live.and_then(|claim| claim.metadata.uid).map(Uid::from))
     }
 
@@ -104,17 +120,29 @@ impl Cluster {
     }
 
     /// Fetches a whole StatefulSet. The cache has only parts of it, and may be behind.
-    pub(crate) async fn fetch_set(&self, namespace: &str, name: &str) -> Result<Option<StatefulSet>, WriteError> {
+    pub(crate) async fn fetch_set(
+        &self,
+        namespace: &str,
+        name: &str,
+    ) -> Result<Option<StatefulSet>, WriteError> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         with_timeout(format!("StatefulSet {name}"), sets.get_opt(name)).await
     }
 
     /// Fetches a StatefulSet's resource version and `spec.replicas`, with its ensemble's UID.
-    pub async fn fetch_replicas(&self, namespace: &str, name: &str) -> Result<Option<LiveReplicas>, WriteError> {
+    pub async fn fetch_replicas(
+        &self,
+        namespace: &str,
+        name: &str,
+    ) -> Result<Option<LiveReplicas>, WriteError> {
         Ok(self.fetch_set(namespace, name).await?.map(|set| LiveReplicas {
             uid: self.ensemble_uid(&set.metadata.uid.unwrap_or_default()),
             resource_version: set.metadata.resource_version.unwrap_or_default(),
-            replicas: set.spec.and_then(|spec| spec.replicas).and_then(|replicas| u16::try_from(replicas).ok()).unwrap_or(1),
+            replicas: set
+                .spec
+                .and_then(|spec| spec.replicas)
+                .and_then(|replicas| u16::try_from(replicas).ok())
+                .unwrap_or(1),
         }))
     }
 
@@ -128,7 +156,14 @@ impl Cluster {
         dry_run: bool,
     ) -> Result<(), WriteError> {
         let patch = json!({"spec": {"replicas": replicas}});
-        self.patch_target(namespace, &PatchTarget::StatefulSet(name.into()), patch, resource_version, dry_run).await
+        self.patch_target(
+            namespace,
+            &PatchTarget::StatefulSet(name.into()),
+            patch,
+            resource_version,
+            dry_run,
+        )
+        .await
     }
 
     /// Records the observers on the StatefulSet with this UID, and how many there are meant to be.
@@ -148,8 +183,15 @@ impl Cluster {
         }
         let value = mark::format_observers(observers.iter().copied());
         let target = (usize::from(target) != observers.len()).then(|| target.to_string());
-        let patch = json!({"metadata": {"uid": set.metadata.uid, "annotations": {mark::OBSERVERS: value, mark::OBSERVER_TARGET: target}}});
-        with_timeout(object, sets.patch_metadata(name, &patch_params(false), &Patch::Merge(&patch))).await.map(drop)
+        let patch = json!({
+            "metadata": {
+                "uid": set.metadata.uid,
+                "annotations": {mark::OBSERVERS: value, mark::OBSERVER_TARGET: target},
+            },
+        });
+        with_timeout(object, sets.patch_metadata(name, &patch_params(false), &Patch::Merge(&patch)))
+            .await
+            .map(drop)
     }
 }
 
@@ -174,7 +216,12 @@ where
     K: Resource + Clone + DeserializeOwned + std::fmt::Debug,
 {
     let preconditions = Preconditions { uid: Some(uid.into()), resource_version: None };
-    let params = DeleteParams { dry_run, preconditions: Some(preconditions), propagation_policy: propagation, ..DeleteParams::default() };
+    let params = DeleteParams {
+        dry_run,
+        preconditions: Some(preconditions),
+        propagation_policy: propagation,
+        ..DeleteParams::default()
+    };
     match with_timeout(object, api.delete(name, &params)).await {
         Ok(_) => Ok(DeleteOutcome::Marked),
         Err(WriteError::NotFound { .. }) => Ok(DeleteOutcome::Absent),
@@ -188,9 +235,12 @@ pub(crate) fn patch_params(dry_run: bool) -> PatchParams {
     PatchParams { dry_run, field_manager: Some(mark::MANAGER.into()), ..PatchParams::default() }
 }
 
-/// Returns whether the refusal of a dry run says nothing about the object. It counts against a quota in addition to the one that it replaces.
+/// Returns whether the refusal of a dry run says nothing about the object. It counts against a
+/// quota in addition to the one that it replaces.
 pub(crate) fn is_inconclusive(message: &str) -> bool {
-    ["exceeded quota", "does not support dry run", "status unknown for quota"].iter().any(|text| message.contains(text))
+    ["exceeded quota", "does not support dry run", "status unknown for quota"]
+        .iter()
+        .any(|text| message.contains(text))
 }
 
 pub(crate) fn post_params(dry_run: bool) -> PostParams {
@@ -198,7 +248,10 @@ pub(crate) fn post_params(dry_run: bool) -> PostParams {
 }
 
 /// Awaits a request for up to `REQUEST_TIMEOUT`. `object` names its target in errors.
-pub(crate) async fn with_timeout<T>(object: String, request: impl Future<Output = kube::Result<T>>) -> Result<T, WriteError> {
+pub(crate) async fn with_timeout<T>(
+    object: String,
+    request: impl Future<Output = kube::Result<T>>,
+) -> Result<T, WriteError> {
     match tokio::time::timeout(REQUEST_TIMEOUT, request).await {
         Ok(response) => response.map_err(|source| WriteError::from_kube(object, source)),
         Err(_) => Err(WriteError::Unreachable { object, source: None }),

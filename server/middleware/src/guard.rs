@@ -25,7 +25,8 @@ use tracing::error;
 
 use super::session::{InvalidToken, MustChangePassword};
 
-/// Responds to an unauthenticated request. Until the accounts are loaded, it reports that the server is starting instead of a 401.
+/// Responds to an unauthenticated request. Until the accounts are loaded, it reports that the
+/// server is starting instead of a 401.
 pub fn reject_unauthenticated(accounts: &Accounts, request: &Request) -> Response {
     let wants_page = request.method() == Method::GET && !is_api_path(request.uri().path());
     if !wants_page {
@@ -39,10 +40,13 @@ pub fn reject_unauthenticated(accounts: &Accounts, request: &Request) -> Respons
     Redirect::to(&menagerie_routes::login(next_page).to_string()).into_response()
 }
 
-/// Returns whether a request must wait until its user has chosen a password. REST stays open, because programs sign in with such passwords.
+/// Returns whether a request must wait until its user has chosen a password. REST stays open,
+/// because programs sign in with such passwords.
 pub fn awaits_new_password(request: &Request) -> bool {
     let path = request.uri().path();
-    request.extensions().get::<MustChangePassword>().is_some() && !path.starts_with("/api/") && path != "/access/password"
+    request.extensions().get::<MustChangePassword>().is_some()
+        && !path.starts_with("/api/")
+        && path != "/access/password"
 }
 
 pub fn ask_for_new_password(request: &Request) -> Response {
@@ -51,7 +55,11 @@ pub fn ask_for_new_password(request: &Request) -> Response {
     }
     let page = request.uri().path_and_query().filter(|_| request.method() == Method::GET);
     let name = request.extensions().get::<RequestContext>().map_or("", |cx| &cx.actor);
-    Redirect::to(&menagerie_routes::choose_password(name, page.map_or("/", |page| page.as_str())).to_string()).into_response()
+    Redirect::to(
+        &menagerie_routes::choose_password(name, page.map_or("/", |page| page.as_str()))
+            .to_string(),
+    )
+    .into_response()
 }
 
 /// Returns whether a path is called by scripts or API clients, rather than opened as a page.
@@ -59,12 +67,19 @@ fn is_api_path(path: &str) -> bool {
     ["/ui/", "/events/", "/api/"].iter().any(|prefix| path.starts_with(prefix))
 }
 
-/// The time limit for a GET request. Calls to Kubernetes, Postgres and members have shorter timeouts of their own.
+/// The time limit for a GET request. Calls to Kubernetes, Postgres and members have shorter
+/// timeouts of their own.
 pub const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Calls `inner` unless the body is too large. A panic becomes an error response, and so does a GET request whose response doesn't start
-/// within `time_limit`. `path` is the request's, which outlives it.
-pub async fn call_within_limits<S>(request: Request, path: &str, inner: S, time_limit: Duration) -> Response
+/// Calls `inner` unless the body is too large. A panic becomes an error response, and so does a GET
+/// request whose response doesn't start within `time_limit`. `path` is the request's, which
+/// outlives it.
+pub async fn call_within_limits<S>(
+    request: Request,
+    path: &str,
+    inner: S,
+    time_limit: Duration,
+) -> Response
 where
     S: Service<Request, Response: IntoResponse, Error = Infallible>,
 {
@@ -78,7 +93,8 @@ where
     } else {
         (request, None)
     };
-    let handled = AssertUnwindSafe(inner.oneshot(request).map(IntoResponse::into_response)).catch_unwind();
+    let handled =
+        AssertUnwindSafe(inner.oneshot(request).map(IntoResponse::into_response)).catch_unwind();
     let response = pin!(handled.map(|result| result.unwrap_or_else(handle_panic)));
     if !is_timed {
         let response = response.await;
@@ -93,9 +109,13 @@ where
     })
 }
 
-/// Returns whether `Content-Length` exceeds the limit. A body without that header is limited while it is read.
+/// Returns whether `Content-Length` exceeds the limit. A body without that header is limited while
+/// it is read.
 fn is_too_large(request: &Request) -> bool {
-    let length = request.headers().get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
+    let length = request
+        .headers()
+        .get(header::CONTENT_LENGTH)
+        .and_then(|length| length.to_str().ok()?.parse::<usize>().ok());
     let path = request.uri().path();
     length.is_some_and(|length| length > body_limit(path) && !is_streamed(path))
 }
@@ -105,33 +125,43 @@ async fn reject_body(request: Request) -> Response {
     problem(&AppError::TooLarge)
 }
 
-/// Returns the request, and a second handle that yields the part of its body that the handler leaves unread.
+/// Returns the request, and a second handle that yields the part of its body that the handler
+/// leaves unread.
 fn share_body(request: Request) -> (Request, Body) {
     let (parts, body) = request.into_parts();
     let chunks = Arc::new(Mutex::new(body.into_data_stream().fuse()));
-    let [body, unread] =
-        [chunks.clone(), chunks].map(|chunks| Body::from_stream(stream::poll_fn(move |cx| chunks.lock().poll_next_unpin(cx))));
+    let [body, unread] = [chunks.clone(), chunks].map(|chunks| {
+        Body::from_stream(stream::poll_fn(move |cx| chunks.lock().poll_next_unpin(cx)))
+    });
     (Request::from_parts(parts, body), unread)
 }
 
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Discards a refused body for a moment. The client is still sending, and would otherwise see a broken connection instead of the response.
+/// Discards a refused body for a moment. The client is still sending, and would otherwise see a
+/// broken connection instead of the response.
 async fn drain(body: Body) {
     let mut chunks = body.into_data_stream();
-    drop(timeout(DRAIN_TIMEOUT, async { while chunks.next().await.is_some_and(|chunk| chunk.is_ok()) {} }).await);
+    drop(
+        timeout(DRAIN_TIMEOUT, async {
+            while chunks.next().await.is_some_and(|chunk| chunk.is_ok()) {}
+        })
+        .await,
+    );
 }
 
 /// Returns whether a request that changes state comes from another site.
 ///
-/// `SameSite=Lax` already withholds the cookie from most of them. This check also protects sign-in and old browsers. `public_origin` is
-/// needed because a proxy may not forward the original `Host` header.
+/// `SameSite=Lax` already withholds the cookie from most of them. This check also protects sign-in
+/// and old browsers. `public_origin` is needed because a proxy may not forward the original `Host`
+/// header.
 pub fn is_forged(public_origin: &str, request: &Request) -> bool {
     let is_read = matches!(*request.method(), Method::GET | Method::HEAD | Method::OPTIONS);
     !(is_read || has_api_token(request) || is_same_origin(public_origin, request))
 }
 
-/// Returns whether the request used an API token. Browsers never attach one automatically, so another site can't forge such a request.
+/// Returns whether the request used an API token. Browsers never attach one automatically, so
+/// another site can't forge such a request.
 fn has_api_token(request: &Request) -> bool {
     request.extensions().get::<RequestContext>().is_some_and(|cx| cx.access.token().is_some())
 }
@@ -143,8 +173,11 @@ fn is_same_origin(public_origin: &str, request: &Request) -> bool {
     }
     match (text(header::ORIGIN), text(header::HOST)) {
         (Some(origin), _) if origin == public_origin => true,
-        (Some(origin), Some(host)) => origin.split_once("://").is_some_and(|(_, rest)| rest == host),
-        // Without either header this isn't a browser's form, and it has no effect without a session cookie.
+        (Some(origin), Some(host)) => {
+            origin.split_once("://").is_some_and(|(_, rest)| rest == host)
+        }
+        // Without either header this isn't a browser's form, and it has no effect without a session
+        // cookie.
         (None, _) => true,
         _ => false,
     }
@@ -160,8 +193,13 @@ mod tests {
 
     #[test]
     fn same_origin_accepts_host_rewritten_by_proxy() {
-        let request =
-            |origin: &str| Request::post("/login").header("origin", origin).header("host", "10.0.0.7:8080").body(Body::empty()).unwrap();
+        let request = |origin: &str| {
+            Request::post("/login")
+                .header("origin", origin)
+                .header("host", "10.0.0.7:8080")
+                .body(Body::empty())
+                .unwrap()
+        };
         let is_allowed = |origin: &str| is_same_origin("https://tools.example", &request(origin));
         assert!(is_allowed("https://tools.example") && is_allowed("http://10.0.0.7:8080"));
         assert!(!is_allowed("https://elsewhere.example") && !is_allowed("null"));
@@ -171,27 +209,41 @@ mod tests {
 
     async fn status_of_slow_handler(method: Method, duration: Duration) -> StatusCode {
         let handler = service_fn(|_: Request| sleep(duration).map(|()| Ok(StatusCode::OK)));
-        call_within_limits(Request::builder().method(method).body(Body::empty()).unwrap(), "/", handler, TIME_LIMIT).await.status()
+        call_within_limits(
+            Request::builder().method(method).body(Body::empty()).unwrap(),
+            "/",
+            handler,
+            TIME_LIMIT,
+        )
+        .await
+        .status()
     }
 
     #[tokio::test]
     async fn refused_upload_is_read_to_its_end() {
         let sent = Arc::new(Mutex::new(0));
         let counter = sent.clone();
-        let chunks = stream::iter(["a", "b", "c"].map(Ok::<_, Infallible>)).inspect(move |_| *counter.lock() += 1);
+        let chunks = stream::iter(["a", "b", "c"].map(Ok::<_, Infallible>))
+            .inspect(move |_| *counter.lock() += 1);
         let path = "/api/v1/ensembles/a/b/c/exact-backups/upload";
         let request = Request::post(path).body(Body::from_stream(chunks)).unwrap();
         let refuse_after_one_chunk = service_fn(async |request: Request| {
             assert_eq!(request.into_body().into_data_stream().next().await.unwrap().unwrap(), "a");
             Ok(StatusCode::BAD_REQUEST)
         });
-        assert_eq!(call_within_limits(request, path, refuse_after_one_chunk, TIME_LIMIT).await.status(), StatusCode::BAD_REQUEST);
+        assert_eq!(
+            call_within_limits(request, path, refuse_after_one_chunk, TIME_LIMIT).await.status(),
+            StatusCode::BAD_REQUEST
+        );
         assert_eq!(*sent.lock(), 3);
     }
 
     #[tokio::test]
     async fn slow_read_times_out_with_error() {
-        assert_eq!(status_of_slow_handler(Method::GET, Duration::from_secs(600)).await, StatusCode::INTERNAL_SERVER_ERROR);
+        assert_eq!(
+            status_of_slow_handler(Method::GET, Duration::from_secs(600)).await,
+            StatusCode::INTERNAL_SERVER_ERROR
+        );
     }
 
     #[tokio::test]

@@ -1,9 +1,12 @@
-//! The layers that every HTTP request passes before its handler: the listener, the request log, authentication and limits.
+//! The layers that every HTTP request passes before its handler: the listener, the request log,
+//! authentication and limits.
 //!
-//! [`Middleware`] wraps routes, and [`serve`] serves them. This crate must not depend on the pages or on an adapter.
+//! [`Middleware`] wraps routes, and [`serve`] serves them. This crate must not depend on the pages
+//! or on an adapter.
 //!
-//! Each tower layer clones and boxes all the layers inside it for every request, which costs more than any of these checks. So they are
-//! plain functions, called from one layer. No public function is generic, because only this crate is optimized for speed.
+//! Each tower layer clones and boxes all the layers inside it for every request, which costs more
+//! than any of these checks. So they are plain functions, called from one layer. No public function
+//! is generic, because only this crate is optimized for speed.
 
 mod guard;
 mod limits;
@@ -39,7 +42,8 @@ pub use self::{
     trace::RequestId,
 };
 
-/// Room for the headers that a response gets after its handler, so that their map grows at most once.
+/// Room for the headers that a response gets after its handler, so that their map grows at most
+/// once.
 const SPARE_HEADERS: usize = 10;
 
 /// Adds the middleware to routes. All routes that it wraps share one rate limit.
@@ -83,7 +87,9 @@ impl Middleware {
         let services = self.services.clone();
         let trace = layer_fn(move |route: Route| {
             let services = services.clone();
-            service_fn(move |request| trace_request(services.clone(), request, route.clone()).boxed())
+            service_fn(move |request| {
+                trace_request(services.clone(), request, route.clone()).boxed()
+            })
         });
         routes.layer((DefaultBodyLimit::max(BODY_LIMIT), trace))
     }
@@ -101,7 +107,12 @@ impl Middleware {
             service_fn(move |request| {
                 let services = guarded.admission.services.clone();
                 let guarded = guarded.clone();
-                trace_request(services, request, Compression::new(service_fn(move |request| guarded.clone().run(request)))).boxed()
+                trace_request(
+                    services,
+                    request,
+                    Compression::new(service_fn(move |request| guarded.clone().run(request))),
+                )
+                .boxed()
             })
         });
         routes.layer((DefaultBodyLimit::max(BODY_LIMIT), guard))
@@ -115,10 +126,15 @@ impl GuardedRoute {
             return self.admit(request).boxed();
         }
         let admission = self.admission.clone();
-        admission.sessions.layer(service_fn(move |request| self.clone().admit(request).boxed())).oneshot(request).boxed()
+        admission
+            .sessions
+            .layer(service_fn(move |request| self.clone().admit(request).boxed()))
+            .oneshot(request)
+            .boxed()
     }
 
-    /// Authenticates a request, and passes it on unless it exceeds the rate limit, is forged, or lacks a required sign-in.
+    /// Authenticates a request, and passes it on unless it exceeds the rate limit, is forged, or
+    /// lacks a required sign-in.
     async fn admit(self: Arc<Self>, mut request: Request) -> Result<Response, Infallible> {
         let admission = &self.admission;
         let accounts = &admission.services.accounts;
@@ -127,9 +143,15 @@ impl GuardedRoute {
         let remaining = admission.limits.check(&request);
         let mut response = match &remaining {
             Err(error) => problem(error),
-            Ok(_) if guard::is_forged(&admission.public_origin, &request) => problem(&AppError::BadRequest),
-            Ok(_) if admission.requires_auth && actor.is_none() => guard::reject_unauthenticated(accounts, &request),
-            Ok(_) if admission.requires_auth && guard::awaits_new_password(&request) => guard::ask_for_new_password(&request),
+            Ok(_) if guard::is_forged(&admission.public_origin, &request) => {
+                problem(&AppError::BadRequest)
+            }
+            Ok(_) if admission.requires_auth && actor.is_none() => {
+                guard::reject_unauthenticated(accounts, &request)
+            }
+            Ok(_) if admission.requires_auth && guard::awaits_new_password(&request) => {
+                guard::ask_for_new_password(&request)
+            }
             Ok(_) => self.route.clone().oneshot(request).await?,
         };
         response.headers_mut().reserve(SPARE_HEADERS);

@@ -1,5 +1,5 @@
-//! Accepts connections, and closes those whose peer has stopped reading. A client could otherwise hold memory, hold a stream or delay
-//! shutdown.
+//! Accepts connections, and closes those whose peer has stopped reading. A client could otherwise
+//! hold memory, hold a stream or delay shutdown.
 
 use std::{io, net::SocketAddr, sync::Arc, time::Duration};
 
@@ -54,8 +54,9 @@ impl Listener for Acceptor {
 
 /// Serves until `stop` is cancelled and the open requests have finished.
 ///
-/// Closes connections that accept none of their pending data for `stall_timeout`. The kernel enforces this, so no task has to watch them.
-/// The future is boxed so that this crate compiles the HTTP server.
+/// Closes connections that accept none of their pending data for `stall_timeout`. The kernel
+/// enforces this, so no task has to watch them. The future is boxed so that this crate compiles the
+/// HTTP server.
 pub fn serve(
     listener: TcpListener,
     router: Router,
@@ -63,7 +64,11 @@ pub fn serve(
     stop: CancellationToken,
 ) -> BoxFuture<'static, io::Result<()>> {
     let service = router.into_make_service_with_connect_info::<PeerIp>();
-    Box::pin(axum::serve(Acceptor { listener, stall_timeout }, service).with_graceful_shutdown(stop.cancelled_owned()).into_future())
+    Box::pin(
+        axum::serve(Acceptor { listener, stall_timeout }, service)
+            .with_graceful_shutdown(stop.cancelled_owned())
+            .into_future(),
+    )
 }
 
 #[cfg(target_os = "linux")]

@@ -1,4 +1,5 @@
-//! Authenticates requests by session cookie or API token. The cookie holds only a random ID, and session data stays on the server.
+//! Authenticates requests by session cookie or API token. The cookie holds only a random ID, and
+//! session data stays on the server.
 
 use std::net::IpAddr;
 
@@ -17,7 +18,8 @@ use crate::{RequestId, listener::PeerIp};
 /// The name of the session cookie.
 const COOKIE: &str = "menagerie_session";
 
-/// Builds the session layer. The cookie lasts until the browser closes, and the server decides when the session expires.
+/// Builds the session layer. The cookie lasts until the browser closes, and the server decides when
+/// the session expires.
 pub fn session_layer(accounts: &Accounts) -> SessionManagerLayer<WebSessions> {
     SessionManagerLayer::new(accounts.sessions().clone())
         .with_name(COOKIE)
@@ -90,18 +92,28 @@ fn bearer_token<'a>(path: &str, headers: &'a HeaderMap) -> Option<&'a str> {
 /// Returns the value of a cookie.
 pub fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     let lines = headers.get_all(header::COOKIE).into_iter().filter_map(|line| line.to_str().ok());
-    let mut pairs = lines.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
+    let mut pairs =
+        lines.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
     pairs.find(|(key, _)| *key == name).map(|(_, value)| value)
 }
 
 fn visitor(headers: &HeaderMap, extensions: &Extensions, config: &SessionConfig) -> Visitor {
-    let peer = || extensions.get::<ConnectInfo<PeerIp>>().map_or("unknown", |ConnectInfo(PeerIp(ip))| ip).to_owned();
+    let peer = || {
+        extensions
+            .get::<ConnectInfo<PeerIp>>()
+            .map_or("unknown", |ConnectInfo(PeerIp(ip))| ip)
+            .to_owned()
+    };
     let forwarded = if config.trust_forwarded_for { forwarded_ip(headers) } else { None };
     let origin = forwarded.map_or_else(peer, |ip| ip.to_canonical().to_string());
-    Visitor { origin, request_id: extensions.get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default() }
+    Visitor {
+        origin,
+        request_id: extensions.get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default(),
+    }
 }
 
-/// Returns the address that the trusted proxy added: the last one in the last `X-Forwarded-For` header. The client can forge earlier ones.
+/// Returns the address that the trusted proxy added: the last one in the last `X-Forwarded-For`
+/// header. The client can forge earlier ones.
 fn forwarded_ip(headers: &HeaderMap) -> Option<IpAddr> {
     let last = headers.get_all("x-forwarded-for").iter().next_back()?;
     last.to_str().ok()?.rsplit(',').next()?.trim().parse().ok()
@@ -119,8 +131,15 @@ mod tests {
         let mut headers = HeaderMap::new();
         headers.insert("x-forwarded-for", HeaderValue::from_static(forwarded_for));
         let mut extensions = Extensions::new();
-        extensions.insert(ConnectInfo(PeerIp::from("[::ffff:10.0.0.1]:40000".parse::<SocketAddr>().unwrap())));
-        visitor(&headers, &extensions, &SessionConfig { trust_forwarded_for, ..SessionConfig::default() }).origin
+        extensions.insert(ConnectInfo(PeerIp::from(
+            "[::ffff:10.0.0.1]:40000".parse::<SocketAddr>().unwrap(),
+        )));
+        visitor(
+            &headers,
+            &extensions,
+            &SessionConfig { trust_forwarded_for, ..SessionConfig::default() },
+        )
+        .origin
     }
 
     #[test]

@@ -23,27 +23,33 @@ use secrecy::{ExposeSecret, SecretString};
 
 use super::{Message, Summary};
 
-/// How long an event is repeated for a deferred recipient although others have it. It outlasts the usual greylisting.
+/// How long an event is repeated for a deferred recipient although others have it. It outlasts the
+/// usual greylisting.
 ///
-/// Events go out in order, so without a limit one full mailbox would hold up all later ones for every recipient.
+/// Events go out in order, so without a limit one full mailbox would hold up all later ones for
+/// every recipient.
 const MAX_DEFERRAL_MS: i64 = 600_000;
 
-/// The first and the latest time that each recipient was deferred while others got the mail, by receiver and address.
+/// The first and the latest time that each recipient was deferred while others got the mail, by
+/// receiver and address.
 ///
-/// The receivers and the accounts bound its size, because entries that are no longer current are dropped.
+/// The receivers and the accounts bound its size, because entries that are no longer current are
+/// dropped.
 #[derive(Default)]
 pub struct Deferrals(Mutex<HashMap<(String, String), (Timestamp, Timestamp)>>);
 
 impl Deferrals {
     /// Records a deferral, and returns whether to skip the recipient.
     ///
-    /// Queued events share one wait, so that their delays don't add up. After a long gap, such as an outage, the wait starts again.
+    /// Queued events share one wait, so that their delays don't add up. After a long gap, such as
+    /// an outage, the wait starts again.
     fn record(&self, message: &Message<'_>, recipient: String) -> bool {
         let now = message.now;
         let is_old = |at: Timestamp| now.ms() - at.ms() > MAX_DEFERRAL_MS;
         let mut times = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         times.retain(|_, (_, latest)| !is_old(*latest));
-        let (first, latest) = times.entry((message.receiver.name.clone(), recipient)).or_insert((now, now));
+        let (first, latest) =
+            times.entry((message.receiver.name.clone(), recipient)).or_insert((now, now));
         *latest = now;
         is_old(*first) && message.event().is_some_and(|event| is_old(event.at()))
     }
@@ -61,27 +67,39 @@ pub(super) async fn send(
 
 type Transport = AsyncSmtpTransport<Tokio1Executor>;
 
-fn transport(message: &Message<'_>, mut url: Url, password: Option<SecretString>) -> Result<Transport, DeliveryError> {
+fn transport(
+    message: &Message<'_>,
+    mut url: Url,
+    password: Option<SecretString>,
+) -> Result<Transport, DeliveryError> {
     let is_auto_tls = url.scheme() == "smtp" && url.query().is_none();
     let has_user = !url.username().is_empty();
     // A password is only sent without TLS if the URL explicitly allows it.
     if is_auto_tls && has_user {
         url.set_query(Some("tls=required"));
     }
-    let mut builder = Transport::from_url(url.as_str()).map_err(|_| DeliveryError::Misconfigured)?;
+    let mut builder =
+        Transport::from_url(url.as_str()).map_err(|_| DeliveryError::Misconfigured)?;
     if is_auto_tls && !has_user {
-        // In-cluster relays often have a self-signed certificate. Checking it would gain nothing, as a relay needn't offer STARTTLS at all.
+        // In-cluster relays often have a self-signed certificate. Checking it would gain nothing,
+        // as a relay needn't offer STARTTLS at all.
         let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
-        let parameters =
-            TlsParameters::builder(host.to_owned()).dangerous_accept_invalid_certs(true).dangerous_accept_invalid_hostnames(true).build();
-        builder = builder.tls(Tls::Opportunistic(parameters.map_err(|_| DeliveryError::Misconfigured)?));
+        let parameters = TlsParameters::builder(host.to_owned())
+            .dangerous_accept_invalid_certs(true)
+            .dangerous_accept_invalid_hostnames(true)
+            .build();
+        builder =
+            builder.tls(Tls::Opportunistic(parameters.map_err(|_| DeliveryError::Misconfigured)?));
     }
     if has_user && let Some(password) = password {
         let user = percent_decode_str(url.username()).decode_utf8_lossy();
-        builder = builder.credentials(Credentials::new(user.into(), password.expose_secret().into()));
+        builder =
+            builder.credentials(Credentials::new(user.into(), password.expose_secret().into()));
     }
-    // The library's default EHLO name is `[127.0.0.1]`, which Google's relay rejects. A path in the URL overrides the name.
-    let hostname = Url::parse(&message.origin).ok().and_then(|origin| origin.domain().map(str::to_owned));
+    // The library's default EHLO name is `[127.0.0.1]`, which Google's relay rejects. A path in the
+    // URL overrides the name.
+    let hostname =
+        Url::parse(&message.origin).ok().and_then(|origin| origin.domain().map(str::to_owned));
     if url.path().len() <= 1
         && let Some(name) = hostname
     {
@@ -90,10 +108,17 @@ fn transport(message: &Message<'_>, mut url: Url, password: Option<SecretString>
     Ok(builder.build())
 }
 
-/// Sends the mail, retrying each recipient separately after a rejection, because the library stops at the first one.
+/// Sends the mail, retrying each recipient separately after a rejection, because the library stops
+/// at the first one.
 ///
-/// Succeeds if any recipient is accepted and none failed temporarily, except those that have been deferred for too long.
-async fn deliver(transport: &Transport, mail: &lettre::Message, message: &Message<'_>, deferrals: &Deferrals) -> Result<(), DeliveryError> {
+/// Succeeds if any recipient is accepted and none failed temporarily, except those that have been
+/// deferred for too long.
+async fn deliver(
+    transport: &Transport,
+    mail: &lettre::Message,
+    message: &Message<'_>,
+    deferrals: &Deferrals,
+) -> Result<(), DeliveryError> {
     let envelope = mail.envelope();
     let text = mail.formatted();
     let Err(error) = transport.send_raw(envelope, &text).await else { return Ok(()) };
@@ -101,7 +126,8 @@ async fn deliver(transport: &Transport, mail: &lettre::Message, message: &Messag
     let mut deferred = Vec::new();
     if error.status().is_some() && envelope.to().len() > 1 {
         for recipient in envelope.to() {
-            let single = Envelope::new(envelope.from().cloned(), vec![recipient.clone()]).map_err(|_| DeliveryError::Misconfigured)?;
+            let single = Envelope::new(envelope.from().cloned(), vec![recipient.clone()])
+                .map_err(|_| DeliveryError::Misconfigured)?;
             match transport.send_raw(&single, &text).await {
                 Ok(_) => delivered = Ok(()),
                 Err(error) if !error.is_permanent() => deferred.push((recipient, error)),
@@ -122,14 +148,19 @@ async fn deliver(transport: &Transport, mail: &lettre::Message, message: &Messag
 
 fn build_mail(message: &Message<'_>) -> Option<lettre::Message> {
     let text = &message.messages().alerts;
-    let title = message.summaries().next().map_or_else(|| text.test_message.into(), |first| first.title);
+    let title =
+        message.summaries().next().map_or_else(|| text.test_message.into(), |first| first.title);
     let subject = match message.alerts().len() {
         0 | 1 => title,
         count => format!("{title} {}", (text.and_more)(count as u64 - 1)),
     };
     let from: Mailbox = message.receiver.from.parse().ok()?;
     let id = format!("<{}@{}>", message.id(), from.email.domain());
-    let mut mail = lettre::Message::builder().from(from).subject(subject).message_id(Some(id)).header(ContentType::TEXT_PLAIN);
+    let mut mail = lettre::Message::builder()
+        .from(from)
+        .subject(subject)
+        .message_id(Some(id))
+        .header(ContentType::TEXT_PLAIN);
     for to in &message.receiver.to {
         mail = mail.to(to.parse().ok()?);
     }
@@ -140,7 +171,9 @@ fn classify(error: &smtp::Error) -> DeliveryError {
     tracing::debug!("could not send an e-mail: {error}");
     match error.status() {
         Some(code) => DeliveryError::Refused(code.into()),
-        None if error.to_string().contains("invalid peer certificate") => DeliveryError::Certificate,
+        None if error.to_string().contains("invalid peer certificate") => {
+            DeliveryError::Certificate
+        }
         None if error.is_response() => DeliveryError::InvalidResponse,
         None => DeliveryError::Unreachable,
     }

@@ -16,7 +16,8 @@ use super::{Message, Summary};
 
 /// Leaves room for the link in the smallest chat message.
 const MAX_REASON_CHARS: usize = 300;
-/// The limit for an audit row's states in a webhook. A body that the receiver finds too large would hold up all later rows.
+/// The limit for an audit row's states in a webhook. A body that the receiver finds too large would
+/// hold up all later rows.
 const MAX_STATE_BYTES: usize = 32 << 10;
 
 pub(super) fn summarize(message: &Message<'_>, event: &Event) -> Summary {
@@ -24,12 +25,23 @@ pub(super) fn summarize(message: &Message<'_>, event: &Event) -> Summary {
     let text = &messages.receivers;
     // A bulk change has the narrowest scope that holds its ensembles.
     let target = |scope: &Scope, action: AuditAction| match (event, scope) {
-        (Event::Notice(..), Scope::Everything) if action != AuditAction::BindRole => text.several_ensembles.to_owned(),
+        (Event::Notice(..), Scope::Everything) if action != AuditAction::BindRole => {
+            text.several_ensembles.to_owned()
+        }
         _ => (messages.access.scope)(scope),
     };
-    let summary = |label: &str, scope: &Scope, action: AuditAction, sentence: String, reason: &str, page: Href| Summary {
+    let summary = |label: &str,
+                   scope: &Scope,
+                   action: AuditAction,
+                   sentence: String,
+                   reason: &str,
+                   page: Href| Summary {
         title: format!("[{label}] {}: {}", target(scope, action), (messages.audit.action)(action)),
-        text: if reason.is_empty() { sentence } else { format!("{sentence} {}", (text.reason)(&shorten(reason))) },
+        text: if reason.is_empty() {
+            sentence
+        } else {
+            format!("{sentence} {}", (text.reason)(&shorten(reason)))
+        },
         link: format!("{}{page}", message.origin),
         runbook: None,
     };
@@ -44,7 +56,14 @@ pub(super) fn summarize(message: &Message<'_>, event: &Event) -> Summary {
         ),
         Event::Notice(_, notice) => {
             let sentence = (text.notice_text)(notice.kind, &notice.actor);
-            summary((text.notice)(notice.kind), &notice.scope, notice.action, sentence, &notice.reason, notice_page(notice))
+            summary(
+                (text.notice)(notice.kind),
+                &notice.scope,
+                notice.action,
+                sentence,
+                &notice.reason,
+                notice_page(notice),
+            )
         }
         Event::Operation(record) | Event::Audit(record) => summary(
             (text.operation)(AuditResult::from_key(&record.result).unwrap_or(AuditResult::Failed)),
@@ -52,7 +71,10 @@ pub(super) fn summarize(message: &Message<'_>, event: &Event) -> Summary {
             AuditAction::from_key(&record.action).unwrap_or(AuditAction::Unreadable),
             (text.started_by)(&record.actor),
             record.reason.as_deref().unwrap_or_default(),
-            record.operation.as_ref().map_or_else(|| routes::audit(&AuditQuery::default()), routes::operation),
+            record
+                .operation
+                .as_ref()
+                .map_or_else(|| routes::audit(&AuditQuery::default()), routes::operation),
         ),
     }
 }
@@ -75,17 +97,32 @@ fn shorten(reason: &str) -> String {
     }
 }
 
-/// Returns the body of a webhook. Only the audit topic carries what needs permission to read the audit.
+/// Returns the body of a webhook. Only the audit topic carries what needs permission to read the
+/// audit.
 pub(super) fn to_json(message: &Message<'_>, event: &Event) -> Value {
     let Summary { title, text, link, .. } = summarize(message, event);
     let data = match event {
         Event::Notice(_, notice) => json!({
-            "request": notice.request, "operation": notice.operation, "scope": notice.scope, "action": notice.action,
-            "actor": notice.actor, "reason": notice.reason, "title": title, "text": text, "url": link,
+            "request": notice.request,
+            "operation": notice.operation,
+            "scope": notice.scope,
+            "action": notice.action,
+            "actor": notice.actor,
+            "reason": notice.reason,
+            "title": title,
+            "text": text,
+            "url": link,
         }),
         Event::Operation(record) => json!({
-            "operation": record.operation, "scope": record.ensemble.as_ref().map(ToString::to_string), "action": record.action,
-            "actor": record.actor, "reason": record.reason, "failure": record.refusal, "title": title, "text": text, "url": link,
+            "operation": record.operation,
+            "scope": record.ensemble.as_ref().map(ToString::to_string),
+            "action": record.action,
+            "actor": record.actor,
+            "reason": record.reason,
+            "failure": record.refusal,
+            "title": title,
+            "text": text,
+            "url": link,
         }),
         Event::Audit(record) => audit_json(record),
     };

@@ -26,8 +26,10 @@ const BODY_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// For receivers from the configuration file. Uses the environment's proxies.
 static TRUSTED_CLIENT: LazyLock<Option<Client>> = LazyLock::new(|| builder().build().ok());
-static PUBLIC_CLIENT: LazyLock<Option<Client>> = LazyLock::new(|| restricted_client(Network::Public));
-static INTERNAL_CLIENT: LazyLock<Option<Client>> = LazyLock::new(|| restricted_client(Network::Private));
+static PUBLIC_CLIENT: LazyLock<Option<Client>> =
+    LazyLock::new(|| restricted_client(Network::Public));
+static INTERNAL_CLIENT: LazyLock<Option<Client>> =
+    LazyLock::new(|| restricted_client(Network::Private));
 
 /// Messages are too rare to justify pooling connections.
 fn builder() -> ClientBuilder {
@@ -39,7 +41,8 @@ fn restricted_client(network: Network) -> Option<Client> {
     builder().no_proxy().dns_resolver(Arc::new(CheckedResolver(network))).build().ok()
 }
 
-/// Checks the very addresses that the client connects to, so that a DNS record can't change in between.
+/// Checks the very addresses that the client connects to, so that a DNS record can't change in
+/// between.
 struct CheckedResolver(Network);
 
 #[derive(Debug, thiserror::Error)]
@@ -52,7 +55,10 @@ impl Resolve for CheckedResolver {
     }
 }
 
-async fn resolve_within(network: Network, name: Name) -> Result<Addrs, Box<dyn Error + Send + Sync>> {
+async fn resolve_within(
+    network: Network,
+    name: Name,
+) -> Result<Addrs, Box<dyn Error + Send + Sync>> {
     let addresses: Vec<SocketAddr> = lookup_host((name.as_str(), 0)).await?.collect();
     if !network.admits(addresses.iter().map(SocketAddr::ip)) {
         return Err(AddressNotAllowed.into());
@@ -60,9 +66,13 @@ async fn resolve_within(network: Network, name: Name) -> Result<Addrs, Box<dyn E
     Ok(Box::new(addresses.into_iter()))
 }
 
-/// Checks a console receiver's URL without resolving it. Returns its `host[:port]`, and the network that it may resolve to.
+/// Checks a console receiver's URL without resolving it. Returns its `host[:port]`, and the network
+/// that it may resolve to.
 pub fn check_url(allowed: &[AllowedHost], url: &str) -> Result<(String, Network), ReceiverError> {
-    let url = Url::parse(url).ok().filter(|url| ["http", "https"].contains(&url.scheme())).ok_or(ReceiverError::NotAUrl)?;
+    let url = Url::parse(url)
+        .ok()
+        .filter(|url| ["http", "https"].contains(&url.scheme()))
+        .ok_or(ReceiverError::NotAUrl)?;
     let host = url.host_str().ok_or(ReceiverError::NotAUrl)?;
     let host = url.port().map_or_else(|| host.to_owned(), |port| format!("{host}:{port}"));
     let network = AllowedHost::check(allowed, &host, url.scheme() == "https")?;
@@ -70,14 +80,19 @@ pub fn check_url(allowed: &[AllowedHost], url: &str) -> Result<(String, Network)
 }
 
 /// Builds a POST request with a JSON body. Fails if the receiver isn't allowed to use the URL.
-pub(super) fn post(receiver: &ReceiverConfig, url: Url, json: String) -> Result<RequestBuilder, DeliveryError> {
+pub(super) fn post(
+    receiver: &ReceiverConfig,
+    url: Url,
+    json: String,
+) -> Result<RequestBuilder, DeliveryError> {
     // An IP address bypasses the resolver, so `check_url` checks it.
-    let client = match receiver.allowed_hosts.as_ref().map(|allowed| check_url(allowed, url.as_str())) {
-        None => &TRUSTED_CLIENT,
-        Some(Ok((_, Network::Public))) => &PUBLIC_CLIENT,
-        Some(Ok(_)) => &INTERNAL_CLIENT,
-        Some(Err(_)) => return Err(DeliveryError::HostNotAllowed),
-    };
+    let client =
+        match receiver.allowed_hosts.as_ref().map(|allowed| check_url(allowed, url.as_str())) {
+            None => &TRUSTED_CLIENT,
+            Some(Ok((_, Network::Public))) => &PUBLIC_CLIENT,
+            Some(Ok(_)) => &INTERNAL_CLIENT,
+            Some(Err(_)) => return Err(DeliveryError::HostNotAllowed),
+        };
     let client = Option::as_ref(client).ok_or(DeliveryError::Misconfigured)?;
     Ok(client.post(url).header(CONTENT_TYPE, "application/json").body(json))
 }
@@ -108,17 +123,23 @@ fn classify(error: &reqwest::Error) -> DeliveryError {
     tracing::debug!("could not send a message: {}", causes.join(": "));
     match error {
         error if error.is_builder() => DeliveryError::Misconfigured,
-        _ if sources().any(|cause| cause.is::<AddressNotAllowed>()) => DeliveryError::AddressNotAllowed,
-        _ if causes.iter().any(|cause| cause.contains("invalid peer certificate")) => DeliveryError::Certificate,
+        _ if sources().any(|cause| cause.is::<AddressNotAllowed>()) => {
+            DeliveryError::AddressNotAllowed
+        }
+        _ if causes.iter().any(|cause| cause.contains("invalid peer certificate")) => {
+            DeliveryError::Certificate
+        }
         error if error.is_connect() => DeliveryError::Unreachable,
         _ => DeliveryError::InvalidResponse,
     }
 }
 
-/// Fails if the body has one of these keys, with a number other than 0 and 200. A body that isn't JSON has none.
+/// Fails if the body has one of these keys, with a number other than 0 and 200. A body that isn't
+/// JSON has none.
 pub(super) fn check_error_code(body: &[u8], keys: &[&str]) -> Result<(), DeliveryError> {
     let response: Value = serde_json::from_slice(body).unwrap_or_default();
-    let code = keys.iter().find_map(|key| response[key].as_i64().filter(|code| ![0, 200].contains(code)));
+    let code =
+        keys.iter().find_map(|key| response[key].as_i64().filter(|code| ![0, 200].contains(code)));
     code.map_or(Ok(()), |code| Err(DeliveryError::Rejected(code)))
 }
 
@@ -142,15 +163,22 @@ mod tests {
             while lines.next_line().await.unwrap().is_some_and(|line| !line.is_empty()) {}
             writer.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok").await.unwrap();
         });
-        assert_eq!(send(restricted_client(Network::Loopback).unwrap().post(url)).await, Ok(b"ok".to_vec()));
+        assert_eq!(
+            send(restricted_client(Network::Loopback).unwrap().post(url)).await,
+            Ok(b"ok".to_vec())
+        );
     }
 
     #[test]
     fn url_is_judged_by_the_host_that_the_client_would_use() {
-        let allowed = [AllowedHost { pattern: "hooks.example".parse().unwrap(), is_internal: false }];
+        let allowed =
+            [AllowedHost { pattern: "hooks.example".parse().unwrap(), is_internal: false }];
         let refused = |host: &str| Err(ReceiverError::HostNotAllowed { host: host.into() });
         for (url, expected) in [
-            ("https://HOOKS.example:443/a?key=b", Ok(("hooks.example".to_owned(), Network::Public))),
+            (
+                "https://HOOKS.example:443/a?key=b",
+                Ok(("hooks.example".to_owned(), Network::Public)),
+            ),
             ("https://hooks.example@other.example/", refused("other.example")),
             (r"https://other.example\@hooks.example/", refused("other.example")),
             ("https://hooks.example:8443/", refused("hooks.example:8443")),

@@ -1,8 +1,10 @@
-//! Sends one notification, once, in the receiver's protocol and language. The caller handles scheduling and retries.
+//! Sends one notification, once, in the receiver's protocol and language. The caller handles
+//! scheduling and retries.
 //!
 //! # Invariants
 //!
-//! - A console receiver connects only to an allowed host, at an address that was checked after resolving it.
+//! - A console receiver connects only to an allowed host, at an address that was checked after
+//!   resolving it.
 
 mod alertmanager;
 mod chat;
@@ -66,13 +68,18 @@ struct Summary {
 
 impl Summary {
     fn to_plain_text(&self) -> String {
-        let runbook = self.runbook.as_ref().map(|(label, url)| format!("\n{label}: {url}")).unwrap_or_default();
+        let runbook = self
+            .runbook
+            .as_ref()
+            .map(|(label, url)| format!("\n{label}: {url}"))
+            .unwrap_or_default();
         format!("{}\n{}\n{}{runbook}", self.title, self.text, self.link)
     }
 }
 
 impl Message<'_> {
-    /// Returns an ID derived from the content. It is the same across replicas and retries, so that receivers can deduplicate.
+    /// Returns an ID derived from the content. It is the same across replicas and retries, so that
+    /// receivers can deduplicate.
     pub fn id(&self) -> String {
         let mut hash = Sha256::new().chain_update(&self.receiver.name);
         match self.content {
@@ -85,7 +92,12 @@ impl Message<'_> {
             }
             // A repeat may list other events after its first.
             Content::Events([event, ..]) => {
-                hash.update(format!(" {} {} {}", event.type_name(), event.number(), event.at().ms()));
+                hash.update(format!(
+                    " {} {} {}",
+                    event.type_name(),
+                    event.number(),
+                    event.at().ms()
+                ));
             }
             Content::Events([]) => {}
         }
@@ -100,8 +112,14 @@ impl Message<'_> {
 
     /// Like [`Self::send`], but skips the e-mail recipients that have held up events for too long.
     pub async fn send_with(&self, deferrals: &Deferrals) -> Delivery {
-        let error = tokio::time::timeout(SEND_TIMEOUT, self.dispatch(deferrals)).await.unwrap_or(Err(DeliveryError::Timeout)).err();
-        let first = self.alerts().first().map(|alert| (alert.scope.clone(), alert.rule, alert.resolved_at.is_some()));
+        let error = tokio::time::timeout(SEND_TIMEOUT, self.dispatch(deferrals))
+            .await
+            .unwrap_or(Err(DeliveryError::Timeout))
+            .err();
+        let first = self
+            .alerts()
+            .first()
+            .map(|alert| (alert.scope.clone(), alert.rule, alert.resolved_at.is_some()));
         Delivery {
             id: self.id(),
             receiver: self.receiver.name.clone(),
@@ -116,9 +134,12 @@ impl Message<'_> {
 
     async fn dispatch(&self, deferrals: &Deferrals) -> Result<(), DeliveryError> {
         let url = self.receiver.read_url("url").map_err(|_| DeliveryError::Misconfigured)?;
-        let secret = self.receiver.read_secret("secret").map_err(|_| DeliveryError::Misconfigured)?;
+        let secret =
+            self.receiver.read_secret("secret").map_err(|_| DeliveryError::Misconfigured)?;
         match self.receiver.kind {
-            ReceiverKind::Webhook => webhook::send(self, url, &secret.ok_or(DeliveryError::Misconfigured)?).await,
+            ReceiverKind::Webhook => {
+                webhook::send(self, url, &secret.ok_or(DeliveryError::Misconfigured)?).await
+            }
             ReceiverKind::Slack => slack::send(self, url).await,
             ReceiverKind::Alertmanager => alertmanager::send(self, url, secret).await,
             ReceiverKind::Dingtalk => chat::dingtalk(self, url, secret).await,
@@ -147,13 +168,18 @@ impl Message<'_> {
             title: self.title(alert),
             text: self.description(alert),
             link: self.link(alert),
-            runbook: alert.resolved_at.is_none().then(|| (self.messages().shell.runbook, self.runbook_url(alert))),
+            runbook: alert
+                .resolved_at
+                .is_none()
+                .then(|| (self.messages().shell.runbook, self.runbook_url(alert))),
         });
         alerts.chain(self.events().iter().map(|event| event::summarize(self, event)))
     }
 
     fn messages(&self) -> &'static Messages {
-        Messages::for_language(self.receiver.language.as_deref().and_then(Language::from_tag).unwrap_or_default())
+        Messages::for_language(
+            self.receiver.language.as_deref().and_then(Language::from_tag).unwrap_or_default(),
+        )
     }
 
     fn title(&self, alert: &Alert) -> String {
@@ -165,10 +191,17 @@ impl Message<'_> {
         let text = self.messages();
         let (fact, advice) = self.messages().explain_alert(alert, self.now);
         match alert.resolved_at {
-            Some(end) => (text.alerts.lasted)(&(text.time.duration)(alert.since.seconds_until(end).unsigned_abs() * 1_000)),
+            Some(end) => (text.alerts.lasted)(&(text.time.duration)(
+                alert.since.seconds_until(end).unsigned_abs() * 1_000,
+            )),
             None => {
-                let summary = format!("{fact} {} {advice}", text.finding.advice_label).trim_start().to_owned();
-                let details = alert.diagnosis.iter().flat_map(|diagnosis| text.finding.details(&diagnosis.explanation, self.now));
+                let summary = format!("{fact} {} {advice}", text.finding.advice_label)
+                    .trim_start()
+                    .to_owned();
+                let details = alert
+                    .diagnosis
+                    .iter()
+                    .flat_map(|diagnosis| text.finding.details(&diagnosis.explanation, self.now));
                 std::iter::once(summary).chain(details).collect::<Vec<_>>().join("\n")
             }
         }
@@ -176,7 +209,11 @@ impl Message<'_> {
 
     /// Returns the URL of the page for investigating the alert.
     fn link(&self, alert: &Alert) -> String {
-        let page = if let Scope::Ensemble(name) = &alert.scope { routes::ensemble(name) } else { routes::problems("") };
+        let page = if let Scope::Ensemble(name) = &alert.scope {
+            routes::ensemble(name)
+        } else {
+            routes::problems("")
+        };
         format!("{}{page}", self.origin)
     }
 
@@ -193,8 +230,15 @@ impl Message<'_> {
     fn format_first(&self, count: usize, render: impl Fn(&Summary) -> String) -> String {
         let text = &self.messages().alerts;
         let more = self.alerts().len().saturating_sub(count) as u64;
-        let more = (more > 0).then(|| format!("{}: {}{}", (text.and_more)(more), self.origin, routes::problems("")));
+        let more = (more > 0)
+            .then(|| format!("{}: {}{}", (text.and_more)(more), self.origin, routes::problems("")));
         let test = matches!(self.content, Content::Test).then(|| text.test_message.to_owned());
-        self.summaries().take(count).map(|summary| render(&summary)).chain(more).chain(test).collect::<Vec<_>>().join("\n\n")
+        self.summaries()
+            .take(count)
+            .map(|summary| render(&summary))
+            .chain(more)
+            .chain(test)
+            .collect::<Vec<_>>()
+            .join("\n\n")
     }
 }

@@ -8,10 +8,19 @@ use super::{Message, http};
 
 pub(super) async fn send(message: &Message<'_>, url: Url) -> Result<(), DeliveryError> {
     let text = message.format_list(|item| {
-        let runbook = item.runbook.as_ref().map(|(label, url)| format!("\n<{url}|{label}>")).unwrap_or_default();
+        let runbook = item
+            .runbook
+            .as_ref()
+            .map(|(label, url)| format!("\n<{url}|{label}>"))
+            .unwrap_or_default();
         format!("<{}|{}>\n{}{runbook}", item.link, escape(&item.title), escape(&item.text))
     });
-    let response = http::send(http::post(message.receiver, url, json!({ "text": text, "unfurl_links": false }).to_string())?).await?;
+    let response = http::send(http::post(
+        message.receiver,
+        url,
+        json!({ "text": text, "unfurl_links": false }).to_string(),
+    )?)
+    .await?;
     // Users also configure other chat services' URLs as Slack receivers.
     http::check_error_code(&response, &["errcode", "code"])
 }

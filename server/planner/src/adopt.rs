@@ -1,7 +1,8 @@
 //! Plans the adoption of a StatefulSet, and the way back.
 //!
-//! The first round of restarts moves each member to Menagerie's image and start script, with the server list that it had. The second turns
-//! on `reconfigEnabled`. They can't be one round: a leader without that setting refuses followers that have followed a leader with it.
+//! The first round of restarts moves each member to Menagerie's image and start script, with the
+//! server list that it had. The second turns on `reconfigEnabled`. They can't be one round: a
+//! leader without that setting refuses followers that have followed a leader with it.
 //!
 //! An interrupted adoption is planned again from the stage on its StatefulSet.
 
@@ -62,11 +63,17 @@ pub fn can_undo(cx: &PlanContext<'_>) -> bool {
     matches!(stage(cx), Some(AdoptionStage::Begun | AdoptionStage::Undoing))
 }
 
-/// Picks the offer for the running release, or else for its nearest later patch. The start script needs 3.6 or later.
-pub fn choose_offer<'a>(running: &str, offers: impl Iterator<Item = &'a VersionOffer>) -> Option<&'a VersionOffer> {
+/// Picks the offer for the running release, or else for its nearest later patch. The start script
+/// needs 3.6 or later.
+pub fn choose_offer<'a>(
+    running: &str,
+    offers: impl Iterator<Item = &'a VersionOffer>,
+) -> Option<&'a VersionOffer> {
     let (major, minor, patch) = parse_version(running).filter(|version| *version >= (3, 6, 0))?;
     let usable = (major, minor, patch)..(major, minor + 1, 0);
-    let offers = offers.filter(|offer| parse_version(&offer.version).is_some_and(|version| usable.contains(&version)));
+    let offers = offers.filter(|offer| {
+        parse_version(&offer.version).is_some_and(|version| usable.contains(&version))
+    });
     offers.min_by_key(|offer| parse_version(&offer.version))
 }
 
@@ -75,10 +82,20 @@ pub fn plan(cx: &PlanContext<'_>, inputs: &AdoptionInputs) -> Plan {
     guards.extend(inputs.facts.iter().cloned().map(guard).chain(inputs.dry_run.clone()));
     let mut sim = QuorumSimulation::new(cx);
     if inputs.conversion.is_some() || cx.adoption.is_some() {
-        guards.extend(restart::writes_pause_in_rounds(cx, if inputs.has_second_round { 2 } else { 1 }));
-        guards.extend((cx.voters().count() == 1).then(|| guard(AdoptionFact::Pause { seconds: pause_s(cx) })));
-        guards.extend((inputs.conversion.is_some() && !inputs.can_back_up).then(|| guard(AdoptionFact::NoBackup)));
-        guards.extend((stage(cx) != Some(AdoptionStage::Committed)).then(|| guard(AdoptionFact::WayBack)));
+        guards.extend(restart::writes_pause_in_rounds(
+            cx,
+            if inputs.has_second_round { 2 } else { 1 },
+        ));
+        guards.extend(
+            (cx.voters().count() == 1).then(|| guard(AdoptionFact::Pause { seconds: pause_s(cx) })),
+        );
+        guards.extend(
+            (inputs.conversion.is_some() && !inputs.can_back_up)
+                .then(|| guard(AdoptionFact::NoBackup)),
+        );
+        guards.extend(
+            (stage(cx) != Some(AdoptionStage::Committed)).then(|| guard(AdoptionFact::WayBack)),
+        );
         simulate(&mut sim, cx, inputs);
     } else if Guard::first_blocker(guards.clone()).is_none() {
         guards.push(Guard::blocks(GuardFact::StateUnknown));
@@ -95,19 +112,27 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     if !is_adoptable(cx.status) {
         return vec![guard(AdoptionFact::NotAdoptable)];
     }
-    // The way forward also helps a member that can't start from the original template, whose image may be gone.
-    let is_reverted = stage(cx) == Some(AdoptionStage::Undoing) || !cx.update_strategy.is_on_delete();
-    let unconverted = rollback::sole_down_voter(cx).filter(|voter| cx.adoption.is_some() && (is_reverted || is_outdated(cx, voter)));
+    // The way forward also helps a member that can't start from the original template, whose image
+    // may be gone.
+    let is_reverted =
+        stage(cx) == Some(AdoptionStage::Undoing) || !cx.update_strategy.is_on_delete();
+    let unconverted = rollback::sole_down_voter(cx)
+        .filter(|voter| cx.adoption.is_some() && (is_reverted || is_outdated(cx, voter)));
     let tolerated = Vec::from_iter(unconverted.map(|voter| voter.myid));
     let mut guards = rollback::common_guards(cx, &tolerated);
     guards.extend(guards::voters_serve(cx, &tolerated));
     guards.extend(data_loss::check_stuck_pods(cx));
     // An empty member refuses to start in the first round.
     let volumes = cx.status.members.iter().filter_map(|member| member.volume.as_ref());
-    guards.extend(volumes.filter(|volume| volume.deleting).map(|volume| guard(Refusal::NoVolume.of(&volume.claim))));
+    guards.extend(
+        volumes
+            .filter(|volume| volume.deleting)
+            .map(|volume| guard(Refusal::NoVolume.of(&volume.claim))),
+    );
     guards.extend(cx.colocated.iter().map(|program| guard(Refusal::Unsupported.of(program))));
     guards.extend(cx.status.weights.as_ref().map(|_| guard(Refusal::ServerList.of("weight"))));
-    let outdated = cx.status.members.iter().find(|member| cx.adoption.is_none() && is_outdated(cx, member));
+    let outdated =
+        cx.status.members.iter().find(|member| cx.adoption.is_none() && is_outdated(cx, member));
     guards.extend(outdated.map(|member| guard(Refusal::OutdatedPods.of(&member.pod))));
     guards
 }
@@ -125,23 +150,31 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, inputs: &AdoptionI
         sim.push(Step::Adoption(AdoptionStep::Reapply), WRITE_S);
     }
     simulate_recreation(sim, cx, inputs);
-    let changes_template = inputs.conversion.is_some() || inputs.is_reverted || inputs.recreation.is_some();
+    let changes_template =
+        inputs.conversion.is_some() || inputs.is_reverted || inputs.recreation.is_some();
     let needs_restart = |member: &Member| changes_template || is_outdated(cx, member);
     let is_committed = stage(cx) == Some(AdoptionStage::Committed);
     if !is_committed {
         restart::simulate_matching(sim, cx, needs_restart);
     }
     sim.push(Step::Adoption(AdoptionStep::Commit), WRITE_S);
-    restart::simulate_matching(sim, cx, |member| if is_committed { needs_restart(member) } else { inputs.has_second_round });
+    restart::simulate_matching(sim, cx, |member| {
+        if is_committed { needs_restart(member) } else { inputs.has_second_round }
+    });
     sim.push(Step::Adoption(AdoptionStep::Finish), WRITE_S);
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
 }
 
 fn simulate_recreation(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, inputs: &AdoptionInputs) {
     let Some(to) = inputs.recreation.clone() else { return };
-    let lines = [format!("podManagementPolicy: {}", to.policy), format!("serviceName: {}", to.service)].map(DiffLine::Added);
+    let lines =
+        [format!("podManagementPolicy: {}", to.policy), format!("serviceName: {}", to.service)]
+            .map(DiffLine::Added);
     sim.push(Step::Adoption(AdoptionStep::Recreate { to }), RECREATE_S);
-    sim.record_write(format!("StatefulSet {}/{}", cx.status.name.namespace, cx.stateful_set), lines.into());
+    sim.record_write(
+        format!("StatefulSet {}/{}", cx.status.name.namespace, cx.stateful_set),
+        lines.into(),
+    );
 }
 
 /// Plans the way back. It needs no quorum to begin, because the adoption may be what cost it.
@@ -151,13 +184,24 @@ pub fn plan_undo(cx: &PlanContext<'_>, inputs: &AdoptionInputs) -> Plan {
     let mut sim = QuorumSimulation::new(cx);
     if can_undo(cx) {
         sim.push(Step::Adoption(AdoptionStep::RestoreTemplate), WRITE_S);
-        let planned = |member: &Member| Some(PlannedPod { pod: member.pod.clone(), uid: member.facts.as_ref()?.uid.clone() });
-        let pods: Vec<PlannedPod> = cx.status.members.iter().filter(|member| is_stuck(cx, member)).filter_map(planned).collect();
+        let planned = |member: &Member| {
+            Some(PlannedPod { pod: member.pod.clone(), uid: member.facts.as_ref()?.uid.clone() })
+        };
+        let pods: Vec<PlannedPod> = cx
+            .status
+            .members
+            .iter()
+            .filter(|member| is_stuck(cx, member))
+            .filter_map(planned)
+            .collect();
         if !pods.is_empty() {
             sim.push(Step::ReplacePods { pods }, REJOIN_S);
         }
         if cx.voters().any(|voter| !voter.keeps_serving()) {
-            sim.serve_all(Step::AwaitServing { voters: cx.voters().count() as u16 }, REJOIN_S + ELECTION_S + cx.pace.steady_s);
+            sim.serve_all(
+                Step::AwaitServing { voters: cx.voters().count() as u16 },
+                REJOIN_S + ELECTION_S + cx.pace.steady_s,
+            );
         }
         let needs_restart = |member: &Member| is_converted(cx, member) && !is_stuck(cx, member);
         if cx.status.members.iter().any(needs_restart) {
@@ -170,7 +214,8 @@ pub fn plan_undo(cx: &PlanContext<'_>, inputs: &AdoptionInputs) -> Plan {
     assemble(cx, Intent::UndoAdoption, guards, sim.finish())
 }
 
-/// Returns what blocks the way back at any step. Before it restarts a serving member, the engine also requires all others to be in sync.
+/// Returns what blocks the way back at any step. Before it restarts a serving member, the engine
+/// also requires all others to be in sync.
 pub fn undo_blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
     Guard::first_blocker(undo_preconditions(cx))
 }
@@ -180,25 +225,44 @@ fn undo_preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
         None => vec![guard(AdoptionFact::NothingToUndo)],
         Some(AdoptionStage::Committed) => vec![guard(AdoptionFact::NoWayBack)],
         Some(AdoptionStage::Begun | AdoptionStage::Undoing) => {
-            let common =
-                [guards::missing_permissions(&cx.status.name, cx.missing), guards::data_agrees(cx), guards::no_other_operation(cx)];
+            let common = [
+                guards::missing_permissions(&cx.status.name, cx.missing),
+                guards::data_agrees(cx),
+                guards::no_other_operation(cx),
+            ];
             let converted = cx.status.members.iter().filter(|member| is_converted(cx, member));
-            common.into_iter().flatten().chain(data_loss::check_replaced_pods(cx, converted)).chain(check_moved_logs(cx)).collect()
+            common
+                .into_iter()
+                .flatten()
+                .chain(data_loss::check_replaced_pods(cx, converted))
+                .chain(check_moved_logs(cx))
+                .collect()
         }
     }
 }
 
-/// Blocks the replacement of a member during the first round, in which it would refuse to start on its empty volume.
+/// Blocks the replacement of a member during the first round, in which it would refuse to start on
+/// its empty volume.
 pub(crate) fn check_unfinished(cx: &PlanContext<'_>, action: ActionKind) -> Option<Guard> {
-    (action == ActionKind::Replace && stage(cx) == Some(AdoptionStage::Begun)).then(|| guard(AdoptionFact::UndoFirst))
+    (action == ActionKind::Replace && stage(cx) == Some(AdoptionStage::Begun))
+        .then(|| guard(AdoptionFact::UndoFirst))
 }
 
 /// Blocks if stuck members would go back without their logs while no quorum has their writes.
 fn check_moved_logs(cx: &PlanContext<'_>) -> Option<Guard> {
     cx.adoption.filter(|adoption| adoption.moves_log)?;
-    let at_risk = cx.status.members.iter().filter(|member| is_stuck(cx, member) && !cx.status.has_quorum_without(member.myid));
+    let at_risk = cx
+        .status
+        .members
+        .iter()
+        .filter(|member| is_stuck(cx, member) && !cx.status.has_quorum_without(member.myid));
     let pods: Vec<String> = at_risk.map(|member| member.pod.clone()).collect();
-    let risk = DataAtRisk { pods, storage: VolatileStorage::InPods, termination: Termination::Rolling, is_replicated: false };
+    let risk = DataAtRisk {
+        pods,
+        storage: VolatileStorage::InPods,
+        termination: Termination::Rolling,
+        is_replicated: false,
+    };
     (!risk.pods.is_empty()).then(|| Guard::blocks(GuardFact::DataAtRisk(risk)))
 }
 
@@ -230,7 +294,9 @@ fn pause_s(cx: &PlanContext<'_>) -> u16 {
 
 fn guard(fact: AdoptionFact) -> Guard {
     let outcome = match fact {
-        AdoptionFact::Layout { .. } | AdoptionFact::CarriedOver { .. } | AdoptionFact::WayBack => Guard::passes,
+        AdoptionFact::Layout { .. } | AdoptionFact::CarriedOver { .. } | AdoptionFact::WayBack => {
+            Guard::passes
+        }
         AdoptionFact::LeftBehind { .. }
         | AdoptionFact::LogMoves
         | AdoptionFact::VersionChanges { .. }

@@ -1,4 +1,5 @@
-//! The inputs of planning besides the intent: the ensemble's status, and facts that the status doesn't carry.
+//! The inputs of planning besides the intent: the ensemble's status, and facts that the status
+//! doesn't carry.
 
 use menagerie_model::{
     EnsembleStatus, MyId, OperationId, Permission, Timestamp,
@@ -33,7 +34,8 @@ pub struct PlanContext<'a> {
     pub deletes_volumes_on_delete: Option<&'a str>,
     /// The object that deletes the volumes when members are scaled away, if any.
     pub deletes_volumes_on_scale: Option<&'a str>,
-    /// A finalizer on the top-level object that no controller handles any more. A deletion would wait for it forever.
+    /// A finalizer on the top-level object that no controller handles any more. A deletion would
+    /// wait for it forever.
     pub orphaned_finalizer: Option<&'a str>,
     /// Set while the ensemble is deliberately stopped.
     pub stopped: Option<&'a Stopped>,
@@ -41,7 +43,8 @@ pub struct PlanContext<'a> {
     pub adoption: Option<&'a Adoption>,
     /// `None` if neither the template nor any pod has TLS or SASL from Menagerie.
     pub security: Option<&'a SecurityState>,
-    /// The members that Menagerie has made observers. Any other member without a vote is joining or leaving.
+    /// The members that Menagerie has made observers. Any other member without a vote is joining or
+    /// leaving.
     pub observers: &'a [MyId],
     /// The number of observers that an unfinished scaling was leading to.
     pub observer_target: Option<u16>,
@@ -92,7 +95,11 @@ impl PlanContext<'_> {
     /// Returns the spare volumes with this member's ordinal.
     pub(crate) fn spare_volumes_of(&self, myid: MyId) -> impl Iterator<Item = &Volume> {
         let ordinal = self.status.position(myid).saturating_sub(1);
-        self.status.spare_volumes.iter().map(|spare| &spare.volume).filter(move |volume| claim_ordinal(&volume.claim) == Some(ordinal))
+        self.status
+            .spare_volumes
+            .iter()
+            .map(|spare| &spare.volume)
+            .filter(move |volume| claim_ordinal(&volume.claim) == Some(ordinal))
     }
 
     /// Returns whether the ensemble was deliberately scaled to zero.

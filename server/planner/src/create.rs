@@ -1,4 +1,5 @@
-//! Plans a new ensemble: write its objects, then wait for its voters. The caller supplies the objects.
+//! Plans a new ensemble: write its objects, then wait for its voters. The caller supplies the
+//! objects.
 
 use menagerie_model::{
     EnsembleName, OperationId, Permission, QuorumBar, Timestamp, Uid, VoterState,
@@ -15,17 +16,21 @@ use menagerie_model::{
     plan::{Guard, GuardFact, Plan, PlannedStep, Step, Write, verdict},
 };
 
-use super::{context::Pace, guards::missing_permissions, restart::PRAVEGA_START_S, scheduling, security};
+use super::{
+    context::Pace, guards::missing_permissions, restart::PRAVEGA_START_S, scheduling, security,
+};
 
 /// The inputs for planning a new ensemble.
 #[derive(Clone, Debug)]
 pub struct CreateContext {
     /// Kind and name of an object that already has the name.
     pub taken_by: Option<String>,
-    /// The claims adopted from an earlier ensemble of the same name, and whether the new ensemble can read their data.
+    /// The claims adopted from an earlier ensemble of the same name, and whether the new ensemble
+    /// can read their data.
     pub adopted_claims: Option<(Vec<String>, bool)>,
     pub namespace_exists: bool,
-    /// The namespaces that OpenSaola's operators watch. Only set if OpenSaola creates the ensemble and no operator watches its namespace.
+    /// The namespaces that OpenSaola's operators watch. Only set if OpenSaola creates the ensemble
+    /// and no operator watches its namespace.
     pub watched_elsewhere: Option<Vec<String>>,
     /// Whether the namespace enforces Pod Security `restricted`.
     pub is_restricted: bool,
@@ -37,7 +42,8 @@ pub struct CreateContext {
     pub running: Option<OperationId>,
     /// The required Kubernetes permissions that Menagerie is known to lack.
     pub missing: Vec<Permission>,
-    /// Whether Menagerie is known to lack permission to create a NetworkPolicy. If so, none is created.
+    /// Whether Menagerie is known to lack permission to create a NetworkPolicy. If so, none is
+    /// created.
     pub policy_refused: bool,
     /// Every object that will be written, without secrets.
     pub objects: Vec<Write>,
@@ -47,7 +53,8 @@ pub struct CreateContext {
 
 /// Time to write the objects.
 const WRITE_S: u16 = 2;
-/// Time until a new ensemble has a leader and all voters serve (measured: 3 to 5 s until Ready, then 2 to 5 s until there is a leader).
+/// Time until a new ensemble has a leader and all voters serve (measured: 3 to 5 s until Ready,
+/// then 2 to 5 s until there is a leader).
 const SERVE_S: u16 = 15;
 
 /// Plans the creation of an ensemble.
@@ -60,7 +67,10 @@ pub fn plan(name: EnsembleName, spec: CreateSpec, cx: CreateContext) -> Plan {
         verdict: verdict(&guards),
         guards,
         now: QuorumBar::new(Vec::new(), Vec::new()),
-        after: QuorumBar { observers: vec![VoterState::Follower; spec.observers.into()], ..all_serving(voters) },
+        after: QuorumBar {
+            observers: vec![VoterState::Follower; spec.observers.into()],
+            ..all_serving(voters)
+        },
         steps: steps(spec.driver, voters, cx.objects.len() as u16, cx.pace),
         writes: cx.objects,
         intent: Intent::Create(Box::new(spec)),
@@ -76,11 +86,18 @@ pub fn plan(name: EnsembleName, spec: CreateSpec, cx: CreateContext) -> Plan {
 fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Guard> {
     let free = GuardFact::Create(CreateFact::NameFree { taken_by: cx.taken_by.clone() });
     let idle = GuardFact::NoOtherOperation { running: cx.running.clone() };
-    let size = GuardFact::Scale(ScaleFact::TargetSize { to: spec.members, error: SizeError::for_size(spec.members) });
+    let size = GuardFact::Scale(ScaleFact::TargetSize {
+        to: spec.members,
+        error: SizeError::for_size(spec.members),
+    });
     let mut guards = vec![
         if cx.taken_by.is_some() { Guard::blocks(free) } else { Guard::passes(free) },
         if cx.running.is_some() { Guard::blocks(idle) } else { Guard::passes(idle) },
-        if SizeError::for_size(spec.members).is_some() { Guard::blocks(size) } else { Guard::passes(size) },
+        if SizeError::for_size(spec.members).is_some() {
+            Guard::blocks(size)
+        } else {
+            Guard::passes(size)
+        },
     ];
     guards.extend(missing_permissions(name, &cx.missing));
     guards.extend(cx.adopted_claims.clone().map(|(claims, known)| {
@@ -90,12 +107,19 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Gua
     guards.extend(check_scheduling(spec, cx.nodes.as_deref()));
     guards.extend(security::check_authority(&spec.security).map(security::guard));
     if cx.is_restricted {
-        // pravega's object has no field for a container's security context. The fork in OpenSaola's package may set one.
-        let fact = GuardFact::Create(CreateFact::NamespaceRestricted { namespace: name.namespace.clone() });
+        // pravega's object has no field for a container's security context. The fork in OpenSaola's
+        // package may set one.
+        let fact = GuardFact::Create(CreateFact::NamespaceRestricted {
+            namespace: name.namespace.clone(),
+        });
         match spec.driver {
             DriverKind::Pravega => guards.push(Guard::blocks(fact)),
             DriverKind::OpenSaola => guards.push(Guard::warns(fact)),
-            DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => {}
+            DriverKind::StatefulSet
+            | DriverKind::Stackable
+            | DriverKind::Foreign
+            | DriverKind::Address
+            | DriverKind::Tenant => {}
         }
     }
     if spec.members == 1 {
@@ -105,14 +129,19 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Gua
         guards.push(Guard::warns(CreateFact::DataNotRetained { volumes: spec.volumes }));
     }
     if let Some(watched) = &cx.watched_elsewhere {
-        guards.push(Guard::warns(CreateFact::NotWatched { namespace: name.namespace.clone(), watched: watched.clone() }));
+        guards.push(Guard::warns(CreateFact::NotWatched {
+            namespace: name.namespace.clone(),
+            watched: watched.clone(),
+        }));
     }
     if !cx.namespace_exists {
-        guards.push(Guard::warns(CreateFact::NamespaceCreated { namespace: name.namespace.clone() }));
+        guards
+            .push(Guard::warns(CreateFact::NamespaceCreated { namespace: name.namespace.clone() }));
     }
     let is_own = spec.driver == DriverKind::StatefulSet;
     let refused = is_own && spec.network_policy && cx.policy_refused;
-    // An operator's ensemble never gets a NetworkPolicy, which is news only to a user who asked for one.
+    // An operator's ensemble never gets a NetworkPolicy, which is news only to a user who asked for
+    // one.
     let lacks_policy = if is_own { refused || !spec.network_policy } else { spec.network_policy };
     if lacks_policy {
         guards.push(Guard::warns(CreateFact::PortsOpen { refused }));
@@ -126,9 +155,18 @@ fn guards(name: &EnsembleName, spec: &CreateSpec, cx: &CreateContext) -> Vec<Gua
     guards
 }
 
-/// Checks scheduling if the spec constrains the choice of nodes. Resource requests were already checked with their form fields.
+/// Checks scheduling if the spec constrains the choice of nodes. Resource requests were already
+/// checked with their form fields.
 fn check_scheduling(spec: &CreateSpec, nodes: Option<&[Node]>) -> Vec<Guard> {
-    let affects_scheduling = |key| matches!(key, PodKey::NodeSelector | PodKey::Tolerations | PodKey::AntiAffinity | PodKey::NodeAffinity);
+    let affects_scheduling = |key| {
+        matches!(
+            key,
+            PodKey::NodeSelector
+                | PodKey::Tolerations
+                | PodKey::AntiAffinity
+                | PodKey::NodeAffinity
+        )
+    };
     match nodes {
         _ if !spec.pods.iter().any(|change| affects_scheduling(change.key)) => Vec::new(),
         Some(nodes) => scheduling::check_pods(&spec.pod_requirements(), spec.replicas(), nodes),
@@ -138,19 +176,35 @@ fn check_scheduling(spec: &CreateSpec, nodes: Option<&[Node]>) -> Vec<Guard> {
 
 fn steps(driver: DriverKind, voters: u16, objects: u16, pace: Pace) -> Vec<PlannedStep> {
     // pravega's operator starts one member after the other.
-    let serve_s =
-        if matches!(driver, DriverKind::Pravega | DriverKind::OpenSaola) { voters.saturating_mul(PRAVEGA_START_S) } else { SERVE_S };
+    let serve_s = if matches!(driver, DriverKind::Pravega | DriverKind::OpenSaola) {
+        voters.saturating_mul(PRAVEGA_START_S)
+    } else {
+        SERVE_S
+    };
     let planned = QuorumBar::new(vec![VoterState::Planned; usize::from(voters)], Vec::new());
     vec![
-        PlannedStep { step: Step::WriteObjects { count: objects }, during: planned.clone(), estimate_s: WRITE_S },
+        PlannedStep {
+            step: Step::WriteObjects { count: objects },
+            during: planned.clone(),
+            estimate_s: WRITE_S,
+        },
         PlannedStep { step: Step::AwaitServing { voters }, during: planned, estimate_s: serve_s },
-        PlannedStep { step: Step::Watch { seconds: pace.watch_s }, during: all_serving(voters), estimate_s: pace.watch_s },
+        PlannedStep {
+            step: Step::Watch { seconds: pace.watch_s },
+            during: all_serving(voters),
+            estimate_s: pace.watch_s,
+        },
     ]
 }
 
 /// Returns the state in which all voters serve under one leader.
 fn all_serving(voters: u16) -> QuorumBar {
-    QuorumBar::new((0..voters).map(|index| if index == 0 { VoterState::Leader } else { VoterState::Follower }).collect(), Vec::new())
+    QuorumBar::new(
+        (0..voters)
+            .map(|index| if index == 0 { VoterState::Leader } else { VoterState::Follower })
+            .collect(),
+        Vec::new(),
+    )
 }
 
 #[cfg(test)]
@@ -187,7 +241,11 @@ mod tests {
     }
 
     fn plan_with(volumes: VolumePolicy) -> Plan {
-        plan(EnsembleName::new("alpha", "prod", "orders"), CreateSpec { volumes, ..spec(3) }, context())
+        plan(
+            EnsembleName::new("alpha", "prod", "orders"),
+            CreateSpec { volumes, ..spec(3) },
+            context(),
+        )
     }
 
     fn spec(members: u16) -> CreateSpec {
@@ -223,23 +281,50 @@ mod tests {
 
     #[test]
     fn fingerprint_ignores_image_pull() {
-        let fingerprint = |cx: CreateContext| serde_json::to_string(&plan_for(3, cx).fingerprint_input()).unwrap();
-        assert_eq!(fingerprint(CreateContext { image_seen: false, ..context() }), fingerprint(context()));
-        assert_ne!(fingerprint(CreateContext { namespace_exists: false, ..context() }), fingerprint(context()));
+        let fingerprint = |cx: CreateContext| {
+            serde_json::to_string(&plan_for(3, cx).fingerprint_input()).unwrap()
+        };
+        assert_eq!(
+            fingerprint(CreateContext { image_seen: false, ..context() }),
+            fingerprint(context())
+        );
+        assert_ne!(
+            fingerprint(CreateContext { namespace_exists: false, ..context() }),
+            fingerprint(context())
+        );
     }
 
     #[test]
     fn blockers_and_warnings_are_reported() {
-        let taken = plan_for(3, CreateContext { taken_by: Some("StatefulSet orders".into()), ..context() });
-        assert_eq!(taken.blocker(), Some(&GuardFact::Create(CreateFact::NameFree { taken_by: Some("StatefulSet orders".into()) })));
-        let busy = plan_for(3, CreateContext { running: Some(OperationId("op".into())), ..context() });
+        let taken =
+            plan_for(3, CreateContext { taken_by: Some("StatefulSet orders".into()), ..context() });
+        assert_eq!(
+            taken.blocker(),
+            Some(&GuardFact::Create(CreateFact::NameFree {
+                taken_by: Some("StatefulSet orders".into())
+            }))
+        );
+        let busy =
+            plan_for(3, CreateContext { running: Some(OperationId("op".into())), ..context() });
         assert_eq!(busy.verdict, PlanVerdict::Blocked);
         let missing = vec![Permission::new("create", "", "secrets")];
         let forbidden = plan_for(3, CreateContext { missing: missing.clone(), ..context() });
-        let fact = GuardFact::MissingPermissions { cluster: "alpha".into(), namespace: "prod".into(), missing };
+        let fact = GuardFact::MissingPermissions {
+            cluster: "alpha".into(),
+            namespace: "prod".into(),
+            missing,
+        };
         assert_eq!(forbidden.blocker(), Some(&fact));
         let watched_elsewhere = Some(vec!["shop".to_owned()]);
-        let warned = plan_for(1, CreateContext { namespace_exists: false, watched_elsewhere, image_seen: false, ..context() });
+        let warned = plan_for(
+            1,
+            CreateContext {
+                namespace_exists: false,
+                watched_elsewhere,
+                image_seen: false,
+                ..context()
+            },
+        );
         assert_eq!(warned.verdict, PlanVerdict::Warned);
         assert_eq!(warned.guards.iter().filter(|g| g.outcome == GuardOutcome::Warns).count(), 4);
     }
@@ -253,7 +338,11 @@ mod tests {
             (CreateSpec { volumes: VolumePolicy::Ephemeral, ..spec(3) }, false, 1),
             (CreateSpec { volumes: VolumePolicy::Delete, ..spec(3) }, false, 0),
         ] {
-            let plan = plan(EnsembleName::new("alpha", "prod", "orders"), spec, CreateContext { policy_refused, ..context() });
+            let plan = plan(
+                EnsembleName::new("alpha", "prod", "orders"),
+                spec,
+                CreateContext { policy_refused, ..context() },
+            );
             assert_eq!(plan.losses().count(), losses, "{:?}", plan.guards);
         }
     }
@@ -261,17 +350,32 @@ mod tests {
     #[test]
     fn open_ports_and_flawed_release_warn() {
         let warnings = |spec: CreateSpec, policy_refused| {
-            let plan = plan(EnsembleName::new("alpha", "prod", "orders"), spec, CreateContext { policy_refused, ..context() });
-            plan.guards.into_iter().filter(|guard| guard.outcome == GuardOutcome::Warns).map(|guard| guard.fact).collect::<Vec<_>>()
+            let plan = plan(
+                EnsembleName::new("alpha", "prod", "orders"),
+                spec,
+                CreateContext { policy_refused, ..context() },
+            );
+            plan.guards
+                .into_iter()
+                .filter(|guard| guard.outcome == GuardOutcome::Warns)
+                .map(|guard| guard.fact)
+                .collect::<Vec<_>>()
         };
         assert_eq!(warnings(spec(3), false), []);
-        assert_eq!(warnings(spec(3), true), [GuardFact::Create(CreateFact::PortsOpen { refused: true })]);
+        assert_eq!(
+            warnings(spec(3), true),
+            [GuardFact::Create(CreateFact::PortsOpen { refused: true })]
+        );
         assert_eq!(
             warnings(CreateSpec { network_policy: false, ..spec(3) }, true),
             [GuardFact::Create(CreateFact::PortsOpen { refused: false })]
         );
-        let by_operator = |network_policy| CreateSpec { driver: DriverKind::Pravega, network_policy, ..spec(3) };
-        assert_eq!(warnings(by_operator(true), true), [GuardFact::Create(CreateFact::PortsOpen { refused: false })]);
+        let by_operator =
+            |network_policy| CreateSpec { driver: DriverKind::Pravega, network_policy, ..spec(3) };
+        assert_eq!(
+            warnings(by_operator(true), true),
+            [GuardFact::Create(CreateFact::PortsOpen { refused: false })]
+        );
         assert_eq!(warnings(by_operator(false), false), []);
         let old = CreateSpec { version: "3.8.4".into(), ..spec(3) };
         assert_eq!(warnings(old, false), [GuardFact::ReleaseFlawed { version: "3.8.4".into() }]);
@@ -295,7 +399,9 @@ mod tests {
     #[test]
     fn unretained_data_warns() {
         let warns = |volumes| {
-            plan_with(volumes).guards.iter().any(|guard| guard.fact == GuardFact::Create(CreateFact::DataNotRetained { volumes }))
+            plan_with(volumes).guards.iter().any(|guard| {
+                guard.fact == GuardFact::Create(CreateFact::DataNotRetained { volumes })
+            })
         };
         assert_eq!(VolumePolicy::ALL.map(warns), [false, true, true]);
     }

@@ -23,15 +23,18 @@ pub(crate) fn guards(cx: &PlanContext<'_>, termination: Termination) -> Vec<Guar
     let to_guard = |(storage, pods): (VolatileStorage, Vec<String>)| {
         let is_single = cx.voters().count() <= 1 || is_quorum_alone(cx, &pods);
         let is_unknown = storage == VolatileStorage::Unknown;
-        // Unknown storage can be tolerated with several members, but is too much of a risk with a single one.
+        // Unknown storage can be tolerated with several members, but is too much of a risk with a
+        // single one.
         let is_replicated = match termination {
             Termination::Rolling => !is_single,
-            Termination::RollingOnReady | Termination::Delete | Termination::DeleteEphemeral | Termination::Shrink => {
-                is_unknown && !is_single
-            }
+            Termination::RollingOnReady
+            | Termination::Delete
+            | Termination::DeleteEphemeral
+            | Termination::Shrink => is_unknown && !is_single,
             Termination::Stop => false,
         };
-        let is_intended = termination == Termination::DeleteEphemeral && storage == VolatileStorage::InPods;
+        let is_intended =
+            termination == Termination::DeleteEphemeral && storage == VolatileStorage::InPods;
         let fact = GuardFact::DataAtRisk(DataAtRisk { pods, storage, termination, is_replicated });
         match (is_replicated || is_intended, is_unknown && termination == Termination::Rolling) {
             (false, _) => Guard::blocks(fact),
@@ -42,68 +45,128 @@ pub(crate) fn guards(cx: &PlanContext<'_>, termination: Termination) -> Vec<Guar
     pods_at_risk(cx.status.members.iter()).into_iter().map(to_guard).collect()
 }
 
-/// Returns whether one of these pods outweighs all other voters. It could elect itself with no data, as a single member would.
+/// Returns whether one of these pods outweighs all other voters. It could elect itself with no
+/// data, as a single member would.
 fn is_quorum_alone(cx: &PlanContext<'_>, pods: &[String]) -> bool {
     let Some(weights) = &cx.status.weights else { return false };
-    cx.status.members.iter().any(|member| pods.contains(&member.pod) && weights.has_quorum(&[member.myid]))
+    cx.status
+        .members
+        .iter()
+        .any(|member| pods.contains(&member.pod) && weights.has_quorum(&[member.myid]))
 }
 
-/// Checks the replacement of pods that can't start. That loses no data, unless a claim's deletion is waiting for the pod to go.
+/// Checks the replacement of pods that can't start. That loses no data, unless a claim's deletion
+/// is waiting for the pod to go.
 pub(crate) fn check_stuck_pods(cx: &PlanContext<'_>) -> Vec<Guard> {
-    let is_on_deleted_volume =
-        |guard: &Guard| matches!(&guard.fact, GuardFact::DataAtRisk(DataAtRisk { storage: VolatileStorage::OnDeletedVolumes { .. }, .. }));
+    let is_on_deleted_volume = |guard: &Guard| {
+        matches!(
+            &guard.fact,
+            GuardFact::DataAtRisk(DataAtRisk {
+                storage: VolatileStorage::OnDeletedVolumes { .. },
+                ..
+            })
+        )
+    };
     guards(cx, Termination::Rolling).into_iter().filter(is_on_deleted_volume).collect()
 }
 
-/// Like `check_stuck_pods`, for non-serving members that are replaced together. The others must form a quorum, because a quorum has every
-/// write.
-pub(crate) fn check_replaced_pods<'a>(cx: &PlanContext<'_>, members: impl Iterator<Item = &'a Member>) -> Vec<Guard> {
+/// Like `check_stuck_pods`, for non-serving members that are replaced together. The others must
+/// form a quorum, because a quorum has every write.
+pub(crate) fn check_replaced_pods<'a>(
+    cx: &PlanContext<'_>,
+    members: impl Iterator<Item = &'a Member>,
+) -> Vec<Guard> {
     let members: Vec<&Member> = members.collect();
     let is_replicated = members.iter().all(|member| cx.status.has_quorum_without(member.myid));
-    let is_on_deleted_volume = |(storage, _): &(VolatileStorage, Vec<String>)| matches!(storage, VolatileStorage::OnDeletedVolumes { .. });
-    let fact = |(storage, pods)| GuardFact::DataAtRisk(DataAtRisk { pods, storage, termination: Termination::Rolling, is_replicated });
+    let is_on_deleted_volume = |(storage, _): &(VolatileStorage, Vec<String>)| {
+        matches!(storage, VolatileStorage::OnDeletedVolumes { .. })
+    };
+    let fact = |(storage, pods)| {
+        GuardFact::DataAtRisk(DataAtRisk {
+            pods,
+            storage,
+            termination: Termination::Rolling,
+            is_replicated,
+        })
+    };
     let guard = if is_replicated { Guard::warns } else { Guard::blocks };
-    pods_at_risk(members.into_iter()).into_iter().filter(is_on_deleted_volume).map(fact).map(guard).collect()
+    pods_at_risk(members.into_iter())
+        .into_iter()
+        .filter(is_on_deleted_volume)
+        .map(fact)
+        .map(guard)
+        .collect()
 }
 
 /// Checks scaling to `to` members.
 ///
-/// Scaling down deletes the volumes of the removed members, so if a durable copy exists, a remaining member must have one. The Stackable
-/// operator also restarts all members whenever the size changes.
+/// Scaling down deletes the volumes of the removed members, so if a durable copy exists, a
+/// remaining member must have one. The Stackable operator also restarts all members whenever the
+/// size changes.
 pub(crate) fn check_scaling(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
     let (staying, leaving): (Vec<&Member>, Vec<&Member>) =
         cx.status.members.iter().partition(|member| cx.status.position(member.myid) <= to);
-    let has_durable_copy = |members: &[&Member]| members.iter().any(|member| member.storage.is_durable() == Some(true));
-    let mut checks = if cx.status.driver == DriverKind::Stackable { guards(cx, Termination::RollingOnReady) } else { Vec::new() };
+    let has_durable_copy = |members: &[&Member]| {
+        members.iter().any(|member| member.storage.is_durable() == Some(true))
+    };
+    let mut checks = if cx.status.driver == DriverKind::Stackable {
+        guards(cx, Termination::RollingOnReady)
+    } else {
+        Vec::new()
+    };
     if has_durable_copy(&leaving) && !has_durable_copy(&staying) {
-        let at_risk = pods_at_risk(staying.into_iter()).into_iter().filter(|(storage, _)| *storage != VolatileStorage::Unknown);
-        let fact =
-            |(storage, pods)| GuardFact::DataAtRisk(DataAtRisk { pods, storage, termination: Termination::Shrink, is_replicated: false });
+        let at_risk = pods_at_risk(staying.into_iter())
+            .into_iter()
+            .filter(|(storage, _)| *storage != VolatileStorage::Unknown);
+        let fact = |(storage, pods)| {
+            GuardFact::DataAtRisk(DataAtRisk {
+                pods,
+                storage,
+                termination: Termination::Shrink,
+                is_replicated: false,
+            })
+        };
         checks.extend(at_risk.map(fact).map(Guard::blocks));
     }
     checks
 }
 
-/// Returns a passing guard that lists the retained volumes, unless one of `guards` reports data loss.
+/// Returns a passing guard that lists the retained volumes, unless one of `guards` reports data
+/// loss.
 pub(crate) fn retained_volumes(cx: &PlanContext<'_>, guards: &[Guard]) -> Option<Guard> {
-    let loses_data = guards.iter().any(|guard| matches!(&guard.fact, GuardFact::DataAtRisk(at_risk) if !at_risk.is_replicated));
+    let loses_data = guards.iter().any(
+        |guard| matches!(&guard.fact, GuardFact::DataAtRisk(at_risk) if !at_risk.is_replicated),
+    );
     let members = || cx.status.members.iter();
-    let volumes = members().filter_map(|member| member.volume.as_ref()).filter(|volume| !volume.deleting).map(|volume| &volume.claim);
-    let all = volumes.chain(members().flat_map(|member| member.storage.active_claims())).chain(cx.spare_claims());
+    let volumes = members()
+        .filter_map(|member| member.volume.as_ref())
+        .filter(|volume| !volume.deleting)
+        .map(|volume| &volume.claim);
+    let all = volumes
+        .chain(members().flat_map(|member| member.storage.active_claims()))
+        .chain(cx.spare_claims());
     let mut claims: Vec<String> = all.cloned().collect();
     claims.sort_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
     claims.dedup();
-    (!loses_data && !claims.is_empty()).then(|| Guard::passes(DeleteFact::VolumesRetained { claims }))
+    (!loses_data && !claims.is_empty())
+        .then(|| Guard::passes(DeleteFact::VolumesRetained { claims }))
 }
 
 /// Groups the pods whose data would or might be lost by their kind of storage.
-fn pods_at_risk<'a>(members: impl Iterator<Item = &'a Member>) -> Vec<(VolatileStorage, Vec<String>)> {
+fn pods_at_risk<'a>(
+    members: impl Iterator<Item = &'a Member>,
+) -> Vec<(VolatileStorage, Vec<String>)> {
     let mut groups: Vec<(VolatileStorage, Vec<String>)> = Vec::new();
     for member in members {
         let Some(storage) = volatile_storage(member) else { continue };
-        let is_same_kind = |kind: &&mut (VolatileStorage, Vec<String>)| std::mem::discriminant(&kind.0) == std::mem::discriminant(&storage);
+        let is_same_kind = |kind: &&mut (VolatileStorage, Vec<String>)| {
+            std::mem::discriminant(&kind.0) == std::mem::discriminant(&storage)
+        };
         match (groups.iter_mut().find(is_same_kind), storage) {
-            (Some((VolatileStorage::OnDeletedVolumes { claims }, pods)), VolatileStorage::OnDeletedVolumes { claims: more }) => {
+            (
+                Some((VolatileStorage::OnDeletedVolumes { claims }, pods)),
+                VolatileStorage::OnDeletedVolumes { claims: more },
+            ) => {
                 claims.extend(more);
                 pods.push(member.pod.clone());
             }
@@ -115,7 +178,8 @@ fn pods_at_risk<'a>(members: impl Iterator<Item = &'a Member>) -> Vec<(VolatileS
     groups
 }
 
-/// Returns where the member's data is at risk, or `None` if its storage is durable or it has no data yet.
+/// Returns where the member's data is at risk, or `None` if its storage is durable or it has no
+/// data yet.
 fn volatile_storage(member: &Member) -> Option<VolatileStorage> {
     let has_run = member.facts.as_ref().is_some_and(|facts| facts.phase != "Pending");
     match member.storage.least_durable() {
@@ -128,7 +192,9 @@ fn volatile_storage(member: &Member) -> Option<VolatileStorage> {
         StorageLocation::Pod => has_run.then_some(VolatileStorage::InPods),
         StorageLocation::Node => has_run.then_some(VolatileStorage::OnNodes),
         // A member that has never responded may have no data, and can't be queried about it.
-        StorageLocation::Unknown | StorageLocation::External => member.srvr.is_some().then_some(VolatileStorage::Unknown),
+        StorageLocation::Unknown | StorageLocation::External => {
+            member.srvr.is_some().then_some(VolatileStorage::Unknown)
+        }
     }
 }
 

@@ -1,12 +1,14 @@
 //! Plans a deletion.
 //!
-//! The top-level object is deleted first, and the members with it. The auxiliary objects that Menagerie created follow, and finally the
-//! volumes, if requested. A broken ensemble can be deleted, so member health isn't checked.
+//! The top-level object is deleted first, and the members with it. The auxiliary objects that
+//! Menagerie created follow, and finally the volumes, if requested. A broken ensemble can be
+//! deleted, so member health isn't checked.
 //!
 //! # Invariants
 //!
 //! - A deletion removes no auxiliary object that others created.
-//! - It is blocked if volumes that should be retained would be deleted. A new ensemble can reuse retained volumes.
+//! - It is blocked if volumes that should be retained would be deleted. A new ensemble can reuse
+//!   retained volumes.
 
 use menagerie_model::{
     actions::{delete::DeleteFact, intent::Intent},
@@ -22,7 +24,8 @@ use menagerie_model::{
 use super::{context::PlanContext, data_loss, guards, simulation::QuorumSimulation};
 use crate::assemble;
 
-/// Time from the deletion until the last pod is gone (measured: 3.9 s for pravega's object; a server exits within half a second).
+/// Time from the deletion until the last pod is gone (measured: 3.9 s for pravega's object; a
+/// server exits within half a second).
 const TERMINATE_S: u16 = 15;
 /// Time to delete the auxiliary objects, or a claim without a pod.
 const CLEANUP_S: u16 = 2;
@@ -46,7 +49,8 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
-    let several = separate_stateful_sets(cx).map(|objects| Guard::blocks(DeleteFact::SeveralObjects { objects }));
+    let several = separate_stateful_sets(cx)
+        .map(|objects| Guard::blocks(DeleteFact::SeveralObjects { objects }));
     let problems = guards::operator_problems(cx, OperatorProblem::blocks_deletion);
     [guards::managed_by_other(cx), several, permissions]
         .into_iter()
@@ -58,26 +62,41 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 
 /// Checks that data is only deleted on request.
 ///
-/// Without `volumes`, blocks if Kubernetes or an operator would delete the volumes anyway, or if the data isn't on a volume.
+/// Without `volumes`, blocks if Kubernetes or an operator would delete the volumes anyway, or if
+/// the data isn't on a volume.
 fn check_data(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> Vec<Guard> {
     if volumes {
-        let deleted = (!claims.is_empty()).then(|| Guard::warns(DeleteFact::VolumesDeleted { claims: claims.to_vec() }));
+        let deleted = (!claims.is_empty())
+            .then(|| Guard::warns(DeleteFact::VolumesDeleted { claims: claims.to_vec() }));
         return deleted.into_iter().collect();
     }
     if let Some(object) = cx.deletes_volumes_on_delete {
         return vec![Guard::blocks(DeleteFact::VolumesNotRetained { object: object.to_owned() })];
     }
-    let is_ephemeral = cx.problems.iter().any(|(problem, _)| matches!(problem, OperatorProblem::EphemeralData { .. }));
-    let mut guards = data_loss::guards(cx, if is_ephemeral { Termination::DeleteEphemeral } else { Termination::Delete });
+    let is_ephemeral = cx
+        .problems
+        .iter()
+        .any(|(problem, _)| matches!(problem, OperatorProblem::EphemeralData { .. }));
+    let mut guards = data_loss::guards(
+        cx,
+        if is_ephemeral { Termination::DeleteEphemeral } else { Termination::Delete },
+    );
     guards.extend(data_loss::retained_volumes(cx, &guards));
     guards
 }
 
-/// Returns the members' claims, including those without data, and the claims left by former members.
+/// Returns the members' claims, including those without data, and the claims left by former
+/// members.
 fn claims(cx: &PlanContext<'_>) -> Vec<String> {
-    let data_claims = cx.status.members.iter().filter_map(|member| member.volume.as_ref()).map(|volume| &volume.claim);
+    let data_claims = cx
+        .status
+        .members
+        .iter()
+        .filter_map(|member| member.volume.as_ref())
+        .map(|volume| &volume.claim);
     let other_claims = cx.status.members.iter().flat_map(|member| &member.storage.other_claims);
-    let mut claims: Vec<String> = data_claims.chain(other_claims).chain(cx.spare_claims()).cloned().collect();
+    let mut claims: Vec<String> =
+        data_claims.chain(other_claims).chain(cx.spare_claims()).cloned().collect();
     claims.sort_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
     claims.dedup();
     claims
@@ -89,7 +108,10 @@ fn simulate(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> QuorumSim
     let object = top_object(cx);
     let title = format!("{} {namespace}/{}", object.kind, object.name);
     if let Some(finalizer) = cx.orphaned_finalizer {
-        sim.push(Step::RemoveFinalizer { object: object.clone(), finalizer: finalizer.to_owned() }, 1);
+        sim.push(
+            Step::RemoveFinalizer { object: object.clone(), finalizer: finalizer.to_owned() },
+            1,
+        );
         let lines = vec![
             DiffLine::Same("metadata:".into()),
             DiffLine::Same("  finalizers:".into()),
@@ -101,8 +123,13 @@ fn simulate(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> QuorumSim
     sim.record_write(title, DiffLine::deletion(&cx.status.uid));
     if cx.status.scaling == ScalingMethod::Menagerie || cx.adoption.is_some() {
         sim.push(Step::DeleteAuxiliary { secret: volumes }, CLEANUP_S);
-        let kinds = ["ConfigMap", "Service", "PodDisruptionBudget"].into_iter().chain(volumes.then_some("Secret"));
-        sim.record_write(format!("{namespace}/{}", cx.status.name.name), kinds.map(|kind| DiffLine::Removed(kind.to_owned())).collect());
+        let kinds = ["ConfigMap", "Service", "PodDisruptionBudget"]
+            .into_iter()
+            .chain(volumes.then_some("Secret"));
+        sim.record_write(
+            format!("{namespace}/{}", cx.status.name.name),
+            kinds.map(|kind| DiffLine::Removed(kind.to_owned())).collect(),
+        );
     }
     if volumes {
         for claim in claims.iter() {
@@ -116,8 +143,16 @@ fn simulate(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> QuorumSim
 
 /// Returns the object that the user declares: the first in the owner chain that Menagerie reads.
 fn top_object(cx: &PlanContext<'_>) -> ObjectRef {
-    let object = |layer: &Layer| ObjectRef { api_version: layer.api_version.clone(), kind: layer.kind.clone(), name: layer.name.clone() };
-    let stateful_set = || ObjectRef { api_version: "apps/v1".into(), kind: STATEFUL_SET.into(), name: cx.stateful_set.to_owned() };
+    let object = |layer: &Layer| ObjectRef {
+        api_version: layer.api_version.clone(),
+        kind: layer.kind.clone(),
+        name: layer.name.clone(),
+    };
+    let stateful_set = || ObjectRef {
+        api_version: "apps/v1".into(),
+        kind: STATEFUL_SET.into(),
+        name: cx.stateful_set.to_owned(),
+    };
     cx.status.chain.first().map_or_else(stateful_set, object)
 }
 
@@ -130,7 +165,12 @@ fn separate_stateful_sets(cx: &PlanContext<'_>) -> Option<Vec<String>> {
 
 /// Returns the StatefulSets whose pods the deletion waits for.
 fn stateful_sets(cx: &PlanContext<'_>) -> Vec<String> {
-    cx.status.chain.iter().filter(|layer| layer.kind == STATEFUL_SET).map(|layer| layer.name.clone()).collect()
+    cx.status
+        .chain
+        .iter()
+        .filter(|layer| layer.kind == STATEFUL_SET)
+        .map(|layer| layer.name.clone())
+        .collect()
 }
 
 #[cfg(test)]

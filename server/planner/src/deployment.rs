@@ -1,4 +1,5 @@
-//! The parts that all changes share when Helm, Argo CD or Flux deploys them, and Menagerie only restarts the members.
+//! The parts that all changes share when Helm, Argo CD or Flux deploys them, and Menagerie only
+//! restarts the members.
 
 use menagerie_model::{EnsembleStatus, actions::deployment::DeploymentFact, plan::Guard};
 

@@ -9,7 +9,8 @@ mod plans;
 use std::sync::Arc;
 
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, OperationId, Permission, Quorum, QuorumBar, Timestamp, VoterState,
+    EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, OperationId, Permission,
+    Quorum, QuorumBar, Timestamp, VoterState,
     actions::{
         adoption::{Adoption, AdoptionStage},
         last_good::LastKnownGood,
@@ -85,7 +86,11 @@ pub fn ensemble(voters: MyId) -> Example {
         observers: Vec::new(),
         update_strategy: UpdateStrategy::RollingUpdate,
         rollout_blocker: None,
-        membership: Membership { grace_s: Some(90), restarts_on_list_change: true, starts_in_order: false },
+        membership: Membership {
+            grace_s: Some(90),
+            restarts_on_list_change: true,
+            starts_in_order: false,
+        },
         can_reconfig: true,
         running: None,
         missing: vec![],
@@ -104,7 +109,12 @@ fn member(myid: MyId) -> Member {
         behind: Some(0),
         srvr: None,
         mntr: None,
-        facts: Some(Arc::new(PodFacts { uid: format!("pod{myid}").into(), phase: "Running".into(), ready: true, ..PodFacts::default() })),
+        facts: Some(Arc::new(PodFacts {
+            uid: format!("pod{myid}").into(),
+            phase: "Running".into(),
+            ready: true,
+            ..PodFacts::default()
+        })),
         volume: Some(Volume {
             claim: format!("data-orders-{}", myid - 1),
             phase: "Bound".into(),
@@ -145,7 +155,8 @@ pub struct Example {
 
 impl Example {
     pub fn adopting(mut self, stage: AdoptionStage, original_revision: &str) -> Self {
-        self.adoption = Some(Adoption { stage, original_revision: original_revision.into(), moves_log: false });
+        self.adoption =
+            Some(Adoption { stage, original_revision: original_revision.into(), moves_log: false });
         self
     }
 
@@ -181,7 +192,10 @@ impl Example {
 
     /// Makes these members observers, as Menagerie does.
     pub fn with_observers(self, observers: &[MyId]) -> Self {
-        Self { observers: observers.to_vec(), ..observers.iter().copied().fold(self, Self::observer) }
+        Self {
+            observers: observers.to_vec(),
+            ..observers.iter().copied().fold(self, Self::observer)
+        }
     }
 
     pub fn with_nodes(mut self, nodes: Vec<Node>) -> Self {
@@ -222,22 +236,29 @@ impl Example {
         }
     }
 
-    pub fn update_members(mut self, filter: impl Fn(&Member) -> bool, change: impl Fn(&mut Member)) -> Self {
+    pub fn update_members(
+        mut self,
+        filter: impl Fn(&Member) -> bool,
+        change: impl Fn(&mut Member),
+    ) -> Self {
         self.status.members.iter_mut().filter(|m| filter(m)).for_each(change);
         self
     }
 
     fn recompute(mut self) -> Self {
         let members = &self.status.members;
-        self.status.quorum_bar = QuorumBar::from_members(members.iter(), self.status.weights.as_ref());
+        self.status.quorum_bar =
+            QuorumBar::from_members(members.iter(), self.status.weights.as_ref());
         self.status.quorum = self.status.quorum_bar.quorum();
-        self.status.leader = members.iter().position(|m| m.state == MemberState::Leader).map(|index| index as u16);
+        self.status.leader =
+            members.iter().position(|m| m.state == MemberState::Leader).map(|index| index as u16);
         self
     }
 }
 
 /// Returns a node with two cores, 4 GiB and these labels.
 pub fn node(labels: &[(&str, &str)]) -> Node {
-    let labels = labels.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
+    let labels =
+        labels.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
     Node { labels, cpu: Some("2".into()), memory: Some("4Gi".into()), ..Node::default() }
 }

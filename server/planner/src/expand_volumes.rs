@@ -1,7 +1,8 @@
 //! Plans the expansion of the members' volumes.
 //!
-//! No serving member is touched, so the plan needs neither a quorum nor a known state: a full disk may have cost both. It writes to the
-//! claims under every operator, because none passes a new size on to existing claims. pravega's was seen to keep an expanded one.
+//! No serving member is touched, so the plan needs neither a quorum nor a known state: a full disk
+//! may have cost both. It writes to the claims under every operator, because none passes a new size
+//! on to existing claims. pravega's was seen to keep an expanded one.
 
 #[cfg(test)]
 mod tests;
@@ -19,7 +20,10 @@ use menagerie_model::{
     plan::{DiffLine, Guard, GuardFact, Plan, Step, preflight::QuotaUsage},
 };
 
-use super::{context::PlanContext, guards, outage, replace::log_claim, restart::rejoin_s, simulation::QuorumSimulation};
+use super::{
+    context::PlanContext, guards, outage, replace::log_claim, restart::rejoin_s,
+    simulation::QuorumSimulation,
+};
 use crate::assemble;
 
 /// The kubelet grows a file system at its next sync of the pod, by default once a minute.
@@ -52,21 +56,35 @@ pub fn claims_of(member: &Member) -> impl Iterator<Item = (VolumePurpose, &Strin
     data.into_iter().chain(log_claim(member).map(|claim| (VolumePurpose::Log, claim)))
 }
 
-/// Returns whether Menagerie may recreate the StatefulSet. Any other owner would go on applying the old template, which Kubernetes
-/// refuses. Only `OnDelete` rules out that the new object restarts pods.
+/// Returns whether Menagerie may recreate the StatefulSet. Any other owner would go on applying the
+/// old template, which Kubernetes refuses. Only `OnDelete` rules out that the new object restarts
+/// pods.
 pub fn manages_template(cx: &PlanContext<'_>, volume: VolumePurpose) -> bool {
-    let is_own = cx.status.scaling == ScalingMethod::Menagerie && cx.status.deployer.is_none() && cx.status.unwatched_owner().is_none();
+    let is_own = cx.status.scaling == ScalingMethod::Menagerie
+        && cx.status.deployer.is_none()
+        && cx.status.unwatched_owner().is_none();
     is_own && volume == VolumePurpose::Data && cx.update_strategy.is_on_delete()
 }
 
 /// Plans the expansion of those `claims` that hold `volume` and are smaller than `storage`.
-pub fn plan(cx: &PlanContext<'_>, volume: VolumePurpose, storage: &str, claims: &[ClaimState], inputs: &ExpansionInputs) -> Plan {
+pub fn plan(
+    cx: &PlanContext<'_>,
+    volume: VolumePurpose,
+    storage: &str,
+    claims: &[ClaimState],
+    inputs: &ExpansionInputs,
+) -> Plan {
     let intent = Intent::ExpandVolumes { volume, storage: storage.to_owned() };
     let claims: Vec<&ClaimState> = claims.iter().filter(|claim| claim.purpose == volume).collect();
-    let growing: Vec<&ClaimState> = claims.iter().copied().filter(|claim| claim.is_below(storage)).collect();
+    let growing: Vec<&ClaimState> =
+        claims.iter().copied().filter(|claim| claim.is_below(storage)).collect();
     let mut guards = preconditions(cx);
     let mut sim = QuorumSimulation::new(cx);
-    let skipped: Vec<String> = claims.iter().filter(|claim| claim.capacity.is_none()).map(|claim| claim.name.clone()).collect();
+    let skipped: Vec<String> = claims
+        .iter()
+        .filter(|claim| claim.capacity.is_none())
+        .map(|claim| claim.name.clone())
+        .collect();
     if !skipped.is_empty() {
         guards.push(Guard::warns(ExpansionFact::ClaimsSkipped { claims: skipped }));
     }
@@ -74,21 +92,30 @@ pub fn plan(cx: &PlanContext<'_>, volume: VolumePurpose, storage: &str, claims: 
         guards.push(Guard::blocks(ExpansionFact::NoClaims { volume }));
     } else if growing.is_empty() {
         // The template alone may catch up with claims that were expanded earlier.
-        if !matches!(inputs.template, TemplateState::Smaller(_)) || claims.iter().all(|claim| claim.capacity.is_none()) {
-            guards.push(Guard::blocks(ExpansionFact::NothingToGrow { storage: storage.to_owned() }));
+        if !matches!(inputs.template, TemplateState::Smaller(_))
+            || claims.iter().all(|claim| claim.capacity.is_none())
+        {
+            guards
+                .push(Guard::blocks(ExpansionFact::NothingToGrow { storage: storage.to_owned() }));
         }
     } else {
         guards.extend(growing.iter().find_map(|claim| check_class(claim)));
-        guards.extend(inputs.quotas.iter().filter_map(|quota| check_quota(quota, &growing, storage)));
-        let added_bytes = growth_bytes(growing.iter().filter_map(|claim| claim.capacity.as_deref()), storage);
+        guards
+            .extend(inputs.quotas.iter().filter_map(|quota| check_quota(quota, &growing, storage)));
+        let added_bytes =
+            growth_bytes(growing.iter().filter_map(|claim| claim.capacity.as_deref()), storage);
         guards.push(Guard::warns(ExpansionFact::Irreversible { added_bytes }));
         simulate_expansion(&mut sim, cx, &growing, storage);
         simulate_recovery(&mut sim, cx, &growing);
     }
     match &inputs.template {
-        TemplateState::Unmanaged if !growing.is_empty() => guards.push(Guard::warns(ExpansionFact::TemplateKept)),
+        TemplateState::Unmanaged if !growing.is_empty() => {
+            guards.push(Guard::warns(ExpansionFact::TemplateKept))
+        }
         TemplateState::Unmanaged | TemplateState::LargeEnough => {}
-        TemplateState::Refused(message) => guards.push(Guard::warns(ExpansionFact::TemplateRefused { message: message.clone() })),
+        TemplateState::Refused(message) => {
+            guards.push(Guard::warns(ExpansionFact::TemplateRefused { message: message.clone() }))
+        }
         // Last, so that the template never gets a size that the provider has rejected.
         TemplateState::Smaller(size) => simulate_recreation(&mut sim, cx, size, storage),
     }
@@ -99,16 +126,25 @@ pub fn plan(cx: &PlanContext<'_>, volume: VolumePurpose, storage: &str, claims: 
 pub fn blocker(cx: &PlanContext<'_>, claims: &[ClaimState]) -> Option<GuardFact> {
     let unsupported = match claims.first() {
         None => Some(Guard::blocks(ExpansionFact::NoClaims { volume: VolumePurpose::Data })),
-        Some(first) if claims.iter().all(|claim| check_class(claim).is_some()) => check_class(first),
+        Some(first) if claims.iter().all(|claim| check_class(claim).is_some()) => {
+            check_class(first)
+        }
         Some(_) => None,
     };
     Guard::first_blocker(preconditions(cx).into_iter().chain(unsupported))
 }
 
-/// Returns whether deleting the pod only ends its back-off: its server is down, and a new pod has the same data and template.
+/// Returns whether deleting the pod only ends its back-off: its server is down, and a new pod has
+/// the same data and template.
 pub fn can_skip_back_off(cx: &PlanContext<'_>, member: &Member) -> bool {
-    let has_newest_template = member.facts.as_ref().is_some_and(|facts| facts.revision.is_some() && facts.revision == cx.last_good.newest);
-    member.state == MemberState::Down && member.storage.is_durable() == Some(true) && has_newest_template && cx.colocated.is_empty()
+    let has_newest_template = member
+        .facts
+        .as_ref()
+        .is_some_and(|facts| facts.revision.is_some() && facts.revision == cx.last_good.newest);
+    member.state == MemberState::Down
+        && member.storage.is_durable() == Some(true)
+        && has_newest_template
+        && cx.colocated.is_empty()
 }
 
 /// Returns the bytes that it takes to bring each of `sizes` up to `storage`.
@@ -121,63 +157,117 @@ fn bytes(size: &str) -> u64 {
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
-    let is_refused = cx.is_stopped() && !outage::allows_while_stopped(cx, ActionKind::ExpandVolumes);
+    let is_refused =
+        cx.is_stopped() && !outage::allows_while_stopped(cx, ActionKind::ExpandVolumes);
     let stopped = is_refused.then_some(Guard::blocks(GuardFact::IsStopped { stopped: true }));
     let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
-    [guards::managed_by_other(cx), permissions, stopped, guards::no_other_operation(cx)].into_iter().flatten().collect()
+    [guards::managed_by_other(cx), permissions, stopped, guards::no_other_operation(cx)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Leaves an unreadable class to the dry run.
 fn check_class(claim: &ClaimState) -> Option<Guard> {
-    (claim.allows_expansion == Some(false)).then(|| Guard::blocks(ExpansionFact::ClassForbids { class: claim.storage_class.clone() }))
+    (claim.allows_expansion == Some(false))
+        .then(|| Guard::blocks(ExpansionFact::ClassForbids { class: claim.storage_class.clone() }))
 }
 
 /// Adds up the claims, because a dry run checks each one alone.
 fn check_quota(quota: &QuotaUsage, claims: &[&ClaimState], storage: &str) -> Option<Guard> {
     let class = quota.resource.strip_suffix(".storageclass.storage.k8s.io/requests.storage");
-    let counted = claims.iter().filter(|claim| class.is_none() || class == claim.storage_class.as_deref());
+    let counted =
+        claims.iter().filter(|claim| class.is_none() || class == claim.storage_class.as_deref());
     let needed_bytes = growth_bytes(counted.map(|claim| claim.requested.as_str()), storage);
     let free_bytes = bytes(&quota.hard).saturating_sub(bytes(&quota.used));
-    (needed_bytes > free_bytes)
-        .then(|| Guard::blocks(ExpansionFact::QuotaTooSmall { quota: quota.quota.clone(), needed_bytes, free_bytes }))
+    (needed_bytes > free_bytes).then(|| {
+        Guard::blocks(ExpansionFact::QuotaTooSmall {
+            quota: quota.quota.clone(),
+            needed_bytes,
+            free_bytes,
+        })
+    })
 }
 
-fn simulate_expansion(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, growing: &[&ClaimState], storage: &str) {
-    let planned =
-        |claim: &&ClaimState| GrowingClaim { name: claim.name.clone(), uid: claim.uid.clone(), requested: claim.requested.clone() };
+fn simulate_expansion(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    growing: &[&ClaimState],
+    storage: &str,
+) {
+    let planned = |claim: &&ClaimState| GrowingClaim {
+        name: claim.name.clone(),
+        uid: claim.uid.clone(),
+        requested: claim.requested.clone(),
+    };
     let claims: Vec<GrowingClaim> = growing.iter().map(planned).collect();
-    sim.push(Step::ExpandClaims { claims: claims.clone(), storage: storage.to_owned() }, EXPANSION_S);
+    sim.push(
+        Step::ExpandClaims { claims: claims.clone(), storage: storage.to_owned() },
+        EXPANSION_S,
+    );
     for claim in claims.iter().filter(|claim| claim.needs_write(&claim.requested, storage)) {
         let line = |size: &str| format!("spec.resources.requests.storage: {size}");
         let lines = vec![DiffLine::Removed(line(&claim.requested)), DiffLine::Added(line(storage))];
-        sim.record_write(format!("PersistentVolumeClaim {}/{}", cx.status.name.namespace, claim.name), lines);
+        sim.record_write(
+            format!("PersistentVolumeClaim {}/{}", cx.status.name.namespace, claim.name),
+            lines,
+        );
     }
 }
 
 fn simulate_recovery(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, growing: &[&ClaimState]) {
     let is_cured = |member: &Member| {
-        has_full_disk(cx, member.myid) && claims_of(member).any(|(_, name)| growing.iter().any(|claim| claim.name == *name))
+        has_full_disk(cx, member.myid)
+            && claims_of(member).any(|(_, name)| growing.iter().any(|claim| claim.name == *name))
     };
-    let planned = |member: &Member| Some(PlannedPod { pod: member.pod.clone(), uid: member.facts.as_ref()?.uid.clone() });
-    let pods: Vec<PlannedPod> = cx.status.members.iter().filter(|member| is_cured(member)).filter_map(planned).collect();
+    let planned = |member: &Member| {
+        Some(PlannedPod { pod: member.pod.clone(), uid: member.facts.as_ref()?.uid.clone() })
+    };
+    let pods: Vec<PlannedPod> =
+        cx.status.members.iter().filter(|member| is_cured(member)).filter_map(planned).collect();
     if pods.is_empty() {
         return;
     }
-    let awaits_quorum = |member: &Member| cx.leader().is_none() && member.state == MemberState::NotServing;
-    let back: Vec<MyId> =
-        cx.status.members.iter().filter(|member| is_cured(member) || awaits_quorum(member)).map(|member| member.myid).collect();
+    let awaits_quorum =
+        |member: &Member| cx.leader().is_none() && member.state == MemberState::NotServing;
+    let back: Vec<MyId> = cx
+        .status
+        .members
+        .iter()
+        .filter(|member| is_cured(member) || awaits_quorum(member))
+        .map(|member| member.myid)
+        .collect();
     sim.recover(Step::RecoverMembers { pods }, &back, rejoin_s(cx) + cx.pace.steady_s);
 }
 
-fn simulate_recreation(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, before: &str, storage: &str) {
-    sim.push(Step::RecreateStatefulSet { template: DATA_TEMPLATE.into(), storage: storage.to_owned() }, RECREATION_S);
-    let line = |size: &str| format!("spec.volumeClaimTemplates[{DATA_TEMPLATE}].spec.resources.requests.storage: {size}");
+fn simulate_recreation(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    before: &str,
+    storage: &str,
+) {
+    sim.push(
+        Step::RecreateStatefulSet { template: DATA_TEMPLATE.into(), storage: storage.to_owned() },
+        RECREATION_S,
+    );
+    let line = |size: &str| {
+        format!(
+            "spec.volumeClaimTemplates[{DATA_TEMPLATE}].spec.resources.requests.storage: {size}"
+        )
+    };
     let lines = vec![DiffLine::Removed(line(before)), DiffLine::Added(line(storage))];
-    sim.record_write(format!("StatefulSet {}/{}", cx.status.name.namespace, cx.stateful_set), lines);
+    sim.record_write(
+        format!("StatefulSet {}/{}", cx.status.name.namespace, cx.stateful_set),
+        lines,
+    );
 }
 
 fn has_full_disk(cx: &PlanContext<'_>, myid: MyId) -> bool {
-    let is_full =
-        |finding: &Finding| matches!(finding, Finding::Faulty { members, fault: ServerFault::DiskFull { .. } } if members.contains(&myid));
+    let is_full = |finding: &Finding| {
+        matches!(
+            finding,
+            Finding::Faulty { members, fault: ServerFault::DiskFull { .. } } if members.contains(&myid)
+        )
+    };
     cx.status.findings.iter().any(is_full)
 }

@@ -1,4 +1,5 @@
-//! Guards shared by all changes to an existing ensemble. Each checks one fact and has no side effects.
+//! Guards shared by all changes to an existing ensemble. Each checks one fact and has no side
+//! effects.
 //!
 //! # Invariants
 //!
@@ -18,22 +19,39 @@ use menagerie_model::{
 
 use super::{configure, context::PlanContext, upgrade};
 
-/// Returns the guards shared by rolling changes and scaling. Each plan adds its own for non-serving voters.
+/// Returns the guards shared by rolling changes and scaling. Each plan adds its own for non-serving
+/// voters.
 pub(crate) fn common(cx: &PlanContext<'_>) -> Vec<Guard> {
     let permissions = missing_permissions(&cx.status.name, cx.missing);
     let members = if cx.is_stopped() {
         // The other member checks don't apply to a stopped ensemble.
         vec![Some(Guard::blocks(GuardFact::IsStopped { stopped: true }))]
     } else {
-        vec![state_known(cx), lists_agree(cx), one_leader(cx), data_agrees(cx), no_rollout(cx), size_settled(cx)]
+        vec![
+            state_known(cx),
+            lists_agree(cx),
+            one_leader(cx),
+            data_agrees(cx),
+            no_rollout(cx),
+            size_settled(cx),
+        ]
     };
-    [managed_by_other(cx), permissions].into_iter().chain(members).chain([no_other_operation(cx)]).flatten().collect()
+    [managed_by_other(cx), permissions]
+        .into_iter()
+        .chain(members)
+        .chain([no_other_operation(cx)])
+        .flatten()
+        .collect()
 }
 
-/// Blocks up front if Menagerie lacks Kubernetes permissions, because a partial change is worse than none.
+/// Blocks up front if Menagerie lacks Kubernetes permissions, because a partial change is worse
+/// than none.
 pub(crate) fn missing_permissions(name: &EnsembleName, missing: &[Permission]) -> Option<Guard> {
-    let fact =
-        || GuardFact::MissingPermissions { cluster: name.cluster.clone(), namespace: name.namespace.clone(), missing: missing.to_vec() };
+    let fact = || GuardFact::MissingPermissions {
+        cluster: name.cluster.clone(),
+        namespace: name.namespace.clone(),
+        missing: missing.to_vec(),
+    };
     (!missing.is_empty()).then(|| Guard::blocks(fact()))
 }
 
@@ -43,16 +61,21 @@ pub(crate) fn managed_by_other(cx: &PlanContext<'_>) -> Option<Guard> {
     cx.is_foreign().then(|| Guard::blocks(GuardFact::ManagedByOther { kind, name }))
 }
 
-/// Blocks if a parent object would revert the write, as a SolrCloud does for its `ZookeeperCluster`.
+/// Blocks if a parent object would revert the write, as a SolrCloud does for its
+/// `ZookeeperCluster`.
 pub(crate) fn reverted_by_parent(cx: &PlanContext<'_>, action: ActionKind) -> Option<Guard> {
     if !action.writes_declared_object() {
         return None;
     }
     let parent = cx.status.unwatched_owner()?;
-    Some(Guard::blocks(GuardFact::ManagedByOther { kind: parent.kind.clone(), name: parent.name.clone() }))
+    Some(Guard::blocks(GuardFact::ManagedByOther {
+        kind: parent.kind.clone(),
+        name: parent.name.clone(),
+    }))
 }
 
-/// Warns if the object's source still has the old state. It doesn't block, because labels stay behind when a tool lets go of an object.
+/// Warns if the object's source still has the old state. It doesn't block, because labels stay
+/// behind when a tool lets go of an object.
 pub(crate) fn undone_by_deployer(cx: &PlanContext<'_>, action: ActionKind) -> Option<Guard> {
     let involves_deployer = action.is_adoption()
         || action == ActionKind::Upgrade && upgrade::deployed::applies(cx)
@@ -61,28 +84,42 @@ pub(crate) fn undone_by_deployer(cx: &PlanContext<'_>, action: ActionKind) -> Op
         return None;
     }
     let deployer = cx.status.deployer.as_deref()?;
-    Some(Guard::warns(GuardFact::DeployedBy { deployer: deployer.clone(), is_deletion: action == ActionKind::Delete }))
+    Some(Guard::warns(GuardFact::DeployedBy {
+        deployer: deployer.clone(),
+        is_deletion: action == ActionKind::Delete,
+    }))
 }
 
 /// Returns a blocking guard for each operator problem that `blocks` selects.
-pub(crate) fn operator_problems(cx: &PlanContext<'_>, blocks: fn(&OperatorProblem) -> bool) -> Vec<Guard> {
+pub(crate) fn operator_problems(
+    cx: &PlanContext<'_>,
+    blocks: fn(&OperatorProblem) -> bool,
+) -> Vec<Guard> {
     let blocking = cx.problems.iter().map(|(problem, _)| problem).filter(|problem| blocks(problem));
-    blocking.map(|problem| Guard::blocks(GuardFact::OperatorProblem { problem: problem.clone() })).collect()
+    blocking
+        .map(|problem| Guard::blocks(GuardFact::OperatorProblem { problem: problem.clone() }))
+        .collect()
 }
 
 /// Blocks while any voter's state is unknown, because a wrong guess could cost the quorum.
 fn state_known(cx: &PlanContext<'_>) -> Option<Guard> {
     // For an external member, only the leader's report is available.
-    let has_unknown_voter =
-        cx.voters().any(|voter| voter.state == MemberState::Unknown || voter.facts.is_none() && voter.state.is_serving());
+    let has_unknown_voter = cx.voters().any(|voter| {
+        voter.state == MemberState::Unknown || voter.facts.is_none() && voter.state.is_serving()
+    });
     let has_no_voters = cx.voters().next().is_none();
-    (cx.status.health == Health::Unknown || has_unknown_voter || cx.status.is_stale() || has_no_voters)
+    (cx.status.health == Health::Unknown
+        || has_unknown_voter
+        || cx.status.is_stale()
+        || has_no_voters)
         .then(|| Guard::blocks(GuardFact::StateUnknown))
 }
 
 /// Blocks if the server lists differ, because the membership defines the quorum.
 fn lists_agree(cx: &PlanContext<'_>) -> Option<Guard> {
-    let differ = |finding: &Finding| matches!(finding, Finding::ListsDiffer { .. } | Finding::ForeignServerList { .. });
+    let differ = |finding: &Finding| {
+        matches!(finding, Finding::ListsDiffer { .. } | Finding::ForeignServerList { .. })
+    };
     cx.status.findings.iter().any(differ).then(|| Guard::blocks(GuardFact::ListsDiffer))
 }
 
@@ -92,32 +129,38 @@ pub(crate) fn one_leader(cx: &PlanContext<'_>) -> Option<Guard> {
     Some(if leader.is_some() { Guard::passes(fact) } else { Guard::blocks(fact) })
 }
 
-/// Blocks if the data of any members was seen to differ. A restart or an election could spread the wrong copy.
+/// Blocks if the data of any members was seen to differ. A restart or an election could spread the
+/// wrong copy.
 pub(crate) fn data_agrees(cx: &PlanContext<'_>) -> Option<Guard> {
     cx.status.findings.iter().find_map(difference_blocker)
 }
 
 pub(crate) fn difference_blocker(finding: &Finding) -> Option<Guard> {
     match finding {
-        Finding::MemberDiverged { myid } => Some(Guard::blocks(GuardFact::DataDiffers { myid: *myid })),
-        Finding::DataDisputed { members } => Some(Guard::blocks(AgreementFact::Disputed { members: members.clone() })),
+        Finding::MemberDiverged { myid } => {
+            Some(Guard::blocks(GuardFact::DataDiffers { myid: *myid }))
+        }
+        Finding::DataDisputed { members } => {
+            Some(Guard::blocks(AgreementFact::Disputed { members: members.clone() }))
+        }
         _ => None,
     }
 }
 
-/// Warns if members restart on a release that is known to lose writes on restart. Single-member ensembles aren't affected.
+/// Warns if members restart on a release that is known to lose writes on restart. Single-member
+/// ensembles aren't affected.
 pub(crate) fn release_loses_writes(cx: &PlanContext<'_>, steps: &[PlannedStep]) -> Option<Guard> {
-    let version = cx
-        .status
-        .version
-        .as_ref()
-        .filter(|version| KnownIssue::for_version(version).is_some_and(|issue| issue.flaw == ReleaseFlaw::LosesWrites))?;
-    (stops_members(cx, steps) && cx.voters().count() > 1).then(|| Guard::warns(GuardFact::ReleaseFlawed { version: version.clone() }))
+    let version = cx.status.version.as_ref().filter(|version| {
+        KnownIssue::for_version(version).is_some_and(|issue| issue.flaw == ReleaseFlaw::LosesWrites)
+    })?;
+    (stops_members(cx, steps) && cx.voters().count() > 1)
+        .then(|| Guard::warns(GuardFact::ReleaseFlawed { version: version.clone() }))
 }
 
 /// Warns if other programs in the pods, such as a broker, terminate with the server.
 pub(crate) fn pods_shared(cx: &PlanContext<'_>, steps: &[PlannedStep]) -> Option<Guard> {
-    (stops_members(cx, steps) && !cx.colocated.is_empty()).then(|| Guard::warns(GuardFact::PodsShared { programs: cx.colocated.to_vec() }))
+    (stops_members(cx, steps) && !cx.colocated.is_empty())
+        .then(|| Guard::warns(GuardFact::PodsShared { programs: cx.colocated.to_vec() }))
 }
 
 fn stops_members(cx: &PlanContext<'_>, steps: &[PlannedStep]) -> bool {
@@ -125,24 +168,37 @@ fn stops_members(cx: &PlanContext<'_>, steps: &[PlannedStep]) -> bool {
     steps.iter().any(|planned| planned.during.quorum().serving < serving)
 }
 
-/// Blocks during a Kubernetes rollout. With `OnDelete`, differing revisions only mean that a change is waiting for pods to be deleted.
+/// Blocks during a Kubernetes rollout. With `OnDelete`, differing revisions only mean that a change
+/// is waiting for pods to be deleted.
 fn no_rollout(cx: &PlanContext<'_>) -> Option<Guard> {
-    let differs = cx.status.findings.iter().any(|finding| matches!(finding, Finding::RolloutRunning { .. }));
+    let differs =
+        cx.status.findings.iter().any(|finding| matches!(finding, Finding::RolloutRunning { .. }));
     let running = differs && !cx.update_strategy.is_on_delete();
     let fact = GuardFact::NoRollout { running };
     Some(if running { Guard::blocks(fact) } else { Guard::passes(fact) })
 }
 
-/// Blocks while an operator is adding or removing members, because it wouldn't allow for another member being down.
+/// Blocks while an operator is adding or removing members, because it wouldn't allow for another
+/// member being down.
 ///
-/// Scaling has finished when the declared size, the StatefulSet's replicas, the member count and the voter count are equal.
+/// Scaling has finished when the declared size, the StatefulSet's replicas, the member count and
+/// the voter count are equal.
 fn size_settled(cx: &PlanContext<'_>) -> Option<Guard> {
     let size = cx.size?;
     let replicas = cx.status.replicas;
     let voters = cx.voters().count() as u16;
     let declared = size.declared.unwrap_or(replicas);
-    let settled = declared == replicas && cx.status.members.len() == usize::from(replicas) && voters == declared;
-    (!settled).then(|| Guard::blocks(ScaleFact::SizeUnsettled { object: size.object.clone(), declared, replicas, voters }))
+    let settled = declared == replicas
+        && cx.status.members.len() == usize::from(replicas)
+        && voters == declared;
+    (!settled).then(|| {
+        Guard::blocks(ScaleFact::SizeUnsettled {
+            object: size.object.clone(),
+            declared,
+            replicas,
+            voters,
+        })
+    })
 }
 
 pub(crate) fn no_other_operation(cx: &PlanContext<'_>) -> Option<Guard> {
@@ -150,7 +206,8 @@ pub(crate) fn no_other_operation(cx: &PlanContext<'_>) -> Option<Guard> {
     Some(if cx.running.is_some() { Guard::blocks(fact) } else { Guard::passes(fact) })
 }
 
-/// Warns that connected clients lose the ensemble. Returns `None` if the count is unknown, which isn't the same as zero.
+/// Warns that connected clients lose the ensemble. Returns `None` if the count is unknown, which
+/// isn't the same as zero.
 pub(crate) fn clients(cx: &PlanContext<'_>) -> Option<Guard> {
     let fact = |clients| GuardFact::ClientsConnected { clients };
     match cx.status.clients {
@@ -160,7 +217,8 @@ pub(crate) fn clients(cx: &PlanContext<'_>) -> Option<Guard> {
     }
 }
 
-/// Returns a guard for each voter that isn't serving or is terminating, or one passing guard if there are none.
+/// Returns a guard for each voter that isn't serving or is terminating, or one passing guard if
+/// there are none.
 ///
 /// Voters in `tolerated` only cause a warning. All others block.
 pub(crate) fn voters_serve(cx: &PlanContext<'_>, tolerated: &[MyId]) -> Vec<Guard> {

@@ -1,9 +1,11 @@
 //! The planner, which turns an intent and the state of an ensemble into a plan.
 //!
-//! Each action has a module with `plan`, and with `blocker` for the checks that need no parameters. Both take a [`context::PlanContext`].
-//! The tests in `model_check` explore the real plans under faults.
+//! Each action has a module with `plan`, and with `blocker` for the checks that need no parameters.
+//! Both take a [`context::PlanContext`]. The tests in `model_check` explore the real plans under
+//! faults.
 //!
-//! This crate performs no I/O and reads no clock. It depends only on the model, which declares [`Plan`].
+//! This crate performs no I/O and reads no clock. It depends only on the model, which declares
+//! [`Plan`].
 
 pub mod adopt;
 pub mod configure;
@@ -42,13 +44,21 @@ use menagerie_model::{
 
 use self::context::PlanContext;
 
-/// Assembles a plan: adds the guards that apply to all plans, sorts them for display and derives the verdict.
-fn assemble(cx: &PlanContext<'_>, intent: Intent, mut guards: Vec<Guard>, simulated: simulation::SimulatedPlan) -> Plan {
+/// Assembles a plan: adds the guards that apply to all plans, sorts them for display and derives
+/// the verdict.
+fn assemble(
+    cx: &PlanContext<'_>,
+    intent: Intent,
+    mut guards: Vec<Guard>,
+    simulated: simulation::SimulatedPlan,
+) -> Plan {
     guards.extend(guards::reverted_by_parent(cx, intent.action()));
     guards.extend(guards::undone_by_deployer(cx, intent.action()));
     guards.extend(adopt::check_unfinished(cx, intent.action()));
     guards.extend(guards::pods_shared(cx, &simulated.steps));
-    guards.extend(guards::release_loses_writes(cx, &simulated.steps).filter(|guard| !guards.contains(guard)));
+    guards.extend(
+        guards::release_loses_writes(cx, &simulated.steps).filter(|guard| !guards.contains(guard)),
+    );
     guards.sort_by_key(|guard| guard.outcome);
     let status = cx.status;
     Plan {

@@ -1,36 +1,52 @@
-//! Plans a change of settings or of the pod template while no member serves, because the change may be the cure.
+//! Plans a change of settings or of the pod template while no member serves, because the change may
+//! be the cure.
 //!
 //! Only for Menagerie's own StatefulSets, whose pods no controller replaces.
 //!
 //! # Invariants
 //!
-//! - No other member gets the change before one has loaded its data with it, not even by a restart of its container.
+//! - No other member gets the change before one has loaded its data with it, not even by a restart
+//!   of its container.
 //! - No pod that the quorum needs is deleted, even if the quorum comes back meanwhile.
 
 use menagerie_model::{
     Health, Member, MemberState, ServerFault,
-    actions::{ActionKind, intent::Intent, last_good::LastKnownGood, outage::OutageFact, restart::PlannedPod, settings::SettingChange},
+    actions::{
+        ActionKind, intent::Intent, last_good::LastKnownGood, outage::OutageFact,
+        restart::PlannedPod, settings::SettingChange,
+    },
     ensemble::{server_fault::Cure, storage::Termination},
     kubernetes::node::Node,
     plan::{Guard, GuardFact, Plan, Step},
 };
 
 use super::{
-    configure, context::PlanContext, data_loss, guards, pod_template, restart::rejoin_s, simulation::QuorumSimulation, start, stop,
+    configure, context::PlanContext, data_loss, guards, pod_template, restart::rejoin_s,
+    simulation::QuorumSimulation, start, stop,
 };
 use crate::assemble;
 
-/// How long the quorum must have been lost without a curable cause. An election is shorter, so it never counts as an outage.
+/// How long the quorum must have been lost without a curable cause. An election is shorter, so it
+/// never counts as an outage.
 const MIN_OUTAGE_MS: i64 = 20_000;
 
-/// Returns whether the action, which otherwise needs running members, is possible while this ensemble is stopped.
+/// Returns whether the action, which otherwise needs running members, is possible while this
+/// ensemble is stopped.
 pub fn allows_while_stopped(cx: &PlanContext<'_>, action: ActionKind) -> bool {
-    is_own(cx) && matches!(action, ActionKind::Configure | ActionKind::PodTemplate | ActionKind::ExpandVolumes)
+    is_own(cx)
+        && matches!(
+            action,
+            ActionKind::Configure | ActionKind::PodTemplate | ActionKind::ExpandVolumes
+        )
 }
 
 /// Returns what blocks a change, given what blocks it in the ordinary way.
 pub fn blocker(cx: &PlanContext<'_>, ordinary: Option<GuardFact>) -> Option<GuardFact> {
-    if ordinary.is_some() && first_member(cx).is_some() { Guard::first_blocker(preconditions(cx)) } else { ordinary }
+    if ordinary.is_some() && first_member(cx).is_some() {
+        Guard::first_blocker(preconditions(cx))
+    } else {
+        ordinary
+    }
 }
 
 /// Replaces a blocked plan for settings or for the pod template, if no member serves.
@@ -54,29 +70,43 @@ pub fn plan(cx: &PlanContext<'_>, ordinary: Plan, nodes: Option<&[Node]>) -> Pla
         }
         _ => return ordinary,
     }
-    guards.push(Guard::warns(if cx.is_stopped() { OutageFact::Stopped } else { OutageFact::NoQuorum }));
+    guards.push(Guard::warns(if cx.is_stopped() {
+        OutageFact::Stopped
+    } else {
+        OutageFact::NoQuorum
+    }));
     assemble(cx, ordinary.intent, guards, sim.finish())
 }
 
 /// Returns what keeps the operation from acting in this step.
 pub fn step_blocker(cx: &PlanContext<'_>, step: &Step) -> Option<GuardFact> {
-    let mut guards =
-        Vec::from_iter([guards::managed_by_other(cx), guards::missing_permissions(&cx.status.name, cx.missing)].into_iter().flatten());
+    let mut guards = Vec::from_iter(
+        [guards::managed_by_other(cx), guards::missing_permissions(&cx.status.name, cx.missing)]
+            .into_iter()
+            .flatten(),
+    );
     guards.extend(data_loss::guards(cx, Termination::Stop));
     // The trial ends by scaling its member away.
     if cx.is_stopped() {
         guards.extend(stop::check_volumes_retained(cx));
     }
-    guards.extend((cx.status.health == Health::Unknown || cx.status.is_stale()).then_some(Guard::blocks(GuardFact::StateUnknown)));
+    guards.extend(
+        (cx.status.health == Health::Unknown || cx.status.is_stale())
+            .then_some(Guard::blocks(GuardFact::StateUnknown)),
+    );
     // `ReplacePods` skips the members that serve, so it may go on after the quorum is back.
     let has_ended = any_serves(cx) && !matches!(step, Step::ReplacePods { .. });
     guards.extend(has_ended.then_some(Guard::blocks(OutageFact::Ended)));
     Guard::first_blocker(guards)
 }
 
-/// Returns whether a pod other than `replaced` has the change and has loaded its data. A server opens its client port only after that.
+/// Returns whether a pod other than `replaced` has the change and has loaded its data. A server
+/// opens its client port only after that.
 pub fn has_loaded(last_good: &LastKnownGood, member: &Member, replaced: Option<&str>) -> bool {
-    let is_new = member.facts.as_ref().is_some_and(|facts| Some(facts.uid.as_str()) != replaced && !facts.terminating);
+    let is_new = member
+        .facts
+        .as_ref()
+        .is_some_and(|facts| Some(facts.uid.as_str()) != replaced && !facts.terminating);
     is_new && member.state.responds() && last_good.is_newest_in(member)
 }
 
@@ -95,19 +125,31 @@ fn first_member<'a>(cx: &PlanContext<'a>) -> Option<&'a Member> {
         return None;
     }
     if let Some(stopped) = cx.stopped {
-        // Scaling to one replica starts the first pod. With an empty volume, it would prove nothing.
-        return status.members.iter().find(|member| status.position(member.myid) == 1 && start::has_volumes(member) && stopped.members > 0);
+        // Scaling to one replica starts the first pod. With an empty volume, it would prove
+        // nothing.
+        return status.members.iter().find(|member| {
+            status.position(member.myid) == 1 && start::has_volumes(member) && stopped.members > 0
+        });
     }
-    let is_curable =
-        |member: &&Member| matches!(status.fault_of(member.myid).map(ServerFault::cure), Some(Cure::Setting | Cure::Resources));
+    let is_curable = |member: &&Member| {
+        matches!(
+            status.fault_of(member.myid).map(ServerFault::cure),
+            Some(Cure::Setting | Cure::Resources)
+        )
+    };
     let curable = status.members.iter().find(is_curable);
     // A missing pod would be created with the change, before its turn.
-    let is_out = status.health == Health::NoQuorum && !any_serves(cx) && status.members.iter().all(|member| member.facts.is_some());
+    let is_out = status.health == Health::NoQuorum
+        && !any_serves(cx)
+        && status.members.iter().all(|member| member.facts.is_some());
     if !is_out || curable.is_none() && status.since.plus_ms(MIN_OUTAGE_MS) > cx.now {
         return None;
     }
-    curable
-        .or_else(|| status.members.iter().min_by_key(|member| (status.fault_of(member.myid).is_some(), member.state != MemberState::Down)))
+    curable.or_else(|| {
+        status.members.iter().min_by_key(|member| {
+            (status.fault_of(member.myid).is_some(), member.state != MemberState::Down)
+        })
+    })
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
@@ -116,7 +158,12 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     guards
 }
 
-fn simulate_settings(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, first: &Member, changes: &[SettingChange]) {
+fn simulate_settings(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    first: &Member,
+    changes: &[SettingChange],
+) {
     // Without other pods, nothing can read the settings early.
     let running = if cx.is_stopped() { None } else { planned_pod(first) };
     let Some(PlannedPod { pod, uid }) = running else {
@@ -125,7 +172,9 @@ fn simulate_settings(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, first: &M
         }
         return;
     };
-    if configure::simulate_write_by(sim, cx, changes, |object| (Step::TrySettings { object, myid: first.myid, pod, uid }, rejoin_s(cx))) {
+    if configure::simulate_write_by(sim, cx, changes, |object| {
+        (Step::TrySettings { object, myid: first.myid, pod, uid }, rejoin_s(cx))
+    }) {
         simulate_others(sim, cx, first);
     }
 }
@@ -133,7 +182,10 @@ fn simulate_settings(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, first: &M
 fn simulate_trial(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, first: &Member) {
     let myid = first.myid;
     if let Some(stopped) = cx.stopped {
-        sim.push(Step::TryWhileStopped { myid, pod: first.pod.clone(), members: stopped.members }, rejoin_s(cx));
+        sim.push(
+            Step::TryWhileStopped { myid, pod: first.pod.clone(), members: stopped.members },
+            rejoin_s(cx),
+        );
     } else if let Some(PlannedPod { pod, uid }) = planned_pod(first) {
         sim.push(Step::TryChange { myid, pod, uid }, rejoin_s(cx));
         simulate_others(sim, cx, first);
@@ -145,7 +197,13 @@ fn planned_pod(member: &Member) -> Option<PlannedPod> {
 }
 
 fn simulate_others(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, first: &Member) {
-    let pods: Vec<PlannedPod> = cx.status.members.iter().filter(|member| member.myid != first.myid).filter_map(planned_pod).collect();
+    let pods: Vec<PlannedPod> = cx
+        .status
+        .members
+        .iter()
+        .filter(|member| member.myid != first.myid)
+        .filter_map(planned_pod)
+        .collect();
     if !pods.is_empty() {
         sim.push(Step::ReplacePods { pods }, cx.pace.steady_s);
     }

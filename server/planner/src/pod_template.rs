@@ -1,7 +1,7 @@
 //! Plans a pod template change: one object is written, then every pod is replaced.
 //!
-//! For its own StatefulSets, Menagerie replaces the pods, the leader last. An operator replaces them from the highest ordinal down,
-//! regardless of the leader.
+//! For its own StatefulSets, Menagerie replaces the pods, the leader last. An operator replaces
+//! them from the highest ordinal down, regardless of the leader.
 //!
 //! # Invariants
 //!
@@ -30,7 +30,8 @@ use crate::assemble;
 
 /// Time from writing the template until its controller has observed it.
 const WRITE_S: u16 = 2;
-/// An operator's status follows its StatefulSet every 30 s (pravega, measured: 31 s for three members).
+/// An operator's status follows its StatefulSet every 30 s (pravega, measured: 31 s for three
+/// members).
 const OPERATOR_S: u16 = 30;
 
 /// Plans a pod template change. `nodes` are the cluster's nodes, if they can be read.
@@ -42,7 +43,11 @@ pub fn plan(cx: &PlanContext<'_>, changes: &[PodChange], nodes: Option<&[Node]>)
 }
 
 /// Checks the new values, whatever state the members are in.
-pub(crate) fn change_guards(cx: &PlanContext<'_>, changes: &[PodChange], nodes: Option<&[Node]>) -> Vec<Guard> {
+pub(crate) fn change_guards(
+    cx: &PlanContext<'_>,
+    changes: &[PodChange],
+    nodes: Option<&[Node]>,
+) -> Vec<Guard> {
     let count = changes.len() as u16;
     let changed = GuardFact::PodTemplate(PodTemplateFact::PodTemplateChanged { count });
     let mut guards = vec![if count == 0 { Guard::blocks(changed) } else { Guard::passes(changed) }];
@@ -62,16 +67,22 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let tolerated = tolerated_voters(cx, object.as_ref());
     let mut guards = vec![check_template_source(cx, object.as_ref())];
     guards.extend(rollback::common_guards(cx, &tolerated));
-    guards
-        .extend(guards::operator_problems(cx, if owner_rolls { OperatorProblem::blocks_upgrade } else { OperatorProblem::blocks_restart }));
+    guards.extend(guards::operator_problems(
+        cx,
+        if owner_rolls { OperatorProblem::blocks_upgrade } else { OperatorProblem::blocks_restart },
+    ));
     guards.extend(guards::voters_serve(cx, &tolerated));
     let waits_for_sync = !owner_rolls || cx.status.driver.members_promote_themselves();
-    guards.extend(data_loss::guards(cx, if waits_for_sync { Termination::Rolling } else { Termination::RollingOnReady }));
+    guards.extend(data_loss::guards(
+        cx,
+        if waits_for_sync { Termination::Rolling } else { Termination::RollingOnReady },
+    ));
     guards.extend(if owner_rolls { operator_pause(cx) } else { restart::writes_pause(cx) });
     guards
 }
 
-/// Checks that a lowered heap still fits the data, and blocks if the data alone would fill it. Raising the heap is always safe.
+/// Checks that a lowered heap still fits the data, and blocks if the data alone would fill it.
+/// Raising the heap is always safe.
 fn check_heap(cx: &PlanContext<'_>, changes: &[PodChange]) -> Option<Guard> {
     let parse = |value: &Option<String>| value.as_ref().and_then(|value| value.parse::<u32>().ok());
     let change = changes.iter().find(|change| change.key == PodKey::HeapMb)?;
@@ -79,7 +90,10 @@ fn check_heap(cx: &PlanContext<'_>, changes: &[PodChange]) -> Option<Guard> {
     if parse(&change.before).is_some_and(|before| heap_mb >= before) {
         return None;
     }
-    let data_mb = heap::pressure(heap::tree_size(cx.status.data_size?, cx.status.znodes.unwrap_or_default()), heap_mb)?;
+    let data_mb = heap::pressure(
+        heap::tree_size(cx.status.data_size?, cx.status.znodes.unwrap_or_default()),
+        heap_mb,
+    )?;
     let fact = GuardFact::PodTemplate(PodTemplateFact::HeapPressure { data_mb, heap_mb });
     Some(if data_mb >= heap_mb { Guard::blocks(fact) } else { Guard::warns(fact) })
 }
@@ -89,27 +103,40 @@ fn template_object(cx: &PlanContext<'_>) -> Option<PodObject> {
 }
 
 fn check_template_source(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Guard {
-    let fact =
-        GuardFact::PodTemplate(PodTemplateFact::PodTemplateSource { driver: cx.status.driver, object: object.map(PodObject::title) });
+    let fact = GuardFact::PodTemplate(PodTemplateFact::PodTemplateSource {
+        driver: cx.status.driver,
+        object: object.map(PodObject::title),
+    });
     if object.is_some() { Guard::passes(fact) } else { Guard::blocks(fact) }
 }
 
-/// Returns the non-serving voters that don't block, because a new template may fix them (an unschedulable pod, for example).
+/// Returns the non-serving voters that don't block, because a new template may fix them (an
+/// unschedulable pod, for example).
 ///
-/// If Menagerie replaces the pods, only a sole down voter qualifies: deleting it costs nothing, and the others aren't touched until it
-/// serves. If the owner replaces them, all down voters qualify as long as the quorum is safe. With ordered pod management, Kubernetes
-/// deletes no pod while any is down.
+/// If Menagerie replaces the pods, only a sole down voter qualifies: deleting it costs nothing, and
+/// the others aren't touched until it serves. If the owner replaces them, all down voters qualify
+/// as long as the quorum is safe. With ordered pod management, Kubernetes deletes no pod while any
+/// is down.
 fn tolerated_voters(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Vec<MyId> {
     let down: Vec<&Member> = cx.voters().filter(|voter| !voter.state.is_serving()).collect();
     let has_pod = |voter: &&Member| voter.facts.is_some();
     let is_within_replicas = |voter: &&Member| cx.status.position(voter.myid) <= cx.status.replicas;
     let are_tolerated = match object.map(|object| object.source) {
-        // Kubernetes doesn't wait for a member that was scaled away, and no template brings it back.
-        Some(PodTemplateSource::Pravega | PodTemplateSource::OpenSaola) if cx.leader().is_some() => {
+        // Kubernetes doesn't wait for a member that was scaled away, and no template brings it
+        // back.
+        Some(PodTemplateSource::Pravega | PodTemplateSource::OpenSaola)
+            if cx.leader().is_some() =>
+        {
             let desired: Vec<&Member> = down.iter().copied().filter(is_within_replicas).collect();
-            if desired.is_empty() { survives_one_loss(cx, |voter| voter.state.is_serving()) } else { desired.iter().any(has_pod) }
+            if desired.is_empty() {
+                survives_one_loss(cx, |voter| voter.state.is_serving())
+            } else {
+                desired.iter().any(has_pod)
+            }
         }
-        Some(PodTemplateSource::Stackable) if cx.leader().is_some() => down.iter().all(has_pod) && survives_parallel_rollout(cx),
+        Some(PodTemplateSource::Stackable) if cx.leader().is_some() => {
+            down.iter().all(has_pod) && survives_parallel_rollout(cx)
+        }
         _ => rollback::sole_down_voter(cx).is_some(),
     };
     if are_tolerated { down.iter().map(|voter| voter.myid).collect() } else { Vec::new() }
@@ -121,9 +148,11 @@ fn survives_one_loss(cx: &PlanContext<'_>, up: impl Fn(&Member) -> bool) -> bool
     cx.status.votes().fault_tolerance(&up) > Some(0)
 }
 
-/// Returns whether the quorum survives a rollout with parallel pod management, which Stackable uses.
+/// Returns whether the quorum survives a rollout with parallel pod management, which Stackable
+/// uses.
 ///
-/// Kubernetes starts with the highest ordinal and then deletes the next pod, even if others are down.
+/// Kubernetes starts with the highest ordinal and then deletes the next pod, even if others are
+/// down.
 fn survives_parallel_rollout(cx: &PlanContext<'_>) -> bool {
     let highest = cx.status.members.iter().map(|member| member.myid).max();
     survives_one_loss(cx, |voter| voter.state.is_serving() || Some(voter.myid) == highest)
@@ -133,9 +162,11 @@ fn simulate(cx: &PlanContext<'_>, changes: &[PodChange]) -> QuorumSimulation {
     let mut sim = QuorumSimulation::new(cx);
     let Some(object) = simulate_write(&mut sim, cx, changes) else { return sim };
     if object.source.rolls_automatically() {
-        // Show the highest ordinal as restarting, because the operator starts there. The others follow within the same step.
+        // Show the highest ordinal as restarting, because the operator starts there. The others
+        // follow within the same step.
         let first = cx.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
-        let estimate_s = OPERATOR_S.saturating_add((cx.status.members.len() as u16).saturating_mul(rejoin_s(cx)));
+        let estimate_s = OPERATOR_S
+            .saturating_add((cx.status.members.len() as u16).saturating_mul(rejoin_s(cx)));
         sim.restart(Step::AwaitPods { object }, first, estimate_s);
     } else {
         restart::simulate_all(&mut sim, cx);
@@ -145,14 +176,21 @@ fn simulate(cx: &PlanContext<'_>, changes: &[PodChange]) -> QuorumSimulation {
 }
 
 /// Adds the steps up to the write, and returns the object unless there is nothing to write.
-pub(crate) fn simulate_write(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, changes: &[PodChange]) -> Option<PodObject> {
+pub(crate) fn simulate_write(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    changes: &[PodChange],
+) -> Option<PodObject> {
     if changes.is_empty() {
         return None;
     }
     let object = template_object(cx)?;
     sim.push(Step::Recheck, 1);
     sim.push(Step::WritePodTemplate { object: object.clone() }, WRITE_S);
-    sim.record_write(format!("{} {}/{}", object.source.kind(), cx.status.name.namespace, object.name), diff_lines(cx, &object, changes));
+    sim.record_write(
+        format!("{} {}/{}", object.source.kind(), cx.status.name.namespace, object.name),
+        diff_lines(cx, &object, changes),
+    );
     Some(object)
 }
 

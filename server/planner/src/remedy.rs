@@ -2,8 +2,10 @@
 //!
 //! # Invariants
 //!
-//! - Every finding gets an action or a command, whatever the viewer may do. Outside Kubernetes, the caller drops both.
-//! - No command deletes anything. Only plans remove pods and volumes, because they check the quorum first.
+//! - Every finding gets an action or a command, whatever the viewer may do. Outside Kubernetes, the
+//!   caller drops both.
+//! - No command deletes anything. Only plans remove pods and volumes, because they check the quorum
+//!   first.
 
 mod alert;
 mod kubectl;
@@ -28,11 +30,14 @@ use menagerie_model::{
 };
 
 use self::kubectl::Kubectl;
-use super::{adopt, configure, context::PlanContext, pod_template, replace, scale, upgrade::deployed};
+use super::{
+    adopt, configure, context::PlanContext, pod_template, replace, scale, upgrade::deployed,
+};
 
 pub use self::{alert::for_alert, version::manual_upgrade};
 
-/// Returns a finding's remedies, best first. `is_available` says whether the viewer can use an action or a page now.
+/// Returns a finding's remedies, best first. `is_available` says whether the viewer can use an
+/// action or a page now.
 pub fn for_finding(
     cx: &PlanContext<'_>,
     finding: &Finding,
@@ -47,10 +52,21 @@ pub fn for_finding(
     if !for_clients.is_empty() {
         return for_clients.into_iter().chain(action).collect();
     }
-    let command = needs_command.then(|| possible_command(cx, command(cx, finding, versions), &finding.faulty_members(), is_available));
-    let mut remedies: Vec<Remedy> = action.into_iter().chain(page(cx, finding).filter(is_available)).chain(command).collect();
+    let command = needs_command.then(|| {
+        possible_command(
+            cx,
+            command(cx, finding, versions),
+            &finding.faulty_members(),
+            is_available,
+        )
+    });
+    let mut remedies: Vec<Remedy> =
+        action.into_iter().chain(page(cx, finding).filter(is_available)).chain(command).collect();
     let adoption = Remedy::Action(ActionKind::Adopt);
-    if lacks_cure(finding, &remedies) && needs_adoption(cx, finding, versions) && is_available(&adoption) {
+    if lacks_cure(finding, &remedies)
+        && needs_adoption(cx, finding, versions)
+        && is_available(&adoption)
+    {
         remedies.insert(0, adoption);
     }
     remedies
@@ -67,24 +83,47 @@ fn needs_adoption(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOf
     adopt::is_adoptable(cx.status) && is_unsupported(cx, blocker)
 }
 
-/// Returns the pages that lead to the znode or the client behind a finding. No command of kubectl would help there.
-fn client_pages(cx: &PlanContext<'_>, finding: &Finding, is_available: &dyn Fn(&Remedy) -> bool) -> Vec<Remedy> {
-    let path = cx.status.explanation_of(finding).and_then(|explanation| explanation.clues.iter().find_map(Clue::path));
+/// Returns the pages that lead to the znode or the client behind a finding. No command of kubectl
+/// would help there.
+fn client_pages(
+    cx: &PlanContext<'_>,
+    finding: &Finding,
+    is_available: &dyn Fn(&Remedy) -> bool,
+) -> Vec<Remedy> {
+    let path = cx
+        .status
+        .explanation_of(finding)
+        .and_then(|explanation| explanation.clues.iter().find_map(Clue::path));
     let problem = match finding {
         Finding::Clients { problem } => problem,
         Finding::Tenant { problem: TenantProblem::OpenZnodes { .. } } => {
-            return [Remedy::CloseZnodes].into_iter().chain(path.map(Remedy::Znode)).filter(is_available).collect();
+            return [Remedy::CloseZnodes]
+                .into_iter()
+                .chain(path.map(Remedy::Znode))
+                .filter(is_available)
+                .collect();
         }
         _ => return Vec::new(),
     };
     let pages = match problem {
-        ClientProblem::ChildList { .. } | ClientProblem::Quota { .. } | ClientProblem::Growth { of: Growing::Tree, .. } => {
+        ClientProblem::ChildList { .. }
+        | ClientProblem::Quota { .. }
+        | ClientProblem::Growth { of: Growing::Tree, .. } => {
             [path.clone().map(Remedy::CleanUp), path.map(Remedy::Znode)]
         }
-        ClientProblem::SequenceEnds { .. } | ClientProblem::VersionEnds { .. } => [path.map(Remedy::Znode), None],
-        ClientProblem::Refused { reason: Refusal::LaterZxid | Refusal::Login, .. } => [Some(Remedy::Logs(String::new())), None],
+        ClientProblem::SequenceEnds { .. } | ClientProblem::VersionEnds { .. } => {
+            [path.map(Remedy::Znode), None]
+        }
+        ClientProblem::Refused { reason: Refusal::LaterZxid | Refusal::Login, .. } => {
+            [Some(Remedy::Logs(String::new())), None]
+        }
         ClientProblem::Unserved { member } => {
-            let pod = cx.status.members.iter().find(|other| Some(other.myid) == *member).map(|member| member.pod.clone());
+            let pod = cx
+                .status
+                .members
+                .iter()
+                .find(|other| Some(other.myid) == *member)
+                .map(|member| member.pod.clone());
             [Some(Remedy::Logs(pod.unwrap_or_default())), None]
         }
         ClientProblem::EphemeralPaths { .. }
@@ -96,13 +135,22 @@ fn client_pages(cx: &PlanContext<'_>, finding: &Finding, is_available: &dyn Fn(&
 }
 
 /// Replaces the command that expands volumes where their StorageClass forbids that.
-fn possible_command(cx: &PlanContext<'_>, command: Remedy, members: &[MyId], is_available: &dyn Fn(&Remedy) -> bool) -> Remedy {
+fn possible_command(
+    cx: &PlanContext<'_>,
+    command: Remedy,
+    members: &[MyId],
+    is_available: &dyn Fn(&Remedy) -> bool,
+) -> Remedy {
     let is_expansion = matches!(command, Remedy::Command(Purpose::ExpandVolume, _));
     if !is_expansion || is_available(&command) {
         return command;
     }
     let kubectl = Kubectl(cx);
-    if members.is_empty() { kubectl.check_disks(&kubectl.all_members()) } else { kubectl.check_disks(members) }
+    if members.is_empty() {
+        kubectl.check_disks(&kubectl.all_members())
+    } else {
+        kubectl.check_disks(members)
+    }
 }
 
 /// Returns whether a change that stopped at its first member can cause this finding.
@@ -125,61 +173,114 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
     let action = |kind| vec![Remedy::Action(kind)];
     match finding {
         Finding::MemberDown { myid, .. } | Finding::MemberDiverged { myid } => {
-            replace::candidate(cx).filter(|candidate| candidate == myid).map(Remedy::ReplaceMember).into_iter().collect()
+            replace::candidate(cx)
+                .filter(|candidate| candidate == myid)
+                .map(Remedy::ReplaceMember)
+                .into_iter()
+                .collect()
         }
         Finding::Faulty { members, fault } => fault_actions(cx, members, fault),
         Finding::Tenant { problem: TenantProblem::NotIsolated } => vec![Remedy::IsolateTenants],
         Finding::VolumeFills { .. } => action(ActionKind::ExpandVolumes),
         Finding::MemberCannotJoin { myid, .. }
         | Finding::VolumeDeleted { myid, last: false, .. }
-        | Finding::Clients { problem: ClientProblem::Unserved { member: Some(myid) } } => vec![Remedy::RestartMember(*myid)],
-        Finding::ZxidRollover { .. } => cx.leader().map(Remedy::RestartMember).into_iter().collect(),
-        Finding::SingleMember | Finding::VolumeDeleted { last: true, .. } | Finding::DataInPods { last: true, .. } => {
+        | Finding::Clients { problem: ClientProblem::Unserved { member: Some(myid) } } => {
+            vec![Remedy::RestartMember(*myid)]
+        }
+        Finding::ZxidRollover { .. } => {
+            cx.leader().map(Remedy::RestartMember).into_iter().collect()
+        }
+        Finding::SingleMember
+        | Finding::VolumeDeleted { last: true, .. }
+        | Finding::DataInPods { last: true, .. } => {
             vec![Remedy::ScaleTo(3)]
         }
         Finding::EvenVoters { voters } => vec![Remedy::ScaleTo(voters.saturating_add(1))],
         Finding::VotersScaledAway { voters, .. } => vec![Remedy::ScaleTo(*voters)],
         Finding::NotInVotingView { .. } => {
-            let voters = cx.status.replicas.saturating_sub(cx.observer_count()).max(cx.voters().count() as u16);
+            let voters = cx
+                .status
+                .replicas
+                .saturating_sub(cx.observer_count())
+                .max(cx.voters().count() as u16);
             vec![Remedy::ScaleTo(voters), Remedy::Action(ActionKind::Scale)]
         }
-        Finding::HeapPressure { .. } | Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => action(ActionKind::PodTemplate),
+        Finding::HeapPressure { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. } => action(ActionKind::PodTemplate),
         Finding::ConnectionsNearLimit { .. }
         | Finding::Clients {
-            problem: ClientProblem::EphemeralPaths { .. } | ClientProblem::Refused { reason: Refusal::TooManyConnections, .. },
+            problem:
+                ClientProblem::EphemeralPaths { .. }
+                | ClientProblem::Refused { reason: Refusal::TooManyConnections, .. },
         } => action(ActionKind::Configure),
         // A restart refuses to roll out another owner's image.
-        Finding::RestartNeeded { .. } | Finding::MixedVersions { .. } if deployed::has_pending_version(cx) => action(ActionKind::Upgrade),
+        Finding::RestartNeeded { .. } | Finding::MixedVersions { .. }
+            if deployed::has_pending_version(cx) =>
+        {
+            action(ActionKind::Upgrade)
+        }
         Finding::RestartNeeded { .. }
         | Finding::SettingsPending { .. }
-        | Finding::Owner { problem: OperatorProblem::RestartIgnored { .. }, .. } => action(ActionKind::Restart),
-        // One template gives all members one version. Several StatefulSets may each have their own.
-        Finding::MixedVersions { .. } if cx.status.findings.iter().any(|other| matches!(other, Finding::RestartNeeded { .. })) => {
+        | Finding::Owner { problem: OperatorProblem::RestartIgnored { .. }, .. } => {
             action(ActionKind::Restart)
         }
-        Finding::Stopped { .. } | Finding::Owner { problem: OperatorProblem::Stopped { .. }, .. } => action(ActionKind::Start),
-        Finding::Owner { problem: OperatorProblem::DefaultPassword { grants_access: Some(true), .. }, .. } => action(ActionKind::Security),
-        Finding::Owner { problem: OperatorProblem::DeletionHangs { .. }, .. } => action(ActionKind::Delete),
-        _ => version::fixes(cx, finding, versions).into_iter().map(|offer| Remedy::UpgradeTo(offer.version)).collect(),
+        // One template gives all members one version. Several StatefulSets may each have their own.
+        Finding::MixedVersions { .. }
+            if cx
+                .status
+                .findings
+                .iter()
+                .any(|other| matches!(other, Finding::RestartNeeded { .. })) =>
+        {
+            action(ActionKind::Restart)
+        }
+        Finding::Stopped { .. }
+        | Finding::Owner { problem: OperatorProblem::Stopped { .. }, .. } => {
+            action(ActionKind::Start)
+        }
+        Finding::Owner {
+            problem: OperatorProblem::DefaultPassword { grants_access: Some(true), .. },
+            ..
+        } => action(ActionKind::Security),
+        Finding::Owner { problem: OperatorProblem::DeletionHangs { .. }, .. } => {
+            action(ActionKind::Delete)
+        }
+        _ => version::fixes(cx, finding, versions)
+            .into_iter()
+            .map(|offer| Remedy::UpgradeTo(offer.version))
+            .collect(),
     }
 }
 
 fn fault_actions(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) -> Vec<Remedy> {
     let replacements = members.iter().copied().map(Remedy::ReplaceMember);
     match fault.cure() {
-        Cure::LargerVolume => std::iter::once(Remedy::Action(ActionKind::ExpandVolumes)).chain(replacements).collect(),
+        Cure::LargerVolume => {
+            std::iter::once(Remedy::Action(ActionKind::ExpandVolumes)).chain(replacements).collect()
+        }
         // The logs have every write, and a setting makes the server load them.
         Cure::NewData if *fault == ServerFault::SnapshotMissing => replacements.collect(),
         Cure::NewData => {
             // While the others could form a quorum, bringing them back costs no write.
-            let others: Vec<MyId> = cx.status.voter_ids().into_iter().filter(|myid| !members.contains(myid)).collect();
-            replacements.chain((!cx.status.votes().has_quorum(&others)).then_some(Remedy::Action(ActionKind::Recover))).collect()
+            let others: Vec<MyId> =
+                cx.status.voter_ids().into_iter().filter(|myid| !members.contains(myid)).collect();
+            replacements
+                .chain(
+                    (!cx.status.votes().has_quorum(&others))
+                        .then_some(Remedy::Action(ActionKind::Recover)),
+                )
+                .collect()
         }
         Cure::Resources => vec![Remedy::Action(ActionKind::PodTemplate)],
         Cure::Setting => vec![Remedy::Action(ActionKind::Configure)],
         // The volume may be on a node that is gone.
         Cure::Pods if matches!(fault, ServerFault::VolumeUnavailable | ServerFault::NoNodeFits) => {
-            replace::candidate(cx).filter(|myid| members.contains(myid)).map(Remedy::ReplaceMember).into_iter().collect()
+            replace::candidate(cx)
+                .filter(|myid| members.contains(myid))
+                .map(Remedy::ReplaceMember)
+                .into_iter()
+                .collect()
         }
         Cure::Definition | Cure::Network | Cure::Pods | Cure::Owners | Cure::Logs => Vec::new(),
     }
@@ -188,7 +289,11 @@ fn fault_actions(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) ->
 /// Returns the page that has the evidence, or limits the harm.
 fn page(cx: &PlanContext<'_>, finding: &Finding) -> Option<Remedy> {
     let log = |myid: &MyId| {
-        let member = cx.status.members.iter().find(|member| member.myid == *myid && member.facts.is_some())?;
+        let member = cx
+            .status
+            .members
+            .iter()
+            .find(|member| member.myid == *myid && member.facts.is_some())?;
         Some(Remedy::Logs(member.pod.clone()))
     };
     match finding {
@@ -197,26 +302,35 @@ fn page(cx: &PlanContext<'_>, finding: &Finding) -> Option<Remedy> {
         | Finding::MemberCannotJoin { myid, .. }
         | Finding::MemberUnreachable { myid, .. }
         | Finding::MemberLags { myid, .. } => log(myid),
-        Finding::Faulty { members, .. } | Finding::MembersIsolated { members, .. } => log(members.first()?),
+        Finding::Faulty { members, .. } | Finding::MembersIsolated { members, .. } => {
+            log(members.first()?)
+        }
         Finding::NoLeader | Finding::TwoLeaders { .. } => Some(Remedy::Logs(String::new())),
         Finding::ConnectionsNearLimit { .. } => Some(Remedy::Clients),
         Finding::TlsOnly { .. } => Some(Remedy::Credentials),
         Finding::Address { .. } => Some(Remedy::Addresses),
         Finding::VolumeDeleted { .. }
         | Finding::DataInPods { .. }
-        | Finding::Owner { problem: OperatorProblem::EphemeralData { .. }, .. } => Some(Remedy::Backups),
+        | Finding::Owner { problem: OperatorProblem::EphemeralData { .. }, .. } => {
+            Some(Remedy::Backups)
+        }
         _ => None,
     }
 }
 
-/// Returns the command that fixes the finding. Where none is both known and safe, the command shows what a person needs to decide.
+/// Returns the command that fixes the finding. Where none is both known and safe, the command shows
+/// what a person needs to decide.
 fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -> Remedy {
     let kubectl = Kubectl(cx);
     match finding {
         Finding::Faulty { members, fault } => fault_command(cx, members, fault),
         Finding::Owner { problem, .. } => operator_command(cx, problem),
         Finding::MemberDown { cause: DownCause::PodMissing, .. } => kubectl.describe_owners(),
-        Finding::MemberDown { myid, cause: DownCause::Crashing { .. } | DownCause::ConnectionRefused, .. }
+        Finding::MemberDown {
+            myid,
+            cause: DownCause::Crashing { .. } | DownCause::ConnectionRefused,
+            ..
+        }
         | Finding::MemberNotServing { myid, .. }
         | Finding::MemberCannotJoin { myid, .. }
         | Finding::MemberLags { myid, .. }
@@ -225,13 +339,16 @@ fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         | Finding::MemberDiverged { myid }
         | Finding::ZnodeCountDiffers { myid, .. }
         | Finding::DigestDiffers { myid, .. } => kubectl.read_logs(&[*myid]),
-        Finding::TwoLeaders { members } | Finding::DataDisputed { members } => kubectl.read_logs(members),
-        Finding::NoLeader | Finding::LeaderUnreachable | Finding::ExternalMembers { .. } | Finding::Clients { .. } => {
-            kubectl.read_logs(&kubectl.all_members())
+        Finding::TwoLeaders { members } | Finding::DataDisputed { members } => {
+            kubectl.read_logs(members)
         }
-        Finding::MemberDown { myid, .. } | Finding::MemberUnreachable { myid, .. } | Finding::VolumeDeleted { myid, .. } => {
-            kubectl.describe_pods(&[*myid])
-        }
+        Finding::NoLeader
+        | Finding::LeaderUnreachable
+        | Finding::ExternalMembers { .. }
+        | Finding::Clients { .. } => kubectl.read_logs(&kubectl.all_members()),
+        Finding::MemberDown { myid, .. }
+        | Finding::MemberUnreachable { myid, .. }
+        | Finding::VolumeDeleted { myid, .. } => kubectl.describe_pods(&[*myid]),
         Finding::ImagePullFailed { members, .. }
         | Finding::ObjectMissing { members, .. }
         | Finding::TlsOnly { members }
@@ -245,16 +362,20 @@ fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         | Finding::Tenant { .. }
         | Finding::ServiceShared { .. }
         | Finding::AclsSkipped { by: SkippedBy::Operator } => kubectl.check_network(),
-        Finding::VotersScaledAway { voters, desired, .. } => kubectl.restore_replicas(*desired, *voters),
-        Finding::HeapPressure { .. } | Finding::HeapAboveLimit { .. } | Finding::OomKilled { .. } => {
-            edit_if_unsupported(cx, pod_template::blocker(cx))
+        Finding::VotersScaledAway { voters, desired, .. } => {
+            kubectl.restore_replicas(*desired, *voters)
         }
-        Finding::ConnectionsNearLimit { .. } | Finding::SnapshotsOpen { .. } | Finding::AclsSkipped { by: SkippedBy::Settings } => {
+        Finding::HeapPressure { .. }
+        | Finding::HeapAboveLimit { .. }
+        | Finding::OomKilled { .. } => edit_if_unsupported(cx, pod_template::blocker(cx)),
+        Finding::ConnectionsNearLimit { .. }
+        | Finding::SnapshotsOpen { .. }
+        | Finding::AclsSkipped { by: SkippedBy::Settings } => {
             edit_if_unsupported(cx, configure::blocker(cx))
         }
-        Finding::ReleaseFlawed { .. } | Finding::ReleaseUnsupported { .. } | Finding::ReleaseVulnerable { .. } => {
-            version::command(cx, finding, versions)
-        }
+        Finding::ReleaseFlawed { .. }
+        | Finding::ReleaseUnsupported { .. }
+        | Finding::ReleaseVulnerable { .. } => version::command(cx, finding, versions),
         Finding::MixedVersions { .. }
         | Finding::RolloutRunning { .. }
         | Finding::RestartNeeded { .. }
@@ -266,15 +387,22 @@ fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         | Finding::ListsDiffer { .. }
         | Finding::ForeignServerList { .. }
         | Finding::Stopped { .. } => kubectl.describe_owners(),
-        Finding::Unprotected => kubectl.command(Purpose::CheckRoles, &["get", "rolebindings,clusterrolebindings", "--output=wide"]),
-        Finding::KubernetesUnreachable { .. } => kubectl.command(Purpose::CheckApiServer, &["get", "--raw", "/readyz?verbose"]),
+        Finding::Unprotected => kubectl.command(
+            Purpose::CheckRoles,
+            &["get", "rolebindings,clusterrolebindings", "--output=wide"],
+        ),
+        Finding::KubernetesUnreachable { .. } => {
+            kubectl.command(Purpose::CheckApiServer, &["get", "--raw", "/readyz?verbose"])
+        }
     }
 }
 
 fn fault_command(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) -> Remedy {
     let kubectl = Kubectl(cx);
     // An edit in place of an action that is only blocked would lead around its guard.
-    let edit = |blocker| if is_unsupported(cx, blocker) { kubectl.edit() } else { kubectl.describe_owners() };
+    let edit = |blocker| {
+        if is_unsupported(cx, blocker) { kubectl.edit() } else { kubectl.describe_owners() }
+    };
     match fault.cure() {
         Cure::LargerVolume => kubectl.expand_volumes(members),
         Cure::Resources => edit(pod_template::blocker(cx)),
@@ -290,12 +418,16 @@ fn fault_command(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) ->
 fn operator_command(cx: &PlanContext<'_>, problem: &OperatorProblem) -> Remedy {
     let kubectl = Kubectl(cx);
     match problem {
-        OperatorProblem::Paused { .. } if kubectl.is_rollout_safe() => {
-            kubectl.set_field(Purpose::Resume, &["spec", "clusterOperation", "reconciliationPaused"], false.into())
-        }
-        OperatorProblem::RestartsAtEveryChange { .. } => {
-            kubectl.set_field(Purpose::ClearRestartTrigger, &["spec", "parameters", "triggerRollingRestart"], false.into())
-        }
+        OperatorProblem::Paused { .. } if kubectl.is_rollout_safe() => kubectl.set_field(
+            Purpose::Resume,
+            &["spec", "clusterOperation", "reconciliationPaused"],
+            false.into(),
+        ),
+        OperatorProblem::RestartsAtEveryChange { .. } => kubectl.set_field(
+            Purpose::ClearRestartTrigger,
+            &["spec", "parameters", "triggerRollingRestart"],
+            false.into(),
+        ),
         OperatorProblem::Refused { .. }
         | OperatorProblem::VolumeSizeIgnored { .. }
         | OperatorProblem::DefaultPassword { grants_access: None | Some(true), .. }
@@ -328,7 +460,8 @@ fn is_unsupported(cx: &PlanContext<'_>, blocker: Option<GuardFact>) -> bool {
     cx.status.unwatched_owner().is_some() || blocker.is_some_and(|fact| fact.is_permanent())
 }
 
-/// Offers an edit only in place of an unsupported action. In place of a blocked one, it would lead around the guard.
+/// Offers an edit only in place of an unsupported action. In place of a blocked one, it would lead
+/// around the guard.
 fn edit_if_unsupported(cx: &PlanContext<'_>, blocker: Option<GuardFact>) -> Remedy {
     if is_unsupported(cx, blocker) && cx.voters().all(|voter| voter.keeps_serving()) {
         Kubectl(cx).edit()

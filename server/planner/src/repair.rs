@@ -1,9 +1,12 @@
-//! Plans the repair of a failed change, where the first member didn't start with it. Serving members aren't touched.
+//! Plans the repair of a failed change, where the first member didn't start with it. Serving
+//! members aren't touched.
 //!
-//! For Menagerie's own StatefulSets, the last known good template and settings are restored (`native`).
+//! For Menagerie's own StatefulSets, the last known good template and settings are restored
+//! (`native`).
 //!
-//! The pravega operator stops reconciling once it reports `UpgradeFailed`. The repair restores the image, resets the operator's status and
-//! replaces the stuck pod, which Kubernetes doesn't do itself (kubernetes#67250). An upgrade that only timed out is resumed.
+//! The pravega operator stops reconciling once it reports `UpgradeFailed`. The repair restores the
+//! image, resets the operator's status and replaces the stuck pod, which Kubernetes doesn't do
+//! itself (kubernetes#67250). An upgrade that only timed out is resumed.
 //!
 //! # Invariants
 //!
@@ -36,8 +39,15 @@ pub use native::{RollbackTarget, needs_settings_rollback, needs_template_rollbac
 const WRITE_S: u16 = 1;
 /// The pravega operator reconciles every 30 s.
 const RECONCILE_S: u16 = 30;
-/// The kubelet's reasons for a container that won't start without intervention. `ErrImagePull` appears briefly on every pull retry.
-const STUCK_REASONS: [&str; 5] = ["ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImageNeverPull", "CrashLoopBackOff"];
+/// The kubelet's reasons for a container that won't start without intervention. `ErrImagePull`
+/// appears briefly on every pull retry.
+const STUCK_REASONS: [&str; 5] = [
+    "ImagePullBackOff",
+    "ErrImagePull",
+    "InvalidImageName",
+    "ErrImageNeverPull",
+    "CrashLoopBackOff",
+];
 
 /// Plans a repair.
 pub fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
@@ -56,18 +66,26 @@ pub fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
     assemble(cx, Intent::Repair, guards, sim.finish())
 }
 
-/// Returns the blocker for a repair in progress. Doesn't check that it is needed, because the symptoms may be gone by then.
+/// Returns the blocker for a repair in progress. Doesn't check that it is needed, because the
+/// symptoms may be gone by then.
 pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
-    let preconditions = if cx.status.is_native() { native::preconditions(cx) } else { preconditions(cx) };
+    let preconditions =
+        if cx.status.is_native() { native::preconditions(cx) } else { preconditions(cx) };
     Guard::first_blocker(preconditions)
 }
 
-/// Returns whether a change has failed or is waiting for a pod that can't start. Such a pod can remain after the operator stops reporting a
-/// problem.
+/// Returns whether a change has failed or is waiting for a pod that can't start. Such a pod can
+/// remain after the operator stops reporting a problem.
 pub fn is_needed(cx: &PlanContext<'_>) -> bool {
-    let has_failed = || cx.problems.iter().any(|(problem, _)| matches!(problem, OperatorProblem::UpgradeFailed { .. }));
+    let has_failed = || {
+        cx.problems
+            .iter()
+            .any(|(problem, _)| matches!(problem, OperatorProblem::UpgradeFailed { .. }))
+    };
     match cx.status.driver {
-        DriverKind::Pravega | DriverKind::OpenSaola => has_failed() || stuck_members(cx).any(cannot_start),
+        DriverKind::Pravega | DriverKind::OpenSaola => {
+            has_failed() || stuck_members(cx).any(cannot_start)
+        }
         _ => cx.status.is_native() && native::is_needed(cx),
     }
 }
@@ -76,18 +94,32 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
     let image = target_image(cx).map(str::to_owned);
     let outcome = if image.is_some() { GuardOutcome::Passes } else { GuardOutcome::Blocks };
-    let image_guard = Guard { outcome, fact: GuardFact::Repair(RepairFact::PreviousImage { image }) };
+    let image_guard =
+        Guard { outcome, fact: GuardFact::Repair(RepairFact::PreviousImage { image }) };
     let tolerated: Vec<MyId> = stuck_members(cx).map(|member| member.myid).collect();
     // A single-member ensemble has no leader while that member is down.
-    let leader = if cx.voters().count() > 1 || tolerated.is_empty() { guards::one_leader(cx) } else { None };
-    let all =
-        [guards::managed_by_other(cx), permissions, leader, guards::data_agrees(cx), Some(image_guard), guards::no_other_operation(cx)];
-    all.into_iter().flatten().chain(data_loss::check_stuck_pods(cx)).chain(guards::voters_serve(cx, &tolerated)).collect()
+    let leader =
+        if cx.voters().count() > 1 || tolerated.is_empty() { guards::one_leader(cx) } else { None };
+    let all = [
+        guards::managed_by_other(cx),
+        permissions,
+        leader,
+        guards::data_agrees(cx),
+        Some(image_guard),
+        guards::no_other_operation(cx),
+    ];
+    all.into_iter()
+        .flatten()
+        .chain(data_loss::check_stuck_pods(cx))
+        .chain(guards::voters_serve(cx, &tolerated))
+        .collect()
 }
 
-/// Returns the image to continue with: the newest if no pod fails to start, and otherwise the previous one.
+/// Returns the image to continue with: the newest if no pod fails to start, and otherwise the
+/// previous one.
 fn target_image<'a>(cx: &PlanContext<'a>) -> Option<&'a str> {
-    let rolls_back = cx.status.members.iter().any(|member| cannot_start(member) || has_crashed(member));
+    let rolls_back =
+        cx.status.members.iter().any(|member| cannot_start(member) || has_crashed(member));
     match cx.status.image.as_deref() {
         Some(image) if !rolls_back => Some(image),
         _ => previous_image(cx),
@@ -108,15 +140,18 @@ fn cannot_start(member: &Member) -> bool {
     reason.is_some_and(|reason| STUCK_REASONS.contains(&reason))
 }
 
-/// Detects a crash loop by its restart count, because Kubernetes reports the container as running between crashes.
+/// Detects a crash loop by its restart count, because Kubernetes reports the container as running
+/// between crashes.
 fn has_crashed(member: &Member) -> bool {
     !member.state.is_serving() && member.facts.as_ref().is_some_and(|facts| facts.restarts > 0)
 }
 
-/// Returns the one image that only serving members run. It is derived from the pods, not from a request or stored state.
+/// Returns the one image that only serving members run. It is derived from the pods, not from a
+/// request or stored state.
 fn previous_image<'a>(cx: &PlanContext<'a>) -> Option<&'a str> {
     let images = |serving: bool| -> BTreeSet<&'a str> {
-        let members = cx.status.members.iter().filter(move |member| member.state.is_serving() == serving);
+        let members =
+            cx.status.members.iter().filter(move |member| member.state.is_serving() == serving);
         members.filter_map(|member| member.facts.as_ref()?.image.as_deref()).collect()
     };
     let serving = images(true);
@@ -142,18 +177,46 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, object: &str, imag
         DiffLine::Added(format!("    repository: {repository}")),
         DiffLine::Added(format!("    tag: {tag}")),
     ];
-    sim.record_write(title, if cx.status.driver == DriverKind::OpenSaola { middleware_diff(cx, image) } else { image_lines });
+    sim.record_write(
+        title,
+        if cx.status.driver == DriverKind::OpenSaola {
+            middleware_diff(cx, image)
+        } else {
+            image_lines
+        },
+    );
     // OpenSaola gives the `ZookeeperCluster` the name of its `Middleware`.
-    sim.push(Step::ClearUpgrade { object: format!("ZookeeperCluster {name}"), image: image.to_owned() }, RECONCILE_S);
-    let conditions = ["Error", "Upgrading"].map(|kind| DiffLine::Added(format!("    {kind}: \"False\"")));
-    let status =
-        [text("status:"), text("  conditions:")].into_iter().chain(conditions).chain([DiffLine::Removed("  targetVersion".into())]);
-    sim.record_write(format!("ZookeeperCluster {}/{name}, status", cx.status.name.namespace), status.collect());
+    sim.push(
+        Step::ClearUpgrade { object: format!("ZookeeperCluster {name}"), image: image.to_owned() },
+        RECONCILE_S,
+    );
+    let conditions =
+        ["Error", "Upgrading"].map(|kind| DiffLine::Added(format!("    {kind}: \"False\"")));
+    let status = [text("status:"), text("  conditions:")]
+        .into_iter()
+        .chain(conditions)
+        .chain([DiffLine::Removed("  targetVersion".into())]);
+    sim.record_write(
+        format!("ZookeeperCluster {}/{name}, status", cx.status.name.namespace),
+        status.collect(),
+    );
     for member in stuck_members(cx) {
-        let Some(facts) = member.facts.as_deref().filter(|facts| facts.image.as_deref() != Some(image)) else { continue };
-        let step = Step::RestartMember { myid: member.myid, pod: member.pod.clone(), uid: facts.uid.clone(), leads: false };
+        let Some(facts) =
+            member.facts.as_deref().filter(|facts| facts.image.as_deref() != Some(image))
+        else {
+            continue;
+        };
+        let step = Step::RestartMember {
+            myid: member.myid,
+            pod: member.pod.clone(),
+            uid: facts.uid.clone(),
+            leads: false,
+        };
         sim.restart(step, member.myid, rejoin_s(cx) + cx.pace.steady_s);
-        sim.record_write(format!("Pod {}/{}", cx.status.name.namespace, member.pod), DiffLine::deletion(&facts.uid));
+        sim.record_write(
+            format!("Pod {}/{}", cx.status.name.namespace, member.pod),
+            DiffLine::deletion(&facts.uid),
+        );
     }
     sim.push(Step::AwaitServing { voters: cx.voters().count() as u16 }, RECONCILE_S + ELECTION_S);
 }

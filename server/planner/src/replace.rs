@@ -1,6 +1,8 @@
-//! Plans the replacement of a member whose node is dead, whose volume is gone or corrupt, or whose data differs from the majority's.
+//! Plans the replacement of a member whose node is dead, whose volume is gone or corrupt, or whose
+//! data differs from the majority's.
 //!
-//! Its pod and claims are deleted. The new, empty member syncs from the others, which must form a quorum without it.
+//! Its pod and claims are deleted. The new, empty member syncs from the others, which must form a
+//! quorum without it.
 
 mod agreement;
 
@@ -31,7 +33,8 @@ const PHASE_LOST: &str = "Lost";
 /// A typical time to export a small tree.
 const EXPORT_S: u16 = 5;
 /// The prefixes that Helm charts use for transaction log claims.
-const LOG_CLAIM_PREFIXES: [&str; 5] = ["datalog-", "datalogdir-", "data-log-", "txnlog-", "txn-log-"];
+const LOG_CLAIM_PREFIXES: [&str; 5] =
+    ["datalog-", "datalogdir-", "data-log-", "txnlog-", "txn-log-"];
 
 pub(crate) fn lost_member(member: &Member, resources: &MemberResources) -> LostMember {
     let claim = member.volume.as_ref().zip(resources.claim_uid.clone());
@@ -41,19 +44,29 @@ pub(crate) fn lost_member(member: &Member, resources: &MemberResources) -> LostM
         uid: member.facts.as_ref().map(|facts| facts.uid.clone()),
         claim: claim.map(|(volume, uid)| PlannedClaim { name: volume.claim.clone(), uid }),
         log_claim: resources.log_claim.clone(),
-        node: if resources.node_is_lost { member.facts.as_ref().and_then(|facts| facts.node.clone()) } else { None },
+        node: if resources.node_is_lost {
+            member.facts.as_ref().and_then(|facts| facts.node.clone())
+        } else {
+            None
+        },
     }
 }
 
 /// Returns the member's second claim that holds snapshots or the transaction log.
 ///
-/// Falls back to conventional names if the locations are unknown, as they may be for a member that never ran.
+/// Falls back to conventional names if the locations are unknown, as they may be for a member that
+/// never ran.
 pub fn log_claim(member: &Member) -> Option<&String> {
     let storage = &member.storage;
     let is_unknown = [&storage.data, &storage.log].contains(&&StorageLocation::Unknown);
-    let has_log_name =
-        |claim: &&String| claim.strip_suffix(member.pod.as_str()).is_some_and(|template| LOG_CLAIM_PREFIXES.contains(&template));
-    let is_in_use = |claim: &&String| storage.active_claims().chain(storage.deleting_claims()).any(|used| used == *claim);
+    let has_log_name = |claim: &&String| {
+        claim
+            .strip_suffix(member.pod.as_str())
+            .is_some_and(|template| LOG_CLAIM_PREFIXES.contains(&template))
+    };
+    let is_in_use = |claim: &&String| {
+        storage.active_claims().chain(storage.deleting_claims()).any(|used| used == *claim)
+    };
     match storage.other_claims.iter().find(is_in_use) {
         None if is_unknown => storage.other_claims.iter().find(has_log_name),
         in_use => in_use,
@@ -68,7 +81,8 @@ pub struct MemberResources {
     pub log_claim: Option<PlannedClaim>,
     /// Whether the node is gone or unreachable.
     pub node_is_lost: bool,
-    /// The PersistentVolumes of its claims. This field and the next are only read if its data differs.
+    /// The PersistentVolumes of its claims. This field and the next are only read if its data
+    /// differs.
     pub volumes: Vec<String>,
     /// The worst fate among them.
     pub volume_fate: VolumeFate,
@@ -83,7 +97,10 @@ pub fn plan(cx: &PlanContext<'_>, myid: MyId, resources: &MemberResources) -> Pl
     if let Some(member) = find_member(cx, myid) {
         let lost = lost_member(member, resources);
         guards.extend(lost.node.clone().map(|node| Guard::warns(ReplaceFact::NodeLost { node })));
-        let claims = lost.claims().map(|claim| claim.name.clone()).reduce(|all, next| format!("{all}, {next}"));
+        let claims = lost
+            .claims()
+            .map(|claim| claim.name.clone())
+            .reduce(|all, next| format!("{all}, {next}"));
         guards.push(Guard::warns(ReplaceFact::DataReplaced { myid, claim: claims }));
         let safeguard = Safeguard::choose(cx.status, member, resources);
         guards.extend(safeguard.guard(myid, resources));
@@ -97,49 +114,72 @@ pub fn blocker(cx: &PlanContext<'_>, myid: MyId) -> Option<GuardFact> {
     Guard::first_blocker(preconditions(cx, myid))
 }
 
-/// Returns the member to suggest for replacement: the first with a problem that won't resolve itself. `None` for a healthy ensemble.
+/// Returns the member to suggest for replacement: the first with a problem that won't resolve
+/// itself. `None` for a healthy ensemble.
 pub fn candidate(cx: &PlanContext<'_>) -> Option<MyId> {
-    let is_unverified = |member: &Member| cx.last_good.has_unverified_template(&cx.status.members, member);
+    let is_unverified =
+        |member: &Member| cx.last_good.has_unverified_template(&cx.status.members, member);
     let diverged = cx.status.outlier();
     let has_bad_volume = |member: &Member| {
-        let is_fixable = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() && members.contains(&member.myid));
+        let is_fixable = |finding: &Finding| {
+            matches!(
+                finding,
+                Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() && members.contains(&member.myid)
+            )
+        };
         has_lost_volume(member) || cx.status.findings.iter().any(is_fixable)
     };
     let is_lost = |member: &&Member| {
-        member.state == MemberState::Down && !is_unverified(member) || has_bad_volume(member) || diverged == Some(member.myid)
+        member.state == MemberState::Down && !is_unverified(member)
+            || has_bad_volume(member)
+            || diverged == Some(member.myid)
     };
     cx.status
         .members
         .iter()
-        .filter(|member| (member.votes() || member.facts.is_some()) && !cx.status.is_scaled_away(member))
+        .filter(|member| {
+            (member.votes() || member.facts.is_some()) && !cx.status.is_scaled_away(member)
+        })
         .find(is_lost)
         .map(|member| member.myid)
 }
 
 fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
     let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
-    let mut guards: Vec<Guard> = [guards::managed_by_other(cx), permissions].into_iter().flatten().collect();
+    let mut guards: Vec<Guard> =
+        [guards::managed_by_other(cx), permissions].into_iter().flatten().collect();
     if cx.is_stopped() {
         guards.push(Guard::blocks(GuardFact::IsStopped { stopped: true }));
         return guards;
     }
-    guards.extend([guards::one_leader(cx), agreement::check_others(cx.status, myid), guards::no_other_operation(cx)].into_iter().flatten());
+    guards.extend(
+        [
+            guards::one_leader(cx),
+            agreement::check_others(cx.status, myid),
+            guards::no_other_operation(cx),
+        ]
+        .into_iter()
+        .flatten(),
+    );
     match find_member(cx, myid) {
         None => guards.push(Guard::blocks(GuardFact::NoSuchMember { myid })),
         Some(member) => {
-            guards.extend(
-                cx.status
-                    .is_scaled_away(member)
-                    .then(|| Guard::blocks(ReplaceFact::MemberScaledAway { myid, replicas: cx.status.replicas })),
-            );
+            guards.extend(cx.status.is_scaled_away(member).then(|| {
+                Guard::blocks(ReplaceFact::MemberScaledAway { myid, replicas: cx.status.replicas })
+            }));
             if !cx.status.differs(myid) {
                 guards.extend(check_not_serving(member));
             }
-            // With an unverified template the data may be intact, and a replacement would fail the same way. Only block if a repair can
-            // restore the template, or a lost member could never be replaced.
-            let is_unverified = cx.last_good.has_unverified_template(&cx.status.members, member) && !member.state.is_serving();
+            // With an unverified template the data may be intact, and a replacement would fail the
+            // same way. Only block if a repair can restore the template, or a lost member could
+            // never be replaced.
+            let is_unverified = cx.last_good.has_unverified_template(&cx.status.members, member)
+                && !member.state.is_serving();
             let is_repairable = is_unverified && cx.status.scaling == ScalingMethod::Menagerie;
-            guards.extend(is_repairable.then(|| Guard::blocks(RepairFact::Unverified { part: Unverified::Template })));
+            guards.extend(
+                is_repairable
+                    .then(|| Guard::blocks(RepairFact::Unverified { part: Unverified::Template })),
+            );
             guards.push(check_remaining_quorum(cx, myid));
         }
     }
@@ -154,7 +194,8 @@ fn has_lost_volume(member: &Member) -> bool {
     member.volume.as_ref().is_some_and(|volume| volume.phase == PHASE_LOST)
 }
 
-/// Blocks if the member is serving or starting, so that good data isn't discarded. A member whose volume is lost is exempt.
+/// Blocks if the member is serving or starting, so that good data isn't discarded. A member whose
+/// volume is lost is exempt.
 fn check_not_serving(member: &Member) -> Option<Guard> {
     let myid = member.myid;
     match member.state {
@@ -165,25 +206,42 @@ fn check_not_serving(member: &Member) -> Option<Guard> {
     }
 }
 
-/// Checks that the other voters form a quorum, which has every committed write for the new member to sync.
+/// Checks that the other voters form a quorum, which has every committed write for the new member
+/// to sync.
 fn check_remaining_quorum(cx: &PlanContext<'_>, myid: MyId) -> Guard {
     let voters = cx.voters().count() as u16;
-    let serving = cx.voters().filter(|voter| voter.myid != myid && voter.keeps_serving()).count() as u16;
-    let fact = GuardFact::Replace(ReplaceFact::OthersServe { serving, needed: Quorum { voters, serving }.needed() });
+    let serving =
+        cx.voters().filter(|voter| voter.myid != myid && voter.keeps_serving()).count() as u16;
+    let fact = GuardFact::Replace(ReplaceFact::OthersServe {
+        serving,
+        needed: Quorum { voters, serving }.needed(),
+    });
     if cx.status.has_quorum_without(myid) { Guard::passes(fact) } else { Guard::blocks(fact) }
 }
 
-fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: LostMember, safeguard: Safeguard) {
+fn simulate(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    lost: LostMember,
+    safeguard: Safeguard,
+) {
     let namespace = &cx.status.name.namespace;
-    let deletion = |kind: &str, name: &str, uid: &str| (format!("{kind} {namespace}/{name}"), DiffLine::deletion(uid));
-    let claims = lost.claims().map(|claim| deletion("PersistentVolumeClaim", &claim.name, &claim.uid));
+    let deletion = |kind: &str, name: &str, uid: &str| {
+        (format!("{kind} {namespace}/{name}"), DiffLine::deletion(uid))
+    };
+    let claims =
+        lost.claims().map(|claim| deletion("PersistentVolumeClaim", &claim.name, &claim.uid));
     let pod = lost.uid.as_ref().map(|uid| deletion("Pod", &lost.pod, uid));
     sim.push(Step::Recheck, 1);
     if safeguard == Safeguard::Export {
         sim.push(Step::SaveMemberData { myid: lost.myid, pod: lost.pod.clone() }, EXPORT_S);
     }
     let vote_s = if cx.status.driver.members_promote_themselves() { REJOIN_S } else { 0 };
-    sim.restart(Step::ReplaceMember { lost: lost.clone() }, lost.myid, rejoin_s(cx) + REJOIN_S + vote_s + cx.pace.steady_s);
+    sim.restart(
+        Step::ReplaceMember { lost: lost.clone() },
+        lost.myid,
+        rejoin_s(cx) + REJOIN_S + vote_s + cx.pace.steady_s,
+    );
     for (object, lines) in claims.chain(pod) {
         sim.record_write(object, lines);
     }

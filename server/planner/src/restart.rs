@@ -1,7 +1,7 @@
 //! Plans a rolling restart.
 //!
-//! Non-serving members go first, then observers, then followers and finally the leader, so there is at most one election. Alternatively,
-//! the owner performs the restart (`by_owner`).
+//! Non-serving members go first, then observers, then followers and finally the leader, so there is
+//! at most one election. Alternatively, the owner performs the restart (`by_owner`).
 
 mod by_owner;
 pub mod member;
@@ -24,15 +24,20 @@ use menagerie_model::{
     plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, Step},
 };
 
-use super::{context::PlanContext, data_loss, deployment, guards, restart::trigger::triggers, rollback, simulation::QuorumSimulation};
+use super::{
+    context::PlanContext, data_loss, deployment, guards, restart::trigger::triggers, rollback,
+    simulation::QuorumSimulation,
+};
 use crate::assemble;
 
-/// Time from deleting a pod until its server follows again, if the image is present (measured: 4.4 to 8.8 s with 200,000 znodes).
+/// Time from deleting a pod until its server follows again, if the image is present (measured: 4.4
+/// to 8.8 s with 200,000 znodes).
 pub(crate) const REJOIN_S: u16 = 8;
 /// Time for which writes stop during a leader election (measured: 1.1 to 1.9 s).
 pub(crate) const ELECTION_S: u16 = 2;
 
-/// Startup time of a member under the pravega operator with its default probes (measured: 61 to 64 s for two members).
+/// Startup time of a member under the pravega operator with its default probes (measured: 61 to 64
+/// s for two members).
 pub(crate) const PRAVEGA_START_S: u16 = 30;
 /// The stop hook of pravega's image waits this long while clients are connected.
 const PRAVEGA_DRAIN_S: u16 = 30;
@@ -40,11 +45,17 @@ const PRAVEGA_DRAIN_S: u16 = 30;
 /// Estimates the seconds from the deletion of a pod until its server follows again.
 pub(crate) fn rejoin_s(cx: &PlanContext<'_>) -> u16 {
     match cx.status.driver {
-        DriverKind::Pravega | DriverKind::OpenSaola if cx.status.clients.is_some_and(|clients| clients > 0) => {
+        DriverKind::Pravega | DriverKind::OpenSaola
+            if cx.status.clients.is_some_and(|clients| clients > 0) =>
+        {
             PRAVEGA_DRAIN_S + PRAVEGA_START_S
         }
         DriverKind::Pravega | DriverKind::OpenSaola => PRAVEGA_START_S,
-        DriverKind::StatefulSet | DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => REJOIN_S,
+        DriverKind::StatefulSet
+        | DriverKind::Stackable
+        | DriverKind::Foreign
+        | DriverKind::Address
+        | DriverKind::Tenant => REJOIN_S,
     }
 }
 
@@ -56,11 +67,15 @@ pub fn plan(cx: &PlanContext<'_>, by: RestartBy) -> Plan {
     }
 }
 
-/// Returns the guards of every restart that Menagerie performs. The voters in `tolerated` needn't serve.
+/// Returns the guards of every restart that Menagerie performs. The voters in `tolerated` needn't
+/// serve.
 fn preconditions(cx: &PlanContext<'_>, tolerated: &[MyId]) -> Vec<Guard> {
     let mut guards = guards::common(cx);
     // A restart is how members pick up a corrected server list, so differing lists only warn.
-    guards.iter_mut().filter(|guard| guard.fact == GuardFact::ListsDiffer).for_each(|guard| guard.outcome = GuardOutcome::Warns);
+    guards
+        .iter_mut()
+        .filter(|guard| guard.fact == GuardFact::ListsDiffer)
+        .for_each(|guard| guard.outcome = GuardOutcome::Warns);
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_restart));
     guards.extend(guards::voters_serve(cx, tolerated));
     guards.extend(data_loss::guards(cx, Termination::Rolling));
@@ -74,12 +89,19 @@ fn plan_direct(cx: &PlanContext<'_>) -> Plan {
     let faults = check_persistent_faults(cx);
     let mut simulated = simulate(cx).finish();
     if !faults.is_empty() {
-        // The operation waits at the first faulty member, so all later steps show the current quorum.
+        // The operation waits at the first faulty member, so all later steps show the current
+        // quorum.
         let is_faulty = |myid: &MyId| {
-            faults.iter().any(|guard| matches!(&guard.fact, GuardFact::FaultOutlivesRestart { members, .. } if members.contains(myid)))
+            faults.iter().any(|guard| {
+                matches!(
+                    &guard.fact,
+                    GuardFact::FaultOutlivesRestart { members, .. } if members.contains(myid)
+                )
+            })
         };
-        let from_faulty =
-            simulated.steps.iter_mut().skip_while(|planned| !matches!(&planned.step, Step::RestartMember { myid, .. } if is_faulty(myid)));
+        let from_faulty = simulated.steps.iter_mut().skip_while(
+            |planned| !matches!(&planned.step, Step::RestartMember { myid, .. } if is_faulty(myid)),
+        );
         for planned in from_faulty.skip(1) {
             planned.during = cx.status.quorum_bar.clone();
         }
@@ -89,11 +111,15 @@ fn plan_direct(cx: &PlanContext<'_>) -> Plan {
     assemble(cx, Intent::RESTART, guards, simulated)
 }
 
-/// Warns of faults that a restart alone doesn't fix. They don't block, because the cause may already have been removed.
+/// Warns of faults that a restart alone doesn't fix. They don't block, because the cause may
+/// already have been removed.
 fn check_persistent_faults(cx: &PlanContext<'_>) -> Vec<Guard> {
     let warning = |finding: &Finding| match finding {
         Finding::Faulty { members, fault } if !fault.may_be_transient() => {
-            Some(Guard::warns(GuardFact::FaultOutlivesRestart { members: members.clone(), fault: fault.clone() }))
+            Some(Guard::warns(GuardFact::FaultOutlivesRestart {
+                members: members.clone(),
+                fault: fault.clone(),
+            }))
         }
         _ => None,
     };
@@ -106,7 +132,10 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 }
 
 /// Sorts members into restart order: non-serving members, observers, followers, the leader.
-pub fn order<'a>(members: impl Iterator<Item = &'a Member>, leader: Option<MyId>) -> Vec<&'a Member> {
+pub fn order<'a>(
+    members: impl Iterator<Item = &'a Member>,
+    leader: Option<MyId>,
+) -> Vec<&'a Member> {
     let mut members: Vec<&Member> = members.collect();
     members.sort_by_key(|member| {
         let rank = match member {
@@ -120,7 +149,8 @@ pub fn order<'a>(members: impl Iterator<Item = &'a Member>, leader: Option<MyId>
     members
 }
 
-/// Returns the first member to be restarted or replaced. It may be down when the guards are rechecked, because its restart may fix it.
+/// Returns the first member to be restarted or replaced. It may be down when the guards are
+/// rechecked, because its restart may fix it.
 ///
 /// If an operator replaces the pods, this is the down voter that the plan tolerates.
 pub fn first_member(plan: &Plan) -> Option<MyId> {
@@ -129,11 +159,19 @@ pub fn first_member(plan: &Plan) -> Option<MyId> {
 
 /// Returns the equivalent of `first_member` while the plan is running.
 ///
-/// If an operator replaces the pods, the tolerated voter may be serving again while another is down, because a member that loses its leader
-/// doesn't serve until the next is elected.
+/// If an operator replaces the pods, the tolerated voter may be serving again while another is
+/// down, because a member that loses its leader doesn't serve until the next is elected.
 pub fn current_first_member(plan: &Plan, members: &[Member]) -> Option<MyId> {
-    let down = || members.iter().filter(|member| member.votes() && !member.state.is_serving()).map(|member| member.myid);
-    first_deleted(plan).or_else(|| tolerated_voter(plan).and_then(|planned| down().find(|myid| *myid == planned).or_else(|| down().next())))
+    let down = || {
+        members
+            .iter()
+            .filter(|member| member.votes() && !member.state.is_serving())
+            .map(|member| member.myid)
+    };
+    first_deleted(plan).or_else(|| {
+        tolerated_voter(plan)
+            .and_then(|planned| down().find(|myid| *myid == planned).or_else(|| down().next()))
+    })
 }
 
 fn first_deleted(plan: &Plan) -> Option<MyId> {
@@ -151,17 +189,22 @@ fn tolerated_voter(plan: &Plan) -> Option<MyId> {
     })
 }
 
-/// Returns the only non-serving voter, if it still responds. A restart may fix it and costs nothing.
+/// Returns the only non-serving voter, if it still responds. A restart may fix it and costs
+/// nothing.
 ///
-/// A voter that is down doesn't qualify, because Kubernetes restarts it anyway. Nor do two voters, because one would be missing while the
-/// other restarts.
+/// A voter that is down doesn't qualify, because Kubernetes restarts it anyway. Nor do two voters,
+/// because one would be missing while the other restarts.
 fn tolerated_voters(cx: &PlanContext<'_>) -> Vec<MyId> {
-    let may_recover = |voter: &&Member| matches!(voter.state, MemberState::NotServing | MemberState::ReadOnly);
+    let may_recover =
+        |voter: &&Member| matches!(voter.state, MemberState::NotServing | MemberState::ReadOnly);
     let down: Vec<&Member> = cx.voters().filter(|voter| !voter.state.is_serving()).collect();
     match down[..] {
         [only] if may_recover(&only) => vec![only.myid],
-        // Menagerie can't repair a deployed template. The user reverts it, and the restart replaces the pod that it broke.
-        _ if deployment::is_deployed(cx.status) && cx.update_strategy.is_on_delete() => rollback::tolerated_voters(cx),
+        // Menagerie can't repair a deployed template. The user reverts it, and the restart replaces
+        // the pod that it broke.
+        _ if deployment::is_deployed(cx.status) && cx.update_strategy.is_on_delete() => {
+            rollback::tolerated_voters(cx)
+        }
         _ => Vec::new(),
     }
 }
@@ -171,23 +214,31 @@ pub(crate) fn writes_pause(cx: &PlanContext<'_>) -> Option<Guard> {
     match cx.voters().count() {
         0 => None,
         1 => Some(Guard::warns(RestartFact::SingleMemberOutage)),
-        _ => quorum_stops(cx).or(Some(Guard::warns(RestartFact::WritesPause { seconds: ELECTION_S }))),
+        _ => quorum_stops(cx)
+            .or(Some(Guard::warns(RestartFact::WritesPause { seconds: ELECTION_S }))),
     }
 }
 
 /// Like [`writes_pause`], for a plan that restarts the leader once in each of several rounds.
 pub(crate) fn writes_pause_in_rounds(cx: &PlanContext<'_>, rounds: u16) -> Option<Guard> {
     writes_pause(cx).map(|pause| match pause.fact {
-        GuardFact::Restart(RestartFact::WritesPause { seconds }) => Guard::warns(RestartFact::WritesPause { seconds: rounds * seconds }),
+        GuardFact::Restart(RestartFact::WritesPause { seconds }) => {
+            Guard::warns(RestartFact::WritesPause { seconds: rounds * seconds })
+        }
         _ => pause,
     })
 }
 
-/// Warns of members without which there is no quorum: either of two voters, or one with a decisive weight.
+/// Warns of members without which there is no quorum: either of two voters, or one with a decisive
+/// weight.
 pub(crate) fn quorum_stops(cx: &PlanContext<'_>) -> Option<Guard> {
     let votes = cx.status.votes();
     let all = cx.voters().map(|voter| voter.myid).collect::<Vec<_>>();
-    let pods: Vec<String> = cx.voters().filter(|voter| votes.is_critical(&all, voter.myid)).map(|voter| voter.pod.clone()).collect();
+    let pods: Vec<String> = cx
+        .voters()
+        .filter(|voter| votes.is_critical(&all, voter.myid))
+        .map(|voter| voter.pod.clone())
+        .collect();
     (!pods.is_empty()).then(|| Guard::warns(RestartFact::QuorumStops { pods }))
 }
 
@@ -195,9 +246,12 @@ pub(crate) fn quorum_stops(cx: &PlanContext<'_>) -> Option<Guard> {
 ///
 /// `OnDelete` is expected on Menagerie's own StatefulSets and isn't reported.
 fn update_strategy(cx: &PlanContext<'_>) -> Option<Guard> {
-    let is_expected = cx.status.scaling == ScalingMethod::Menagerie && cx.update_strategy.is_on_delete();
+    let is_expected =
+        cx.status.scaling == ScalingMethod::Menagerie && cx.update_strategy.is_on_delete();
     let differs = *cx.update_strategy != UpdateStrategy::RollingUpdate && !is_expected;
-    differs.then(|| Guard::passes(RestartFact::UpdateStrategy { strategy: cx.update_strategy.to_string() }))
+    differs.then(|| {
+        Guard::passes(RestartFact::UpdateStrategy { strategy: cx.update_strategy.to_string() })
+    })
 }
 
 fn simulate(cx: &PlanContext<'_>) -> QuorumSimulation {
@@ -214,16 +268,28 @@ pub(crate) fn simulate_all(sim: &mut QuorumSimulation, cx: &PlanContext<'_>) {
 }
 
 /// Adds a restart step for every member that `filter` selects, the leader last.
-pub(crate) fn simulate_matching(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, filter: impl Fn(&Member) -> bool) {
+pub(crate) fn simulate_matching(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    filter: impl Fn(&Member) -> bool,
+) {
     let leader = cx.leader();
     // A member without a pod has nothing to delete. A guard blocks the plan if that matters.
     for member in order(cx.status.members.iter().filter(|member| filter(member)), leader) {
         let Some(facts) = &member.facts else { continue };
         let leads = Some(member.myid) == leader;
-        let step = Step::RestartMember { myid: member.myid, pod: member.pod.clone(), uid: facts.uid.clone(), leads };
+        let step = Step::RestartMember {
+            myid: member.myid,
+            pod: member.pod.clone(),
+            uid: facts.uid.clone(),
+            leads,
+        };
         let election_s = if leads { ELECTION_S } else { 0 };
         sim.restart(step, member.myid, rejoin_s(cx) + election_s + cx.pace.steady_s);
-        sim.record_write(format!("Pod {}/{}", cx.status.name.namespace, member.pod), DiffLine::deletion(&facts.uid));
+        sim.record_write(
+            format!("Pod {}/{}", cx.status.name.namespace, member.pod),
+            DiffLine::deletion(&facts.uid),
+        );
     }
 }
 
@@ -231,7 +297,9 @@ pub(crate) fn simulate_matching(sim: &mut QuorumSimulation, cx: &PlanContext<'_>
 pub fn methods(cx: &PlanContext<'_>) -> Vec<RestartMethod> {
     let method = |by| match (by, triggers(cx, by)) {
         (RestartBy::Menagerie, _) => Some(RestartMethod { by, trigger: None, blocker: None }),
-        (_, Ok(triggers)) => Some(RestartMethod { by, trigger: triggers.into_iter().next(), blocker: None }),
+        (_, Ok(triggers)) => {
+            Some(RestartMethod { by, trigger: triggers.into_iter().next(), blocker: None })
+        }
         (_, Err(TriggerBlocker::Unsupported)) => None,
         (_, Err(reason)) => Some(RestartMethod { by, trigger: None, blocker: Some(reason) }),
     };

@@ -1,12 +1,15 @@
-//! Plans a restore from an exact backup, and the recovery from a lost quorum. Both replace the files on every member's volume.
+//! Plans a restore from an exact backup, and the recovery from a lost quorum. Both replace the
+//! files on every member's volume.
 //!
 //! # Invariants
 //!
 //! - All members switch to the new files at once, or none does. Their earlier data is saved first.
-//! - A volume is deleted only if the user has named its member, its pod can't read it, and the data to rebuild from is in the store.
+//! - A volume is deleted only if the user has named its member, its pod can't read it, and the data
+//!   to rebuild from is in the store.
 
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, Permission, Timestamp, VoterState, Zxid,
+    EnsembleName, EnsembleStatus, Health, Member, MemberState, MyId, Permission, Timestamp,
+    VoterState, Zxid,
     actions::{
         intent::Intent,
         replace::{LostMember, ReplaceFact},
@@ -18,7 +21,9 @@ use menagerie_model::{
     plan::{DiffLine, Guard, GuardFact, Plan, Step},
 };
 
-use super::{context::PlanContext, guards, replace::MemberResources, rollback, simulation::QuorumSimulation};
+use super::{
+    context::PlanContext, guards, replace::MemberResources, rollback, simulation::QuorumSimulation,
+};
 use crate::{assemble, replace};
 
 /// Estimates for a small tree. Those that move data grow with it.
@@ -60,9 +65,13 @@ pub fn has_lost_quorum(cx: &PlanContext<'_>) -> bool {
     !cx.is_stopped() && !cx.status.members.iter().any(|member| member.state.is_serving())
 }
 
-/// Returns whether to offer a recovery. A quorum that is missing during a planned change would only alarm users.
+/// Returns whether to offer a recovery. A quorum that is missing during a planned change would only
+/// alarm users.
 pub fn is_recovery_offered(cx: &PlanContext<'_>) -> bool {
-    cx.status.is_native() && has_lost_quorum(cx) && cx.status.maintenance.is_none() && cx.status.health != Health::Unknown
+    cx.status.is_native()
+        && has_lost_quorum(cx)
+        && cx.status.maintenance.is_none()
+        && cx.status.health != Health::Unknown
 }
 
 /// Plans a restore of `source` as it was at `at`, or after `zxid`.
@@ -82,15 +91,26 @@ pub fn plan(
         guards.extend(check_members(cx, &[], inputs));
         // An approval for an empty ensemble must not hold once that is in use.
         let is_empty = cx.status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);
-        guards.extend(backup.is_own.then(|| Guard::warns(RestoreFact::WritesUndone { after: backup.last.at.unwrap_or(at) })));
-        guards.extend((!backup.is_own && !is_empty).then(|| Guard::warns(RestoreFact::DataReplaced { source: source.clone() })));
+        guards.extend(backup.is_own.then(|| {
+            Guard::warns(RestoreFact::WritesUndone { after: backup.last.at.unwrap_or(at) })
+        }));
+        guards.extend(
+            (!backup.is_own && !is_empty)
+                .then(|| Guard::warns(RestoreFact::DataReplaced { source: source.clone() })),
+        );
         guards.extend(zxid.map(|_| Guard::warns(RestoreFact::StopsAt { last: backup.last })));
         guards.extend(inputs.log_warnings.iter().cloned().map(Guard::warns));
         guards.extend(check_ttl_znodes(backup));
         guards.extend(check_settings(&backup.contents, &inputs.settings).map(Guard::blocks));
         let schemes: Vec<String> = backup.contents.schemes.iter().cloned().collect();
-        guards.extend((!backup.is_own && !schemes.is_empty()).then(|| Guard::warns(RestoreFact::AclSchemes { schemes })));
-        guards.extend((backup.matches_digest == Some(false)).then(|| Guard::warns(RestoreFact::DigestDiffers)));
+        guards.extend(
+            (!backup.is_own && !schemes.is_empty())
+                .then(|| Guard::warns(RestoreFact::AclSchemes { schemes })),
+        );
+        guards.extend(
+            (backup.matches_digest == Some(false))
+                .then(|| Guard::warns(RestoreFact::DigestDiffers)),
+        );
         guards.extend(check_difference(cx.status));
         guards.extend(guards::clients(cx));
         guards.extend(effects_on_clients(inputs));
@@ -100,27 +120,55 @@ pub fn plan(
 }
 
 /// Plans a recovery from the most recent volume or backup, which gives up the volumes of `lost`.
-pub fn plan_recovery(cx: &PlanContext<'_>, lost: &[MyId], has_store: bool, inputs: &RestoreInputs) -> Plan {
+pub fn plan_recovery(
+    cx: &PlanContext<'_>,
+    lost: &[MyId],
+    has_store: bool,
+    inputs: &RestoreInputs,
+) -> Plan {
     let mut lost = lost.to_vec();
     lost.sort_unstable();
     lost.dedup();
     let mut guards = recovery_preconditions(cx, has_store);
     let mut sim = QuorumSimulation::new(cx);
     if can_plan(cx) && has_lost_quorum(cx) {
-        let is_no_member = |myid: &&MyId| cx.status.desired_members().all(|member| member.myid != **myid);
-        guards.extend(lost.iter().filter(is_no_member).map(|myid| Guard::blocks(GuardFact::NoSuchMember { myid: *myid })));
+        let is_no_member =
+            |myid: &&MyId| cx.status.desired_members().all(|member| member.myid != **myid);
+        guards.extend(
+            lost.iter()
+                .filter(is_no_member)
+                .map(|myid| Guard::blocks(GuardFact::NoSuchMember { myid: *myid })),
+        );
         guards.extend(check_members(cx, &lost, inputs));
         guards.extend(describe_copies(cx, &lost, inputs));
         guards.extend(check_difference(cx.status));
         // Members that Menagerie can't poll may be serving.
-        let is_unknown = |member: &Member| member.state == MemberState::Unknown && is_available(member, &resources_of(member, inputs));
-        guards.extend(cx.status.desired_members().any(is_unknown).then(|| Guard::blocks(GuardFact::StateUnknown)));
+        let is_unknown = |member: &Member| {
+            member.state == MemberState::Unknown
+                && is_available(member, &resources_of(member, inputs))
+        };
+        guards.extend(
+            cx.status
+                .desired_members()
+                .any(is_unknown)
+                .then(|| Guard::blocks(GuardFact::StateUnknown)),
+        );
         guards.extend(effects_on_clients(inputs));
         let given_up = cx.status.desired_members().filter(|member| lost.contains(&member.myid));
-        let given_up: Vec<LostMember> = given_up.map(|member| replace::lost_member(member, &resources_of(member, inputs))).collect();
-        let claims: Vec<String> = given_up.iter().flat_map(LostMember::claims).map(|claim| claim.name.clone()).collect();
-        guards.extend((!claims.is_empty()).then(|| Guard::warns(RestoreFact::ClaimsDeleted { claims })));
-        guards.extend(given_up.iter().filter_map(|member| member.node.clone()).map(|node| Guard::warns(ReplaceFact::NodeLost { node })));
+        let given_up: Vec<LostMember> = given_up
+            .map(|member| replace::lost_member(member, &resources_of(member, inputs)))
+            .collect();
+        let claims: Vec<String> =
+            given_up.iter().flat_map(LostMember::claims).map(|claim| claim.name.clone()).collect();
+        guards.extend(
+            (!claims.is_empty()).then(|| Guard::warns(RestoreFact::ClaimsDeleted { claims })),
+        );
+        guards.extend(
+            given_up
+                .iter()
+                .filter_map(|member| member.node.clone())
+                .map(|node| Guard::warns(ReplaceFact::NodeLost { node })),
+        );
         simulate(&mut sim, cx, given_up, inputs);
     }
     assemble(cx, Intent::Recover { lost }, guards, sim.finish())
@@ -144,22 +192,35 @@ pub fn promised_write(plan: &Plan) -> Option<LastWrite> {
     })
 }
 
-/// Returns whether a server keeps TTL znodes. Otherwise it takes them for ephemeral ones, and deletes them.
+/// Returns whether a server keeps TTL znodes. Otherwise it takes them for ephemeral ones, and
+/// deletes them.
 pub fn allows_ttl(settings: &SettingValues) -> bool {
-    settings.get(&SettingKey::ExtendedTypes).is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
+    settings
+        .get(&SettingKey::ExtendedTypes)
+        .is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
 }
 
 /// Returns the first setting that the ensemble lacks for this data.
 pub fn check_settings(contents: &Contents, settings: &SettingValues) -> Option<RestoreFact> {
     let value = |key| settings.get(&key).map(|value| value.trim());
     if contents.has_ttl && !allows_ttl(settings) {
-        return Some(RestoreFact::NeedsSetting { key: SettingKey::ExtendedTypes, value: "true".into() });
+        return Some(RestoreFact::NeedsSetting {
+            key: SettingKey::ExtendedTypes,
+            value: "true".into(),
+        });
     }
-    let parse = |value: &str| value.strip_prefix("0x").map_or_else(|| value.parse().ok(), |hex| u64::from_str_radix(hex, 16).ok());
+    let parse = |value: &str| {
+        value
+            .strip_prefix("0x")
+            .map_or_else(|| value.parse().ok(), |hex| u64::from_str_radix(hex, 16).ok())
+    };
     let max_buffer = value(SettingKey::MaxBuffer).and_then(parse).unwrap_or(DEFAULT_MAX_BUFFER);
     // A response also holds the znode's stat.
     let needed = contents.max_buffer.saturating_add(1).next_multiple_of(1 << 20);
-    (contents.max_buffer > max_buffer).then(|| RestoreFact::NeedsSetting { key: SettingKey::MaxBuffer, value: needed.to_string() })
+    (contents.max_buffer > max_buffer).then(|| RestoreFact::NeedsSetting {
+        key: SettingKey::MaxBuffer,
+        value: needed.to_string(),
+    })
 }
 
 fn can_plan(cx: &PlanContext<'_>) -> bool {
@@ -167,42 +228,57 @@ fn can_plan(cx: &PlanContext<'_>) -> bool {
 }
 
 fn resources_of(member: &Member, inputs: &RestoreInputs) -> MemberResources {
-    inputs.resources.iter().find(|(myid, _)| *myid == member.myid).map(|(_, resources)| resources.clone()).unwrap_or_default()
+    inputs
+        .resources
+        .iter()
+        .find(|(myid, _)| *myid == member.myid)
+        .map(|(_, resources)| resources.clone())
+        .unwrap_or_default()
 }
 
 fn preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
     if !cx.status.is_native() {
         return vec![Guard::blocks(RestoreFact::Unsupported)];
     }
-    let (exec, others): (Vec<Permission>, Vec<Permission>) = cx.missing.iter().cloned().partition(|permission| *permission == EXEC);
+    let (exec, others): (Vec<Permission>, Vec<Permission>) =
+        cx.missing.iter().cloned().partition(|permission| *permission == EXEC);
     let guards = [
         (!has_store).then(|| Guard::blocks(RestoreFact::NoStore)),
         (!exec.is_empty()).then(|| Guard::blocks(RestoreFact::NeedsExec)),
         guards::missing_permissions(&cx.status.name, &others),
         cx.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true })),
-        (!cx.is_stopped() && !cx.status.desired_members().any(Member::votes)).then(|| Guard::blocks(GuardFact::StateUnknown)),
+        (!cx.is_stopped() && !cx.status.desired_members().any(Member::votes))
+            .then(|| Guard::blocks(GuardFact::StateUnknown)),
         guards::no_other_operation(cx),
     ];
-    // Every pod is recreated from the current template. Without a quorum that costs nothing, and no member could prove it first.
+    // Every pod is recreated from the current template. Without a quorum that costs nothing, and no
+    // member could prove it first.
     let unverified = if has_lost_quorum(cx) { Vec::new() } else { rollback::check_unverified(cx) };
     guards.into_iter().flatten().chain(unverified).collect()
 }
 
 fn recovery_preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
     let mut guards = preconditions(cx, has_store);
-    guards.extend((can_plan(cx) && !has_lost_quorum(cx)).then(|| Guard::blocks(RestoreFact::HasQuorum)));
+    guards.extend(
+        (can_plan(cx) && !has_lost_quorum(cx)).then(|| Guard::blocks(RestoreFact::HasQuorum)),
+    );
     guards
 }
 
 /// Returns whether the member's next pod would run with its present volume.
 pub fn is_available(member: &Member, resources: &MemberResources) -> bool {
-    let runs = member.facts.as_ref().is_some_and(|facts| facts.phase == "Running") && !resources.node_is_lost;
+    let runs = member.facts.as_ref().is_some_and(|facts| facts.phase == "Running")
+        && !resources.node_is_lost;
     let has_lost_volume = member.volume.as_ref().is_some_and(|volume| volume.phase == "Lost");
     runs && !has_lost_volume && member.storage.is_durable() != Some(false)
 }
 
 /// Fails unless the member is unavailable if the user has given it up, and available otherwise.
-pub fn check_availability(member: &Member, resources: &MemberResources, is_given_up: bool) -> Result<(), RestoreFact> {
+pub fn check_availability(
+    member: &Member,
+    resources: &MemberResources,
+    is_given_up: bool,
+) -> Result<(), RestoreFact> {
     let pod = member.pod.clone();
     match (is_given_up, is_available(member, resources)) {
         (true, true) => Err(RestoreFact::MemberNotLost { pod }),
@@ -214,29 +290,48 @@ pub fn check_availability(member: &Member, resources: &MemberResources, is_given
 fn check_members(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) -> Vec<Guard> {
     let members = cx.status.desired_members();
     members
-        .filter_map(|member| check_availability(member, &resources_of(member, inputs), lost.contains(&member.myid)).err())
+        .filter_map(|member| {
+            check_availability(member, &resources_of(member, inputs), lost.contains(&member.myid))
+                .err()
+        })
         .map(Guard::blocks)
         .collect()
 }
 
 fn check_ttl_znodes(backup: &BackupFacts) -> Option<Guard> {
-    backup.contents.has_ttl.then(|| Guard::warns(RestoreFact::TtlZnodes { count: backup.contents.ttl_znodes }))
+    backup
+        .contents
+        .has_ttl
+        .then(|| Guard::warns(RestoreFact::TtlZnodes { count: backup.contents.ttl_znodes }))
 }
 
 fn check_difference(status: &EnsembleStatus) -> Option<Guard> {
-    let members: Vec<MyId> = status.members.iter().map(|member| member.myid).filter(|myid| status.differs(*myid)).collect();
+    let members: Vec<MyId> = status
+        .members
+        .iter()
+        .map(|member| member.myid)
+        .filter(|myid| status.differs(*myid))
+        .collect();
     (!members.is_empty()).then(|| Guard::warns(RestoreFact::MembersDiffer { members }))
 }
 
 /// Says what each surviving volume and the newest backup hold, and so which writes may be lost.
 fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) -> Vec<Guard> {
-    let content_of = |member: &Member| inputs.volumes.iter().find(|(myid, _)| *myid == member.myid).map(|(_, content)| *content);
+    let content_of = |member: &Member| {
+        inputs.volumes.iter().find(|(myid, _)| *myid == member.myid).map(|(_, content)| *content)
+    };
     let survivors = cx.status.desired_members().filter(|member| !lost.contains(&member.myid));
-    let volumes: Vec<(&Member, VolumeContent)> =
-        survivors.map(|member| (member, content_of(member).unwrap_or(VolumeContent::Unread))).collect();
+    let volumes: Vec<(&Member, VolumeContent)> = survivors
+        .map(|member| (member, content_of(member).unwrap_or(VolumeContent::Unread)))
+        .collect();
     let in_backup = inputs.backup.as_ref().map(|backup| backup.last);
-    let with_data = volumes.iter().filter_map(|(member, content)| Some((member.myid, content.last_write()?)));
-    let on_volumes = trusted_copies(with_data, |myid| cx.status.findings.contains(&Finding::MemberDiverged { myid })).into_iter().max();
+    let with_data =
+        volumes.iter().filter_map(|(member, content)| Some((member.myid, content.last_write()?)));
+    let on_volumes = trusted_copies(with_data, |myid| {
+        cx.status.findings.contains(&Finding::MemberDiverged { myid })
+    })
+    .into_iter()
+    .max();
     let used_backup = if in_backup > on_volumes { inputs.backup.as_ref() } else { None };
     let is_doubtful = used_backup.is_some_and(|backup| backup.matches_digest == Some(false));
     let verdict = match on_volumes.max(in_backup) {
@@ -244,7 +339,10 @@ fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) 
         None if volumes.iter().any(|(_, content)| *content == VolumeContent::Unread) => None,
         None => Some(Guard::blocks(RestoreFact::NothingLeft)),
     };
-    let holds = volumes.iter().map(|(member, content)| RestoreFact::VolumeHolds { pod: member.pod.clone(), content: *content });
+    let holds = volumes.iter().map(|(member, content)| RestoreFact::VolumeHolds {
+        pod: member.pod.clone(),
+        content: *content,
+    });
     holds
         .chain([RestoreFact::BackupHolds { last: in_backup }])
         .map(Guard::passes)
@@ -255,32 +353,70 @@ fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) 
 }
 
 fn effects_on_clients(inputs: &RestoreInputs) -> impl Iterator<Item = Guard> {
-    let applications = inputs.backup.iter().flat_map(|backup| &backup.contents.applications).copied().map(RestoreFact::Application);
+    let applications = inputs
+        .backup
+        .iter()
+        .flat_map(|backup| &backup.contents.applications)
+        .copied()
+        .map(RestoreFact::Application);
     applications.chain([RestoreFact::SessionsClosed]).map(Guard::warns)
 }
 
-fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, lost: Vec<LostMember>, inputs: &RestoreInputs) {
-    let bytes = inputs.backup.as_ref().map_or(0, |backup| backup.bytes).max(cx.status.data_size.unwrap_or(0));
+fn simulate(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    lost: Vec<LostMember>,
+    inputs: &RestoreInputs,
+) {
+    let bytes = inputs
+        .backup
+        .as_ref()
+        .map_or(0, |backup| backup.bytes)
+        .max(cx.status.data_size.unwrap_or(0));
     let copy_s = COPY_S.saturating_add(u16::try_from(bytes / COPY_BYTES_PER_S).unwrap_or(u16::MAX));
     let namespace = &cx.status.name.namespace;
     let config_map = format!("ConfigMap {namespace}/{}", start_config_map(cx.stateful_set));
-    let voters: Vec<MyId> = cx.status.desired_members().filter(|member| member.votes()).map(|member| member.myid).collect();
+    let voters: Vec<MyId> = cx
+        .status
+        .desired_members()
+        .filter(|member| member.votes())
+        .map(|member| member.myid)
+        .collect();
     let voter_count = voters.len() as u16;
     let data = || DiffLine::Same("data:".into());
     let hold = || "  hold: the time of the request".to_owned();
 
     sim.push(Step::Restore(RestoreStep::Verify), copy_s);
-    sim.set_all(Step::Restore(RestoreStep::Hold { lost: lost.clone() }), VoterState::Stopped, HOLD_S);
-    let script = DiffLine::Added("  restore.sh: makes a member wait, or switch to restored files".into());
+    sim.set_all(
+        Step::Restore(RestoreStep::Hold { lost: lost.clone() }),
+        VoterState::Stopped,
+        HOLD_S,
+    );
+    let script =
+        DiffLine::Added("  restore.sh: makes a member wait, or switch to restored files".into());
     sim.record_write(config_map.clone(), vec![data(), script, DiffLine::Added(hold())]);
     sim.push(Step::Restore(RestoreStep::Save), copy_s);
     sim.push(Step::Restore(RestoreStep::Stage { voters }), copy_s.saturating_mul(2));
     for claim in lost.iter().flat_map(LostMember::claims) {
-        sim.record_write(format!("PersistentVolumeClaim {namespace}/{}", claim.name), DiffLine::deletion(&claim.uid));
+        sim.record_write(
+            format!("PersistentVolumeClaim {namespace}/{}", claim.name),
+            DiffLine::deletion(&claim.uid),
+        );
     }
     sim.set_all(Step::Restore(RestoreStep::Switch), VoterState::Syncing, 1);
-    sim.record_write(config_map, vec![data(), DiffLine::Removed(hold()), DiffLine::Added("  restored: the time of the request".into())]);
-    cx.status.members.iter().filter(|member| cx.status.is_scaled_away(member)).for_each(|member| sim.forget(member.myid));
+    sim.record_write(
+        config_map,
+        vec![
+            data(),
+            DiffLine::Removed(hold()),
+            DiffLine::Added("  restored: the time of the request".into()),
+        ],
+    );
+    cx.status
+        .members
+        .iter()
+        .filter(|member| cx.status.is_scaled_away(member))
+        .for_each(|member| sim.forget(member.myid));
     sim.serve_all(Step::AwaitServing { voters: voter_count }, SERVE_S + cx.pace.steady_s);
     sim.push(Step::Restore(RestoreStep::Compare), copy_s);
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);

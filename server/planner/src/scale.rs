@@ -1,7 +1,8 @@
 //! Plans scaling with `reconfig`.
 //!
-//! New servers join without a vote, and one `reconfig` promotes them all once they are synced. When scaling down, one `reconfig` removes
-//! all votes before any pod stops. Scaling therefore never introduces an even number of voters.
+//! New servers join without a vote, and one `reconfig` promotes them all once they are synced. When
+//! scaling down, one `reconfig` removes all votes before any pod stops. Scaling therefore never
+//! introduces an even number of voters.
 //!
 //! Observers have the ordinals after the voters, so a change of voters moves them.
 //!
@@ -36,7 +37,8 @@ use crate::assemble;
 
 pub use recovery::fixed_by_scaling;
 
-/// Time for which writes stop while a removed leader hands over (measured: a new leader within 0.5 s).
+/// Time for which writes stop while a removed leader hands over (measured: a new leader within 0.5
+/// s).
 const HANDOVER_S: u16 = 1;
 
 /// Plans scaling to `to` voters, and keeps the number of observers.
@@ -46,7 +48,8 @@ pub fn plan(cx: &PlanContext<'_>, to: u16) -> Plan {
 
 /// Plans scaling to `to` voters and this many observers.
 pub fn plan_with_observers(cx: &PlanContext<'_>, to: u16, observers: u16) -> Plan {
-    let error = SizeError::for_size(to).or_else(|| is_settled_at(cx, to, observers).then_some(SizeError::Same));
+    let error = SizeError::for_size(to)
+        .or_else(|| is_settled_at(cx, to, observers).then_some(SizeError::Same));
     let mut guards = preconditions(cx, to);
     let refusal = observers::check(cx, to, observers);
     let target = GuardFact::Scale(ScaleFact::TargetSize { to, error });
@@ -81,7 +84,11 @@ pub fn plan_with_observers(cx: &PlanContext<'_>, to: u16, observers: u16) -> Pla
     guards.extend(check_transitions(cx, &simulated.steps));
     guards.extend(check_losses(cx, &simulated.steps, to));
     // Policies and ceilings read the size from the intent.
-    let intent = Intent::scale(to, (observers > 0 || cx.observer_target.is_some() || !cx.observers.is_empty()).then_some(observers));
+    let intent = Intent::scale(
+        to,
+        (observers > 0 || cx.observer_target.is_some() || !cx.observers.is_empty())
+            .then_some(observers),
+    );
     assemble(cx, intent, guards, simulated)
 }
 
@@ -107,11 +114,14 @@ fn preconditions(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
 
 /// Checks that Menagerie knows how to scale the ensemble.
 ///
-/// A third-party StatefulSet's server lists can't be guessed, and changing only `spec.replicas` has lost data (bitnami/charts#32542).
-/// Menagerie's own StatefulSets need the super-user, and members in quorum mode, because a standalone server has no `reconfig`.
+/// A third-party StatefulSet's server lists can't be guessed, and changing only `spec.replicas` has
+/// lost data (bitnami/charts#32542). Menagerie's own StatefulSets need the super-user, and members
+/// in quorum mode, because a standalone server has no `reconfig`.
 fn check_scaling_method(cx: &PlanContext<'_>) -> Vec<Guard> {
     match cx.status.scaling {
-        ScalingMethod::Other => return vec![Guard::blocks(ScaleFact::ServerListFormat { understood: false })],
+        ScalingMethod::Other => {
+            return vec![Guard::blocks(ScaleFact::ServerListFormat { understood: false })];
+        }
         ScalingMethod::Operator => {
             let problems = guards::operator_problems(cx, OperatorProblem::blocks_scaling);
             return problems.into_iter().chain(by_owner::check_static_lists(cx)).collect();
@@ -121,20 +131,29 @@ fn check_scaling_method(cx: &PlanContext<'_>) -> Vec<Guard> {
     let standalone = cx.status.members.iter().any(|member| member.state == MemberState::Standalone);
     let possible = cx.can_reconfig && !standalone;
     let fact = GuardFact::Scale(ScaleFact::ReconfigPossible { possible });
-    vec![Guard::passes(ScaleFact::ServerListFormat { understood: true }), if possible { Guard::passes(fact) } else { Guard::blocks(fact) }]
+    vec![
+        Guard::passes(ScaleFact::ServerListFormat { understood: true }),
+        if possible { Guard::passes(fact) } else { Guard::blocks(fact) },
+    ]
 }
 
 /// Blocks sizes that the operator doesn't support, and warns of a short grace period.
 fn check_owner_limits(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
     let Some(size) = cx.size else { return Vec::new() };
     let fits = (size.min..=size.max).contains(&to) && size.declared.is_some();
-    let fact = GuardFact::Scale(ScaleFact::OperatorSizeRange { object: size.object.clone(), min: size.min, max: size.max, fits });
+    let fact = GuardFact::Scale(ScaleFact::OperatorSizeRange {
+        object: size.object.clone(),
+        min: size.min,
+        max: size.max,
+        fits,
+    });
     let mut guards = vec![if fits { Guard::passes(fact) } else { Guard::blocks(fact) }];
     guards.extend(by_owner::check_grace_period(cx, size, to));
     guards
 }
 
-/// Returns whether exactly the first `to` members vote, and the only others are this many observers.
+/// Returns whether exactly the first `to` members vote, and the only others are this many
+/// observers.
 fn is_settled_at(cx: &PlanContext<'_>, to: u16, observers: u16) -> bool {
     let mut voters: Vec<u16> = cx.voters().map(|voter| cx.status.position(voter.myid)).collect();
     voters.sort_unstable();
@@ -147,12 +166,22 @@ fn is_settled_at(cx: &PlanContext<'_>, to: u16, observers: u16) -> bool {
 }
 
 /// Warns of even voter counts that an operator passes through, and of a leader that loses its vote.
-fn check_transitions(cx: &PlanContext<'_>, steps: &[menagerie_model::plan::PlannedStep]) -> Vec<Guard> {
-    let mut even: Vec<u16> = steps.iter().map(|planned| planned.during.voters.len() as u16).filter(|voters| voters % 2 == 0).collect();
+fn check_transitions(
+    cx: &PlanContext<'_>,
+    steps: &[menagerie_model::plan::PlannedStep],
+) -> Vec<Guard> {
+    let mut even: Vec<u16> = steps
+        .iter()
+        .map(|planned| planned.during.voters.len() as u16)
+        .filter(|voters| voters % 2 == 0)
+        .collect();
     even.sort_unstable();
     even.dedup();
     even.retain(|voters| usize::from(*voters) != cx.voters().count());
-    let mut guards: Vec<Guard> = even.into_iter().map(|voters| Guard::warns(ScaleFact::TemporarilyEven { voters })).collect();
+    let mut guards: Vec<Guard> = even
+        .into_iter()
+        .map(|voters| Guard::warns(ScaleFact::TemporarilyEven { voters }))
+        .collect();
     if steps.iter().any(|planned| matches!(planned.step, Step::TakeVote { leads: true, .. })) {
         guards.push(Guard::warns(RestartFact::WritesPause { seconds: HANDOVER_S }));
     }
@@ -160,8 +189,13 @@ fn check_transitions(cx: &PlanContext<'_>, steps: &[menagerie_model::plan::Plann
 }
 
 /// Warns of the redundancy and the volumes that scaling down loses.
-fn check_losses(cx: &PlanContext<'_>, steps: &[menagerie_model::plan::PlannedStep], to: u16) -> Vec<Guard> {
-    let survives = |voters: u16| Quorum { voters, serving: voters }.fault_tolerance().unwrap_or_default();
+fn check_losses(
+    cx: &PlanContext<'_>,
+    steps: &[menagerie_model::plan::PlannedStep],
+    to: u16,
+) -> Vec<Guard> {
+    let survives =
+        |voters: u16| Quorum { voters, serving: voters }.fault_tolerance().unwrap_or_default();
     let before = survives(cx.voters().count() as u16);
     let after = survives(to);
     let mut guards = Vec::new();
@@ -169,9 +203,18 @@ fn check_losses(cx: &PlanContext<'_>, steps: &[menagerie_model::plan::PlannedSte
         guards.push(Guard::warns(ScaleFact::RedundancyFalls { from: before, to: after }));
     }
     // Volumes deleted before any member stops are stale ones, which have their own warning.
-    let later = steps.iter().skip_while(|planned| !matches!(planned.step, Step::StopMember { .. } | Step::ShrinkByOwner { .. }));
-    let claims: Vec<String> =
-        later.filter_map(|planned| if let Step::DeleteVolume { claim } = &planned.step { Some(claim.clone()) } else { None }).collect();
+    let later = steps.iter().skip_while(|planned| {
+        !matches!(planned.step, Step::StopMember { .. } | Step::ShrinkByOwner { .. })
+    });
+    let claims: Vec<String> = later
+        .filter_map(|planned| {
+            if let Step::DeleteVolume { claim } = &planned.step {
+                Some(claim.clone())
+            } else {
+                None
+            }
+        })
+        .collect();
     if !claims.is_empty() {
         guards.push(Guard::warns(ScaleFact::MemberVolumesDeleted { claims }));
     }

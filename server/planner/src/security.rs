@@ -1,6 +1,8 @@
-//! Plans a change of TLS and SASL: rounds that each write the pod template and restart the members, the leader last.
+//! Plans a change of TLS and SASL: rounds that each write the pod template and restart the members,
+//! the leader last.
 //!
-//! The plan starts from what the template and the pods have, so it also finishes or reverses an interrupted change.
+//! The plan starts from what the template and the pods have, so it also finishes or reverses an
+//! interrupted change.
 
 pub mod platform;
 
@@ -39,7 +41,8 @@ pub fn is_offered(status: &EnsembleStatus) -> bool {
     status.is_native() || platform::applies(status)
 }
 
-/// Returns what the template and each pod have. Without any annotation, that is the default for all.
+/// Returns what the template and each pod have. Without any annotation, that is the default for
+/// all.
 pub fn current_state(status: &EnsembleStatus, observed: Option<&SecurityState>) -> SecurityState {
     let mut state = observed.cloned().unwrap_or_default();
     for member in &status.members {
@@ -61,11 +64,22 @@ pub fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &SecurityInpu
         Ok(target) => {
             let rounds = state.rounds_to(&target);
             let count = rounds.len() as u8;
-            guards.push(guard(if count == 0 { SecurityFact::NoChange } else { SecurityFact::Rounds { count } }));
+            guards.push(guard(if count == 0 {
+                SecurityFact::NoChange
+            } else {
+                SecurityFact::Rounds { count }
+            }));
             if count > 0 {
                 let has_clients = cx.status.clients.is_some_and(|clients| clients > 0);
-                let facts = effects_on_clients(&state, &target, has_clients).into_iter().chain(check_authority(&target));
-                guards.extend(facts.chain(inputs.facts.iter().cloned()).map(guard).chain(inputs.dry_run.clone()));
+                let facts = effects_on_clients(&state, &target, has_clients)
+                    .into_iter()
+                    .chain(check_authority(&target));
+                guards.extend(
+                    facts
+                        .chain(inputs.facts.iter().cloned())
+                        .map(guard)
+                        .chain(inputs.dry_run.clone()),
+                );
                 guards.extend(restart::writes_pause_in_rounds(cx, count.into()));
                 simulate(&mut sim, cx, &state, &rounds, inputs);
             }
@@ -76,7 +90,11 @@ pub fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &SecurityInpu
 
 /// Returns what blocks a change at any step.
 pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
-    Guard::first_blocker(if platform::applies(cx.status) { platform::preconditions(cx, true) } else { preconditions(cx) })
+    Guard::first_blocker(if platform::applies(cx.status) {
+        platform::preconditions(cx, true)
+    } else {
+        preconditions(cx)
+    })
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
@@ -84,7 +102,9 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
         return vec![guard(SecurityFact::Unsupported)];
     }
     let mut guards = guards::common(cx);
-    guards.extend(cx.security.filter(|state| state.is_unreadable).map(|_| guard(SecurityFact::Unreadable)));
+    guards.extend(
+        cx.security.filter(|state| state.is_unreadable).map(|_| guard(SecurityFact::Unreadable)),
+    );
     guards.extend(guards::voters_serve(cx, &[]));
     guards.extend(data_loss::guards(cx, Termination::Rolling));
     guards
@@ -97,17 +117,30 @@ pub(crate) fn check_authority(security: &Security) -> Option<SecurityFact> {
 }
 
 /// Lists what some member offers to clients now, and none will afterwards.
-fn effects_on_clients(state: &SecurityState, target: &Security, has_clients: bool) -> Vec<SecurityFact> {
+fn effects_on_clients(
+    state: &SecurityState,
+    target: &Security,
+    has_clients: bool,
+) -> Vec<SecurityFact> {
     let any = |has: fn(&Security) -> bool| state.all().any(has);
     let closes_plaintext = any(Security::allows_plaintext) && !target.allows_plaintext();
     let requires_sasl = any(|security| !security.requires_sasl) && target.requires_sasl;
     let has_tls = any(|security| security.tls.is_some());
-    // For sharing, the service lists the clients. Their number alone would count Menagerie's own sessions.
-    let is_premature = closes_plaintext && !has_tls || requires_sasl && !any(Security::has_client_sasl) && !target.is_shared;
+    // For sharing, the service lists the clients. Their number alone would count Menagerie's own
+    // sessions.
+    let is_premature = closes_plaintext && !has_tls
+        || requires_sasl && !any(Security::has_client_sasl) && !target.is_shared;
     let presented = target.certificate_source();
-    let changes_authority = presented.is_some() && state.all().any(|old| old.tls.is_some() && old.certificate_source() != presented);
+    let changes_authority = presented.is_some()
+        && state.all().any(|old| old.tls.is_some() && old.certificate_source() != presented);
     let valid = logins(target);
-    let ending = Vec::from_iter(state.all().flat_map(logins).filter(|login| !valid.contains(login)).collect::<BTreeSet<_>>());
+    let ending = Vec::from_iter(
+        state
+            .all()
+            .flat_map(logins)
+            .filter(|login| !valid.contains(login))
+            .collect::<BTreeSet<_>>(),
+    );
     let facts = [
         (is_premature && has_clients, SecurityFact::ClientsCannotHaveMoved),
         (closes_plaintext, SecurityFact::PlaintextCloses),
@@ -121,20 +154,36 @@ fn effects_on_clients(state: &SecurityState, target: &Security, has_clients: boo
 
 fn logins(security: &Security) -> Vec<String> {
     let super_user = security.super_user.all().map(|generation| (SUPER_USER, *generation));
-    security.passwords().chain(super_user).map(|(user, generation)| generation.login(user)).collect()
+    security
+        .passwords()
+        .chain(super_user)
+        .map(|(user, generation)| generation.login(user))
+        .collect()
 }
 
-fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, state: &SecurityState, rounds: &[Security], inputs: &SecurityInputs) {
+fn simulate(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    state: &SecurityState,
+    rounds: &[Security],
+    inputs: &SecurityInputs,
+) {
     sim.push(Step::Recheck, 1);
     let mut from = &state.template;
     for (index, to) in rounds.iter().enumerate() {
-        let step =
-            SecurityStep::BeginRound { number: index as u8 + 1, of: rounds.len() as u8, from: from.clone().into(), to: to.clone().into() };
+        let step = SecurityStep::BeginRound {
+            number: index as u8 + 1,
+            of: rounds.len() as u8,
+            from: from.clone().into(),
+            to: to.clone().into(),
+        };
         sim.push(Step::Security(step), WRITE_S);
         for (object, lines) in inputs.writes.get(index).into_iter().flatten() {
             sim.record_write(object.clone(), lines.clone());
         }
-        restart::simulate_matching(sim, cx, |member| index > 0 || state.pods.get(&member.pod) != Some(to));
+        restart::simulate_matching(sim, cx, |member| {
+            index > 0 || state.pods.get(&member.pod) != Some(to)
+        });
         from = to;
     }
     if from.is_shared && !state.is_shared() {

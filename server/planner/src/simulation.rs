@@ -1,6 +1,7 @@
 //! Simulates which members vote and serve during and after each step of a plan.
 //!
-//! The plan page renders this result. No step leaves fewer serving voters than the quorum needs, unless the plan warns of it.
+//! The plan page renders this result. No step leaves fewer serving voters than the quorum needs,
+//! unless the plan warns of it.
 
 use std::collections::BTreeMap;
 
@@ -36,7 +37,9 @@ struct SimulatedMember {
 impl QuorumSimulation {
     /// Starts from the members' current state.
     pub fn new(cx: &PlanContext<'_>) -> Self {
-        let entry = |member: &menagerie_model::Member| (member.myid, SimulatedMember { state: member.voter_state, votes: member.votes() });
+        let entry = |member: &menagerie_model::Member| {
+            (member.myid, SimulatedMember { state: member.voter_state, votes: member.votes() })
+        };
         Self {
             members: cx.status.members.iter().map(entry).collect(),
             weights: cx.status.weights.clone(),
@@ -63,7 +66,14 @@ impl QuorumSimulation {
         if was_leader {
             self.elect();
         }
-        self.set(myid, if was_leader && self.voter_count() == 1 { VoterState::Leader } else { VoterState::Follower });
+        self.set(
+            myid,
+            if was_leader && self.voter_count() == 1 {
+                VoterState::Leader
+            } else {
+                VoterState::Follower
+            },
+        );
     }
 
     /// Starts a server. A new one joins without a vote, and an existing voter keeps its vote.
@@ -74,7 +84,8 @@ impl QuorumSimulation {
         self.set(myid, VoterState::Follower);
     }
 
-    /// Adds servers through an operator, which starts them one by one and gives them their votes within the step.
+    /// Adds servers through an operator, which starts them one by one and gives them their votes
+    /// within the step.
     pub fn join(&mut self, step: Step, joiners: &[MyId], estimate_s: u16) {
         for myid in joiners {
             self.members.insert(*myid, SimulatedMember { state: VoterState::Syncing, votes: true });
@@ -106,11 +117,14 @@ impl QuorumSimulation {
         self.elect();
     }
 
-    /// Adds a step after which these members serve again. If that restores the quorum, a leader is elected.
+    /// Adds a step after which these members serve again. If that restores the quorum, a leader is
+    /// elected.
     pub fn recover(&mut self, step: Step, myids: &[MyId], estimate_s: u16) {
         self.push(step, estimate_s);
         myids.iter().for_each(|myid| self.set(*myid, VoterState::Follower));
-        if !self.members.values().any(|member| member.state == VoterState::Leader) && self.quorum_bar().quorum().has_majority() {
+        if !self.members.values().any(|member| member.state == VoterState::Leader)
+            && self.quorum_bar().quorum().has_majority()
+        {
             self.elect();
         }
     }
@@ -123,7 +137,8 @@ impl QuorumSimulation {
     /// Promotes synced servers to voters, all at once.
     pub fn give_votes(&mut self, step: Step, myids: &[MyId], estimate_s: u16) {
         for myid in myids {
-            self.members.insert(*myid, SimulatedMember { state: VoterState::Follower, votes: true });
+            self.members
+                .insert(*myid, SimulatedMember { state: VoterState::Follower, votes: true });
         }
         self.push(step, estimate_s);
     }
@@ -133,7 +148,11 @@ impl QuorumSimulation {
         let was_leader = myids.iter().any(|myid| self.is_leader(*myid));
         for (_, member) in self.members.iter_mut().filter(|(myid, _)| myids.contains(myid)) {
             member.votes = false;
-            member.state = if member.state == VoterState::Leader { VoterState::Follower } else { member.state };
+            member.state = if member.state == VoterState::Leader {
+                VoterState::Follower
+            } else {
+                member.state
+            };
         }
         if was_leader {
             self.elect();
@@ -175,12 +194,19 @@ impl QuorumSimulation {
 
     /// Makes the first following voter the leader. In reality any synced voter can win.
     fn elect(&mut self) {
-        if let Some(member) = self.members.values_mut().find(|member| member.votes && member.state == VoterState::Follower) {
+        if let Some(member) = self
+            .members
+            .values_mut()
+            .find(|member| member.votes && member.state == VoterState::Follower)
+        {
             member.state = VoterState::Leader;
         }
     }
 
     fn quorum_bar(&self) -> QuorumBar {
-        QuorumBar::from_states(self.members.iter().map(|(myid, member)| (*myid, member.votes, member.state)), self.weights.as_ref())
+        QuorumBar::from_states(
+            self.members.iter().map(|(myid, member)| (*myid, member.votes, member.state)),
+            self.weights.as_ref(),
+        )
     }
 }

@@ -1,4 +1,5 @@
-//! Plans a stop, which scales to zero and retains every volume, so that a start restores the same voters and data.
+//! Plans a stop, which scales to zero and retains every volume, so that a start restores the same
+//! voters and data.
 //!
 //! A broken ensemble can be stopped, so member health isn't checked.
 //!
@@ -20,7 +21,8 @@ use menagerie_model::{
 use super::{context::PlanContext, data_loss, guards, rollback, simulation::QuorumSimulation};
 use crate::assemble;
 
-/// Time from the write until the last pod is gone. Kubernetes stops all pods at once, and a server exits within half a second.
+/// Time from the write until the last pod is gone. Kubernetes stops all pods at once, and a server
+/// exits within half a second.
 const TERMINATE_S: u16 = 15;
 
 /// Plans a stop.
@@ -32,7 +34,11 @@ pub fn plan(cx: &PlanContext<'_>) -> Plan {
     if is_supported(cx) && !cx.is_stopped() {
         guards.extend(data_loss::retained_volumes(cx, &guards));
         let members = members_to_start(cx);
-        sim.set_all(Step::StopAll { object: object_title(cx), members }, VoterState::Stopped, TERMINATE_S);
+        sim.set_all(
+            Step::StopAll { object: object_title(cx), members },
+            VoterState::Stopped,
+            TERMINATE_S,
+        );
         sim.record_write(qualified_title(cx), diff_lines(cx, true, members));
     }
     assemble(cx, Intent::Stop, guards, sim.finish())
@@ -45,13 +51,18 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 
 /// Returns whether the ensemble can be stopped without losing data.
 ///
-/// Menagerie's own StatefulSets keep the server list on their volumes, and Stackable has `clusterOperation`. The pravega operator can't
-/// scale below one, and the behaviour of third-party StatefulSets varies.
+/// Menagerie's own StatefulSets keep the server list on their volumes, and Stackable has
+/// `clusterOperation`. The pravega operator can't scale below one, and the behaviour of third-party
+/// StatefulSets varies.
 pub(crate) fn is_supported(cx: &PlanContext<'_>) -> bool {
     match cx.status.driver {
         DriverKind::StatefulSet => cx.status.scaling == ScalingMethod::Menagerie,
         DriverKind::Stackable => true,
-        DriverKind::OpenSaola | DriverKind::Pravega | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => false,
+        DriverKind::OpenSaola
+        | DriverKind::Pravega
+        | DriverKind::Foreign
+        | DriverKind::Address
+        | DriverKind::Tenant => false,
     }
 }
 
@@ -73,7 +84,8 @@ pub(crate) fn qualified_title(cx: &PlanContext<'_>) -> String {
     format!("{kind} {}/{name}", cx.status.name.namespace)
 }
 
-/// Returns the diff for a stop or a start. The size declared in an operator's object doesn't change.
+/// Returns the diff for a stop or a start. The size declared in an operator's object doesn't
+/// change.
 pub(crate) fn diff_lines(cx: &PlanContext<'_>, stop: bool, members: u16) -> Vec<DiffLine> {
     let same = |text: &str| DiffLine::Same(text.to_owned());
     let (from, to) = if stop { (cx.status.replicas, 0) } else { (0, members) };
@@ -83,13 +95,20 @@ pub(crate) fn diff_lines(cx: &PlanContext<'_>, stop: bool, members: u16) -> Vec<
     }
     let annotation = format!("    menagerie.dev/stopped-members: \"{members}\"");
     let annotation = if stop { DiffLine::Added(annotation) } else { DiffLine::Removed(annotation) };
-    let replicas = [DiffLine::Removed(format!("  replicas: {from}")), DiffLine::Added(format!("  replicas: {to}"))];
-    [same("metadata:"), same("  annotations:"), annotation, same("spec:")].into_iter().chain(replicas).collect()
+    let replicas = [
+        DiffLine::Removed(format!("  replicas: {from}")),
+        DiffLine::Added(format!("  replicas: {to}")),
+    ];
+    [same("metadata:"), same("  annotations:"), annotation, same("spec:")]
+        .into_iter()
+        .chain(replicas)
+        .collect()
 }
 
 /// Returns the number of members that a later start restores.
 ///
-/// Scaling down outside Menagerie removes no votes, so the voters beyond the replicas are included, up to the first whose volume is gone.
+/// Scaling down outside Menagerie removes no votes, so the voters beyond the replicas are included,
+/// up to the first whose volume is gone.
 fn members_to_start(cx: &PlanContext<'_>) -> u16 {
     let replicas = cx.status.replicas;
     if cx.size.is_some() {
@@ -97,7 +116,13 @@ fn members_to_start(cx: &PlanContext<'_>) -> u16 {
     }
     let will_rejoin = |position: &u16| {
         let voter = cx.voters().find(|voter| cx.status.position(voter.myid) == *position);
-        voter.is_some_and(|voter| voter.volume.iter().chain(cx.spare_volumes_of(voter.myid)).any(|volume| !volume.deleting))
+        voter.is_some_and(|voter| {
+            voter
+                .volume
+                .iter()
+                .chain(cx.spare_volumes_of(voter.myid))
+                .any(|volume| !volume.deleting)
+        })
     };
     (replicas + 1..).take_while(will_rejoin).last().unwrap_or(replicas)
 }
@@ -105,10 +130,16 @@ fn members_to_start(cx: &PlanContext<'_>) -> u16 {
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
     let stopped = cx.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true }));
-    let mut guards: Vec<Guard> = [guards::managed_by_other(cx), check_supported(cx), permissions, stopped, guards::no_other_operation(cx)]
-        .into_iter()
-        .flatten()
-        .collect();
+    let mut guards: Vec<Guard> = [
+        guards::managed_by_other(cx),
+        check_supported(cx),
+        permissions,
+        stopped,
+        guards::no_other_operation(cx),
+    ]
+    .into_iter()
+    .flatten()
+    .collect();
     if is_supported(cx) && !cx.is_stopped() {
         guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_stop));
         guards.extend(data_loss::guards(cx, Termination::Stop));
@@ -119,10 +150,12 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 }
 
 pub(crate) fn check_volumes_retained(cx: &PlanContext<'_>) -> Option<Guard> {
-    cx.deletes_volumes_on_scale.map(|object| Guard::blocks(StopFact::VolumesDeletedOnScale { object: object.to_owned() }))
+    cx.deletes_volumes_on_scale
+        .map(|object| Guard::blocks(StopFact::VolumesDeletedOnScale { object: object.to_owned() }))
 }
 
-/// Blocks if a member is neither a voter nor an observer. All members start at once, and one that was joining or leaving would have a different server list.
+/// Blocks if a member is neither a voter nor an observer. All members start at once, and one that
+/// was joining or leaving would have a different server list.
 fn check_all_vote(cx: &PlanContext<'_>) -> Option<Guard> {
     let members: Vec<MyId> = cx
         .status

@@ -1,12 +1,14 @@
 //! Plans a change of the ZooKeeper version.
 //!
-//! For its own StatefulSets, Menagerie writes the image and replaces the pods, the leader last. For the pravega operator it writes the tag,
-//! and for OpenSaola the version; the operator replaces them. Under Helm or GitOps the user deploys the tag (`deployed`).
+//! For its own StatefulSets, Menagerie writes the image and replaces the pods, the leader last. For
+//! the pravega operator it writes the tag, and for OpenSaola the version; the operator replaces
+//! them. Under Helm or GitOps the user deploys the tag (`deployed`).
 //!
 //! # Invariants
 //!
 //! - While Menagerie upgrades its own StatefulSet, Kubernetes restarts no pod by itself.
-//! - An older minor or major release never replaces a newer one on its data. An older patch release only causes a warning.
+//! - An older minor or major release never replaces a newer one on its data. An older patch release
+//!   only causes a warning.
 
 pub mod deployed;
 
@@ -61,18 +63,32 @@ pub struct Target {
 pub fn plan(cx: &PlanContext<'_>, target: &Target) -> Plan {
     let version = target.version.clone();
     let mut guards = preconditions(cx);
-    let offered = GuardFact::Upgrade(UpgradeFact::VersionOffered { version: version.clone(), offered: target.image.is_some() });
-    guards.push(if target.image.is_some() { Guard::passes(offered) } else { Guard::blocks(offered) });
+    let offered = GuardFact::Upgrade(UpgradeFact::VersionOffered {
+        version: version.clone(),
+        offered: target.image.is_some(),
+    });
+    guards.push(if target.image.is_some() {
+        Guard::passes(offered)
+    } else {
+        Guard::blocks(offered)
+    });
     let mut sim = QuorumSimulation::new(cx);
     if let Some(image) = &target.image {
         let from = current_version(cx.status, cx.last_good);
         let change = classify_change(cx.status, from.as_deref(), &version, image);
-        if target.has_sasl_in_fips_mode && refuses_digest_md5(&version) && !from.as_deref().is_some_and(refuses_digest_md5) {
+        if target.has_sasl_in_fips_mode
+            && refuses_digest_md5(&version)
+            && !from.as_deref().is_some_and(refuses_digest_md5)
+        {
             guards.push(Guard::warns(UpgradeFact::FipsRefusesSasl { version: version.clone() }));
         }
         guards.push(Guard {
             outcome: change.outcome(),
-            fact: GuardFact::Upgrade(UpgradeFact::TargetVersion { from, to: version.clone(), change }),
+            fact: GuardFact::Upgrade(UpgradeFact::TargetVersion {
+                from,
+                to: version.clone(),
+                change,
+            }),
         });
         if change != VersionChange::SameImage && KnownIssue::for_version(&version).is_some() {
             guards.push(Guard::warns(GuardFact::ReleaseFlawed { version: version.clone() }));
@@ -97,7 +113,8 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 
 /// Returns the guards that don't depend on the target.
 ///
-/// Only a voter broken by an earlier change is tolerated. A new version won't help any other non-serving member read its data.
+/// Only a voter broken by an earlier change is tolerated. A new version won't help any other
+/// non-serving member read its data.
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let tolerated = rollback::tolerated_voters(cx);
     let mut guards = rollback::common_guards(cx, &tolerated);
@@ -123,27 +140,46 @@ fn is_rolled_by_operator(cx: &PlanContext<'_>) -> bool {
 }
 
 fn is_supported(cx: &PlanContext<'_>) -> bool {
-    is_rolled_by_operator(cx) || cx.status.driver == DriverKind::StatefulSet && cx.status.scaling == ScalingMethod::Menagerie
+    is_rolled_by_operator(cx)
+        || cx.status.driver == DriverKind::StatefulSet
+            && cx.status.scaling == ScalingMethod::Menagerie
 }
 
-/// Warns of the write outage in an operator's rollout. It goes by ordinal, so each member may be the leader when its turn comes.
+/// Warns of the write outage in an operator's rollout. It goes by ordinal, so each member may be
+/// the leader when its turn comes.
 pub(crate) fn operator_pause(cx: &PlanContext<'_>) -> Option<Guard> {
     match cx.voters().count() as u16 {
         1 | 2 => writes_pause(cx),
-        voters => quorum_stops(cx).or(Some(Guard::warns(RestartFact::WritesPause { seconds: ELECTION_S * voters }))),
+        voters => quorum_stops(cx)
+            .or(Some(Guard::warns(RestartFact::WritesPause { seconds: ELECTION_S * voters }))),
     }
 }
 
-/// Returns the newest version that any member has reported, because that member may have written data with it.
+/// Returns the newest version that any member has reported, because that member may have written
+/// data with it.
 ///
 /// Falls back to the image's version, unless the template is unverified.
 pub fn current_version(status: &EnsembleStatus, last_good: &LastKnownGood) -> Option<String> {
-    let reported = status.members.iter().filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone()));
-    let from_image = || if last_good.is_template_unverified(&status.members) { None } else { status.version.clone() };
+    let reported = status
+        .members
+        .iter()
+        .filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone()));
+    let from_image = || {
+        if last_good.is_template_unverified(&status.members) {
+            None
+        } else {
+            status.version.clone()
+        }
+    };
     reported.max_by_key(|version| parse_version(version)).or_else(from_image)
 }
 
-fn classify_change(status: &EnsembleStatus, from: Option<&str>, version: &str, image: &str) -> VersionChange {
+fn classify_change(
+    status: &EnsembleStatus,
+    from: Option<&str>,
+    version: &str,
+    image: &str,
+) -> VersionChange {
     let is_current = match deployed::image_for(status, version) {
         Some(_) => deployed::is_complete(status, version),
         None => status.image.as_deref() == Some(image),
@@ -165,20 +201,34 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, version: &str, ima
     sim.push(Step::Recheck, 1);
     match cx.size {
         Some(size) => {
-            sim.push(Step::WriteImage { object: size.object.clone(), image: image.to_owned() }, WRITE_S);
+            sim.push(
+                Step::WriteImage { object: size.object.clone(), image: image.to_owned() },
+                WRITE_S,
+            );
             sim.record_write(qualified_title(cx, &size.object), owner_diff(cx, image));
-            // Show the highest ordinal as restarting, because the operator starts there. The others follow within the same step.
+            // Show the highest ordinal as restarting, because the operator starts there. The others
+            // follow within the same step.
             let first = cx.status.members.iter().map(|member| member.myid).max().unwrap_or(1);
-            let estimate_s = OPERATOR_S.saturating_add((cx.status.members.len() as u16).saturating_mul(rejoin_s(cx)));
-            sim.restart(Step::AwaitRollout { object: size.object.clone(), version: version.to_owned() }, first, estimate_s);
+            let estimate_s = OPERATOR_S
+                .saturating_add((cx.status.members.len() as u16).saturating_mul(rejoin_s(cx)));
+            sim.restart(
+                Step::AwaitRollout { object: size.object.clone(), version: version.to_owned() },
+                first,
+                estimate_s,
+            );
         }
         None => {
             let object = format!("StatefulSet {}", cx.stateful_set);
             sim.push(Step::WriteImage { object: object.clone(), image: image.to_owned() }, WRITE_S);
             sim.record_write(qualified_title(cx, &object), stateful_set_diff(cx, version, image));
-            // Skip members that already serve with this image, so that a rollback only touches those that were upgraded.
+            // Skip members that already serve with this image, so that a rollback only touches
+            // those that were upgraded.
             let is_up_to_date = |member: &Member| {
-                member.state.is_serving() && member.facts.as_ref().is_some_and(|facts| facts.image.as_deref() == Some(image))
+                member.state.is_serving()
+                    && member
+                        .facts
+                        .as_ref()
+                        .is_some_and(|facts| facts.image.as_deref() == Some(image))
             };
             simulate_matching(sim, cx, |member| !is_up_to_date(member));
         }
@@ -194,14 +244,20 @@ fn qualified_title(cx: &PlanContext<'_>, object: &str) -> String {
 
 fn stateful_set_diff(cx: &PlanContext<'_>, version: &str, image: &str) -> Vec<DiffLine> {
     let text = |line: &str| DiffLine::Same(line.to_owned());
-    let mut lines =
-        vec![text("metadata:"), text("  labels:"), DiffLine::Added(format!("    app.kubernetes.io/version: {version}")), text("spec:")];
+    let mut lines = vec![
+        text("metadata:"),
+        text("  labels:"),
+        DiffLine::Added(format!("    app.kubernetes.io/version: {version}")),
+        text("spec:"),
+    ];
     if !cx.update_strategy.is_on_delete() {
         lines.push(text("  updateStrategy:"));
         lines.push(DiffLine::Removed(format!("    type: {}", cx.update_strategy)));
         lines.push(DiffLine::Added("    type: OnDelete".into()));
     }
-    lines.extend(["  template:", "    spec:", "      containers:", "        - name: zookeeper"].map(text));
+    lines.extend(
+        ["  template:", "    spec:", "      containers:", "        - name: zookeeper"].map(text),
+    );
     lines.extend(value_diff("          image", cx.status.image.as_deref(), image));
     lines
 }

@@ -1,8 +1,8 @@
 //! Users, service accounts and their permissions.
 //!
-//! An administrator of a scope binds roles within it. Managing accounts, sessions and other users' tokens takes a global administrator.
-//! An administrator whose role expires can take access away, but grants none.
-//! Every change is audited in the transaction that makes it.
+//! An administrator of a scope binds roles within it. Managing accounts, sessions and other users'
+//! tokens takes a global administrator. An administrator whose role expires can take access away,
+//! but grants none. Every change is audited in the transaction that makes it.
 
 pub mod account;
 mod binding;
@@ -58,7 +58,8 @@ impl AccessService {
 }
 
 impl AccessService {
-    /// Returns the account and all that can act as it, because they set its password or may hold one of its active tokens.
+    /// Returns the account and all that can act as it, because they set its password or may hold
+    /// one of its active tokens.
     ///
     /// Two accounts count as two people only if these sets are disjoint.
     pub async fn controllers(&self, account: Uuid) -> Result<Vec<Uuid>> {
@@ -66,10 +67,15 @@ impl AccessService {
         Ok(std::iter::once(account).chain(others.into_iter().map(|(id, _)| id)).collect())
     }
 
-    /// Returns a context with the current permissions of an account that acted earlier, limited by the token that it used.
+    /// Returns a context with the current permissions of an account that acted earlier, limited by
+    /// the token that it used.
     ///
     /// Returns `None` if the account is disabled, or the token is revoked or has expired.
-    pub async fn context_for(&self, account: Uuid, token: Option<Uuid>) -> Result<Option<RequestContext>> {
+    pub async fn context_for(
+        &self,
+        account: Uuid,
+        token: Option<Uuid>,
+    ) -> Result<Option<RequestContext>> {
         self.accounts.refresh().await?;
         Ok(self.accounts.deferred_context(account, token))
     }

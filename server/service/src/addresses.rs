@@ -1,6 +1,8 @@
-//! Ensembles outside Kubernetes, which global administrators add by their address. `menagerie_tasks::addresses` finds their members.
+//! Ensembles outside Kubernetes, which global administrators add by their address.
+//! `menagerie_tasks::addresses` finds their members.
 //!
-//! Only they may change an address or the allowed list, because they decide where an ensemble's stored credentials go.
+//! Only they may change an address or the allowed list, because they decide where an ensemble's
+//! stored credentials go.
 
 mod allowed;
 mod tree;
@@ -39,7 +41,8 @@ use crate::operations::invalid;
 const RESOLVE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The most addresses that are taken from one name.
 const MAX_IPS: usize = 32;
-/// How long a change waits until this replica shows it. The first look at servers that don't respond takes most of that.
+/// How long a change waits until this replica shows it. The first look at servers that don't
+/// respond takes most of that.
 const SHOW_TIMEOUT: Duration = Duration::from_secs(15);
 const SHOW_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
@@ -71,23 +74,35 @@ struct ResolvedHost {
 impl AddressService {
     pub async fn get_addresses(&self, cx: &RequestContext) -> Result<AddressesPage> {
         authorize(cx)?;
-        let (stored, allowed) = tokio::try_join!(self.store.ensemble_addresses(), self.store.allowed_addresses())?;
+        let (stored, allowed) =
+            tokio::try_join!(self.store.ensemble_addresses(), self.store.allowed_addresses())?;
         let local = self.config.local_addresses.iter().map(|address| self.to_row(address, true));
         Ok(AddressesPage {
-            rows: local.chain(stored.iter().map(|stored| self.to_row(&stored.address, false))).collect(),
+            rows: local
+                .chain(stored.iter().map(|stored| self.to_row(&stored.address, false)))
+                .collect(),
             allowed: allowed.iter().map(ToString::to_string).collect(),
             now: self.clock.now(),
         })
     }
 
     /// Returns what [`Self::save_address`] would store.
-    pub async fn plan_address(&self, cx: &RequestContext, form: &AddressForm) -> Result<AddressRow> {
+    pub async fn plan_address(
+        &self,
+        cx: &RequestContext,
+        form: &AddressForm,
+    ) -> Result<AddressRow> {
         authorize(cx)?;
         Ok(self.to_planned_row(&self.plan(form).await?))
     }
 
-    /// Adds an ensemble, or changes its address if `form.edit` allows that. Its servers needn't respond.
-    pub async fn save_address(&self, cx: &RequestContext, form: &AddressForm) -> Result<AddressRow> {
+    /// Adds an ensemble, or changes its address if `form.edit` allows that. Its servers needn't
+    /// respond.
+    pub async fn save_address(
+        &self,
+        cx: &RequestContext,
+        form: &AddressForm,
+    ) -> Result<AddressRow> {
         authorize(cx)?;
         let plan = self.plan(form).await?;
         let AddressPlan { before, after, tree } = &plan;
@@ -97,7 +112,10 @@ impl AddressService {
         }
         let intent = AuditIntent::new(cx, AuditAction::SetAddress, self.clock.now())
             .with_ensemble(&after.address.name)
-            .with_change(before.as_ref().map(|before| audit_json(&before.address)), Some(after_json));
+            .with_change(
+                before.as_ref().map(|before| audit_json(&before.address)),
+                Some(after_json),
+            );
         match before {
             Some(before) if before == after => {}
             Some(before) => self.change(AddressChange::Replace { before, after }, &intent).await?,
@@ -111,8 +129,18 @@ impl AddressService {
     /// Forgets an ensemble. Its servers aren't touched, and its backups and history stay.
     pub async fn remove_address(&self, cx: &RequestContext, name: &EnsembleName) -> Result<()> {
         authorize(cx)?;
-        let stored = self.store.ensemble_addresses().await?.into_iter().find(|stored| stored.address.name == *name);
-        let stored = stored.ok_or_else(|| Error::new(AppError::NoEnsemble { name: name.clone() }, "could not find a stored address"))?;
+        let stored = self
+            .store
+            .ensemble_addresses()
+            .await?
+            .into_iter()
+            .find(|stored| stored.address.name == *name);
+        let stored = stored.ok_or_else(|| {
+            Error::new(
+                AppError::NoEnsemble { name: name.clone() },
+                "could not find a stored address",
+            )
+        })?;
         let intent = AuditIntent::new(cx, AuditAction::RemoveAddress, self.clock.now())
             .with_ensemble(name)
             .with_change(Some(audit_json(&stored.address)), None);
@@ -121,15 +149,24 @@ impl AddressService {
         Ok(())
     }
 
-    /// Returns each ensemble that this replica should follow, with the addresses that it may use for it.
+    /// Returns each ensemble that this replica should follow, with the addresses that it may use
+    /// for it.
     pub async fn addresses_to_follow(&self) -> Result<Vec<(StoredAddress, Arc<AllowList>)>> {
         let mut stored = self.store.ensemble_addresses().await?;
         stored.retain(|stored| !self.is_local(&stored.address.name));
-        let allowed = Arc::new(AllowList::Only(if stored.is_empty() { Vec::new() } else { self.store.allowed_addresses().await? }));
+        let allowed = Arc::new(AllowList::Only(if stored.is_empty() {
+            Vec::new()
+        } else {
+            self.store.allowed_addresses().await?
+        }));
         let local = self.config.local_addresses.iter().map(|address| {
-            // The same address is the same ensemble at the next start, and has the same credentials.
+            // The same address is the same ensemble at the next start, and has the same
+            // credentials.
             let uid = hex::encode(&Sha256::digest(address.connect_string.to_string())[..16]).into();
-            (StoredAddress { address: address.clone(), uid, created_at: self.started_at }, Arc::new(AllowList::Anywhere))
+            (
+                StoredAddress { address: address.clone(), uid, created_at: self.started_at },
+                Arc::new(AllowList::Anywhere),
+            )
         });
         Ok(local.chain(stored.into_iter().map(|stored| (stored, allowed.clone()))).collect())
     }
@@ -140,7 +177,11 @@ impl AddressService {
     }
 
     pub fn credential_ids(&self, name: &EnsembleName) -> Vec<CredentialId> {
-        self.access().usable_credentials(name).into_iter().map(|encrypted| encrypted.credential.id).collect()
+        self.access()
+            .usable_credentials(name)
+            .into_iter()
+            .map(|encrypted| encrypted.credential.id)
+            .collect()
     }
 
     async fn plan(&self, form: &AddressForm) -> Result<AddressPlan> {
@@ -151,17 +192,32 @@ impl AddressService {
             return Err(refusal(Field::Name, AddressError::Exists));
         }
         match before {
-            Some(before) => address = parse_form(&form.rebase(&self.to_row(&before.address, false).to_form()))?,
-            None if all.len() >= MAX_ENSEMBLES.into() => return Err(invalid(Field::Name, FieldError::TooMany { limit: MAX_ENSEMBLES })),
+            Some(before) => {
+                address = parse_form(&form.rebase(&self.to_row(&before.address, false).to_form()))?
+            }
+            None if all.len() >= MAX_ENSEMBLES.into() => {
+                return Err(invalid(Field::Name, FieldError::TooMany { limit: MAX_ENSEMBLES }));
+            }
             None => {}
         }
         let hosts = self.check_hosts(&address).await?;
-        let mut after = StoredAddress { address, uid: Uuid::now_v7().to_string().into(), created_at: self.clock.now() };
-        let Some(before) = before else { return Ok(AddressPlan { before: None, after, tree: None }) };
-        let tree = match (Box::pin(self.compare_trees(&before.address, &after.address, &hosts)).await, form.tree) {
+        let mut after = StoredAddress {
+            address,
+            uid: Uuid::now_v7().to_string().into(),
+            created_at: self.clock.now(),
+        };
+        let Some(before) = before else {
+            return Ok(AddressPlan { before: None, after, tree: None });
+        };
+        let tree = match (
+            Box::pin(self.compare_trees(&before.address, &after.address, &hosts)).await,
+            form.tree,
+        ) {
             (TreeProof::Same, _) => None,
             (TreeProof::Other, Some(TreeChoice::AsProven)) => Some(TreeChoice::New),
-            (_, None | Some(TreeChoice::AsProven)) => return Err(refusal(Field::ConnectString, AddressError::UnprovenTree)),
+            (_, None | Some(TreeChoice::AsProven)) => {
+                return Err(refusal(Field::ConnectString, AddressError::UnprovenTree));
+            }
             (_, chosen) => chosen,
         };
         if tree != Some(TreeChoice::New) {
@@ -178,33 +234,55 @@ impl AddressService {
         if let Some(first) = hosts.first()
             && resolved.iter().all(Vec::is_empty)
         {
-            return Err(refusal(Field::ConnectString, AddressError::Unresolved(first.host.clone())));
+            return Err(refusal(
+                Field::ConnectString,
+                AddressError::Unresolved(first.host.clone()),
+            ));
         }
         for (entry, ips) in hosts.iter().zip(&resolved) {
-            let ports = [(Field::ConnectString, Some(entry.port)), (Field::AdminPort, address.admin_port)];
-            for (field, port) in ports.into_iter().filter_map(|(field, port)| Some((field, port?))) {
+            let ports =
+                [(Field::ConnectString, Some(entry.port)), (Field::AdminPort, address.admin_port)];
+            for (field, port) in ports.into_iter().filter_map(|(field, port)| Some((field, port?)))
+            {
                 if let Some(ip) = ips.iter().find(|ip| !allowed.admits(&entry.host, **ip, port)) {
                     // A name can't allow loopback, so the error names what has to be listed.
                     let host = if ip.is_loopback() { ip.to_string() } else { entry.host.clone() };
-                    return Err(refusal(field, AddressError::NotAllowed(HostPort { host, port }.to_string())));
+                    return Err(refusal(
+                        field,
+                        AddressError::NotAllowed(HostPort { host, port }.to_string()),
+                    ));
                 }
             }
         }
-        Ok(hosts.iter().cloned().zip(resolved).map(|(entry, ips)| ResolvedHost { entry, ips }).collect())
+        Ok(hosts
+            .iter()
+            .cloned()
+            .zip(resolved)
+            .map(|(entry, ips)| ResolvedHost { entry, ips })
+            .collect())
     }
 
     async fn change(&self, change: AddressChange<'_>, intent: &AuditIntent) -> Result<()> {
         if !self.store.change_addresses(change, intent).await? {
-            return Err(Error::new(AppError::Changed, "could not change an address: it has changed in the meantime"));
+            return Err(Error::new(
+                AppError::Changed,
+                "could not change an address: it has changed in the meantime",
+            ));
         }
         self.addresses.changed.notify_one();
         Ok(())
     }
 
     async fn wait_until_shown(&self, name: &EnsembleName, stored: Option<&StoredAddress>) {
-        let expected = stored.map(|stored| (stored.uid.clone(), Some(stored.address.connect_string.to_string())));
+        let expected = stored
+            .map(|stored| (stored.uid.clone(), Some(stored.address.connect_string.to_string())));
         let wait = async {
-            while self.state.observed(name).map(|observed| (observed.uid.clone(), observed.client_endpoint.clone())) != expected {
+            while self
+                .state
+                .observed(name)
+                .map(|observed| (observed.uid.clone(), observed.client_endpoint.clone()))
+                != expected
+            {
                 sleep(SHOW_POLL_INTERVAL).await;
             }
         };
@@ -216,7 +294,10 @@ impl AddressService {
     }
 
     fn to_planned_row(&self, plan: &AddressPlan) -> AddressRow {
-        AddressRow { is_new_tree: plan.tree == Some(TreeChoice::New), ..self.to_row(&plan.after.address, false) }
+        AddressRow {
+            is_new_tree: plan.tree == Some(TreeChoice::New),
+            ..self.to_row(&plan.after.address, false)
+        }
     }
 
     fn to_row(&self, address: &EnsembleAddress, is_from_flag: bool) -> AddressRow {
@@ -236,9 +317,15 @@ impl AddressService {
 ///
 /// Like Java's client, it prefers IPv4. A server with both kinds would otherwise count twice.
 pub async fn resolve(host: &str) -> Vec<IpAddr> {
-    let found = timeout(RESOLVE_TIMEOUT, lookup_host((host, 0))).await.unwrap_or_else(|elapsed| Err(elapsed.into()));
-    let mut ips: Vec<IpAddr> =
-        found.ok_or_debug("could not resolve a host").into_iter().flatten().map(|address| address.ip().to_canonical()).collect();
+    let found = timeout(RESOLVE_TIMEOUT, lookup_host((host, 0)))
+        .await
+        .unwrap_or_else(|elapsed| Err(elapsed.into()));
+    let mut ips: Vec<IpAddr> = found
+        .ok_or_debug("could not resolve a host")
+        .into_iter()
+        .flatten()
+        .map(|address| address.ip().to_canonical())
+        .collect();
     if ips.iter().any(IpAddr::is_ipv4) {
         ips.retain(IpAddr::is_ipv4);
     }
@@ -253,12 +340,20 @@ fn parse_form(form: &AddressForm) -> Result<EnsembleAddress> {
         Ok(()) => Ok(text.trim().to_owned()),
         Err(error) => Err(invalid(field, FieldError::Label(error))),
     };
-    let name = EnsembleName::by_address(label(Field::AddressGroup, &form.group)?, label(Field::Name, &form.name)?);
-    let connect_string: ConnectString = form.connect_string.parse().map_err(|error| refusal(Field::ConnectString, error))?;
+    let name = EnsembleName::by_address(
+        label(Field::AddressGroup, &form.group)?,
+        label(Field::Name, &form.name)?,
+    );
+    let connect_string: ConnectString =
+        form.connect_string.parse().map_err(|error| refusal(Field::ConnectString, error))?;
     let admin_port = match form.admin_port.trim() {
         "" => None,
         text => Some(
-            text.parse::<NonZeroU16>().map_err(|_| invalid(Field::AdminPort, FieldError::OutOfBounds { min: 1, max: u16::MAX }))?.get(),
+            text.parse::<NonZeroU16>()
+                .map_err(|_| {
+                    invalid(Field::AdminPort, FieldError::OutOfBounds { min: 1, max: u16::MAX })
+                })?
+                .get(),
         ),
     };
     Ok(EnsembleAddress { name, connect_string, uses_tls: form.tls, admin_port })
@@ -273,5 +368,9 @@ fn refusal(field: Field, error: AddressError) -> Error {
 }
 
 fn audit_json(address: &EnsembleAddress) -> Value {
-    json!({ "connect_string": address.connect_string.to_string(), "tls": address.uses_tls, "admin_port": address.admin_port })
+    json!({
+        "connect_string": address.connect_string.to_string(),
+        "tls": address.uses_tls,
+        "admin_port": address.admin_port,
+    })
 }

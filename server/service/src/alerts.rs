@@ -1,4 +1,5 @@
-//! Lists the alerts visible to a user: those on their ensembles, on the enclosing clusters and on Menagerie itself.
+//! Lists the alerts visible to a user: those on their ensembles, on the enclosing clusters and on
+//! Menagerie itself.
 //!
 //! Alerts are cached in memory, so that they can be read without Postgres.
 
@@ -65,15 +66,23 @@ pub struct AlertCache {
 impl AlertCache {
     /// Returns the end of the longest mute that covers the alert.
     pub fn muted_until(&self, alert: &Alert, now: Timestamp) -> Option<Timestamp> {
-        self.mutes.borrow().iter().filter(|mute| mute.covers(alert, now)).map(|mute| mute.until).max()
+        self.mutes
+            .borrow()
+            .iter()
+            .filter(|mute| mute.covers(alert, now))
+            .map(|mute| mute.until)
+            .max()
     }
 }
 
 impl AlertService {
-    /// Reloads the cache and returns the alerts. This replica's changes apply immediately, another replica's at the next periodic refresh.
+    /// Reloads the cache and returns the alerts. This replica's changes apply immediately, another
+    /// replica's at the next periodic refresh.
     pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {
         let times = self.store.alert_setting_times().await?;
-        let is_stale = |scope: &Scope, id: &String| times.get(id).is_some_and(|at| self.ensembles().predates_ensemble(scope, *at));
+        let is_stale = |scope: &Scope, id: &String| {
+            times.get(id).is_some_and(|at| self.ensembles().predates_ensemble(scope, *at))
+        };
         let mut mutes = self.store.mutes(self.clock.now()).await?;
         mutes.retain(|mute| !is_stale(&mute.scope, &mute.id));
         self.alerts.cache.mutes.send_replace(Arc::new(mutes));
@@ -81,13 +90,17 @@ impl AlertService {
         thresholds.retain(|threshold| !is_stale(&threshold.scope, &threshold.id));
         self.alerts.cache.thresholds.send_replace(Arc::new(thresholds));
         let mut alerts = self.store.unsettled_alerts().await?;
-        alerts.retain(|alert| self.config.alerts.enabled && alert.scope.parts()[0].is_none_or(|cluster| self.watches(cluster)));
+        alerts.retain(|alert| {
+            self.config.alerts.enabled
+                && alert.scope.parts()[0].is_none_or(|cluster| self.watches(cluster))
+        });
         let alerts = Arc::new(alerts);
         self.alerts.cache.alerts.send_replace(alerts.clone());
         Ok(alerts)
     }
 
-    /// Lists firing alerts: unmuted first, then by severity, then unacknowledged first, then newest first.
+    /// Lists firing alerts: unmuted first, then by severity, then unacknowledged first, then newest
+    /// first.
     pub fn list_alerts(&self, cx: &RequestContext, scope: &str) -> Vec<AlertRow> {
         let rights = cx.rights();
         let now = self.clock.now();
@@ -98,15 +111,25 @@ impl AlertService {
             alert,
         };
         let alerts = self.alerts.cache.alerts.borrow().clone();
-        let mut rows: Vec<AlertRow> = firing(&alerts, &visible_scopes(cx, scope)).cloned().map(row).collect();
+        let mut rows: Vec<AlertRow> =
+            firing(&alerts, &visible_scopes(cx, scope)).cloned().map(row).collect();
         rows.sort_by_key(|row| {
-            (row.muted_until.is_some(), row.alert.rule.severity(), row.alert.acknowledged_by.is_some(), -row.alert.since.ms())
+            (
+                row.muted_until.is_some(),
+                row.alert.rule.severity(),
+                row.alert.acknowledged_by.is_some(),
+                -row.alert.since.ms(),
+            )
         });
         rows
     }
 
     /// Lists the most recently resolved alerts.
-    pub async fn list_resolved_alerts(&self, cx: &RequestContext, scope: &str) -> Result<Vec<Alert>> {
+    pub async fn list_resolved_alerts(
+        &self,
+        cx: &RequestContext,
+        scope: &str,
+    ) -> Result<Vec<Alert>> {
         Ok(self.store.resolved_alerts(&visible_scopes(cx, scope)).await?)
     }
 
@@ -117,14 +140,21 @@ impl AlertService {
         let now = self.clock.now();
         let mutes = self.alerts.cache.mutes.borrow().clone();
         let active = mutes.iter().filter(|mute| now < mute.until && overlaps(&scopes, &mute.scope));
-        active.map(|mute| MuteRow { mute: mute.clone(), can_unmute: rights.may_within(Verb::Configure, &mute.scope) }).collect()
+        active
+            .map(|mute| MuteRow {
+                mute: mute.clone(),
+                can_unmute: rights.may_within(Verb::Configure, &mute.scope),
+            })
+            .collect()
     }
 
     /// Counts the unmuted firing alerts whose scope overlaps one of `scopes`.
     pub(super) fn count_alerts(&self, scopes: &[Scope]) -> u32 {
         let alerts = self.alerts.cache.alerts.borrow().clone();
         let now = self.clock.now();
-        firing(&alerts, scopes).filter(|alert| self.alerts.cache.muted_until(alert, now).is_none()).count() as u32
+        firing(&alerts, scopes)
+            .filter(|alert| self.alerts.cache.muted_until(alert, now).is_none())
+            .count() as u32
     }
 
     /// Counts the unmuted firing alerts that affect one ensemble.
@@ -135,7 +165,8 @@ impl AlertService {
     pub(crate) fn alerts_frame(&self, cx: &RequestContext) -> AlertsFrame {
         let visible = visible_scopes(cx, "");
         let receivers = self.alerts.receivers.current();
-        let mut covered = receivers.subscribed_to(Topic::Alerts).flat_map(|receiver| receiver.config.scopes());
+        let mut covered =
+            receivers.subscribed_to(Topic::Alerts).flat_map(|receiver| receiver.config.scopes());
         AlertsFrame {
             is_enabled: self.config.alerts.enabled,
             has_receivers: covered.any(|scope| overlaps(&visible, scope)),
@@ -153,7 +184,11 @@ fn firing<'a>(alerts: &'a [Alert], scopes: &[Scope]) -> impl Iterator<Item = &'a
 /// Returns the parts of `scope` that the caller may view. An invalid scope means the whole fleet.
 fn visible_scopes(cx: &RequestContext, scope: &str) -> Vec<Scope> {
     let requested = scope.parse().unwrap_or(Scope::Everything);
-    cx.rights().scopes(Verb::View).iter().filter_map(|granted| granted.intersect(requested.ensembles())).collect()
+    cx.rights()
+        .scopes(Verb::View)
+        .iter()
+        .filter_map(|granted| granted.intersect(requested.ensembles()))
+        .collect()
 }
 
 fn overlaps(scopes: &[Scope], other: &Scope) -> bool {

@@ -27,23 +27,32 @@ subject! {
 }
 
 impl AuditService {
-    /// Lists one page of the events that the caller may read. Events without an ensemble need permission on the whole fleet.
+    /// Lists one page of the events that the caller may read. Events without an ensemble need
+    /// permission on the whole fleet.
     pub async fn list_audit(&self, cx: &RequestContext, query: &AuditQuery) -> Result<AuditPage> {
         let scopes = cx.authorize_somewhere(Verb::AuditRead)?;
-        let chain = if query.check == VERIFY_CHAIN { Some(self.verify_audit(cx).await?) } else { None };
+        let chain =
+            if query.check == VERIFY_CHAIN { Some(self.verify_audit(cx).await?) } else { None };
         let can_check = cx.rights().may_within(Verb::AuditRead, &Scope::Everything);
         let now = self.clock.now();
-        let AuditList { events, next_before, matched, invalid_field } = self.store.list_audit(query, &scopes).await?;
+        let AuditList { events, next_before, matched, invalid_field } =
+            self.store.list_audit(query, &scopes).await?;
         Ok(AuditPage { events, next_before, matched, invalid_field, chain, can_check, now })
     }
 
-    /// Returns the next batch of an export, and the event number below which to continue. Each batch is authorised again.
-    pub async fn export_audit(&self, cx: &RequestContext, query: &AuditQuery) -> Result<(Vec<AuditEvent>, Option<i64>)> {
+    /// Returns the next batch of an export, and the event number below which to continue. Each
+    /// batch is authorised again.
+    pub async fn export_audit(
+        &self,
+        cx: &RequestContext,
+        query: &AuditQuery,
+    ) -> Result<(Vec<AuditEvent>, Option<i64>)> {
         let scopes = cx.authorize_somewhere(Verb::AuditRead)?;
         Ok(self.store.audit_batch(query, &scopes, EXPORT_BATCH_SIZE).await?)
     }
 
-    /// Verifies the whole chain. Only one verification runs at a time, because it reads every record.
+    /// Verifies the whole chain. Only one verification runs at a time, because it reads every
+    /// record.
     pub async fn verify_audit(&self, cx: &RequestContext) -> Result<ChainStatus> {
         static VERIFY_LOCK: Semaphore = Semaphore::const_new(1);
         cx.authorize_within(Verb::AuditRead, &Scope::Everything)?;
@@ -52,7 +61,9 @@ impl AuditService {
             self.store.verify_chain().await
         });
         Ok(match verification.await {
-            Ok(Ok(ChainState::Verified { rows, last_hash })) => ChainStatus::Intact { records: rows, last_hash },
+            Ok(Ok(ChainState::Verified { rows, last_hash })) => {
+                ChainStatus::Intact { records: rows, last_hash }
+            }
             Ok(Ok(ChainState::Broken { number })) => ChainStatus::Broken { number },
             Ok(Err(error)) => return Err(error.into()),
             Err(_) => ChainStatus::TooLong,

@@ -1,7 +1,7 @@
 //! Lists, schedules and downloads znode backups.
 //!
-//! A backup file holds everything that any credential can read, so only the ensemble's administrators may download it.
-//! A tenant's holds what its editors can read, and they may too.
+//! A backup file holds everything that any credential can read, so only the ensemble's
+//! administrators may download it. A tenant's holds what its editors can read, and they may too.
 
 mod bring_back;
 mod check;
@@ -146,13 +146,20 @@ impl BackupService {
         let cache = self.backups.cache.latest.borrow().clone();
         let now = self.clock.now();
         let is_due = |name: &EnsembleName| {
-            self.is_backed_up(name) && cache.get(name).and_then(|latest| latest.period) < Some(self.period_start(name, now))
+            self.is_backed_up(name)
+                && cache.get(name).and_then(|latest| latest.period)
+                    < Some(self.period_start(name, now))
         };
         let statuses = self.state.statuses.statuses();
-        statuses.iter().filter(|status| is_due(&status.name) && self.is_reachable(status)).map(|status| status.name.clone()).collect()
+        statuses
+            .iter()
+            .filter(|status| is_due(&status.name) && self.is_reachable(status))
+            .map(|status| status.name.clone())
+            .collect()
     }
 
-    /// Returns whether a session can be expected. Polls don't tell: a tenant has no members, and some members answer only sessions.
+    /// Returns whether a session can be expected. Polls don't tell: a tenant has no members, and
+    /// some members answer only sessions.
     fn is_reachable(&self, status: &EnsembleStatus) -> bool {
         let name = match &status.tenant {
             Some(tenant) if tenant.stage != TenantStage::Ready => return false,
@@ -165,11 +172,14 @@ impl BackupService {
             || self.znodes().connectable_members(name).iter().any(|member| member.state != MemberState::ReadOnly)
     }
 
-    /// Returns the start of the backup period that contains `at`. Unlike an index, a time keeps periods ordered when their length changes.
+    /// Returns the start of the backup period that contains `at`. Unlike an index, a time keeps
+    /// periods ordered when their length changes.
     ///
-    /// An ensemble's first period begins with its creation, so that it doesn't share one with an earlier ensemble of its name.
+    /// An ensemble's first period begins with its creation, so that it doesn't share one with an
+    /// earlier ensemble of its name.
     fn period_start(&self, name: &EnsembleName, at: Timestamp) -> i64 {
-        let start = at.ms() - at.ms() % (i64::from(self.cached_schedule(name).effective().every_hours) * HOUR_MS);
+        let start = at.ms()
+            - at.ms() % (i64::from(self.cached_schedule(name).effective().every_hours) * HOUR_MS);
         start.max(self.ensembles().lifetime_start(name).ms())
     }
 
@@ -181,35 +191,61 @@ impl BackupService {
     pub fn last_backups(&self) -> Vec<LastBackup> {
         let cache = self.backups.cache.latest.borrow().clone();
         let last = |(name, latest): (&EnsembleName, &LatestBackups)| {
-            Some(LastBackup { ensemble: name.clone(), is_complete: latest.last.as_ref()?.is_complete(), complete_at: latest.complete_at })
+            Some(LastBackup {
+                ensemble: name.clone(),
+                is_complete: latest.last.as_ref()?.is_complete(),
+                complete_at: latest.complete_at,
+            })
         };
         cache.iter().filter_map(last).collect()
     }
 
-    /// Returns the summary for an ensemble's page, or `None` if the ensemble isn't backed up and has no backup.
-    pub(super) fn backup_summary(&self, rights: &Rights, name: &EnsembleName) -> Option<BackupSummary> {
-        let LatestBackups { last, failed, .. } = self.backups.cache.latest.borrow().get(name).cloned().unwrap_or_default();
+    /// Returns the summary for an ensemble's page, or `None` if the ensemble isn't backed up and
+    /// has no backup.
+    pub(super) fn backup_summary(
+        &self,
+        rights: &Rights,
+        name: &EnsembleName,
+    ) -> Option<BackupSummary> {
+        let LatestBackups { last, failed, .. } =
+            self.backups.cache.latest.borrow().get(name).cloned().unwrap_or_default();
         let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
         let failed = failed.filter(is_later);
         let can_download = self.may_read_backups(rights, name);
-        let needs_schedule = self.has_schedule(name) && self.cached_schedule(name).earlier.is_some();
-        (self.is_backed_up(name) || last.is_some()).then_some(BackupSummary { last, failed, can_download, needs_schedule })
+        let needs_schedule =
+            self.has_schedule(name) && self.cached_schedule(name).earlier.is_some();
+        (self.is_backed_up(name) || last.is_some()).then_some(BackupSummary {
+            last,
+            failed,
+            can_download,
+            needs_schedule,
+        })
     }
 
-    /// Lists an ensemble's backups, newest first. Cluster administrators also get those of deleted ensembles with the same name.
-    pub async fn list_backups(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<Backup>> {
+    /// Lists an ensemble's backups, newest first. Cluster administrators also get those of deleted
+    /// ensembles with the same name.
+    pub async fn list_backups(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Vec<Backup>> {
         cx.authorize(Verb::View, name)?;
         self.visible_backups(cx, name).await
     }
 
-    async fn visible_backups(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<Backup>> {
+    async fn visible_backups(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Vec<Backup>> {
         let sees_all = may_see_deleted(&cx.rights(), name);
         let mut backups = self.store.backups(name).await?;
         backups.retain(|backup| sees_all || self.is_backup_of_current(name, backup));
         Ok(backups)
     }
 
-    /// Lists the backups that retention applies to. Those of a deleted ensemble with this name are kept.
+    /// Lists the backups that retention applies to. Those of a deleted ensemble with this name are
+    /// kept.
     async fn current_backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
         let mut backups = self.store.backups(name).await?;
         backups.retain(|backup| self.is_backup_of_current(name, backup));
@@ -217,17 +253,27 @@ impl BackupService {
     }
 
     /// Loads the backups page, which outlives the ensemble.
-    pub async fn get_backups_page(&self, cx: &RequestContext, name: &EnsembleName) -> Result<BackupsPage> {
+    pub async fn get_backups_page(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<BackupsPage> {
         cx.authorize(Verb::View, name)?;
         self.refresh_modes().await?;
         let coverage = self.status_of(name).is_ok().then(|| self.coverage(name));
-        let (backups, restores, exact) =
-            tokio::try_join!(self.list_backups(cx, name), self.list_restores(cx, name), self.get_exact_backups(cx, name))?;
+        let (backups, restores, exact) = tokio::try_join!(
+            self.list_backups(cx, name),
+            self.list_restores(cx, name),
+            self.get_exact_backups(cx, name)
+        )?;
         if backups.is_empty() && exact.backups.is_empty() {
             self.status_of(name)?;
         }
         let with_address = |restore: Restore| {
-            let address = self.status_of(&restore.into).ok().and_then(|status| status.client_endpoint.clone());
+            let address = self
+                .status_of(&restore.into)
+                .ok()
+                .and_then(|status| status.client_endpoint.clone());
             (restore, address)
         };
         let rights = cx.rights();
@@ -235,15 +281,28 @@ impl BackupService {
         let earlier = self.select_earlier(name, &backups, &exact.backups);
         Ok(BackupsPage {
             earlier: earlier.count(),
-            assigned: if may_see_deleted(&rights, name) { earlier::select_assigned(&exact.backups).count() } else { 0 },
+            assigned: if may_see_deleted(&rights, name) {
+                earlier::select_assigned(&exact.backups).count()
+            } else {
+                0
+            },
             may_still_run: self.may_run_unseen(name),
-            can_assign: earlier.has_exact() && self.status_of(name).is_ok() && cx.may_grant(&Scope::Cluster(name.cluster.clone())),
+            can_assign: earlier.has_exact()
+                && self.status_of(name).is_ok()
+                && cx.may_grant(&Scope::Cluster(name.cluster.clone())),
             coverage,
             ensemble: name.clone(),
             schedule: if is_scheduled { Some(self.load_schedule(name).await?) } else { None },
-            own_portable_since: backups.iter().rfind(|backup| self.is_backup_of_current(name, backup)).map(|backup| backup.at),
+            own_portable_since: backups
+                .iter()
+                .rfind(|backup| self.is_backup_of_current(name, backup))
+                .map(|backup| backup.at),
             backups,
-            rehearsals: if exact.is_on { self.get_rehearsals(cx, name).await? } else { Rehearsals::default() },
+            rehearsals: if exact.is_on {
+                self.get_rehearsals(cx, name).await?
+            } else {
+                Rehearsals::default()
+            },
             exact,
             targets: self.restore_targets(cx, &restores).await?,
             restores: restores.into_iter().map(with_address).collect(),
@@ -266,21 +325,46 @@ impl BackupService {
         Ok(())
     }
 
-    /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty. It is decrypted, because callers lack the key.
-    pub async fn download_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Download> {
+    /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty. It is
+    /// decrypted, because callers lack the key.
+    pub async fn download_backup(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        at: &str,
+    ) -> Result<Download> {
         self.authorize_reading(cx, name)?;
         let backup = self.find_backup(cx, name, at).await?;
         let content = self.backup_content(name, &backup).await?;
-        Ok(Download { name: format!("{}-{}", name.name, Backup::file_name(backup.at)), bytes: Some(backup.bytes), content })
+        Ok(Download {
+            name: format!("{}-{}", name.name, Backup::file_name(backup.at)),
+            bytes: Some(backup.bytes),
+            content,
+        })
     }
 
-    async fn find_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Backup> {
+    async fn find_backup(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        at: &str,
+    ) -> Result<Backup> {
         let requested = OffsetDateTime::parse(at, &Rfc3339).ok().map(Timestamp::from);
-        let is_requested = |backup: &Backup| backup.state == BackupState::Done && (at.is_empty() || Some(backup.at) == requested);
-        self.visible_backups(cx, name).await?.into_iter().find(is_requested).ok_or_else(|| blocked(BackupBlocker::NoBackup))
+        let is_requested = |backup: &Backup| {
+            backup.state == BackupState::Done && (at.is_empty() || Some(backup.at) == requested)
+        };
+        self.visible_backups(cx, name)
+            .await?
+            .into_iter()
+            .find(is_requested)
+            .ok_or_else(|| blocked(BackupBlocker::NoBackup))
     }
 
-    async fn backup_content(&self, name: &EnsembleName, backup: &Backup) -> Result<Content<'static>> {
+    async fn backup_content(
+        &self,
+        name: &EnsembleName,
+        backup: &Backup,
+    ) -> Result<Content<'static>> {
         self.open_file(&archive_key(name, backup), backup.is_encrypted).await
     }
 
@@ -289,7 +373,8 @@ impl BackupService {
         self.backups.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::NoStorage))
     }
 
-    /// Returns the error for an ensemble that gets no backups. Without storage, nobody can turn them on.
+    /// Returns the error for an ensemble that gets no backups. Without storage, nobody can turn
+    /// them on.
     fn backups_are_off(&self) -> Error {
         self.archive().err().unwrap_or_else(|| blocked(BackupBlocker::Off))
     }
@@ -305,12 +390,18 @@ impl BackupService {
 
     /// The backup before a tenant's deletion also holds what its editors can't read.
     fn may_read_backups(&self, rights: &Rights, name: &EnsembleName) -> bool {
-        let is_live_tenant = self.tenant_of(name).is_some_and(|tenant| tenant.stage != TenantStage::Deleting);
-        rights.may(Verb::Admin, name) || (is_live_tenant && rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root()))
+        let is_live_tenant =
+            self.tenant_of(name).is_some_and(|tenant| tenant.stage != TenantStage::Deleting);
+        rights.may(Verb::Admin, name)
+            || (is_live_tenant && rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root()))
     }
 
     fn authorize_reading(&self, cx: &RequestContext, name: &EnsembleName) -> Result<()> {
-        if self.may_read_backups(&cx.rights(), name) { Ok(()) } else { cx.authorize(Verb::Admin, name) }
+        if self.may_read_backups(&cx.rights(), name) {
+            Ok(())
+        } else {
+            cx.authorize(Verb::Admin, name)
+        }
     }
 }
 
@@ -328,5 +419,7 @@ fn blocked(blocker: BackupBlocker) -> Error {
 }
 
 fn state_after(result: &Result<()>) -> BackupState {
-    result.as_ref().map_or_else(|error| BackupState::Failed { reason: error.chain() }, |()| BackupState::Done)
+    result
+        .as_ref()
+        .map_or_else(|error| BackupState::Failed { reason: error.chain() }, |()| BackupState::Done)
 }

@@ -1,4 +1,5 @@
-//! Keeps a replica's claim on a row whose work another replica takes over once the claim has expired.
+//! Keeps a replica's claim on a row whose work another replica takes over once the claim has
+//! expired.
 
 use std::time::Duration;
 
@@ -6,10 +7,15 @@ use tokio::time::{Instant, sleep, timeout_at};
 
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Returns once `renew` yields `Some(false)`, or hasn't succeeded for `timeout`. It yields `None` on failure.
+/// Returns once `renew` yields `Some(false)`, or hasn't succeeded for `timeout`. It yields `None`
+/// on failure.
 ///
-/// `timeout` must be well below the duration of a claim, so that the work stops before another replica begins it.
-pub async fn renew_until_lost<F: Future<Output = Option<bool>>>(timeout: Duration, renew: impl Fn() -> F) {
+/// `timeout` must be well below the duration of a claim, so that the work stops before another
+/// replica begins it.
+pub async fn renew_until_lost<F: Future<Output = Option<bool>>>(
+    timeout: Duration,
+    renew: impl Fn() -> F,
+) {
     let mut deadline = Instant::now() + timeout;
     loop {
         sleep(RENEWAL_INTERVAL).await;

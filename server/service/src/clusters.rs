@@ -1,9 +1,11 @@
-//! Clusters that global administrators add in the console. `menagerie_tasks::clusters::added` watches them.
+//! Clusters that global administrators add in the console. `menagerie_tasks::clusters::added`
+//! watches them.
 //!
 //! # Invariants
 //!
 //! - A stored token is sent only to the address, and under the authority, for which it was entered.
-//! - A cluster of the configuration file can't be changed here, and wins over an added one of the same name.
+//! - A cluster of the configuration file can't be changed here, and wins over an added one of the
+//!   same name.
 
 use menagerie_core::{
     context::RequestContext,
@@ -42,11 +44,19 @@ impl ConnectionService {
         let state = |name: &str| self.clusters.find(name).map(|cluster| cluster.state());
         let configured = self.config.clusters.iter().map(|config| {
             let namespace = config.namespace.clone().unwrap_or_default();
-            let connection = ClusterConnection { name: config.name.clone(), namespace, ..ClusterConnection::default() };
+            let connection = ClusterConnection {
+                name: config.name.clone(),
+                namespace,
+                ..ClusterConnection::default()
+            };
             ConnectionRow { connection, is_from_file: true, state: state(&config.name) }
         });
         let added = stored.into_iter().map(|StoredConnection { connection, .. }| {
-            let state = if self.is_configured_cluster(&connection.name) { None } else { state(&connection.name) };
+            let state = if self.is_configured_cluster(&connection.name) {
+                None
+            } else {
+                state(&connection.name)
+            };
             ConnectionRow { connection, is_from_file: false, state }
         });
         Ok(ConnectionsPage {
@@ -57,7 +67,12 @@ impl ConnectionService {
     }
 
     /// Like [`Self::save_cluster`], but refuses a name that is taken.
-    pub async fn add_cluster(&self, cx: &RequestContext, input: &ClusterConnection, token: &SecretString) -> Result<ClusterConnection> {
+    pub async fn add_cluster(
+        &self,
+        cx: &RequestContext,
+        input: &ClusterConnection,
+        token: &SecretString,
+    ) -> Result<ClusterConnection> {
         authorize(cx)?;
         match self.find_connection(input.name.trim()).await? {
             Some(_) => Err(refusal(ConnectionError::Exists)),
@@ -65,8 +80,14 @@ impl ConnectionService {
         }
     }
 
-    /// Checks access to a cluster, then adds or changes it. An empty token keeps the stored one. Unchanged input is only checked.
-    pub async fn save_cluster(&self, cx: &RequestContext, input: &ClusterConnection, token: &SecretString) -> Result<ClusterConnection> {
+    /// Checks access to a cluster, then adds or changes it. An empty token keeps the stored one.
+    /// Unchanged input is only checked.
+    pub async fn save_cluster(
+        &self,
+        cx: &RequestContext,
+        input: &ClusterConnection,
+        token: &SecretString,
+    ) -> Result<ClusterConnection> {
         authorize(cx)?;
         let before = self.find_connection(input.name.trim()).await?;
         self.check_and_store_cluster(cx, before.as_ref(), input, token).await
@@ -77,12 +98,22 @@ impl ConnectionService {
         authorize(cx)?;
         let before = match self.find_connection(name).await? {
             Some(before) => before,
-            None if self.is_configured_cluster(name) => return Err(refusal(ConnectionError::InConfigurationFile)),
-            None => return Err(Error::new(AppError::NoCluster { cluster: name.to_owned() }, "could not find an added cluster")),
+            None if self.is_configured_cluster(name) => {
+                return Err(refusal(ConnectionError::InConfigurationFile));
+            }
+            None => {
+                return Err(Error::new(
+                    AppError::NoCluster { cluster: name.to_owned() },
+                    "could not find an added cluster",
+                ));
+            }
         };
-        let intent =
-            AuditIntent::new(cx, AuditAction::RemoveCluster, self.clock.now()).with_change(Some(audit_json(&before.connection)), None);
-        self.store.replace_cluster_connection(name, Some(&before), None, &intent).await?.map_err(map_conflict)
+        let intent = AuditIntent::new(cx, AuditAction::RemoveCluster, self.clock.now())
+            .with_change(Some(audit_json(&before.connection)), None);
+        self.store
+            .replace_cluster_connection(name, Some(&before), None, &intent)
+            .await?
+            .map_err(map_conflict)
     }
 
     /// Returns the added clusters that this replica should watch.
@@ -94,7 +125,10 @@ impl ConnectionService {
 
     /// Decrypts a stored cluster's token.
     pub fn cluster_access(&self, stored: &StoredConnection) -> TokenAccess {
-        TokenAccess { connection: stored.connection.clone(), token: self.decrypt_cluster_token(stored, &stored.connection) }
+        TokenAccess {
+            connection: stored.connection.clone(),
+            token: self.decrypt_cluster_token(stored, &stored.connection),
+        }
     }
 
     async fn check_and_store_cluster(
@@ -108,16 +142,28 @@ impl ConnectionService {
             return Err(refusal(ConnectionError::InConfigurationFile));
         }
         let connection = validate(input)?;
-        let cipher = self.access().credentials().cipher().ok_or_else(|| invalid(Field::BearerToken, FieldError::NoEncryptionKey))?;
-        let stored_token = before.and_then(|before| self.decrypt_cluster_token(before, &connection));
-        let token = match added::normalize_token(token.expose_secret()).map_err(refusal)?.or_else(|| stored_token.clone()) {
+        let cipher = self
+            .access()
+            .credentials()
+            .cipher()
+            .ok_or_else(|| invalid(Field::BearerToken, FieldError::NoEncryptionKey))?;
+        let stored_token =
+            before.and_then(|before| self.decrypt_cluster_token(before, &connection));
+        let token = match added::normalize_token(token.expose_secret())
+            .map_err(refusal)?
+            .or_else(|| stored_token.clone())
+        {
             Some(token) => token,
             None if before.is_some() => return Err(refusal(ConnectionError::TokenNeededAgain)),
             None => return Err(invalid(Field::BearerToken, FieldError::Missing)),
         };
-        TokenAccess { connection: connection.clone(), token: Some(token.clone()) }.check().await.map_err(refusal)?;
+        TokenAccess { connection: connection.clone(), token: Some(token.clone()) }
+            .check()
+            .await
+            .map_err(refusal)?;
 
-        let has_new_token = stored_token.is_none_or(|stored| stored.expose_secret() != token.expose_secret());
+        let has_new_token =
+            stored_token.is_none_or(|stored| stored.expose_secret() != token.expose_secret());
         if !has_new_token && before.is_some_and(|before| before.connection == connection) {
             return Ok(connection);
         }
@@ -125,21 +171,40 @@ impl ConnectionService {
         recorded["has_new_token"] = has_new_token.into();
         let intent = AuditIntent::new(cx, AuditAction::SetCluster, self.clock.now())
             .with_change(before.map(|before| audit_json(&before.connection)), Some(recorded));
-        let encrypted_token = cipher.encrypt(&(&connection.server, &connection.certificate_authority, token.expose_secret()));
+        let encrypted_token = cipher.encrypt(&(
+            &connection.server,
+            &connection.certificate_authority,
+            token.expose_secret(),
+        ));
         let after = StoredConnection { connection, encrypted_token };
-        self.store.replace_cluster_connection(&after.connection.name, before, Some(&after), &intent).await?.map_err(map_conflict)?;
+        self.store
+            .replace_cluster_connection(&after.connection.name, before, Some(&after), &intent)
+            .await?
+            .map_err(map_conflict)?;
         Ok(after.connection)
     }
 
     /// Returns the stored token if it may be sent to `target`.
-    fn decrypt_cluster_token(&self, stored: &StoredConnection, target: &ClusterConnection) -> Option<SecretString> {
+    fn decrypt_cluster_token(
+        &self,
+        stored: &StoredConnection,
+        target: &ClusterConnection,
+    ) -> Option<SecretString> {
         let (server, authority, token) =
-            self.access().credentials().cipher()?.decrypt::<(String, String, String)>(&stored.encrypted_token)?;
+            self.access()
+                .credentials()
+                .cipher()?
+                .decrypt::<(String, String, String)>(&stored.encrypted_token)?;
         (server == target.server && authority == target.certificate_authority).then(|| token.into())
     }
 
     async fn find_connection(&self, name: &str) -> Result<Option<StoredConnection>> {
-        Ok(self.store.cluster_connections().await?.into_iter().find(|stored| stored.connection.name == name))
+        Ok(self
+            .store
+            .cluster_connections()
+            .await?
+            .into_iter()
+            .find(|stored| stored.connection.name == name))
     }
 
     fn is_configured_cluster(&self, name: &str) -> bool {
@@ -147,7 +212,8 @@ impl ConnectionService {
     }
 }
 
-/// The roles of a manifest, as typed. Each place is `*` or a list of namespaces, and `None` for the default.
+/// The roles of a manifest, as typed. Each place is `*` or a list of namespaces, and `None` for the
+/// default.
 pub struct ManifestForm {
     pub is_read_only: bool,
     pub secrets_in: Option<String>,
@@ -162,19 +228,31 @@ pub fn access_manifest(cx: &RequestContext, form: &ManifestForm) -> Result<Strin
     Ok(added::access_manifest(&added::ManifestRoles {
         is_read_only: form.is_read_only,
         secrets: parse_place("secretsIn", form.secrets_in.as_deref())?.unwrap_or(defaults.secrets),
-        platform_actions: parse_place("platformActionsIn", form.platform_actions_in.as_deref())?.unwrap_or(defaults.platform_actions),
+        platform_actions: parse_place("platformActionsIn", form.platform_actions_in.as_deref())?
+            .unwrap_or(defaults.platform_actions),
         files: parse_place("filesIn", form.files_in.as_deref())?.unwrap_or(defaults.files),
     }))
 }
 
 fn parse_place(parameter: &str, text: Option<&str>) -> Result<Option<added::BoundIn>> {
-    text.map(str::parse).transpose().map_err(|_| bad_parameter(parameter, "Expected `*`, namespaces separated by commas, or nothing."))
+    text.map(str::parse).transpose().map_err(|_| {
+        bad_parameter(parameter, "Expected `*`, namespaces separated by commas, or nothing.")
+    })
 }
 
-/// Returns the input that a rejected form may carry in its URL. It leaves out what may be a secret in the wrong field.
+/// Returns the input that a rejected form may carry in its URL. It leaves out what may be a secret
+/// in the wrong field.
 pub fn echoed_input(input: &ClusterConnection) -> ClusterConnection {
-    let plain = |text: &str| if text.len() <= 200 && !text.contains(['@', '?', '#']) { text.to_owned() } else { String::new() };
-    let authority = added::normalize_authority(&input.certificate_authority).ok().filter(|pem| pem.len() <= MAX_ECHOED_LEN);
+    let plain = |text: &str| {
+        if text.len() <= 200 && !text.contains(['@', '?', '#']) {
+            text.to_owned()
+        } else {
+            String::new()
+        }
+    };
+    let authority = added::normalize_authority(&input.certificate_authority)
+        .ok()
+        .filter(|pem| pem.len() <= MAX_ECHOED_LEN);
     ClusterConnection {
         name: plain(&input.name),
         server: plain(&input.server),
@@ -196,8 +274,13 @@ fn validate(input: &ClusterConnection) -> Result<ClusterConnection> {
     Ok(ClusterConnection {
         name: label(Field::Name, input.name.trim())?,
         server: added::normalize_server(&input.server).map_err(refusal)?,
-        certificate_authority: added::normalize_authority(&input.certificate_authority).map_err(refusal)?,
-        namespace: if namespace.is_empty() { String::new() } else { label(Field::Namespace, namespace)? },
+        certificate_authority: added::normalize_authority(&input.certificate_authority)
+            .map_err(refusal)?,
+        namespace: if namespace.is_empty() {
+            String::new()
+        } else {
+            label(Field::Namespace, namespace)?
+        },
     })
 }
 
@@ -206,18 +289,26 @@ fn refusal(error: ConnectionError) -> Error {
     let field = match error {
         ConnectionError::InConfigurationFile | ConnectionError::Exists => Field::Name,
         ConnectionError::TooMany | ConnectionError::InUse => Field::Cluster,
-        ConnectionError::NotHttps | ConnectionError::Unreachable | ConnectionError::NotKubernetes => Field::ApiServer,
-        ConnectionError::NotCertificates | ConnectionError::UntrustedCertificate => Field::CertificateAuthority,
-        ConnectionError::NotAToken | ConnectionError::TokenNeededAgain | ConnectionError::TokenRefused | ConnectionError::Forbidden(_) => {
-            Field::BearerToken
+        ConnectionError::NotHttps
+        | ConnectionError::Unreachable
+        | ConnectionError::NotKubernetes => Field::ApiServer,
+        ConnectionError::NotCertificates | ConnectionError::UntrustedCertificate => {
+            Field::CertificateAuthority
         }
+        ConnectionError::NotAToken
+        | ConnectionError::TokenNeededAgain
+        | ConnectionError::TokenRefused
+        | ConnectionError::Forbidden(_) => Field::BearerToken,
     };
     invalid(field, FieldError::Connection(error))
 }
 
 fn map_conflict(conflict: ConnectionConflict) -> Error {
     match conflict {
-        ConnectionConflict::Changed => Error::new(AppError::Changed, "could not change a cluster: it has changed in the meantime"),
+        ConnectionConflict::Changed => Error::new(
+            AppError::Changed,
+            "could not change a cluster: it has changed in the meantime",
+        ),
         ConnectionConflict::InUse => refusal(ConnectionError::InUse),
         ConnectionConflict::TooMany => refusal(ConnectionError::TooMany),
     }
@@ -225,5 +316,10 @@ fn map_conflict(conflict: ConnectionConflict) -> Error {
 
 fn audit_json(connection: &ClusterConnection) -> Value {
     let ClusterConnection { name, server, certificate_authority, namespace } = connection;
-    json!({ "connection": name, "server": server, "certificate_authority": certificate_authority, "namespace": namespace })
+    json!({
+        "connection": name,
+        "server": server,
+        "certificate_authority": certificate_authority,
+        "namespace": namespace,
+    })
 }

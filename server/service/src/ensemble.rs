@@ -18,7 +18,9 @@ use menagerie_core::{
     context::RequestContext,
     error::{LogError, Result},
 };
-use menagerie_model::{EnsembleName, EnsembleStatus, Verb, access::Rights, ensemble::polling::Polling, plan::GuardFact};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Verb, access::Rights, ensemble::polling::Polling, plan::GuardFact,
+};
 use menagerie_view::ensemble::page::{ActionAvailability, EnsemblePage, EnsembleSummary};
 
 use super::fleet::objects::hideable_sets;
@@ -41,7 +43,11 @@ pub(crate) struct State {
 
 impl EnsembleService {
     /// Loads an ensemble with its actions. Omits the operations if Postgres is unavailable.
-    pub async fn get_ensemble_summary(&self, cx: &RequestContext, name: &EnsembleName) -> Result<EnsembleSummary> {
+    pub async fn get_ensemble_summary(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<EnsembleSummary> {
         let status = self.get_status(cx, name)?;
         let name = &status.name;
         let operations = self
@@ -52,25 +58,52 @@ impl EnsembleService {
             .unwrap_or_default();
         let rights = cx.rights();
         let abilities = self.permitted_abilities(&rights, &status);
-        let diagnoses = status.findings.iter().map(|finding| self.actions().diagnose_finding(Some(&rights), &status, finding)).collect();
-        Ok(EnsembleSummary { status: (*status).clone(), diagnoses, abilities, operations, now: self.clock.now() })
+        let diagnoses = status
+            .findings
+            .iter()
+            .map(|finding| self.actions().diagnose_finding(Some(&rights), &status, finding))
+            .collect();
+        Ok(EnsembleSummary {
+            status: (*status).clone(),
+            diagnoses,
+            abilities,
+            operations,
+            now: self.clock.now(),
+        })
     }
 
     /// Returns the ensemble's actions, with those blocked that the caller has no role for.
-    fn permitted_abilities(&self, rights: &Rights, status: &EnsembleStatus) -> Vec<ActionAvailability> {
-        self.actions().abilities(status).into_iter().map(|ability| apply_permissions(ability, rights, &status.name)).collect()
+    fn permitted_abilities(
+        &self,
+        rights: &Rights,
+        status: &EnsembleStatus,
+    ) -> Vec<ActionAvailability> {
+        self.actions()
+            .abilities(status)
+            .into_iter()
+            .map(|ability| apply_permissions(ability, rights, &status.name))
+            .collect()
     }
 
     /// Loads an ensemble's page.
-    pub async fn get_ensemble(&self, cx: &RequestContext, name: &EnsembleName) -> Result<EnsemblePage> {
-        let EnsembleSummary { status, diagnoses, abilities, operations, now } = self.get_ensemble_summary(cx, name).await?;
+    pub async fn get_ensemble(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<EnsemblePage> {
+        let EnsembleSummary { status, diagnoses, abilities, operations, now } =
+            self.get_ensemble_summary(cx, name).await?;
         let name = &status.name;
         let rights = cx.rights();
         let can_read_znodes = rights.may(Verb::ZnodeRead, name);
         let can_read_audit = rights.may(Verb::AuditRead, name);
         let can_hide = !hideable_sets(&status).is_empty() && rights.may(Verb::Configure, name);
         let backups = self.backups().backup_summary(&rights, name);
-        let forbidden = self.clusters.find(&name.cluster).map(|cluster| cluster.forbidden()).unwrap_or_default();
+        let forbidden = self
+            .clusters
+            .find(&name.cluster)
+            .map(|cluster| cluster.forbidden())
+            .unwrap_or_default();
         let actions = self.opensaola().recent_actions(&status.name);
         let accepted = self.fleet().accepted_findings(&status.name);
         Ok(EnsemblePage {
@@ -84,11 +117,10 @@ impl EnsembleService {
             can_hide,
             can_share: rights.may(Verb::Configure, name),
             alerts: self.alerts().count_ensemble_alerts(name),
-            polling: self
-                .state
-                .costs
-                .last_minute(name, now)
-                .map(|used| Polling { used, budget: self.config.probe.budget(status.members.len()) }),
+            polling: self.state.costs.last_minute(name, now).map(|used| Polling {
+                used,
+                budget: self.config.probe.budget(status.members.len()),
+            }),
             status,
             accepted,
             operations,
@@ -99,8 +131,13 @@ impl EnsembleService {
         })
     }
 
-    /// Returns an ensemble's status, and has it polled at the usual interval while it is being viewed.
-    pub fn get_status(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Arc<EnsembleStatus>> {
+    /// Returns an ensemble's status, and has it polled at the usual interval while it is being
+    /// viewed.
+    pub fn get_status(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Arc<EnsembleStatus>> {
         cx.authorize(Verb::View, name)?;
         // Objects that turned out to be part of another ensemble resolve to that ensemble.
         let name = self.state.ensemble_of(name);
@@ -111,8 +148,13 @@ impl EnsembleService {
     }
 }
 
-/// Blocks an action that the caller lacks permission for. This overrides every other reason, unless the action is not currently offered.
-fn apply_permissions(ability: ActionAvailability, rights: &Rights, name: &EnsembleName) -> ActionAvailability {
+/// Blocks an action that the caller lacks permission for. This overrides every other reason, unless
+/// the action is not currently offered.
+fn apply_permissions(
+    ability: ActionAvailability,
+    rights: &Rights,
+    name: &EnsembleName,
+) -> ActionAvailability {
     let verb = ability.action.descriptor().verb;
     if rights.may(verb, name) || !ability.is_offered() {
         ability

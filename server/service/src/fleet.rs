@@ -1,4 +1,5 @@
-//! Lists the fleet from memory. `menagerie_tasks::operations` caches the open operations, so a page costs no query.
+//! Lists the fleet from memory. `menagerie_tasks::operations` caches the open operations, so a page
+//! costs no query.
 
 mod cache;
 mod installation;
@@ -18,8 +19,8 @@ use std::{
 use bytes::Bytes;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Language, OperationId, Verb, access::Scope, addresses::BY_ADDRESS, clusters::ClusterState,
-    operations::OperationRow,
+    EnsembleName, EnsembleStatus, Language, OperationId, Verb, access::Scope,
+    addresses::BY_ADDRESS, clusters::ClusterState, operations::OperationRow,
 };
 use menagerie_view::{
     fleet::{FleetPage, FleetQuery, FleetRow},
@@ -84,30 +85,65 @@ pub type VisibleEnsembles = BTreeMap<EnsembleName, Option<OperationId>>;
 
 impl FleetService {
     /// Returns one page of the fleet. With a `language`, the rows have no text in the others.
-    pub fn list_fleet(&self, cx: &RequestContext, query: &FleetQuery, language: Option<Language>) -> Result<Shared<FleetPage>> {
+    pub fn list_fleet(
+        &self,
+        cx: &RequestContext,
+        query: &FleetQuery,
+        language: Option<Language>,
+    ) -> Result<Shared<FleetPage>> {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
         let inputs = self.fleet_inputs(&scopes);
-        let can_change = BulkAction::KINDS.iter().any(|action| rights.may_somewhere(action.descriptor().verb));
-        let request = PageKey { query: query.clone(), language, can_create: rights.may_somewhere(Verb::Create), can_change };
-        Ok(self.fleet.page_cache.get(CacheKey { scopes, request }, inputs, |CacheKey { scopes, request }, inputs| {
-            let statuses = self.visible_statuses(scopes);
-            let mut page = list::page(&statuses, query, inputs.open.as_deref(), inputs.clusters.clone(), inputs.now);
-            for (other, summary) in page.rows.iter_mut().flat_map(|row| Language::ALL.into_iter().zip(&mut row.summary)) {
-                if language.is_some_and(|language| language != other) {
-                    summary.clear();
+        let can_change =
+            BulkAction::KINDS.iter().any(|action| rights.may_somewhere(action.descriptor().verb));
+        let request = PageKey {
+            query: query.clone(),
+            language,
+            can_create: rights.may_somewhere(Verb::Create),
+            can_change,
+        };
+        Ok(self.fleet.page_cache.get(
+            CacheKey { scopes, request },
+            inputs,
+            |CacheKey { scopes, request }, inputs| {
+                let statuses = self.visible_statuses(scopes);
+                let mut page = list::page(
+                    &statuses,
+                    query,
+                    inputs.open.as_deref(),
+                    inputs.clusters.clone(),
+                    inputs.now,
+                );
+                for (other, summary) in page
+                    .rows
+                    .iter_mut()
+                    .flat_map(|row| Language::ALL.into_iter().zip(&mut row.summary))
+                {
+                    if language.is_some_and(|language| language != other) {
+                        summary.clear();
+                    }
                 }
-            }
-            Shared::new(FleetPage { has_role: !scopes.is_empty(), can_create: request.can_create, can_change, ..page })
-        }))
+                Shared::new(FleetPage {
+                    has_role: !scopes.is_empty(),
+                    can_create: request.can_create,
+                    can_change,
+                    ..page
+                })
+            },
+        ))
     }
 
-    /// Returns what [`Self::list_ensembles`] recently returned for `key` and the caller's scopes, if it is still valid.
+    /// Returns what [`Self::list_ensembles`] recently returned for `key` and the caller's scopes,
+    /// if it is still valid.
     pub fn cached_list(&self, cx: &RequestContext, key: &str) -> Option<Bytes> {
-        self.fleet.list_cache.find(&CacheKey { scopes: cx.rights().scopes(Verb::View), request: key.to_owned() }, &self.row_inputs())
+        self.fleet.list_cache.find(
+            &CacheKey { scopes: cx.rights().scopes(Verb::View), request: key.to_owned() },
+            &self.row_inputs(),
+        )
     }
 
-    /// Passes one page of the list and the total number of matches to `respond`, and caches the result. `key` must identify the page.
+    /// Passes one page of the list and the total number of matches to `respond`, and caches the
+    /// result. `key` must identify the page.
     pub fn list_ensembles(
         &self,
         cx: &RequestContext,
@@ -116,14 +152,26 @@ impl FleetService {
         respond: impl FnOnce(Vec<FleetRow>, usize) -> Bytes,
     ) -> Bytes {
         let scopes = cx.rights().scopes(Verb::View);
-        self.fleet.list_cache.get(CacheKey { scopes, request: key }, self.row_inputs(), |cache_key, inputs| {
-            let sees_all = cache_key.scopes.contains(&Scope::Everything);
-            let (rows, matched) = self.state.statuses.with_rows(|rows| {
-                let statuses = rows.map(|row| &row.status).filter(|status| sees_all || covers(&cache_key.scopes, &status.name));
-                list::rows_after(statuses, page.query, inputs.open.as_deref(), page.after, page.limit)
-            });
-            respond(rows, matched)
-        })
+        self.fleet.list_cache.get(
+            CacheKey { scopes, request: key },
+            self.row_inputs(),
+            |cache_key, inputs| {
+                let sees_all = cache_key.scopes.contains(&Scope::Everything);
+                let (rows, matched) = self.state.statuses.with_rows(|rows| {
+                    let statuses = rows
+                        .map(|row| &row.status)
+                        .filter(|status| sees_all || covers(&cache_key.scopes, &status.name));
+                    list::rows_after(
+                        statuses,
+                        page.query,
+                        inputs.open.as_deref(),
+                        page.after,
+                        page.limit,
+                    )
+                });
+                respond(rows, matched)
+            },
+        )
     }
 
     /// Returns the current inputs of a response about these scopes.
@@ -142,13 +190,20 @@ impl FleetService {
     }
 
     /// Returns the changes since a revision that are visible to the caller.
-    pub fn fleet_changes(&self, cx: &RequestContext, since: u64, previous: &VisibleEnsembles) -> FleetChanges {
+    pub fn fleet_changes(
+        &self,
+        cx: &RequestContext,
+        since: u64,
+        previous: &VisibleEnsembles,
+    ) -> FleetChanges {
         let scopes = cx.rights().scopes(Verb::View);
         let open = self.open_operations.borrow().clone();
         let revision = self.state.statuses.revision();
         let mut rows = Vec::new();
         let mut visible = VisibleEnsembles::new();
-        for row in self.state.statuses.rows().into_iter().filter(|row| covers(&scopes, &row.status.name)) {
+        for row in
+            self.state.statuses.rows().into_iter().filter(|row| covers(&scopes, &row.status.name))
+        {
             let name = row.status.name.clone();
             let operation = open_operation_id(open.as_deref(), &row.status.name);
             if row.listed > since || previous.get(&name) != Some(&operation) {
@@ -163,15 +218,20 @@ impl FleetService {
     pub fn visible_ensembles(&self, cx: &RequestContext) -> VisibleEnsembles {
         let open = self.open_operations.borrow().clone();
         let statuses = self.visible_statuses(&cx.rights().scopes(Verb::View));
-        statuses.iter().map(|status| (status.name.clone(), open_operation_id(open.as_deref(), &status.name))).collect()
+        statuses
+            .iter()
+            .map(|status| (status.name.clone(), open_operation_id(open.as_deref(), &status.name)))
+            .collect()
     }
 
-    /// Returns whether every configured cluster has either been read once or is known to be unreachable, and the addresses are listed.
+    /// Returns whether every configured cluster has either been read once or is known to be
+    /// unreachable, and the addresses are listed.
     ///
     /// Added clusters are left out, because adding one would make all replicas unready at once.
     pub fn knows_every_cluster(&self) -> bool {
         let mut states = self.clusters.configured().iter().map(|cluster| cluster.state());
-        self.state.is_listed(BY_ADDRESS) && states.all(|state| state.ready || state.unreachable_since.is_some())
+        self.state.is_listed(BY_ADDRESS)
+            && states.all(|state| state.ready || state.unreachable_since.is_some())
     }
 
     /// Returns the ensembles within `scopes`. Others must be neither listed nor counted.
@@ -186,11 +246,20 @@ impl FleetService {
     /// Returns the clusters that overlap `scopes`.
     pub(super) fn cluster_states(&self, scopes: &[Scope]) -> Vec<ClusterState> {
         let states = self.clusters.iter().map(|cluster| cluster.state());
-        states.filter(|state| scopes.iter().any(|scope| scope.intersect(&Scope::Cluster(state.name.clone())).is_some())).collect()
+        states
+            .filter(|state| {
+                scopes
+                    .iter()
+                    .any(|scope| scope.intersect(&Scope::Cluster(state.name.clone())).is_some())
+            })
+            .collect()
     }
 }
 
-fn open_operation_id(open: Option<&HashMap<EnsembleName, OperationRow>>, name: &EnsembleName) -> Option<OperationId> {
+fn open_operation_id(
+    open: Option<&HashMap<EnsembleName, OperationRow>>,
+    name: &EnsembleName,
+) -> Option<OperationId> {
     open?.get(name).map(|operation| operation.id.clone())
 }
 

@@ -1,4 +1,5 @@
-//! Runs a request with an `Idempotency-Key` only once. The first request claims the key, and duplicates wait for its response.
+//! Runs a request with an `Idempotency-Key` only once. The first request claims the key, and
+//! duplicates wait for its response.
 //!
 //! # Invariants
 //!
@@ -25,23 +26,48 @@ const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 /// The outcome of an earlier request with the same key.
 pub enum PriorOutcome {
     Completed(StoredResponse),
-    /// The request started an operation or filed a change request, but its replica stopped before storing the response.
+    /// The request started an operation or filed a change request, but its replica stopped before
+    /// storing the response.
     Accepted(Submitted<OperationId>),
 }
 
 impl Services {
-    /// Claims a key for the request with this hash. Returns `None` if the caller should run the request.
-    pub async fn claim_idempotency_key(&self, cx: &RequestContext, key: &str, hash: &[u8; 32]) -> Result<Option<PriorOutcome>> {
+    /// Claims a key for the request with this hash. Returns `None` if the caller should run the
+    /// request.
+    pub async fn claim_idempotency_key(
+        &self,
+        cx: &RequestContext,
+        key: &str,
+        hash: &[u8; 32],
+    ) -> Result<Option<PriorOutcome>> {
         let deadline = Instant::now() + WAIT_TIMEOUT;
         loop {
-            match self.store.acquire_idempotency_key(cx.account(), key, hash, &cx.request_id, self.clock.now()).await? {
+            match self
+                .store
+                .acquire_idempotency_key(cx.account(), key, hash, &cx.request_id, self.clock.now())
+                .await?
+            {
                 KeyState::Acquired => return Ok(None),
-                KeyState::Completed(response) => return Ok(Some(PriorOutcome::Completed(response))),
-                KeyState::OperationStarted(id) => return Ok(Some(PriorOutcome::Accepted(Submitted::Started(id)))),
-                KeyState::RequestFiled(id) => return Ok(Some(PriorOutcome::Accepted(Submitted::Requested(id)))),
-                KeyState::Mismatch => return Err(Error::new(AppError::KeyReused, "could not use an Idempotency-Key for another request")),
+                KeyState::Completed(response) => {
+                    return Ok(Some(PriorOutcome::Completed(response)));
+                }
+                KeyState::OperationStarted(id) => {
+                    return Ok(Some(PriorOutcome::Accepted(Submitted::Started(id))));
+                }
+                KeyState::RequestFiled(id) => {
+                    return Ok(Some(PriorOutcome::Accepted(Submitted::Requested(id))));
+                }
+                KeyState::Mismatch => {
+                    return Err(Error::new(
+                        AppError::KeyReused,
+                        "could not use an Idempotency-Key for another request",
+                    ));
+                }
                 KeyState::InProgress if Instant::now() > deadline => {
-                    return Err(Error::new(AppError::InvalidState, "could not wait longer for the same request"));
+                    return Err(Error::new(
+                        AppError::InvalidState,
+                        "could not wait longer for the same request",
+                    ));
                 }
                 KeyState::InProgress => sleep(Duration::from_millis(100)).await,
             }
@@ -49,7 +75,12 @@ impl Services {
     }
 
     /// Stores the response for replay to duplicates.
-    pub async fn save_idempotent_response(&self, cx: &RequestContext, key: &str, response: &StoredResponse) -> Result<()> {
+    pub async fn save_idempotent_response(
+        &self,
+        cx: &RequestContext,
+        key: &str,
+        response: &StoredResponse,
+    ) -> Result<()> {
         Ok(self.store.save_response(cx.account(), key, response).await?)
     }
 

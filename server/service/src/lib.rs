@@ -1,11 +1,14 @@
-//! The use cases behind pages, REST and background tasks. Each one authorises, loads, decides, acts and records, in that order.
+//! The use cases behind pages, REST and background tasks. Each one authorises, loads, decides, acts
+//! and records, in that order.
 //!
-//! [`Services`] is the entry point. Each subject has a module, a service such as `services.backups()`, and state that only it can touch.
-//! [`Components`] holds the connections and the state that they share.
+//! [`Services`] is the entry point. Each subject has a module, a service such as
+//! `services.backups()`, and state that only it can touch. [`Components`] holds the connections and
+//! the state that they share.
 //!
 //! This crate must not depend on the HTTP layer, the pages or the background tasks.
 
-/// Declares the service of a subject, and the method of [`Services`] that returns it. A service dereferences to all of them.
+/// Declares the service of a subject, and the method of [`Services`] that returns it. A service
+/// dereferences to all of them.
 macro_rules! subject {
     ($(#[$doc:meta])* $Service:ident, $accessor:ident) => {
         $(#[$doc])*
@@ -69,8 +72,9 @@ use self::access::account::Accounts;
 
 /// A cheap handle to the services of all subjects. Dereferences to their [`Components`].
 ///
-/// The trait object is there for compile time. Nearly every future holds a `&Services`, and rustc would walk through all the types inside,
-/// several times for each handler, to prove that it is `Send`.
+/// The trait object is there for compile time. Nearly every future holds a `&Services`, and rustc
+/// would walk through all the types inside, several times for each handler, to prove that it is
+/// `Send`.
 #[derive(Clone)]
 pub struct Services(Arc<dyn Borrow<Components> + Send + Sync>);
 
@@ -117,7 +121,8 @@ pub struct Components {
     pub database_error: watch::Sender<Option<String>>,
     /// The StatefulSets that Menagerie has recreated, for clusters that are added later.
     pub recreations: watch::Sender<Vec<Recreation>>,
-    /// Wakes `menagerie_tasks::operations` and the engine when an operation is requested, changes or ends.
+    /// Wakes `menagerie_tasks::operations` and the engine when an operation is requested, changes
+    /// or ends.
     pub operations_wake: Arc<Notify>,
     /// This replica's start time.
     pub started_at: Timestamp,
@@ -137,7 +142,8 @@ pub struct Components {
 
 impl Services {
     pub fn new(setup: Setup) -> Self {
-        let Setup { config, clock, store, accounts, clusters, archive, encryption_key, stop } = setup;
+        let Setup { config, clock, store, accounts, clusters, archive, encryption_key, stop } =
+            setup;
         let state = Arc::new(FleetState::default());
         Self(Arc::new(Components {
             access: access::State::new(encryption_key.as_ref()),

@@ -24,16 +24,27 @@ impl Services {
             return Ok(row.status);
         }
         let is_starting = name.is_by_address() && !self.state.is_listed(BY_ADDRESS);
-        let problem = if is_starting { AppError::Starting } else { AppError::NoEnsemble { name: name.clone() } };
+        let problem = if is_starting {
+            AppError::Starting
+        } else {
+            AppError::NoEnsemble { name: name.clone() }
+        };
         Err(Error::new(problem, format!("could not find ensemble `{name}`")))
     }
 
     /// Returns an ensemble's latest status and objects, or an error if it is unknown.
-    pub(crate) fn ensemble_state(&self, name: &EnsembleName) -> Result<(Arc<EnsembleStatus>, Arc<ObservedEnsemble>)> {
+    pub(crate) fn ensemble_state(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<(Arc<EnsembleStatus>, Arc<ObservedEnsemble>)> {
         let status = self.status_of(name)?;
         let observed = self.state.observed(name);
-        let not_found =
-            || Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find the objects of ensemble `{name}`"));
+        let not_found = || {
+            Error::new(
+                AppError::NoEnsemble { name: name.clone() },
+                format!("could not find the objects of ensemble `{name}`"),
+            )
+        };
         Ok((status, observed.ok_or_else(not_found)?))
     }
 
@@ -44,19 +55,25 @@ impl Services {
 
     /// Returns whether an ensemble of this cluster that isn't in the fleet is known to be gone.
     pub(crate) fn is_listing_current(&self, cluster: &str) -> bool {
-        self.state.is_listed(cluster) && self.clusters.find(cluster).is_none_or(|cluster| cluster.unreachable_since().is_none())
+        self.state.is_listed(cluster)
+            && self
+                .clusters
+                .find(cluster)
+                .is_none_or(|cluster| cluster.unreachable_since().is_none())
     }
 
     /// Returns whether this replica would have the ensemble or tenant if it existed.
     pub fn would_list(&self, name: &EnsembleName) -> bool {
-        self.is_listing_current(&name.cluster) && (!name.is_tenant() || self.tenants().are_listed(&name.cluster))
+        self.is_listing_current(&name.cluster)
+            && (!name.is_tenant() || self.tenants().are_listed(&name.cluster))
     }
 
     pub(crate) fn tenant_of(&self, name: &EnsembleName) -> Option<Arc<Tenant>> {
         self.state.observed(name)?.tenant.clone()
     }
 
-    /// Returns the ensemble whose members serve this one: itself, or a tenant's shared ensemble. `None` if that is gone.
+    /// Returns the ensemble whose members serve this one: itself, or a tenant's shared ensemble.
+    /// `None` if that is gone.
     pub(crate) fn host_of(&self, name: &EnsembleName) -> Option<EnsembleName> {
         let Some(tenant) = self.tenant_of(name) else { return Some(name.clone()) };
         (self.state.observed(&tenant.host)?.uid == tenant.host_uid).then(|| tenant.host.clone())
@@ -65,14 +82,21 @@ impl Services {
     /// Returns a cluster, or an error if it is no longer configured or only stands in for one.
     pub(crate) fn cluster(&self, name: &str) -> Result<Arc<Cluster>> {
         require_kubernetes(name)?;
-        let not_found =
-            || Error::new(AppError::ClusterUnreachable { cluster: name.to_owned() }, format!("could not find cluster `{name}`"));
+        let not_found = || {
+            Error::new(
+                AppError::ClusterUnreachable { cluster: name.to_owned() },
+                format!("could not find cluster `{name}`"),
+            )
+        };
         self.clusters.find(name).ok_or_else(not_found)
     }
 
     /// Returns the ensemble's open operation, from the cache.
     pub(crate) fn running_operation(&self, name: &EnsembleName) -> Option<OperationId> {
-        self.open_operations.borrow().as_ref().and_then(|open| open.get(name).map(|row| row.id.clone()))
+        self.open_operations
+            .borrow()
+            .as_ref()
+            .and_then(|open| open.get(name).map(|row| row.id.clone()))
     }
 
     /// Returns a cluster's nodes, if Menagerie can read them.
@@ -84,7 +108,10 @@ impl Services {
 /// Fails for the cluster of the ensembles that are known only by their address.
 pub(crate) fn require_kubernetes(cluster: &str) -> Result<()> {
     if cluster == BY_ADDRESS {
-        Err(Error::new(AppError::NotInKubernetes, "could not use Kubernetes for an ensemble outside it"))
+        Err(Error::new(
+            AppError::NotInKubernetes,
+            "could not use Kubernetes for an ensemble outside it",
+        ))
     } else {
         Ok(())
     }
@@ -93,7 +120,10 @@ pub(crate) fn require_kubernetes(cluster: &str) -> Result<()> {
 /// Fails for an ensemble that has no objects in Kubernetes to act on.
 pub(crate) fn require_pods(name: &EnsembleName) -> Result<()> {
     if name.is_tenant() {
-        return Err(Error::new(AppError::TenantBlocked { blocker: TenantBlocker::NoMembers }, "could not act on the members of a tenant"));
+        return Err(Error::new(
+            AppError::TenantBlocked { blocker: TenantBlocker::NoMembers },
+            "could not act on the members of a tenant",
+        ));
     }
     require_kubernetes(&name.cluster)
 }

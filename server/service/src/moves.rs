@@ -3,8 +3,10 @@
 //! # Invariants
 //!
 //! - Nothing is written to the source.
-//! - A move reads znodes regardless of their ACLs, so it takes an administrator of both ensembles, at its start and at each copy.
-//! - A copy is refused if the target has clients, or if it would replace what someone else has written there.
+//! - A move reads znodes regardless of their ACLs, so it takes an administrator of both ensembles,
+//!   at its start and at each copy.
+//! - A copy is refused if the target has clients, or if it would replace what someone else has
+//!   written there.
 //! - A move isn't finished while the source has a write that the target lacks.
 
 mod plan;
@@ -48,9 +50,20 @@ subject! {
 }
 
 impl MoveService {
-    pub async fn get_move_page(&self, cx: &RequestContext, source: &EnsembleName, form: &MoveForm) -> Result<MovePage> {
+    pub async fn get_move_page(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        form: &MoveForm,
+    ) -> Result<MovePage> {
         let newest = self.get_move(cx, source).await?;
-        let mut page = MovePage { source: source.clone(), newest, targets: Vec::new(), plan: None, now: self.clock.now() };
+        let mut page = MovePage {
+            source: source.clone(),
+            newest,
+            targets: Vec::new(),
+            plan: None,
+            now: self.clock.now(),
+        };
         if page.newest.as_ref().is_none_or(|newest| newest.state.stage.has_ended()) {
             page.targets = self.likely_targets(cx, source);
             if !form.into.is_empty() {
@@ -60,10 +73,17 @@ impl MoveService {
         Ok(page)
     }
 
-    /// Returns the newest move out of an ensemble. While it waits for the user, lists the source's clients too.
-    pub async fn get_move(&self, cx: &RequestContext, source: &EnsembleName) -> Result<Option<MoveStatus>> {
+    /// Returns the newest move out of an ensemble. While it waits for the user, lists the source's
+    /// clients too.
+    pub async fn get_move(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+    ) -> Result<Option<MoveStatus>> {
         cx.authorize(Verb::Admin, source)?;
-        let Some(stored) = self.store.find_move(&self.status_of(source)?.uid).await? else { return Ok(None) };
+        let Some(stored) = self.store.find_move(&self.status_of(source)?.uid).await? else {
+            return Ok(None);
+        };
         let mut status = self.to_status(cx, stored);
         if matches!(status.state.stage, MoveStage::Waiting | MoveStage::Switching) {
             status.connected = Some(self.ensembles().list_connected(cx, source).await);
@@ -85,18 +105,30 @@ impl MoveService {
         let reason = validate_reason(reason)?;
         let decision = checked.plan.policy.clone();
         let details = json!({ "from": source.to_string() });
-        let change = Change { action: AuditAction::MoveEnsemble, reason, ensemble: Some(&target), details };
+        let change =
+            Change { action: AuditAction::MoveEnsemble, reason, ensemble: Some(&target), details };
         match self.requests().admit_change(cx, &change, decision.as_ref()).await? {
             Handling::Run => self.record_move(cx, checked, reason).await.map(Submitted::Started),
             Handling::Request => {
-                let effect = Effect::Move { source: source.clone(), source_uid: checked.source.uid.clone(), with_counters: form.counters };
-                self.requests().request_effect(cx, &target, effect, decision.as_ref(), reason, None).await
+                let effect = Effect::Move {
+                    source: source.clone(),
+                    source_uid: checked.source.uid.clone(),
+                    with_counters: form.counters,
+                };
+                self.requests()
+                    .request_effect(cx, &target, effect, decision.as_ref(), reason, None)
+                    .await
             }
         }
     }
 
     /// Records a move that the policies have admitted. A replica then rehearses it.
-    pub(crate) async fn record_move(&self, cx: &RequestContext, checked: CheckedMove, reason: &str) -> Result<MoveStatus> {
+    pub(crate) async fn record_move(
+        &self,
+        cx: &RequestContext,
+        checked: CheckedMove,
+        reason: &str,
+    ) -> Result<MoveStatus> {
         let state = Move {
             source: checked.source.name.clone(),
             target: checked.target.name.clone(),
@@ -110,14 +142,24 @@ impl MoveService {
             operation: None,
             failure: None,
             clients: Vec::new(),
-            is_emergency: checked.plan.policy.is_some_and(|decision| decision.timing() != Timing::Open),
+            is_emergency: checked
+                .plan
+                .policy
+                .is_some_and(|decision| decision.timing() != Timing::Open),
             compared: None,
             checksums: Vec::new(),
-            // A restore saves the quotas and the root that an empty target may have. A copy with counters must leave them.
-            own_writes: (checked.plan.method != MoveMethod::Exact).then(|| OwnWrites::new(Zxid(0), 0)),
+            // A restore saves the quotas and the root that an empty target may have. A copy with
+            // counters must leave them.
+            own_writes: (checked.plan.method != MoveMethod::Exact)
+                .then(|| OwnWrites::new(Zxid(0), 0)),
             source_mark: None,
         };
-        let intents = self.audit_intents(cx, AuditAction::MoveEnsemble, &state, json!({ "method": state.method.key() }));
+        let intents = self.audit_intents(
+            cx,
+            AuditAction::MoveEnsemble,
+            &state,
+            json!({ "method": state.method.key() }),
+        );
         let stored = StoredMove {
             state,
             source_uid: checked.source.uid.clone(),
@@ -134,11 +176,18 @@ impl MoveService {
         Ok(self.to_status(cx, stored))
     }
 
-    /// Takes the open move out of an ensemble to its next stage. A rehearsal or a copy then runs with the caller's permissions.
-    pub async fn control_move(&self, cx: &RequestContext, source: &EnsembleName, control: MoveControl) -> Result<MoveStatus> {
+    /// Takes the open move out of an ensemble to its next stage. A rehearsal or a copy then runs
+    /// with the caller's permissions.
+    pub async fn control_move(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        control: MoveControl,
+    ) -> Result<MoveStatus> {
         cx.authorize(Verb::Admin, source)?;
         let wrong_stage = || blocked(MoveBlocker::WrongStage);
-        let mut stored = self.store.find_move(&self.status_of(source)?.uid).await?.ok_or_else(wrong_stage)?;
+        let mut stored =
+            self.store.find_move(&self.status_of(source)?.uid).await?.ok_or_else(wrong_stage)?;
         let stage = stored.state.stage_after(control).ok_or_else(wrong_stage)?;
         // Whoever administers the source can always stop its znodes from being copied.
         if control != MoveControl::Cancel {
@@ -154,8 +203,18 @@ impl MoveService {
             self.check_policies_again(state).await?;
             state.operation = None;
         }
-        let intents = self.audit_intents(cx, AuditAction::ControlMove, state, json!({ "step": control.key() }));
-        let stored = StoredMove { account: cx.account(), token: cx.access.token_id(), progress: 0, ..stored };
+        let intents = self.audit_intents(
+            cx,
+            AuditAction::ControlMove,
+            state,
+            json!({ "step": control.key() }),
+        );
+        let stored = StoredMove {
+            account: cx.account(),
+            token: cx.access.token_id(),
+            progress: 0,
+            ..stored
+        };
         if !self.store.control_move(&stored, &intents).await? {
             return Err(wrong_stage());
         }
@@ -167,7 +226,8 @@ impl MoveService {
         Ok(self.to_status(cx, stored))
     }
 
-    /// Fails if the source has a write that the target lacks, and records that as the move's failure.
+    /// Fails if the source has a write that the target lacks, and records that as the move's
+    /// failure.
     async fn check_late_writes(&self, stored: &mut StoredMove) -> Result<()> {
         let source = self.open_end(&stored.state.source, &stored.source_uid).await?;
         let target = self.open_end(&stored.state.target, &stored.target_uid).await?;
@@ -175,7 +235,8 @@ impl MoveService {
         if Some(source.mark().await?.digest_with_counters()) == copied.map(|mark| mark.digest) {
             return Ok(());
         }
-        let copy_began_at = stored.state.copy.map(|copy| copy.ended_at.plus_ms(-copy.duration_ms.cast_signed()));
+        let copy_began_at =
+            stored.state.copy.map(|copy| copy.ended_at.plus_ms(-copy.duration_ms.cast_signed()));
         let is_late = |stat: &Stat| match copied {
             Some(mark) => stat.mzxid > mark.newest_write,
             // An earlier release has made the copy.
@@ -192,57 +253,96 @@ impl MoveService {
         Err(error)
     }
 
-    /// Opens the source or the target. Fails if it is no longer the ensemble that the move began with.
+    /// Opens the source or the target. Fails if it is no longer the ensemble that the move began
+    /// with.
     async fn open_end(&self, name: &EnsembleName, uid: &Uid) -> Result<Tree> {
         if self.status_of(name)?.uid != *uid {
-            return Err(Error::new(AppError::NoEnsemble { name: name.clone() }, format!("could not find `{name}` as it was")));
+            return Err(Error::new(
+                AppError::NoEnsemble { name: name.clone() },
+                format!("could not find `{name}` as it was"),
+            ));
         }
         Box::pin(self.znodes().open_tree(name)).await
     }
 
-    /// Aborts the restore that a move has started, unless it has ended. That takes no role on the target, like cancelling the move.
-    async fn abort_restore(&self, cx: &RequestContext, target: &EnsembleName, id: &OperationId) -> Result<()> {
-        let intent = AuditIntent::new(cx, AuditAction::Abort, self.clock.now()).with_ensemble(target).with_operation(id);
+    /// Aborts the restore that a move has started, unless it has ended. That takes no role on the
+    /// target, like cancelling the move.
+    async fn abort_restore(
+        &self,
+        cx: &RequestContext,
+        target: &EnsembleName,
+        id: &OperationId,
+    ) -> Result<()> {
+        let intent = AuditIntent::new(cx, AuditAction::Abort, self.clock.now())
+            .with_ensemble(target)
+            .with_operation(id);
         self.store.set_control_request(id, ControlRequest::Abort, &intent).await?;
         self.operations_wake.notify_waiters();
         Ok(())
     }
 
-    /// An approval covers the whole move. A ban, a freeze or a closed window holds back each of its copies.
+    /// An approval covers the whole move. A ban, a freeze or a closed window holds back each of its
+    /// copies.
     async fn check_policies_again(&self, state: &Move) -> Result<()> {
-        let Some(decision) = self.requests().restore_decision(&state.target).await? else { return Ok(()) };
+        let Some(decision) = self.requests().restore_decision(&state.target).await? else {
+            return Ok(());
+        };
         let emergency_since = state.is_emergency.then_some(state.began_at);
-        let result = decision.ensure_allowed().and_then(|()| ensure_open_or_emergency(&decision, emergency_since, self.clock.now()));
-        result.map_err(|refusal| Error::new(refusal, format!("could not copy into `{}` now", state.target)))
+        let result = decision
+            .ensure_allowed()
+            .and_then(|()| ensure_open_or_emergency(&decision, emergency_since, self.clock.now()));
+        result.map_err(|refusal| {
+            Error::new(refusal, format!("could not copy into `{}` now", state.target))
+        })
     }
 
     /// Returns one row for the audit of each ensemble.
-    fn audit_intents(&self, cx: &RequestContext, action: AuditAction, state: &Move, mut details: Value) -> [AuditIntent; 2] {
+    fn audit_intents(
+        &self,
+        cx: &RequestContext,
+        action: AuditAction,
+        state: &Move,
+        mut details: Value,
+    ) -> [AuditIntent; 2] {
         details["from"] = state.source.to_string().into();
         details["into"] = state.target.to_string().into();
-        let intent = AuditIntent::new(cx, action, self.clock.now()).with_reason(&state.reason).with_change(None, Some(details));
+        let intent = AuditIntent::new(cx, action, self.clock.now())
+            .with_reason(&state.reason)
+            .with_change(None, Some(details));
         [intent.clone().with_ensemble(&state.source), intent.with_ensemble(&state.target)]
     }
 
-    fn to_status(&self, cx: &RequestContext, StoredMove { state, target_uid, progress, .. }: StoredMove) -> MoveStatus {
+    fn to_status(
+        &self,
+        cx: &RequestContext,
+        StoredMove { state, target_uid, progress, .. }: StoredMove,
+    ) -> MoveStatus {
         let has_copy = matches!(state.stage, MoveStage::Switching | MoveStage::Done);
         let may_connect = has_copy && cx.rights().may(Verb::View, &state.target);
-        let connect_string = may_connect.then(|| self.connect_string(&state, &target_uid)).flatten();
+        let connect_string =
+            may_connect.then(|| self.connect_string(&state, &target_uid)).flatten();
         // Only a copy needs these, and the page polls.
         let state = Move { checksums: Vec::new(), own_writes: None, source_mark: None, ..state };
         MoveStatus { state, progress, connected: None, connect_string }
     }
 
     fn connect_string(&self, state: &Move, target_uid: &Uid) -> Option<String> {
-        let [source, target] = [&state.source, &state.target].map(|name| self.state.statuses.find(name).map(|row| row.status));
-        let endpoint = target.filter(|target| target.uid == *target_uid)?.client_endpoint.clone()?;
+        let [source, target] = [&state.source, &state.target]
+            .map(|name| self.state.statuses.find(name).map(|row| row.status));
+        let endpoint =
+            target.filter(|target| target.uid == *target_uid)?.client_endpoint.clone()?;
         Some(endpoint + source?.chroot().unwrap_or_default())
     }
 }
 
-/// Leaves the containers out for an exact move, because the target deletes those that the restore has left empty.
+/// Leaves the containers out for an exact move, because the target deletes those that the restore
+/// has left empty.
 const fn to_target_mark(mark: &Mark, method: MoveMethod) -> TargetMark {
-    let digest = if matches!(method, MoveMethod::Exact) { mark.digest_without_containers } else { mark.digest };
+    let digest = if matches!(method, MoveMethod::Exact) {
+        mark.digest_without_containers
+    } else {
+        mark.digest
+    };
     TargetMark { newest_write: mark.newest_write.0, digest }
 }
 

@@ -1,11 +1,13 @@
-//! OpenSaola packages. They are listed from memory and changed one at a time, with an audit record before and after each change.
+//! OpenSaola packages. They are listed from memory and changed one at a time, with an audit record
+//! before and after each change.
 //!
 //! Packages are cluster-wide, so changing them takes a cluster-wide permission.
 //!
 //! # Invariants
 //!
 //! - The user confirms the version of the object that was shown.
-//! - The write and the wait for OpenSaola's response are one task, which survives a lost connection.
+//! - The write and the wait for OpenSaola's response are one task, which survives a lost
+//!   connection.
 
 mod action;
 mod archive;
@@ -55,18 +57,24 @@ pub(crate) struct State {
 }
 
 impl OpenSaolaService {
-    /// Returns the stored copies of actions, which OpenSaola may have garbage-collected since. A task refreshes them.
+    /// Returns the stored copies of actions, which OpenSaola may have garbage-collected since. A
+    /// task refreshes them.
     pub fn stored_actions(&self) -> &StoredActions {
         &self.opensaola.stored_actions
     }
 }
 
 impl OpenSaolaService {
-    /// Lists the packages of the clusters that overlap the caller's scopes, with the visible ensembles that use them.
+    /// Lists the packages of the clusters that overlap the caller's scopes, with the visible
+    /// ensembles that use them.
     pub fn list_packages(&self, cx: &RequestContext) -> PackagesPage {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
-        let is_visible = |cluster: &str| scopes.iter().any(|scope| scope.intersect(&Scope::Cluster(cluster.to_owned())).is_some());
+        let is_visible = |cluster: &str| {
+            scopes
+                .iter()
+                .any(|scope| scope.intersect(&Scope::Cluster(cluster.to_owned())).is_some())
+        };
         let mut clusters: Vec<_> = self
             .clusters
             .iter()
@@ -81,25 +89,40 @@ impl OpenSaolaService {
                 scopes.iter().any(|scope| scope.intersect(&namespace).is_some())
             };
             cluster.operators.retain(|operator| sees_namespace(&operator.namespace));
-            let enabled = cluster.packages.iter().find(|row| row.state == PackageState::Enabled).map(|row| row.name.clone());
+            let enabled = cluster
+                .packages
+                .iter()
+                .find(|row| row.state == PackageState::Enabled)
+                .map(|row| row.name.clone());
             if cluster.can_manage {
                 for row in cluster.operators.iter_mut() {
-                    row.actions =
-                        OperatorAction::FOR_EXISTING.into_iter().filter(|action| action.applies_to(row, enabled.as_deref())).collect();
+                    row.actions = OperatorAction::FOR_EXISTING
+                        .into_iter()
+                        .filter(|action| action.applies_to(row, enabled.as_deref()))
+                        .collect();
                 }
             }
             for row in &mut cluster.packages {
-                row.operators.retain(|operator| operator.split_once('/').is_some_and(|(namespace, _)| sees_namespace(namespace)));
+                row.operators.retain(|operator| {
+                    operator.split_once('/').is_some_and(|(namespace, _)| sees_namespace(namespace))
+                });
                 row.users.retain(|ensemble| scopes.iter().any(|scope| scope.covers(ensemble)));
-                let may_move = |ensemble: &&EnsembleName| row.state != PackageState::Enabled && rights.may(Verb::Upgrade, ensemble);
+                let may_move = |ensemble: &&EnsembleName| {
+                    row.state != PackageState::Enabled && rights.may(Verb::Upgrade, ensemble)
+                };
                 row.movable = row.users.iter().filter(may_move).cloned().collect();
-                row.actions.extend(PackageAction::ALL.into_iter().filter(|action| cluster.can_manage && action.applies_to(row.state)));
+                row.actions.extend(
+                    PackageAction::ALL
+                        .into_iter()
+                        .filter(|action| cluster.can_manage && action.applies_to(row.state)),
+                );
             }
         }
         PackagesPage { clusters }
     }
 
-    /// Like [`Self::list_packages`], but also reads from Kubernetes which operators are only waiting for a lock.
+    /// Like [`Self::list_packages`], but also reads from Kubernetes which operators are only
+    /// waiting for a lock.
     pub async fn list_packages_with_locks(&self, cx: &RequestContext) -> PackagesPage {
         let mut page = self.list_packages(cx);
         for listed in &mut page.clusters {
@@ -112,14 +135,21 @@ impl OpenSaolaService {
 
     /// Returns a cluster's packages, with the OpenSaola actions on ensembles within `scopes`.
     fn packages_with_actions(&self, cluster: &Cluster, scopes: &[Scope]) -> ClusterPackages {
-        let actions = self.opensaola_actions(cluster, |action| scopes.iter().any(|scope| scope.covers(&action.ensemble)));
+        let actions = self.opensaola_actions(cluster, |action| {
+            scopes.iter().any(|scope| scope.covers(&action.ensemble))
+        });
         ClusterPackages { actions, ..cluster.packages() }
     }
 
     /// Returns the cluster if the caller may change its packages.
     fn package_cluster(&self, cx: &RequestContext, cluster: &str) -> Result<Arc<Cluster>> {
         cx.authorize_within(Verb::Package, &Scope::Cluster(cluster.to_owned()))?;
-        let not_found = || Error::new(AppError::NoCluster { cluster: cluster.to_owned() }, format!("could not find cluster `{cluster}`"));
+        let not_found = || {
+            Error::new(
+                AppError::NoCluster { cluster: cluster.to_owned() },
+                format!("could not find cluster `{cluster}`"),
+            )
+        };
         self.clusters.find(cluster).ok_or_else(not_found)
     }
 
@@ -127,7 +157,9 @@ impl OpenSaolaService {
     fn opensaola_cluster(&self, cx: &RequestContext, cluster: &str) -> Result<Arc<Cluster>> {
         let cluster = self.package_cluster(cx, cluster)?;
         match cluster.packages().missing {
-            Some(missing @ MissingPrerequisite::Platform) => Err(invalid(Field::Cluster, FieldError::Platform { missing })),
+            Some(missing @ MissingPrerequisite::Platform) => {
+                Err(invalid(Field::Cluster, FieldError::Platform { missing }))
+            }
             _ => Ok(cluster),
         }
     }
@@ -135,10 +167,15 @@ impl OpenSaolaService {
 
 fn map_write_error(cluster: &Cluster, package: &str, error: WriteError) -> Error {
     let kind = match &error {
-        WriteError::Unreachable { .. } => AppError::ClusterUnreachable { cluster: cluster.name().to_owned() },
+        WriteError::Unreachable { .. } => {
+            AppError::ClusterUnreachable { cluster: cluster.name().to_owned() }
+        }
         WriteError::NotFound { .. } => AppError::NoPackage { package: package.to_owned() },
         WriteError::Conflict { .. } => AppError::PlanOutdated,
-        WriteError::FieldConflict { .. } | WriteError::Refused { .. } => AppError::KubernetesRefused { message: error.to_string() },
+        WriteError::FieldConflict { .. } | WriteError::Refused { .. } => {
+            AppError::KubernetesRefused { message: error.to_string() }
+        }
     };
-    Error::new(kind, format!("could not change package `{package}` on `{}`", cluster.name())).with_source(error)
+    Error::new(kind, format!("could not change package `{package}` on `{}`", cluster.name()))
+        .with_source(error)
 }

@@ -1,7 +1,8 @@
 //! Requests operations and reads their outcomes.
 //!
-//! An operation and its audit record are committed before anything is changed, and refusals are audited too. The plan defines the change,
-//! and the engine executes it. A change that must wait becomes a change request instead.
+//! An operation and its audit record are committed before anything is changed, and refusals are
+//! audited too. The plan defines the change, and the engine executes it. A change that must wait
+//! becomes a change request instead.
 
 mod confirm;
 mod refuse;
@@ -27,7 +28,9 @@ use menagerie_view::{
 
 use super::actions::create::requested_name;
 
-pub(super) use self::confirm::{ensure_losses_confirmed, invalid, validate_optional_reason, validate_reason, validate_reason_in};
+pub(super) use self::confirm::{
+    ensure_losses_confirmed, invalid, validate_optional_reason, validate_reason, validate_reason_in,
+};
 
 subject! {
     /// The use cases of starting, controlling and listing operations.
@@ -38,14 +41,16 @@ subject! {
 #[derive(Clone, Copy, Debug)]
 pub struct Confirmation<'a> {
     pub reason: &'a str,
-    /// The fingerprint of the plan that the user has seen. `None` accepts the current plan, unless that has losses.
+    /// The fingerprint of the plan that the user has seen. `None` accepts the current plan, unless
+    /// that has losses.
     pub fingerprint: Option<&'a str>,
     /// The name as the user has typed it. `None` through REST, which asks for none.
     pub typed_name: Option<&'a str>,
 }
 
 impl OperationService {
-    /// Requests the change that was planned with this fingerprint. Without one, accepts the current plan unless that has losses.
+    /// Requests the change that was planned with this fingerprint. Without one, accepts the current
+    /// plan unless that has losses.
     pub async fn request(
         &self,
         cx: &RequestContext,
@@ -54,7 +59,8 @@ impl OperationService {
         reason: &str,
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
-        self.confirm(cx, name, input.into(), Confirmation { reason, fingerprint, typed_name: None }).await
+        self.confirm(cx, name, input.into(), Confirmation { reason, fingerprint, typed_name: None })
+            .await
     }
 
     /// Like [`Self::request`], but a form also passes the name that the user has typed.
@@ -78,8 +84,15 @@ impl OperationService {
         self.audit_refused_request(cx, action, name, reason, result).await
     }
 
-    /// Fails if the intent needs a typed name, and this isn't the ensemble's. Replacing a member takes its pod's name instead.
-    fn check_typed_name(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent, typed_name: &str) -> Result<()> {
+    /// Fails if the intent needs a typed name, and this isn't the ensemble's. Replacing a member
+    /// takes its pod's name instead.
+    fn check_typed_name(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        intent: &Intent,
+        typed_name: &str,
+    ) -> Result<()> {
         let status = self.state.statuses.find(name).map(|row| row.status);
         let unknown = QuorumBar::new(Vec::new(), Vec::new());
         if !intent.needs_typed_name(status.as_ref().map_or(&unknown, |status| &status.quorum_bar)) {
@@ -112,11 +125,18 @@ impl OperationService {
         self.audit_refused_request(cx, ActionKind::Create, &name, reason, result).await
     }
 
-    /// Requests that an open operation pause, continue or abort. This takes effect between two steps.
-    pub async fn control_operation(&self, cx: &RequestContext, id: &OperationId, control: ControlRequest) -> Result<()> {
+    /// Requests that an open operation pause, continue or abort. This takes effect between two
+    /// steps.
+    pub async fn control_operation(
+        &self,
+        cx: &RequestContext,
+        id: &OperationId,
+        control: ControlRequest,
+    ) -> Result<()> {
         let operation = self.visible_operation(cx, id).await?;
         // An adoption must end before it can be undone.
-        let precedes_undo = (operation.row.action, control) == (ActionKind::Adopt, ControlRequest::Abort);
+        let precedes_undo =
+            (operation.row.action, control) == (ActionKind::Adopt, ControlRequest::Abort);
         let kind = if precedes_undo { ActionKind::UndoAdoption } else { operation.row.action };
         cx.authorize(kind.descriptor().verb, &operation.row.ensemble)?;
         let action = match control {
@@ -124,7 +144,9 @@ impl OperationService {
             ControlRequest::Continue => AuditAction::Continue,
             ControlRequest::Abort => AuditAction::Abort,
         };
-        let intent = AuditIntent::new(cx, action, self.clock.now()).with_ensemble(&operation.row.ensemble).with_operation(id);
+        let intent = AuditIntent::new(cx, action, self.clock.now())
+            .with_ensemble(&operation.row.ensemble)
+            .with_operation(id);
         let error = match self.store.set_control_request(id, control, &intent).await? {
             ControlOutcome::Recorded => {
                 self.operations_wake.notify_waiters();
@@ -138,16 +160,30 @@ impl OperationService {
     }
 
     /// Returns an operation with its ensemble's current status.
-    pub async fn get_operation(&self, cx: &RequestContext, id: &OperationId) -> Result<OperationPage> {
+    pub async fn get_operation(
+        &self,
+        cx: &RequestContext,
+        id: &OperationId,
+    ) -> Result<OperationPage> {
         let operation = self.visible_operation(cx, id).await?;
-        let status = self.state.statuses.find(&operation.row.ensemble).map(|row| (*row.status).clone());
-        let has_failed = matches!(operation.row.state, OperationState::Failed | OperationState::Aborted);
-        let recovery = if has_failed { status.as_ref().and_then(|status| self.actions().recovery_action(status)) } else { None };
+        let status =
+            self.state.statuses.find(&operation.row.ensemble).map(|row| (*row.status).clone());
+        let has_failed =
+            matches!(operation.row.state, OperationState::Failed | OperationState::Aborted);
+        let recovery = if has_failed {
+            status.as_ref().and_then(|status| self.actions().recovery_action(status))
+        } else {
+            None
+        };
         Ok(OperationPage { operation, status, frame: None, recovery, now: self.clock.now() })
     }
 
     /// Like [`Self::get_operation`], with what the ensemble's header and tabs show.
-    pub async fn get_operation_in_frame(&self, cx: &RequestContext, id: &OperationId) -> Result<OperationPage> {
+    pub async fn get_operation_in_frame(
+        &self,
+        cx: &RequestContext,
+        id: &OperationId,
+    ) -> Result<OperationPage> {
         let page = self.get_operation(cx, id).await?;
         let frame = self
             .ensembles()
@@ -166,21 +202,42 @@ impl OperationService {
         below: Option<&OperationId>,
         limit: u32,
     ) -> Result<Vec<OperationRow>> {
-        Ok(self.store.operations_before(query, &cx.rights().scopes(Verb::View), below, limit).await?)
+        Ok(self
+            .store
+            .operations_before(query, &cx.rights().scopes(Verb::View), below, limit)
+            .await?)
     }
 
     /// Lists one page of operations.
-    pub async fn list_operations(&self, cx: &RequestContext, query: &OperationQuery) -> Result<OperationsPage> {
+    pub async fn list_operations(
+        &self,
+        cx: &RequestContext,
+        query: &OperationQuery,
+    ) -> Result<OperationsPage> {
         let scopes = cx.rights().scopes(Verb::View);
         let now = self.clock.now();
-        let OperationList { rows, matched, page } = self.store.list_operations(query, &scopes).await?;
+        let OperationList { rows, matched, page } =
+            self.store.list_operations(query, &scopes).await?;
         Ok(OperationsPage { rows, matched, page, now })
     }
 
     /// Returns an operation. Reports it as not found if the caller cannot view its ensemble.
-    async fn visible_operation(&self, cx: &RequestContext, id: &OperationId) -> Result<menagerie_model::Operation> {
-        let not_found = || Error::new(AppError::NoOperation { id: id.0.clone() }, format!("could not find operation `{id}`"));
+    async fn visible_operation(
+        &self,
+        cx: &RequestContext,
+        id: &OperationId,
+    ) -> Result<menagerie_model::Operation> {
+        let not_found = || {
+            Error::new(
+                AppError::NoOperation { id: id.0.clone() },
+                format!("could not find operation `{id}`"),
+            )
+        };
         let operation = self.store.find_operation(id).await?.ok_or_else(not_found)?;
-        if cx.rights().may(Verb::View, &operation.row.ensemble) { Ok(operation) } else { Err(not_found()) }
+        if cx.rights().may(Verb::View, &operation.row.ensemble) {
+            Ok(operation)
+        } else {
+            Err(not_found())
+        }
     }
 }

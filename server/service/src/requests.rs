@@ -2,8 +2,8 @@
 //!
 //! # Invariants
 //!
-//! - A request grants nothing by itself. At its start the change is planned again with the requester's current permissions, and meets the
-//!   current policies and ceilings.
+//! - A request grants nothing by itself. At its start the change is planned again with the
+//!   requester's current permissions, and meets the current policies and ceilings.
 //! - A request starts at most once, whichever replicas try.
 
 pub(crate) mod admission;
@@ -38,7 +38,9 @@ use menagerie_view::requests::{
 
 use crate::timeline::time_param::bad_parameter;
 
-pub(crate) use self::{admission::Admission, preconditions::ensure_open_or_emergency, review::to_cause};
+pub(crate) use self::{
+    admission::Admission, preconditions::ensure_open_or_emergency, review::to_cause,
+};
 pub use self::{admission::parse_start, mail::ACCOUNTS_RECEIVER};
 
 const PAGE_SIZE: usize = 50;
@@ -57,7 +59,11 @@ pub(crate) struct State {
 
 impl RequestService {
     /// Loads the page that lists requests.
-    pub async fn list_requests(&self, cx: &RequestContext, query: &RequestQuery) -> Result<RequestsPage> {
+    pub async fn list_requests(
+        &self,
+        cx: &RequestContext,
+        query: &RequestQuery,
+    ) -> Result<RequestsPage> {
         let inbox = self.inbox_count(cx).await?;
         let default_view = match inbox {
             _ if !query.state.is_empty() => RequestView::All,
@@ -69,8 +75,14 @@ impl RequestService {
         Ok(RequestsPage { view, rows, next, inbox, now: self.clock.now() })
     }
 
-    /// Lists up to `limit` requests, newest first. Without a view, lists all that the caller may see.
-    pub async fn query_requests(&self, cx: &RequestContext, query: &RequestQuery, limit: usize) -> Result<RequestList> {
+    /// Lists up to `limit` requests, newest first. Without a view, lists all that the caller may
+    /// see.
+    pub async fn query_requests(
+        &self,
+        cx: &RequestContext,
+        query: &RequestQuery,
+        limit: usize,
+    ) -> Result<RequestList> {
         self.select_requests(cx, parse_view(query)?.unwrap_or(RequestView::All), query, limit).await
     }
 
@@ -98,23 +110,52 @@ impl RequestService {
         let preview = self.preview_request(cx, &stored).await;
         let new_warnings = match &preview {
             Some(Preview::Plan(plan)) => stored.request.subject.new_warnings(plan),
-            Some(Preview::Bulk(plan)) => {
-                stored.request.subject.bulk().iter().flat_map(|change| change.new_warnings(plan)).map(|(_, fact)| fact).collect()
-            }
+            Some(Preview::Bulk(plan)) => stored
+                .request
+                .subject
+                .bulk()
+                .iter()
+                .flat_map(|change| change.new_warnings(plan))
+                .map(|(_, fact)| fact)
+                .collect(),
             _ => Vec::new(),
         };
         let fingerprint = match (&preview, stored.request.subject.bulk()) {
-            (Some(Preview::Bulk(plan)), Some(change)) => bulk::warnings_fingerprint(stored.id, &change.new_warnings(plan)),
+            (Some(Preview::Bulk(plan)), Some(change)) => {
+                bulk::warnings_fingerprint(stored.id, &change.new_warnings(plan))
+            }
             _ => review::fingerprint(stored.id, &new_warnings),
         };
-        Ok(RequestPage { request: stored.request, preview, new_warnings, fingerprint, abilities, now: self.clock.now() })
+        Ok(RequestPage {
+            request: stored.request,
+            preview,
+            new_warnings,
+            fingerprint,
+            abilities,
+            now: self.clock.now(),
+        })
     }
 
-    async fn select_requests(&self, cx: &RequestContext, view: RequestView, query: &RequestQuery, limit: usize) -> Result<RequestList> {
-        let scope = parse_parameter("scope", &query.scope, "a scope like `alpha/orders`", |text| text.parse().ok())?;
+    async fn select_requests(
+        &self,
+        cx: &RequestContext,
+        view: RequestView,
+        query: &RequestQuery,
+        limit: usize,
+    ) -> Result<RequestList> {
+        let scope =
+            parse_parameter("scope", &query.scope, "a scope like `alpha/orders`", |text| {
+                text.parse().ok()
+            })?;
         let states = RequestState::ALL.map(RequestState::key).join(", ");
-        let state = parse_parameter("state", &query.state, &format!("one of {states}"), RequestState::from_key)?;
-        let before = parse_parameter("before", &query.before, "a request's ID", |text| text.parse().ok())?;
+        let state = parse_parameter(
+            "state",
+            &query.state,
+            &format!("one of {states}"),
+            RequestState::from_key,
+        )?;
+        let before =
+            parse_parameter("before", &query.before, "a request's ID", |text| text.parse().ok())?;
         let mut filter = view_filter(cx, view, &scope.unwrap_or(Scope::Everything));
         filter.states.retain(|listed| state.is_none_or(|state| state == *listed));
         Ok(self.store.list_requests(&filter, before, limit).await?)
@@ -122,12 +163,20 @@ impl RequestService {
 
     /// Returns a request. Reports it as not found if the caller may not see it.
     async fn visible_request(&self, cx: &RequestContext, id: &RequestId) -> Result<StoredRequest> {
-        let not_found = || Error::new(AppError::NoRequest { id: id.0.clone() }, format!("could not find request `{id}`"));
+        let not_found = || {
+            Error::new(
+                AppError::NoRequest { id: id.0.clone() },
+                format!("could not find request `{id}`"),
+            )
+        };
         let stored = self.store.find_request(id.0.parse().map_err(|_| not_found())?).await?;
-        stored.filter(|stored| unverified_caller(cx, stored).may_view(&stored.request)).ok_or_else(not_found)
+        stored
+            .filter(|stored| unverified_caller(cx, stored).may_view(&stored.request))
+            .ok_or_else(not_found)
     }
 
-    /// Describes the caller. Control of the requester's account counts both as it was at the filing and as it is now.
+    /// Describes the caller. Control of the requester's account counts both as it was at the filing
+    /// and as it is now.
     async fn request_caller(&self, cx: &RequestContext, stored: &StoredRequest) -> Result<Caller> {
         let mut caller = unverified_caller(cx, stored);
         // The queries are only worth it for a caller whom no other rule keeps from approving.
@@ -141,7 +190,12 @@ impl RequestService {
             caller.shares_control = of_requester.iter().any(|account| of_caller.contains(account))
                 || self
                     .store
-                    .may_have_kept_control(stored.requester.account, &of_requester, cx.account(), stored.request.requested_at)
+                    .may_have_kept_control(
+                        stored.requester.account,
+                        &of_requester,
+                        cx.account(),
+                        stored.request.requested_at,
+                    )
                     .await?;
         }
         Ok(caller)
@@ -149,8 +203,13 @@ impl RequestService {
 
     async fn request_error(&self, error: RequestError) -> Error {
         match error {
-            RequestError::Changed => Error::new(AppError::InvalidState, "could not update a request that has changed"),
-            RequestError::TooMany => Error::new(AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT }, "could not file another request"),
+            RequestError::Changed => {
+                Error::new(AppError::InvalidState, "could not update a request that has changed")
+            }
+            RequestError::TooMany => Error::new(
+                AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT },
+                "could not file another request",
+            ),
             RequestError::Ceiling(exceeded) => self.self_service().ceiling_error(*exceeded).await,
             RequestError::Database(error) => error.into(),
         }
@@ -160,16 +219,25 @@ impl RequestService {
 /// Describes a caller who hasn't been shown to be a second person, and so can't approve.
 fn unverified_caller(cx: &RequestContext, stored: &StoredRequest) -> Caller {
     let is_requester = cx.account() == stored.requester.account;
-    Caller { rights: cx.rights(), is_requester, is_person: cx.access.is_person(), shares_control: true }
+    Caller {
+        rights: cx.rights(),
+        is_requester,
+        is_person: cx.access.is_person(),
+        shares_control: true,
+    }
 }
 
 /// Selects a view's requests within a scope. It never selects one that [`Caller::may_view`] hides.
 fn view_filter(cx: &RequestContext, view: RequestView, within: &Scope) -> RequestFilter {
     let rights = cx.rights();
-    let granted = |verb| rights.scopes(verb).into_iter().map(move |scope| (Audience::Verb(verb), scope));
+    let granted =
+        |verb| rights.scopes(verb).into_iter().map(move |scope| (Audience::Verb(verb), scope));
     let changes = granted(Verb::View).chain(granted(Verb::ZnodeRead));
     let roles = granted(Verb::Admin);
-    let own_changes = rights.scopes(Verb::View).into_iter().map(|scope| (Audience::Requester(cx.account()), scope));
+    let own_changes = rights
+        .scopes(Verb::View)
+        .into_iter()
+        .map(|scope| (Audience::Requester(cx.account()), scope));
     let token_scope = rights.limit().map_or(Scope::Everything, |limit| limit.scope.clone());
     let own = own_changes.chain([(Audience::Grantee(cx.account()), token_scope)]);
     let audiences: Vec<_> = match view {
@@ -188,15 +256,25 @@ fn view_filter(cx: &RequestContext, view: RequestView, within: &Scope) -> Reques
         RequestView::Mine | RequestView::All => RequestState::ALL.into(),
     };
     let except_requester = (view == RequestView::Inbox).then(|| cx.account());
-    let bulk_scopes = rights.scopes(if view == RequestView::Inbox { Verb::Approve } else { Verb::View });
-    RequestFilter { audiences: narrow(audiences, std::slice::from_ref(within)), bulk_scopes, states, except_requester }
+    let bulk_scopes =
+        rights.scopes(if view == RequestView::Inbox { Verb::Approve } else { Verb::View });
+    RequestFilter {
+        audiences: narrow(audiences, std::slice::from_ref(within)),
+        bulk_scopes,
+        states,
+        except_requester,
+    }
 }
 
 /// Limits each audience to the parts of its scope that lie within one of `limits`.
-fn narrow(audiences: impl IntoIterator<Item = (Audience, Scope)>, limits: &[Scope]) -> Vec<(Audience, Scope)> {
+fn narrow(
+    audiences: impl IntoIterator<Item = (Audience, Scope)>,
+    limits: &[Scope],
+) -> Vec<(Audience, Scope)> {
     let mut narrowed = Vec::new();
     for (audience, scope) in audiences {
-        narrowed.extend(limits.iter().filter_map(|limit| Some((audience, scope.intersect(limit)?))));
+        narrowed
+            .extend(limits.iter().filter_map(|limit| Some((audience, scope.intersect(limit)?))));
     }
     narrowed
 }
@@ -206,9 +284,16 @@ fn parse_view(query: &RequestQuery) -> Result<Option<RequestView>> {
 }
 
 /// Parses a URL parameter. An empty one is `None`.
-fn parse_parameter<T>(name: &str, text: &str, expected: &str, parse: impl FnOnce(&str) -> Option<T>) -> Result<Option<T>> {
+fn parse_parameter<T>(
+    name: &str,
+    text: &str,
+    expected: &str,
+    parse: impl FnOnce(&str) -> Option<T>,
+) -> Result<Option<T>> {
     match text.trim() {
         "" => Ok(None),
-        text => parse(text).map(Some).ok_or_else(|| bad_parameter(name, &format!("Expected {expected}."))),
+        text => parse(text)
+            .map(Some)
+            .ok_or_else(|| bad_parameter(name, &format!("Expected {expected}."))),
     }
 }

@@ -1,4 +1,5 @@
-//! Limits the number of open event streams per account. A permit is released when its stream is dropped, for whatever reason.
+//! Limits the number of open event streams per account. A permit is released when its stream is
+//! dropped, for whatever reason.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -29,7 +30,12 @@ impl Services {
     /// Acquires a permit, or fails if the caller's account is at its limit.
     pub fn acquire_stream_permit(&self, cx: &RequestContext) -> Result<StreamPermit> {
         let max = self.config.limits.streams;
-        let too_many = || Error::new(AppError::TooManyStreams { max }, format!("could not open a stream for {}", cx.actor));
+        let too_many = || {
+            Error::new(
+                AppError::TooManyStreams { max },
+                format!("could not open a stream for {}", cx.actor),
+            )
+        };
         self.streams.try_acquire(cx.account(), max).ok_or_else(too_many)
     }
 }

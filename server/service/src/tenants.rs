@@ -1,11 +1,15 @@
-//! Shows tenants, and keeps them in the fleet. [`change`] plans and records their changes, and [`provision`] makes them.
+//! Shows tenants, and keeps them in the fleet. [`change`] plans and records their changes, and
+//! [`provision`] makes them.
 //!
 //! # Invariants
 //!
-//! - A team needs no role on the shared ensemble, and gets nothing from it that depends on its neighbours.
+//! - A team needs no role on the shared ensemble, and gets nothing from it that depends on its
+//!   neighbours.
 //! - No login serves two tenants, and creating a tenant restarts nothing.
-//! - A deletion deletes only znodes that were the tenant's, and only after it has saved their last write.
-//! - The deletion or restore of a shared ensemble meets each tenant's policies, and saves it first. Only an emergency skips that.
+//! - A deletion deletes only znodes that were the tenant's, and only after it has saved their last
+//!   write.
+//! - The deletion or restore of a shared ensemble meets each tenant's policies, and saves it first.
+//!   Only an emergency skips that.
 
 mod change;
 mod check;
@@ -67,12 +71,31 @@ impl TenantService {
     }
 
     /// Loads a tenant's settings, with the plan of the change that the form has.
-    pub async fn get_tenant_page(&self, cx: &RequestContext, name: &EnsembleName, form: &TenantChangeForm) -> Result<TenantPage> {
+    pub async fn get_tenant_page(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &TenantChangeForm,
+    ) -> Result<TenantPage> {
         let row = self.get_tenant(cx, name)?;
         let stored = self.store.sharings(Some(&row.tenant.host_uid)).await?.pop();
         let (plan, closing) = match form.action {
-            Some(TenantAction::Close) => (None, Some(Box::pin(self.znodes().plan_closing(cx, name)).await.map_err(|error| error.kind))),
-            Some(action) => (Some(Box::pin(self.plan_form(cx, name, action, form)).await.map_err(|error| error.kind)), None),
+            Some(TenantAction::Close) => (
+                None,
+                Some(
+                    Box::pin(self.znodes().plan_closing(cx, name))
+                        .await
+                        .map_err(|error| error.kind),
+                ),
+            ),
+            Some(action) => (
+                Some(
+                    Box::pin(self.plan_form(cx, name, action, form))
+                        .await
+                        .map_err(|error| error.kind),
+                ),
+                None,
+            ),
             None => (None, None),
         };
         let has_host = self.host_of(name).is_some();
@@ -81,7 +104,8 @@ impl TenantService {
             can_resize: cx.rights().may(Verb::Scale, name),
             can_delete: cx.rights().may(Verb::Delete, name),
             can_close: cx.rights().may_at(Verb::ZnodeWrite, name, &ZnodePath::root()),
-            administers_host: has_host && cx.rights().may_within(Verb::Admin, &Scope::Ensemble(row.tenant.host.clone())),
+            administers_host: has_host
+                && cx.rights().may_within(Verb::Admin, &Scope::Ensemble(row.tenant.host.clone())),
             row,
             plan,
             closing,
@@ -89,7 +113,8 @@ impl TenantService {
         })
     }
 
-    /// Brings the fleet's tenants up to date, and returns those with a change to claim. Without Postgres, only their health changes.
+    /// Brings the fleet's tenants up to date, and returns those with a change to claim. Without
+    /// Postgres, only their health changes.
     pub async fn refresh_tenants(&self) -> Result<Vec<Uid>> {
         let mut shown = self.tenants.shown.lock().await;
         let clusters: HashSet<String> = self.state.listed_clusters().into_iter().collect();
@@ -112,7 +137,9 @@ impl TenantService {
             self.state.observe(self.to_observed(tenant), None, now);
         }
         *self.tenants.listed.write() = clusters;
-        let is_due = |stored: &&StoredTenant| stored.open_change.is_some() && stored.claimed_until.is_none_or(|until| until <= now);
+        let is_due = |stored: &&StoredTenant| {
+            stored.open_change.is_some() && stored.claimed_until.is_none_or(|until| until <= now)
+        };
         Ok(stored.iter().filter(is_due).map(|stored| stored.tenant.uid.clone()).collect())
     }
 
@@ -128,26 +155,38 @@ impl TenantService {
     /// Lists the tenants of a shared ensemble. The caller must have authorized that.
     pub(crate) fn rows_on(&self, host_uid: &Uid) -> Vec<TenantRow> {
         let mut statuses = self.state.statuses.statuses();
-        statuses.retain(|status| status.tenant.as_ref().is_some_and(|tenant| tenant.host_uid == *host_uid));
+        statuses.retain(|status| {
+            status.tenant.as_ref().is_some_and(|tenant| tenant.host_uid == *host_uid)
+        });
         statuses.iter().filter_map(|status| self.to_row(status)).collect()
     }
 
     fn to_observed(&self, tenant: &Arc<Tenant>) -> ObservedEnsemble {
-        let mut observed = ObservedEnsemble::new(tenant.name.clone(), tenant.uid.clone(), DriverKind::Tenant, tenant.created_at);
+        let mut observed = ObservedEnsemble::new(
+            tenant.name.clone(),
+            tenant.uid.clone(),
+            DriverKind::Tenant,
+            tenant.created_at,
+        );
         observed.created_at = Some(tenant.created_at);
         observed.tenant = Some(tenant.clone());
-        observed.startup.acls_skipped = self.observed_host(tenant).and_then(|host| host.startup.acls_skipped);
+        observed.startup.acls_skipped =
+            self.observed_host(tenant).and_then(|host| host.startup.acls_skipped);
         observed
     }
 
     fn to_row(&self, status: &EnsembleStatus) -> Option<TenantRow> {
         let tenant = status.tenant.as_deref()?;
-        let passwords =
-            self.observed_host(tenant).and_then(|host| host.startup.security.as_ref()?.template.users.get(&tenant.user).cloned());
+        let passwords = self.observed_host(tenant).and_then(|host| {
+            host.startup.security.as_ref()?.template.users.get(&tenant.user).cloned()
+        });
         Some(TenantRow {
             tenant: tenant.clone(),
             health: status.health,
-            used: status.znodes.zip(status.data_size).map(|(znodes, bytes)| TenantQuota { znodes, bytes }),
+            used: status
+                .znodes
+                .zip(status.data_size)
+                .map(|(znodes, bytes)| TenantQuota { znodes, bytes }),
             connect_string: status.client_endpoint.clone(),
             is_rotating: passwords.is_some_and(|passwords| passwords.other.is_some()),
         })

@@ -1,4 +1,5 @@
-//! An ensemble's history: its events, its metrics and its state at a given time. The history outlives the ensemble.
+//! An ensemble's history: its events, its metrics and its state at a given time. The history
+//! outlives the ensemble.
 
 pub(crate) mod time_param;
 pub(crate) mod time_window;
@@ -34,7 +35,8 @@ use super::timeline::{
     time_window::{page_window, resolve_window, starting_at},
 };
 
-/// Entries per page; the console counts an incident as one. Markers, incidents and causes are sought in up to `MAX_SEARCHED_ENTRIES`.
+/// Entries per page; the console counts an incident as one. Markers, incidents and causes are
+/// sought in up to `MAX_SEARCHED_ENTRIES`.
 const PAGE_SIZE: u32 = 50;
 const MAX_SEARCHED_ENTRIES: u32 = 500;
 /// The maximum number of entries on a page of the console, including those inside incidents.
@@ -42,7 +44,8 @@ const MAX_SHOWN_ENTRIES: usize = 200;
 /// The paths that are charted, and those that are read to choose them.
 const MAX_CHARTED_PATHS: usize = 5;
 const MAX_READ_PATHS: i64 = 20;
-/// The time for which recent metrics may be missing, because they are written after their minute ends.
+/// The time for which recent metrics may be missing, because they are written after their minute
+/// ends.
 const WRITE_DELAY_MS: i64 = 2 * MINUTE;
 
 subject! {
@@ -59,16 +62,24 @@ struct History {
 }
 
 impl TimelineService {
-    pub async fn get_timeline_page(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<TimelinePage> {
+    pub async fn get_timeline_page(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &TimelineQuery,
+    ) -> Result<TimelinePage> {
         self.authorize_timeline(cx, name).await?;
         let mut window = page_window(&query.time(), self.clock.now())?;
         let range = window.from..window.to;
         let since = self.ensembles().timeline_start(&cx.rights(), name);
-        let (mut history, (mut series, prometheus_failed)) =
-            tokio::try_join!(self.read_history(name, since, &range, MAX_SEARCHED_ENTRIES), self.load_series(name, since, window.series()))?;
+        let (mut history, (mut series, prometheus_failed)) = tokio::try_join!(
+            self.read_history(name, since, &range, MAX_SEARCHED_ENTRIES),
+            self.load_series(name, since, window.series())
+        )?;
         // A shorter range would lose what Prometheus has added, or hide that it has failed.
         if self.backfill_source(name, &series).is_none()
-            && let Some(shorter) = data_start(&history.entries, &series).and_then(|start| starting_at(&window, start))
+            && let Some(shorter) =
+                data_start(&history.entries, &series).and_then(|start| starting_at(&window, start))
         {
             window = shorter;
             (series, _) = self.load_series(name, since, window.series()).await?;
@@ -78,18 +89,24 @@ impl TimelineService {
         let marked_since = history.entries.older;
         let mut members = std::mem::take(&mut history.members);
         if let Some(before) = parse_time("before", &query.before)? {
-            history = self.read_history(name, since, &(window.from..before.into()), MAX_SEARCHED_ENTRIES).await?;
+            history = self
+                .read_history(name, since, &(window.from..before.into()), MAX_SEARCHED_ENTRIES)
+                .await?;
         }
         members.extend(history.members.into_iter().chain(self.member_pods(name)));
         members.sort();
         members.dedup();
         let mut groups = group_by_incident(history.entries.items, history.ongoing);
-        let older = truncate_groups(&mut groups, PAGE_SIZE as usize, MAX_SHOWN_ENTRIES).or(history.entries.older);
+        let older = truncate_groups(&mut groups, PAGE_SIZE as usize, MAX_SHOWN_ENTRIES)
+            .or(history.entries.older);
         let mut yesterday = Vec::new();
         if series.step_ms * CHART_POINTS <= DAY {
             let earlier = self
                 .store
-                .read_series(name, Series { from: series.from.plus_ms(-DAY), lines: Vec::new(), ..series })
+                .read_series(
+                    name,
+                    Series { from: series.from.plus_ms(-DAY), lines: Vec::new(), ..series },
+                )
                 .await?
                 .without_before(since);
             yesterday.extend(
@@ -124,11 +141,20 @@ impl TimelineService {
     }
 
     /// Returns the last hour of the overview's metrics, or `None` if Postgres is unavailable.
-    pub async fn get_overview_series(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Option<Series>> {
+    pub async fn get_overview_series(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Option<Series>> {
         cx.authorize(Verb::View, name)?;
         self.status_of(name)?;
         let hour = Series::new(self.clock.now().floor(MINUTE).plus_ms(-HOUR), HOUR, MINUTE);
-        let Some(mut series) = self.store.read_series(name, hour).await.ok_or_debug("could not read the last hour's series") else {
+        let Some(mut series) = self
+            .store
+            .read_series(name, hour)
+            .await
+            .ok_or_debug("could not read the last hour's series")
+        else {
             return Ok(None);
         };
         series.lines.retain(|line| OVERVIEW_METRICS.contains(&line.metric));
@@ -137,32 +163,56 @@ impl TimelineService {
 
     /// Returns the pods of the present members. A deleted ensemble has none.
     pub(super) fn member_pods(&self, name: &EnsembleName) -> Vec<(String, MyId)> {
-        self.status_of(name).iter().flat_map(|status| &status.members).map(|member| (member.pod.clone(), member.myid)).collect()
+        self.status_of(name)
+            .iter()
+            .flat_map(|status| &status.members)
+            .map(|member| (member.pod.clone(), member.myid))
+            .collect()
     }
 
     /// Returns the metrics of the members, and of the busiest paths.
-    pub async fn get_series(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<(Series, Vec<PathSeries>)> {
+    pub async fn get_series(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &TimelineQuery,
+    ) -> Result<(Series, Vec<PathSeries>)> {
         let window = self.timeline_window(cx, name, query).await?;
-        let (series, _) = self.load_series(name, self.ensembles().timeline_start(&cx.rights(), name), window).await?;
+        let (series, _) = self
+            .load_series(name, self.ensembles().timeline_start(&cx.rights(), name), window)
+            .await?;
         let paths = self.load_paths(cx, name, &series).await?;
         Ok((series, paths))
     }
 
-    /// Reads the busiest top-level znodes that the caller may read whole, in the intervals of `window`.
-    async fn load_paths(&self, cx: &RequestContext, name: &EnsembleName, window: &Series) -> Result<Vec<PathSeries>> {
+    /// Reads the busiest top-level znodes that the caller may read whole, in the intervals of
+    /// `window`.
+    async fn load_paths(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        window: &Series,
+    ) -> Result<Vec<PathSeries>> {
         let rights = cx.rights();
         if !rights.may(Verb::ZnodeRead, name) {
             return Ok(Vec::new());
         }
-        let readable: Vec<String> = rights.paths(Verb::ZnodeRead, name).into_iter().map(String::from).collect();
+        let readable: Vec<String> =
+            rights.paths(Verb::ZnodeRead, name).into_iter().map(String::from).collect();
         let only = if readable == ["/"] { None } else { Some(readable.as_slice()) };
         let since = self.ensembles().timeline_start(&rights, name);
         let mut paths = Vec::new();
         for path in self.store.series_paths(name, window.span(), only, MAX_READ_PATHS).await? {
-            let series = self.store.read_path_series(name, &path, Series { lines: Vec::new(), ..*window }).await?.without_before(since);
+            let series = self
+                .store
+                .read_path_series(name, &path, Series { lines: Vec::new(), ..*window })
+                .await?
+                .without_before(since);
             paths.push(PathSeries { path, series });
         }
-        let peak = |path: &PathSeries| path.series.lines.iter().flat_map(|line| line.values.iter().flatten()).copied().max();
+        let peak = |path: &PathSeries| {
+            path.series.lines.iter().flat_map(|line| line.values.iter().flatten()).copied().max()
+        };
         paths.retain(|path| peak(path).is_some());
         paths.sort_by_key(|path| Reverse(peak(path)));
         paths.truncate(MAX_CHARTED_PATHS);
@@ -171,24 +221,42 @@ impl TimelineService {
         Ok(paths)
     }
 
-    /// Reads the stored metrics, and fills gaps from Prometheus if the range exceeds a day. Also returns whether that query failed.
-    async fn load_series(&self, name: &EnsembleName, since: Timestamp, window: Series) -> Result<(Series, bool)> {
+    /// Reads the stored metrics, and fills gaps from Prometheus if the range exceeds a day. Also
+    /// returns whether that query failed.
+    async fn load_series(
+        &self,
+        name: &EnsembleName,
+        since: Timestamp,
+        window: Series,
+    ) -> Result<(Series, bool)> {
         let mut series = self.store.read_series(name, window).await?;
         let has_gaps = || series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none);
         let source = self.backfill_source(name, &series).filter(|_| has_gaps());
-        let Some((source, status)) = source.zip(self.status_of(name).ok()) else { return Ok((series.without_before(since), false)) };
-        let pods: Vec<_> = status.members.iter().map(|member| (member.pod.as_str(), member.myid)).collect();
+        let Some((source, status)) = source.zip(self.status_of(name).ok()) else {
+            return Ok((series.without_before(since), false));
+        };
+        let pods: Vec<_> =
+            status.members.iter().map(|member| (member.pod.as_str(), member.myid)).collect();
         let past = Prometheus(source).history(&name.namespace, &pods, &series).await;
         past.iter().for_each(|past| series.fill_gaps(past));
         Ok((series.without_before(since), past.is_err()))
     }
 
     fn backfill_source(&self, name: &EnsembleName, series: &Series) -> Option<&PrometheusConfig> {
-        if series.step_ms * CHART_POINTS > DAY { self.config.prometheus_for(&name.cluster) } else { None }
+        if series.step_ms * CHART_POINTS > DAY {
+            self.config.prometheus_for(&name.cluster)
+        } else {
+            None
+        }
     }
 
     /// Lists events, newest first.
-    pub async fn list_timeline(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Entries> {
+    pub async fn list_timeline(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &TimelineQuery,
+    ) -> Result<Entries> {
         let window = self.timeline_window(cx, name, query).await?.span();
         let end = parse_time("before", &query.before)?.map_or(window.end, Timestamp::from);
         let since = self.ensembles().timeline_start(&cx.rights(), name);
@@ -196,7 +264,12 @@ impl TimelineService {
     }
 
     /// Authorises the caller, and returns an empty series for the requested range.
-    async fn timeline_window(&self, cx: &RequestContext, name: &EnsembleName, query: &TimelineQuery) -> Result<Series> {
+    async fn timeline_window(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &TimelineQuery,
+    ) -> Result<Series> {
         self.authorize_timeline(cx, name).await?;
         Ok(resolve_window(&query.time(), &Zone::utc(), self.clock.now())?.series())
     }
@@ -210,44 +283,86 @@ impl TimelineService {
         Ok(())
     }
 
-    async fn read_history(&self, name: &EnsembleName, since: Timestamp, range: &Range<Timestamp>, limit: u32) -> Result<History> {
+    async fn read_history(
+        &self,
+        name: &EnsembleName,
+        since: Timestamp,
+        range: &Range<Timestamp>,
+        limit: u32,
+    ) -> Result<History> {
         let range = &(range.start.max(since)..range.end);
         let rows = self.store.states_within(name, range, limit).await?;
         let states: Vec<_> = rows.iter().filter_map(|row| row.state.as_ref()).collect();
-        let first = self.state_before(name, states.last().map_or(range.start, |oldest| oldest.at)).await?.filter(|state| state.at >= since);
-        let mut items: Vec<_> = rows.iter().filter(|row| !row.is_complete).map(|row| (row.at, Event::Unreadable)).collect();
+        let first = self
+            .state_before(name, states.last().map_or(range.start, |oldest| oldest.at))
+            .await?
+            .filter(|state| state.at >= since);
+        let mut items: Vec<_> = rows
+            .iter()
+            .filter(|row| !row.is_complete)
+            .map(|row| (row.at, Event::Unreadable))
+            .collect();
         for (index, state) in states.iter().enumerate() {
             items.extend(
-                events_between(states.get(index + 1).copied().or(first.as_ref()), state).into_iter().rev().map(|event| (state.at, event)),
+                events_between(states.get(index + 1).copied().or(first.as_ref()), state)
+                    .into_iter()
+                    .rev()
+                    .map(|event| (state.at, event)),
             );
         }
         items.extend(self.store.events_within(name, range, limit).await?);
         items.extend(self.store.operations_within(name, range, limit).await?);
         items.sort_by_key(|(at, event)| Reverse((*at, event.order_in_second())));
-        // End the page on a whole second, and not beyond the last state read, because some states produce no entry.
+        // End the page on a whole second, and not beyond the last state read, because some states
+        // produce no entry.
         let last = limit as usize - 1;
         let older = items.get(last).map(|(at, _)| *at).max(rows.get(last).map(|row| row.at));
         items.retain(|(at, _)| Some(*at) >= older);
         let known = || states.iter().copied().chain(&first);
-        let members = known().flat_map(|state| &state.members).map(|member| (member.pod.clone(), member.myid)).collect();
+        let members = known()
+            .flat_map(|state| &state.members)
+            .map(|member| (member.pod.clone(), member.myid))
+            .collect();
         let preceding = known().find(|state| state.at < older.unwrap_or(range.start));
-        let ongoing = preceding.and_then(|state| Incident::open(None, state.health, state.maintenance));
+        let ongoing =
+            preceding.and_then(|state| Incident::open(None, state.health, state.maintenance));
         Ok(History { entries: Entries { items, older }, members, ongoing })
     }
 
-    async fn point_in_time(&self, name: &EnsembleName, since: Timestamp, at: Timestamp) -> Result<PointInTime> {
+    async fn point_in_time(
+        &self,
+        name: &EnsembleName,
+        since: Timestamp,
+        at: Timestamp,
+    ) -> Result<PointInTime> {
         let now = self.clock.now();
         let after = at.floor_to_second().plus_ms(1_000);
-        let hour =
-            self.store.read_series(name, Series::new(at.floor(MINUTE).plus_ms(MINUTE - HOUR), HOUR, MINUTE)).await?.without_before(since);
+        let hour = self
+            .store
+            .read_series(name, Series::new(at.floor(MINUTE).plus_ms(MINUTE - HOUR), HOUR, MINUTE))
+            .await?
+            .without_before(since);
         let mut metrics = Series::new(at.floor(MINUTE), MINUTE, MINUTE);
         metrics.merge(&hour);
-        // A state records only its start. It is known to have lasted only while Menagerie was observing the ensemble.
-        let is_watched = self.config.history.enabled && self.status_of(name).is_ok() && at > self.started_at;
-        let was_observed = !metrics.lines.is_empty() || (is_watched && (now.plus_ms(-WRITE_DELAY_MS)..=now).contains(&at));
-        let state = self.state_before(name, after).await?.filter(|state| state.at >= since && (was_observed || state.at >= metrics.from));
-        let before = self.read_history(name, since, &(at.plus_ms(-HOUR)..after), MAX_SEARCHED_ENTRIES).await?;
-        Ok(PointInTime { at, state, metrics, suspects: rank_suspects(before.entries.items, &hour, at) })
+        // A state records only its start. It is known to have lasted only while Menagerie was
+        // observing the ensemble.
+        let is_watched =
+            self.config.history.enabled && self.status_of(name).is_ok() && at > self.started_at;
+        let was_observed = !metrics.lines.is_empty()
+            || (is_watched && (now.plus_ms(-WRITE_DELAY_MS)..=now).contains(&at));
+        let state = self
+            .state_before(name, after)
+            .await?
+            .filter(|state| state.at >= since && (was_observed || state.at >= metrics.from));
+        let before = self
+            .read_history(name, since, &(at.plus_ms(-HOUR)..after), MAX_SEARCHED_ENTRIES)
+            .await?;
+        Ok(PointInTime {
+            at,
+            state,
+            metrics,
+            suspects: rank_suspects(before.entries.items, &hour, at),
+        })
     }
 
     async fn state_before(&self, name: &EnsembleName, at: Timestamp) -> Result<Option<PastState>> {
@@ -255,28 +370,44 @@ impl TimelineService {
     }
 }
 
-/// Returns the time of the first measurement or event, unless there are none, or older events are unread.
+/// Returns the time of the first measurement or event, unless there are none, or older events are
+/// unread.
 fn data_start(entries: &Entries, series: &Series) -> Option<Timestamp> {
     if entries.older.is_some() {
         return None;
     }
-    let measured_at = series.at(series.lines.iter().filter_map(|line| line.values.iter().position(Option::is_some)).min()?);
+    let measured_at = series.at(series
+        .lines
+        .iter()
+        .filter_map(|line| line.values.iter().position(Option::is_some))
+        .min()?);
     Some(entries.items.last().map_or(measured_at, |(at, _)| measured_at.min(*at)))
 }
 
 fn operations_in(entries: &[Entry]) -> Vec<OperationRow> {
-    entries.iter().filter_map(|(_, event)| if let Event::Operation(row) = event { Some(row.clone()) } else { None }).collect()
+    entries
+        .iter()
+        .filter_map(
+            |(_, event)| if let Event::Operation(row) = event { Some(row.clone()) } else { None },
+        )
+        .collect()
 }
 
-/// Returns the first event for each marker and point of `series`, oldest first. The band of an operation stands for the changes during it.
+/// Returns the first event for each marker and point of `series`, oldest first. The band of an
+/// operation stands for the changes during it.
 fn marked_entries(entries: &[Entry], operations: &[OperationRow], series: &Series) -> Vec<Entry> {
-    let is_in_band =
-        |at: Timestamp| operations.iter().any(|row| row.requested_at.floor_to_second() <= at && row.ended_at.is_none_or(|end| at <= end));
+    let is_in_band = |at: Timestamp| {
+        operations.iter().any(|row| {
+            row.requested_at.floor_to_second() <= at && row.ended_at.is_none_or(|end| at <= end)
+        })
+    };
     let mut taken = HashSet::new();
     let mut marked = Vec::new();
     for (at, event) in entries.iter().rev() {
         let Some(marker) = event.marker() else { continue };
-        if (marker == Marker::Fault || !is_in_band(*at)) && taken.insert((marker, series.point(*at))) {
+        if (marker == Marker::Fault || !is_in_band(*at))
+            && taken.insert((marker, series.point(*at)))
+        {
             marked.push((*at, event.clone()));
         }
     }
@@ -285,7 +416,9 @@ fn marked_entries(entries: &[Entry], operations: &[OperationRow], series: &Serie
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::{OperationId, actions::ActionKind, operations::OperationState, timeline::MemberEvent};
+    use menagerie_model::{
+        OperationId, actions::ActionKind, operations::OperationState, timeline::MemberEvent,
+    };
 
     use super::*;
 
@@ -311,7 +444,8 @@ mod tests {
             member(12, MemberEvent::PodDeleted),
             (at(10), Event::Operation(restart)),
         ];
-        let marked = marked_entries(&entries, &operations_in(&entries), &Series::new(at(0), HOUR, MINUTE));
+        let marked =
+            marked_entries(&entries, &operations_in(&entries), &Series::new(at(0), HOUR, MINUTE));
         assert_eq!(marked.into_iter().map(|(time, _)| time).collect::<Vec<_>>(), [at(15), at(21)]);
     }
 }

@@ -1,9 +1,10 @@
-//! The znode browser: the tree expanded along a path, the selected znode with its formatted data, and changes to znodes. Browsing reads
-//! nothing below what was requested.
+//! The znode browser: the tree expanded along a path, the selected znode with its formatted data,
+//! and changes to znodes. Browsing reads nothing below what was requested.
 //!
 //! # Invariants
 //!
-//! - A znode outside a user's paths is never found or hinted at, except for the ancestors that lead to those paths.
+//! - A znode outside a user's paths is never found or hinted at, except for the ancestors that lead
+//!   to those paths.
 //! - A request takes less than 64 MB, even for a walk over large znodes or for refused input.
 
 mod batch;
@@ -61,20 +62,26 @@ pub use batch::{Batch, ExportLines, Record};
 pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
 pub use export::Export;
 pub use follow::ZnodeSubscription;
-pub use import::{ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, parse_substitute_acl, substitute_hidden_digests};
+pub use import::{
+    ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, parse_substitute_acl,
+    substitute_hidden_digests,
+};
 pub use login::AclLogin;
 pub use menagerie_zookeeper::znodes::Counter;
 
 pub(crate) use self::error::ZnodeAccessError;
 pub(super) use self::{restore::RestoreTarget, search::search_pattern};
 
-/// Beyond this depth, the znode's existence is checked before its ancestors are read, because each request carries a full path.
+/// Beyond this depth, the znode's existence is checked before its ancestors are read, because each
+/// request carries a full path.
 const DEEP_PATH_LEVELS: usize = 32;
 /// Keeps a hanging database from delaying a page.
 const DATABASE_TIMEOUT: Duration = Duration::from_secs(1);
-/// Reads of single znodes in flight. Each reply may have a megabyte, and is held whole before its size is known.
+/// Reads of single znodes in flight. Each reply may have a megabyte, and is held whole before its
+/// size is known.
 const MAX_CONCURRENT_READS: usize = 32;
-/// The limit on a cursor's length times its depth, because a resumed walk holds the path of each ancestor.
+/// The limit on a cursor's length times its depth, because a resumed walk holds the path of each
+/// ancestor.
 const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
 subject! {
@@ -94,18 +101,30 @@ pub(crate) struct State {
 
 impl ZnodeService {
     /// Reads a znode, and the tree expanded along its path.
-    pub async fn get_znode(&self, cx: &RequestContext, name: &EnsembleName, query: &ZnodeQuery) -> Result<ZnodePage> {
+    pub async fn get_znode(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &ZnodeQuery,
+    ) -> Result<ZnodePage> {
         cx.authorize(Verb::ZnodeRead, name)?;
         self.status_of(name)?;
         let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         let readable = cx.rights().paths(Verb::ZnodeRead, name);
-        let page = self.retry_if_lost(name, || self.read_page(cx, name, &path, query, &readable, true)).await;
+        let page = self
+            .retry_if_lost(name, || self.read_page(cx, name, &path, query, &readable, true))
+            .await;
         page.map_err(|error| error.into_error(name, &path))
     }
 
-    /// Retries a read once in a new session, because a pooled session may have broken since its last use.
-    async fn retry_if_lost<T, F>(&self, name: &EnsembleName, read: impl Fn() -> F) -> Result<T, ZnodeAccessError>
+    /// Retries a read once in a new session, because a pooled session may have broken since its
+    /// last use.
+    async fn retry_if_lost<T, F>(
+        &self,
+        name: &EnsembleName,
+        read: impl Fn() -> F,
+    ) -> Result<T, ZnodeAccessError>
     where
         F: Future<Output = Result<T, ZnodeAccessError>>,
     {
@@ -119,7 +138,12 @@ impl ZnodeService {
     }
 
     /// Returns a znode's raw bytes and version.
-    pub async fn znode_data(&self, cx: &RequestContext, name: &EnsembleName, path: &str) -> Result<(ZnodePath, Vec<u8>, i32)> {
+    pub async fn znode_data(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        path: &str,
+    ) -> Result<(ZnodePath, Vec<u8>, i32)> {
         let path = parse_path(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
@@ -127,7 +151,8 @@ impl ZnodeService {
             let session = self.session(cx, name, &path).await?;
             Ok(session.data_and_stat(&path).await?)
         };
-        let (data, stat) = self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &path))?;
+        let (data, stat) =
+            self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &path))?;
         Ok((path, data.unwrap_or_default(), stat.version))
     }
 
@@ -143,7 +168,10 @@ impl ZnodeService {
         let session = self.session(cx, name, path).await?;
         let ancestry = path.ancestry();
         if ancestry.len() > DEEP_PATH_LEVELS
-            && matches!(session.stats(&ancestry[ancestry.len() - 1..]).await?.first(), Some(StatResult::NotFound))
+            && matches!(
+                session.stats(&ancestry[ancestry.len() - 1..]).await?.first(),
+                Some(StatResult::NotFound)
+            )
         {
             return Err(ReadError::NoNode.into());
         }
@@ -155,7 +183,11 @@ impl ZnodeService {
         };
         // In a very deep path, only the nearest ancestors are checked for a quota.
         let nearest = &ancestry[ancestry.len().saturating_sub(DEEP_PATH_LEVELS)..];
-        let visible: Vec<ZnodePath> = nearest.iter().filter(|path| readable.iter().any(|root| root.contains(path))).cloned().collect();
+        let visible: Vec<ZnodePath> = nearest
+            .iter()
+            .filter(|path| readable.iter().any(|root| root.contains(path)))
+            .cloned()
+            .collect();
         let expanded: &[ZnodePath] = if with_levels { &ancestry } else { &[] };
         let (levels, data, acl, quota) = tokio::try_join!(
             levels::read(self, name, &session, expanded, &stats, readable, query),
@@ -167,7 +199,10 @@ impl ZnodeService {
         let member = Some(session.pod.clone());
         let read_at = self.clock.now();
         let identities = session.user_names.to_vec();
-        let acl_skipped = self.state.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some());
+        let acl_skipped = self
+            .state
+            .observed(name)
+            .is_some_and(|observed| observed.startup.acls_skipped.is_some());
         let acl = acl.map(|acl| acl.into_iter().map(Acl::masked).collect());
         let actions = Vec::new();
         let changes = None;
@@ -195,7 +230,9 @@ impl ZnodeService {
 }
 
 /// Runs the requests with limited concurrency, and returns the responses in order.
-async fn join_limited<T, E>(requests: Vec<impl Future<Output = Result<T, E>>>) -> Result<Vec<T>, E> {
+async fn join_limited<T, E>(
+    requests: Vec<impl Future<Output = Result<T, E>>>,
+) -> Result<Vec<T>, E> {
     stream::iter(requests).buffered(MAX_CONCURRENT_READS).try_collect().await
 }
 
@@ -226,7 +263,8 @@ fn mask_digests(acl: Vec<Acl>, is_hidden: impl Fn(&Acl) -> bool) -> Vec<Acl> {
     acl.into_iter().map(|entry| if is_hidden(&entry) { entry.masked() } else { entry }).collect()
 }
 
-/// Returns whether an entry's digest is hidden: from a user who may not write, and from everyone if it belongs to one of `hidden_users`.
+/// Returns whether an entry's digest is hidden: from a user who may not write, and from everyone if
+/// it belongs to one of `hidden_users`.
 fn is_digest_hidden(entry: &Acl, may_write: bool, hidden_users: &[String]) -> bool {
     !may_write || names_user(entry, hidden_users)
 }
@@ -236,8 +274,13 @@ fn names_user(entry: &Acl, users: &[String]) -> bool {
     users.iter().any(|user| entry.id.split(':').next() == Some(user))
 }
 
-/// Returns the first readable subtree under `requested`, if the caller cannot read `requested` itself.
-fn first_readable(cx: &RequestContext, name: &EnsembleName, requested: &ZnodePath) -> Option<ZnodePath> {
+/// Returns the first readable subtree under `requested`, if the caller cannot read `requested`
+/// itself.
+fn first_readable(
+    cx: &RequestContext,
+    name: &EnsembleName,
+    requested: &ZnodePath,
+) -> Option<ZnodePath> {
     let readable = cx.rights().paths(Verb::ZnodeRead, name);
     let is_readable = readable.iter().any(|root| root.contains(requested));
     readable.into_iter().find(|root| !is_readable && requested.contains(root))
@@ -245,29 +288,46 @@ fn first_readable(cx: &RequestContext, name: &EnsembleName, requested: &ZnodePat
 
 pub(crate) fn parse_path(path: &str) -> Result<ZnodePath> {
     let path = ZnodePath::or_root(path);
-    ZnodePath::parse_input(path)
-        .map_err(|error| Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), error }, "could not parse the znode path"))
-}
-
-/// Parses the path at which a walk resumes. The walk produced it, so it may be deeper or longer than a path that users can open.
-fn parse_cursor(path: &str) -> Result<ZnodePath> {
-    let is_too_long = path.len().saturating_mul(path.matches('/').count()) > MAX_ANCESTRY_BYTES;
-    if is_too_long { Err(PathError::TooLong) } else { ZnodePath::parse(path) }.map_err(|error| {
-        Error::new(AppError::BadPath { path: path.chars().take(1024).collect(), error }, "could not read the path to continue after")
+    ZnodePath::parse_input(path).map_err(|error| {
+        Error::new(
+            AppError::BadPath { path: path.chars().take(1024).collect(), error },
+            "could not parse the znode path",
+        )
     })
 }
 
-async fn read_data_view(session: &Session, path: &ZnodePath, stat: &Stat, query: &ZnodeQuery) -> Result<Option<DataView>, ReadError> {
+/// Parses the path at which a walk resumes. The walk produced it, so it may be deeper or longer
+/// than a path that users can open.
+fn parse_cursor(path: &str) -> Result<ZnodePath> {
+    let is_too_long = path.len().saturating_mul(path.matches('/').count()) > MAX_ANCESTRY_BYTES;
+    if is_too_long { Err(PathError::TooLong) } else { ZnodePath::parse(path) }.map_err(|error| {
+        Error::new(
+            AppError::BadPath { path: path.chars().take(1024).collect(), error },
+            "could not read the path to continue after",
+        )
+    })
+}
+
+async fn read_data_view(
+    session: &Session,
+    path: &ZnodePath,
+    stat: &Stat,
+    query: &ZnodeQuery,
+) -> Result<Option<DataView>, ReadError> {
     if stat.data_length.unsigned_abs() as usize > MAX_DATA_BYTES {
         return Ok(Some(view::size_only(stat.data_length.unsigned_abs().into())));
     }
-    let Some((data, _)) = unless_denied(session.data_and_stat(path)).await? else { return Ok(None) };
+    let Some((data, _)) = unless_denied(session.data_and_stat(path)).await? else {
+        return Ok(None);
+    };
     let view = display::render(path.as_str(), data.as_deref().unwrap_or_default(), &query.form);
     Ok(Some(DataView { is_null: data.is_none(), ..view }))
 }
 
 /// Turns an ACL denial into `None`, so that the page can still show the stat.
-async fn unless_denied<T>(request: impl Future<Output = Result<T, ReadError>>) -> Result<Option<T>, ReadError> {
+async fn unless_denied<T>(
+    request: impl Future<Output = Result<T, ReadError>>,
+) -> Result<Option<T>, ReadError> {
     match request.await {
         Err(ReadError::NoAuth) => Ok(None),
         response => response.map(Some),

@@ -1,4 +1,5 @@
-//! `menagerie check`: tests each configured component, and explains how to fix those that fail. Read-only.
+//! `menagerie check`: tests each configured component, and explains how to fix those that fail.
+//! Read-only.
 
 use std::time::Duration;
 
@@ -41,21 +42,30 @@ impl Row {
 
 pub(super) async fn run(config: &Config, store: &Store) -> Report {
     let clusters = join_all(config.clusters.iter().map(check_cluster));
-    let (mut rows, oidc, clusters) = tokio::join!(check_database(config, store), check_oidc(config), clusters);
+    let (mut rows, oidc, clusters) =
+        tokio::join!(check_database(config, store), check_oidc(config), clusters);
     rows.extend(oidc);
     rows.extend(check_backups(config).await);
     rows.extend(join_all(config.prometheus.iter().map(check_prometheus)).await);
     rows.extend(clusters.into_iter().flatten());
     let mut table = Table::new();
-    table.load_style(NOTHING).set_content_arrangement(ContentArrangement::Dynamic).set_header(["PART", "", "FOUND"]);
+    table
+        .load_style(NOTHING)
+        .set_content_arrangement(ContentArrangement::Dynamic)
+        .set_header(["PART", "", "FOUND"]);
     for row in &rows {
-        table.add_row([row.component.as_str(), if row.is_ok { "ok" } else { "FAULT" }, row.message.as_str()]);
+        table.add_row([
+            row.component.as_str(),
+            if row.is_ok { "ok" } else { "FAULT" },
+            row.message.as_str(),
+        ]);
     }
     Report { text: table.trim_fmt(), code: u8::from(!rows.iter().all(|row| row.is_ok)) }
 }
 
 async fn check_database(config: &Config, store: &Store) -> Vec<Row> {
-    let result = store.check_connection_within(TIMEOUT).await.map_err(|error| Error::from(error).chain());
+    let result =
+        store.check_connection_within(TIMEOUT).await.map_err(|error| Error::from(error).chain());
     let is_reachable = result.is_ok();
     let mut rows = vec![Row::new("database", result)];
     if is_reachable {
@@ -68,22 +78,33 @@ async fn check_database(config: &Config, store: &Store) -> Vec<Row> {
 async fn check_schema(store: &Store) -> Result<String, String> {
     let newest = Store::latest_known_migration();
     match store.latest_applied_migration().await.map_err(|error| Error::from(error).chain())? {
-        Some(applied) if applied >= newest => Ok(format!("up to date: migration {applied} is the newest")),
+        Some(applied) if applied >= newest => {
+            Ok(format!("up to date: migration {applied} is the newest"))
+        }
         applied => Ok(format!(
-            "{} migrations are missing. They run at the next start, or run `menagerie migrate` as the database owner",
+            "{} migrations are missing. They run at the next start, or run `menagerie migrate` as \
+             the database owner",
             newest - applied.unwrap_or_default()
         )),
     }
 }
 
 async fn check_users(config: &Config, store: &Store) -> Result<String, String> {
-    if store.latest_applied_migration().await.is_ok_and(|applied| applied.is_some()) && store.has_accounts().await.unwrap_or(true) {
+    if store.latest_applied_migration().await.is_ok_and(|applied| applied.is_some())
+        && store.has_accounts().await.unwrap_or(true)
+    {
         return Ok("accounts exist".into());
     }
     match &config.first_admin {
-        None => Ok("no users yet: the first start logs a link for creating the first administrator".into()),
+        None => {
+            Ok("no users yet: the first start logs a link for creating the first administrator"
+                .into())
+        }
         Some(first) => match first.read_password() {
-            Ok(_) => Ok(format!("no users yet: the first start creates the administrator `{}`", first.name)),
+            Ok(_) => Ok(format!(
+                "no users yet: the first start creates the administrator `{}`",
+                first.name
+            )),
             Err(error) => Err(error.to_string()),
         },
     }
@@ -93,7 +114,11 @@ async fn check_users(config: &Config, store: &Store) -> Result<String, String> {
 async fn check_oidc(config: &Config) -> Option<Row> {
     let issuer = &config.oidc.as_ref()?.issuer;
     let result = match OidcProvider::from_config(config, Clock) {
-        Ok(Some(oidc)) => oidc.check().await.map(|()| format!("{issuer} is reachable")).map_err(|error| format!("{issuer}: {error}")),
+        Ok(Some(oidc)) => oidc
+            .check()
+            .await
+            .map(|()| format!("{issuer} is reachable"))
+            .map_err(|error| format!("{issuer}: {error}")),
         Ok(None) => return None,
         Err(error) => Err(error.to_string()),
     };
@@ -103,7 +128,9 @@ async fn check_oidc(config: &Config) -> Option<Row> {
 async fn check_prometheus(config: &PrometheusConfig) -> Row {
     let result = match Prometheus(config).refresh(&mut Default::default(), &[]).await {
         Ok(()) => Ok("reachable".into()),
-        Err(error) => Err(Error::internal("check its `url`, `matchers` and `token_file`").with_source(error).chain()),
+        Err(error) => Err(Error::internal("check its `url`, `matchers` and `token_file`")
+            .with_source(error)
+            .chain()),
     };
     Row::new(format!("Prometheus of {}", config.cluster), result)
 }
@@ -137,22 +164,31 @@ async fn check_cluster(config: &ClusterConfig) -> Vec<Row> {
         return vec![Row::new(component, Err(format!("no access: {error}")))];
     }
     if !responded {
-        return vec![Row::new(component, Err(format!("no response within {} s", TIMEOUT.as_secs())))];
+        return vec![Row::new(
+            component,
+            Err(format!("no response within {} s", TIMEOUT.as_secs())),
+        )];
     }
-    let is_optional = |permission: &Permission| config.namespace.is_some() && is_cluster_scoped(permission);
+    let is_optional =
+        |permission: &Permission| config.namespace.is_some() && is_cluster_scoped(permission);
     let read_access = match state.forbidden.as_slice() {
         [] => Ok("reachable and readable".into()),
-        missing if missing.iter().all(is_optional) => {
-            Ok(format!("reachable, and its namespace is readable. Plans leave out the checks that need: {}", format_permissions(missing)))
-        }
+        missing if missing.iter().all(is_optional) => Ok(format!(
+            "reachable, and its namespace is readable. Plans leave out the checks that need: {}",
+            format_permissions(missing)
+        )),
         missing => Err(format!(
-            "reachable, but Menagerie lacks read permissions. Bind the role menagerie-read; missing: {}",
+            "reachable, but Menagerie lacks read permissions. Bind the role menagerie-read; \
+             missing: {}",
             format_permissions(missing)
         )),
     };
     let mut rows = vec![Row::new(component.clone(), read_access)];
     let Some(missing) = cluster.fetch_missing_permissions().await else {
-        rows.push(Row::new(format!("{component}, changes"), Ok("Kubernetes did not report the permissions".into())));
+        rows.push(Row::new(
+            format!("{component}, changes"),
+            Ok("Kubernetes did not report the permissions".into()),
+        ));
         return rows;
     };
     rows.push(Row::new(format!("{component}, changes"), Ok(describe_allowed_actions(&missing))));
@@ -160,28 +196,45 @@ async fn check_cluster(config: &ClusterConfig) -> Vec<Row> {
     rows
 }
 
-/// Returns whether the permission is for objects outside any namespace, so that no Role can grant it.
+/// Returns whether the permission is for objects outside any namespace, so that no Role can grant
+/// it.
 fn is_cluster_scoped(permission: &Permission) -> bool {
     ["namespaces", "nodes", "storageclasses"].contains(&&*permission.resource)
 }
 
-/// Describes the actions allowed on a plain StatefulSet. Read-only access may be intended, so it isn't a failure.
+/// Describes the actions allowed on a plain StatefulSet. Read-only access may be intended, so it
+/// isn't a failure.
 fn describe_allowed_actions(missing: &[Permission]) -> String {
-    let allowed =
-        |action: &ActionKind| !required_permissions(*action, DriverKind::StatefulSet).iter().any(|permission| missing.contains(permission));
-    let (allowed, denied): (Vec<ActionKind>, Vec<ActionKind>) = ActionKind::ALL.into_iter().partition(allowed);
-    let names = |actions: &[ActionKind]| actions.iter().map(|action| action.key()).collect::<Vec<_>>().join(", ");
+    let allowed = |action: &ActionKind| {
+        !required_permissions(*action, DriverKind::StatefulSet)
+            .iter()
+            .any(|permission| missing.contains(permission))
+    };
+    let (allowed, denied): (Vec<ActionKind>, Vec<ActionKind>) =
+        ActionKind::ALL.into_iter().partition(allowed);
+    let names = |actions: &[ActionKind]| {
+        actions.iter().map(|action| action.key()).collect::<Vec<_>>().join(", ")
+    };
     match (allowed.as_slice(), denied.as_slice()) {
         (_, []) => "all are allowed".into(),
-        ([], _) => "none is allowed: ensembles are read-only. The role menagerie-act allows them".into(),
-        (allowed, denied) => format!("allowed: {}. Not allowed: {} (role menagerie-act)", names(allowed), names(denied)),
+        ([], _) => {
+            "none is allowed: ensembles are read-only. The role menagerie-act allows them".into()
+        }
+        (allowed, denied) => format!(
+            "allowed: {}. Not allowed: {} (role menagerie-act)",
+            names(allowed),
+            names(denied)
+        ),
     }
 }
 
 /// The role is often bound in single namespaces, so its absence here isn't a failure.
 fn describe_file_access(missing: &[Permission]) -> String {
     if missing.contains(&EXEC) {
-        format!("missing: {EXEC}. Exact backups, restores and recoveries work only in namespaces where the role menagerie-files is bound")
+        format!(
+            "missing: {EXEC}. Exact backups, restores and recoveries work only in namespaces where \
+             the role menagerie-files is bound"
+        )
     } else {
         "exact backups, restores and recoveries can reach the members' files".into()
     }

@@ -1,4 +1,5 @@
-//! `menagerie token create`: creates a service account and a token, and records both in the audit log.
+//! `menagerie token create`: creates a service account and a token, and records both in the audit
+//! log.
 
 use clap::Args;
 use menagerie_core::{
@@ -17,7 +18,8 @@ use uuid::Uuid;
 
 use super::Report;
 
-/// The actor and origin in the audit log. The command has direct database access, so it runs without an account.
+/// The actor and origin in the audit log. The command has direct database access, so it runs
+/// without an account.
 const TERMINAL: &str = "terminal";
 const DAY_MS: i64 = 86_400_000;
 
@@ -46,7 +48,14 @@ pub(super) async fn create(store: &Store, args: &NewToken) -> Result<Report> {
     let account = ensure_service_account(store, &name, &limit, &grant).await?;
     let generated = secret::generate_token();
     let expires_at = Clock.now().plus_ms(i64::from(days) * DAY_MS);
-    let after = json!({ "account": name, "token": name, "hint": generated.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });
+    let after = json!({
+        "account": name,
+        "token": name,
+        "hint": generated.hint,
+        "role": limit.role,
+        "scope": limit.scope,
+        "expires_at": expires_at.rfc3339(),
+    });
     let token = menagerie_store::NewToken {
         id: Uuid::now_v7(),
         account,
@@ -58,14 +67,25 @@ pub(super) async fn create(store: &Store, args: &NewToken) -> Result<Report> {
         issued_by: None,
     };
     let created = audit_intent(AuditAction::CreateToken, &after);
-    match store.create_token_with_role(token, &created, &audit_intent(AuditAction::BindRole, &grant)).await? {
+    match store
+        .create_token_with_role(token, &created, &audit_intent(AuditAction::BindRole, &grant))
+        .await?
+    {
         ChangeOutcome::Done => Ok(Report::success(generated.secret)),
-        _ => Err(token_error("the account already has a token of that name; revoke it on the Access page or with the REST API")),
+        _ => Err(token_error(
+            "the account already has a token of that name; revoke it on the Access page or with \
+             the REST API",
+        )),
     }
 }
 
 /// Finds the service account, or creates it with the role that its token needs.
-async fn ensure_service_account(store: &Store, name: &str, binding: &Binding, grant: &Value) -> Result<Uuid> {
+async fn ensure_service_account(
+    store: &Store,
+    name: &str,
+    binding: &Binding,
+    grant: &Value,
+) -> Result<Uuid> {
     let id = Uuid::now_v7();
     let add = AccessChange::AddAccount {
         id,
@@ -80,8 +100,11 @@ async fn ensure_service_account(store: &Store, name: &str, binding: &Binding, gr
         return Ok(id);
     }
     let service_accounts = store.service_accounts().await?;
-    let existing = service_accounts.iter().find(|(_, existing)| existing.eq_ignore_ascii_case(name));
-    existing.and_then(|(id, _)| Uuid::parse_str(&id.0).ok()).ok_or_else(|| token_error("that is a user's name, or the account is disabled"))
+    let existing =
+        service_accounts.iter().find(|(_, existing)| existing.eq_ignore_ascii_case(name));
+    existing
+        .and_then(|(id, _)| Uuid::parse_str(&id.0).ok())
+        .ok_or_else(|| token_error("that is a user's name, or the account is disabled"))
 }
 
 fn audit_intent(action: AuditAction, after: &Value) -> AuditIntent {

@@ -1,6 +1,7 @@
 //! Form handlers for accounts and roles.
 //!
-//! A new secret is rendered directly into the response to the form, so it never appears in a URL or a session.
+//! A new secret is rendered directly into the response to the form, so it never appears in a URL or
+//! a session.
 
 pub(super) mod credentials;
 pub(super) mod oidc;
@@ -33,7 +34,9 @@ use menagerie_view::access::{
 use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{AppState, ui};
-pub(crate) use self_service::{change_password, create_token, end_session, request_role, revoke_token, save_email};
+pub(crate) use self_service::{
+    change_password, create_token, end_session, request_role, revoke_token, save_email,
+};
 
 /// The form on the users page: a new account, or the ID of an account whose password to reset.
 #[derive(Deserialize)]
@@ -45,7 +48,11 @@ struct AddForm {
 }
 
 /// Adds an account, or resets an account's password.
-pub(crate) async fn add_account(State(state): State<AppState>, Extension(cx): Extension<RequestContext>, request: Request) -> Response {
+pub(crate) async fn add_account(
+    State(state): State<AppState>,
+    Extension(cx): Extension<RequestContext>,
+    request: Request,
+) -> Response {
     let (parts, form) = match read_form::<AddForm>(request, &cx).await {
         Ok(parsed) => parsed,
         Err(response) => return response,
@@ -69,11 +76,19 @@ pub(crate) async fn add_account(State(state): State<AppState>, Extension(cx): Ex
 
 /// Returns the URL of the rejected form, with the user's input filled in.
 fn retry_url(form: &AddForm) -> Href {
-    if form.reset.is_empty() { routes::add_account(&form.account) } else { account_url(&AccountId(form.reset.clone())) }
+    if form.reset.is_empty() {
+        routes::add_account(&form.account)
+    } else {
+        account_url(&AccountId(form.reset.clone()))
+    }
 }
 
 /// Binds a role.
-pub(crate) async fn bind(Caller(services, cx): Caller, Path(id): Path<String>, Form(form): Form<RoleForm>) -> Response {
+pub(crate) async fn bind(
+    Caller(services, cx): Caller,
+    Path(id): Path<String>,
+    Form(form): Form<RoleForm>,
+) -> Response {
     let id = AccountId(id);
     let bound = async {
         services.access().check_form_scope(&cx, &form.scope)?;
@@ -100,7 +115,11 @@ pub(crate) async fn enable(caller: Caller, id: Path<String>) -> Response {
     set_disabled(caller, id, false).await
 }
 
-async fn set_disabled(Caller(services, cx): Caller, Path(id): Path<String>, disabled: bool) -> Response {
+async fn set_disabled(
+    Caller(services, cx): Caller,
+    Path(id): Path<String>,
+    disabled: bool,
+) -> Response {
     let id = AccountId(id);
     redirect(services.access().set_disabled(&cx, &id, disabled).await, &cx, &account_url(&id))
 }
@@ -110,19 +129,27 @@ fn account_url(id: &AccountId) -> Href {
 }
 
 /// Parses a form. Also returns the request head, which is needed to render the form's page.
-pub(super) async fn read_form<T: DeserializeOwned>(request: Request, cx: &RequestContext) -> Result<(Parts, T), Response> {
+pub(super) async fn read_form<T: DeserializeOwned>(
+    request: Request,
+    cx: &RequestContext,
+) -> Result<(Parts, T), Response> {
     let (parts, body) = request.into_parts();
     match Form::<T>::from_request(Request::from_parts(parts.clone(), body), &()).await {
         Ok(Form(form)) => Ok((parts, form)),
         Err(error) => {
-            let error = Error::new(AppError::BadRequest, "could not read an access form").with_source(error);
+            let error = Error::new(AppError::BadRequest, "could not read an access form")
+                .with_source(error);
             Err(problem::problem(&problem::log(error, &cx.request_id)))
         }
     }
 }
 
 /// Renders the form's page with a one-time secret.
-pub(super) async fn render_with_secret(state: AppState, mut parts: Parts, secret: OneTimeSecret) -> Response {
+pub(super) async fn render_with_secret(
+    state: AppState,
+    mut parts: Parts,
+    secret: OneTimeSecret,
+) -> Response {
     parts.method = Method::GET;
     parts.extensions.insert(secret);
     ui::render(State(state), Request::from_parts(parts, Body::empty())).await
@@ -133,9 +160,17 @@ pub(super) fn redirect(result: Result<()>, cx: &RequestContext, page: &Href) -> 
 }
 
 /// Redirects to `page`. On failure, the URL carries the error and the reason that the user entered.
-pub(super) fn redirect_with_reason(result: Result<()>, cx: &RequestContext, page: &Href, reason: &str) -> Response {
+pub(super) fn redirect_with_reason(
+    result: Result<()>,
+    cx: &RequestContext,
+    page: &Href,
+    reason: &str,
+) -> Response {
     match result {
         Ok(()) => Redirect::to(&page.to_string()).into_response(),
-        Err(error) => Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), reason)).into_response(),
+        Err(error) => {
+            Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), reason))
+                .into_response()
+        }
     }
 }

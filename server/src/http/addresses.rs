@@ -14,17 +14,38 @@ pub(crate) async fn save(Caller(services, cx): Caller, Form(form): Form<AddressF
     redirect(result.map(drop), &cx, &routes::addresses(&next))
 }
 
-pub(crate) async fn remove(Caller(services, cx): Caller, Form(form): Form<AddressForm>) -> Response {
-    let result = services.addresses().remove_address(&cx, &EnsembleName::by_address(form.group, form.name)).await;
+pub(crate) async fn remove(
+    Caller(services, cx): Caller,
+    Form(form): Form<AddressForm>,
+) -> Response {
+    let result = services
+        .addresses()
+        .remove_address(&cx, &EnsembleName::by_address(form.group, form.name))
+        .await;
     redirect(result, &cx, &routes::addresses(&AddressForm::default()))
 }
 
-pub(crate) async fn allow(Caller(services, cx): Caller, Query(pending): Query<AddressForm>, Form(form): Form<AddressForm>) -> Response {
+pub(crate) async fn allow(
+    Caller(services, cx): Caller,
+    Query(pending): Query<AddressForm>,
+    Form(form): Form<AddressForm>,
+) -> Response {
     let result = services.addresses().allow_address(&cx, &form.pattern).await;
     let pattern = if result.is_ok() { String::new() } else { form.pattern };
-    redirect(result.map(drop), &cx, &routes::addresses(&AddressForm { pattern, ..pending }.for_url()))
+    redirect(
+        result.map(drop),
+        &cx,
+        &routes::addresses(&AddressForm { pattern, ..pending }.for_url()),
+    )
 }
 
-pub(crate) async fn disallow(Caller(services, cx): Caller, Form(form): Form<AddressForm>) -> Response {
-    redirect(services.addresses().disallow_address(&cx, &form.pattern).await, &cx, &routes::addresses(&AddressForm::default()))
+pub(crate) async fn disallow(
+    Caller(services, cx): Caller,
+    Form(form): Form<AddressForm>,
+) -> Response {
+    redirect(
+        services.addresses().disallow_address(&cx, &form.pattern).await,
+        &cx,
+        &routes::addresses(&AddressForm::default()),
+    )
 }

@@ -30,7 +30,10 @@ use super::forms::submit::{WithSubmit, submit_context};
 use crate::http::access::redirect;
 
 /// Starts each kind of backup that the ensemble gets.
-pub(crate) async fn back_up(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
+pub(crate) async fn back_up(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+) -> Response {
     redirect(services.backups().back_up_now(&cx, &name).await, &cx, &routes::backups(&name))
 }
 
@@ -42,11 +45,19 @@ pub struct ModeForm {
 }
 
 /// Turns the ensemble's backups on or off.
-pub(crate) async fn save_mode(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(form): Form<ModeForm>) -> Response {
+pub(crate) async fn save_mode(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    Form(form): Form<ModeForm>,
+) -> Response {
     if form.original.is_untouched("mode", &form.mode) {
         return redirect(Ok(()), &cx, &routes::backups(&name));
     }
-    redirect(services.backups().save_backup_mode(&cx, &name, &form.mode, "").await.map(drop), &cx, &routes::backups(&name))
+    redirect(
+        services.backups().save_backup_mode(&cx, &name, &form.mode, "").await.map(drop),
+        &cx,
+        &routes::backups(&name),
+    )
 }
 
 /// Redirects to the preview that fits the chosen time, path and target.
@@ -58,10 +69,17 @@ pub(crate) async fn preview_restore(
     let page = match services.backups().choose_restore(&cx, &name, &choice).await {
         Ok(RestorePreview::ReplaceFiles(target, form)) => routes::restore(&target, &form),
         Ok(RestorePreview::BringBack(target, subtree)) => routes::bring_back(&target, &subtree),
-        Ok(RestorePreview::FillEmpty(target, at)) => {
-            routes::restore_form(&name, &routes::RestoreQuery { restore: at.rfc3339(), into: target.to_string() })
+        Ok(RestorePreview::FillEmpty(target, at)) => routes::restore_form(
+            &name,
+            &routes::RestoreQuery { restore: at.rfc3339(), into: target.to_string() },
+        ),
+        Err(error) => {
+            return redirect(
+                Err(error),
+                &cx,
+                &routes::choose_restore(&name, &RestoreChoice { choose: true, ..choice }),
+            );
         }
-        Err(error) => return redirect(Err(error), &cx, &routes::choose_restore(&name, &RestoreChoice { choose: true, ..choice })),
     };
     redirect(Ok(()), &cx, &page)
 }
@@ -72,7 +90,12 @@ pub(crate) async fn rehearse(
     EnsemblePath(name): EnsemblePath,
     Form(input): Form<WithOriginal<RehearsalForm>>,
 ) -> Response {
-    return_to_rehearsals(services.backups().rehearse(&cx, &name, &input.form.namespace).await.map(drop), &cx, &name, &input)
+    return_to_rehearsals(
+        services.backups().rehearse(&cx, &name, &input.form.namespace).await.map(drop),
+        &cx,
+        &name,
+        &input,
+    )
 }
 
 /// Sets or removes the rehearsal schedule.
@@ -84,7 +107,10 @@ pub(crate) async fn save_rehearsal_schedule(
     let saved = async {
         let mut form = input.form.clone();
         if !input.original.is_unknown() {
-            let current = RehearsalForm::new(&name, services.backups().get_rehearsals(&cx, &name).await?.schedule);
+            let current = RehearsalForm::new(
+                &name,
+                services.backups().get_rehearsals(&cx, &name).await?.schedule,
+            );
             form = input.original.rebase(&form, &current, &[]);
         }
         services.backups().save_rehearsal_schedule(&cx, &name, &form).await.map(drop)
@@ -92,7 +118,12 @@ pub(crate) async fn save_rehearsal_schedule(
     return_to_rehearsals(saved.await, &cx, &name, &input)
 }
 
-fn return_to_rehearsals(result: Result<()>, cx: &RequestContext, name: &EnsembleName, input: &WithOriginal<RehearsalForm>) -> Response {
+fn return_to_rehearsals(
+    result: Result<()>,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    input: &WithOriginal<RehearsalForm>,
+) -> Response {
     let page = if result.is_ok() {
         routes::backups(name)
     } else {
@@ -107,12 +138,17 @@ pub(crate) async fn restore_backup(
     EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<RestoreForm>,
 ) -> Response {
-    let submitted = async { services.backups().restore_backup(&submit_context(&cx, &submit)?, &name, &form).await };
+    let submitted = async {
+        services.backups().restore_backup(&submit_context(&cx, &submit)?, &name, &form).await
+    };
     let url = match submitted.await {
         Ok(Submitted::Started(_)) => routes::backups(&name).to_string(),
         Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
         Err(error) => {
-            let page = routes::restore_form(&name, &routes::RestoreQuery { restore: form.at.clone(), into: form.into.clone() });
+            let page = routes::restore_form(
+                &name,
+                &routes::RestoreQuery { restore: form.at.clone(), into: form.into.clone() },
+            );
             submit.append_to(page.with_problem(&problem::log(error, &cx.request_id), &form.reason))
         }
     };
@@ -120,8 +156,15 @@ pub(crate) async fn restore_backup(
 }
 
 /// Responds with a member's snapshot as a download.
-pub(crate) async fn take_snapshot(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
-    services.backups().take_snapshot(&cx, &name).await.map_or_else(|error| redirect(Err(error), &cx, &routes::backups(&name)), attachment)
+pub(crate) async fn take_snapshot(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+) -> Response {
+    services
+        .backups()
+        .take_snapshot(&cx, &name)
+        .await
+        .map_or_else(|error| redirect(Err(error), &cx, &routes::backups(&name)), attachment)
 }
 
 /// The schedule form, with the number of stored backups whose removal the user has confirmed.
@@ -144,12 +187,21 @@ pub(crate) async fn save_backup_schedule(
     let saved = async {
         let mut edited = form.clone();
         if !original.is_unknown() {
-            let current = ScheduleForm::new(services.backups().get_backup_schedule(&cx, &name).await?.effective());
+            let current = ScheduleForm::new(
+                services.backups().get_backup_schedule(&cx, &name).await?.effective(),
+            );
             edited = original.rebase(&form, &current, &[]);
         }
-        services.backups().save_backup_schedule(&cx, &name, &edited, delete_backups.parse().unwrap_or(0), "").await
+        services
+            .backups()
+            .save_backup_schedule(&cx, &name, &edited, delete_backups.parse().unwrap_or(0), "")
+            .await
     };
     let saved = saved.await;
-    let page = if saved.is_ok() { routes::backups(&name) } else { routes::backups_with(&name, &form).with_original(&original) };
+    let page = if saved.is_ok() {
+        routes::backups(&name)
+    } else {
+        routes::backups_with(&name, &form).with_original(&original)
+    };
     redirect(saved.map(drop), &cx, &page)
 }

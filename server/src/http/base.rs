@@ -1,4 +1,5 @@
-//! Serves Menagerie under a base path on a shared host. Works both with proxies that forward the base path and with those that strip it.
+//! Serves Menagerie under a base path on a shared host. Works both with proxies that forward the
+//! base path and with those that strip it.
 
 use axum::{
     Router,
@@ -11,7 +12,8 @@ use tower::ServiceExt as _;
 
 /// Wraps a router so that it accepts URLs with or without the base path.
 pub fn mount(router: Router) -> Router {
-    Router::new().fallback_service(router.map_request(strip_base).map_response(add_base_to_redirect))
+    Router::new()
+        .fallback_service(router.map_request(strip_base).map_response(add_base_to_redirect))
 }
 
 fn strip_base(mut request: Request) -> Request {
@@ -25,9 +27,11 @@ fn strip_base(mut request: Request) -> Request {
     request
 }
 
-/// Adds the base path to a redirect that lacks it. Menagerie's own URLs have it, but the OpenAPI viewer doesn't know about it.
+/// Adds the base path to a redirect that lacks it. Menagerie's own URLs have it, but the OpenAPI
+/// viewer doesn't know about it.
 fn add_base_to_redirect(mut response: Response) -> Response {
-    let location = response.headers().get(header::LOCATION).and_then(|location| location.to_str().ok());
+    let location =
+        response.headers().get(header::LOCATION).and_then(|location| location.to_str().ok());
     let prefixed = location
         .filter(|location| location.starts_with('/') && !location.starts_with(routes::base()))
         .map(|location| format!("{}{location}", routes::base()));

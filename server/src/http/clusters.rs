@@ -21,25 +21,42 @@ pub struct SaveForm {
     original: Original,
 }
 
-pub(crate) async fn save(Caller(services, cx): Caller, Form(SaveForm { query, token, original }): Form<SaveForm>) -> Response {
+pub(crate) async fn save(
+    Caller(services, cx): Caller,
+    Form(SaveForm { query, token, original }): Form<SaveForm>,
+) -> Response {
     let ConnectionsQuery { edit, mut input } = query;
     let result = if edit.is_empty() {
         services.connections().add_cluster(&cx, &input, &token).await
     } else {
-        // A rejection shows the rebased input, because a URL has no room for a second certificate authority.
+        // A rejection shows the rebased input, because a URL has no room for a second certificate
+        // authority.
         let save = async {
             let rows = services.connections().get_cluster_connections(&cx).await?.rows;
-            if let Some(current) = rows.iter().find(|row| !row.is_from_file && row.connection.name == input.name) {
+            if let Some(current) =
+                rows.iter().find(|row| !row.is_from_file && row.connection.name == input.name)
+            {
                 input = original.rebase(&input, &current.connection, &[]);
             }
             services.connections().save_cluster(&cx, &input, &token).await
         };
         save.await
     };
-    let next = if result.is_ok() { ConnectionsQuery::default() } else { ConnectionsQuery { edit, input: echoed_input(&input) } };
+    let next = if result.is_ok() {
+        ConnectionsQuery::default()
+    } else {
+        ConnectionsQuery { edit, input: echoed_input(&input) }
+    };
     redirect(result.map(drop), &cx, &routes::clusters(&next))
 }
 
-pub(crate) async fn remove(Caller(services, cx): Caller, Form(form): Form<ConnectionsQuery>) -> Response {
-    redirect(services.connections().remove_cluster(&cx, &form.edit).await, &cx, &routes::clusters(&ConnectionsQuery::default()))
+pub(crate) async fn remove(
+    Caller(services, cx): Caller,
+    Form(form): Form<ConnectionsQuery>,
+) -> Response {
+    redirect(
+        services.connections().remove_cluster(&cx, &form.edit).await,
+        &cx,
+        &routes::clusters(&ConnectionsQuery::default()),
+    )
 }

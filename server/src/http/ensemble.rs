@@ -28,9 +28,18 @@ struct LinkQuery {
 }
 
 /// Renders a status page. The link is the only authentication.
-pub(crate) async fn page(State(state): State<AppState>, Extension(RequestId(id)): Extension<RequestId>, request: Request) -> Response {
+pub(crate) async fn page(
+    State(state): State<AppState>,
+    Extension(RequestId(id)): Extension<RequestId>,
+    request: Request,
+) -> Response {
     let LinkQuery { key } = routes::parse_query(request.uri().query().unwrap_or_default());
-    let page = state.services.ensembles().get_status_page(&key).await.map_err(|error| problem::log(error, &id));
+    let page = state
+        .services
+        .ensembles()
+        .get_status_page(&key)
+        .await
+        .map_err(|error| problem::log(error, &id));
     let status = page.as_ref().err().and_then(|error| StatusCode::from_u16(error.status()).ok());
     let mut response = ui::render_static(request, page).await;
     *response.status_mut() = status.unwrap_or_default();
@@ -54,6 +63,13 @@ pub(crate) async fn create_link(
     }
 }
 
-pub(crate) async fn revoke_link(Caller(services, cx): Caller, EnsemblePathWith(name, id): EnsemblePathWith<String>) -> Response {
-    redirect(services.ensembles().revoke_status_link(&cx, &name, &id).await, &cx, &routes::status_links(&name, &StatusLinkForm::default()))
+pub(crate) async fn revoke_link(
+    Caller(services, cx): Caller,
+    EnsemblePathWith(name, id): EnsemblePathWith<String>,
+) -> Response {
+    redirect(
+        services.ensembles().revoke_status_link(&cx, &name, &id).await,
+        &cx,
+        &routes::status_links(&name, &StatusLinkForm::default()),
+    )
 }

@@ -1,7 +1,8 @@
 //! Server-sent event streams for pages.
 //!
-//! A stream sends a snapshot on connect, then complete rows or views whenever they change, and a heartbeat every two seconds. It ends after
-//! a few minutes, so that the browser reconnects and its session is checked again.
+//! A stream sends a snapshot on connect, then complete rows or views whenever they change, and a
+//! heartbeat every two seconds. It ends after a few minutes, so that the browser reconnects and its
+//! session is checked again.
 
 mod feed;
 mod fleet;
@@ -42,8 +43,12 @@ pub(crate) async fn fleet(
     feed::stream(state.services.clone(), cx.clone(), FleetFeed::new(state, cx, query))
 }
 
-/// Streams one ensemble. Waits for an unknown ensemble to appear, because a replica that has just started knows none.
-pub(crate) async fn ensemble(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Response {
+/// Streams one ensemble. Waits for an unknown ensemble to appear, because a replica that has just
+/// started knows none.
+pub(crate) async fn ensemble(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+) -> Response {
     match cx.authorize(Verb::View, &name) {
         Ok(()) => feed::stream(services.clone(), cx.clone(), EnsembleFeed::new(services, cx, name)),
         Err(error) => problem::problem(&problem::log(error, &cx.request_id)),
@@ -51,7 +56,11 @@ pub(crate) async fn ensemble(Caller(services, cx): Caller, EnsemblePath(name): E
 }
 
 /// Streams changes to the znodes on a page.
-pub(crate) async fn znode(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Query(query): Query<ZnodeQuery>) -> Response {
+pub(crate) async fn znode(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    Query(query): Query<ZnodeQuery>,
+) -> Response {
     let result = services.znodes().follow_znode(&cx, &name, query);
     match result {
         Ok(subscription) => {
@@ -63,7 +72,10 @@ pub(crate) async fn znode(Caller(services, cx): Caller, EnsemblePath(name): Ense
 }
 
 /// Streams one page of the operation list.
-pub(crate) async fn operations(Caller(services, cx): Caller, Query(query): Query<OperationQuery>) -> Response {
+pub(crate) async fn operations(
+    Caller(services, cx): Caller,
+    Query(query): Query<OperationQuery>,
+) -> Response {
     feed::stream(services.clone(), cx.clone(), OperationsFeed::new(services, cx, query))
 }
 
@@ -71,7 +83,9 @@ pub(crate) async fn operations(Caller(services, cx): Caller, Query(query): Query
 pub(crate) async fn operation(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
     let id = OperationId(id);
     match services.operations().get_operation(&cx, &id).await {
-        Err(error) if error.kind.status() == 404 => problem::problem(&problem::log(error, &cx.request_id)),
+        Err(error) if error.kind.status() == 404 => {
+            problem::problem(&problem::log(error, &cx.request_id))
+        }
         _ => feed::stream(services.clone(), cx.clone(), OperationFeed::new(services, cx, id)),
     }
 }

@@ -1,7 +1,8 @@
 //! Form handlers that start and control operations, and that decide requests.
 //!
-//! Success redirects to the page of the operation or request. A failure redirects back to the form with the error and the user's input, so
-//! nothing is lost. Forms work the same with and without scripts.
+//! Success redirects to the page of the operation or request. A failure redirects back to the form
+//! with the error and the user's input, so nothing is lost. Forms work the same with and without
+//! scripts.
 
 pub mod submit;
 
@@ -47,14 +48,16 @@ use self::submit::{WithSubmit, submit_context};
 pub struct ConfirmForm {
     #[serde(default)]
     pub(super) reason: String,
-    /// A form with a start time uses the alias, so that an older replica refuses it instead of starting at once.
+    /// A form with a start time uses the alias, so that an older replica refuses it instead of
+    /// starting at once.
     #[serde(default, alias = "scheduled_fingerprint")]
     fingerprint: String,
     #[serde(default)]
     pub(super) typed: String,
 }
 
-/// Confirms the plan of the action that the route provides as an extension. The body has the action's input and the confirmation.
+/// Confirms the plan of the action that the route provides as an extension. The body has the
+/// action's input and the confirmation.
 pub(crate) async fn action(
     Caller(services, cx): Caller,
     Extension(action): Extension<ActionKind>,
@@ -66,8 +69,14 @@ pub(crate) async fn action(
     let typed_name = form_field(&pairs, "typed");
     let Some(input) = read_input(action, pairs) else { return problem(&AppError::BadRequest) };
     let plan_url = routes::plan(&name, &input);
-    let confirmation = Confirmation { reason: &reason, fingerprint: Some(&fingerprint), typed_name: Some(&typed_name) };
-    let change = async |cx: RequestContext| services.operations().confirm(&cx, &name, input, confirmation).await;
+    let confirmation = Confirmation {
+        reason: &reason,
+        fingerprint: Some(&fingerprint),
+        typed_name: Some(&typed_name),
+    };
+    let change = async |cx: RequestContext| {
+        services.operations().confirm(&cx, &name, input, confirmation).await
+    };
     submit_change(&cx, &submit, change, |kind| plan_url.with_problem(kind, &reason)).await
 }
 
@@ -75,7 +84,10 @@ pub(crate) async fn action(
 fn read_input(action: ActionKind, pairs: Vec<(String, String)>) -> Option<ActionInput> {
     Some(match action {
         ActionKind::Configure => ConfigureForm::from_pairs(pairs).into(),
-        ActionKind::Delete => Intent::Delete { volumes: form_field(&pairs, "volumes") == routes::DELETE_VOLUMES }.into(),
+        ActionKind::Delete => {
+            Intent::Delete { volumes: form_field(&pairs, "volumes") == routes::DELETE_VOLUMES }
+                .into()
+        }
         ActionKind::ExpandVolumes => ExpandForm { review: true, ..read_form(&pairs)? }.into(),
         ActionKind::PodTemplate => PodForm::from_pairs(pairs).into(),
         ActionKind::Recover => read_form::<RecoverQuery>(&pairs)?.into(),
@@ -84,7 +96,9 @@ fn read_input(action: ActionKind, pairs: Vec<(String, String)>) -> Option<Action
         ActionKind::Restore => RestorePointForm { review: true, ..read_form(&pairs)? }.into(),
         ActionKind::Scale => read_form::<ScaleForm>(&pairs)?.into(),
         ActionKind::Security => read_form::<SecurityForm>(&pairs)?.into(),
-        ActionKind::Upgrade => Intent::Upgrade { version: form_field(&pairs, "version"), image: String::new() }.into(),
+        ActionKind::Upgrade => {
+            Intent::Upgrade { version: form_field(&pairs, "version"), image: String::new() }.into()
+        }
         without_parameters => without_parameters.descriptor().intent?.clone().into(),
     })
 }
@@ -101,7 +115,8 @@ pub struct ConfirmCreate {
     form: CreateForm,
     #[serde(flatten)]
     confirm: ConfirmForm,
-    /// Whether this is the one-click creation of an empty fleet's first ensemble, whose plan the user hasn't seen.
+    /// Whether this is the one-click creation of an empty fleet's first ensemble, whose plan the
+    /// user hasn't seen.
     #[serde(default, with = "checkbox")]
     first: bool,
 }
@@ -119,24 +134,42 @@ pub(crate) async fn create(
     } else {
         (form, Some(confirm.fingerprint.as_str()))
     };
-    let change = async |cx: RequestContext| services.operations().request_create(&cx, &form, &confirm.reason, fingerprint).await;
-    submit_change(&cx, &submit, change, |kind| routes::create(&form).with_problem(kind, &confirm.reason)).await
+    let change = async |cx: RequestContext| {
+        services.operations().request_create(&cx, &form, &confirm.reason, fingerprint).await
+    };
+    submit_change(&cx, &submit, change, |kind| {
+        routes::create(&form).with_problem(kind, &confirm.reason)
+    })
+    .await
 }
 
 /// Confirms a bulk change. The request contains both its form and the confirmation.
-pub(crate) async fn bulk_change(Caller(services, cx): Caller, WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>) -> Response {
+pub(crate) async fn bulk_change(
+    Caller(services, cx): Caller,
+    WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
+) -> Response {
     let reason = form_field(&pairs, "reason");
     let fingerprint = plan_fingerprint(&pairs);
     let query = BulkQuery::from_pairs(pairs);
     let change = async |cx: RequestContext| {
-        services.requests().request_bulk(&cx, &query.form, &reason, Some(&fingerprint)).await.map(Submitted::Requested)
+        services
+            .requests()
+            .request_bulk(&cx, &query.form, &reason, Some(&fingerprint))
+            .await
+            .map(Submitted::Requested)
     };
-    submit_change(&cx, &submit, change, |kind| routes::bulk(&query).with_problem(kind, &reason)).await
+    submit_change(&cx, &submit, change, |kind| routes::bulk(&query).with_problem(kind, &reason))
+        .await
 }
 
 /// Requests that a running operation pause, resume or abort.
-pub(crate) async fn control_operation(Caller(services, cx): Caller, Path((id, control)): Path<(String, String)>) -> Response {
-    let Some(control) = ControlRequest::from_key(&control) else { return problem(&AppError::NoPage) };
+pub(crate) async fn control_operation(
+    Caller(services, cx): Caller,
+    Path((id, control)): Path<(String, String)>,
+) -> Response {
+    let Some(control) = ControlRequest::from_key(&control) else {
+        return problem(&AppError::NoPage);
+    };
     let id = OperationId(id);
     let result = services.operations().control_operation(&cx, &id, control).await;
     redirect_back(result, &cx, &routes::operation(&id), "")
@@ -149,7 +182,12 @@ pub(crate) async fn decide_request(
     Form(form): Form<ConfirmForm>,
 ) -> Response {
     let result = match (RequestAction::from_key(&action), ControlRequest::from_key(&action)) {
-        (Some(action), _) => services.requests().decide_request(&cx, &id, action, &form.reason, Some(&form.fingerprint)).await,
+        (Some(action), _) => {
+            services
+                .requests()
+                .decide_request(&cx, &id, action, &form.reason, Some(&form.fingerprint))
+                .await
+        }
         (_, Some(control)) => services.requests().control_bulk(&cx, &id, control).await,
         _ => return problem(&AppError::NoPage),
     };
@@ -167,7 +205,8 @@ fn plan_fingerprint(pairs: &[(String, String)]) -> String {
     if fingerprint.is_empty() { form_field(pairs, "scheduled_fingerprint") } else { fingerprint }
 }
 
-/// Submits a change with the form's start time. Redirects to its operation, to its request, or back to the form.
+/// Submits a change with the form's start time. Redirects to its operation, to its request, or back
+/// to the form.
 async fn submit_change<F: Future<Output = Result<Submitted<OperationId>>>>(
     cx: &RequestContext,
     submit: &SubmitForm,
@@ -200,7 +239,10 @@ mod tests {
     #[test]
     fn fingerprint_is_read_under_both_names() {
         for name in ["fingerprint", "scheduled_fingerprint"] {
-            assert_eq!(from_value::<ConfirmCreate>(json!({ name: "3f1c" })).unwrap().confirm.fingerprint, "3f1c");
+            assert_eq!(
+                from_value::<ConfirmCreate>(json!({ name: "3f1c" })).unwrap().confirm.fingerprint,
+                "3f1c"
+            );
             assert_eq!(plan_fingerprint(&[(name.into(), "3f1c".into())]), "3f1c");
         }
     }

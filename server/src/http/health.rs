@@ -8,7 +8,8 @@ pub(crate) async fn healthz() -> &'static str {
     "ok\n"
 }
 
-/// Reports ready once the accounts are loaded and every cluster has been read or is known to be unreachable, so that pages are accurate.
+/// Reports ready once the accounts are loaded and every cluster has been read or is known to be
+/// unreachable, so that pages are accurate.
 ///
 /// Doesn't check Postgres again, because Menagerie still serves reads without it.
 pub(crate) async fn readyz(State(services): State<Services>) -> (StatusCode, &'static str) {

@@ -1,13 +1,16 @@
 //! The manual: the files of `docs`, embedded in the binary, and their Markdown as HTML.
 //!
-//! Cargo notices a change to an embedded file, but not a new file. A new page also changes `SUMMARY.md`, which suffices.
+//! Cargo notices a change to an embedded file, but not a new file. A new page also changes
+//! `SUMMARY.md`, which suffices.
 
 use std::collections::BTreeMap;
 
 use app::server_fns::HelpPage;
 use menagerie_model::Language;
 use menagerie_routes as routes;
-use pulldown_cmark::{CowStr, Event, HeadingLevel, LinkType, Options, Parser, Tag, TagEnd, html::push_html};
+use pulldown_cmark::{
+    CowStr, Event, HeadingLevel, LinkType, Options, Parser, Tag, TagEnd, html::push_html,
+};
 use rust_embed::Embed;
 
 #[derive(Embed)]
@@ -30,10 +33,13 @@ const TAGS: [(&str, &str); 4] = [
 /// Renders the page at `path` below `/help`, in `language` if it has been translated.
 pub(super) fn page(path: &str, language: Language) -> Option<HelpPage> {
     let index = if path.is_empty() { "README.md".to_owned() } else { format!("{path}/README.md") };
-    let file = [format!("{path}.md"), index].into_iter().find(|file| Manual::get(file).is_some())?;
+    let file =
+        [format!("{path}.md"), index].into_iter().find(|file| Manual::get(file).is_some())?;
     let translation = match language {
         Language::English => None,
-        Language::Chinese => read(&format!("{}.zh.md", file.trim_end_matches(".md").trim_end_matches(".zh"))),
+        Language::Chinese => {
+            read(&format!("{}.zh.md", file.trim_end_matches(".md").trim_end_matches(".zh")))
+        }
     };
     let is_untranslated = language != Language::English && translation.is_none();
     let markdown = translation.or_else(|| read(&file))?;
@@ -49,7 +55,8 @@ fn read(file: &str) -> Option<String> {
 
 /// Parses Markdown, and gives each heading its anchor.
 fn parse(markdown: &str) -> Vec<Event<'_>> {
-    let mut events: Vec<_> = Parser::new_ext(markdown, Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH).collect();
+    let mut events: Vec<_> =
+        Parser::new_ext(markdown, Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH).collect();
     let mut counts = BTreeMap::<String, u32>::new();
     let mut rest = events.as_mut_slice();
     while let [event, following @ ..] = rest {
@@ -79,10 +86,16 @@ fn heading_text(events: &[Event<'_>]) -> String {
 
 /// Derives a heading's anchor as GitHub and mdBook do.
 fn anchor(heading: &str) -> String {
-    heading.to_lowercase().replace(' ', "-").chars().filter(|letter| letter.is_alphanumeric() || matches!(letter, '-' | '_')).collect()
+    heading
+        .to_lowercase()
+        .replace(' ', "-")
+        .chars()
+        .filter(|letter| letter.is_alphanumeric() || matches!(letter, '-' | '_'))
+        .collect()
 }
 
-/// Renders the events of `file`. Raw HTML becomes text, and so does a link to a file outside the manual.
+/// Renders the events of `file`. Raw HTML becomes text, and so does a link to a file outside the
+/// manual.
 fn render(file: &str, events: Vec<Event<'_>>) -> String {
     let mut is_link_dropped = false;
     let mut kept = Vec::new();
@@ -100,8 +113,11 @@ fn render(file: &str, events: Vec<Event<'_>>) -> String {
                 is_link_dropped = false;
                 continue;
             }
-            Event::Start(Tag::Image { dest_url, .. }) => *dest_url = rewrite_link(file, dest_url).unwrap_or_default().into(),
-            // An alignment would become a `style` attribute, which the Content-Security-Policy forbids.
+            Event::Start(Tag::Image { dest_url, .. }) => {
+                *dest_url = rewrite_link(file, dest_url).unwrap_or_default().into()
+            }
+            // An alignment would become a `style` attribute, which the Content-Security-Policy
+            // forbids.
             Event::Start(Tag::Table(alignments)) => alignments.clear(),
             _ => {}
         }
@@ -120,7 +136,9 @@ fn contents(summary: &str, current: &str) -> String {
     // mdBook ignores the title. The titles of parts rank below that of the page.
     let summary = summary.strip_prefix("# Summary\n").unwrap_or(summary);
     let events = Parser::new(summary).map(|event| match event {
-        Event::Start(Tag::Heading { id, classes, attrs, .. }) => Event::Start(Tag::Heading { level: HeadingLevel::H2, id, classes, attrs }),
+        Event::Start(Tag::Heading { id, classes, attrs, .. }) => {
+            Event::Start(Tag::Heading { level: HeadingLevel::H2, id, classes, attrs })
+        }
         Event::End(TagEnd::Heading(_)) => Event::End(TagEnd::Heading(HeadingLevel::H2)),
         other => other,
     });

@@ -17,9 +17,13 @@ const COOKIE_MAX_AGE_S: u32 = 31_536_000;
 
 /// Returns the language from the cookie, or else from `Accept-Language`.
 pub fn from_headers(headers: &HeaderMap) -> Language {
-    let text = |name| headers.get_all(name).into_iter().filter_map(|value: &HeaderValue| value.to_str().ok());
+    let text = |name| {
+        headers.get_all(name).into_iter().filter_map(|value: &HeaderValue| value.to_str().ok())
+    };
     let chosen = cookie(headers, COOKIE).and_then(Language::from_tag);
-    chosen.unwrap_or_else(|| Language::from_accept_language(&text(header::ACCEPT_LANGUAGE).collect::<Vec<_>>().join(",")))
+    chosen.unwrap_or_else(|| {
+        Language::from_accept_language(&text(header::ACCEPT_LANGUAGE).collect::<Vec<_>>().join(","))
+    })
 }
 
 /// The form of the language switch.
@@ -33,7 +37,10 @@ pub struct LanguageForm {
 pub(crate) async fn choose(headers: HeaderMap, Form(form): Form<LanguageForm>) -> Response {
     let mut response = Redirect::to(&return_url(&headers)).into_response();
     if let Some(language) = Language::from_tag(&form.to) {
-        let cookie = format!("{COOKIE}={}; path=/; max-age={COOKIE_MAX_AGE_S}; samesite=lax", language.tag());
+        let cookie = format!(
+            "{COOKIE}={}; path=/; max-age={COOKIE_MAX_AGE_S}; samesite=lax",
+            language.tag()
+        );
         if let Ok(cookie) = HeaderValue::from_str(&cookie) {
             response.headers_mut().insert(header::SET_COOKIE, cookie);
         }
@@ -45,11 +52,18 @@ pub(crate) async fn choose(headers: HeaderMap, Form(form): Form<LanguageForm>) -
 fn return_url(headers: &HeaderMap) -> String {
     let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
     let referer = text(header::REFERER).and_then(|referer| referer.parse::<Uri>().ok());
-    let is_same_host = |referer: &Uri| referer.authority().map(|authority| authority.as_str()) == text(header::HOST);
-    let path = referer.filter(is_same_host).and_then(|referer| referer.path_and_query().map(|path| path.to_string())).unwrap_or_default();
+    let is_same_host = |referer: &Uri| {
+        referer.authority().map(|authority| authority.as_str()) == text(header::HOST)
+    };
+    let path = referer
+        .filter(is_same_host)
+        .and_then(|referer| referer.path_and_query().map(|path| path.to_string()))
+        .unwrap_or_default();
     let path = routes::strip_base(&path);
-    // The sign-in page also has the switch, but the check for redirects after sign-in would reject it.
-    routes::from_path(if path.starts_with("/login") { path } else { safe_redirect_path(path) }).to_string()
+    // The sign-in page also has the switch, but the check for redirects after sign-in would reject
+    // it.
+    routes::from_path(if path.starts_with("/login") { path } else { safe_redirect_path(path) })
+        .to_string()
 }
 
 #[cfg(test)]
@@ -63,18 +77,34 @@ mod tests {
     #[test]
     fn cookie_overrides_accept_language() {
         let accept_language = (header::ACCEPT_LANGUAGE, "zh-CN,zh;q=0.9");
-        assert_eq!(from_headers(&headers(std::slice::from_ref(&accept_language))), Language::Chinese);
-        assert_eq!(from_headers(&headers(&[accept_language.clone(), (header::COOKIE, "theme=dark; language=en")])), Language::English);
-        assert_eq!(from_headers(&headers(&[accept_language, (header::COOKIE, "language=xx")])), Language::Chinese);
+        assert_eq!(
+            from_headers(&headers(std::slice::from_ref(&accept_language))),
+            Language::Chinese
+        );
+        assert_eq!(
+            from_headers(&headers(&[
+                accept_language.clone(),
+                (header::COOKIE, "theme=dark; language=en")
+            ])),
+            Language::English
+        );
+        assert_eq!(
+            from_headers(&headers(&[accept_language, (header::COOKIE, "language=xx")])),
+            Language::Chinese
+        );
         assert_eq!(from_headers(&HeaderMap::new()), Language::English);
     }
 
     #[test]
     fn switch_redirects_only_to_local_pages() {
-        let from = |referer| return_url(&headers(&[(header::HOST, "panel:8080"), (header::REFERER, referer)]));
+        let from = |referer| {
+            return_url(&headers(&[(header::HOST, "panel:8080"), (header::REFERER, referer)]))
+        };
         assert_eq!(from("http://panel:8080/audit?open=3"), "/audit?open=3");
         assert_eq!(from("http://panel:8080/login?next=%2Faudit"), "/login?next=%2Faudit");
-        for external in ["http://example.net/audit", "nonsense", "http://panel:8080//example.net", ""] {
+        for external in
+            ["http://example.net/audit", "nonsense", "http://panel:8080//example.net", ""]
+        {
             assert_eq!(from(external), "/", "{external}");
         }
     }

@@ -1,6 +1,7 @@
 //! The Prometheus endpoint, on a separate listener.
 //!
-//! It exposes ensemble names without authentication, so it is off until an address is configured, and the main listener never serves it.
+//! It exposes ensemble names without authentication, so it is off until an address is configured,
+//! and the main listener never serves it.
 
 use axum::{Router, extract::State, http::header, response::IntoResponse, routing::get};
 use menagerie_service::Services;
@@ -12,5 +13,8 @@ pub fn router(services: Services) -> Router {
 }
 
 async fn scrape(State(services): State<Services>) -> impl IntoResponse {
-    ([(header::CONTENT_TYPE, CONTENT_TYPE), (header::CACHE_CONTROL, "no-store")], services.fleet().render_metrics())
+    (
+        [(header::CONTENT_TYPE, CONTENT_TYPE), (header::CACHE_CONTROL, "no-store")],
+        services.fleet().render_metrics(),
+    )
 }

@@ -27,11 +27,16 @@ pub(crate) async fn begin(
     Query(form): Query<MoveForm>,
     WithSubmit(ReasonForm { reason }, submit): WithSubmit<ReasonForm>,
 ) -> Response {
-    let submitted = async { services.moves().begin_move(&submit_context(&cx, &submit)?, &source, &form, &reason).await };
+    let submitted = async {
+        services.moves().begin_move(&submit_context(&cx, &submit)?, &source, &form, &reason).await
+    };
     let url = match Box::pin(submitted).await {
         Ok(Submitted::Started(_)) => routes::moves::page(&source, &MoveForm::default()).to_string(),
         Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
-        Err(error) => submit.append_to(routes::moves::page(&source, &form).with_problem(&problem::log(error, &cx.request_id), &reason)),
+        Err(error) => submit.append_to(
+            routes::moves::page(&source, &form)
+                .with_problem(&problem::log(error, &cx.request_id), &reason),
+        ),
     };
     Redirect::to(&url).into_response()
 }
@@ -41,10 +46,21 @@ pub struct ControlPath {
     control: MoveControl,
 }
 
-pub(crate) async fn control(Caller(services, cx): Caller, EnsemblePath(source): EnsemblePath, Path(path): Path<ControlPath>) -> Response {
+pub(crate) async fn control(
+    Caller(services, cx): Caller,
+    EnsemblePath(source): EnsemblePath,
+    Path(path): Path<ControlPath>,
+) -> Response {
     let result = match services.moves().control_move(&cx, &source, path.control).await {
         // The page shows this as the move's failure, and its paths may be too long for a URL.
-        Err(error) if matches!(error.kind, AppError::MoveBlocked { blocker: MoveBlocker::SourceAhead { .. } }) => Ok(()),
+        Err(error)
+            if matches!(
+                error.kind,
+                AppError::MoveBlocked { blocker: MoveBlocker::SourceAhead { .. } }
+            ) =>
+        {
+            Ok(())
+        }
         result => result.map(drop),
     };
     redirect(result, &cx, &routes::moves::page(&source, &MoveForm::default()))

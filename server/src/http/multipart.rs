@@ -22,7 +22,9 @@ pub(crate) async fn fields(request: Request) -> Result<Vec<(String, Bytes)>> {
 
 pub(crate) async fn parts(request: Request) -> Result<Vec<Part>> {
     let map_error = |error: MultipartError| form_error(error.status().as_u16()).with_source(error);
-    let mut form = Multipart::from_request(request, &()).await.map_err(|error| form_error(error.status().as_u16()).with_source(error))?;
+    let mut form = Multipart::from_request(request, &())
+        .await
+        .map_err(|error| form_error(error.status().as_u16()).with_source(error))?;
     let mut fields = Vec::new();
     while let Some(field) = form.next_field().await.map_err(map_error)? {
         let name = field.name().unwrap_or_default().to_owned();
@@ -34,5 +36,8 @@ pub(crate) async fn parts(request: Request) -> Result<Vec<Part>> {
 
 /// Maps the status of an axum rejection to the error for an unreadable form.
 pub fn form_error(status: u16) -> Error {
-    Error::new(if status == 413 { AppError::TooLarge } else { AppError::BadRequest }, "could not read a form")
+    Error::new(
+        if status == 413 { AppError::TooLarge } else { AppError::BadRequest },
+        "could not read a form",
+    )
 }

@@ -1,6 +1,7 @@
 //! Form handlers for packages.
 //!
-//! An archive is uploaded once. The review page embeds it as text, so publishing can be confirmed on any replica and without scripts.
+//! An archive is uploaded once. The review page embeds it as text, so publishing can be confirmed
+//! on any replica and without scripts.
 
 mod operator;
 
@@ -60,7 +61,11 @@ pub(crate) async fn publish(
     }
     if upload.archive.is_empty() {
         let kind = AppError::Invalid { field: Field::Archive, error: FieldError::Missing };
-        return redirect_with_error(Error::new(kind, "could not check a package: no file was sent"), &cx, &page);
+        return redirect_with_error(
+            Error::new(kind, "could not check a package: no file was sent"),
+            &cx,
+            &page,
+        );
     }
     match state.services.opensaola().check_package(&cx, &cluster, upload.archive).await {
         Ok(review) => render_review(state, parts, review).await,
@@ -68,12 +73,25 @@ pub(crate) async fn publish(
     }
 }
 
-async fn confirm(services: &Services, cx: &RequestContext, cluster: &str, upload: Upload) -> Response {
-    let Ok(archive) = URL_SAFE_NO_PAD.decode(&upload.checked_archive) else { return problem(&AppError::BadRequest) };
-    match services.opensaola().publish_package(cx, cluster, archive, &upload.reason, Some(&upload.replaces)).await {
+async fn confirm(
+    services: &Services,
+    cx: &RequestContext,
+    cluster: &str,
+    upload: Upload,
+) -> Response {
+    let Ok(archive) = URL_SAFE_NO_PAD.decode(&upload.checked_archive) else {
+        return problem(&AppError::BadRequest);
+    };
+    match services
+        .opensaola()
+        .publish_package(cx, cluster, archive, &upload.reason, Some(&upload.replaces))
+        .await
+    {
         Ok((check, outcome)) => redirect_to_packages("publish", &check.name, outcome),
         // The package was written, so the package list shows its state.
-        Err(error @ Error { kind: AppError::PlatformRefused { .. }, .. }) => redirect_with_error(error, cx, &routes::packages()),
+        Err(error @ Error { kind: AppError::PlatformRefused { .. }, .. }) => {
+            redirect_with_error(error, cx, &routes::packages())
+        }
         Err(error) => redirect_with_input(error, cx, &routes::publish(cluster), &upload.reason),
     }
 }
@@ -94,13 +112,29 @@ pub(crate) async fn change(
 ) -> Response {
     let Some(action) = PackageAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let request = PackageRequest { cluster: &cluster, package: &package, action };
-    let confirmation = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
+    let confirmation = Confirmation {
+        reason: &form.reason,
+        reviewed_version: Some(&form.seen),
+        typed_name: Some(&form.typed),
+    };
     match services.opensaola().change_package(&cx, request, confirmation).await {
         Ok(outcome) => redirect_to_packages(action.key(), &package, outcome),
-        Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoPackage { .. } | AppError::NoCluster { .. }) => {
+        Err(error)
+            if matches!(
+                error.kind,
+                AppError::PlatformRefused { .. }
+                    | AppError::NoPackage { .. }
+                    | AppError::NoCluster { .. }
+            ) =>
+        {
             redirect_with_error(error, &cx, &routes::packages())
         }
-        Err(error) => redirect_with_input(error, &cx, &routes::package(&cluster, &package, action), &form.reason),
+        Err(error) => redirect_with_input(
+            error,
+            &cx,
+            &routes::package(&cluster, &package, action),
+            &form.reason,
+        ),
     }
 }
 
@@ -115,18 +149,31 @@ pub struct ConfirmUpdate {
     back: bool,
 }
 
-/// Updates an ensemble's package, or withdraws a requested update. Success redirects to the ensemble's page, which shows the outcome.
+/// Updates an ensemble's package, or withdraws a requested update. Success redirects to the
+/// ensemble's page, which shows the outcome.
 pub(crate) async fn update(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
     WithSubmit(form, submit): WithSubmit<ConfirmUpdate>,
 ) -> Response {
-    let confirmation = UpdateConfirmation { cancel: form.back, reason: &form.reason, reviewed_version: Some(&form.seen) };
-    let submitted = async { services.opensaola().update_package(&submit_context(&cx, &submit)?, &name, confirmation).await };
+    let confirmation = UpdateConfirmation {
+        cancel: form.back,
+        reason: &form.reason,
+        reviewed_version: Some(&form.seen),
+    };
+    let submitted = async {
+        services
+            .opensaola()
+            .update_package(&submit_context(&cx, &submit)?, &name, confirmation)
+            .await
+    };
     let url = match submitted.await {
         Ok(Submitted::Started(_)) => routes::ensemble(&name).to_string(),
         Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
-        Err(error) => submit.append_to(routes::package_update(&name).with_problem(&problem::log(error, &cx.request_id), &form.reason)),
+        Err(error) => submit.append_to(
+            routes::package_update(&name)
+                .with_problem(&problem::log(error, &cx.request_id), &form.reason),
+        ),
     };
     Redirect::to(&url).into_response()
 }
@@ -139,7 +186,10 @@ async fn render_review(state: AppState, mut parts: Parts, review: CheckedUpload)
 }
 
 fn redirect_to_packages(action: &str, package: &str, outcome: ChangeOutcome) -> Response {
-    Redirect::to(&routes::packages_after(action, package, outcome == ChangeOutcome::Done).to_string()).into_response()
+    Redirect::to(
+        &routes::packages_after(action, package, outcome == ChangeOutcome::Done).to_string(),
+    )
+    .into_response()
 }
 
 fn redirect_with_error(error: Error, cx: &RequestContext, page: &Href) -> Response {
@@ -151,7 +201,8 @@ fn redirect_with_input(error: Error, cx: &RequestContext, page: &Href, reason: &
     Redirect::to(&page.with_problem(&problem::log(error, &cx.request_id), reason)).into_response()
 }
 
-/// The fields of both publish forms: a file to check, or the checked archive (as base64) with a reason.
+/// The fields of both publish forms: a file to check, or the checked archive (as base64) with a
+/// reason.
 #[derive(Default)]
 struct Upload {
     archive: Vec<u8>,

@@ -1,6 +1,7 @@
 //! Form handlers for policies and for onboarding a team.
 //!
-//! A review or a rejected form is rendered directly into the response, because a policy is too long for a URL.
+//! A review or a rejected form is rendered directly into the response, because a policy is too long
+//! for a URL.
 
 use axum::{
     Extension, Form,
@@ -33,7 +34,11 @@ pub enum SubmittedPage {
 }
 
 /// Reviews or saves a policy.
-pub(crate) async fn edit(State(app): State<AppState>, Extension(cx): Extension<RequestContext>, request: Request) -> Response {
+pub(crate) async fn edit(
+    State(app): State<AppState>,
+    Extension(cx): Extension<RequestContext>,
+    request: Request,
+) -> Response {
     let (parts, form) = match read_form(request, &cx).await {
         Ok(parsed) => parsed,
         Err(response) => return response,
@@ -50,17 +55,28 @@ pub(crate) async fn edit(State(app): State<AppState>, Extension(cx): Extension<R
     render(app, parts, SubmittedPage::Editor(Box::new(page))).await
 }
 
-/// Returns the policy's scope if it was saved. After another user's change, the edits are applied to that, and reviewed again.
-async fn submit_policy(services: &Services, cx: &RequestContext, page: &mut PolicyEditorPage) -> Result<Option<Scope>> {
+/// Returns the policy's scope if it was saved. After another user's change, the edits are applied
+/// to that, and reviewed again.
+async fn submit_policy(
+    services: &Services,
+    cx: &RequestContext,
+    page: &mut PolicyEditorPage,
+) -> Result<Option<Scope>> {
     let state = &mut page.state;
     let step = state.form.step();
     services.self_service().rebase_policy_form(cx, &mut state.form).await;
-    let Some(policy) = services.self_service().validate_policy_form(cx, state) else { return Ok(None) };
+    let Some(policy) = services.self_service().validate_policy_form(cx, state) else {
+        return Ok(None);
+    };
     if step == FormStep::Edit {
         return Ok(None);
     }
     if step == FormStep::Save {
-        match services.self_service().save_policy(cx, policy.clone(), Some(state.form.revision()), state.form.reason()).await {
+        match services
+            .self_service()
+            .save_policy(cx, policy.clone(), Some(state.form.revision()), state.form.reason())
+            .await
+        {
             Err(error) if error.kind == AppError::Changed => {}
             result => return result.map(|stored| Some(stored.policy.scope)),
         }
@@ -78,12 +94,19 @@ pub(crate) async fn delete(Caller(services, cx): Caller, Form(form): Form<Policy
         Ok(scope) => scope,
         Err(error) => return redirect(Err(error.into()), &cx, &policy_list()),
     };
-    let deleted = services.self_service().delete_policy(&cx, &scope, Some(form.revision()), form.reason()).await;
+    let deleted = services
+        .self_service()
+        .delete_policy(&cx, &scope, Some(form.revision()), form.reason())
+        .await;
     redirect_with_reason(deleted, &cx, &routes::policy(&scope), form.reason())
 }
 
 /// Reviews or onboards a team.
-pub(crate) async fn onboard(State(app): State<AppState>, Extension(cx): Extension<RequestContext>, request: Request) -> Response {
+pub(crate) async fn onboard(
+    State(app): State<AppState>,
+    Extension(cx): Extension<RequestContext>,
+    request: Request,
+) -> Response {
     let (parts, form) = match read_form(request, &cx).await {
         Ok(parsed) => parsed,
         Err(response) => return response,
@@ -99,12 +122,22 @@ pub(crate) async fn onboard(State(app): State<AppState>, Extension(cx): Extensio
     render(app, parts, SubmittedPage::Onboarding(Box::new(page))).await
 }
 
-async fn submit_team(services: &Services, cx: &RequestContext, state: &mut FormState) -> Result<OnboardingStage> {
-    let Some(team) = services.self_service().validate_team_form(cx, state) else { return Ok(OnboardingStage::Edit) };
+async fn submit_team(
+    services: &Services,
+    cx: &RequestContext,
+    state: &mut FormState,
+) -> Result<OnboardingStage> {
+    let Some(team) = services.self_service().validate_team_form(cx, state) else {
+        return Ok(OnboardingStage::Edit);
+    };
     Ok(match state.form.step() {
         FormStep::Edit => OnboardingStage::Edit,
-        FormStep::Review => OnboardingStage::Review(Box::new(services.self_service().preview_team(cx, &team).await?)),
-        FormStep::Save => OnboardingStage::Done(Box::new(services.self_service().onboard_team(cx, &team, state.form.reason()).await?)),
+        FormStep::Review => OnboardingStage::Review(Box::new(
+            services.self_service().preview_team(cx, &team).await?,
+        )),
+        FormStep::Save => OnboardingStage::Done(Box::new(
+            services.self_service().onboard_team(cx, &team, state.form.reason()).await?,
+        )),
     })
 }
 

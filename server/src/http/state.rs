@@ -10,7 +10,8 @@ use menagerie_service::{Services, access::account::Accounts};
 
 use super::{assets, events::RecentUpdates};
 
-/// The services and the Leptos options. Every router layer clones it for every request, so it is a single `Arc`.
+/// The services and the Leptos options. Every router layer clones it for every request, so it is a
+/// single `Arc`.
 #[derive(Clone)]
 pub struct AppState(Arc<AppStateInner>);
 
@@ -57,9 +58,18 @@ impl FromRef<AppState> for LeptosOptions {
 impl AppState {
     /// Creates the state and detects the available scripts.
     pub fn new(services: Services) -> Self {
-        let leptos = LeptosOptions::builder().output_name("menagerie").site_addr(services.config.listen).build();
+        let leptos = LeptosOptions::builder()
+            .output_name("menagerie")
+            .site_addr(services.config.listen)
+            .build();
         let scripts = assets::find_scripts(services.config.site_root.as_deref());
         let reload_port = CargoLeptos::from_environment().and_then(|leptos| leptos.reload_port);
-        Self(Arc::new(AppStateInner { services, leptos, scripts, reload_port, fleet_updates: RecentUpdates::default() }))
+        Self(Arc::new(AppStateInner {
+            services,
+            leptos,
+            scripts,
+            reload_port,
+            fleet_updates: RecentUpdates::default(),
+        }))
     }
 }

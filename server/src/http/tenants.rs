@@ -28,10 +28,18 @@ pub(crate) async fn create(
 ) -> Response {
     let submitted = async {
         let cx = submit_context(&cx, &submit)?;
-        services.tenants().submit_change(&cx, services.tenants().plan_creation(&cx, &form).await?, &reason).await
+        services
+            .tenants()
+            .submit_change(&cx, services.tenants().plan_creation(&cx, &form).await?, &reason)
+            .await
     };
     let url = next_page(Box::pin(submitted).await).map_or_else(
-        |error| submit.append_to(routes::tenants::new(&form).with_problem(&problem::log(error, &cx.request_id), &reason)),
+        |error| {
+            submit.append_to(
+                routes::tenants::new(&form)
+                    .with_problem(&problem::log(error, &cx.request_id), &reason),
+            )
+        },
         |href| href.to_string(),
     );
     Redirect::to(&url).into_response()
@@ -46,10 +54,19 @@ pub(crate) async fn change(
     let submitted = async {
         let cx = submit_context(&cx, &submit)?;
         services.tenants().get_tenant(&cx, &name)?;
-        let action = form.action.ok_or_else(|| Error::new(AppError::BadRequest, "could not find the change in a tenant's form"))?;
+        let action = form.action.ok_or_else(|| {
+            Error::new(AppError::BadRequest, "could not find the change in a tenant's form")
+        })?;
         if action != TenantAction::Close {
             return next_page(
-                services.tenants().submit_change(&cx, services.tenants().plan_form(&cx, &name, action, &form).await?, &reason).await,
+                services
+                    .tenants()
+                    .submit_change(
+                        &cx,
+                        services.tenants().plan_form(&cx, &name, action, &form).await?,
+                        &reason,
+                    )
+                    .await,
             );
         }
         // The explorer lists the changes, each with its undo.
@@ -59,7 +76,12 @@ pub(crate) async fn change(
         })
     };
     let url = Box::pin(submitted).await.map_or_else(
-        |error| submit.append_to(routes::tenants::settings(&name, &form).with_problem(&problem::log(error, &cx.request_id), &reason)),
+        |error| {
+            submit.append_to(
+                routes::tenants::settings(&name, &form)
+                    .with_problem(&problem::log(error, &cx.request_id), &reason),
+            )
+        },
         |href| href.to_string(),
     );
     Redirect::to(&url).into_response()
@@ -74,7 +96,9 @@ pub(crate) async fn share(
     let saved = async {
         let mut edited = form.clone();
         if !original.is_unknown() {
-            let current = SharingForm::new(services.tenants().get_sharing(&cx, &host).await?.sharing.as_ref());
+            let current = SharingForm::new(
+                services.tenants().get_sharing(&cx, &host).await?.sharing.as_ref(),
+            );
             edited = original.rebase(&form, &current, &[("teams", ListFormat::Commas)]);
         }
         services.tenants().save_sharing(&cx, &host, &edited).await
@@ -82,13 +106,17 @@ pub(crate) async fn share(
     let url = match Box::pin(saved).await {
         Ok(saved) => match &saved.refill {
             Some(refill) if saved.ready_logins == 0 && !refill.add_users.is_empty() => {
-                routes::security(&host, &SecurityForm { review: true, ..SecurityForm::from_change(refill) }).to_string()
+                routes::security(
+                    &host,
+                    &SecurityForm { review: true, ..SecurityForm::from_change(refill) },
+                )
+                .to_string()
             }
             _ => routes::tenants::sharing(&host, &SharingForm::default()).to_string(),
         },
-        Err(error) => {
-            routes::tenants::sharing(&host, &form).with_original(&original).with_problem(&problem::log(error, &cx.request_id), "")
-        }
+        Err(error) => routes::tenants::sharing(&host, &form)
+            .with_original(&original)
+            .with_problem(&problem::log(error, &cx.request_id), ""),
     };
     Redirect::to(&url).into_response()
 }

@@ -1,7 +1,8 @@
 //! Form handlers that change znodes.
 //!
-//! The input may be a megabyte, too much for a URL. A failure therefore renders the page directly, with the input filled in.
-//! The explorer posts the same forms in the background, and asks for a [`ZnodeReply`] instead.
+//! The input may be a megabyte, too much for a URL. A failure therefore renders the page directly,
+//! with the input filled in. The explorer posts the same forms in the background, and asks for a
+//! [`ZnodeReply`] instead.
 
 pub(super) mod export;
 pub(super) mod import;
@@ -68,10 +69,11 @@ pub(crate) async fn change_znode(
 ) -> Response {
     let Some(action) = ZnodeAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let (mut parts, body) = request.into_parts();
-    let PostedForm { mut form, original, login, file } = match read_form(Request::from_parts(parts.clone(), body)).await {
-        Ok(parsed) => parsed,
-        Err(error) => return problem(&problem::log(error, &cx.request_id)),
-    };
+    let PostedForm { mut form, original, login, file } =
+        match read_form(Request::from_parts(parts.clone(), body)).await {
+            Ok(parsed) => parsed,
+            Err(error) => return problem(&problem::log(error, &cx.request_id)),
+        };
     if action == ZnodeAction::Clear && form.needs_preview() {
         return Redirect::to(&routes::clear_znode(&name, &form).to_string()).into_response();
     }
@@ -82,10 +84,15 @@ pub(crate) async fn change_znode(
     let changed = async {
         login?;
         let mut edited = form.clone();
-        // A dialog takes a newer version once it has shown the other change. An ACL for a whole subtree applies as it was entered.
-        if original.get("version").is_some_and(|version| version != form.version) && !form.recursive {
+        // A dialog takes a newer version once it has shown the other change. An ACL for a whole
+        // subtree applies as it was entered.
+        if original.get("version").is_some_and(|version| version != form.version) && !form.recursive
+        {
             let blank = ZnodeForm { path: form.path.clone(), ..ZnodeForm::default() };
-            let current = Box::pin(state.services.znodes().plan_znode_change(&cx, &name, action, blank, None)).await?;
+            let current = Box::pin(
+                state.services.znodes().plan_znode_change(&cx, &name, action, blank, None),
+            )
+            .await?;
             edited = edited.rebase(&original, &current.form);
         }
         let change = edited.to_change(action, file).map_err(invalid)?;
@@ -97,17 +104,26 @@ pub(crate) async fn change_znode(
             without_undo: !form.undoable,
             allows_lockout: form.lockout,
         };
-        let submit =
-            routes::SubmitForm { start_at: form.start_at.clone(), start_zone: form.start_zone.clone(), emergency: form.emergency.clone() };
-        state.services.znodes().change_znode(&submit_context(&cx, &submit)?, &name, &change, confirmation).await
+        let submit = routes::SubmitForm {
+            start_at: form.start_at.clone(),
+            start_zone: form.start_zone.clone(),
+            emergency: form.emergency.clone(),
+        };
+        state
+            .services
+            .znodes()
+            .change_znode(&submit_context(&cx, &submit)?, &name, &change, confirmation)
+            .await
     };
     match changed.await {
         Ok(submitted) if wants_reply(&parts.headers) => reply_accepted(submitted),
         Err(error) if wants_reply(&parts.headers) => {
             let error = problem::log(error, &cx.request_id);
             let cause = RejectionCause::of(&error, &form.path);
-            // A dialog keeps its input, and needs the current values to go on. A write gets them with its conflict.
-            let refusal = (cause != RejectionCause::Stale || action == ZnodeAction::Write).then_some(&error);
+            // A dialog keeps its input, and needs the current values to go on. A write gets them
+            // with its conflict.
+            let refusal =
+                (cause != RejectionCause::Stale || action == ZnodeAction::Write).then_some(&error);
             let page = state
                 .services
                 .znodes()
@@ -117,10 +133,14 @@ pub(crate) async fn change_znode(
             reply_rejected(&parts.headers, &error, cause, page)
         }
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
-        Ok(Submitted::Started(changed)) if changed.cleared.as_ref().is_some_and(|cleared| cleared.remaining > 0) => {
+        Ok(Submitted::Started(changed))
+            if changed.cleared.as_ref().is_some_and(|cleared| cleared.remaining > 0) =>
+        {
             Redirect::to(&routes::clear_znode(&name, &form).to_string()).into_response()
         }
-        Ok(Submitted::Started(changed)) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
+        Ok(Submitted::Started(changed)) => {
+            redirect_to_znode(&name, &changed.next_path, &changed.counters_behind)
+        }
         Err(error) => {
             let rejected = RejectedForm { form, problem: problem::log(error, &cx.request_id) };
             parts.method = Method::GET;
@@ -137,16 +157,32 @@ pub(crate) async fn copy_compared_znodes(
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let field = |key| form_field(&pairs, key);
-    let query = CompareQuery { path: field("path"), with: field("with"), other: field("other"), after: String::new() };
-    let selected: Vec<String> = pairs.iter().filter(|(name, _)| name == "on").map(|(_, relative_path)| relative_path.clone()).collect();
+    let query = CompareQuery {
+        path: field("path"),
+        with: field("with"),
+        other: field("other"),
+        after: String::new(),
+    };
+    let selected: Vec<String> = pairs
+        .iter()
+        .filter(|(name, _)| name == "on")
+        .map(|(_, relative_path)| relative_path.clone())
+        .collect();
     let page = routes::compare_znodes(&name, &query);
     let reason = field("reason");
-    let submitted =
-        async { services.znodes().copy_compared_znodes(&submit_context(&cx, &submit)?, &name, &query, &selected, &reason).await };
+    let submitted = async {
+        services
+            .znodes()
+            .copy_compared_znodes(&submit_context(&cx, &submit)?, &name, &query, &selected, &reason)
+            .await
+    };
     match submitted.await {
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
         Ok(Submitted::Started(imported)) => redirect_with_warning(&page, &imported.counters_behind),
-        Err(error) => Redirect::to(&submit.append_to(page.with_problem(&problem::log(error, &cx.request_id), &reason))).into_response(),
+        Err(error) => Redirect::to(
+            &submit.append_to(page.with_problem(&problem::log(error, &cx.request_id), &reason)),
+        )
+        .into_response(),
     }
 }
 
@@ -155,16 +191,28 @@ pub(crate) async fn undo_znode_change(
     EnsemblePathWith(name, number): EnsemblePathWith<i64>,
     headers: HeaderMap,
 ) -> Response {
-    let submitted =
-        async { services.znodes().undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number).await };
+    let submitted = async {
+        services
+            .znodes()
+            .undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number)
+            .await
+    };
     match submitted.await {
         Ok(submitted) if wants_reply(&headers) => reply_accepted(submitted),
-        Err(error) if wants_reply(&headers) => reply_rejected(&headers, &problem::log(error, &cx.request_id), RejectionCause::Other, None),
+        Err(error) if wants_reply(&headers) => reply_rejected(
+            &headers,
+            &problem::log(error, &cx.request_id),
+            RejectionCause::Other,
+            None,
+        ),
         Ok(Submitted::Requested(id)) => redirect_to_request(&id),
-        Ok(Submitted::Started(changed)) => redirect_to_znode(&name, &changed.next_path, &changed.counters_behind),
+        Ok(Submitted::Started(changed)) => {
+            redirect_to_znode(&name, &changed.next_path, &changed.counters_behind)
+        }
         Err(error) => {
             let kind = problem::log(error, &cx.request_id);
-            let path = if let AppError::ZnodeBlocked { path, .. } = &kind { path.as_str() } else { "" };
+            let path =
+                if let AppError::ZnodeBlocked { path, .. } = &kind { path.as_str() } else { "" };
             Redirect::to(&routes::znode(&name, path).with_problem(&kind, "")).into_response()
         }
     }
@@ -177,17 +225,42 @@ fn wants_reply(headers: &HeaderMap) -> bool {
 fn reply_accepted(submitted: Submitted<AppliedChange>) -> Response {
     let reply = match submitted {
         Submitted::Requested(id) => ZnodeReply::Requested(id),
-        Submitted::Started(AppliedChange { number, path, next_path, no_undo, counters_behind, cleared }) => {
-            ZnodeReply::Applied(AppliedReply { undo: no_undo.is_none().then_some(number), path, next_path, counters_behind, cleared })
-        }
+        Submitted::Started(AppliedChange {
+            number,
+            path,
+            next_path,
+            no_undo,
+            counters_behind,
+            cleared,
+        }) => ZnodeReply::Applied(AppliedReply {
+            undo: no_undo.is_none().then_some(number),
+            path,
+            next_path,
+            counters_behind,
+            cleared,
+        }),
     };
     Json(reply).into_response()
 }
 
-fn reply_rejected(headers: &HeaderMap, error: &AppError, cause: RejectionCause, page: Option<ZnodeChangePage>) -> Response {
+fn reply_rejected(
+    headers: &HeaderMap,
+    error: &AppError,
+    cause: RejectionCause,
+    page: Option<ZnodeChangePage>,
+) -> Response {
     let text = (Messages::for_language(language::from_headers(headers)).problem.describe)(error);
     let status = StatusCode::from_u16(error.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-    (status, Json(ZnodeReply::Rejected { message: text.message, advice: text.advice, cause, page: page.map(Box::new) })).into_response()
+    (
+        status,
+        Json(ZnodeReply::Rejected {
+            message: text.message,
+            advice: text.advice,
+            cause,
+            page: page.map(Box::new),
+        }),
+    )
+        .into_response()
 }
 
 pub(crate) fn redirect_to_request(id: &RequestId) -> Response {
@@ -195,21 +268,32 @@ pub(crate) fn redirect_to_request(id: &RequestId) -> Response {
 }
 
 /// Redirects to a znode after a change, with a warning if sequence counters were lost.
-pub(crate) fn redirect_to_znode(name: &EnsembleName, path: &ZnodePath, counters_behind: &[ZnodePath]) -> Response {
+pub(crate) fn redirect_to_znode(
+    name: &EnsembleName,
+    path: &ZnodePath,
+    counters_behind: &[ZnodePath],
+) -> Response {
     redirect_with_warning(&routes::znode(name, path.as_str()), counters_behind)
 }
 
 fn redirect_with_warning(page: &routes::Href, counters_behind: &[ZnodePath]) -> Response {
-    let Some((first, more)) = counters_behind.split_first() else { return Redirect::to(&page.to_string()).into_response() };
-    let warning = AppError::ZnodeBlocked { path: first.clone(), blocker: ZnodeBlocker::CountersBehind { more: more.len() as u64 } };
+    let Some((first, more)) = counters_behind.split_first() else {
+        return Redirect::to(&page.to_string()).into_response();
+    };
+    let warning = AppError::ZnodeBlocked {
+        path: first.clone(),
+        blocker: ZnodeBlocker::CountersBehind { more: more.len() as u64 },
+    };
     Redirect::to(&page.with_problem(&warning, "")).into_response()
 }
 
-/// Puts a digest entry in place of those of the same user, whose earlier passwords would otherwise stay valid.
+/// Puts a digest entry in place of those of the same user, whose earlier passwords would otherwise
+/// stay valid.
 fn add_entry(acl: &mut String, entry: &Acl) {
     let prefix = format!("digest:{}:", entry.id.split(':').next().unwrap_or_default());
     let line = entry.to_string();
-    let others = acl.lines().map(str::trim).filter(|other| !other.is_empty() && !other.starts_with(&prefix));
+    let others =
+        acl.lines().map(str::trim).filter(|other| !other.is_empty() && !other.starts_with(&prefix));
     *acl = others.chain([line.as_str()]).collect::<Vec<_>>().join("\n");
 }
 
@@ -223,30 +307,44 @@ struct PostedForm {
 async fn read_form(request: Request) -> Result<PostedForm> {
     let (mut fields, file) = read_fields(request).await?;
     let mut take = |name: &str| fields.remove(name).unwrap_or_default();
-    let login = AclLogin { user: take("login_user"), password: take("login_password").into(), permissions: take("login_permissions") };
+    let login = AclLogin {
+        user: take("login_user"),
+        password: take("login_password").into(),
+        permissions: take("login_permissions"),
+    };
     let original = Original::from_field(&take(Original::FIELD));
     let fields = fields.into_iter().collect();
-    let form = serde_json::from_value(fields).map_err(|error| multipart::form_error(400).with_source(error))?;
+    let form = serde_json::from_value(fields)
+        .map_err(|error| multipart::form_error(400).with_source(error))?;
     Ok(PostedForm { form, original, login, file })
 }
 
 /// Returns the text fields by name, and the uploaded file if there is one.
 async fn read_fields(mut request: Request) -> Result<(HashMap<String, String>, Option<Vec<u8>>)> {
     // A form without a file may be URL-encoded.
-    if request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded")) {
+    if request
+        .headers()
+        .get(header::CONTENT_TYPE)
+        .is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded"))
+    {
         DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT).apply(&mut request);
         let form = Form::from_request(request, &()).await;
-        return form.map(|Form(fields)| (fields, None)).map_err(|error| multipart::form_error(error.status().as_u16()).with_source(error));
+        return form
+            .map(|Form(fields)| (fields, None))
+            .map_err(|error| multipart::form_error(error.status().as_u16()).with_source(error));
     }
     let mut fields = HashMap::new();
     let mut file = None;
     let parts = multipart::parts(request).await?;
-    if parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum::<usize>() > ZNODE_FIELDS_LIMIT {
+    if parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum::<usize>()
+        > ZNODE_FIELDS_LIMIT
+    {
         return Err(multipart::form_error(413));
     }
     for multipart::Part { name, has_file_name, bytes } in parts {
         if name != "file" {
-            let text = str::from_utf8(&bytes).map_err(|error| multipart::form_error(400).with_source(error))?;
+            let text = str::from_utf8(&bytes)
+                .map_err(|error| multipart::form_error(400).with_source(error))?;
             fields.insert(name, text.to_owned());
         } else if has_file_name || !bytes.is_empty() {
             file = Some(bytes.into());

@@ -1,12 +1,12 @@
 //! Keeps `log.filter` working with the module paths of earlier releases.
 //!
-//! A message's target is its module path, and filters select targets by prefix. So a module that logs needs an entry in [`MOVED`] when it
-//! is moved or renamed.
+//! A message's target is its module path, and filters select targets by prefix. So a module that
+//! logs needs an entry in [`MOVED`] when it is moved or renamed.
 
 use std::iter::once;
 
-/// The module paths of the time when the server was one crate, each with its path after that. Submodules follow their parent unless they have
-/// an entry.
+/// The module paths of the time when the server was one crate, each with its path after that.
+/// Submodules follow their parent unless they have an entry.
 const SPLIT: &[(&str, &str)] = &[
     ("server::cluster", "menagerie_kubernetes"),
     ("server::cluster::access::fault", "menagerie_kubernetes::access::errors"),
@@ -87,8 +87,14 @@ pub(super) fn with_moved_modules(filter: &str) -> String {
 
     let mut translated = Vec::new();
     for (target, rest) in &directives {
-        let is_free = |path: &String| target.starts_with("menagerie_") || !is_named_directly(path, &directives);
-        let paths = split_paths(target).into_iter().filter(is_free).flat_map(|path| moved_paths(&path)).filter(is_free);
+        let is_free = |path: &String| {
+            target.starts_with("menagerie_") || !is_named_directly(path, &directives)
+        };
+        let paths = split_paths(target)
+            .into_iter()
+            .filter(is_free)
+            .flat_map(|path| moved_paths(&path))
+            .filter(is_free);
         translated.extend(paths.map(|path| format!("{path}{rest}")));
     }
     translated.extend(original.map(str::to_owned));
@@ -101,14 +107,18 @@ fn split_target(directive: &str) -> (&str, &str) {
     directive.split_at(directive.find(['[', '=']).unwrap_or(directive.len()))
 }
 
-/// Returns the prefixes in the crates for the modules that a prefix selected. One that names a crate stays as it is.
+/// Returns the prefixes in the crates for the modules that a prefix selected. One that names a
+/// crate stays as it is.
 fn split_paths(target: &str) -> Vec<String> {
     if target.is_empty() {
         return Vec::new();
     }
-    let ancestors = SPLIT.iter().filter_map(|(released, current)| Some((current, target.strip_prefix(released)?)));
-    let nearest =
-        ancestors.min_by_key(|(_, rest)| rest.len()).map_or_else(|| target.to_owned(), |(current, rest)| format!("{current}{rest}"));
+    let ancestors = SPLIT
+        .iter()
+        .filter_map(|(released, current)| Some((current, target.strip_prefix(released)?)));
+    let nearest = ancestors
+        .min_by_key(|(_, rest)| rest.len())
+        .map_or_else(|| target.to_owned(), |(current, rest)| format!("{current}{rest}"));
     let descendants = SPLIT.iter().filter(|(released, _)| released.starts_with(target));
     once(nearest).chain(descendants.map(|(_, current)| (*current).to_owned())).collect()
 }
@@ -116,17 +126,23 @@ fn split_paths(target: &str) -> Vec<String> {
 /// Returns today's prefixes for the modules that a prefix in the crates selected.
 fn moved_paths(path: &str) -> Vec<String> {
     let follow = |(released, current): &(&str, &str)| {
-        let rest = path.strip_prefix(released).filter(|rest| rest.is_empty() || rest.starts_with("::"))?;
+        let rest =
+            path.strip_prefix(released).filter(|rest| rest.is_empty() || rest.starts_with("::"))?;
         Some(format!("{current}{rest}"))
     };
     let own = MOVED.iter().rev().find_map(follow).unwrap_or_else(|| path.to_owned());
-    let departed = MOVED.iter().filter(|(released, current)| released.starts_with(path) && !current.starts_with(&own));
+    let departed = MOVED
+        .iter()
+        .filter(|(released, current)| released.starts_with(path) && !current.starts_with(&own));
     departed.map(|(_, current)| (*current).to_owned()).chain(once(own.clone())).collect()
 }
 
-/// Returns whether a directive with one of today's crate names covers the path. Such a directive wins over translated ones.
+/// Returns whether a directive with one of today's crate names covers the path. Such a directive
+/// wins over translated ones.
 fn is_named_directly(path: &str, directives: &[(&str, &str)]) -> bool {
-    directives.iter().any(|(target, _)| target.starts_with("menagerie_") && path.starts_with(target))
+    directives
+        .iter()
+        .any(|(target, _)| target.starts_with("menagerie_") && path.starts_with(target))
 }
 
 #[cfg(test)]
@@ -140,7 +156,9 @@ mod tests {
 
     /// Returns the released and the current target of each module that logs.
     fn targets() -> impl Iterator<Item = (&'static str, &'static str)> {
-        include_str!("../../tests/golden/log_targets.txt").lines().map(|line| line.split_once(' ').unwrap())
+        include_str!("../../tests/golden/log_targets.txt")
+            .lines()
+            .map(|line| line.split_once(' ').unwrap())
     }
 
     /// Parses a filter as the server does, into a form that can be queried.
@@ -156,13 +174,22 @@ mod tests {
             prefixes.extend(released.match_indices("::").map(|(end, _)| &released[..end]));
         }
         for prefix in prefixes {
-            for filter in [format!("warn,{prefix}=debug"), format!("{prefix}=off,server=info"), format!("error,{prefix},server::task=warn")]
-            {
+            for filter in [
+                format!("warn,{prefix}=debug"),
+                format!("{prefix}=off,server=info"),
+                format!("error,{prefix},server::task=warn"),
+            ] {
                 let before = parse(&filter);
                 let after = parse(&with_moved_modules(&filter));
-                for (released, current) in targets().filter(|(released, _)| released.starts_with("server")) {
+                for (released, current) in
+                    targets().filter(|(released, _)| released.starts_with("server"))
+                {
                     let expected = before.would_enable(released, &Level::INFO);
-                    assert_eq!(after.would_enable(current, &Level::INFO), expected, "{filter}: {released}");
+                    assert_eq!(
+                        after.would_enable(current, &Level::INFO),
+                        expected,
+                        "{filter}: {released}"
+                    );
                 }
             }
         }
@@ -170,10 +197,15 @@ mod tests {
 
     #[test]
     fn paths_of_the_crates_still_select_their_modules() {
-        for (released, current) in targets().filter(|(released, _)| released.starts_with("menagerie_")) {
-            let prefixes = released.match_indices("::").map(|(end, _)| &released[..end]).chain([released]);
+        for (released, current) in
+            targets().filter(|(released, _)| released.starts_with("menagerie_"))
+        {
+            let prefixes =
+                released.match_indices("::").map(|(end, _)| &released[..end]).chain([released]);
             for prefix in prefixes {
-                let selects = |filter: String| parse(&with_moved_modules(&filter)).would_enable(current, &Level::INFO);
+                let selects = |filter: String| {
+                    parse(&with_moved_modules(&filter)).would_enable(current, &Level::INFO)
+                };
                 assert!(selects(format!("warn,{prefix}=debug")), "{prefix}: {current}");
                 assert!(!selects(format!("info,{prefix}=off")), "{prefix}: {current}");
                 assert!(selects(format!("{prefix}=off,{released}=info")), "{prefix}: {current}");
@@ -198,8 +230,15 @@ mod tests {
         // This target is set explicitly.
         for (_, current) in targets().filter(|(_, current)| *current != "server::http::problem") {
             let (name, module) = current.split_once("::").unwrap_or((current, "lib"));
-            let file = format!("{}/src/{}.rs", name.strip_prefix("menagerie_").unwrap_or("."), module.replace("::", "/"));
-            assert!(Path::new(&file).exists(), "{current} has moved: update MOVED and tests/golden/log_targets.txt");
+            let file = format!(
+                "{}/src/{}.rs",
+                name.strip_prefix("menagerie_").unwrap_or("."),
+                module.replace("::", "/")
+            );
+            assert!(
+                Path::new(&file).exists(),
+                "{current} has moved: update MOVED and tests/golden/log_targets.txt"
+            );
         }
     }
 }

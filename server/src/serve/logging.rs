@@ -29,12 +29,14 @@ pub(super) fn subscriber(
         .with(lines.with_filter(filter_fn(is_shown)))
 }
 
-/// The session layer wraps each handler in a span. Hiding it isn't enough: a task that the handler spawns would get it, not the request's.
+/// The session layer wraps each handler in a span. Hiding it isn't enough: a task that the handler
+/// spawns would get it, not the request's.
 fn is_session_span(metadata: &Metadata<'_>) -> bool {
     metadata.is_span() && metadata.target() == "tower_sessions::service"
 }
 
-/// Hides the spans of libraries. They would take the place of the request or the operation, and their fields may contain user input.
+/// Hides the spans of libraries. They would take the place of the request or the operation, and
+/// their fields may contain user input.
 fn is_shown(metadata: &Metadata<'_>) -> bool {
     !metadata.is_span() || metadata.target() == span::TARGET
 }
@@ -62,7 +64,13 @@ mod tests {
 
     #[test]
     fn json_line_has_the_released_fields() {
-        let log = || info!(target: "elsewhere", { http.path = "/a\"b\n配置", http.status = 200, ms = 0.25, cause = ?Some(1) }, "request");
+        let log = || {
+            info!(
+                target: "elsewhere",
+                { http.path = "/a\"b\n配置", http.status = 200, ms = 0.25, cause = ?Some(1) },
+                "request"
+            )
+        };
         let text = written(LogFormat::Json, "info", log).replace(|c: char| c.is_ascii_digit(), "0");
         let expected = r#"{"timestamp":"0000-00-00T00:00:00.000000Z","level":"INFO","message":"request","http.path":"/a\"b\n配置","http.status":000,"ms":0.00,"cause":"Some(0)","target":"elsewhere"}"#;
         assert_eq!(text, format!("{expected}\n"));

@@ -14,7 +14,8 @@ pub(super) fn install_hook() {
         let message = panic_message(info.payload());
         let at = info.location().map(ToString::to_string).unwrap_or_default();
         let backtrace = Backtrace::capture();
-        let backtrace = (backtrace.status() == BacktraceStatus::Captured).then(|| backtrace.to_string());
+        let backtrace =
+            (backtrace.status() == BacktraceStatus::Captured).then(|| backtrace.to_string());
         error!(at, backtrace, panic = message, "panicked: this is a bug in Menagerie");
     }));
 }

@@ -1,8 +1,10 @@
-//! Evaluates alert rules against the fleet's state, and tracks the notifications that each receiver is due.
+//! Evaluates alert rules against the fleet's state, and tracks the notifications that each receiver
+//! is due.
 //!
 //! # Invariants
 //!
-//! - A problem is notified once, by its worst rule, and so is its resolution, even if another replica takes over.
+//! - A problem is notified once, by its worst rule, and so is its resolution, even if another
+//!   replica takes over.
 //! - An unknown value never resolves an alert.
 
 mod delivery;

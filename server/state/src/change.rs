@@ -1,4 +1,5 @@
-//! Decides what counts as a status change: everything except counters, ages, the resource version, evidence and proofs of agreement.
+//! Decides what counts as a status change: everything except counters, ages, the resource version,
+//! evidence and proofs of agreement.
 //!
 //! The structs are destructured exhaustively, so that a new field can't be overlooked.
 
@@ -11,7 +12,8 @@ use menagerie_model::{
     },
 };
 
-/// Returns whether two statuses of an ensemble differ by more than counters, ages or the resource version.
+/// Returns whether two statuses of an ensemble differ by more than counters, ages or the resource
+/// version.
 pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
     let EnsembleStatus {
         name,
@@ -47,10 +49,14 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
         seen_at: _,
         events,
     } = before;
-    (name, uid, driver, scaling, chain, evidence) != (&after.name, &after.uid, &after.driver, &after.scaling, &after.chain, &after.evidence)
-        || (health, since, maintenance, quorum) != (&after.health, &after.since, &after.maintenance, &after.quorum)
-        || (weights, quorum_bar, leader, replicas) != (&after.weights, &after.quorum_bar, &after.leader, &after.replicas)
-        || (version, image, client_endpoint, spare_volumes) != (&after.version, &after.image, &after.client_endpoint, &after.spare_volumes)
+    (name, uid, driver, scaling, chain, evidence)
+        != (&after.name, &after.uid, &after.driver, &after.scaling, &after.chain, &after.evidence)
+        || (health, since, maintenance, quorum)
+            != (&after.health, &after.since, &after.maintenance, &after.quorum)
+        || (weights, quorum_bar, leader, replicas)
+            != (&after.weights, &after.quorum_bar, &after.leader, &after.replicas)
+        || (version, image, client_endpoint, spare_volumes)
+            != (&after.version, &after.image, &after.client_endpoint, &after.spare_volumes)
         || (deployer, tenant) != (&after.deployer, &after.tenant)
         || any_differs(findings, &after.findings, finding_differs)
         || any_differs(members, &after.members, member_differs)
@@ -60,8 +66,16 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
 /// Returns whether the ensemble's row in a list differs, ignoring counters.
 pub fn differs_in_lists(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
     let list_key = |status: &EnsembleStatus| {
-        let voters = (status.quorum_bar.voters.len(), status.quorum_bar.needed, status.fault_tolerance());
-        (status.health, status.since, status.maintenance, voters, status.driver, status.version.clone())
+        let voters =
+            (status.quorum_bar.voters.len(), status.quorum_bar.needed, status.fault_tolerance());
+        (
+            status.health,
+            status.since,
+            status.maintenance,
+            voters,
+            status.driver,
+            status.version.clone(),
+        )
     };
     list_key(before) != list_key(after)
 }
@@ -71,15 +85,40 @@ fn any_differs<T>(before: &[T], after: &[T], differs: fn(&T, &T) -> bool) -> boo
 }
 
 fn member_differs(before: &Member, after: &Member) -> bool {
-    let Member { myid, pod, peer_type, state, since, voter_state, behind: _, srvr, mntr, facts, volume, storage, diagnostics: _ } = before;
+    let Member {
+        myid,
+        pod,
+        peer_type,
+        state,
+        since,
+        voter_state,
+        behind: _,
+        srvr,
+        mntr,
+        facts,
+        volume,
+        storage,
+        diagnostics: _,
+    } = before;
     (myid, pod, peer_type, state, since, voter_state)
-        != (&after.myid, &after.pod, &after.peer_type, &after.state, &after.since, &after.voter_state)
+        != (
+            &after.myid,
+            &after.pod,
+            &after.peer_type,
+            &after.state,
+            &after.since,
+            &after.voter_state,
+        )
         || (facts, volume, storage) != (&after.facts, &after.volume, &after.storage)
         || observation_differs(srvr.as_ref(), after.srvr.as_ref(), srvr_differs)
         || observation_differs(mntr.as_deref(), after.mntr.as_deref(), mntr_differs)
 }
 
-fn observation_differs<T>(before: Option<&Observation<T>>, after: Option<&Observation<T>>, differs: fn(&T, &T) -> bool) -> bool {
+fn observation_differs<T>(
+    before: Option<&Observation<T>>,
+    after: Option<&Observation<T>>,
+    differs: fn(&T, &T) -> bool,
+) -> bool {
     match (before, after) {
         // Ignore the source, because a member isn't always polled on the same port.
         (Some(a), Some(b)) => differs(&a.value, &b.value),
@@ -93,7 +132,15 @@ fn srvr_differs(before: &Srvr, after: &Srvr) -> bool {
 }
 
 fn mntr_differs(before: &Mntr, after: &Mntr) -> bool {
-    let key = |m: &Mntr| (m.peer_state.clone(), m.quorum_size, m.synced_voters, m.synced_non_voting, m.digest_mismatches);
+    let key = |m: &Mntr| {
+        (
+            m.peer_state.clone(),
+            m.quorum_size,
+            m.synced_voters,
+            m.synced_non_voting,
+            m.digest_mismatches,
+        )
+    };
     key(before) != key(after)
 }
 
@@ -105,7 +152,9 @@ fn event_differs(before: &KubeEvent, after: &KubeEvent) -> bool {
 /// Compares two findings, ignoring their counters.
 fn finding_differs(before: &Finding, after: &Finding) -> bool {
     match (before, after) {
-        (Finding::HeapPressure { heap_mb: a, .. }, Finding::HeapPressure { heap_mb: b, .. }) => a != b,
+        (Finding::HeapPressure { heap_mb: a, .. }, Finding::HeapPressure { heap_mb: b, .. }) => {
+            a != b
+        }
         (Finding::MemberLags { myid: a, .. }, Finding::MemberLags { myid: b, .. }) => a != b,
         _ => before != after,
     }

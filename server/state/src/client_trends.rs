@@ -1,4 +1,5 @@
-//! Follows the clients' load on one ensemble, to notice a jump, and growth that will fill the heap. It only reads existing polls.
+//! Follows the clients' load on one ensemble, to notice a jump, and growth that will fill the heap.
+//! It only reads existing polls.
 //!
 //! # Invariants
 //!
@@ -20,7 +21,8 @@ use menagerie_model::{
 
 /// The completed periods that are kept. Seven hours of growth support a forecast of a week.
 const MAX_PERIODS: usize = 44;
-/// The periods whose peak is the usual load, and the newer ones that are left out. So a jump is reported for one or two periods.
+/// The periods whose peak is the usual load, and the newer ones that are left out. So a jump is
+/// reported for one or two periods.
 const USUAL_PERIODS: usize = 6;
 const JUMP_PERIODS: usize = 1;
 const JUMP_FACTOR: u32 = 5;
@@ -39,17 +41,29 @@ pub struct ClientTrends {
     began_at: Option<Timestamp>,
     /// The highest load of each period, the current one last.
     peaks: VecDeque<Figures<LOAD_KINDS>>,
-    /// The lowest size of each period, likewise. Watches and sessions are those of all members, and the tree is in kB.
+    /// The lowest size of each period, likewise. Watches and sessions are those of all members, and
+    /// the tree is in kB.
     floors: VecDeque<Figures<{ GROWING.len() }>>,
 }
 
 impl ClientTrends {
     /// Adds the ensemble's current figures. Only call it while all members serve.
     pub fn record(&mut self, status: &EnsembleStatus, period_ms: i64, now: Timestamp) {
-        self.add(std::array::from_fn(|index| load(status, LoadKind::ALL[index])), GROWING.map(|of| size(status, of)), period_ms, now);
+        self.add(
+            std::array::from_fn(|index| load(status, LoadKind::ALL[index])),
+            GROWING.map(|of| size(status, of)),
+            period_ms,
+            now,
+        );
     }
 
-    fn add(&mut self, loads: Figures<LOAD_KINDS>, sizes: Figures<{ GROWING.len() }>, period_ms: i64, now: Timestamp) {
+    fn add(
+        &mut self,
+        loads: Figures<LOAD_KINDS>,
+        sizes: Figures<{ GROWING.len() }>,
+        period_ms: i64,
+        now: Timestamp,
+    ) {
         match self.began_at.map(|began_at| (now.ms() - began_at.ms()).div_euclid(period_ms)) {
             Some(0) => {}
             Some(1) => {
@@ -87,26 +101,45 @@ impl ClientTrends {
     }
 
     fn jump_to(&self, of: LoadKind, to: u32) -> Option<ClientProblem> {
-        let from = self.peaks.iter().rev().skip(1 + JUMP_PERIODS).filter_map(|peaks| peaks[of as usize]).max()?;
-        (to >= from.saturating_mul(JUMP_FACTOR).max(noticeable_load(of))).then_some(ClientProblem::Jump { of, from, to })
+        let from = self
+            .peaks
+            .iter()
+            .rev()
+            .skip(1 + JUMP_PERIODS)
+            .filter_map(|peaks| peaks[of as usize])
+            .max()?;
+        (to >= from.saturating_mul(JUMP_FACTOR).max(noticeable_load(of)))
+            .then_some(ClientProblem::Jump { of, from, to })
     }
 
-    /// Returns the growth that fills a heap first. It takes the worst case, in which one member gets all that is added.
+    /// Returns the growth that fills a heap first. It takes the worst case, in which one member
+    /// gets all that is added.
     pub fn growth(&self, status: &EnsembleStatus, period_ms: i64) -> Option<ClientProblem> {
         let free_bytes = status.members.iter().filter_map(free_heap).min()?;
-        let forecasts = GROWING.into_iter().filter_map(|of| self.forecast(of, free_bytes, period_ms));
+        let forecasts =
+            GROWING.into_iter().filter_map(|of| self.forecast(of, free_bytes, period_ms));
         forecasts.min_by_key(|(hours_left, _)| *hours_left).map(|(_, growth)| growth)
     }
 
-    fn forecast(&self, of: Growing, free_bytes: u64, period_ms: i64) -> Option<(u32, ClientProblem)> {
-        let floors: Vec<u32> = self.floors.iter().rev().skip(1).map_while(|floors| floors[of as usize]).collect();
+    fn forecast(
+        &self,
+        of: Growing,
+        free_bytes: u64,
+        period_ms: i64,
+    ) -> Option<(u32, ClientProblem)> {
+        let floors: Vec<u32> =
+            self.floors.iter().rev().skip(1).map_while(|floors| floors[of as usize]).collect();
         // The longest time through which it has risen at a steady pace. One step up is no growth.
-        let (periods, rise) = (1..=floors.len().checked_sub(1)? / MIN_RISES).rev().find_map(|stride| {
-            let rises: Vec<u32> = (0..MIN_RISES).map(|part| floors[part * stride].saturating_sub(floors[(part + 1) * stride])).collect();
-            let total: u64 = rises.iter().copied().map(u64::from).sum();
-            let is_steady = total > 0 && rises.iter().all(|rise| u64::from(*rise) * 2 * MIN_RISES as u64 >= total);
-            is_steady.then_some((stride * MIN_RISES, total))
-        })?;
+        let (periods, rise) =
+            (1..=floors.len().checked_sub(1)? / MIN_RISES).rev().find_map(|stride| {
+                let rises: Vec<u32> = (0..MIN_RISES)
+                    .map(|part| floors[part * stride].saturating_sub(floors[(part + 1) * stride]))
+                    .collect();
+                let total: u64 = rises.iter().copied().map(u64::from).sum();
+                let is_steady = total > 0
+                    && rises.iter().all(|rise| u64::from(*rise) * 2 * MIN_RISES as u64 >= total);
+                is_steady.then_some((stride * MIN_RISES, total))
+            })?;
         let hours = (periods as i64 * period_ms) as f64 / HOUR as f64;
         let (bytes_each, shown_each) = match of {
             Growing::Watches => (heap::BYTES_PER_WATCH, 1),
@@ -118,7 +151,14 @@ impl ClientTrends {
             return None;
         }
         let hours_left = (hours_left.ceil() as u32).max(1);
-        Some((hours_left, ClientProblem::Growth { of, per_hour: ((rise * shown_each) as f64 / hours) as u64, hours_left }))
+        Some((
+            hours_left,
+            ClientProblem::Growth {
+                of,
+                per_hour: ((rise * shown_each) as f64 / hours) as u64,
+                hours_left,
+            },
+        ))
     }
 }
 
@@ -140,8 +180,11 @@ fn mntr(member: &Member) -> Option<&Mntr> {
 
 fn load(status: &EnsembleStatus, kind: LoadKind) -> Option<u32> {
     let leader = status.members.get(usize::from(status.leader?))?;
-    let rate = |member: &Member, counter: fn(Activity) -> u64| Some(counter(mntr(member)?.load.rates?));
-    let sum = |counter: fn(Activity) -> u64| status.members.iter().map(|member| rate(member, counter)).sum::<Option<u64>>();
+    let rate =
+        |member: &Member, counter: fn(Activity) -> u64| Some(counter(mntr(member)?.load.rates?));
+    let sum = |counter: fn(Activity) -> u64| {
+        status.members.iter().map(|member| rate(member, counter)).sum::<Option<u64>>()
+    };
     let value = match kind {
         LoadKind::Writes => rate(leader, |rates| rates.writes)? / 10,
         LoadKind::WrittenBytes => rate(leader, |rates| rates.written_bytes)? / 10,
@@ -155,7 +198,9 @@ fn load(status: &EnsembleStatus, kind: LoadKind) -> Option<u32> {
 
 fn size(status: &EnsembleStatus, of: Growing) -> Option<u32> {
     let value = match of {
-        Growing::Watches => status.members.iter().map(|member| mntr(member)?.watches).sum::<Option<u64>>()?,
+        Growing::Watches => {
+            status.members.iter().map(|member| mntr(member)?.watches).sum::<Option<u64>>()?
+        }
         Growing::Sessions => status.clients?.into(),
         Growing::Tree => heap::tree_size(status.data_size?, status.znodes?) / 1_000,
     };
@@ -166,9 +211,13 @@ fn size(status: &EnsembleStatus, of: Growing) -> Option<u32> {
 fn free_heap(member: &Member) -> Option<u64> {
     let mntr = mntr(member)?;
     let tree = heap::tree_size(mntr.data_size?, member.current_srvr()?.value.znodes);
-    let clients =
-        mntr.watches?.saturating_mul(heap::BYTES_PER_WATCH).saturating_add(u64::from(member.clients()?) * heap::BYTES_PER_SESSION);
-    Some((u64::from(member.diagnostics.heap_mb?) << 20).saturating_sub(tree).saturating_sub(clients))
+    let clients = mntr
+        .watches?
+        .saturating_mul(heap::BYTES_PER_WATCH)
+        .saturating_add(u64::from(member.clients()?) * heap::BYTES_PER_SESSION);
+    Some(
+        (u64::from(member.diagnostics.heap_mb?) << 20).saturating_sub(tree).saturating_sub(clients),
+    )
 }
 
 #[cfg(test)]
@@ -181,7 +230,12 @@ mod tests {
     fn trends(values: impl IntoIterator<Item = u32>) -> ClientTrends {
         let mut trends = ClientTrends::default();
         for (period, value) in (0..).zip(values) {
-            trends.add([Some(value); LOAD_KINDS], [Some(value), None, None], PERIOD_MS, Timestamp::from_ms(period * PERIOD_MS));
+            trends.add(
+                [Some(value); LOAD_KINDS],
+                [Some(value), None, None],
+                PERIOD_MS,
+                Timestamp::from_ms(period * PERIOD_MS),
+            );
         }
         trends
     }
@@ -196,23 +250,34 @@ mod tests {
             (&[150, 10, 10, 500], 500, false),
             (&[1, 1, 99], 99, false),
         ] {
-            assert_eq!(trends(history.iter().copied()).jump_to(LoadKind::Writes, to).is_some(), is_jump, "{history:?}");
+            assert_eq!(
+                trends(history.iter().copied()).jump_to(LoadKind::Writes, to).is_some(),
+                is_jump,
+                "{history:?}"
+            );
         }
     }
 
     #[test]
     fn steady_growth_gives_the_time_until_the_heap_is_full() {
         let leak = trends((0..8).map(|period| period * 100_000));
-        let growth = ClientProblem::Growth { of: Growing::Watches, per_hour: 600_000, hours_left: 6 };
+        let growth =
+            ClientProblem::Growth { of: Growing::Watches, per_hour: 600_000, hours_left: 6 };
         assert_eq!(leak.forecast(Growing::Watches, 900_000_000, PERIOD_MS), Some((6, growth)));
     }
 
     #[test]
     fn step_plateau_and_distant_end_are_no_growth() {
-        for values in
-            [[0, 1, 2, 900_000, 900_001, 900_002, 0], [0, 300_000, 600_000, 900_000, 900_000, 900_000, 0], [0, 10, 20, 30, 40, 50, 60]]
-        {
-            assert_eq!(trends(values).forecast(Growing::Watches, 900_000_000, PERIOD_MS), None, "{values:?}");
+        for values in [
+            [0, 1, 2, 900_000, 900_001, 900_002, 0],
+            [0, 300_000, 600_000, 900_000, 900_000, 900_000, 0],
+            [0, 10, 20, 30, 40, 50, 60],
+        ] {
+            assert_eq!(
+                trends(values).forecast(Growing::Watches, 900_000_000, PERIOD_MS),
+                None,
+                "{values:?}"
+            );
         }
     }
 

@@ -25,7 +25,11 @@ impl PollCosts {
             return;
         };
         if !(0..MINUTE).contains(&(now.ms() - minutes.started.ms())) {
-            *minutes = Minutes { started: now, current: Traffic::default(), previous: Some(minutes.current) };
+            *minutes = Minutes {
+                started: now,
+                current: Traffic::default(),
+                previous: Some(minutes.current),
+            };
         }
         minutes.current.requests += traffic.requests;
         minutes.current.connections += traffic.connections;
@@ -34,7 +38,11 @@ impl PollCosts {
 
     /// Returns the traffic of the last complete minute, if the ensemble is still being polled.
     pub fn last_minute(&self, name: &EnsembleName, now: Timestamp) -> Option<Traffic> {
-        self.0.lock().get(name).filter(|minutes| now < minutes.started.plus_ms(2 * MINUTE))?.previous
+        self.0
+            .lock()
+            .get(name)
+            .filter(|minutes| now < minutes.started.plus_ms(2 * MINUTE))?
+            .previous
     }
 
     pub(super) fn forget(&self, name: &EnsembleName) {

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, Maintenance, Member, MemberState, MyId, Quorum, QuorumBar, Timestamp, VoterState, Zxid,
+    EnsembleName, EnsembleStatus, Health, Maintenance, Member, MemberState, MyId, Quorum,
+    QuorumBar, Timestamp, VoterState, Zxid,
     ensemble::{
         driver::{DriverKind, ScalingMethod},
         member::{Observation, PeerType, PodFacts, Source, Srvr},
@@ -13,7 +14,10 @@ use menagerie_model::{
 /// Returns a healthy ensemble of three members in `alpha/prod`.
 pub fn status(name: &str) -> StatusBuilder {
     let at = Timestamp::from_ms(1_795_442_537_000);
-    let quorum_bar = QuorumBar::new(vec![VoterState::Leader, VoterState::Follower, VoterState::Follower], vec![]);
+    let quorum_bar = QuorumBar::new(
+        vec![VoterState::Leader, VoterState::Follower, VoterState::Follower],
+        vec![],
+    );
     StatusBuilder(EnsembleStatus {
         name: EnsembleName::new("alpha", "prod", name),
         uid: "u".into(),
@@ -71,7 +75,12 @@ fn member(name: &str, myid: MyId, at: Timestamp) -> Member {
         behind: Some(0),
         srvr: Some(Observation { value: srvr, at, from: Source::Srvr }),
         mntr: None,
-        facts: Some(Arc::new(PodFacts { uid: format!("p{myid}").into(), phase: "Running".into(), ready: true, ..PodFacts::default() })),
+        facts: Some(Arc::new(PodFacts {
+            uid: format!("p{myid}").into(),
+            phase: "Running".into(),
+            ready: true,
+            ..PodFacts::default()
+        })),
         volume: None,
         storage: Default::default(),
         diagnostics: Default::default(),
@@ -115,10 +124,20 @@ impl StatusBuilder {
     }
 
     pub fn on_node(self, node: &str) -> Self {
-        self.with(|s| s.members.iter_mut().filter_map(Member::facts_mut).for_each(|f| f.node = Some(node.into())))
+        self.with(|s| {
+            s.members
+                .iter_mut()
+                .filter_map(Member::facts_mut)
+                .for_each(|f| f.node = Some(node.into()))
+        })
     }
 
     pub fn zxid(self, zxid: u64) -> Self {
-        self.with(|s| s.members.iter_mut().filter_map(|m| m.srvr.as_mut()).for_each(|srvr| srvr.value.zxid = Zxid(zxid)))
+        self.with(|s| {
+            s.members
+                .iter_mut()
+                .filter_map(|m| m.srvr.as_mut())
+                .for_each(|srvr| srvr.value.zxid = Zxid(zxid))
+        })
     }
 }

@@ -34,11 +34,14 @@ use super::{
     projection::{self, MemberView},
 };
 
-/// An election and a sync take seconds. A running pod that hasn't served for this long won't rejoin by itself.
+/// An election and a sync take seconds. A running pod that hasn't served for this long won't rejoin
+/// by itself.
 const REJOIN_TIMEOUT_MS: i64 = 60_000;
-/// The grace period for differing voter counts. A change reaches all members at once, but their responses are 15 seconds apart.
+/// The grace period for differing voter counts. A change reaches all members at once, but their
+/// responses are 15 seconds apart.
 const MEMBERSHIP_GRACE_MS: i64 = 60_000;
-/// The grace period for marking an ensemble as formed, which normally happens within seconds of it serving.
+/// The grace period for marking an ensemble as formed, which normally happens within seconds of it
+/// serving.
 const FORMED_GRACE_MS: i64 = 60_000;
 
 /// The leader of an ensemble, and the votes that elect it.
@@ -64,13 +67,22 @@ pub(super) fn collect(
 ) -> (Vec<Finding>, Vec<(Finding, Explanation)>) {
     let mut findings: Vec<Finding> = Vec::new();
     // They come first among the warnings, because clients may be failing already.
-    let of_clients =
-        if leader.is_some() { [clients::check_canary(views, now), clients::check(&reported.clients)].concat() } else { Vec::new() };
+    let of_clients = if leader.is_some() {
+        [clients::check_canary(views, now), clients::check(&reported.clients)].concat()
+    } else {
+        Vec::new()
+    };
     findings.extend(of_clients.iter().map(|(finding, _)| finding.clone()));
-    findings.extend(if has_unseen_leader { Some(Finding::LeaderUnreachable) } else { check_leadership(views, leader) });
+    findings.extend(if has_unseen_leader {
+        Some(Finding::LeaderUnreachable)
+    } else {
+        check_leadership(views, leader)
+    });
     findings.extend(views.iter().filter_map(|view| check_member(view, leader.is_some(), now)));
     if observed.addresses.is_some() {
-        findings.iter_mut().for_each(|finding| addresses::remove_pod_claims(finding, leader.is_some(), now));
+        findings
+            .iter_mut()
+            .for_each(|finding| addresses::remove_pod_claims(finding, leader.is_some(), now));
     }
     findings.extend(evidence.findings(views, leader));
     findings.extend(check_versions(views));
@@ -88,22 +100,42 @@ pub(super) fn collect(
     findings.extend(risks::check_memory(observed, views, now));
     findings.extend(forecasts::check(views, now));
     findings.extend(risks::check(observed, views, reported, leader));
-    let scene = Scene { observed, views, leader: leader.map(|index| &views[index].member), weights, now, explained: Vec::new() };
+    let scene = Scene {
+        observed,
+        views,
+        leader: leader.map(|index| &views[index].member),
+        weights,
+        now,
+        explained: Vec::new(),
+    };
     let mut explanations = causes::explain(scene, &mut findings);
-    explanations.extend(findings.iter().filter_map(|finding| Some((finding.clone(), evidence.explain(finding, views)?))));
+    explanations.extend(
+        findings
+            .iter()
+            .filter_map(|finding| Some((finding.clone(), evidence.explain(finding, views)?))),
+    );
     explanations.extend(of_clients);
     findings.sort_by_key(|finding| (!finding.is_root_cause(), finding.severity()));
-    orphaned_voters::add_finding(observed, views, reported, leader.is_some(), &mut findings, &mut explanations);
+    orphaned_voters::add_finding(
+        observed,
+        views,
+        reported,
+        leader.is_some(),
+        &mut findings,
+        &mut explanations,
+    );
     (findings, explanations)
 }
 
 /// Drops the findings that don't apply to this health.
 ///
-/// A stopped ensemble reports only that it is stopped or that its cluster is unreachable. An ensemble that can't be polled isn't reported
-/// as leaderless.
+/// A stopped ensemble reports only that it is stopped or that its cluster is unreachable. An
+/// ensemble that can't be polled isn't reported as leaderless.
 pub(super) fn filter_by_health(health: Health, mut findings: Vec<Finding>) -> Vec<Finding> {
     if health == Health::Stopped {
-        findings.retain(|finding| matches!(finding, Finding::KubernetesUnreachable { .. } | Finding::Stopped { .. }));
+        findings.retain(|finding| {
+            matches!(finding, Finding::KubernetesUnreachable { .. } | Finding::Stopped { .. })
+        });
     }
     if health == Health::Unknown {
         findings.retain(|finding| *finding != Finding::NoLeader);
@@ -114,13 +146,15 @@ pub(super) fn filter_by_health(health: Health, mut findings: Vec<Finding>) -> Ve
 fn check_leadership(views: &[MemberView<'_>], leader: Option<usize>) -> Option<Finding> {
     let Some(leader) = leader else { return Some(Finding::NoLeader) };
     let since = views[leader].member.since;
-    // A claim from before the new leader took over is just stale. A later one means a second leader.
+    // A claim from before the new leader took over is just stale. A later one means a second
+    // leader.
     let is_second_leader = |view: &&MemberView<'_>| {
         projection::claims_leadership(view)
             && view.member.myid != views[leader].member.myid
             && view.member.srvr.as_ref().map(|srvr| srvr.at) > since
     };
-    let others: Vec<_> = views.iter().filter(is_second_leader).map(|view| view.member.myid).collect();
+    let others: Vec<_> =
+        views.iter().filter(is_second_leader).map(|view| view.member.myid).collect();
     (!others.is_empty()).then(|| {
         let mut members = others;
         members.insert(0, views[leader].member.myid);
@@ -135,8 +169,16 @@ fn check_member(view: &MemberView<'_>, has_leader: bool, now: Timestamp) -> Opti
     let votes = member.votes();
     let since = member.since;
     match member.state {
-        MemberState::Down => Some(Finding::MemberDown { myid, pod, votes, since, cause: projection::down_cause(member.facts.as_deref()) }),
-        MemberState::NotServing | MemberState::Starting | MemberState::ReadOnly if has_leader && fails_to_rejoin(member, now) => {
+        MemberState::Down => Some(Finding::MemberDown {
+            myid,
+            pod,
+            votes,
+            since,
+            cause: projection::down_cause(member.facts.as_deref()),
+        }),
+        MemberState::NotServing | MemberState::Starting | MemberState::ReadOnly
+            if has_leader && fails_to_rejoin(member, now) =>
+        {
             let ready = member.facts.as_ref().is_some_and(|facts| facts.ready);
             Some(Finding::MemberCannotJoin { myid, pod, votes, since, ready })
         }
@@ -146,22 +188,34 @@ fn check_member(view: &MemberView<'_>, has_leader: bool, now: Timestamp) -> Opti
         // The member runs elsewhere. One finding covers all such members.
         MemberState::Unknown if member.facts.is_none() => None,
         MemberState::Unknown => Some(Finding::MemberUnreachable { myid, pod, since }),
-        MemberState::Follower if has_leader && !votes => Some(Finding::NotInVotingView { myid, pod }),
-        MemberState::Leader | MemberState::Follower | MemberState::Observer | MemberState::Standalone | MemberState::Stopped => {
-            member.behind.filter(|behind| *behind > 0).map(|behind| Finding::MemberLags { myid, behind })
+        MemberState::Follower if has_leader && !votes => {
+            Some(Finding::NotInVotingView { myid, pod })
         }
+        MemberState::Leader
+        | MemberState::Follower
+        | MemberState::Observer
+        | MemberState::Standalone
+        | MemberState::Stopped => member
+            .behind
+            .filter(|behind| *behind > 0)
+            .map(|behind| Finding::MemberLags { myid, behind }),
     }
 }
 
 fn fails_to_rejoin(member: &Member, now: Timestamp) -> bool {
     // A new pod gets the whole time, but a container that keeps restarting doesn't.
-    let has_had_time = |facts: &PodFacts| facts.restarts > 1 || facts.started_at.is_some_and(|at| at.plus_ms(REJOIN_TIMEOUT_MS) < now);
+    let has_had_time = |facts: &PodFacts| {
+        facts.restarts > 1 || facts.started_at.is_some_and(|at| at.plus_ms(REJOIN_TIMEOUT_MS) < now)
+    };
     member.is_out_for(REJOIN_TIMEOUT_MS, now) && member.facts.as_deref().is_some_and(has_had_time)
 }
 
 /// Reports operator problems that have lasted longer than is normal.
 fn check_owners(observed: &ObservedEnsemble, now: Timestamp) -> impl Iterator<Item = Finding> {
-    let lasting = observed.operator_problems.iter().filter(move |(problem, since)| since.seconds_until(now) >= problem.grace_period_s());
+    let lasting = observed
+        .operator_problems
+        .iter()
+        .filter(move |(problem, since)| since.seconds_until(now) >= problem.grace_period_s());
     lasting.map(|(problem, since)| Finding::Owner {
         problem: problem.clone().with_login_result(observed.default_password_works),
         since: *since,
@@ -174,23 +228,32 @@ fn check_stopped(observed: &ObservedEnsemble) -> Option<Finding> {
         return None;
     }
     let stopped = observed.stopped.as_ref()?;
-    Some(Finding::Stopped { members: stopped.members, since: stopped.since, by: stopped.by.clone() })
+    Some(Finding::Stopped {
+        members: stopped.members,
+        since: stopped.since,
+        by: stopped.by.clone(),
+    })
 }
 
-/// Reports a new pod template that Kubernetes is rolling out or, with `OnDelete`, that is waiting for a restart.
+/// Reports a new pod template that Kubernetes is rolling out or, with `OnDelete`, that is waiting
+/// for a restart.
 fn check_template(observed: &ObservedEnsemble) -> Option<Finding> {
     if observed.outdated > 0 {
         return Some(Finding::RestartNeeded { waiting: observed.outdated });
     }
-    // With `OnDelete` this only means that the controller hasn't observed the latest change yet. It replaces no pods.
+    // With `OnDelete` this only means that the controller hasn't observed the latest change yet. It
+    // replaces no pods.
     let is_rolling = observed.rolling_out && !observed.update_strategy.is_on_delete();
-    is_rolling.then_some(Finding::RolloutRunning { updated: observed.updated_replicas, replicas: observed.replicas })
+    is_rolling.then_some(Finding::RolloutRunning {
+        updated: observed.updated_replicas,
+        replicas: observed.replicas,
+    })
 }
 
 /// Reports pods that started before the settings were written.
 ///
-/// Kubernetes gives start times in whole seconds. A pod that started in the second of the write may have read either version, and isn't
-/// reported.
+/// Kubernetes gives start times in whole seconds. A pod that started in the second of the write may
+/// have read either version, and isn't reported.
 fn check_settings(observed: &ObservedEnsemble) -> Option<Finding> {
     let since = observed.settings_written?.floor_to_second();
     let started = observed.members.iter().filter_map(|member| member.facts.as_ref()?.started_at);
@@ -199,11 +262,15 @@ fn check_settings(observed: &ObservedEnsemble) -> Option<Finding> {
 }
 
 fn check_services(observed: &ObservedEnsemble) -> impl Iterator<Item = Finding> {
-    observed.shared_services.iter().map(|(service, with)| Finding::ServiceShared { service: service.clone(), with: with.clone() })
+    observed.shared_services.iter().map(|(service, with)| Finding::ServiceShared {
+        service: service.clone(),
+        with: with.clone(),
+    })
 }
 
 fn check_versions(views: &[MemberView<'_>]) -> Option<Finding> {
-    let mut versions: Vec<String> = views.iter().filter_map(|view| view.fresh().map(|srvr| srvr.version.clone())).collect();
+    let mut versions: Vec<String> =
+        views.iter().filter_map(|view| view.fresh().map(|srvr| srvr.version.clone())).collect();
     versions.sort();
     versions.dedup();
     (versions.len() > 1).then_some(Finding::MixedVersions { versions })
@@ -217,35 +284,65 @@ fn check_size(views: &[MemberView<'_>]) -> Option<Finding> {
     }
 }
 
-/// Reports members that disagree about the ensemble's membership, or that list the servers of another ensemble.
-fn check_membership(observed: &ObservedEnsemble, views: &[MemberView<'_>], reported: &ReportedConfig, now: Timestamp) -> Vec<Finding> {
-    let other = reported.listed_ensemble.clone().map(|ensemble| Finding::ForeignServerList { ensemble });
+/// Reports members that disagree about the ensemble's membership, or that list the servers of
+/// another ensemble.
+fn check_membership(
+    observed: &ObservedEnsemble,
+    views: &[MemberView<'_>],
+    reported: &ReportedConfig,
+    now: Timestamp,
+) -> Vec<Finding> {
+    let other =
+        reported.listed_ensemble.clone().map(|ensemble| Finding::ForeignServerList { ensemble });
     other.into_iter().chain(check_voter_counts(observed, views, now)).collect()
 }
 
-/// Reports members that count different numbers of voters, except during a rollout, which updates their lists one at a time.
-fn check_voter_counts(observed: &ObservedEnsemble, views: &[MemberView<'_>], now: Timestamp) -> Option<Finding> {
-    let voter_count =
-        |view: &MemberView<'_>| view.probe.quorum_size.filter(|(_, since)| since.plus_ms(MEMBERSHIP_GRACE_MS) < now).map(|(size, _)| size);
+/// Reports members that count different numbers of voters, except during a rollout, which updates
+/// their lists one at a time.
+fn check_voter_counts(
+    observed: &ObservedEnsemble,
+    views: &[MemberView<'_>],
+    now: Timestamp,
+) -> Option<Finding> {
+    let voter_count = |view: &MemberView<'_>| {
+        view.probe
+            .quorum_size
+            .filter(|(_, since)| since.plus_ms(MEMBERSHIP_GRACE_MS) < now)
+            .map(|(size, _)| size)
+    };
     let mut by_count: BTreeMap<u16, Vec<MyId>> = BTreeMap::new();
     for view in views.iter().filter(|view| view.member.votes() && view.fresh().is_some()) {
         by_count.entry(voter_count(view)?).or_default().push(view.member.myid);
     }
-    (by_count.len() > 1 && !observed.rolling_out).then(|| Finding::ListsDiffer { counts: by_count.into_iter().collect() })
+    (by_count.len() > 1 && !observed.rolling_out)
+        .then(|| Finding::ListsDiffer { counts: by_count.into_iter().collect() })
 }
 
-/// Reports data and volumes that will be lost with their pod. They show no symptoms until a pod is deleted.
+/// Reports data and volumes that will be lost with their pod. They show no symptoms until a pod is
+/// deleted.
 fn check_storage(observed: &ObservedEnsemble, views: &[MemberView<'_>]) -> Vec<Finding> {
     let is_only_voter = views.iter().filter(|view| view.member.votes()).count() == 1;
-    let with_pods = || views.iter().map(|view| &view.member).filter(|member| member.facts.is_some());
+    let with_pods =
+        || views.iter().map(|view| &view.member).filter(|member| member.facts.is_some());
     let volume_finding = |member: &Member| {
         let claim = member.storage.deleting_claims().next()?.clone();
-        Some(Finding::VolumeDeleted { myid: member.myid, pod: member.pod.clone(), claim, last: is_only_voter })
+        Some(Finding::VolumeDeleted {
+            myid: member.myid,
+            pod: member.pod.clone(),
+            claim,
+            last: is_only_voter,
+        })
     };
     let mut findings: Vec<Finding> = with_pods().filter_map(volume_finding).collect();
     // If the ensemble's own object declares ephemeral storage, that is already reported.
-    let is_declared = observed.operator_problems.iter().any(|(problem, _)| matches!(problem, OperatorProblem::EphemeralData { .. }));
-    let is_ephemeral = |member: &&Member| member.storage.is_durable() == Some(false) && member.storage.deleting_claims().next().is_none();
+    let is_declared = observed
+        .operator_problems
+        .iter()
+        .any(|(problem, _)| matches!(problem, OperatorProblem::EphemeralData { .. }));
+    let is_ephemeral = |member: &&Member| {
+        member.storage.is_durable() == Some(false)
+            && member.storage.deleting_claims().next().is_none()
+    };
     let members: Vec<MyId> = with_pods().filter(is_ephemeral).map(|member| member.myid).collect();
     if !is_declared && !members.is_empty() {
         findings.push(Finding::DataInPods { members, last: is_only_voter });
@@ -254,14 +351,24 @@ fn check_storage(observed: &ObservedEnsemble, views: &[MemberView<'_>]) -> Vec<F
 }
 
 /// Reports a flawed release, and a serving ensemble that isn't marked as formed.
-fn check_setup(observed: &ObservedEnsemble, views: &[MemberView<'_>], leader: Option<usize>, now: Timestamp) -> Vec<Finding> {
+fn check_setup(
+    observed: &ObservedEnsemble,
+    views: &[MemberView<'_>],
+    leader: Option<usize>,
+    now: Timestamp,
+) -> Vec<Finding> {
     let leader = leader.map(|leader| &views[leader]);
     let version = leader.and_then(MemberView::fresh).map(|srvr| srvr.version.clone());
     // End of support is less severe, and is reported separately.
-    let is_flawed = |version: &String| KnownIssue::for_version(version).is_some_and(|issue| issue.flaw != ReleaseFlaw::EndOfLife);
+    let is_flawed = |version: &String| {
+        KnownIssue::for_version(version).is_some_and(|issue| issue.flaw != ReleaseFlaw::EndOfLife)
+    };
     let is_packaged = observed.driver == DriverKind::OpenSaola;
-    let flawed = version.filter(is_flawed).map(|version| Finding::ReleaseFlawed { version, is_packaged });
-    let has_led = leader.and_then(|leader| leader.member.since).is_some_and(|since| since.plus_ms(FORMED_GRACE_MS) < now);
+    let flawed =
+        version.filter(is_flawed).map(|version| Finding::ReleaseFlawed { version, is_packaged });
+    let has_led = leader
+        .and_then(|leader| leader.member.since)
+        .is_some_and(|since| since.plus_ms(FORMED_GRACE_MS) < now);
     let unprotected = (observed.formed == Some(false) && has_led).then_some(Finding::Unprotected);
     flawed.into_iter().chain(unprotected).collect()
 }

@@ -1,6 +1,8 @@
-//! The current state of the fleet: each ensemble's Kubernetes objects, its members' probe results, and the status computed from both.
+//! The current state of the fleet: each ensemble's Kubernetes objects, its members' probe results,
+//! and the status computed from both.
 //!
-//! Callers push updates, and the status table reflects them immediately. This module makes no requests.
+//! Callers push updates, and the status table reflects them immediately. This module makes no
+//! requests.
 
 mod ensembles;
 mod evidence;
@@ -12,7 +14,10 @@ use std::{
     time::Duration,
 };
 
-use menagerie_core::observed::{CommittedConfig, Inspection, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig, TenantReport};
+use menagerie_core::observed::{
+    CommittedConfig, Inspection, ObservedEnsemble, ProbeOutcome, ProbeState, StoredConfig,
+    TenantReport,
+};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, MyId, Timestamp, Uid,
     ensemble::{client_problem::ClientReport, finding::Finding},
@@ -57,13 +62,19 @@ pub struct FleetState {
     listed: RwLock<HashSet<String>>,
     /// The clusters whose pods are still being listed, and since when.
     awaiting_pods: RwLock<HashMap<String, Timestamp>>,
-    /// Serialises refreshes and removals, so that an older status can't overwrite a newer one or bring back a removed row.
+    /// Serialises refreshes and removals, so that an older status can't overwrite a newer one or
+    /// bring back a removed row.
     refresh_lock: Mutex<()>,
 }
 
 impl FleetState {
     /// Updates the Kubernetes objects of an ensemble, or of one of its parts.
-    pub fn observe(&self, observed: ObservedEnsemble, unreachable_since: Option<Timestamp>, now: Timestamp) {
+    pub fn observe(
+        &self,
+        observed: ObservedEnsemble,
+        unreachable_since: Option<Timestamp>,
+        now: Timestamp,
+    ) {
         let name = self.write(|ensembles| ensembles.observe(observed, unreachable_since));
         self.refresh(&name, now);
     }
@@ -74,9 +85,14 @@ impl FleetState {
         self.refresh_or_remove(changed, now);
     }
 
-    /// Removes the ensembles and parts of a cluster that aren't in `existing`, its latest listing. No listing has tenants, so they stay.
+    /// Removes the ensembles and parts of a cluster that aren't in `existing`, its latest listing.
+    /// No listing has tenants, so they stay.
     pub fn retain(&self, cluster: &str, existing: &HashSet<EnsembleName>, now: Timestamp) {
-        for name in self.read(|ensembles| ensembles.missing(cluster, existing)).into_iter().filter(|name| !name.is_tenant()) {
+        for name in self
+            .read(|ensembles| ensembles.missing(cluster, existing))
+            .into_iter()
+            .filter(|name| !name.is_tenant())
+        {
             self.remove(&name, now);
         }
         let changed = self.write(|ensembles| ensembles.apply_stored_configs(Some(cluster)));
@@ -93,7 +109,8 @@ impl FleetState {
         }
     }
 
-    /// Reports a cluster's ensembles as unknown until [`Self::on_pods_listed`]. Their members would otherwise appear to be down.
+    /// Reports a cluster's ensembles as unknown until [`Self::on_pods_listed`]. Their members would
+    /// otherwise appear to be down.
     pub fn await_pods(&self, cluster: &str, now: Timestamp) {
         self.awaiting_pods.write().insert(cluster.to_owned(), now);
     }
@@ -101,11 +118,15 @@ impl FleetState {
     /// Ends [`Self::await_pods`]. Call it after the ensembles have been observed with their pods.
     pub fn on_pods_listed(&self, cluster: &str, now: Timestamp) {
         if self.awaiting_pods.write().remove(cluster).is_some() {
-            self.names().iter().filter(|name| name.cluster == cluster).for_each(|name| self.refresh(name, now));
+            self.names()
+                .iter()
+                .filter(|name| name.cluster == cluster)
+                .for_each(|name| self.refresh(name, now));
         }
     }
 
-    /// Returns whether a full listing of the cluster has been applied. Until then, some of its ensembles may be missing.
+    /// Returns whether a full listing of the cluster has been applied. Until then, some of its
+    /// ensembles may be missing.
     pub fn is_listed(&self, cluster: &str) -> bool {
         self.listed.read().contains(cluster)
     }
@@ -123,10 +144,15 @@ impl FleetState {
         self.refresh_or_remove(changed, now);
     }
 
-    /// Restores since when an ensemble and its members have been as they are, if they were so in the last recorded state.
+    /// Restores since when an ensemble and its members have been as they are, if they were so in
+    /// the last recorded state.
     pub fn restore_since(&self, name: &EnsembleName, past: &PastState, now: Timestamp) {
         let guard = self.refresh_lock.lock();
-        let Some(mut status) = self.statuses.find(name).map(|row| EnsembleStatus::clone(&row.status)) else { return };
+        let Some(mut status) =
+            self.statuses.find(name).map(|row| EnsembleStatus::clone(&row.status))
+        else {
+            return;
+        };
         crate::timeline::restore_since(&mut status, past);
         // The findings repeat these times.
         if self.statuses.replace(status) {
@@ -158,8 +184,11 @@ impl FleetState {
     /// Records since when a cluster has been unreachable, or with `None` that it has recovered.
     pub fn set_unreachable(&self, cluster: &str, since: Option<Timestamp>, now: Timestamp) {
         for name in self.names().into_iter().filter(|name| name.cluster == cluster) {
-            let before =
-                self.write(|ensembles| ensembles.get_mut(&name).map(|entry| std::mem::replace(&mut entry.unreachable_since, since)));
+            let before = self.write(|ensembles| {
+                ensembles
+                    .get_mut(&name)
+                    .map(|entry| std::mem::replace(&mut entry.unreachable_since, since))
+            });
             if since.is_some() || before != Some(None) {
                 self.refresh(&name, now);
             }
@@ -167,24 +196,51 @@ impl FleetState {
     }
 
     /// Applies a member's probe result and refreshes the status.
-    pub fn record_probe(&self, name: &EnsembleName, pod: &str, now: Timestamp, update: impl FnOnce(&mut ProbeState)) {
+    pub fn record_probe(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        now: Timestamp,
+        update: impl FnOnce(&mut ProbeState),
+    ) {
         if self.update_probe(name, pod, update).is_some() {
             self.refresh(name, now);
         }
     }
 
     /// Applies a probe result without refreshing the status. It shows after the next refresh.
-    pub fn update_probe<T>(&self, name: &EnsembleName, pod: &str, update: impl FnOnce(&mut ProbeState) -> T) -> Option<T> {
-        self.write(|ensembles| ensembles.get_mut(name).map(|entry| update(entry.probes.entry(pod.to_owned()).or_default())))
+    pub fn update_probe<T>(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        update: impl FnOnce(&mut ProbeState) -> T,
+    ) -> Option<T> {
+        self.write(|ensembles| {
+            ensembles
+                .get_mut(name)
+                .map(|entry| update(entry.probes.entry(pod.to_owned()).or_default()))
+        })
     }
 
     /// Like [`Self::update_probe`], but drops the result if another pod has taken the name.
     ///
-    /// A poll of a deleted pod can time out after its successor has started, and would reset what is known about that.
-    pub fn update_probe_of<T>(&self, name: &EnsembleName, pod: &str, uid: &Uid, update: impl FnOnce(&mut ProbeState) -> T) -> Option<T> {
+    /// A poll of a deleted pod can time out after its successor has started, and would reset what
+    /// is known about that.
+    pub fn update_probe_of<T>(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        uid: &Uid,
+        update: impl FnOnce(&mut ProbeState) -> T,
+    ) -> Option<T> {
         self.write(|ensembles| {
             let entry = ensembles.get_mut(name)?;
-            let facts = entry.observed.members.iter().find(|member| member.pod == pod).and_then(|member| member.facts.as_ref());
+            let facts = entry
+                .observed
+                .members
+                .iter()
+                .find(|member| member.pod == pod)
+                .and_then(|member| member.facts.as_ref());
             let is_current = facts.is_none_or(|facts| facts.uid == *uid);
             if !is_current {
                 return None;
@@ -207,32 +263,65 @@ impl FleetState {
     }
 
     /// Returns what was found in this pod so far, and when its member last served for a while.
-    pub fn inspection_of(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> (Inspection, Option<Timestamp>) {
+    pub fn inspection_of(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        uid: &Uid,
+    ) -> (Inspection, Option<Timestamp>) {
         self.read(|ensembles| {
-            let probe = ensembles.get(name).and_then(|entry| entry.probes.get(pod)).filter(|probe| probe.pod_uid.as_deref() == Some(uid));
-            probe.map(|probe| (probe.inspection.as_deref().cloned().unwrap_or_default(), probe.recovered_at)).unwrap_or_default()
+            let probe = ensembles
+                .get(name)
+                .and_then(|entry| entry.probes.get(pod))
+                .filter(|probe| probe.pod_uid.as_deref() == Some(uid));
+            probe
+                .map(|probe| {
+                    (probe.inspection.as_deref().cloned().unwrap_or_default(), probe.recovered_at)
+                })
+                .unwrap_or_default()
         })
     }
 
-    /// Returns whether an ensemble has been healthy for a while, with a visible leader and no open operation.
+    /// Returns whether an ensemble has been healthy for a while, with a visible leader and no open
+    /// operation.
     pub fn is_calm(&self, name: &EnsembleName, now: Timestamp) -> bool {
-        let is_healthy =
-            |status: &EnsembleStatus| status.health == Health::Healthy && status.leader.is_some() && status.maintenance.is_none();
-        let is_idle = self.operations.borrow().as_deref().is_none_or(|open| !open.contains_key(name));
-        is_idle && self.statuses.find(name).is_some_and(|row| is_healthy(&row.status) && row.status.since.plus_ms(CALM_AFTER_MS) <= now)
+        let is_healthy = |status: &EnsembleStatus| {
+            status.health == Health::Healthy
+                && status.leader.is_some()
+                && status.maintenance.is_none()
+        };
+        let is_idle =
+            self.operations.borrow().as_deref().is_none_or(|open| !open.contains_key(name));
+        is_idle
+            && self.statuses.find(name).is_some_and(|row| {
+                is_healthy(&row.status) && row.status.since.plus_ms(CALM_AFTER_MS) <= now
+            })
     }
 
     /// Records the voting view that a member has just reported.
     pub fn set_voting_view(&self, name: &EnsembleName, view: Vec<MyId>, now: Timestamp) {
-        if self.write(|ensembles| ensembles.get_mut(name).map(|entry| entry.reported.voting_view = Some((now, view))).is_some()) {
+        if self.write(|ensembles| {
+            ensembles
+                .get_mut(name)
+                .map(|entry| entry.reported.voting_view = Some((now, view)))
+                .is_some()
+        }) {
             self.refresh(name, now);
         }
     }
 
     /// Replaces what was measured about the clients of the ensemble with this UID.
-    pub fn set_client_reports(&self, name: &EnsembleName, uid: &Uid, reports: Vec<ClientReport>, now: Timestamp) {
+    pub fn set_client_reports(
+        &self,
+        name: &EnsembleName,
+        uid: &Uid,
+        reports: Vec<ClientReport>,
+        now: Timestamp,
+    ) {
         let has_changed = self.write(|ensembles| {
-            let entry = ensembles.get_mut(name).filter(|entry| entry.observed.uid == *uid && entry.reported.clients != reports);
+            let entry = ensembles
+                .get_mut(name)
+                .filter(|entry| entry.observed.uid == *uid && entry.reported.clients != reports);
             entry.map(|entry| entry.reported.clients = reports).is_some()
         });
         if has_changed {
@@ -241,16 +330,24 @@ impl FleetState {
     }
 
     /// Replaces the result of the last check of the tenant with this UID.
-    pub fn set_tenant_report(&self, name: &EnsembleName, uid: &Uid, report: TenantReport, now: Timestamp) {
+    pub fn set_tenant_report(
+        &self,
+        name: &EnsembleName,
+        uid: &Uid,
+        report: TenantReport,
+        now: Timestamp,
+    ) {
         self.write(|ensembles| {
-            if let Some(entry) = ensembles.get_mut(name).filter(|entry| entry.observed.uid == *uid) {
+            if let Some(entry) = ensembles.get_mut(name).filter(|entry| entry.observed.uid == *uid)
+            {
                 entry.reported.tenant = Some(report);
             }
         });
         self.refresh(name, now);
     }
 
-    /// Records the committed configuration that was just read. It determines which members belong to the ensemble.
+    /// Records the committed configuration that was just read. It determines which members belong
+    /// to the ensemble.
     pub fn set_config(&self, name: &EnsembleName, config: CommittedConfig, now: Timestamp) {
         let changed = self.write(|ensembles| ensembles.apply_config(name, config));
         self.refresh_or_remove(changed, now);
@@ -260,12 +357,19 @@ impl FleetState {
     pub fn server_hosts(&self, name: &EnsembleName) -> Vec<String> {
         self.read(|ensembles| {
             let config = ensembles.get(name).and_then(|entry| entry.reported.config.as_ref());
-            config.map(|config| config.servers().map(|(_, host, _)| host.to_owned()).collect()).unwrap_or_default()
+            config
+                .map(|config| config.servers().map(|(_, host, _)| host.to_owned()).collect())
+                .unwrap_or_default()
         })
     }
 
     /// Returns whether each of these pods has said after `since` that it isn't serving.
-    pub fn all_waiting_since<'a>(&self, name: &EnsembleName, mut pods: impl Iterator<Item = &'a str>, since: Timestamp) -> bool {
+    pub fn all_waiting_since<'a>(
+        &self,
+        name: &EnsembleName,
+        mut pods: impl Iterator<Item = &'a str>,
+        since: Timestamp,
+    ) -> bool {
         self.read(|ensembles| {
             let probes = ensembles.get(name).map(|entry| &entry.probes);
             pods.all(|pod| probes.and_then(|probes| probes.get(pod)?.not_serving_at) > Some(since))
@@ -273,17 +377,30 @@ impl FleetState {
     }
 
     /// Returns whether each of these pods was polled after `since` and reported that it is serving.
-    pub fn all_serving_since(&self, name: &EnsembleName, mut pods: impl Iterator<Item = String>, since: Instant) -> bool {
+    pub fn all_serving_since(
+        &self,
+        name: &EnsembleName,
+        mut pods: impl Iterator<Item = String>,
+        since: Instant,
+    ) -> bool {
         self.read(|ensembles| {
             let probes = ensembles.get(name).map(|entry| &entry.probes);
-            pods.all(|pod| probes.and_then(|probes| probes.get(&pod)?.polled_at).is_some_and(|polled_at| polled_at > since))
+            pods.all(|pod| {
+                probes
+                    .and_then(|probes| probes.get(&pod)?.polled_at)
+                    .is_some_and(|polled_at| polled_at > since)
+            })
         })
     }
 
-    /// Returns whether the pod's client port accepts only TLS, as a probe has found or an administrator has declared.
+    /// Returns whether the pod's client port accepts only TLS, as a probe has found or an
+    /// administrator has declared.
     pub fn is_tls_only(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> bool {
         let is_declared = name.is_by_address()
-            && self.observed(name).and_then(|observed| observed.addresses.clone()).is_some_and(|addresses| addresses.uses_tls);
+            && self
+                .observed(name)
+                .and_then(|observed| observed.addresses.clone())
+                .is_some_and(|addresses| addresses.uses_tls);
         is_declared || self.probe_matches(name, pod, uid, |probe| probe.tls_only == Some(true))
     }
 
@@ -297,54 +414,97 @@ impl FleetState {
         port
     }
 
-    /// Returns the cause of a recent TLS failure with a pod that has never responded on that port. Each failed handshake leaves a stack
-    /// trace in the pod's log.
-    pub fn recent_tls_failure(&self, name: &EnsembleName, pod: &str, uid: &Uid, now: Timestamp) -> Option<String> {
+    /// Returns the cause of a recent TLS failure with a pod that has never responded on that port.
+    /// Each failed handshake leaves a stack trace in the pod's log.
+    pub fn recent_tls_failure(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        uid: &Uid,
+        now: Timestamp,
+    ) -> Option<String> {
         let mut cause = None;
         self.probe_matches(name, pod, uid, |probe| {
-            let recent =
-                probe.tls_failure.as_ref().filter(|(at, _)| at.plus_ms(TLS_RETRY_DELAY_MS) > now && probe.client_port_served_at.is_none());
+            let recent = probe.tls_failure.as_ref().filter(|(at, _)| {
+                at.plus_ms(TLS_RETRY_DELAY_MS) > now && probe.client_port_served_at.is_none()
+            });
             cause = recent.map(|(_, cause)| cause.clone());
             true
         });
         cause
     }
 
-    /// Returns whether a pod has never responded on the client port and has no known TLS port either.
+    /// Returns whether a pod has never responded on the client port and has no known TLS port
+    /// either.
     pub fn has_no_known_port(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> bool {
         !self.probe_matches(name, pod, uid, |probe| {
-            probe.tls_only == Some(true) || probe.client_port_served_at.is_some() || probe.not_serving_at.is_some()
+            probe.tls_only == Some(true)
+                || probe.client_port_served_at.is_some()
+                || probe.not_serving_at.is_some()
         })
     }
 
     /// Returns whether the pod's AdminServer recently failed to respond.
-    pub fn is_admin_unreachable(&self, name: &EnsembleName, pod: &str, uid: &Uid, now: Timestamp) -> bool {
-        self.probe_matches(name, pod, uid, |probe| probe.admin_failed_at.is_some_and(|at| at.plus_ms(ADMIN_RETRY_DELAY_MS) > now))
+    pub fn is_admin_unreachable(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        uid: &Uid,
+        now: Timestamp,
+    ) -> bool {
+        self.probe_matches(name, pod, uid, |probe| {
+            probe.admin_failed_at.is_some_and(|at| at.plus_ms(ADMIN_RETRY_DELAY_MS) > now)
+        })
     }
 
     /// Returns whether the AdminServer may be polled instead of the client port.
     ///
-    /// The client port must have served within `CLIENT_PORT_TTL_MS` plus `extra_ttl`, and the AdminServer must not have failed recently.
-    pub fn can_poll_via_admin(&self, name: &EnsembleName, pod: &str, uid: &Uid, extra_ttl: Duration, now: Timestamp) -> bool {
+    /// The client port must have served within `CLIENT_PORT_TTL_MS` plus `extra_ttl`, and the
+    /// AdminServer must not have failed recently.
+    pub fn can_poll_via_admin(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        uid: &Uid,
+        extra_ttl: Duration,
+        now: Timestamp,
+    ) -> bool {
         let ttl_ms = CLIENT_PORT_TTL_MS + extra_ttl.as_millis() as i64;
         let within = |at: Option<Timestamp>, span: i64| at.is_some_and(|at| at.plus_ms(span) > now);
-        let serves = |probe: &ProbeState| matches!(probe.last, Some((_, ProbeOutcome::Serving { .. })));
+        let serves =
+            |probe: &ProbeState| matches!(probe.last, Some((_, ProbeOutcome::Serving { .. })));
         self.probe_matches(name, pod, uid, |probe| {
-            serves(probe) && within(probe.client_port_served_at, ttl_ms) && !within(probe.admin_failed_at, ADMIN_RETRY_DELAY_MS)
+            serves(probe)
+                && within(probe.client_port_served_at, ttl_ms)
+                && !within(probe.admin_failed_at, ADMIN_RETRY_DELAY_MS)
         })
     }
 
-    /// Returns whether a TLS handshake is worth trying: the pod has never responded, has had time to, and TLS hasn't been tried yet. A
-    /// server that is only slow to start would log the handshake as an error.
-    pub fn should_try_tls(&self, name: &EnsembleName, pod: &str, uid: &Uid, now: Timestamp) -> bool {
-        let has_responded = |probe: &ProbeState| probe.srvr.is_some() || probe.not_serving_at.is_some();
+    /// Returns whether a TLS handshake is worth trying: the pod has never responded, has had time
+    /// to, and TLS hasn't been tried yet. A server that is only slow to start would log the
+    /// handshake as an error.
+    pub fn should_try_tls(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        uid: &Uid,
+        now: Timestamp,
+    ) -> bool {
+        let has_responded =
+            |probe: &ProbeState| probe.srvr.is_some() || probe.not_serving_at.is_some();
         let is_unresponsive = |probe: &ProbeState| {
-            probe.unresponsive_since.is_some_and(|since| since.plus_ms(FIRST_RESPONSE_TIMEOUT_MS) <= now) && !has_responded(probe)
+            probe
+                .unresponsive_since
+                .is_some_and(|since| since.plus_ms(FIRST_RESPONSE_TIMEOUT_MS) <= now)
+                && !has_responded(probe)
         };
-        self.probe_matches(name, pod, uid, |probe| probe.tls_only.is_none() && is_unresponsive(probe))
+        self.probe_matches(name, pod, uid, |probe| {
+            probe.tls_only.is_none() && is_unresponsive(probe)
+        })
     }
 
-    /// Records whether the package's publicly known default password gives super-user access to an ensemble.
+    /// Records whether the package's publicly known default password gives super-user access to an
+    /// ensemble.
     pub fn set_default_login_works(&self, name: &EnsembleName, works: bool, now: Timestamp) {
         self.write(|ensembles| {
             if let Some(entry) = ensembles.get_mut(name) {
@@ -354,7 +514,8 @@ impl FleetState {
         self.refresh(name, now);
     }
 
-    /// Records whether the settings of an ensemble created by Menagerie leave the AdminServer's snapshot endpoint open.
+    /// Records whether the settings of an ensemble created by Menagerie leave the AdminServer's
+    /// snapshot endpoint open.
     pub fn set_snapshots_open(&self, name: &EnsembleName, is_open: bool, now: Timestamp) {
         self.write(|ensembles| {
             if let Some(entry) = ensembles.get_mut(name) {
@@ -375,7 +536,11 @@ impl FleetState {
             let entry = ensembles.get(name)?;
             let before = before.as_ref().map(|row| &*row.status);
             if let Some(tenant) = &entry.observed.tenant {
-                let host = self.statuses.find(&tenant.host).map(|row| row.status).filter(|host| host.uid == tenant.host_uid);
+                let host = self
+                    .statuses
+                    .find(&tenant.host)
+                    .map(|row| row.status)
+                    .filter(|host| host.uid == tenant.host_uid);
                 return Some(crate::projection::tenant::project(
                     &entry.observed,
                     tenant,
@@ -386,10 +551,19 @@ impl FleetState {
                 ));
             }
             let evidence = self.evidence_of(name, &entry.observed.uid);
-            let mut status = project(&entry.observed, &entry.probes, &entry.reported, &evidence, before, entry.unreachable_since, now);
+            let mut status = project(
+                &entry.observed,
+                &entry.probes,
+                &entry.reported,
+                &evidence,
+                before,
+                entry.unreachable_since,
+                now,
+            );
             let open = self.operations.borrow().clone();
             let operation = open.as_deref().and_then(|open| open.get(name));
-            let maintenance = maintenance::detect(&status, &entry.observed, &entry.reported, operation, now);
+            let maintenance =
+                maintenance::detect(&status, &entry.observed, &entry.reported, operation, now);
             maintenance::apply(&mut status, maintenance);
             maintenance::allow_for_trial(&mut status, operation);
             Some(status)
@@ -404,15 +578,23 @@ impl FleetState {
     }
 
     /// Refreshes the ensembles that had an open operation before, or have one now.
-    pub fn on_operations_changed(&self, before: &OpenOperations, after: &OpenOperations, now: Timestamp) {
-        let affected: HashSet<&EnsembleName> = [before, after].into_iter().flatten().flat_map(|open| open.keys()).collect();
+    pub fn on_operations_changed(
+        &self,
+        before: &OpenOperations,
+        after: &OpenOperations,
+        now: Timestamp,
+    ) {
+        let affected: HashSet<&EnsembleName> =
+            [before, after].into_iter().flatten().flat_map(|open| open.keys()).collect();
         affected.into_iter().for_each(|name| self.refresh(name, now));
     }
 
-    /// Refreshes the ensembles of a cluster that have an operator problem. A problem becomes a finding once it has lasted long enough, and
-    /// no event signals that.
+    /// Refreshes the ensembles of a cluster that have an operator problem. A problem becomes a
+    /// finding once it has lasted long enough, and no event signals that.
     pub fn refresh_operator_problems(&self, cluster: &str, now: Timestamp) {
-        let has_problems = |observed: &Arc<ObservedEnsemble>| observed.name.cluster == cluster && !observed.operator_problems.is_empty();
+        let has_problems = |observed: &Arc<ObservedEnsemble>| {
+            observed.name.cluster == cluster && !observed.operator_problems.is_empty()
+        };
         for observed in self.all_observed().into_iter().filter(has_problems) {
             self.refresh(&observed.name, now);
         }
@@ -428,10 +610,13 @@ impl FleetState {
         self.read(|ensembles| ensembles.get(name).map(|entry| entry.observed.clone()))
     }
 
-    /// Returns the StatefulSet after which the pods are named. An operator may name it differently from its custom resource.
+    /// Returns the StatefulSet after which the pods are named. An operator may name it differently
+    /// from its custom resource.
     pub fn stateful_set(&self, name: &EnsembleName) -> String {
         let observed = self.observed(name);
-        observed.and_then(|observed| observed.stateful_set.clone()).unwrap_or_else(|| name.name.clone())
+        observed
+            .and_then(|observed| observed.stateful_set.clone())
+            .unwrap_or_else(|| name.name.clone())
     }
 
     /// Returns the Kubernetes objects of all ensembles.
@@ -439,7 +624,13 @@ impl FleetState {
         self.read(|ensembles| ensembles.values().map(|entry| entry.observed.clone()).collect())
     }
 
-    fn probe_matches(&self, name: &EnsembleName, pod: &str, uid: &Uid, predicate: impl FnOnce(&ProbeState) -> bool) -> bool {
+    fn probe_matches(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        uid: &Uid,
+        predicate: impl FnOnce(&ProbeState) -> bool,
+    ) -> bool {
         self.read(|ensembles| {
             let probe = ensembles.get(name).and_then(|entry| entry.probes.get(pod));
             probe.is_some_and(|probe| probe.pod_uid.as_deref() == Some(uid) && predicate(probe))
@@ -455,7 +646,8 @@ impl FleetState {
     }
 }
 
-/// Withdraws all that was concluded from missing pods. Keeps the finding that says why they can't be listed.
+/// Withdraws all that was concluded from missing pods. Keeps the finding that says why they can't
+/// be listed.
 fn without_pod_verdict(mut status: EnsembleStatus, since: Timestamp) -> EnsembleStatus {
     if status.health == Health::Stopped {
         return status;
@@ -490,7 +682,12 @@ mod tests {
         let mut observed = ensemble("orders").voters(3).observed();
         observed.members.iter_mut().for_each(|member| member.facts = None);
         let name = observed.name.clone();
-        let verdict = || state.statuses.find(&name).map(|row| (row.status.health, row.status.findings.is_empty()));
+        let verdict = || {
+            state
+                .statuses
+                .find(&name)
+                .map(|row| (row.status.health, row.status.findings.is_empty()))
+        };
 
         state.await_pods(&name.cluster, now);
         state.observe(observed, None, now);

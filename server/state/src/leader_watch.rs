@@ -5,7 +5,8 @@ use std::collections::HashMap;
 use menagerie_model::{EnsembleName, EnsembleStatus, MyId, Timestamp};
 use parking_lot::Mutex;
 
-/// The number of gaps, and of elections, retained per ensemble. An operation on the largest ensemble causes fewer.
+/// The number of gaps, and of elections, retained per ensemble. An operation on the largest
+/// ensemble causes fewer.
 const MAX_HISTORY: usize = 64;
 
 /// The leader history of every ensemble.
@@ -17,8 +18,8 @@ pub struct LeaderWatch {
 /// Leader outages and elections within a period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LeaderStats {
-    /// The longest gap between two responses from a leader, if the leader was lost or changed in between. It includes the poll interval, so
-    /// it is an upper bound.
+    /// The longest gap between two responses from a leader, if the leader was lost or changed in
+    /// between. It includes the poll interval, so it is an upper bound.
     pub longest_ms: u64,
     /// The number of leader changes, including re-elections of the same server in a new epoch.
     pub elections: u16,
@@ -42,10 +43,17 @@ struct LeaderSample {
 impl LeaderWatch {
     /// Records the leader in an ensemble's latest status.
     pub fn record(&self, status: &EnsembleStatus) {
-        let sample = status.leader.and_then(|index| status.members.get(usize::from(index))).and_then(|member| {
-            let srvr = member.srvr.as_ref()?;
-            Some(LeaderSample { myid: member.myid, epoch: srvr.value.zxid.epoch(), at: srvr.at })
-        });
+        let sample = status
+            .leader
+            .and_then(|index| status.members.get(usize::from(index)))
+            .and_then(|member| {
+                let srvr = member.srvr.as_ref()?;
+                Some(LeaderSample {
+                    myid: member.myid,
+                    epoch: srvr.value.zxid.epoch(),
+                    at: srvr.at,
+                })
+            });
         let mut ensembles = self.ensembles.lock();
         match ensembles.get_mut(&status.name) {
             Some(history) => history.record(sample),
@@ -54,8 +62,17 @@ impl LeaderWatch {
     }
 
     /// Returns the statistics from `since` to `now`, including an ongoing gap.
-    pub fn stats_since(&self, name: &EnsembleName, since: Timestamp, now: Timestamp) -> LeaderStats {
-        self.ensembles.lock().get(name).map(|history| history.stats_since(since, now)).unwrap_or_default()
+    pub fn stats_since(
+        &self,
+        name: &EnsembleName,
+        since: Timestamp,
+        now: Timestamp,
+    ) -> LeaderStats {
+        self.ensembles
+            .lock()
+            .get(name)
+            .map(|history| history.stats_since(since, now))
+            .unwrap_or_default()
     }
 
     pub fn remove(&self, name: &EnsembleName) {
@@ -74,7 +91,8 @@ impl LeaderHistory {
             if is_new_leader {
                 push_bounded(&mut self.elections, new.at);
             }
-            // The old leader's cached response may reappear. It predates the loss, so it doesn't end the gap.
+            // The old leader's cached response may reappear. It predates the loss, so it doesn't
+            // end the gap.
             if self.is_lost && !is_new_leader && new.at <= last.at {
                 return;
             }
@@ -88,9 +106,19 @@ impl LeaderHistory {
 
     fn stats_since(&self, since: Timestamp, now: Timestamp) -> LeaderStats {
         let ongoing = if self.is_lost { self.last.map(|last| (last.at, now)) } else { None };
-        let longest = self.gaps.iter().copied().chain(ongoing).filter(|(_, to)| *to >= since).map(|(from, to)| to.ms() - from.ms()).max();
+        let longest = self
+            .gaps
+            .iter()
+            .copied()
+            .chain(ongoing)
+            .filter(|(_, to)| *to >= since)
+            .map(|(from, to)| to.ms() - from.ms())
+            .max();
         let elections = self.elections.iter().filter(|at| **at >= since).count();
-        LeaderStats { longest_ms: longest.unwrap_or(0).max(0).unsigned_abs(), elections: elections as u16 }
+        LeaderStats {
+            longest_ms: longest.unwrap_or(0).max(0).unsigned_abs(),
+            elections: elections as u16,
+        }
     }
 }
 
@@ -127,8 +155,17 @@ mod tests {
 
     #[test]
     fn gap_spans_old_and_new_leader_responses() {
-        let history = history_from(&[leader(1, 1, 2_000), None, None, leader(3, 2, 3_700), leader(3, 2, 5_700)]);
-        assert_eq!(history.stats_since(at(0), at(9_000)), LeaderStats { longest_ms: 1_700, elections: 1 });
+        let history = history_from(&[
+            leader(1, 1, 2_000),
+            None,
+            None,
+            leader(3, 2, 3_700),
+            leader(3, 2, 5_700),
+        ]);
+        assert_eq!(
+            history.stats_since(at(0), at(9_000)),
+            LeaderStats { longest_ms: 1_700, elections: 1 }
+        );
         assert_eq!(history.stats_since(at(4_000), at(9_000)), LeaderStats::default());
     }
 
@@ -141,7 +178,10 @@ mod tests {
     #[test]
     fn reelected_leader_counts_as_election() {
         let history = history_from(&[leader(1, 1, 2_000), leader(1, 2, 4_000)]);
-        assert_eq!(history.stats_since(at(0), at(9_000)), LeaderStats { longest_ms: 2_000, elections: 1 });
+        assert_eq!(
+            history.stats_since(at(0), at(9_000)),
+            LeaderStats { longest_ms: 2_000, elections: 1 }
+        );
     }
 
     #[test]

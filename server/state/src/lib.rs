@@ -1,7 +1,8 @@
 //! The state of the fleet in memory.
 //!
-//! [`FleetState`] combines observed Kubernetes objects and poll results into one status per ensemble, and [`StatusTable`] holds the latest
-//! of each. This crate must not perform I/O or read a clock, so it doesn't depend on the store, Kubernetes or ZooKeeper crates.
+//! [`FleetState`] combines observed Kubernetes objects and poll results into one status per
+//! ensemble, and [`StatusTable`] holds the latest of each. This crate must not perform I/O or read
+//! a clock, so it doesn't depend on the store, Kubernetes or ZooKeeper crates.
 
 pub mod agreement;
 pub mod alerts;

@@ -1,7 +1,7 @@
 //! Decides whether an intended change explains an ensemble's poor health.
 //!
-//! Maintenance never hides a real problem, such as a crash-looping member, a second member that is down, or an operation that is waiting
-//! for a user.
+//! Maintenance never hides a real problem, such as a crash-looping member, a second member that is
+//! down, or an operation that is waiting for a user.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -19,11 +19,14 @@ use menagerie_model::{
 /// Open operations by ensemble; `None` while they cannot be read.
 pub type OpenOperations = Option<Arc<HashMap<EnsembleName, OperationRow>>>;
 
-/// The time allowed for a new ensemble to start serving, or for a member to come back during a rollout.
+/// The time allowed for a new ensemble to start serving, or for a member to come back during a
+/// rollout.
 const STARTUP_GRACE_MS: i64 = 180_000;
-/// How long all followers may be out of service at once, to elect a new leader while the old one restarts.
+/// How long all followers may be out of service at once, to elect a new leader while the old one
+/// restarts.
 const ELECTION_GRACE_MS: i64 = 15_000;
-/// The container restarts that are tolerated. The first start may come before the pod's DNS name or volume is ready.
+/// The container restarts that are tolerated. The first start may come before the pod's DNS name or
+/// volume is ready.
 const MAX_RESTARTS: u32 = 1;
 
 /// Sets the maintenance on `status`, and shows the members that are down because of it as syncing.
@@ -40,7 +43,8 @@ pub(super) fn apply(status: &mut EnsembleStatus, maintenance: Option<Maintenance
     status.quorum_bar = QuorumBar::from_members(status.members.iter(), status.weights.as_ref());
 }
 
-/// Drops the advice to scale up while one member of a stopped ensemble tries a change, also if it fails with it.
+/// Drops the advice to scale up while one member of a stopped ensemble tries a change, also if it
+/// fails with it.
 pub(super) fn allow_for_trial(status: &mut EnsembleStatus, operation: Option<&OperationRow>) {
     if operation.is_some_and(|operation| is_trial(status, operation)) {
         status.findings.retain(|finding| !matches!(finding, Finding::VotersScaledAway { .. }));
@@ -61,24 +65,36 @@ pub(super) fn detect(
     operation: Option<&OperationRow>,
     now: Timestamp,
 ) -> Option<Maintenance> {
-    // Menagerie neither starts nor changes an ensemble outside Kubernetes, and can't tell when others do.
-    if observed.addresses.is_some() || !status.health.needs_attention() || status.findings.iter().any(is_real_failure) {
+    // Menagerie neither starts nor changes an ensemble outside Kubernetes, and can't tell when
+    // others do.
+    if observed.addresses.is_some()
+        || !status.health.needs_attention()
+        || status.findings.iter().any(is_real_failure)
+    {
         return None;
     }
     let is_recent = |at: Timestamp, ms| at.plus_ms(ms) > now;
-    let is_expected_outage = status.quorum.voters - status.quorum.serving <= 1 || is_recent(status.since, ELECTION_GRACE_MS);
+    let is_expected_outage = status.quorum.voters - status.quorum.serving <= 1
+        || is_recent(status.since, ELECTION_GRACE_MS);
     if let Some(operation) = operation {
         let maintenance = from_action(operation.action)?;
         return (operation.state == OperationState::Running
-            && (is_expected_outage || is_trial(status, operation) || maintenance.affects_all_members()))
+            && (is_expected_outage
+                || is_trial(status, operation)
+                || maintenance.affects_all_members()))
         .then_some(maintenance);
     }
-    let was_killed = status.findings.iter().any(|finding| matches!(finding, Finding::OomKilled { .. }));
+    let was_killed =
+        status.findings.iter().any(|finding| matches!(finding, Finding::OomKilled { .. }));
     // An ensemble that has served has a committed configuration, so it isn't being created.
-    if !was_killed && reported.config.is_none() && observed.created_at.is_some_and(|at| is_recent(at, STARTUP_GRACE_MS)) {
+    if !was_killed
+        && reported.config.is_none()
+        && observed.created_at.is_some_and(|at| is_recent(at, STARTUP_GRACE_MS))
+    {
         return Some(Maintenance::Creating);
     }
-    (observed.rolling_out && is_expected_outage && is_recent(status.since, STARTUP_GRACE_MS)).then_some(Maintenance::Restarting)
+    (observed.rolling_out && is_expected_outage && is_recent(status.since, STARTUP_GRACE_MS))
+        .then_some(Maintenance::Restarting)
 }
 
 const fn from_action(action: ActionKind) -> Option<Maintenance> {
@@ -93,9 +109,11 @@ const fn from_action(action: ActionKind) -> Option<Maintenance> {
         ActionKind::Upgrade => Maintenance::Upgrading,
         ActionKind::Scale => Maintenance::Scaling,
         ActionKind::Repair | ActionKind::Replace => Maintenance::Repairing,
-        ActionKind::Configure | ActionKind::PodTemplate | ActionKind::Security | ActionKind::Adopt | ActionKind::UndoAdoption => {
-            Maintenance::Changing
-        }
+        ActionKind::Configure
+        | ActionKind::PodTemplate
+        | ActionKind::Security
+        | ActionKind::Adopt
+        | ActionKind::UndoAdoption => Maintenance::Changing,
         // An expansion stops no member, and the outage that a recovery ends is real.
         ActionKind::ExpandVolumes | ActionKind::Recover => return None,
     })
@@ -108,7 +126,10 @@ fn is_real_failure(finding: &Finding) -> bool {
             DownCause::Crashing { restarts, .. } => *restarts > MAX_RESTARTS,
             DownCause::PodFailed { .. } => true,
             DownCause::PodPending { reason, .. } => reason.as_deref() == Some(UNSCHEDULABLE),
-            DownCause::PodMissing | DownCause::Terminating | DownCause::ConnectionRefused | DownCause::AddressRefuses => false,
+            DownCause::PodMissing
+            | DownCause::Terminating
+            | DownCause::ConnectionRefused
+            | DownCause::AddressRefuses => false,
         },
         Finding::MemberCannotJoin { .. }
         | Finding::TwoLeaders { .. }

@@ -1,6 +1,8 @@
-//! Prometheus metrics for requests, probes, operations and streams, plus the state of ensembles and clusters at each scrape.
+//! Prometheus metrics for requests, probes, operations and streams, plus the state of ensembles and
+//! clusters at each scrape.
 //!
-//! Labels hold only fixed values and Kubernetes names, never user input. A test generates `docs/reference/metrics.md` from the help texts.
+//! Labels hold only fixed values and Kubernetes names, never user input. A test generates
+//! `docs/reference/metrics.md` from the help texts.
 
 #[cfg(test)]
 mod chart;
@@ -26,7 +28,8 @@ type Counters<const N: usize> = Family<Labels<N>, Counter>;
 type Gauges<const N: usize> = Family<Labels<N>, Gauge>;
 type Histograms<const N: usize> = Family<Labels<N>, Histogram>;
 
-/// Histogram buckets in seconds, ranging from a page served from memory to a request that waits for Kubernetes and Postgres.
+/// Histogram buckets in seconds, ranging from a page served from memory to a request that waits for
+/// Kubernetes and Postgres.
 const BUCKETS: [f64; 7] = [0.005, 0.02, 0.1, 0.5, 1.0, 2.5, 10.0];
 
 /// The metrics of one process.
@@ -68,21 +71,43 @@ impl Default for Metrics {
 impl Metrics {
     fn register(&mut self) {
         let registry = &mut self.registry;
-        registry.register("build", "Always 1, with the running version.", Info::new([("version", env!("CARGO_PKG_VERSION"))]));
+        registry.register(
+            "build",
+            "Always 1, with the running version.",
+            Info::new([("version", env!("CARGO_PKG_VERSION"))]),
+        );
         self.requests.register(registry);
-        registry.register("probes_asked", "Probes sent to members; `question` is `srvr` or `mntr`.", self.probes_sent.clone());
-        registry.register("probes_failed", "Probes that did not return the member's state.", self.probes_failed.clone());
-        registry.register("probe_duration_seconds", "Time until a probe completes or fails.", self.probe_seconds.clone());
+        registry.register(
+            "probes_asked",
+            "Probes sent to members; `question` is `srvr` or `mntr`.",
+            self.probes_sent.clone(),
+        );
+        registry.register(
+            "probes_failed",
+            "Probes that did not return the member's state.",
+            self.probes_failed.clone(),
+        );
+        registry.register(
+            "probe_duration_seconds",
+            "Time until a probe completes or fails.",
+            self.probe_seconds.clone(),
+        );
         let actions = ActionKind::ALL.map(|action| format!("`{}`", action.key())).join(", ");
         let help = format!("Operations requested on this replica; `action` is one of {actions}.");
         registry.register("operations_begun", help, self.operations_started.clone());
-        let help = "Operations that ended on this replica; `state` is `succeeded`, `failed` or `aborted`.";
+        let help =
+            "Operations that ended on this replica; `state` is `succeeded`, `failed` or `aborted`.";
         registry.register("operations_ended", help, self.operations_ended.clone());
-        registry.register("streams_open", "Open event streams; `door` is `page` or `rest`.", self.streams.clone());
+        registry.register(
+            "streams_open",
+            "Open event streams; `door` is `page` or `rest`.",
+            self.streams.clone(),
+        );
         self.state.register(registry);
     }
 
-    /// Records a handled request. `route` is the router's pattern, which bounds the label's cardinality.
+    /// Records a handled request. `route` is the router's pattern, which bounds the label's
+    /// cardinality.
     pub fn record_request(&self, method: &str, route: &str, status: u16, duration: Duration) {
         self.requests.record(method, route, status, duration);
     }
@@ -100,7 +125,12 @@ impl Metrics {
     }
 
     pub fn record_operation_end(&self, action: ActionKind, state: OperationState) {
-        self.operations_ended.get_or_create(&[("action", action.key().to_owned()), ("state", state.key().to_owned())]).inc();
+        self.operations_ended
+            .get_or_create(&[
+                ("action", action.key().to_owned()),
+                ("state", state.key().to_owned()),
+            ])
+            .inc();
     }
 
     /// Counts a stream as open until the returned guard is dropped. `endpoint` is `page` or `rest`.

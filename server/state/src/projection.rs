@@ -1,7 +1,8 @@
 //! Computes an ensemble's status from its Kubernetes objects and probe results.
 //!
-//! The computation is pure: the time, the probe results and the previous status are arguments. A Ready pod isn't assumed to be serving,
-//! expired responses are ignored, and unknown values stay unknown.
+//! The computation is pure: the time, the probe results and the previous status are arguments. A
+//! Ready pod isn't assumed to be serving, expired responses are ignored, and unknown values stay
+//! unknown.
 
 mod external;
 mod lag;
@@ -15,7 +16,9 @@ pub(super) use external::finding as external_voters_finding;
 pub use leader::LEADER_LOSS_TIMEOUT_S;
 pub(super) use leader::claims_leadership;
 pub(super) use member::down_cause;
-use menagerie_core::observed::{Inspection, ObservedEnsemble, ProbeState, Probes, ReportedConfig, Sighting, Sign};
+use menagerie_core::observed::{
+    Inspection, ObservedEnsemble, ProbeState, Probes, ReportedConfig, Sighting, Sign,
+};
 use menagerie_model::{
     EnsembleStatus, Health, Member, MemberState, QuorumBar, Timestamp, VoterState,
     ensemble::{
@@ -41,8 +44,9 @@ pub(super) struct MemberView<'a> {
 
 /// Computes the status of an ensemble.
 ///
-/// `reported` is the configuration according to the members. `previous` supplies the `since` timestamps. `unreachable_since` is set while
-/// the cluster's API server is unreachable, which makes the objects stale but not the members' responses.
+/// `reported` is the configuration according to the members. `previous` supplies the `since`
+/// timestamps. `unreachable_since` is set while the cluster's API server is unreachable, which
+/// makes the objects stale but not the members' responses.
 pub fn project(
     observed: &ObservedEnsemble,
     probes: &Probes,
@@ -57,9 +61,13 @@ pub fn project(
         .members
         .iter()
         .map(|observed_member| {
-            // Without a pod, the last responses are still shown with their age. Those of an earlier pod of the same name are ignored.
+            // Without a pod, the last responses are still shown with their age. Those of an earlier
+            // pod of the same name are ignored.
             let uid = observed_member.facts.as_ref().map(|facts| facts.uid.as_str());
-            let probe = probes.get(&observed_member.pod).map(Box::as_ref).filter(|probe| uid.is_none() || probe.pod_uid.as_deref() == uid);
+            let probe = probes
+                .get(&observed_member.pod)
+                .map(Box::as_ref)
+                .filter(|probe| uid.is_none() || probe.pod_uid.as_deref() == uid);
             MemberView {
                 probe: probe.unwrap_or(&empty_probe),
                 member: member::project(observed_member, probe, observed.startup.heap_mb, now),
@@ -81,13 +89,21 @@ pub fn project(
 
     let has_unseen_leader = leader::has_unseen_leader(&views, previous, now);
     let leadership = Leadership { leader, has_unseen_leader, weights: weights.as_ref() };
-    let (mut findings, explanations) = findings::collect(observed, &views, reported, evidence, leadership, unreachable_since, now);
+    let (mut findings, explanations) =
+        findings::collect(observed, &views, reported, evidence, leadership, unreachable_since, now);
     mark_faulty_as_down(&mut views, &findings);
     let quorum_status = QuorumStatus::new(&views, leadership);
     let is_stopped = observed.stopped.is_some() && observed.replicas == 0;
-    let lacks_members = findings::addresses::is_list_incomplete(observed, &views, leader, &quorum_status);
-    let health = if lacks_members { Health::Unknown } else { verdict::health(is_stopped, &quorum_status, &findings) };
-    let since = previous.filter(|previous| previous.health == health).map_or(now, |previous| previous.since);
+    let lacks_members =
+        findings::addresses::is_list_incomplete(observed, &views, leader, &quorum_status);
+    let health = if lacks_members {
+        Health::Unknown
+    } else {
+        verdict::health(is_stopped, &quorum_status, &findings)
+    };
+    let since = previous
+        .filter(|previous| previous.health == health)
+        .map_or(now, |previous| previous.since);
     if health == Health::Unknown {
         findings::addresses::explain_unknown_health(observed, lacks_members, since, &mut findings);
     }
@@ -104,7 +120,10 @@ pub fn project(
         since,
         maintenance: None,
         quorum: quorum_status.quorum,
-        quorum_bar: QuorumBar::from_members(views.iter().map(|view| &view.member), weights.as_ref()),
+        quorum_bar: QuorumBar::from_members(
+            views.iter().map(|view| &view.member),
+            weights.as_ref(),
+        ),
         weights,
         leader: leader.map(|index| index as u16),
         spare_volumes: observed.spare_volumes.clone(),
@@ -113,8 +132,14 @@ pub fn project(
         image: observed.image.clone(),
         clients: totals::clients(&views),
         znodes: totals::leader_or_max(&views, leader, |view| view.fresh().map(|srvr| srvr.znodes)),
-        data_size: totals::leader_or_max(&views, leader, |view| view.fresh().and_then(|_| view.member.mntr.as_ref()?.value.data_size)),
-        lag: views.iter().filter(|view| view.member.votes()).filter_map(|view| view.member.behind).max(),
+        data_size: totals::leader_or_max(&views, leader, |view| {
+            view.fresh().and_then(|_| view.member.mntr.as_ref()?.value.data_size)
+        }),
+        lag: views
+            .iter()
+            .filter(|view| view.member.votes())
+            .filter_map(|view| view.member.behind)
+            .max(),
         client_endpoint: client_endpoint(observed),
         tenant: None,
         changed_at: now,
@@ -137,12 +162,16 @@ impl MemberView<'_> {
         self.member.current_srvr().map(|srvr| &srvr.value)
     }
 
-    /// Returns what inspections have found in the member's pod. What came before it last served can't explain an outage.
+    /// Returns what inspections have found in the member's pod. What came before it last served
+    /// can't explain an outage.
     pub fn sightings(&self) -> impl Iterator<Item = &Sighting> {
         let served_at = if self.member.state.is_serving() { None } else { self.probe.served_at };
-        let inspection = if self.member.facts.is_some() { self.probe.inspection.as_ref() } else { None };
+        let inspection =
+            if self.member.facts.is_some() { self.probe.inspection.as_ref() } else { None };
         let all = inspection.into_iter().flat_map(|inspection| &inspection.sightings);
-        all.filter(move |sighting| Some(sighting.at.plus_ms(Inspection::CLOCK_SLACK_MS)) >= served_at)
+        all.filter(move |sighting| {
+            Some(sighting.at.plus_ms(Inspection::CLOCK_SLACK_MS)) >= served_at
+        })
     }
 
     /// Returns the first sighting from which `extract` gets a value, with that value.
@@ -164,22 +193,33 @@ fn client_endpoint(observed: &ObservedEnsemble) -> Option<String> {
 
 /// Sets each member's `since`, keeping the previous value while the state is unchanged.
 ///
-/// Starting, not serving, down and unknown count as one state, because a member that can't recover cycles through them. A new pod that is
-/// serving resets the time.
+/// Starting, not serving, down and unknown count as one state, because a member that can't recover
+/// cycles through them. A new pod that is serving resets the time.
 fn fill_since(views: &mut [MemberView<'_>], previous: Option<&EnsembleStatus>, now: Timestamp) {
     for MemberView { member, .. } in views {
-        let same_pod = |before: &Member| before.facts.as_ref().map(|facts| &facts.uid) == member.facts.as_ref().map(|facts| &facts.uid);
-        let before = previous.and_then(|previous| previous.members.iter().find(|other| other.myid == member.myid));
-        let is_unchanged = |before: &&Member| before.state == member.state && (same_pod(before) || !member.state.is_serving());
+        let same_pod = |before: &Member| {
+            before.facts.as_ref().map(|facts| &facts.uid)
+                == member.facts.as_ref().map(|facts| &facts.uid)
+        };
+        let before = previous
+            .and_then(|previous| previous.members.iter().find(|other| other.myid == member.myid));
+        let is_unchanged = |before: &&Member| {
+            before.state == member.state && (same_pod(before) || !member.state.is_serving())
+        };
         let since = before
-            .filter(|before| is_unchanged(before) || (is_lost(before.state) && is_lost(member.state)))
+            .filter(|before| {
+                is_unchanged(before) || (is_lost(before.state) && is_lost(member.state))
+            })
             .and_then(|before| before.since);
         member.since = since.or(Some(now));
     }
 }
 
 const fn is_lost(state: MemberState) -> bool {
-    matches!(state, MemberState::Down | MemberState::NotServing | MemberState::Starting | MemberState::Unknown)
+    matches!(
+        state,
+        MemberState::Down | MemberState::NotServing | MemberState::Starting | MemberState::Unknown
+    )
 }
 
 fn fill_voter_states(views: &mut [MemberView<'_>], has_leader: bool) {
@@ -188,10 +228,17 @@ fn fill_voter_states(views: &mut [MemberView<'_>], has_leader: bool) {
     }
 }
 
-/// Shows members with a lasting fault as down. They aren't recovering, whatever their pods are doing at the moment.
+/// Shows members with a lasting fault as down. They aren't recovering, whatever their pods are
+/// doing at the moment.
 fn mark_faulty_as_down(views: &mut [MemberView<'_>], findings: &[Finding]) {
-    for MemberView { member, .. } in views.iter_mut().filter(|view| !view.member.state.is_serving()) {
-        let is_lasting_fault = |finding: &Finding| matches!(finding, Finding::Faulty { members, fault } if !fault.may_be_transient() && members.contains(&member.myid));
+    for MemberView { member, .. } in views.iter_mut().filter(|view| !view.member.state.is_serving())
+    {
+        let is_lasting_fault = |finding: &Finding| {
+            matches!(
+                finding,
+                Finding::Faulty { members, fault } if !fault.may_be_transient() && members.contains(&member.myid)
+            )
+        };
         if findings.iter().any(is_lasting_fault) {
             member.voter_state = VoterState::Down;
         }

@@ -1,4 +1,5 @@
-//! The latest status of every ensemble, with the revisions that order the event streams. The table only stores statuses, and never awaits.
+//! The latest status of every ensemble, with the revisions that order the event streams. The table
+//! only stores statuses, and never awaits.
 
 use std::{
     collections::{BTreeMap, btree_map::Values},
@@ -18,9 +19,10 @@ pub type Revision = u64;
 
 /// An ensemble's latest status.
 ///
-/// Counters move with every probe, so there are separate revisions. `changed` increases only when something other than counters, ages and
-/// event counts differs, and only that wakes the streams. `updated` increases with every new value, and streams send such rows at their own
-/// slow pace. A thousand idle ensembles therefore cause no wake-ups.
+/// Counters move with every probe, so there are separate revisions. `changed` increases only when
+/// something other than counters, ages and event counts differs, and only that wakes the streams.
+/// `updated` increases with every new value, and streams send such rows at their own slow pace. A
+/// thousand idle ensembles therefore cause no wake-ups.
 #[derive(Clone, Debug)]
 pub struct Row {
     pub status: Arc<EnsembleStatus>,
@@ -62,7 +64,8 @@ impl StatusTable {
         self.rows.read().by_name.values().map(|row| row.status.clone()).collect()
     }
 
-    /// Calls `visit` with all rows, ordered by name, without copying them. Blocks writers meanwhile.
+    /// Calls `visit` with all rows, ordered by name, without copying them. Blocks writers
+    /// meanwhile.
     pub fn with_rows<T>(&self, visit: impl FnOnce(Values<'_, EnsembleName, Row>) -> T) -> T {
         visit(self.rows.read().by_name.values())
     }
@@ -76,12 +79,14 @@ impl StatusTable {
         self.rows.read().revision
     }
 
-    /// Returns the revision of the last change other than to counters. Rows read afterwards are at least as new.
+    /// Returns the revision of the last change other than to counters. Rows read afterwards are at
+    /// least as new.
     pub fn changed(&self) -> Revision {
         *self.changes.borrow()
     }
 
-    /// Inserts or replaces a status. If more than counters changed, wakes the streams and returns `true`.
+    /// Inserts or replaces a status. If more than counters changed, wakes the streams and returns
+    /// `true`.
     pub fn replace(&self, status: EnsembleStatus) -> bool {
         let mut rows = self.rows.write();
         let before = rows.by_name.get(&status.name);
@@ -121,8 +126,8 @@ impl StatusTable {
         true
     }
 
-    /// Subscribes to rows being added, removed or changed by more than counters. Only the latest revision is retained, so ten missed
-    /// changes cause one wake-up.
+    /// Subscribes to rows being added, removed or changed by more than counters. Only the latest
+    /// revision is retained, so ten missed changes cause one wake-up.
     pub fn watch(&self) -> watch::Receiver<Revision> {
         self.changes.subscribe()
     }

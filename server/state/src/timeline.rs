@@ -1,4 +1,5 @@
-//! Selects the states and metrics to record, and derives events and likely causes from the recorded history.
+//! Selects the states and metrics to record, and derives events and likely causes from the recorded
+//! history.
 
 mod events;
 mod path_sampler;

@@ -1,4 +1,5 @@
-//! Derives an ensemble's health from its quorum and findings. The health is unknown if no member could be polled.
+//! Derives an ensemble's health from its quorum and findings. The health is unknown if no member
+//! could be polled.
 //!
 //! # Invariants
 //!
@@ -15,15 +16,27 @@ pub fn health(is_stopped: bool, status: &QuorumStatus, findings: &[Finding]) -> 
     }
     if !(status.has_leader && status.has_quorum) {
         // The unreachable voters may be the majority, and may include a leader.
-        return if status.may_have_quorum || status.has_unseen_leader { Health::Unknown } else { Health::NoQuorum };
+        return if status.may_have_quorum || status.has_unseen_leader {
+            Health::Unknown
+        } else {
+            Health::NoQuorum
+        };
     }
-    let is_inconsistent = findings.iter().any(|finding| finding.is_split() || finding.is_data_difference());
+    let is_inconsistent =
+        findings.iter().any(|finding| finding.is_split() || finding.is_data_difference());
     let is_voter_missing = status.quorum.serving < status.quorum.voters;
     // `None` means that the quorum depends on terminating members, which keep it only briefly.
     let next_loss_stops_writes = is_voter_missing && status.fault_tolerance.unwrap_or(0) == 0;
-    if is_inconsistent || next_loss_stops_writes || findings.iter().any(Finding::leaves_clients_unserved) {
+    if is_inconsistent
+        || next_loss_stops_writes
+        || findings.iter().any(Finding::leaves_clients_unserved)
+    {
         return Health::AtRisk;
     }
     let worst = findings.iter().map(Finding::severity).min();
-    if is_voter_missing || worst.is_some_and(|severity| severity <= Health::Degraded) { Health::Degraded } else { Health::Healthy }
+    if is_voter_missing || worst.is_some_and(|severity| severity <= Health::Degraded) {
+        Health::Degraded
+    } else {
+        Health::Healthy
+    }
 }

@@ -1,5 +1,5 @@
-//! Accounts, role bindings and tokens: loading the access cache, paged lists, and changes. Each change is one transaction with its audit
-//! rows.
+//! Accounts, role bindings and tokens: loading the access cache, paged lists, and changes. Each
+//! change is one transaction with its audit rows.
 
 pub(crate) mod account;
 pub(crate) mod attempt;
@@ -31,7 +31,8 @@ pub use tokens::GroupMember;
 /// A change to accounts or permissions.
 #[derive(Clone, Debug)]
 pub enum AccessChange {
-    /// Creates an account, optionally with its first binding. A user has a password hash, and a service account has none.
+    /// Creates an account, optionally with its first binding. A user has a password hash, and a
+    /// service account has none.
     AddAccount {
         id: Uuid,
         name: String,
@@ -135,18 +136,29 @@ pub enum ChangeOutcome {
 impl Store {
     /// Parses an account's kind, and records the row if that fails.
     fn account_kind(&self, id: Uuid, key: &str) -> Result<AccountKind> {
-        let kind = AccountKind::from_key(key).ok_or_else(|| Error::Unreadable { what: "an account kind", value: key.to_owned() });
+        let kind = AccountKind::from_key(key)
+            .ok_or_else(|| Error::Unreadable { what: "an account kind", value: key.to_owned() });
         self.unreadable.check("account", id, kind)
     }
 }
 
 /// Parses a binding from its columns. `scope_columns` are the cluster, namespace and ensemble.
-fn parse_binding(role: String, scope_columns: [Option<String>; 3], path: Option<String>) -> Result<Binding> {
+fn parse_binding(
+    role: String,
+    scope_columns: [Option<String>; 3],
+    path: Option<String>,
+) -> Result<Binding> {
     let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
     let [cluster, namespace, ensemble] = scope_columns;
-    let path = path.map(|path| ZnodePath::parse(&path).map_err(|_| unreadable("a path", &path))).transpose()?;
-    let scope = Scope::from_parts(cluster, namespace, ensemble).map_err(|_| unreadable("a scope", &role))?;
-    Ok(Binding { role: Role::from_key(&role).ok_or_else(|| unreadable("a role", &role))?, scope: scope.with_path(path) })
+    let path = path
+        .map(|path| ZnodePath::parse(&path).map_err(|_| unreadable("a path", &path)))
+        .transpose()?;
+    let scope = Scope::from_parts(cluster, namespace, ensemble)
+        .map_err(|_| unreadable("a scope", &role))?;
+    Ok(Binding {
+        role: Role::from_key(&role).ok_or_else(|| unreadable("a role", &role))?,
+        scope: scope.with_path(path),
+    })
 }
 
 /// Returns the table that a row of the `account_grant` view comes from.

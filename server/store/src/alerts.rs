@@ -33,7 +33,8 @@ pub struct ResolvedAlerts {
 }
 
 impl Store {
-    /// Inserts or updates alerts. A resolved alert stays resolved, even if a replica that was disconnected still considers it firing.
+    /// Inserts or updates alerts. A resolved alert stays resolved, even if a replica that was
+    /// disconnected still considers it firing.
     pub async fn save_alerts(&self, alerts: &[Alert]) -> Result<()> {
         let columns = |alert: &Alert| {
             (
@@ -44,12 +45,17 @@ impl Store {
                 json!(alert).to_string(),
             )
         };
-        let (ids, scopes, ends, settled, bodies): (Vec<_>, Vec<_>, Vec<_>, Vec<_>, Vec<_>) = alerts.iter().map(columns).collect();
+        let (ids, scopes, ends, settled, bodies): (Vec<_>, Vec<_>, Vec<_>, Vec<_>, Vec<_>) =
+            alerts.iter().map(columns).collect();
         let query = sqlx::query!(
             "insert into alert as old (id, scope, resolved_at, is_settled, body)
-             select * from unnest($1::text[], $2::text[], $3::timestamptz[], $4::boolean[], $5::text[])
-             on conflict (id) do update set resolved_at = excluded.resolved_at, is_settled = excluded.is_settled, body = excluded.body
-             where not old.is_settled and (old.resolved_at is null or excluded.resolved_at is not null)",
+             select * from unnest($1::text[], $2::text[], $3::timestamptz[], $4::boolean[],
+               $5::text[])
+             on conflict (id) do update
+             set resolved_at = excluded.resolved_at, is_settled = excluded.is_settled,
+               body = excluded.body
+             where not old.is_settled
+               and (old.resolved_at is null or excluded.resolved_at is not null)",
             &ids,
             &scopes,
             &ends as &[Option<time::OffsetDateTime>],
@@ -61,21 +67,30 @@ impl Store {
 
     /// Lists the alerts that are firing, or whose resolution hasn't reached every receiver.
     pub async fn unsettled_alerts(&self) -> Result<Vec<Alert>> {
-        let rows = sqlx::query!("select id, body, acknowledged_by from alert where not is_settled order by id");
+        let rows = sqlx::query!(
+            "select id, body, acknowledged_by from alert where not is_settled order by id"
+        );
         Ok(run_query("read alerts", rows.fetch_all(&self.pool))
             .await?
             .into_iter()
-            .filter_map(|row| Some(Alert { acknowledged_by: row.acknowledged_by, ..self.read_json("alert", &row.id, &row.body)? }))
+            .filter_map(|row| {
+                Some(Alert {
+                    acknowledged_by: row.acknowledged_by,
+                    ..self.read_json("alert", &row.id, &row.body)?
+                })
+            })
             .collect())
     }
 
-    /// Lists the latest resolved alerts whose scope is within or contains one of `scopes`, newest first.
+    /// Lists the latest resolved alerts whose scope is within or contains one of `scopes`, newest
+    /// first.
     pub async fn resolved_alerts(&self, scopes: &[Scope]) -> Result<Vec<Alert>> {
         let scopes: Vec<String> = scopes.iter().map(Scope::to_string).collect();
         let rows = sqlx::query!(
             "select id, body, acknowledged_by from alert where resolved_at is not null and exists (
                select from unnest($1::text[]) as own
-               where '*' in (own, scope) or starts_with(scope || '/', own || '/') or starts_with(own || '/', scope || '/'))
+               where '*' in (own, scope) or starts_with(scope || '/', own || '/')
+                 or starts_with(own || '/', scope || '/'))
              order by resolved_at desc limit $2",
             &scopes,
             MAX_LISTED,
@@ -83,18 +98,29 @@ impl Store {
         Ok(run_query("read resolved alerts", rows.fetch_all(&self.pool))
             .await?
             .into_iter()
-            .filter_map(|row| Some(Alert { acknowledged_by: row.acknowledged_by, ..self.read_json("alert", &row.id, &row.body)? }))
+            .filter_map(|row| {
+                Some(Alert {
+                    acknowledged_by: row.acknowledged_by,
+                    ..self.read_json("alert", &row.id, &row.body)?
+                })
+            })
             .collect())
     }
 
     /// Lists the resolved alerts of `scopes` that fired during `range`, newest first.
-    pub async fn resolved_alerts_within(&self, scopes: &[Scope], range: &Range<Timestamp>) -> Result<ResolvedAlerts> {
+    pub async fn resolved_alerts_within(
+        &self,
+        scopes: &[Scope],
+        range: &Range<Timestamp>,
+    ) -> Result<ResolvedAlerts> {
         let scopes: Vec<String> = scopes.iter().map(Scope::to_string).collect();
-        // The start is only in the body. So read those that ended in the range first, then those that ended soonest after it.
+        // The start is only in the body. So read those that ended in the range first, then those
+        // that ended soonest after it.
         let rows = sqlx::query!(
             "select id, body, acknowledged_by from alert where resolved_at >= $2 and exists (
                select from unnest($1::text[]) as own
-               where '*' in (own, scope) or starts_with(scope || '/', own || '/') or starts_with(own || '/', scope || '/'))
+               where '*' in (own, scope) or starts_with(scope || '/', own || '/')
+                 or starts_with(own || '/', scope || '/'))
              order by greatest(resolved_at, $3::timestamptz), resolved_at desc, id limit $4",
             &scopes,
             range.start.to_datetime(),
@@ -105,7 +131,12 @@ impl Store {
         let is_truncated = rows.len() == usize::from(MAX_SEARCHED);
         let mut alerts: Vec<Alert> = rows
             .into_iter()
-            .filter_map(|row| Some(Alert { acknowledged_by: row.acknowledged_by, ..self.read_json("alert", &row.id, &row.body)? }))
+            .filter_map(|row| {
+                Some(Alert {
+                    acknowledged_by: row.acknowledged_by,
+                    ..self.read_json("alert", &row.id, &row.body)?
+                })
+            })
             .filter(|alert| alert.since < range.end)
             .collect();
         alerts.sort_by_key(|alert| std::cmp::Reverse(alert.resolved_at));
@@ -115,8 +146,11 @@ impl Store {
     /// Records a delivery attempt.
     pub async fn save_delivery(&self, delivery: &Delivery) -> Result<()> {
         let query = sqlx::query!(
-            "insert into alert_delivery as old (id, at, tries, body, receiver) values ($1, $2, $3, $4, $5)
-             on conflict (id) do update set at = excluded.at, tries = greatest(old.tries, excluded.tries), body = excluded.body",
+            "insert into alert_delivery as old (id, at, tries, body, receiver)
+             values ($1, $2, $3, $4, $5)
+             on conflict (id) do update
+             set at = excluded.at, tries = greatest(old.tries, excluded.tries),
+               body = excluded.body",
             delivery.id,
             delivery.at.to_datetime(),
             i32::try_from(delivery.tries).unwrap_or(i32::MAX),
@@ -126,27 +160,36 @@ impl Store {
         run_query("save a delivery", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Lists the latest deliveries, newest first: all, or those to the receivers that have these names now.
+    /// Lists the latest deliveries, newest first: all, or those to the receivers that have these
+    /// names now.
     pub async fn deliveries(&self, receivers: Option<&[String]>) -> Result<Vec<Delivery>> {
         let rows = sqlx::query!(
             "select id, body, tries from alert_delivery d
              where $2::text[] is null
-                or (d.receiver = any($2) and not exists (select from receiver r where r.name = d.receiver and r.created_at > d.at))
+                or (d.receiver = any($2)
+                  and not exists (select from receiver r
+                    where r.name = d.receiver and r.created_at > d.at))
              order by at desc limit $1",
             MAX_LISTED,
             receivers,
         );
         let rows = run_query("read deliveries", rows.fetch_all(&self.pool)).await?.into_iter();
         Ok(rows
-            .filter_map(|row| Some(Delivery { tries: row.tries.unsigned_abs(), ..self.read_json("alert_delivery", &row.id, &row.body)? }))
+            .filter_map(|row| {
+                Some(Delivery {
+                    tries: row.tries.unsigned_abs(),
+                    ..self.read_json("alert_delivery", &row.id, &row.body)?
+                })
+            })
             .collect())
     }
 
-    /// Deletes alerts, deliveries, mutes and status links that are past retention. Deletion is irreversible, so it uses the earlier of
-    /// `now` and the Postgres clock.
+    /// Deletes alerts, deliveries, mutes and status links that are past retention. Deletion is
+    /// irreversible, so it uses the earlier of `now` and the Postgres clock.
     pub async fn sweep_alerts(&self, now: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "with old as (select least($1::timestamptz, now()) - $2::bigint * interval '1 ms' as at),
+            "with old as (select least($1::timestamptz,
+               now()) - $2::bigint * interval '1 ms' as at),
                alerts as (delete from alert where resolved_at < (select at from old)),
                deliveries as (delete from alert_delivery where at < (select at from old)),
                mutes as (delete from alert_mute where ends_at < (select at from old))
@@ -158,7 +201,12 @@ impl Store {
     }
 
     /// Parses the body of a row. A row that this version can't read is recorded and skipped.
-    pub(crate) fn read_json<T: DeserializeOwned>(&self, table: &'static str, id: &str, body: &str) -> Option<T> {
+    pub(crate) fn read_json<T: DeserializeOwned>(
+        &self,
+        table: &'static str,
+        id: &str,
+        body: &str,
+    ) -> Option<T> {
         self.unreadable.check(table, id, serde_json::from_str(body)).ok()
     }
 }

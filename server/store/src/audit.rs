@@ -1,4 +1,5 @@
-//! The append-only audit log. An action and its outcome are two rows, and each row is hash-chained to the previous one.
+//! The append-only audit log. An action and its outcome are two rows, and each row is hash-chained
+//! to the previous one.
 //!
 //! # Invariants
 //!
@@ -13,7 +14,9 @@ mod list;
 mod records;
 mod verify;
 
-pub(super) use ledger::{append_done, append_intent, append_operation_outcome, append_outcome, lock};
+pub(super) use ledger::{
+    append_done, append_intent, append_operation_outcome, append_outcome, lock,
+};
 pub use list::AuditList;
 use menagerie_core::context::RequestContext;
 use menagerie_model::{
@@ -71,7 +74,11 @@ impl AuditIntent {
 
     /// Sets the previous and the requested state.
     #[must_use]
-    pub fn with_change(mut self, before: Option<serde_json::Value>, after: Option<serde_json::Value>) -> Self {
+    pub fn with_change(
+        mut self,
+        before: Option<serde_json::Value>,
+        after: Option<serde_json::Value>,
+    ) -> Self {
         self.before = before.map(|json| json.to_string());
         self.after = after.map(|json| json.to_string());
         self
@@ -104,7 +111,8 @@ pub struct AuditOutcome {
     pub at: Timestamp,
     /// `Started` isn't a final result, and is recorded as `Failed`.
     pub result: AuditResult,
-    /// The kind of refusal or failure: [`menagerie_model::error::AppError::key`] or a similar key. `None` on success.
+    /// The kind of refusal or failure: [`menagerie_model::error::AppError::key`] or a similar key.
+    /// `None` on success.
     pub refusal: Option<String>,
     /// The resulting state as JSON. Must not contain secrets.
     pub after: Option<String>,

@@ -26,7 +26,8 @@ pub use self::{
     rehearsal::{RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule},
 };
 
-/// The time without progress after which a backup or restore counts as interrupted. Longer than any single step waits.
+/// The time without progress after which a backup or restore counts as interrupted. Longer than any
+/// single step waits.
 const HEARTBEAT_TIMEOUT_MS: i64 = 180_000;
 
 /// A replica's claim to back up an ensemble in one time slot.
@@ -42,14 +43,16 @@ pub struct BackupClaim {
 }
 
 impl Store {
-    /// Claims a backup and returns whether this replica got it. A failed or running backup is taken over if its last heartbeat is older
-    /// than `stale_before`.
+    /// Claims a backup and returns whether this replica got it. A failed or running backup is taken
+    /// over if its last heartbeat is older than `stale_before`.
     pub async fn begin_backup(&self, claim: &BackupClaim, stale_before: Timestamp) -> Result<bool> {
         let query = sqlx::query!(
-            "insert into backup as known (cluster, namespace, ensemble, span, began_at, alive_at, state, ensemble_uid)
+            "insert into backup as known (cluster, namespace, ensemble, span, began_at, alive_at,
+               state, ensemble_uid)
              values ($1, $2, $3, $4, $5, $5, 'running', $7)
              on conflict (cluster, namespace, ensemble, span) do update
-             set began_at = excluded.began_at, alive_at = excluded.alive_at, state = 'running', why = null, znodes = 0, bytes = 0, denied = 0,
+             set began_at = excluded.began_at, alive_at = excluded.alive_at, state = 'running',
+               why = null, znodes = 0, bytes = 0, denied = 0,
                  hidden_digests = 0, is_over_limit = false, ensemble_uid = $7
              where known.state <> 'done' and known.alive_at < $6",
             claim.name.cluster,
@@ -64,12 +67,19 @@ impl Store {
     }
 
     /// Saves a backup's progress and state. Returns whether the claim is still held.
-    pub async fn update_backup(&self, claim: &BackupClaim, now: Timestamp, backup: &Backup) -> Result<bool> {
+    pub async fn update_backup(
+        &self,
+        claim: &BackupClaim,
+        now: Timestamp,
+        backup: &Backup,
+    ) -> Result<bool> {
         let reason = backup.state.failure_reason().map(|reason| sanitize_text(reason, 300));
         let query = sqlx::query!(
-            "update backup set alive_at = $6, state = $7, znodes = $8, bytes = $9, denied = $10, why = $11, hidden_digests = $12,
+            "update backup set alive_at = $6, state = $7, znodes = $8, bytes = $9, denied = $10,
+               why = $11, hidden_digests = $12,
                  is_over_limit = $13, is_encrypted = $14, is_checked = true
-             where cluster = $1 and namespace = $2 and ensemble = $3 and span = $4 and began_at = $5 and state = 'running'",
+             where cluster = $1 and namespace = $2 and ensemble = $3 and span = $4 and began_at = $5
+               and state = 'running'",
             claim.name.cluster,
             claim.name.namespace,
             claim.name.name,
@@ -85,16 +95,19 @@ impl Store {
             backup.is_over_limit,
             backup.is_encrypted,
         );
-        Ok(run_query("save a backup's progress", query.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("save a backup's progress", query.execute(&self.pool)).await?.rows_affected()
+            == 1)
     }
 
     /// Lists an ensemble's backups, newest first.
     pub async fn backups(&self, name: &EnsembleName) -> Result<Vec<Backup>> {
         let rows = sqlx::query_as!(
             Row,
-            "select cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid,
+            "select cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied,
+               hidden_digests, precedes_drop, why, ensemble_uid,
                 is_over_limit, is_encrypted
-             from backup where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc",
+             from backup where cluster = $1 and namespace = $2 and ensemble = $3
+             order by began_at desc",
             name.cluster,
             name.namespace,
             name.name,
@@ -103,14 +116,17 @@ impl Store {
         rows.iter().map(|row| self.require_row("backup", row.to_backup())).collect()
     }
 
-    /// Returns the newest backup for each ensemble, state and completeness, with its time slot. Sorted oldest first.
+    /// Returns the newest backup for each ensemble, state and completeness, with its time slot.
+    /// Sorted oldest first.
     pub async fn newest_backups(&self) -> Result<Vec<(EnsembleName, i64, Backup)>> {
         let rows = sqlx::query_as!(
             Row,
             "select distinct on (cluster, namespace, ensemble, state, denied + hidden_digests = 0)
-                cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied, hidden_digests, precedes_drop, why, ensemble_uid,
+                cluster, namespace, ensemble, span, began_at, state, znodes, bytes, denied,
+                  hidden_digests, precedes_drop, why, ensemble_uid,
                 is_over_limit, is_encrypted
-             from backup order by cluster, namespace, ensemble, state, denied + hidden_digests = 0, began_at desc"
+             from backup order by cluster, namespace, ensemble, state, denied + hidden_digests = 0,
+               began_at desc"
         );
         let mut rows = run_query("read the newest backups", rows.fetch_all(&self.pool)).await?;
         rows.sort_by_key(|row| row.began_at);
@@ -124,14 +140,25 @@ impl Store {
     /// Returns the backups whose hidden digests weren't counted, newest first.
     pub async fn unchecked_backups(&self) -> Result<Vec<(EnsembleName, Timestamp)>> {
         let rows = sqlx::query!(
-            "select cluster, namespace, ensemble, began_at from backup where state = 'done' and not is_checked order by began_at desc"
+            "select cluster, namespace, ensemble, began_at from backup
+             where state = 'done' and not is_checked order by began_at desc"
         );
         let rows = run_query("read the unchecked backups", rows.fetch_all(&self.pool)).await?;
-        Ok(rows.into_iter().map(|row| (EnsembleName::new(row.cluster, row.namespace, row.ensemble), row.began_at.into())).collect())
+        Ok(rows
+            .into_iter()
+            .map(|row| {
+                (EnsembleName::new(row.cluster, row.namespace, row.ensemble), row.began_at.into())
+            })
+            .collect())
     }
 
     /// Stores the hidden digests that were counted in a backup's file.
-    pub async fn mark_backup_checked(&self, name: &EnsembleName, at: Timestamp, hidden_digests: u64) -> Result<()> {
+    pub async fn mark_backup_checked(
+        &self,
+        name: &EnsembleName,
+        at: Timestamp,
+        hidden_digests: u64,
+    ) -> Result<()> {
         let query = sqlx::query!(
             "update backup set is_checked = true, hidden_digests = $5
              where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
@@ -147,7 +174,8 @@ impl Store {
     /// Records that the next backup was much smaller, which protects this one from retention.
     pub async fn mark_backup_before_drop(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "update backup set precedes_drop = true where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
+            "update backup set precedes_drop = true where cluster = $1 and namespace = $2
+               and ensemble = $3 and began_at = $4",
             name.cluster,
             name.namespace,
             name.name,
@@ -159,7 +187,8 @@ impl Store {
     /// Removes the row of a backup whose file was deleted.
     pub async fn remove_backup(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "delete from backup where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
+            "delete from backup where cluster = $1 and namespace = $2 and ensemble = $3
+               and began_at = $4",
             name.cluster,
             name.namespace,
             name.name,
@@ -171,10 +200,14 @@ impl Store {
     /// Marks backups, scans and restores as failed if their heartbeat has stopped.
     pub async fn sweep_backups(&self, now: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "with backups as (update backup set state = 'failed', why = $2 where state = 'running' and alive_at < $1),
-             exact as (update exact_backup set state = 'failed', error = $2 where state = 'running' and alive_at < $1),
-             scans as (update backup_scan set state = 'failed', error = $2 where state = 'running' and alive_at < $1)
-             update restore set state = 'failed', why = $2 where state = 'running' and alive_at < $1",
+            "with backups as (update backup set state = 'failed', why = $2
+               where state = 'running' and alive_at < $1),
+             exact as (update exact_backup set state = 'failed', error = $2
+               where state = 'running' and alive_at < $1),
+             scans as (update backup_scan set state = 'failed', error = $2
+               where state = 'running' and alive_at < $1)
+             update restore set state = 'failed', why = $2
+             where state = 'running' and alive_at < $1",
             now.plus_ms(-HEARTBEAT_TIMEOUT_MS).to_datetime(),
             BackupState::INTERRUPTED,
         );
@@ -211,7 +244,8 @@ struct Row {
 
 impl Row {
     fn to_backup(&self) -> Result<Backup> {
-        let [znodes, bytes, denied, hidden_digests] = [self.znodes, self.bytes, self.denied, self.hidden_digests].map(i64::cast_unsigned);
+        let [znodes, bytes, denied, hidden_digests] =
+            [self.znodes, self.bytes, self.denied, self.hidden_digests].map(i64::cast_unsigned);
         let state = parse_state(&self.state, self.why.clone())?;
         Ok(Backup {
             at: self.began_at.into(),

@@ -1,4 +1,5 @@
-//! Clusters that were added in the console. Their tokens are encrypted with a key that is not in the database.
+//! Clusters that were added in the console. Their tokens are encrypted with a key that is not in
+//! the database.
 
 use menagerie_model::clusters::{ClusterConnection, MAX_CLUSTERS};
 use sqlx::{PgConnection, PgExecutor};
@@ -31,7 +32,8 @@ impl Store {
         run_query("read the added clusters", list(&self.pool)).await
     }
 
-    /// Adds, changes or removes the cluster called `name`, with its audit row. `None` stands for no row.
+    /// Adds, changes or removes the cluster called `name`, with its audit row. `None` stands for no
+    /// row.
     pub async fn replace_cluster_connection(
         &self,
         name: &str,
@@ -49,14 +51,19 @@ impl Store {
             if before.is_none() && all.len() >= usize::from(MAX_CLUSTERS) {
                 return Ok(Err(ConnectionConflict::TooMany));
             }
-            let loses_target = before.is_some_and(|before| after.is_none_or(|after| !after.connection.has_same_target(&before.connection)));
+            let loses_target = before.is_some_and(|before| {
+                after.is_none_or(|after| !after.connection.has_same_target(&before.connection))
+            });
             if loses_target && is_in_use(&mut tx, name).await? {
                 return Ok(Err(ConnectionConflict::InUse));
             }
-            sqlx::query!("delete from cluster_connection where name = $1", name).execute(&mut *tx).await?;
+            sqlx::query!("delete from cluster_connection where name = $1", name)
+                .execute(&mut *tx)
+                .await?;
             if let Some(StoredConnection { connection, encrypted_token }) = after {
                 let insert = sqlx::query!(
-                    "insert into cluster_connection (name, server, certificate_authority, namespace, encrypted_token) values ($1, $2, $3, $4, $5)",
+                    "insert into cluster_connection (name, server, certificate_authority, namespace,
+                       encrypted_token) values ($1, $2, $3, $4, $5)",
                     name,
                     connection.server,
                     connection.certificate_authority,
@@ -73,8 +80,10 @@ impl Store {
 }
 
 async fn list(db: impl PgExecutor<'_>) -> sqlx::Result<Vec<StoredConnection>> {
-    let query =
-        sqlx::query!("select name, server, certificate_authority, namespace, encrypted_token from cluster_connection order by name");
+    let query = sqlx::query!(
+        "select name, server, certificate_authority, namespace, encrypted_token
+         from cluster_connection order by name"
+    );
     let stored = query.fetch_all(db).await?.into_iter().map(|row| StoredConnection {
         connection: ClusterConnection {
             name: row.name,
@@ -87,12 +96,16 @@ async fn list(db: impl PgExecutor<'_>) -> sqlx::Result<Vec<StoredConnection>> {
     Ok(stored.collect())
 }
 
-/// A started request is still due while a direct or bulk change runs. A bulk change may span clusters.
+/// A started request is still due while a direct or bulk change runs. A bulk change may span
+/// clusters.
 async fn is_in_use(tx: &mut PgConnection, name: &str) -> sqlx::Result<bool> {
     let query = sqlx::query_scalar!(
-        r#"select exists (select from operation where cluster = $1 and state in ('queued', 'running', 'paused'))
-               or exists (select from change_request, unnest(array_append(bulk_ensembles, scope)) as target
-                          where due_at is not null and state in ('approved', 'started') and split_part(target, '/', 1) = $1) as "is_in_use!""#,
+        r#"select exists (select from operation
+             where cluster = $1 and state in ('queued', 'running', 'paused'))
+               or exists (select from change_request,
+                 unnest(array_append(bulk_ensembles, scope)) as target
+                          where due_at is not null and state in ('approved', 'started')
+                            and split_part(target, '/', 1) = $1) as "is_in_use!""#,
         name,
     );
     query.fetch_one(tx).await

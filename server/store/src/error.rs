@@ -6,7 +6,8 @@ use menagerie_model::error::AppError;
 
 pub type Result<T, E = Error> = std::result::Result<T, E>;
 
-/// The time limit for one query. If Postgres accepts the connection and then hangs, it counts as unavailable.
+/// The time limit for one query. If Postgres accepts the connection and then hangs, it counts as
+/// unavailable.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A failed database operation.
@@ -19,7 +20,10 @@ pub enum Error {
     #[error("could not connect to Postgres at {address}")]
     Connect { address: String, source: sqlx::Error },
     /// The connection goes through a pooler in transaction mode.
-    #[error("Postgres at {address} is behind a pooler in transaction mode, but Menagerie needs `pool_mode = session`")]
+    #[error(
+        "Postgres at {address} is behind a pooler in transaction mode, but Menagerie needs \
+         `pool_mode = session`"
+    )]
     TransactionPooler { address: String, source: sqlx::Error },
     /// Postgres responded, but the query failed.
     #[error("could not {what}")]
@@ -34,17 +38,28 @@ pub enum Error {
 
 impl Error {
     pub(super) fn failed(what: &'static str, source: sqlx::Error) -> Self {
-        if is_unavailable(&source) { Error::Unavailable { what, source } } else { Error::Failed { what, source } }
+        if is_unavailable(&source) {
+            Error::Unavailable { what, source }
+        } else {
+            Error::Failed { what, source }
+        }
     }
 
     pub(super) fn connect_failed(address: String, source: sqlx::Error) -> Self {
         // The codes for a duplicate and for a missing prepared statement.
-        let is_pooler =
-            source.as_database_error().and_then(|db_error| db_error.code()).is_some_and(|code| ["42P05", "26000"].contains(&&*code));
-        if is_pooler { Error::TransactionPooler { address, source } } else { Error::Connect { address, source } }
+        let is_pooler = source
+            .as_database_error()
+            .and_then(|db_error| db_error.code())
+            .is_some_and(|code| ["42P05", "26000"].contains(&&*code));
+        if is_pooler {
+            Error::TransactionPooler { address, source }
+        } else {
+            Error::Connect { address, source }
+        }
     }
 
-    /// Creates the error for a query that timed out, or that was skipped because Postgres was just unavailable.
+    /// Creates the error for a query that timed out, or that was skipped because Postgres was just
+    /// unavailable.
     pub fn unavailable(what: &'static str) -> Self {
         Error::Unavailable { what, source: sqlx::Error::PoolTimedOut }
     }
@@ -52,20 +67,22 @@ impl Error {
     /// Returns whether Postgres was unavailable, so that a later retry may succeed.
     pub fn is_unavailable(&self) -> bool {
         match self {
-            Error::Unavailable { .. } | Error::Connect { .. } | Error::TransactionPooler { .. } => true,
+            Error::Unavailable { .. } | Error::Connect { .. } | Error::TransactionPooler { .. } => {
+                true
+            }
             Error::Migrate(sqlx::migrate::MigrateError::Execute(source)) => is_unavailable(source),
             _ => false,
         }
     }
 }
 
-/// Matches transport and pool errors, and the SQLSTATEs 08 (connection), 53 (insufficient resources), 57P (shutting down or starting up)
-/// and 25006 (read-only standby).
+/// Matches transport and pool errors, and the SQLSTATEs 08 (connection), 53 (insufficient
+/// resources), 57P (shutting down or starting up) and 25006 (read-only standby).
 fn is_unavailable(error: &sqlx::Error) -> bool {
     match error {
-        sqlx::Error::Database(db_error) => {
-            db_error.code().is_some_and(|code| ["08", "53", "57P"].iter().any(|class| code.starts_with(class)) || code == "25006")
-        }
+        sqlx::Error::Database(db_error) => db_error.code().is_some_and(|code| {
+            ["08", "53", "57P"].iter().any(|class| code.starts_with(class)) || code == "25006"
+        }),
         sqlx::Error::Io(_)
         | sqlx::Error::Tls(_)
         | sqlx::Error::Protocol(_)
@@ -77,7 +94,10 @@ fn is_unavailable(error: &sqlx::Error) -> bool {
 }
 
 /// Runs a query with a timeout. `what` completes the error message "could not …".
-pub(super) async fn run_query<T>(what: &'static str, query: impl Future<Output = sqlx::Result<T>>) -> Result<T> {
+pub(super) async fn run_query<T>(
+    what: &'static str,
+    query: impl Future<Output = sqlx::Result<T>>,
+) -> Result<T> {
     match tokio::time::timeout(QUERY_TIMEOUT, query).await {
         Ok(result) => result.map_err(|source| Error::failed(what, source)),
         Err(_) => Err(Error::unavailable(what)),

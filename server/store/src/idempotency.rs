@@ -7,7 +7,8 @@ use super::{Result, Store, error::run_query, sanitize_text};
 
 /// How long a key stays bound to its request.
 const RETENTION_MS: i64 = 86_400_000;
-/// The time after which a request without a response is assumed to have died with its replica, so that a retry may run.
+/// The time after which a request without a response is assumed to have died with its replica, so
+/// that a retry may run.
 const ABANDONED_AFTER_MS: i64 = 60_000;
 /// The time within which a request that has started an operation responds, unless it has died.
 const RESPONSE_GRACE_MS: i64 = 2_000;
@@ -51,12 +52,15 @@ impl Store {
     ) -> Result<KeyState> {
         let key = sanitize_text(key, 200);
         let query = sqlx::query!(
-            "insert into idempotency_key as kept (account, key, request_hash, taken_at, request_id) values ($1, $2, $3, $4, $7)
+            "insert into idempotency_key as kept (account, key, request_hash, taken_at, request_id)
+             values ($1, $2, $3, $4, $7)
              on conflict (account, key) do update
-             set request_hash = $3, taken_at = $4, request_id = $7, status = null, content_type = null, location = null, body = null
+             set request_hash = $3, taken_at = $4, request_id = $7, status = null,
+               content_type = null, location = null, body = null
              where kept.taken_at < $5 or (kept.status is null and kept.taken_at < $6
                 and not exists (select from operation where operation.request_id = kept.request_id)
-                and not exists (select from change_request where change_request.request_id = kept.request_id))",
+                and not exists (select from change_request
+                  where change_request.request_id = kept.request_id))",
             account,
             key,
             &hash[..],
@@ -65,13 +69,17 @@ impl Store {
             now.plus_ms(-ABANDONED_AFTER_MS).to_datetime(),
             request_id,
         );
-        if run_query("acquire an idempotency key", query.execute(&self.pool)).await?.rows_affected() == 1 {
+        if run_query("acquire an idempotency key", query.execute(&self.pool)).await?.rows_affected()
+            == 1
+        {
             return Ok(KeyState::Acquired);
         }
         let row = sqlx::query!(
             "select request_hash, status, content_type, location, body,
-                (select id from operation where operation.request_id = kept.request_id and kept.taken_at < $3) as begun,
-                (select id from change_request where change_request.request_id = kept.request_id and kept.taken_at < $3) as filed
+                (select id from operation where operation.request_id = kept.request_id
+                  and kept.taken_at < $3) as begun,
+                (select id from change_request where change_request.request_id = kept.request_id
+                  and kept.taken_at < $3) as filed
              from idempotency_key as kept where account = $1 and key = $2",
             account,
             key,
@@ -98,9 +106,15 @@ impl Store {
     }
 
     /// Stores a request's response under its key.
-    pub async fn save_response(&self, account: Uuid, key: &str, response: &StoredResponse) -> Result<()> {
+    pub async fn save_response(
+        &self,
+        account: Uuid,
+        key: &str,
+        response: &StoredResponse,
+    ) -> Result<()> {
         let query = sqlx::query!(
-            "update idempotency_key set status = $3, content_type = $4, location = $5, body = $6 where account = $1 and key = $2",
+            "update idempotency_key set status = $3, content_type = $4, location = $5, body = $6
+             where account = $1 and key = $2",
             account,
             sanitize_text(key, 200),
             response.status as i16,
@@ -111,12 +125,14 @@ impl Store {
         run_query("save a response", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Releases a key so that the request can be retried, unless it has started an operation or filed a change request.
+    /// Releases a key so that the request can be retried, unless it has started an operation or
+    /// filed a change request.
     pub async fn release_idempotency_key(&self, account: Uuid, key: &str) -> Result<()> {
         let query = sqlx::query!(
             "delete from idempotency_key as kept where account = $1 and key = $2
                 and not exists (select from operation where operation.request_id = kept.request_id)
-                and not exists (select from change_request where change_request.request_id = kept.request_id)",
+                and not exists (select from change_request
+                  where change_request.request_id = kept.request_id)",
             account,
             sanitize_text(key, 200)
         );
@@ -125,7 +141,10 @@ impl Store {
 
     /// Deletes expired keys.
     pub async fn sweep_idempotency_keys(&self, now: Timestamp) -> Result<()> {
-        let query = sqlx::query!("delete from idempotency_key where taken_at < $1", now.plus_ms(-RETENTION_MS).to_datetime());
+        let query = sqlx::query!(
+            "delete from idempotency_key where taken_at < $1",
+            now.plus_ms(-RETENTION_MS).to_datetime()
+        );
         run_query("remove old idempotency keys", query.execute(&self.pool)).await.map(drop)
     }
 }

@@ -1,7 +1,9 @@
-//! The Postgres storage layer. It contains all of Menagerie's SQL, as compile-time checked queries with private row structs.
+//! The Postgres storage layer. It contains all of Menagerie's SQL, as compile-time checked queries
+//! with private row structs.
 //!
-//! Every query is a method of [`Store`] and fails with [`Error`]. This crate must not depend on the Kubernetes, ZooKeeper or state crates,
-//! and makes no authorisation decisions. Rules that a constraint can enforce belong in `migrations/`.
+//! Every query is a method of [`Store`] and fails with [`Error`]. This crate must not depend on the
+//! Kubernetes, ZooKeeper or state crates, and makes no authorisation decisions. Rules that a
+//! constraint can enforce belong in `migrations/`.
 
 mod access;
 mod addresses;
@@ -41,7 +43,8 @@ pub use alerts::subscription::{EventBatch, Subscription, SubscriptionLease};
 pub use alerts::{AlertChange, ResolvedAlerts};
 pub use audit::{AuditIntent, AuditList, AuditOutcome, ChainState, invalid_audit_field};
 pub use backups::{
-    BackupClaim, BackupGroup, BackupModes, LogChain, LogSegment, RehearsalOwner, SavedQuota, StoredRehearsal, StoredRehearsalSchedule,
+    BackupClaim, BackupGroup, BackupModes, LogChain, LogSegment, RehearsalOwner, SavedQuota,
+    StoredRehearsal, StoredRehearsalSchedule,
 };
 pub use clusters::{ConnectionConflict, StoredConnection};
 pub use ensemble::status_link::LinkTarget;
@@ -52,9 +55,13 @@ pub use idempotency::{KeyState, StoredResponse};
 use menagerie_core::config::DEFAULT_DATABASE_CONNECTIONS;
 use menagerie_model::Uid;
 pub use moves::{StoredMove, TargetMark};
-pub use operations::{BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationList, OperationOutcome, Progress};
+pub use operations::{
+    BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationList, OperationOutcome,
+    Progress,
+};
 pub use requests::{
-    Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter, RequestList, StoredRequest,
+    Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter,
+    RequestList, StoredRequest,
 };
 use secrecy::{ExposeSecret, SecretString};
 pub use self_service::onboarding::NamedAccount;
@@ -71,7 +78,8 @@ pub use znodes::change::{Incarnation, Undo};
 // Makes Cargo expand the query macros again when `make sqlx` names a new folder for their output.
 const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");
 
-/// How long a request may wait for a connection. While Postgres is down, this bounds the time that a page waits for optional data.
+/// How long a request may wait for a connection. While Postgres is down, this bounds the time that
+/// a page waits for optional data.
 const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// A handle to the Postgres connection pool. Cloning is cheap.
@@ -83,8 +91,8 @@ pub struct Store {
 }
 
 impl Store {
-    /// Creates a store that connects on first use, so that Menagerie can start and serve reads without Postgres. Fails only if the URL is
-    /// invalid.
+    /// Creates a store that connects on first use, so that Menagerie can start and serve reads
+    /// without Postgres. Fails only if the URL is invalid.
     pub fn connect_lazy(url: &SecretString) -> Result<Self> {
         Self::with_pool_size(url, DEFAULT_DATABASE_CONNECTIONS)
     }
@@ -96,7 +104,8 @@ impl Store {
             .application_name("menagerie");
         let pool = pool_options("set statement_timeout = '4s'; set lock_timeout = '3s'")
             .max_connections(connections)
-            // In place of a ping. After a failover, a connection may lead to the old primary, and the next one to the new.
+            // In place of a ping. After a failover, a connection may lead to the old primary, and
+            // the next one to the new.
             .test_before_acquire(false)
             .before_acquire(|connection, _| {
                 Box::pin(
@@ -114,8 +123,13 @@ impl Store {
         Ok(())
     }
 
-    /// Collects rows that must not be skipped. An unreadable row is recorded by its value and fails the request.
-    fn all_or_error<T>(&self, table: &'static str, rows: impl Iterator<Item = Result<T>>) -> Result<Vec<T>> {
+    /// Collects rows that must not be skipped. An unreadable row is recorded by its value and fails
+    /// the request.
+    fn all_or_error<T>(
+        &self,
+        table: &'static str,
+        rows: impl Iterator<Item = Result<T>>,
+    ) -> Result<Vec<T>> {
         rows.map(|row| self.require_row(table, row)).collect()
     }
 
@@ -133,11 +147,12 @@ impl Store {
     }
 }
 
-/// Returns the options of a pool whose connections begin with these statements. RDS Proxy refuses settings in the startup message.
+/// Returns the options of a pool whose connections begin with these statements. RDS Proxy refuses
+/// settings in the startup message.
 fn pool_options(settings: &'static str) -> PgPoolOptions {
-    PgPoolOptions::new()
-        .acquire_timeout(ACQUIRE_TIMEOUT)
-        .after_connect(move |connection, _| Box::pin(async move { connection.execute(settings).await.map(drop) }))
+    PgPoolOptions::new().acquire_timeout(ACQUIRE_TIMEOUT).after_connect(move |connection, _| {
+        Box::pin(async move { connection.execute(settings).await.map(drop) })
+    })
 }
 
 /// Prepares user input for Postgres: replaces NUL characters and truncates to `max_chars`.

@@ -1,5 +1,5 @@
-//! Operations. Each is created together with its audit intent, leased by an engine, and finished together with its audit outcome. Steps are
-//! planned and checked elsewhere.
+//! Operations. Each is created together with its audit intent, leased by an engine, and finished
+//! together with its audit outcome. Steps are planned and checked elsewhere.
 
 mod begin;
 mod control_request;
@@ -62,7 +62,8 @@ pub enum BeginError {
 pub enum Lease {
     /// The lease is held. Includes any pending request to pause, continue or abort.
     Held { control_request: Option<ControlRequest> },
-    /// Another engine took over, or the operation ended. Nothing was written, and the engine must stop.
+    /// Another engine took over, or the operation ended. Nothing was written, and the engine must
+    /// stop.
     Lost,
 }
 
@@ -79,7 +80,10 @@ pub struct Progress {
 impl Progress {
     /// Counts the steps that are done or skipped.
     fn steps_done(&self) -> i16 {
-        self.steps.iter().filter(|step| matches!(step.state, StepState::Done | StepState::Skipped)).count() as i16
+        self.steps
+            .iter()
+            .filter(|step| matches!(step.state, StepState::Done | StepState::Skipped))
+            .count() as i16
     }
 }
 

@@ -2,8 +2,8 @@
 //!
 //! # Invariants
 //!
-//! - A step is written only over the revision that was read. Of two replicas that start a request, or of a start and a withdrawal, exactly
-//!   one succeeds.
+//! - A step is written only over the revision that was read. Of two replicas that start a request,
+//!   or of a start and a withdrawal, exactly one succeeds.
 //! - Locks are taken in this order: the request, the operation, capacity or bindings, the audit.
 
 mod audience;

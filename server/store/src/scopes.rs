@@ -1,4 +1,5 @@
-//! Scopes as query parameters. A row is visible if any scope covers it. `Scope::Everything` also covers rows that belong to no ensemble.
+//! Scopes as query parameters. A row is visible if any scope covers it. `Scope::Everything` also
+//! covers rows that belong to no ensemble.
 
 use menagerie_model::access::Scope;
 
@@ -12,7 +13,9 @@ pub(super) struct ScopeColumns {
 
 impl ScopeColumns {
     pub(super) fn new(scopes: &[Scope]) -> Self {
-        let column = |part: usize| scopes.iter().map(|scope| scope.parts()[part].map(str::to_owned)).collect();
+        let column = |part: usize| {
+            scopes.iter().map(|scope| scope.parts()[part].map(str::to_owned)).collect()
+        };
         Self { clusters: column(0), namespaces: column(1), ensembles: column(2) }
     }
 }

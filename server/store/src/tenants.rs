@@ -1,6 +1,7 @@
 //! Tenants, and the changes to them that a replica has yet to finish.
 //!
-//! A change is recorded with its audit row first. One replica at a time then claims the tenant, and the outcome closes that row.
+//! A change is recorded with its audit row first. One replica at a time then claims the tenant, and
+//! the outcome closes that row.
 
 mod sharing;
 
@@ -76,9 +77,11 @@ impl Store {
         );
         let mut tenants = Vec::new();
         for row in run_query("read the tenants", query.fetch_all(&self.pool)).await? {
-            let (Ok(chroot), Ok(stage), Ok(failure)) =
-                (ZnodePath::parse(&row.chroot), row.stage.parse(), row.failure.as_deref().map(str::parse).transpose())
-            else {
+            let (Ok(chroot), Ok(stage), Ok(failure)) = (
+                ZnodePath::parse(&row.chroot),
+                row.stage.parse(),
+                row.failure.as_deref().map(str::parse).transpose(),
+            ) else {
                 return Err(Error::Unreadable { what: "a tenant", value: row.uid });
             };
             let tenant = Tenant {
@@ -106,17 +109,31 @@ impl Store {
     }
 
     /// Records a tenant with the first unused login, and begins its creation.
-    pub async fn create_tenant(&self, new: &NewTenant<'_>, intent: &AuditIntent) -> Result<Result<(), TenantRefusal>> {
+    pub async fn create_tenant(
+        &self,
+        new: &NewTenant<'_>,
+        intent: &AuditIntent,
+    ) -> Result<Result<(), TenantRefusal>> {
         run_query("record a tenant", async {
             let blocked = |blocker| Ok(Err(TenantRefusal::Blocked(blocker)));
             let mut tx = self.begin().await?;
             let host_uid = new.host_uid.as_str();
-            let next = sqlx::query_scalar!("select next_login from shared_ensemble where uid = $1 for update", host_uid).fetch_one(&mut *tx).await?;
-            let Some((number, user)) = new.users.iter().find(|(number, _)| *number >= next.cast_unsigned()) else {
+            let next = sqlx::query_scalar!(
+                "select next_login from shared_ensemble where uid = $1 for update",
+                host_uid
+            )
+            .fetch_one(&mut *tx)
+            .await?;
+            let Some((number, user)) =
+                new.users.iter().find(|(number, _)| *number >= next.cast_unsigned())
+            else {
                 return blocked(TenantBlocker::NoSpareLogin);
             };
             let overlap = sqlx::query!(
-                "select uid from tenant where host_uid = $1 and (starts_with(chroot || '/', $2 || '/') or starts_with($2 || '/', chroot || '/'))",
+                "select uid from tenant
+                 where host_uid = $1
+                   and (starts_with(chroot || '/', $2 || '/')
+                     or starts_with($2 || '/', chroot || '/'))",
                 host_uid,
                 new.chroot.as_str(),
             );
@@ -129,8 +146,10 @@ impl Store {
                 return Ok(Err(TenantRefusal::Ceiling(exceeded)));
             }
             let insert = sqlx::query!(
-                "insert into tenant (uid, cluster, namespace, name, host_uid, chroot, sasl_user, quota_znodes, quota_bytes, stage, adopts, created_at)
-                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9, 'creating', $10, $11) on conflict do nothing",
+                "insert into tenant (uid, cluster, namespace, name, host_uid, chroot, sasl_user,
+                   quota_znodes, quota_bytes, stage, adopts, created_at)
+                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9, 'creating', $10, $11)
+                 on conflict do nothing",
                 new.uid.as_str(),
                 new.name.cluster,
                 new.name.namespace,
@@ -146,21 +165,34 @@ impl Store {
             if insert.execute(&mut *tx).await?.rows_affected() == 0 {
                 return blocked(TenantBlocker::NameTaken);
             }
-            sqlx::query!("update shared_ensemble set next_login = $2 where uid = $1", host_uid, number.cast_signed() + 1).execute(&mut *tx).await?;
+            sqlx::query!(
+                "update shared_ensemble set next_login = $2 where uid = $1",
+                host_uid,
+                number.cast_signed() + 1
+            )
+            .execute(&mut *tx)
+            .await?;
             open_change(&mut tx, new.uid, intent).await?;
             tx.commit().await.map(Ok)
         })
         .await
     }
 
-    /// Begins a change, which replaces an unfinished one. Returns `false` if the tenant's stage doesn't allow it.
-    pub async fn update_tenant(&self, uid: &Uid, update: TenantUpdate, intent: &AuditIntent) -> Result<bool> {
+    /// Begins a change, which replaces an unfinished one. Returns `false` if the tenant's stage
+    /// doesn't allow it.
+    pub async fn update_tenant(
+        &self,
+        uid: &Uid,
+        update: TenantUpdate,
+        intent: &AuditIntent,
+    ) -> Result<bool> {
         run_query("change a tenant", async {
             let mut tx = self.begin().await?;
             let replaced = match update {
                 TenantUpdate::Resize(quota) => {
                     sqlx::query_scalar!(
-                        "update tenant set quota_znodes = $2, quota_bytes = $3 where uid = $1 and stage = 'ready' returning open_change",
+                        "update tenant set quota_znodes = $2, quota_bytes = $3
+                         where uid = $1 and stage = 'ready' returning open_change",
                         uid.as_str(),
                         quota.znodes.cast_signed(),
                         quota.bytes.cast_signed(),
@@ -170,7 +202,8 @@ impl Store {
                 }
                 TenantUpdate::Delete { keeps_znodes } => {
                     sqlx::query_scalar!(
-                        "update tenant set stage = 'deleting', owns_znodes = owns_znodes and not $2 where uid = $1 returning open_change",
+                        "update tenant set stage = 'deleting', owns_znodes = owns_znodes and not $2
+                         where uid = $1 returning open_change",
                         uid.as_str(),
                         keeps_znodes,
                     )
@@ -178,14 +211,19 @@ impl Store {
                     .await?
                 }
                 TenantUpdate::Refresh => {
-                    sqlx::query_scalar!("select open_change from tenant where uid = $1 and open_change is null for update", uid.as_str())
-                        .fetch_optional(&mut *tx)
-                        .await?
+                    sqlx::query_scalar!(
+                        "select open_change from tenant where uid = $1 and \
+                         open_change is null for update",
+                        uid.as_str()
+                    )
+                    .fetch_optional(&mut *tx)
+                    .await?
                 }
             };
             let Some(replaced) = replaced else { return Ok(false) };
             if let Some(number) = replaced {
-                append_outcome(&mut tx, number, &AuditOutcome::failed(intent.at, "aborted")).await?;
+                append_outcome(&mut tx, number, &AuditOutcome::failed(intent.at, "aborted"))
+                    .await?;
             }
             open_change(&mut tx, uid, intent).await?;
             tx.commit().await.map(|()| true)
@@ -193,11 +231,19 @@ impl Store {
         .await
     }
 
-    /// Claims a tenant that has an unfinished change. Returns `None` if another replica has it, or a failure's pause lasts.
-    pub async fn claim_tenant(&self, uid: &Uid, claim: Uuid, now: Timestamp, until: Timestamp) -> Result<Option<StoredTenant>> {
+    /// Claims a tenant that has an unfinished change. Returns `None` if another replica has it, or
+    /// a failure's pause lasts.
+    pub async fn claim_tenant(
+        &self,
+        uid: &Uid,
+        claim: Uuid,
+        now: Timestamp,
+        until: Timestamp,
+    ) -> Result<Option<StoredTenant>> {
         let query = sqlx::query!(
             "update tenant set claim = $2, claimed_until = $4
-             where uid = $1 and open_change is not null and (claimed_until is null or claimed_until <= $3)",
+             where uid = $1 and open_change is not null
+               and (claimed_until is null or claimed_until <= $3)",
             uid.as_str(),
             claim,
             now.to_datetime(),
@@ -210,24 +256,48 @@ impl Store {
     }
 
     /// Extends a claim. Returns `false` if it has been taken over, or the change has been replaced.
-    pub async fn renew_tenant_claim(&self, claim: Uuid, change: i64, until: Timestamp) -> Result<bool> {
-        let query =
-            sqlx::query!("update tenant set claimed_until = $3 where claim = $1 and open_change = $2", claim, change, until.to_datetime());
-        Ok(run_query("renew the claim of a tenant", query.execute(&self.pool)).await?.rows_affected() > 0)
+    pub async fn renew_tenant_claim(
+        &self,
+        claim: Uuid,
+        change: i64,
+        until: Timestamp,
+    ) -> Result<bool> {
+        let query = sqlx::query!(
+            "update tenant set claimed_until = $3 where claim = $1 and open_change = $2",
+            claim,
+            change,
+            until.to_datetime()
+        );
+        Ok(run_query("renew the claim of a tenant", query.execute(&self.pool))
+            .await?
+            .rows_affected()
+            > 0)
     }
 
-    /// Notes that a creation has made the znodes the tenant's, or that a deletion has saved them. Returns `false` as a renewal does.
+    /// Notes that a creation has made the znodes the tenant's, or that a deletion has saved them.
+    /// Returns `false` as a renewal does.
     pub async fn advance_tenant(&self, claim: Uuid, change: i64) -> Result<bool> {
         let query = sqlx::query!(
-            "update tenant set owns_znodes = true, is_saved = stage = 'deleting' where claim = $1 and open_change = $2",
+            "update tenant set owns_znodes = true, is_saved = stage = 'deleting'
+             where claim = $1 and open_change = $2",
             claim,
             change,
         );
-        Ok(run_query("save the progress of a tenant", query.execute(&self.pool)).await?.rows_affected() > 0)
+        Ok(run_query("save the progress of a tenant", query.execute(&self.pool))
+            .await?
+            .rows_affected()
+            > 0)
     }
 
-    /// Ends a claim whose change isn't finished. A change that has replaced it gets neither the failure nor the pause.
-    pub async fn release_tenant(&self, claim: Uuid, change: i64, failure: Option<TenantFailure>, retry_at: Timestamp) -> Result<()> {
+    /// Ends a claim whose change isn't finished. A change that has replaced it gets neither the
+    /// failure nor the pause.
+    pub async fn release_tenant(
+        &self,
+        claim: Uuid,
+        change: i64,
+        failure: Option<TenantFailure>,
+        retry_at: Timestamp,
+    ) -> Result<()> {
         let query = sqlx::query!(
             "update tenant set claim = null, failure = case when open_change = $2 then $3 end,
                                claimed_until = case when open_change = $2 then $4::timestamptz end
@@ -241,18 +311,33 @@ impl Store {
         Ok(())
     }
 
-    /// Ends a change with its audit row, and removes a deleted tenant. Returns `false` as a renewal does.
-    pub async fn finish_tenant_change(&self, claim: Uuid, change: i64, now: Timestamp) -> Result<bool> {
+    /// Ends a change with its audit row, and removes a deleted tenant. Returns `false` as a renewal
+    /// does.
+    pub async fn finish_tenant_change(
+        &self,
+        claim: Uuid,
+        change: i64,
+        now: Timestamp,
+    ) -> Result<bool> {
         run_query("finish the change of a tenant", async {
             let mut tx = self.begin().await?;
-            let delete = sqlx::query!("delete from tenant where claim = $1 and open_change = $2 and stage = 'deleting'", claim, change);
+            let delete = sqlx::query!(
+                "delete from tenant where claim = $1 and open_change = $2 and stage = 'deleting'",
+                claim,
+                change
+            );
             let update = sqlx::query!(
-                "update tenant set stage = 'ready', open_change = null, failure = null, claim = null, claimed_until = null
+                "update tenant
+                 set stage = 'ready', open_change = null, failure = null, claim = null,
+                   claimed_until = null
                  where claim = $1 and open_change = $2",
                 claim,
                 change,
             );
-            if delete.execute(&mut *tx).await?.rows_affected() + update.execute(&mut *tx).await?.rows_affected() == 0 {
+            if delete.execute(&mut *tx).await?.rows_affected()
+                + update.execute(&mut *tx).await?.rows_affected()
+                == 0
+            {
                 return Ok(false);
             }
             append_outcome(&mut tx, change, &AuditOutcome::done(now)).await?;
@@ -262,11 +347,14 @@ impl Store {
     }
 }
 
-/// Audits a change, and makes it the tenant's open one. That ends the pause after a failure, but not a replica's claim.
+/// Audits a change, and makes it the tenant's open one. That ends the pause after a failure, but
+/// not a replica's claim.
 async fn open_change(tx: &mut PgConnection, uid: &Uid, intent: &AuditIntent) -> sqlx::Result<()> {
     let number = append_intent(tx, intent).await?;
     let update = sqlx::query!(
-        "update tenant set open_change = $2, failure = null, claimed_until = case when claim is not null then claimed_until end where uid = $1",
+        "update tenant
+         set open_change = $2, failure = null, claimed_until = case when claim is not null
+           then claimed_until end where uid = $1",
         uid.as_str(),
         number,
     );

@@ -1,8 +1,9 @@
 //! A cancellation-safe way to begin transactions.
 //!
-//! A caller's future can be dropped at any time. `sqlx` doesn't track a transaction whose `begin` was sent but not awaited: the connection
-//! would return to the pool with it open, and later writes on it would never be committed. So `begin` runs in its own task, and the
-//! transaction is rolled back if the caller is gone.
+//! A caller's future can be dropped at any time. `sqlx` doesn't track a transaction whose `begin`
+//! was sent but not awaited: the connection would return to the pool with it open, and later writes
+//! on it would never be committed. So `begin` runs in its own task, and the transaction is rolled
+//! back if the caller is gone.
 
 use sqlx::{Error, Postgres, Result, Transaction};
 
@@ -20,7 +21,10 @@ impl Store {
     /// Begins a read-only transaction that sees a single snapshot.
     pub(super) async fn begin_read_only(&self) -> Result<Tx> {
         let pool = self.pool.clone();
-        spawn_begin(async move { pool.begin_with("begin isolation level repeatable read read only").await }).await
+        spawn_begin(async move {
+            pool.begin_with("begin isolation level repeatable read read only").await
+        })
+        .await
     }
 }
 

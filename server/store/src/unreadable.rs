@@ -18,7 +18,8 @@ const MAX_ROWS: usize = 10_000;
 pub struct UnreadableRows(Arc<Mutex<BTreeMap<&'static str, HashSet<u64>>>>);
 
 impl UnreadableRows {
-    /// Logs and counts a row, once however often it is read. `row` tells an administrator where to find it.
+    /// Logs and counts a row, once however often it is read. `row` tells an administrator where to
+    /// find it.
     pub fn record(&self, table: &'static str, row: impl Display, cause: impl Display) {
         let row = row.to_string();
         let mut hasher = DefaultHasher::new();
@@ -31,7 +32,12 @@ impl UnreadableRows {
     }
 
     /// Passes on the result of reading a row, and records a failure.
-    pub fn check<T, E: Display>(&self, table: &'static str, row: impl Display, result: Result<T, E>) -> Result<T, E> {
+    pub fn check<T, E: Display>(
+        &self,
+        table: &'static str,
+        row: impl Display,
+        result: Result<T, E>,
+    ) -> Result<T, E> {
         result.inspect_err(|error| self.record(table, row, error))
     }
 

@@ -1,4 +1,5 @@
-//! Follows the ensembles outside Kubernetes, with one [`discovery`] for each. While Postgres is unavailable, they stay as they are.
+//! Follows the ensembles outside Kubernetes, with one [`discovery`] for each. While Postgres is
+//! unavailable, they stay as they are.
 
 mod discovery;
 mod layout;
@@ -38,14 +39,22 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             if let Err(error) = refresh(&services, &mut followed, &pace).await {
                 debug!("{}", error.chain());
             }
-            let interval = if services.state.is_listed(BY_ADDRESS) { REFRESH_INTERVAL } else { STARTUP_INTERVAL };
+            let interval = if services.state.is_listed(BY_ADDRESS) {
+                REFRESH_INTERVAL
+            } else {
+                STARTUP_INTERVAL
+            };
             drop(timeout(interval, services.addresses().changed()).await);
         }
     })
     .await;
 }
 
-async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Followed>, pace: &Arc<Pace>) -> Result<()> {
+async fn refresh(
+    services: &Services,
+    followed: &mut HashMap<EnsembleName, Followed>,
+    pace: &Arc<Pace>,
+) -> Result<()> {
     let wanted = services.addresses().addresses_to_follow().await?;
     let mut previous = std::mem::take(followed);
     for (stored, allowed) in wanted {
@@ -70,16 +79,28 @@ async fn refresh(services: &Services, followed: &mut HashMap<EnsembleName, Follo
         entry.remove(services).await;
     }
     // Until each has been looked for, a missing one doesn't count as removed.
-    if !services.state.is_listed(BY_ADDRESS) && followed.keys().all(|name| services.state.observed(name).is_some()) {
-        services.state.retain(BY_ADDRESS, &followed.keys().cloned().collect::<HashSet<_>>(), services.clock.now());
+    if !services.state.is_listed(BY_ADDRESS)
+        && followed.keys().all(|name| services.state.observed(name).is_some())
+    {
+        services.state.retain(
+            BY_ADDRESS,
+            &followed.keys().cloned().collect::<HashSet<_>>(),
+            services.clock.now(),
+        );
     }
     Ok(())
 }
 
 impl Followed {
-    fn start(services: &Services, stored: StoredAddress, allowed: &Arc<AllowList>, pace: &Arc<Pace>) -> Self {
+    fn start(
+        services: &Services,
+        stored: StoredAddress,
+        allowed: &Arc<AllowList>,
+        pace: &Arc<Pace>,
+    ) -> Self {
         let allowed = watch::Sender::new(allowed.clone());
-        let discovery = Discovery::new(services.clone(), stored.clone()).run(pace.clone(), allowed.subscribe());
+        let discovery =
+            Discovery::new(services.clone(), stored.clone()).run(pace.clone(), allowed.subscribe());
         Self { stored, allowed, task: AbortOnDropHandle::new(tokio::spawn(discovery)) }
     }
 

@@ -1,6 +1,7 @@
 //! Evaluates alert rules and notifies receivers, on the one replica that holds the lease.
 //!
-//! Neither waits for Postgres. Missed writes are made when it is back, and its outage is itself an alert.
+//! Neither waits for Postgres. Missed writes are made when it is back, and its outage is itself an
+//! alert.
 
 mod evaluate;
 pub mod events;
@@ -38,8 +39,8 @@ const MAX_PENDING_EVENTS: usize = 10_000;
 #[derive(Default)]
 struct AlertState {
     tracker: Tracker,
-    /// Whether another replica held the lease at the last check. A replica that has never reached Postgres is active, because a duplicate
-    /// alert is better than none.
+    /// Whether another replica held the lease at the last check. A replica that has never reached
+    /// Postgres is active, because a duplicate alert is better than none.
     is_standby: bool,
     /// The latest delivery attempt of each message, until it is stored.
     deliveries: HashMap<String, Delivery>,
@@ -58,7 +59,11 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             sleep(EVALUATION_INTERVAL).await;
             let mut state = state.lock().await;
             if !state.is_standby {
-                evaluate::evaluate_all(&services, &mut state.tracker, Now { wall: services.clock.now(), monotonic: started_at.elapsed() });
+                evaluate::evaluate_all(
+                    &services,
+                    &mut state.tracker,
+                    Now { wall: services.clock.now(), monotonic: started_at.elapsed() },
+                );
             }
         }
     };
@@ -68,7 +73,11 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
                 debug!("{}", error.chain());
                 let state = state.lock().await;
                 if !state.is_standby {
-                    services.alerts().cache().alerts.send_replace(Arc::new(state.tracker.alerts().cloned().collect()));
+                    services
+                        .alerts()
+                        .cache()
+                        .alerts
+                        .send_replace(Arc::new(state.tracker.alerts().cloned().collect()));
                 }
             }
             sleep(SYNC_INTERVAL).await;
@@ -83,16 +92,28 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
     };
     let notify_loops = notify::run_all(&services, &state);
     stop.run_until_cancelled(join4(evaluate_loop, sync_loop, prune_loop, notify_loops)).await;
-    drop(timeout(SHUTDOWN_TIMEOUT, async { (flush(&services, &state).await, services.store.release_history(holder).await) }).await);
+    drop(
+        timeout(SHUTDOWN_TIMEOUT, async {
+            (flush(&services, &state).await, services.store.release_history(holder).await)
+        })
+        .await,
+    );
 }
 
-/// Writes pending changes, renews the lease, and reads the changes made by users and other replicas.
+/// Writes pending changes, renews the lease, and reads the changes made by users and other
+/// replicas.
 async fn sync(services: &Services, holder: Uuid, state: &Mutex<AlertState>) -> Result<()> {
     flush(services, state).await?;
-    // Cluster names can't contain a slash. Replicas with a different set of clusters use a different lease.
-    let mut clusters: Vec<&str> = services.clusters.configured().iter().map(|cluster| cluster.name()).collect();
+    // Cluster names can't contain a slash. Replicas with a different set of clusters use a
+    // different lease.
+    let mut clusters: Vec<&str> =
+        services.clusters.configured().iter().map(|cluster| cluster.name()).collect();
     clusters.sort_unstable();
-    let is_standby = services.store.lease_history(holder, &[format!("alerts/{}", clusters.join("/"))]).await?.is_empty();
+    let is_standby = services
+        .store
+        .lease_history(holder, &[format!("alerts/{}", clusters.join("/"))])
+        .await?
+        .is_empty();
     let stored = services.alerts().refresh_alerts().await?;
     let mut state = state.lock().await;
     state.is_standby = is_standby;
@@ -116,7 +137,9 @@ async fn flush(services: &Services, state: &Mutex<AlertState>) -> Result<()> {
         state.lock().await.tracker.mark_stored(&alerts);
     }
     if services.config.history.enabled && !events.is_empty() {
-        let rows = events.iter().map(|(scope, at, rule, event)| TimelineRow::alert(scope, *at, Some(*rule), event.clone()));
+        let rows = events.iter().map(|(scope, at, rule, event)| {
+            TimelineRow::alert(scope, *at, Some(*rule), event.clone())
+        });
         services.store.save_timeline(&rows.collect::<Vec<_>>()).await?;
     }
     state.lock().await.tracker.events.drain(..events.len());

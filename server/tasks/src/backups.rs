@@ -1,5 +1,5 @@
-//! Runs scheduled backups and rehearsals, and ships logs. Several backups of each format run at once, but only one per namespace, so that
-//! no team delays the others.
+//! Runs scheduled backups and rehearsals, and ships logs. Several backups of each format run at
+//! once, but only one per namespace, so that no team delays the others.
 //!
 //! # Invariants
 //!
@@ -20,11 +20,12 @@ use tracing::{Instrument, debug};
 
 /// How often to check for due backups.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
-/// How long a backup must have been due before it starts. While an operator is still creating an ensemble, its objects and its name can
-/// change.
+/// How long a backup must have been due before it starts. While an operator is still creating an
+/// ensemble, its objects and its name can change.
 const SETTLE_DELAY: Duration = Duration::from_secs(30);
 
-/// How often to look for unchecked backups. Replicas of an earlier release may still add some during an upgrade.
+/// How often to look for unchecked backups. Replicas of an earlier release may still add some
+/// during an upgrade.
 const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
 
 const PARALLEL_BACKUPS: usize = 3;
@@ -44,9 +45,20 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
         // A task of its own, because planning an operation takes much of a thread's stack.
         let mut rehearsals = JoinSet::new();
         rehearsals.spawn(rehearse(services.clone()));
-        let portable = async { tokio::join!(check_older(&services), run_scheduled(&services, Format::Portable)) };
-        let exact = async { tokio::join!(run_scheduled(&services, Format::Exact), ship_logs(&services), scan_once(&services)) };
-        stop.run_until_cancelled(async { tokio::join!(remove_abandoned_uploads(), refresh(&services), portable, Box::pin(exact)) }).await;
+        let portable = async {
+            tokio::join!(check_older(&services), run_scheduled(&services, Format::Portable))
+        };
+        let exact = async {
+            tokio::join!(
+                run_scheduled(&services, Format::Exact),
+                ship_logs(&services),
+                scan_once(&services)
+            )
+        };
+        stop.run_until_cancelled(async {
+            tokio::join!(remove_abandoned_uploads(), refresh(&services), portable, Box::pin(exact))
+        })
+        .await;
     }
 }
 
@@ -68,7 +80,11 @@ async fn scan_once(services: &Services) {
 
 async fn check_older(services: &Services) {
     loop {
-        let checked = services.backups().check_older_backups(None).await.inspect_err(|error| debug!("{}", error.chain()));
+        let checked = services
+            .backups()
+            .check_older_backups(None)
+            .await
+            .inspect_err(|error| debug!("{}", error.chain()));
         sleep(if checked.is_ok() { CHECK_INTERVAL } else { POLL_INTERVAL }).await;
     }
 }
@@ -78,7 +94,13 @@ async fn rehearse(services: Services) {
         if let Err(error) = services.backups().begin_due_rehearsal().await {
             debug!("{}", error.chain());
         }
-        if !services.backups().advance_rehearsal().await.inspect_err(|error| debug!("{}", error.chain())).unwrap_or(false) {
+        if !services
+            .backups()
+            .advance_rehearsal()
+            .await
+            .inspect_err(|error| debug!("{}", error.chain()))
+            .unwrap_or(false)
+        {
             sleep(REHEARSAL_POLL_INTERVAL).await;
         }
     }
@@ -91,9 +113,19 @@ async fn ship_logs(services: &Services) {
         while let Some(finished) = shipments.try_join_next() {
             busy.retain(|id| finished.as_ref().is_ok_and(|finished| finished != id));
         }
-        let claimed = if shipments.len() < PARALLEL_SHIPMENTS { services.backups().claim_due_logs(&busy).await } else { Ok(None) };
-        let Some(chain) = claimed.inspect_err(|error| debug!("{}", error.chain())).ok().flatten() else {
-            sleep(if shipments.len() < PARALLEL_SHIPMENTS { SHIP_POLL_INTERVAL } else { SHIP_POLL_INTERVAL / 20 }).await;
+        let claimed = if shipments.len() < PARALLEL_SHIPMENTS {
+            services.backups().claim_due_logs(&busy).await
+        } else {
+            Ok(None)
+        };
+        let Some(chain) = claimed.inspect_err(|error| debug!("{}", error.chain())).ok().flatten()
+        else {
+            sleep(if shipments.len() < PARALLEL_SHIPMENTS {
+                SHIP_POLL_INTERVAL
+            } else {
+                SHIP_POLL_INTERVAL / 20
+            })
+            .await;
             continue;
         };
         busy.push(chain.id);
@@ -126,7 +158,8 @@ async fn run_scheduled(services: &Services, format: Format) {
                     Format::Exact => services.backups().due_exact_backups(),
                 };
                 due = names.into_iter().map(since).collect();
-                // Waiting ensembles keep their place in the queue, so that one that keeps failing can't starve the others.
+                // Waiting ensembles keep their place in the queue, so that one that keeps failing
+                // can't starve the others.
                 for (name, since) in &due {
                     if since.elapsed() >= SETTLE_DELAY && !waiting.contains(name) && !running.contains(name) {
                         waiting.push(name.clone());
@@ -144,7 +177,11 @@ async fn run_scheduled(services: &Services, format: Format) {
 }
 
 fn next_to_start(waiting: &[EnsembleName], running: &[EnsembleName]) -> Option<usize> {
-    let is_free = |name: &EnsembleName| !running.iter().any(|other| other.cluster == name.cluster && other.namespace == name.namespace);
+    let is_free = |name: &EnsembleName| {
+        !running
+            .iter()
+            .any(|other| other.cluster == name.cluster && other.namespace == name.namespace)
+    };
     if running.len() < PARALLEL_BACKUPS { waiting.iter().position(is_free) } else { None }
 }
 
@@ -165,7 +202,11 @@ mod tests {
 
     #[test]
     fn one_namespace_cannot_take_every_slot() {
-        let names = |all: &[(&str, &str)]| all.iter().map(|(team, name)| EnsembleName::new("alpha", *team, *name)).collect::<Vec<_>>();
+        let names = |all: &[(&str, &str)]| {
+            all.iter()
+                .map(|(team, name)| EnsembleName::new("alpha", *team, *name))
+                .collect::<Vec<_>>()
+        };
         let waiting = names(&[("slow", "second"), ("shop", "zk")]);
         assert_eq!(next_to_start(&waiting, &[]), Some(0));
         assert_eq!(next_to_start(&waiting, &names(&[("slow", "first")])), Some(1));

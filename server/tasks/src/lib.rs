@@ -1,7 +1,9 @@
-//! The server's background tasks: watching clusters, polling members, running operations, alerting, recording history and housekeeping.
+//! The server's background tasks: watching clusters, polling members, running operations, alerting,
+//! recording history and housekeeping.
 //!
-//! [`start`] spawns them all. [`ensemble::probe::Prober`] polls members. `menagerie_engine` runs operations. Each task is a supervised, cancellable loop
-//! that takes no requests, and each full pass is idempotent. This crate must not depend on the HTTP layer or the pages.
+//! [`start`] spawns them all. [`ensemble::probe::Prober`] polls members. `menagerie_engine` runs
+//! operations. Each task is a supervised, cancellable loop that takes no requests, and each full
+//! pass is idempotent. This crate must not depend on the HTTP layer or the pages.
 
 // Proving that a rehearsal's future is `Send` descends through planning, down to the HTTP client.
 #![recursion_limit = "256"]
@@ -31,14 +33,21 @@ use tokio::sync::mpsc;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 /// Spawns all background tasks.
-pub fn start(services: &Services, denials: mpsc::Receiver<Denial>, tasks: &TaskTracker, stop: &CancellationToken) {
+pub fn start(
+    services: &Services,
+    denials: mpsc::Receiver<Denial>,
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+) {
     for cluster in services.clusters.configured() {
         tasks.spawn(clusters::watch::run(services.clone(), cluster.clone(), stop.clone()));
         tasks.spawn(clusters::candidates::run(services.clone(), cluster.clone(), stop.clone()));
     }
     let certificate_source = services.clone();
     let prober = ensemble::probe::Prober {
-        certificates: Arc::new(move |name| certificate_source.znodes().certificates_for_polls(name)),
+        certificates: Arc::new(move |name| {
+            certificate_source.znodes().certificates_for_polls(name)
+        }),
         state: services.state.clone(),
         connector: ensemble::probe::open::via_clusters(services.clusters.clone()),
         config: services.config.probe.clone(),
@@ -64,7 +73,8 @@ pub fn start(services: &Services, denials: mpsc::Receiver<Denial>, tasks: &TaskT
     tasks.spawn(sweep::run(services.clone(), stop.clone()));
 }
 
-/// Migrates the schema, then runs the tasks that need it. A failure to create the first administrator doesn't block operations.
+/// Migrates the schema, then runs the tasks that need it. A failure to create the first
+/// administrator doesn't block operations.
 async fn run_database_tasks(services: Services, stop: CancellationToken) {
     prepare::migrate_schema(&services, &stop).await;
     ensemble::recreations::load(&services, &stop).await;

@@ -17,10 +17,17 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
         loop {
             while running.try_join_next().is_some() {}
             if running.len() < MAX_PARALLEL
-                && let Some(Some(claimed)) = services.moves().claim_move().await.ok_or_debug("could not look for moves")
+                && let Some(Some(claimed)) =
+                    services.moves().claim_move().await.ok_or_debug("could not look for moves")
             {
                 let services = services.clone();
-                running.spawn(async move { services.moves().run_move(claimed).await.ok_or_warn("could not record the result of a move") });
+                running.spawn(async move {
+                    services
+                        .moves()
+                        .run_move(claimed)
+                        .await
+                        .ok_or_warn("could not record the result of a move")
+                });
             }
             sleep(POLL_INTERVAL).await;
         }

@@ -1,6 +1,8 @@
-//! Saves OpenSaola's actions on ensembles, because OpenSaola garbage-collects them ten minutes after they end.
+//! Saves OpenSaola's actions on ensembles, because OpenSaola garbage-collects them ten minutes
+//! after they end.
 //!
-//! Every pass covers all actions in memory, so those missed during a Postgres outage are saved afterwards if OpenSaola still has them.
+//! Every pass covers all actions in memory, so those missed during a Postgres outage are saved
+//! afterwards if OpenSaola still has them.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -13,7 +15,8 @@ use tracing::debug;
 
 /// How often the actions in memory are compared with the saved ones.
 const SYNC_INTERVAL: Duration = Duration::from_secs(5);
-/// The number of passes after which Postgres is read again without a local write, since another replica may have written.
+/// The number of passes after which Postgres is read again without a local write, since another
+/// replica may have written.
 const PASSES_PER_READ: u32 = 12;
 /// The maximum number of actions listed per cluster.
 const MAX_LISTED: u32 = 200;
@@ -24,7 +27,9 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
     loop {
         saved.retain(|name, _| services.clusters.find(name).is_some());
         for cluster in services.clusters.iter() {
-            if let Err(error) = saved.entry(cluster.name().to_owned()).or_default().sync(&services, &cluster).await {
+            if let Err(error) =
+                saved.entry(cluster.name().to_owned()).or_default().sync(&services, &cluster).await
+            {
                 debug!("{}", menagerie_core::error::Error::from(error).chain());
             }
         }
@@ -43,7 +48,11 @@ struct SavedActions {
 }
 
 impl SavedActions {
-    async fn sync(&mut self, services: &Services, cluster: &Cluster) -> menagerie_store::Result<()> {
+    async fn sync(
+        &mut self,
+        services: &Services,
+        cluster: &Cluster,
+    ) -> menagerie_store::Result<()> {
         let current = cluster.actions();
         self.rows.retain(|uid, _| current.iter().any(|row| row.uid == *uid));
         for row in current {
@@ -54,7 +63,10 @@ impl SavedActions {
             }
         }
         if self.passes_until_read == 0 {
-            services.opensaola().stored_actions().set(cluster.name(), services.store.recent_actions(cluster.name(), MAX_LISTED).await?);
+            services.opensaola().stored_actions().set(
+                cluster.name(),
+                services.store.recent_actions(cluster.name(), MAX_LISTED).await?,
+            );
             self.passes_until_read = PASSES_PER_READ;
         }
         self.passes_until_read -= 1;

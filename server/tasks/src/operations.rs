@@ -1,6 +1,8 @@
-//! Caches the open operations of all ensembles, so that pages and streams don't query Postgres for them.
+//! Caches the open operations of all ensembles, so that pages and streams don't query Postgres for
+//! them.
 //!
-//! The cache is `None` while Postgres is unavailable. Actions are then refused, but reads still work.
+//! The cache is `None` while Postgres is unavailable. Actions are then refused, but reads still
+//! work.
 
 pub(crate) mod engine;
 
@@ -19,9 +21,17 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     while !stop.is_cancelled() {
         let (open, database_error) = match services.store.open_operations().await {
-            Ok(rows) => (Some(Arc::new(rows.into_iter().map(|row| (row.ensemble.clone(), row)).collect::<HashMap<_, _>>())), None),
+            Ok(rows) => (
+                Some(Arc::new(
+                    rows.into_iter()
+                        .map(|row| (row.ensemble.clone(), row))
+                        .collect::<HashMap<_, _>>(),
+                )),
+                None,
+            ),
             Err(error) => {
-                // The pool only reports a timeout. A separate connection reveals the cause and the address.
+                // The pool only reports a timeout. A separate connection reveals the cause and the
+                // address.
                 let cause = services.store.check_connection().await.err().unwrap_or(error);
                 let cause = Error::from(cause).chain();
                 if services.database_error.borrow().as_ref() != Some(&cause) {

@@ -1,4 +1,5 @@
-//! Migrates the schema and creates the first administrator as soon as Postgres is reachable. Until then, Menagerie is read-only.
+//! Migrates the schema and creates the first administrator as soon as Postgres is reachable. Until
+//! then, Menagerie is read-only.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -27,7 +28,8 @@ pub(crate) async fn migrate_schema(services: &Services, stop: &CancellationToken
     retry(stop, migrate).await;
 }
 
-/// Creates the first administrator if one is configured, and otherwise logs how to create one. Retries until it succeeds or is cancelled.
+/// Creates the first administrator if one is configured, and otherwise logs how to create one.
+/// Retries until it succeeds or is cancelled.
 pub(crate) async fn ensure_first_admin(services: &Services, stop: &CancellationToken) {
     match &services.config.first_admin {
         Some(admin) => retry(stop, || services.accounts.ensure_first_admin(admin)).await,
@@ -39,17 +41,24 @@ async fn log_setup_link(services: &Services) -> Result<()> {
     if let Some(secret) = services.accounts.create_setup_link().await? {
         let page = menagerie_routes::login_setup(&secret);
         // A warning, so that it shows even with a quiet log level.
-        warn!("no account exists yet. Create the first administrator within a day at {}{page}", services.config.origin());
+        warn!(
+            "no account exists yet. Create the first administrator within a day at {}{page}",
+            services.config.origin()
+        );
     }
     Ok(())
 }
 
-/// The minimum time before the same cause is logged again. Refusals and timeouts may alternate while Postgres starts.
+/// The minimum time before the same cause is logged again. Refusals and timeouts may alternate
+/// while Postgres starts.
 const LOG_REPEAT_INTERVAL: Duration = Duration::from_mins(10);
 
-/// Retries until `attempt` succeeds or `stop` is cancelled. Logs each distinct cause, because a server that is reachable again may still
-/// refuse.
-pub(crate) async fn retry<F: Future<Output = Result<()>>>(stop: &CancellationToken, attempt: impl Fn() -> F) {
+/// Retries until `attempt` succeeds or `stop` is cancelled. Logs each distinct cause, because a
+/// server that is reachable again may still refuse.
+pub(crate) async fn retry<F: Future<Output = Result<()>>>(
+    stop: &CancellationToken,
+    attempt: impl Fn() -> F,
+) {
     let mut logged_at: HashMap<String, Instant> = HashMap::new();
     while let Err(error) = attempt().await {
         let cause = error.chain();

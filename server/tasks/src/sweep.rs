@@ -1,5 +1,5 @@
-//! Deletes expired rows from Postgres: sessions, failed sign-in counts that no longer throttle, old OpenSaola actions, and long-deleted
-//! ensembles.
+//! Deletes expired rows from Postgres: sessions, failed sign-in counts that no longer throttle, old
+//! OpenSaola actions, and long-deleted ensembles.
 
 use std::time::Duration;
 

@@ -20,7 +20,13 @@ async fn follow(services: &Services) {
     let mut busy: HashSet<Uid> = HashSet::new();
     let mut running = FuturesUnordered::new();
     loop {
-        for uid in services.tenants().refresh_tenants().await.ok_or_debug("could not read the tenants").unwrap_or_default() {
+        for uid in services
+            .tenants()
+            .refresh_tenants()
+            .await
+            .ok_or_debug("could not read the tenants")
+            .unwrap_or_default()
+        {
             if busy.len() < MAX_PARALLEL && busy.insert(uid.clone()) {
                 running.push(run_change(services.clone(), uid));
             }
@@ -35,8 +41,15 @@ async fn follow(services: &Services) {
 /// Runs in a task of its own, so that a slow refresh doesn't hold up the renewal of its claim.
 async fn run_change(services: Services, uid: Uid) -> Uid {
     let claimed = uid.clone();
-    let change =
-        async move { services.tenants().run_change(&claimed).await.ok_or_warn("could not record the result of a tenant's change") };
-    AbortOnDropHandle::new(tokio::spawn(change)).await.ok_or_warn("could not finish a tenant's change");
+    let change = async move {
+        services
+            .tenants()
+            .run_change(&claimed)
+            .await
+            .ok_or_warn("could not record the result of a tenant's change")
+    };
+    AbortOnDropHandle::new(tokio::spawn(change))
+        .await
+        .ok_or_warn("could not finish a tenant's change");
     uid
 }

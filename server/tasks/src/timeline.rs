@@ -1,5 +1,5 @@
-//! Records the timeline and metrics of the clusters whose lease this replica holds. Sampling never waits for Postgres; missed writes are
-//! made when it is back.
+//! Records the timeline and metrics of the clusters whose lease this replica holds. Sampling never
+//! waits for Postgres; missed writes are made when it is back.
 //!
 //! # Invariants
 //!
@@ -30,8 +30,8 @@ use tokio_util::sync::CancellationToken;
 use tracing::{debug, warn};
 use uuid::Uuid;
 
-/// The delay before recording starts. A new replica hasn't polled every member or read any log yet, and the missing data would look like
-/// changes.
+/// The delay before recording starts. A new replica hasn't polled every member or read any log yet,
+/// and the missing data would look like changes.
 const WARM_UP: Duration = Duration::from_secs(25);
 const SAMPLE_INTERVAL: Duration = Duration::from_secs(2);
 const FLUSH_INTERVAL: Duration = Duration::from_secs(3);
@@ -46,7 +46,9 @@ const BATCH_SIZE: usize = 50;
 
 /// Records history until cancelled.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
-    if !services.config.history.enabled || stop.run_until_cancelled(timeout(WARM_UP, restore_since(&services))).await.is_none() {
+    if !services.config.history.enabled
+        || stop.run_until_cancelled(timeout(WARM_UP, restore_since(&services))).await.is_none()
+    {
         return;
     }
     let holder = Uuid::now_v7();
@@ -76,37 +78,62 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut recording = recording.into_inner();
     recording.retain(&[]);
     outbox.take_from(&mut recording.pending);
-    let shutdown = async { outbox.flush(&services.store).await.and(services.store.release_history(holder).await) };
+    let shutdown = async {
+        outbox.flush(&services.store).await.and(services.store.release_history(holder).await)
+    };
     timeout(SHUTDOWN_TIMEOUT, shutdown).await.into_iter().for_each(log_error);
 }
 
-/// Keeps handing the last recorded states to the statuses, each of which can match only once its members have been polled.
+/// Keeps handing the last recorded states to the statuses, each of which can match only once its
+/// members have been polled.
 async fn restore_since(services: &Services) {
     let mut last_states: HashMap<EnsembleName, Option<PastState>> = HashMap::new();
     loop {
         sleep(SAMPLE_INTERVAL).await;
-        let added: Vec<EnsembleName> = services.state.names().into_iter().filter(|name| !last_states.contains_key(name)).collect();
+        let added: Vec<EnsembleName> = services
+            .state
+            .names()
+            .into_iter()
+            .filter(|name| !last_states.contains_key(name))
+            .collect();
         if !added.is_empty() {
             let stored = services.store.states_before(&added, services.clock.now()).await;
-            log_error(stored.map(|mut stored| last_states.extend(added.into_iter().map(|name| (name.clone(), stored.remove(&name))))));
+            log_error(stored.map(|mut stored| {
+                last_states
+                    .extend(added.into_iter().map(|name| (name.clone(), stored.remove(&name))))
+            }));
         }
-        for (name, past) in last_states.iter().filter_map(|(name, past)| Some((name, past.as_ref()?))) {
+        for (name, past) in
+            last_states.iter().filter_map(|(name, past)| Some((name, past.as_ref()?)))
+        {
             services.state.restore_since(name, past, services.clock.now());
         }
     }
 }
 
-/// Renews the leases and updates the set of ensembles that this replica records. While Postgres is unavailable, the set stays unchanged.
-async fn renew_leases(services: &Services, holder: Uuid, recording: &Mutex<Recording>) -> menagerie_store::Result<()> {
+/// Renews the leases and updates the set of ensembles that this replica records. While Postgres is
+/// unavailable, the set stays unchanged.
+async fn renew_leases(
+    services: &Services,
+    holder: Uuid,
+    recording: &Mutex<Recording>,
+) -> menagerie_store::Result<()> {
     let mut names = services.state.names();
     names.sort();
-    let clusters: Vec<String> = names.iter().map(|name| &name.cluster).collect::<BTreeSet<_>>().into_iter().cloned().collect();
+    let clusters: Vec<String> = names
+        .iter()
+        .map(|name| &name.cluster)
+        .collect::<BTreeSet<_>>()
+        .into_iter()
+        .cloned()
+        .collect();
     let leased = services.store.lease_history(holder, &clusters).await?;
     names.retain(|name| leased.contains(&name.cluster));
     let added = recording.lock().await.retain(&names);
     if !added.is_empty() {
         // The previous replica's clock may be ahead.
-        let last_states = services.store.states_before(&added, services.clock.now().plus_ms(HOUR)).await?;
+        let last_states =
+            services.store.states_before(&added, services.clock.now().plus_ms(HOUR)).await?;
         recording.lock().await.begin(added, last_states);
     }
     Ok(())
@@ -137,36 +164,64 @@ struct Recording {
 impl Recording {
     fn sample(&mut self, services: &Services) {
         let now = services.clock.now();
-        let stale_before = now.plus_ms(services.config.probe.mntr_interval_ms.cast_signed().saturating_mul(-MAX_MISSED_POLLS));
+        let stale_before = now.plus_ms(
+            services.config.probe.mntr_interval_ms.cast_signed().saturating_mul(-MAX_MISSED_POLLS),
+        );
         let point = now.floor(Sampler::STEP_MS);
         let previous = self.last_sample.replace((services.state.statuses.revision(), point));
-        let sampled_revision = previous.filter(|(_, filled)| *filled == point).map_or(0, |(revision, _)| revision);
+        let sampled_revision =
+            previous.filter(|(_, filled)| *filled == point).map_or(0, |(revision, _)| revision);
         if previous.is_none_or(|(_, filled)| filled != point) {
             for (name, sampler) in &mut self.paths {
-                self.pending.add_paths(name, &sampler.sample(services.state.busiest_paths(name, stale_before), now));
+                self.pending.add_paths(
+                    name,
+                    &sampler.sample(services.state.busiest_paths(name, stale_before), now),
+                );
             }
         }
-        let updated: Vec<_> =
-            services.state.statuses.with_rows(|rows| rows.filter(|row| row.updated > sampled_revision).cloned().collect());
+        let updated: Vec<_> = services
+            .state
+            .statuses
+            .with_rows(|rows| rows.filter(|row| row.updated > sampled_revision).cloned().collect());
         for row in updated {
             let name = &row.status.name;
-            let Some(((recorder, sampler), observed)) = self.ensembles.get_mut(name).zip(services.state.observed(name)) else { continue };
-            self.pending.rows.extend(recorder.new_state(&row.status, &observed, now).map(|state| TimelineRow::state(name, &state)));
-            self.pending.rows.extend(recorder.new_events(&row.status).into_iter().map(|event| TimelineRow::event(name, event)));
+            let Some(((recorder, sampler), observed)) =
+                self.ensembles.get_mut(name).zip(services.state.observed(name))
+            else {
+                continue;
+            };
+            self.pending.rows.extend(
+                recorder
+                    .new_state(&row.status, &observed, now)
+                    .map(|state| TimelineRow::state(name, &state)),
+            );
+            self.pending.rows.extend(
+                recorder
+                    .new_events(&row.status)
+                    .into_iter()
+                    .map(|event| TimelineRow::event(name, event)),
+            );
             self.pending.add_minute(name, sampler.sample(&row.status, now, stale_before));
         }
     }
 
-    /// Stops recording ensembles that aren't in `names`, which must be sorted. Returns those not yet being recorded.
+    /// Stops recording ensembles that aren't in `names`, which must be sorted. Returns those not
+    /// yet being recorded.
     fn retain(&mut self, names: &[EnsembleName]) -> Vec<EnsembleName> {
-        for (name, (_, sampler)) in self.ensembles.extract_if(|name, _| names.binary_search(name).is_err()) {
+        for (name, (_, sampler)) in
+            self.ensembles.extract_if(|name, _| names.binary_search(name).is_err())
+        {
             self.pending.add_minute(&name, sampler.finish());
             self.pending.add_paths(&name, &self.paths.remove(&name).unwrap_or_default().finish());
         }
         names.iter().filter(|name| !self.ensembles.contains_key(name)).cloned().collect()
     }
 
-    fn begin(&mut self, names: Vec<EnsembleName>, mut last_states: HashMap<EnsembleName, PastState>) {
+    fn begin(
+        &mut self,
+        names: Vec<EnsembleName>,
+        mut last_states: HashMap<EnsembleName, PastState>,
+    ) {
         self.last_sample = None;
         for name in names {
             let recorder = Recorder::new(last_states.remove(&name));
@@ -176,7 +231,8 @@ impl Recording {
     }
 }
 
-/// History that has yet to be written. Writes are idempotent, so entries stay until Postgres has confirmed them.
+/// History that has yet to be written. Writes are idempotent, so entries stay until Postgres has
+/// confirmed them.
 #[derive(Default)]
 struct Outbox {
     rows: Vec<TimelineRow>,
@@ -186,11 +242,15 @@ struct Outbox {
 
 impl Outbox {
     fn add_minute(&mut self, name: &EnsembleName, minute: Option<Series>) {
-        self.minutes.extend(minute.as_ref().and_then(PackedSeries::pack).map(|packed| (name.clone(), packed)));
+        self.minutes.extend(
+            minute.as_ref().and_then(PackedSeries::pack).map(|packed| (name.clone(), packed)),
+        );
     }
 
     fn add_paths(&mut self, name: &EnsembleName, minutes: &BTreeMap<String, Series>) {
-        self.paths.extend(minutes.iter().filter_map(|(path, series)| PathMinute::new(name, path, series)));
+        self.paths.extend(
+            minutes.iter().filter_map(|(path, series)| PathMinute::new(name, path, series)),
+        );
     }
 
     fn take_from(&mut self, other: &mut Self) {

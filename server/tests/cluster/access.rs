@@ -23,7 +23,8 @@ async fn super_credential_is_used_only_for_admins() {
     assert_succeeded(&create(services, &name, 1).await);
     let path = create_protected(&ensemble.client_address().await, "app:open sesame").await;
     let url = format!("/ensembles/test/{}/zk", ensemble.namespace);
-    let [viewer, admin] = [api_client(&server, "viewer", "*").await, api_client(&server, "admin", "*").await];
+    let [viewer, admin] =
+        [api_client(&server, "viewer", "*").await, api_client(&server, "admin", "*").await];
     assert_eq!(read(&admin, &url, &path).await.0, 403);
     add(&admin, json!({"kind": "super", "scope": "*", "usedFor": "admin"})).await;
     assert_eq!([read(&admin, &url, &path).await.0, read(&viewer, &url, &path).await.0], [200, 403]);

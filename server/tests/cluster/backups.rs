@@ -33,7 +33,9 @@ use crate::support::{
     ensemble::TestEnsemble,
     kazoo::kazoo,
     members::connector,
-    operations::{admin, assert_succeeded, start_operation, wait_for_end, wait_until, wait_until_healthy},
+    operations::{
+        admin, assert_succeeded, start_operation, wait_for_end, wait_until, wait_until_healthy,
+    },
     postgres::TestDatabase,
     shell::Shell,
     test_server::{TestServer, config, test_cluster},
@@ -59,7 +61,15 @@ pub fn with_backups(config: Config, folder: &Path) -> Config {
         key: Some(SECRET.into()),
         ..ExactBackupConfig::default()
     };
-    Config { backup: BackupConfig { folder: Some(folder.into()), ensembles: Vec::new(), exact, ..BackupConfig::default() }, ..config }
+    Config {
+        backup: BackupConfig {
+            folder: Some(folder.into()),
+            ensembles: Vec::new(),
+            exact,
+            ..BackupConfig::default()
+        },
+        ..config
+    }
 }
 
 impl Fixture {
@@ -71,11 +81,15 @@ impl Fixture {
         Self::with_config(form, |_| {}).await
     }
 
-    async fn with_config(form: impl Fn(&EnsembleName) -> CreateForm, configure: impl FnOnce(&mut Config)) -> Self {
+    async fn with_config(
+        form: impl Fn(&EnsembleName) -> CreateForm,
+        configure: impl FnOnce(&mut Config),
+    ) -> Self {
         let database = TestDatabase::new().await;
         let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
         let folder = tempfile::tempdir().unwrap();
-        let mut config = with_backups(config(&database.url(), vec![ensemble.cluster()]), folder.path());
+        let mut config =
+            with_backups(config(&database.url(), vec![ensemble.cluster()]), folder.path());
         config.versions.push(VersionOffer {
             version: "3.6.4".into(),
             image: "docker.io/local/zookeeper:3.6.4".into(),
@@ -83,13 +97,18 @@ impl Fixture {
         });
         configure(&mut config);
         let server = TestServer::start(config).await;
-        let form = CreateForm { settings: "extendedTypesEnabled=true\nsnapCount=1000".into(), ..form(&ensemble.name()) };
+        let form = CreateForm {
+            settings: "extendedTypesEnabled=true\nsnapCount=1000".into(),
+            ..form(&ensemble.name())
+        };
         assert_succeeded(&create_from_form(&server.app.services, &form, "StatefulSet").await);
         let fixture = Self { server, ensemble, folder, database };
         wait_until_healthy(fixture.services(), &fixture.name()).await;
         fill(&fixture.address().await).await;
         let client = connector().connect(&fixture.address().await).await.unwrap();
-        let with_ttl = CreateMode::Persistent.with_acls(Acls::anyone_all()).with_ttl(Duration::from_secs(86_400));
+        let with_ttl = CreateMode::Persistent
+            .with_acls(Acls::anyone_all())
+            .with_ttl(Duration::from_secs(86_400));
         client.create("/app/lease", b"ttl", &with_ttl).await.unwrap();
         fixture
     }
@@ -119,13 +138,24 @@ impl Fixture {
     }
 
     async fn wait_until_shipped(&self, at: Timestamp) {
-        let ranges = async || self.services().backups().get_exact_backups(&admin(), &self.name()).await.unwrap().ranges;
-        wait_until("the logs are shipped", 90, async || ranges().await.first().is_some_and(|range| range.is_open && range.until >= at))
-            .await;
+        let ranges = async || {
+            self.services()
+                .backups()
+                .get_exact_backups(&admin(), &self.name())
+                .await
+                .unwrap()
+                .ranges
+        };
+        wait_until("the logs are shipped", 90, async || {
+            ranges().await.first().is_some_and(|range| range.is_open && range.until >= at)
+        })
+        .await;
     }
 
     async fn operate(&self, intent: Intent) -> Operation {
-        let id = start_operation(self.services(), &self.name(), intent).await.expect("the plan is not blocked");
+        let id = start_operation(self.services(), &self.name(), intent)
+            .await
+            .expect("the plan is not blocked");
         wait_for_end(self.services(), &id, 300).await
     }
 }
@@ -134,19 +164,28 @@ impl Fixture {
 pub async fn fill(address: &str) {
     let lines = [
         "zk.create('/app/订单 a', b'\\x00\\xff', makepath=True)",
-        "zk.create('/app/null', None); zk.create('/app/empty', b''); zk.create('/app/large', b'x' * 1000000)",
+        "zk.create('/app/null', None); zk.create('/app/empty', b''); zk.create('/app/large', b'x' \
+         * 1000000)",
         "zk.add_auth('digest', 'ann:secret')",
-        "zk.create('/app/private', b'mine', acl=[make_digest_acl('ann', 'secret', all=True)]); zk.create('/app/private/below', b'too')",
+        "zk.create('/app/private', b'mine', acl=[make_digest_acl('ann', 'secret', all=True)]); \
+         zk.create('/app/private/below', b'too')",
         "zk.set_acls('/app/empty', [make_acl('world', 'anyone', read=True, admin=True)])",
-        "for i in range(40): zk.set('/app', b'%d' % i); zk.delete(zk.create('/app/queue/item-', sequence=True, makepath=True))",
+        "for i in range(40): zk.set('/app', b'%d' % i); zk.delete(zk.create('/app/queue/item-', \
+         sequence=True, makepath=True))",
         "zk.create('/app/queue/item-', b'waiting', sequence=True)",
         "zk.create('/zookeeper/quota/app/zookeeper_limits', b'count=1000,bytes=-1', makepath=True)",
         "zk.create('/zookeeper/quota/app/zookeeper_stats', b'count=0,bytes=0')",
     ];
     kazoo(address, "/", &lines).await;
     let client = connector().connect(address).await.unwrap();
-    client.create("/app/container", b"", &CreateMode::Container.with_acls(Acls::anyone_all())).await.unwrap();
-    client.create("/app/container/child", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    client
+        .create("/app/container", b"", &CreateMode::Container.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
+    client
+        .create("/app/container/child", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
 }
 
 /// Returns the data, ACL and stat of every znode below `/app`, and of its quota.
@@ -157,7 +196,8 @@ pub async fn dump(address: &str) -> Value {
         "result, todo = {}, ['/app', '/zookeeper/quota/app/zookeeper_limits']",
         "while todo:",
         "    path = todo.pop(); data, stat = zk.get(path)",
-        "    result[path] = [data if data is None else hashlib.md5(data).hexdigest(), repr(zk.get_acls(path)[0]), repr(stat)]",
+        "    result[path] = [data if data is None else hashlib.md5(data).hexdigest(), \
+         repr(zk.get_acls(path)[0]), repr(stat)]",
         "    todo += [path + '/' + child for child in zk.get_children(path)]",
     ];
     let dump = kazoo(address, "/", &lines).await;
@@ -182,22 +222,37 @@ pub async fn back_up(server: &TestServer, name: &EnsembleName) -> ExactBackup {
     };
     wait_until("a backup begins", 60, begins).await;
     let load = async || {
-        services.backups().get_exact_backups(&admin(), name).await.unwrap().backups.into_iter().find(|backup| Some(backup.at) == at)
+        services
+            .backups()
+            .get_exact_backups(&admin(), name)
+            .await
+            .unwrap()
+            .backups
+            .into_iter()
+            .find(|backup| Some(backup.at) == at)
     };
-    wait_until("the backup ends", 120, async || load().await.unwrap().state != BackupState::Running).await;
+    wait_until("the backup ends", 120, async || {
+        load().await.unwrap().state != BackupState::Running
+    })
+    .await;
     let backup = load().await.unwrap();
     assert!(backup.is_done() && backup.matches_digest == Some(true), "{backup:?}");
     backup
 }
 
-/// Rehearses through the command, which must prove the restore and remove the temporary ensemble. Returns the rehearsal.
+/// Rehearses through the command, which must prove the restore and remove the temporary ensemble.
+/// Returns the rehearsal.
 pub async fn rehearse(server: &TestServer, name: &EnsembleName) -> Value {
     server.sign_in().await;
     let shell = Shell::new(&server.url, &api_client(server, "admin", "test").await.secret);
     let (code, output) = shell.run(&["backups", "rehearse", &name.to_string(), "-o", "json"]).await;
     assert_eq!(code, 0, "{output}");
     let rehearsal: Value = serde_json::from_str(&output).unwrap();
-    assert_eq!((&rehearsal["state"], &rehearsal["stage"]), (&"proven".into(), &"ended".into()), "{rehearsal}");
+    assert_eq!(
+        (&rehearsal["state"], &rehearsal["stage"]),
+        (&"proven".into(), &"ended".into()),
+        "{rehearsal}"
+    );
     rehearsal
 }
 

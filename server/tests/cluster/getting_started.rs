@@ -22,15 +22,24 @@ fn shell_blocks(markdown: &str) -> Vec<&str> {
     markdown.split("```sh\n").skip(1).map(|rest| rest.split_once("```").unwrap().0).collect()
 }
 
-/// Runs the `sh` blocks in one shell, with `menagerie` and `kubectl` in its path. Fails at the first command that fails.
+/// Runs the `sh` blocks in one shell, with `menagerie` and `kubectl` in its path. Fails at the
+/// first command that fails.
 async fn run_blocks(markdown: &str, folder: &Path, variables: &[(&str, &str)]) {
     let script = format!("PATH=$PROGRAMS:$PATH\n{}", shell_blocks(markdown).concat());
-    let programs = [Path::new(env!("CARGO_BIN_EXE_menagerie")), &program_path("kubectl")].map(|path| path.parent().unwrap().to_owned());
+    let programs = [Path::new(env!("CARGO_BIN_EXE_menagerie")), &program_path("kubectl")]
+        .map(|path| path.parent().unwrap().to_owned());
     let mut bash = Command::new("bash");
     bash.args(["-euxo", "pipefail", "-c", &script]).current_dir(folder).kill_on_drop(true);
-    bash.env("PROGRAMS", std::env::join_paths(programs).unwrap()).env("KUBECONFIG", kubeconfig()).envs(variables.iter().copied());
+    bash.env("PROGRAMS", std::env::join_paths(programs).unwrap())
+        .env("KUBECONFIG", kubeconfig())
+        .envs(variables.iter().copied());
     let output = bash.output().await.unwrap();
-    assert!(output.status.success(), "{}\n{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    assert!(
+        output.status.success(),
+        "{}\n{}",
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr)
+    );
 }
 
 #[test]
@@ -47,8 +56,11 @@ async fn commands_create_scale_back_up_and_delete_an_ensemble() {
     server.sign_in().await;
     let admin = api_client(&server, "admin", "*").await;
     let namespace = ensemble.namespace.as_str();
-    let is_offered =
-        async || admin.get("/offer").await.1["clusters"][0]["namespaces"].as_array().is_some_and(|all| all.contains(&json!(namespace)));
+    let is_offered = async || {
+        admin.get("/offer").await.1["clusters"][0]["namespaces"]
+            .as_array()
+            .is_some_and(|all| all.contains(&json!(namespace)))
+    };
     wait_until("the namespace is offered", 30, is_offered).await;
 
     // The server, the namespace and these variables stand for the page's first section.
@@ -64,11 +76,24 @@ async fn commands_create_scale_back_up_and_delete_an_ensemble() {
     let folder = tempfile::tempdir().unwrap();
     run_blocks(steps, folder.path(), &variables).await;
 
-    let lines = ["result = [zk.get(root)[0].decode(), zk.get('/zookeeper/config')[0].decode().count(':participant')]"];
-    assert_eq!(kazoo(&ensemble.client_address().await, "/greeting", &lines).await, json!(["hello", 5]));
+    let lines = ["result = [zk.get(root)[0].decode(), \
+        zk.get('/zookeeper/config')[0].decode().count(':participant')]"];
+    assert_eq!(
+        kazoo(&ensemble.client_address().await, "/greeting", &lines).await,
+        json!(["hello", 5])
+    );
     let backup = fs::read_to_string(folder.path().join("backup.jsonl")).unwrap();
-    assert!(backup.lines().any(|line| serde_json::from_str::<Value>(line).unwrap()["path"] == "/greeting"), "{backup}");
+    assert!(
+        backup
+            .lines()
+            .any(|line| serde_json::from_str::<Value>(line).unwrap()["path"] == "/greeting"),
+        "{backup}"
+    );
 
-    run_blocks(clean_up, folder.path(), &[&variables[..], &[("ENSEMBLE", name.as_str())]].concat()).await;
-    wait_until("the StatefulSet is gone", 30, async || ensemble.stateful_sets().get_opt(NAME).await.unwrap().is_none()).await;
+    run_blocks(clean_up, folder.path(), &[&variables[..], &[("ENSEMBLE", name.as_str())]].concat())
+        .await;
+    wait_until("the StatefulSet is gone", 30, async || {
+        ensemble.stateful_sets().get_opt(NAME).await.unwrap().is_none()
+    })
+    .await;
 }

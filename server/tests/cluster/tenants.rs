@@ -72,17 +72,45 @@ impl Fixture {
         assert_succeeded(&create_from_form(&server.app.services, &form, "StatefulSet").await);
         wait_until_healthy(&server.app.services, &host.name()).await;
         let admin = api_client(&server, "admin", "*").await;
-        Self { shell: Shell::new(&server.url, &admin.secret), server, admin, host, shop, streams, config, folder, database }
+        Self {
+            shell: Shell::new(&server.url, &admin.secret),
+            server,
+            admin,
+            host,
+            shop,
+            streams,
+            config,
+            folder,
+            database,
+        }
     }
 
     async fn share(&self, options: &[&str]) {
         let teams = format!("{},{}", self.shop.namespace, self.streams.namespace);
-        self.restart_for(&[&["tenants", "share", &self.host(), "--teams", &teams, "--spare-logins", "4"], options].concat()).await;
+        self.restart_for(
+            &[
+                &["tenants", "share", &self.host(), "--teams", &teams, "--spare-logins", "4"],
+                options,
+            ]
+            .concat(),
+        )
+        .await;
     }
 
-    /// Tries to share the ensemble until that is refused with this text, and returns the whole refusal.
+    /// Tries to share the ensemble until that is refused with this text, and returns the whole
+    /// refusal.
     async fn wait_for_refusal(&self, text: &str) -> String {
-        let command = ["tenants", "share", &self.host(), "--teams", &self.shop.namespace, "--spare-logins", "4", "--reason", "a test"];
+        let command = [
+            "tenants",
+            "share",
+            &self.host(),
+            "--teams",
+            &self.shop.namespace,
+            "--spare-logins",
+            "4",
+            "--reason",
+            "a test",
+        ];
         let mut refusal = String::new();
         wait_until(&format!("sharing is refused with `{text}`"), 10, async || {
             let (code, output) = self.shell.run(&command).await;
@@ -119,7 +147,22 @@ impl Fixture {
     }
 
     async fn create(&self, tenant: &EnsembleName, options: &[&str]) -> String {
-        self.succeed(&[&["tenants", "create", &tenant.to_string(), "--on", &self.host(), "--reason", "a test"], options].concat()).await
+        self.succeed(
+            &[
+                &[
+                    "tenants",
+                    "create",
+                    &tenant.to_string(),
+                    "--on",
+                    &self.host(),
+                    "--reason",
+                    "a test",
+                ],
+                options,
+            ]
+            .concat(),
+        )
+        .await
     }
 
     async fn get(&self, tenant: &EnsembleName) -> Value {
@@ -128,8 +171,17 @@ impl Fixture {
 
     async fn credentials(&self, tenant: &EnsembleName) -> Option<Credentials> {
         let secrets = Api::<Secret>::namespaced(self.host.client.clone(), &tenant.namespace);
-        let data = secrets.get_opt(&format!("{}-zookeeper", tenant.short_name())).await.unwrap()?.data.unwrap();
-        Some(data.into_iter().map(|(key, value)| (key, String::from_utf8(value.0).unwrap())).collect())
+        let data = secrets
+            .get_opt(&format!("{}-zookeeper", tenant.short_name()))
+            .await
+            .unwrap()?
+            .data
+            .unwrap();
+        Some(
+            data.into_iter()
+                .map(|(key, value)| (key, String::from_utf8(value.0).unwrap()))
+                .collect(),
+        )
     }
 
     async fn connect(&self, tenant: &EnsembleName) -> Client {
@@ -139,7 +191,10 @@ impl Fixture {
     /// Names of Services don't resolve outside the cluster, so it takes a member's address.
     async fn sign_in(&self, credentials: &Credentials) -> Result<Client, zookeeper_client::Error> {
         let address = format!("{}{}", self.host.client_address().await, chroot(credentials));
-        let sasl = SaslOptions::digest_md5(credentials["username"].clone(), credentials["password"].clone());
+        let sasl = SaslOptions::digest_md5(
+            credentials["username"].clone(),
+            credentials["password"].clone(),
+        );
         connector().with_sasl(sasl).with_fail_eagerly().connect(&address).await
     }
 
@@ -152,14 +207,19 @@ impl Fixture {
 
     /// Reads a tenant's newest backup from the store.
     fn read_backup(&self, tenant: &EnsembleName) -> String {
-        let files = std::fs::read_dir(self.folder.path().join(tenant.to_string())).unwrap().map(|entry| entry.unwrap().path());
+        let files = std::fs::read_dir(self.folder.path().join(tenant.to_string()))
+            .unwrap()
+            .map(|entry| entry.unwrap().path());
         let mut text = String::new();
-        GzDecoder::new(std::fs::File::open(files.max().unwrap()).unwrap()).read_to_string(&mut text).unwrap();
+        GzDecoder::new(std::fs::File::open(files.max().unwrap()).unwrap())
+            .read_to_string(&mut text)
+            .unwrap();
         text
     }
 
     async fn wait_for_health(&self, tenant: &EnsembleName) {
-        wait_until("the tenant serves", 90, async || self.get(tenant).await["health"] == "serves").await;
+        wait_until("the tenant serves", 90, async || self.get(tenant).await["health"] == "serves")
+            .await;
     }
 }
 
@@ -169,17 +229,29 @@ fn chroot(credentials: &Credentials) -> &str {
 }
 
 async fn put(client: &Client, path: &str, data: &str) {
-    client.create(path, data.as_bytes(), &CreateMode::Persistent.with_acls(Acls::creator_all())).await.unwrap();
+    client
+        .create(path, data.as_bytes(), &CreateMode::Persistent.with_acls(Acls::creator_all()))
+        .await
+        .unwrap();
 }
 
 async fn read(client: &Client, path: &str) -> String {
     String::from_utf8(client.get_data(path).await.unwrap().0).unwrap()
 }
 
-/// Creates znodes until a write is refused, and returns how many were acknowledged. Everyone may change them, as most clients have it.
+/// Creates znodes until a write is refused, and returns how many were acknowledged. Everyone may
+/// change them, as most clients have it.
 async fn write_until_refused(client: &Client) -> usize {
     let mut count = 0;
-    while client.create(&format!("/late-{count}"), b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.is_ok() {
+    while client
+        .create(
+            &format!("/late-{count}"),
+            b"",
+            &CreateMode::Persistent.with_acls(Acls::anyone_all()),
+        )
+        .await
+        .is_ok()
+    {
         count += 1;
         tokio::time::sleep(Duration::from_millis(30)).await;
     }
@@ -188,5 +260,9 @@ async fn write_until_refused(client: &Client) -> usize {
 
 fn assert_has_writes(backup: &str, count: usize) {
     assert!(count > 0);
-    assert_eq!((0..count).find(|number| !backup.contains(&format!("\"/late-{number}\""))), None, "of {count} writes");
+    assert_eq!(
+        (0..count).find(|number| !backup.contains(&format!("\"/late-{number}\""))),
+        None,
+        "of {count} writes"
+    );
 }

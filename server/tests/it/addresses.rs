@@ -49,7 +49,8 @@ impl Fixture {
         let mut ensemble = Value::Null;
         for _ in 0..900 {
             ensemble = self.admin.get(ENSEMBLE).await.1;
-            ensemble["members"] = self.admin.get(&format!("{ENSEMBLE}/members")).await.1["items"].take();
+            ensemble["members"] =
+                self.admin.get(&format!("{ENSEMBLE}/members")).await.1["items"].take();
             if condition(&ensemble) {
                 return ensemble;
             }
@@ -78,30 +79,63 @@ async fn follow_release(version: &str) {
     allow(&fixture.admin, &machines.subnet()).await;
     // Before 3.5, no configuration lists the members.
     let ordinals: &[u8] = if version.starts_with("3.4") { &[2, 0, 1] } else { &[1] };
-    let hosts: Vec<String> = ordinals.iter().map(|ordinal| machines.address(*ordinal).ip().to_string()).collect();
+    let hosts: Vec<String> =
+        ordinals.iter().map(|ordinal| machines.address(*ordinal).ip().to_string()).collect();
     fixture.add(json!({"connectString": format!(" zk://{} ", hosts.join(" , "))})).await;
 
     let ensemble = fixture.wait_for_health(HEALTHY).await;
-    assert_eq!((&ensemble["driver"], &ensemble["version"], &ensemble["voters"]), (&json!("address"), &json!(version), &json!(3)));
+    assert_eq!(
+        (&ensemble["driver"], &ensemble["version"], &ensemble["voters"]),
+        (&json!("address"), &json!(version), &json!(3))
+    );
     let mut followers = Vec::new();
     for (ordinal, member) in (0..).zip(ensemble["members"].as_array().unwrap()) {
-        let expected = json!([ordinal + 1, machines.address(ordinal).to_string(), machines.mode(ordinal).await, null, null]);
-        assert_eq!(json!([member["myid"], member["pod"], member["state"], member["ready"], member["restarts"]]), expected);
+        let expected = json!([
+            ordinal + 1,
+            machines.address(ordinal).to_string(),
+            machines.mode(ordinal).await,
+            null,
+            null
+        ]);
+        assert_eq!(
+            json!([
+                member["myid"],
+                member["pod"],
+                member["state"],
+                member["ready"],
+                member["restarts"]
+            ]),
+            expected
+        );
         followers.extend((member["state"] == "follower").then_some(ordinal));
     }
     kazoo(&machines.connect_string(), "/app", &["zk.create(root, b'theirs')"]).await;
-    fixture.server.wait_until("the znode is read", async || fixture.read("/app").await == "theirs").await;
+    fixture
+        .server
+        .wait_until("the znode is read", async || fixture.read("/app").await == "theirs")
+        .await;
     let editor = api_client(&fixture.server, "editor", "*").await;
-    let (status, created) = editor.post(&format!("{ENSEMBLE}/znode/create"), &json!({"path": "/ours", "reason": "a test"})).await;
+    let (status, created) = editor
+        .post(&format!("{ENSEMBLE}/znode/create"), &json!({"path": "/ours", "reason": "a test"}))
+        .await;
     assert!(status < 300, "{created}");
-    let (status, copied) =
-        editor.post(&format!("{ENSEMBLE}/znode/move"), &json!({"path": "/app", "to": "/ours/app", "reason": "a test"})).await;
+    let (status, copied) = editor
+        .post(
+            &format!("{ENSEMBLE}/znode/move"),
+            &json!({"path": "/app", "to": "/ours/app", "reason": "a test"}),
+        )
+        .await;
     assert!(status < 300, "{copied}");
     let read = ["result = [zk.get(root)[0].decode(), zk.exists('/app')]"];
-    assert_eq!(kazoo(&machines.connect_string(), "/ours/app", &read).await, json!(["theirs", null]));
+    assert_eq!(
+        kazoo(&machines.connect_string(), "/ours/app", &read).await,
+        json!(["theirs", null])
+    );
 
     machines.kill(followers[0]);
-    let ensemble = fixture.wait_for_finding(&format!("{} refuses connections", machines.address(followers[0]))).await;
+    let ensemble = fixture
+        .wait_for_finding(&format!("{} refuses connections", machines.address(followers[0])))
+        .await;
     assert_eq!(ensemble["health"], "at_risk");
     assert!(!ensemble["findings"].to_string().contains("kubectl"), "{ensemble:#}");
     machines.kill(followers[1]);
@@ -111,15 +145,26 @@ async fn follow_release(version: &str) {
 #[tokio::test(flavor = "multi_thread")]
 async fn members_with_ids_above_255_are_found_from_one_host() {
     let ids = [256, 1001, 40_000];
-    let machines =
-        Machines::spawn_with_ids(&ids, |_| ServerConfig { version: "3.9.7".into(), files: Default::default(), jvm_flags: Vec::new() });
+    let machines = Machines::spawn_with_ids(&ids, |_| ServerConfig {
+        version: "3.9.7".into(),
+        files: Default::default(),
+        jvm_flags: Vec::new(),
+    });
     let (fixture, ()) = tokio::join!(Fixture::new(), machines.wait_until_serving());
     allow(&fixture.admin, &machines.subnet()).await;
     fixture.add(json!({"connectString": machines.address(1).to_string()})).await;
 
     let ensemble = fixture.wait_for_health(HEALTHY).await;
-    let members: Vec<Value> = ensemble["members"].as_array().unwrap().iter().map(|member| json!([member["myid"], member["pod"]])).collect();
-    let expected: Vec<Value> = (0..).zip(ids).map(|(ordinal, id)| json!([id, machines.address(ordinal).to_string()])).collect();
+    let members: Vec<Value> = ensemble["members"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|member| json!([member["myid"], member["pod"]]))
+        .collect();
+    let expected: Vec<Value> = (0..)
+        .zip(ids)
+        .map(|(ordinal, id)| json!([id, machines.address(ordinal).to_string()]))
+        .collect();
     assert_eq!(members, expected);
 }
 

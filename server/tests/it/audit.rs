@@ -1,4 +1,5 @@
-//! The audit log: it is append-only for every role, all replicas share one hash chain, and modified rows are detected.
+//! The audit log: it is append-only for every role, all replicas share one hash chain, and modified
+//! rows are detected.
 
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -31,7 +32,8 @@ fn sign_in_intent(actor: &str, seconds: i64) -> AuditIntent {
     }
 }
 
-/// Creates a database with three audit events in five rows. The second event was refused, and the third has no outcome.
+/// Creates a database with three audit events in five rows. The second event was refused, and the
+/// third has no outcome.
 async fn seeded_database() -> TestDatabase {
     let db = TestDatabase::new().await;
     let done = db.store.begin_audit(&sign_in_intent("mei", 0)).await.unwrap();
@@ -39,21 +41,36 @@ async fn seeded_database() -> TestDatabase {
     db.store.record_refused(&sign_in_intent("guest", 2), "sign_in_refused").await.unwrap();
     let scale = AuditIntent { action: AuditAction::Scale, ..sign_in_intent("Ana Kovač", 3) };
     db.store
-        .begin_audit(&scale.with_ensemble(&EnsembleName::new("alpha", "orders", "zk-orders")).with_reason(" CHG-20417 "))
+        .begin_audit(
+            &scale
+                .with_ensemble(&EnsembleName::new("alpha", "orders", "zk-orders"))
+                .with_reason(" CHG-20417 "),
+        )
         .await
         .unwrap();
     db
 }
 
 async fn matching_numbers(store: &Store, query: AuditQuery) -> Vec<i64> {
-    store.list_audit(&query, &[Scope::Everything]).await.unwrap().events.into_iter().map(|event| event.number).collect()
+    store
+        .list_audit(&query, &[Scope::Everything])
+        .await
+        .unwrap()
+        .events
+        .into_iter()
+        .map(|event| event.number)
+        .collect()
 }
 
 #[tokio::test]
 async fn intent_and_outcome_are_listed_as_one_event() {
     let db = seeded_database().await;
     let page = db.store.list_audit(&AuditQuery::default(), &[Scope::Everything]).await.unwrap();
-    let events: Vec<_> = page.events.iter().map(|e| (e.number, e.actor.as_str(), e.result, e.refusal.as_deref())).collect();
+    let events: Vec<_> = page
+        .events
+        .iter()
+        .map(|e| (e.number, e.actor.as_str(), e.result, e.refusal.as_deref()))
+        .collect();
     assert_eq!(
         events,
         [
@@ -73,7 +90,14 @@ async fn repeated_outcome_is_recorded_once() {
     for _ in 0..2 {
         db.store.complete_audit(5, &AuditOutcome::failed(at(4), "conflict")).await.unwrap();
     }
-    assert_eq!(matching_numbers(&db.store, AuditQuery { result: "failed".into(), ..AuditQuery::default() }).await, [5]);
+    assert_eq!(
+        matching_numbers(
+            &db.store,
+            AuditQuery { result: "failed".into(), ..AuditQuery::default() }
+        )
+        .await,
+        [5]
+    );
     assert!(matches!(db.store.verify_chain().await.unwrap(), ChainState::Verified { rows: 6, .. }));
 }
 
@@ -82,13 +106,31 @@ async fn filters_select_matching_events() {
     let db = seeded_database().await;
     let q = AuditQuery::default;
     assert_eq!(matching_numbers(&db.store, AuditQuery { actor: "KOVA".into(), ..q() }).await, [5]);
-    assert_eq!(matching_numbers(&db.store, AuditQuery { ensemble: "orders/zk".into(), ..q() }).await, [5]);
-    assert_eq!(matching_numbers(&db.store, AuditQuery { action: "sign_in".into(), ..q() }).await, [3, 1]);
-    assert_eq!(matching_numbers(&db.store, AuditQuery { result: "started".into(), ..q() }).await, [5]);
-    assert_eq!(matching_numbers(&db.store, AuditQuery { since: at(2).rfc3339(), ..q() }).await, [5, 3]);
-    assert_eq!(matching_numbers(&db.store, AuditQuery { until: at(2).rfc3339(), ..q() }).await, [3, 1]);
+    assert_eq!(
+        matching_numbers(&db.store, AuditQuery { ensemble: "orders/zk".into(), ..q() }).await,
+        [5]
+    );
+    assert_eq!(
+        matching_numbers(&db.store, AuditQuery { action: "sign_in".into(), ..q() }).await,
+        [3, 1]
+    );
+    assert_eq!(
+        matching_numbers(&db.store, AuditQuery { result: "started".into(), ..q() }).await,
+        [5]
+    );
+    assert_eq!(
+        matching_numbers(&db.store, AuditQuery { since: at(2).rfc3339(), ..q() }).await,
+        [5, 3]
+    );
+    assert_eq!(
+        matching_numbers(&db.store, AuditQuery { until: at(2).rfc3339(), ..q() }).await,
+        [3, 1]
+    );
     assert_eq!(matching_numbers(&db.store, AuditQuery { before: "3".into(), ..q() }).await, [1]);
-    assert_eq!(matching_numbers(&db.store, AuditQuery { actor: "%\0_'".into(), ..q() }).await, [0i64; 0]);
+    assert_eq!(
+        matching_numbers(&db.store, AuditQuery { actor: "%\0_'".into(), ..q() }).await,
+        [0i64; 0]
+    );
 }
 
 #[tokio::test]
@@ -127,7 +169,11 @@ async fn superuser_cannot_update_delete_or_truncate_rows() {
 async fn table_owner_has_no_privilege_to_change_rows() {
     let db = seeded_database().await;
     let mut owner = PgConnection::connect(&db.url()).await.unwrap();
-    for change in ["update audit_event set actor = ''", "delete from audit_event", "truncate audit_event cascade"] {
+    for change in [
+        "update audit_event set actor = ''",
+        "delete from audit_event",
+        "truncate audit_event cascade",
+    ] {
         let error = owner.execute(sqlx::AssertSqlSafe(change)).await.unwrap_err().to_string();
         assert!(error.contains("permission denied"), "{change}: {error}");
     }
@@ -153,13 +199,17 @@ async fn triggers_work_in_restore_without_search_path() {
         assert!(error.contains("there is no intent"), "{number}: {error}");
     }
     run(insert_outcome(5)).await.unwrap();
-    let account = "insert into public.account (id, name, kind, created_at) values (gen_random_uuid(), 'ci', 'service', '2026-11-23')";
+    let account = "insert into public.account (id, name, kind, created_at) values \
+        (gen_random_uuid(), 'ci', 'service', '2026-11-23')";
     run(format!("set search_path = ''; {account}")).await.unwrap();
 }
 
 /// Runs a statement with the table's triggers disabled, which only its owner can do.
 async fn tamper(db: &TestDatabase, statement: &str) {
-    let sql = format!("alter table audit_event disable trigger all; {statement}; alter table audit_event enable always trigger all");
+    let sql = format!(
+        "alter table audit_event disable trigger all; {statement}; alter table audit_event enable \
+         always trigger all"
+    );
     let sql = sql.replace(" enable always trigger all", " enable trigger all");
     db.pool.execute(sqlx::AssertSqlSafe(sql)).await.unwrap();
 }
@@ -167,8 +217,13 @@ async fn tamper(db: &TestDatabase, statement: &str) {
 #[tokio::test]
 async fn audit_verify_reports_length_and_last_hash() {
     let db = seeded_database().await;
-    let ChainState::Verified { rows, last_hash } = db.store.verify_chain().await.unwrap() else { panic!("broken") };
-    let stored: Vec<u8> = sqlx::query_scalar("select hash from audit_event where number = 5").fetch_one(&db.pool).await.unwrap();
+    let ChainState::Verified { rows, last_hash } = db.store.verify_chain().await.unwrap() else {
+        panic!("broken")
+    };
+    let stored: Vec<u8> = sqlx::query_scalar("select hash from audit_event where number = 5")
+        .fetch_one(&db.pool)
+        .await
+        .unwrap();
     assert_eq!((rows, last_hash), (5, hex::encode(stored)));
 }
 
@@ -183,7 +238,11 @@ async fn audit_verify_detects_modified_row() {
     ] {
         let db = seeded_database().await;
         tamper(&db, statement).await;
-        assert_eq!(db.store.verify_chain().await.unwrap(), ChainState::Broken { number }, "{statement}");
+        assert_eq!(
+            db.store.verify_chain().await.unwrap(),
+            ChainState::Broken { number },
+            "{statement}"
+        );
     }
 }
 
@@ -194,18 +253,27 @@ async fn concurrent_replicas_write_one_gapless_chain() {
         let store = Store::connect_lazy(&db.url().into()).unwrap();
         tokio::spawn(async move {
             for i in 0..25 {
-                store.record_refused(&sign_in_intent(&format!("writer {writer}"), i), "busy").await.unwrap();
+                store
+                    .record_refused(&sign_in_intent(&format!("writer {writer}"), i), "busy")
+                    .await
+                    .unwrap();
             }
         })
     });
     futures::future::join_all(writers).await.into_iter().for_each(|joined| joined.unwrap());
-    assert!(matches!(db.store.verify_chain().await.unwrap(), ChainState::Verified { rows: 400, .. }));
+    assert!(matches!(
+        db.store.verify_chain().await.unwrap(),
+        ChainState::Verified { rows: 400, .. }
+    ));
 }
 
 #[tokio::test]
 async fn arbitrary_user_input_is_stored() {
     let db = TestDatabase::new().await;
-    let intent = AuditIntent { actor: "a\0b\u{202e}'; drop table audit_event; --".repeat(500), ..sign_in_intent("", 0) };
+    let intent = AuditIntent {
+        actor: "a\0b\u{202e}'; drop table audit_event; --".repeat(500),
+        ..sign_in_intent("", 0)
+    };
     db.store.record_refused(&intent.with_reason("\0"), "sign_in_refused").await.unwrap();
     assert!(matches!(db.store.verify_chain().await.unwrap(), ChainState::Verified { rows: 2, .. }));
 }
@@ -214,19 +282,31 @@ async fn arbitrary_user_input_is_stored() {
 async fn audit_verify_has_exit_code_for_each_outcome() {
     let db = seeded_database().await;
     let verified = verify_audit(&db.store).await;
-    assert_eq!((verified.code, verified.text.starts_with("verified: 5 rows")), (0, true), "{}", verified.text);
+    assert_eq!(
+        (verified.code, verified.text.starts_with("verified: 5 rows")),
+        (0, true),
+        "{}",
+        verified.text
+    );
     tamper(&db, "update audit_event set origin = '' where number = 3").await;
     let broken = verify_audit(&db.store).await;
-    assert_eq!((broken.code, broken.text.starts_with("broken at row 3")), (1, true), "{}", broken.text);
+    assert_eq!(
+        (broken.code, broken.text.starts_with("broken at row 3")),
+        (1, true),
+        "{}",
+        broken.text
+    );
     let unreachable = Store::connect_lazy(&"postgres:///none?host=/nowhere".into()).unwrap();
     assert_eq!(verify_audit(&unreachable).await.code, 2);
 }
 
-/// Clients can disconnect at any moment, which drops their request's future at an arbitrary await point.
+/// Clients can disconnect at any moment, which drops their request's future at an arbitrary await
+/// point.
 #[tokio::test]
 async fn cancelled_write_leaves_no_open_transaction() {
     let db = TestDatabase::new().await;
-    let open = "select count(*) from pg_stat_activity where datname = current_database() and state like 'idle in transaction%'";
+    let open = "select count(*) from pg_stat_activity where datname = current_database() and state \
+        like 'idle in transaction%'";
     let count = async || sqlx::query_scalar::<_, i64>(open).fetch_one(&db.pool).await.unwrap();
     for polls in 1..=12 {
         let mut polls_left = polls;
@@ -270,16 +350,22 @@ async fn later_pages_read_only_their_own_rows() {
     let db = database_with_events(60_000).await;
     let mut query = AuditQuery::default();
     for _ in 0..10 {
-        let (events, before) = db.store.audit_batch(&query, &[Scope::Everything], 500).await.unwrap();
+        let (events, before) =
+            db.store.audit_batch(&query, &[Scope::Everything], 500).await.unwrap();
         assert_eq!(events.len(), 500);
         query.before = before.unwrap().to_string();
     }
 
     // A connection reports what it has read when it ends.
     db.store.close().await;
-    let has_ended = "select count(*) = 0 from pg_stat_activity where datname = current_database() and application_name = 'menagerie'";
-    wait_until("the connections have ended", 60, async || sqlx::query_scalar(has_ended).fetch_one(&db.pool).await.unwrap()).await;
-    let rows_read = "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relname = 'audit_event'";
+    let has_ended = "select count(*) = 0 from pg_stat_activity where datname = current_database() \
+        and application_name = 'menagerie'";
+    wait_until("the connections have ended", 60, async || {
+        sqlx::query_scalar(has_ended).fetch_one(&db.pool).await.unwrap()
+    })
+    .await;
+    let rows_read = "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relname = \
+        'audit_event'";
     let rows_read: i64 = sqlx::query_scalar(rows_read).fetch_one(&db.pool).await.unwrap();
     assert!((5_000..50_000).contains(&rows_read), "{rows_read}");
 }
@@ -297,9 +383,17 @@ async fn rare_events_are_all_found_and_counted() {
         let Some(before) = page.next_before else { break };
         query.before = before.to_string();
     }
-    let expected = (1..=20_000_i64).rev().filter(|n| n % 1000 == 7 || n % 200 == 8).map(|n| 2 * n - 1);
+    let expected =
+        (1..=20_000_i64).rev().filter(|n| n % 1000 == 7 || n % 200 == 8).map(|n| 2 * n - 1);
     assert_eq!(numbers, Vec::from_iter(expected));
 
-    let oldest = db.store.list_audit(&AuditQuery { actor: "user-1.".into(), ..AuditQuery::default() }, &[Scope::Everything]).await.unwrap();
+    let oldest = db
+        .store
+        .list_audit(
+            &AuditQuery { actor: "user-1.".into(), ..AuditQuery::default() },
+            &[Scope::Everything],
+        )
+        .await
+        .unwrap();
     assert_eq!((oldest.matched, oldest.events[0].number, oldest.next_before), (1, 1, None));
 }

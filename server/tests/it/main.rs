@@ -1,6 +1,12 @@
-//! Integration tests that need no kubelet. Postgres, Kubernetes' control plane and ZooKeeper run as plain processes on loopback.
+//! Integration tests that need no kubelet. Postgres, Kubernetes' control plane and ZooKeeper run as
+//! plain processes on loopback.
 
-#![expect(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test fails by panicking")]
+#![expect(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    reason = "a test fails by panicking"
+)]
 
 #[path = "../support/mod.rs"]
 mod support;
@@ -26,7 +32,8 @@ mod server;
 mod timeline;
 mod znodes;
 
-/// Tests against programs that only Debian or a Go compiler can provide. They are ignored by default; `make test-external` runs them.
+/// Tests against programs that only Debian or a Go compiler can provide. They are ignored by
+/// default; `make test-external` runs them.
 mod external {
     mod alert_receivers;
     mod forecasts;

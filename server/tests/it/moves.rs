@@ -1,4 +1,5 @@
-//! Moves with counters, from a server outside Kubernetes into an ensemble on loopback. Results are read with kazoo.
+//! Moves with counters, from a server outside Kubernetes into an ensemble on loopback. Results are
+//! read with kazoo.
 
 mod differences;
 mod late_writes;
@@ -31,7 +32,8 @@ use crate::support::{
 
 const SOURCE: &str = "by_address/vm/zk";
 /// The super-user with the password `test`.
-const SUPER_USER_FLAG: &str = "-Dzookeeper.DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
+const SUPER_USER_FLAG: &str =
+    "-Dzookeeper.DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
 /// A standalone server that keeps its address when it starts again.
 struct Source {
@@ -44,8 +46,11 @@ struct Source {
 impl Source {
     fn new() -> Self {
         let name = format!("source-{}", uuid::Uuid::now_v7());
-        let mut source =
-            Self { addresses: LoopbackEnsemble::new(&name), files: server_folder(&name, 0).join("data/version-2"), server: None };
+        let mut source = Self {
+            addresses: LoopbackEnsemble::new(&name),
+            files: server_folder(&name, 0).join("data/version-2"),
+            server: None,
+        };
         source.start();
         source
     }
@@ -53,10 +58,17 @@ impl Source {
     fn start(&mut self) {
         let ip = self.addresses.address(0);
         let zoo_cfg = format!(
-            "tickTime=2000\ndataDir=/data\nclientPort=2181\nclientPortAddress={ip}\n4lw.commands.whitelist=*\nadmin.enableServer=false\n"
+            "tickTime=2000\ndataDir=/data\nclientPort=2181\nclientPortAddress={ip}\n\
+             4lw.commands.whitelist=*\nadmin.enableServer=false\n"
         );
-        let jvm_flags = ["-Dzookeeper.preAllocSize=64", "-Dznode.container.checkIntervalMs=500"].map(str::to_owned).into();
-        let config = ServerConfig { version: "3.9.7".into(), files: [("zoo.cfg".into(), zoo_cfg)].into(), jvm_flags };
+        let jvm_flags = ["-Dzookeeper.preAllocSize=64", "-Dznode.container.checkIntervalMs=500"]
+            .map(str::to_owned)
+            .into();
+        let config = ServerConfig {
+            version: "3.9.7".into(),
+            files: [("zoo.cfg".into(), zoo_cfg)].into(),
+            jvm_flags,
+        };
         self.server = Some(self.addresses.start(0, &config));
     }
 
@@ -92,9 +104,22 @@ impl Fixture {
         wait_until_healthy(&server.app.services, &target.name()).await;
         kazoo(&source.address(), "/", lines).await;
         allow(&admin, &source.addresses.address(0).to_string()).await;
-        assert_eq!(save_address(&admin, "zk", &json!({"connectString": source.address()})).await.0, 200);
-        wait_until("the source serves", 60, async || admin.get(&format!("/ensembles/{SOURCE}")).await.1["health"] == "serves").await;
-        Self { shell: Shell::new(&server.url, &admin.secret), server, admin, source, target, database }
+        assert_eq!(
+            save_address(&admin, "zk", &json!({"connectString": source.address()})).await.0,
+            200
+        );
+        wait_until("the source serves", 60, async || {
+            admin.get(&format!("/ensembles/{SOURCE}")).await.1["health"] == "serves"
+        })
+        .await;
+        Self {
+            shell: Shell::new(&server.url, &admin.secret),
+            server,
+            admin,
+            source,
+            target,
+            database,
+        }
     }
 
     async fn on_source(&self, lines: &[&str]) -> Value {
@@ -124,7 +149,10 @@ impl Fixture {
 
     async fn assert_fails(&self, step: &str, expected: &str) {
         let (code, output) = self.run(step).await;
-        assert!(code != 0 && output.contains(expected), "{step} should fail with `{expected}`: {code} {output}");
+        assert!(
+            code != 0 && output.contains(expected),
+            "{step} should fail with `{expected}`: {code} {output}"
+        );
     }
 
     async fn read_move(&self) -> Value {
@@ -132,14 +160,34 @@ impl Fixture {
     }
 }
 
-/// Starts an ensemble that is marked as one of Menagerie's own. The fake kubelet can't run their start script.
+/// Starts an ensemble that is marked as one of Menagerie's own. The fake kubelet can't run their
+/// start script.
 async fn start_target() -> TestEnsemble {
-    let options = EnsembleOptions { zoo_cfg: "4lw.commands.whitelist=*\n", jvm_flags: SUPER_USER_FLAG, ..EnsembleOptions::default() };
+    let options = EnsembleOptions {
+        zoo_cfg: "4lw.commands.whitelist=*\n",
+        jvm_flags: SUPER_USER_FLAG,
+        ..EnsembleOptions::default()
+    };
     let target = TestEnsemble::with_options(&test_cluster(), 1, &options).await;
-    let secret = serde_json::from_value(json!({"metadata": {"name": "zk-super"}, "stringData": {"password": "test"}})).unwrap();
-    Api::<Secret>::namespaced(target.client.clone(), &target.namespace).create(&PostParams::default(), &secret).await.unwrap();
+    let secret = serde_json::from_value(
+        json!({"metadata": {"name": "zk-super"}, "stringData": {"password": "test"}}),
+    )
+    .unwrap();
+    Api::<Secret>::namespaced(target.client.clone(), &target.namespace)
+        .create(&PostParams::default(), &secret)
+        .await
+        .unwrap();
     let annotations = json!({"menagerie.dev/bundle": "2", "menagerie.dev/formed": "yes"});
-    let marks = json!({"metadata": {"labels": {"app.kubernetes.io/managed-by": "menagerie"}, "annotations": annotations}});
-    target.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Merge(marks)).await.unwrap();
+    let marks = json!({
+        "metadata": {
+            "labels": {"app.kubernetes.io/managed-by": "menagerie"},
+            "annotations": annotations,
+        },
+    });
+    target
+        .stateful_sets()
+        .patch("zk", &PatchParams::default(), &Patch::Merge(marks))
+        .await
+        .unwrap();
     target
 }

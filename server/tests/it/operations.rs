@@ -1,5 +1,5 @@
-//! Operations in Postgres: an ensemble has at most one open operation, an operation is leased to at most one engine, and every start and
-//! end is audited.
+//! Operations in Postgres: an ensemble has at most one open operation, an operation is leased to at
+//! most one engine, and every start and end is audited.
 
 use std::time::Duration;
 
@@ -13,7 +13,9 @@ use menagerie_model::{
     operations::{ControlRequest, FailureReason, OperationState, StepState, query::OperationQuery},
     plan::{Plan, PlanVerdict, PlannedStep, Step},
 };
-use menagerie_store::{AuditIntent, BeginError, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress, Store};
+use menagerie_store::{
+    AuditIntent, BeginError, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress, Store,
+};
 
 use crate::support::postgres::TestDatabase;
 
@@ -21,7 +23,9 @@ const LEASE_DURATION: Duration = Duration::from_secs(30);
 
 /// Moves the expiry of all leases earlier, as if `seconds` had passed in Postgres.
 async fn age_leases(db: &TestDatabase, seconds: i32) {
-    let update = sqlx::query("update operation set lease_until = lease_until - make_interval(secs => $1)").bind(f64::from(seconds));
+    let update =
+        sqlx::query("update operation set lease_until = lease_until - make_interval(secs => $1)")
+            .bind(f64::from(seconds));
     update.execute(&db.pool).await.unwrap();
 }
 
@@ -39,7 +43,10 @@ fn orders() -> EnsembleName {
 }
 
 fn new_operation(ensemble: &EnsembleName, intent: Intent) -> NewOperation {
-    let quorum_bar = QuorumBar::new(vec![VoterState::Leader, VoterState::Follower, VoterState::Follower], vec![]);
+    let quorum_bar = QuorumBar::new(
+        vec![VoterState::Leader, VoterState::Follower, VoterState::Follower],
+        vec![],
+    );
     let step = |step| PlannedStep { step, during: quorum_bar.clone(), estimate_s: 20 };
     let plan = Plan {
         ensemble: ensemble.clone(),
@@ -83,7 +90,11 @@ fn audit_intent(new: &NewOperation) -> AuditIntent {
     }
 }
 
-pub(crate) async fn begin(store: &Store, ensemble: &EnsembleName, intent: Intent) -> Result<OperationId, BeginError> {
+pub(crate) async fn begin(
+    store: &Store,
+    ensemble: &EnsembleName,
+    intent: Intent,
+) -> Result<OperationId, BeginError> {
     let new = new_operation(ensemble, intent);
     store.begin_operation(&new, &audit_intent(&new)).await
 }
@@ -119,9 +130,20 @@ async fn only_one_concurrent_operation_starts_per_ensemble() {
         }
     }
     assert_eq!((started.len(), busy.len()), (1, 11));
-    assert!(busy.iter().all(|id| *id == started[0]), "the refusal names the operation that holds the ensemble");
-    assert_eq!(audit_events(&db.store).await.len(), 1, "the store audits only the operation that started");
-    assert!(begin(&db.store, &EnsembleName::new("beta", "orders", "zk-orders"), Intent::RESTART).await.is_ok());
+    assert!(
+        busy.iter().all(|id| *id == started[0]),
+        "the refusal names the operation that holds the ensemble"
+    );
+    assert_eq!(
+        audit_events(&db.store).await.len(),
+        1,
+        "the store audits only the operation that started"
+    );
+    assert!(
+        begin(&db.store, &EnsembleName::new("beta", "orders", "zk-orders"), Intent::RESTART)
+            .await
+            .is_ok()
+    );
 }
 
 #[tokio::test]
@@ -135,7 +157,10 @@ async fn operation_round_trips_through_store() {
     assert_eq!(db.store.open_operations().await.unwrap(), std::slice::from_ref(&operation.row));
     assert_eq!(db.store.recent_operations(&orders(), 5).await.unwrap(), [operation.row]);
     let event = &audit_events(&db.store).await[0];
-    assert_eq!((event.operation.as_ref(), event.result, event.action), (Some(&id), AuditResult::Started, AuditAction::Scale));
+    assert_eq!(
+        (event.operation.as_ref(), event.result, event.action),
+        (Some(&id), AuditResult::Started, AuditAction::Scale)
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
@@ -144,9 +169,18 @@ async fn operation_is_leased_to_only_one_engine() {
     begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     let engines = (0..8).map(|i| {
         let store = db.store.clone();
-        tokio::spawn(async move { store.lease_next(&format!("engine-{i}"), at(1), LEASE_DURATION, &clusters()).await.unwrap() })
+        tokio::spawn(async move {
+            store
+                .lease_next(&format!("engine-{i}"), at(1), LEASE_DURATION, &clusters())
+                .await
+                .unwrap()
+        })
     });
-    let leased: Vec<_> = futures::future::join_all(engines).await.into_iter().filter_map(|result| result.unwrap()).collect();
+    let leased: Vec<_> = futures::future::join_all(engines)
+        .await
+        .into_iter()
+        .filter_map(|result| result.unwrap())
+        .collect();
     assert_eq!(leased.len(), 1);
     assert_eq!((leased[0].row.state, leased[0].started_at), (OperationState::Running, Some(at(1))));
 }
@@ -155,40 +189,83 @@ async fn operation_is_leased_to_only_one_engine() {
 async fn expired_lease_is_taken_over_by_another_engine() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let operation = db.store.lease_next("killed", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let operation =
+        db.store.lease_next("killed", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
     db.store.save_progress(&id, "killed", &progress(&operation, 1)).await.unwrap();
     // A replica whose clock is ahead waits as long as the others.
-    assert!(db.store.lease_next("next", at(3000), LEASE_DURATION, &clusters()).await.unwrap().is_none());
+    assert!(
+        db.store.lease_next("next", at(3000), LEASE_DURATION, &clusters()).await.unwrap().is_none()
+    );
     age_leases(&db, 31).await;
-    let resumed = db.store.lease_next("next", at(32), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
-    assert_eq!((resumed.row.done, resumed.started_at, resumed.longest_leaderless_ms), (1, Some(at(1)), Some(1840)));
+    let resumed =
+        db.store.lease_next("next", at(32), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    assert_eq!(
+        (resumed.row.done, resumed.started_at, resumed.longest_leaderless_ms),
+        (1, Some(at(1)), Some(1840))
+    );
     let late_progress = progress(&operation, 2);
     assert_eq!(db.store.save_progress(&id, "killed", &late_progress).await.unwrap(), Lease::Lost);
     assert_eq!(db.store.renew_lease(&id, "killed", LEASE_DURATION).await.unwrap(), Lease::Lost);
-    assert_eq!(db.store.finish(&id, "killed", &OperationOutcome::Succeeded, &late_progress, at(33)).await.unwrap(), Lease::Lost);
-    assert_eq!(find(&db.store, &id).await.row.done, 1, "an engine that lost its lease must not overwrite progress");
+    assert_eq!(
+        db.store
+            .finish(&id, "killed", &OperationOutcome::Succeeded, &late_progress, at(33))
+            .await
+            .unwrap(),
+        Lease::Lost
+    );
+    assert_eq!(
+        find(&db.store, &id).await.row.done,
+        1,
+        "an engine that lost its lease must not overwrite progress"
+    );
 }
 
 #[tokio::test]
 async fn operation_is_leased_only_for_configured_cluster() {
     let db = TestDatabase::new().await;
     begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    assert!(db.store.lease_next("configured anew", at(1), LEASE_DURATION, &["beta".to_owned()]).await.unwrap().is_none());
-    assert!(db.store.lease_next("not yet", at(1), LEASE_DURATION, &clusters()).await.unwrap().is_some());
+    assert!(
+        db.store
+            .lease_next("configured anew", at(1), LEASE_DURATION, &["beta".to_owned()])
+            .await
+            .unwrap()
+            .is_none()
+    );
+    assert!(
+        db.store.lease_next("not yet", at(1), LEASE_DURATION, &clusters()).await.unwrap().is_some()
+    );
 }
 
 #[tokio::test]
 async fn unreadable_operation_is_not_leased_and_blocks_no_other() {
     let db = TestDatabase::new().await;
     begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let make_unreadable = "update operation set plan = '{}', asked_at = asked_at - interval '1 hour' returning operation::text";
+    let make_unreadable = "update operation set plan = '{}', asked_at = asked_at - interval '1 \
+        hour' returning operation::text";
     let before: String = sqlx::query_scalar(make_unreadable).fetch_one(&db.pool).await.unwrap();
-    let readable = begin(&db.store, &EnsembleName { namespace: "other".into(), ..orders() }, Intent::RESTART).await.unwrap();
+    let readable =
+        begin(&db.store, &EnsembleName { namespace: "other".into(), ..orders() }, Intent::RESTART)
+            .await
+            .unwrap();
 
-    assert_eq!(db.store.lease_next("older", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap().row.id, readable);
-    assert!(db.store.lease_next("older", at(2), LEASE_DURATION, &clusters()).await.unwrap().is_none());
+    assert_eq!(
+        db.store
+            .lease_next("older", at(1), LEASE_DURATION, &clusters())
+            .await
+            .unwrap()
+            .unwrap()
+            .row
+            .id,
+        readable
+    );
+    assert!(
+        db.store.lease_next("older", at(2), LEASE_DURATION, &clusters()).await.unwrap().is_none()
+    );
     let after: String =
-        sqlx::query_scalar("select operation::text from operation where namespace <> 'other'").fetch_one(&db.pool).await.unwrap();
+        sqlx::query_scalar("select operation::text from operation where namespace <> 'other'")
+            .fetch_one(&db.pool)
+            .await
+            .unwrap();
     assert_eq!(after, before);
     assert_eq!(db.store.unreadable.counts(), [("operation", 1)]);
 }
@@ -198,7 +275,8 @@ async fn unknown_control_request_pauses_the_operation() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     db.store.lease_next("older", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
-    let newer_schema = "alter table operation drop constraint operation_wish_check; update operation set wish = 'roll_back'";
+    let newer_schema = "alter table operation drop constraint operation_wish_check; update \
+        operation set wish = 'roll_back'";
     sqlx::raw_sql(newer_schema).execute(&db.pool).await.unwrap();
 
     assert_eq!(
@@ -206,12 +284,20 @@ async fn unknown_control_request_pauses_the_operation() {
         Lease::Held { control_request: Some(ControlRequest::Pause) }
     );
     db.store.release_lease(&id, "older").await.unwrap();
-    let resumed = db.store.lease_next("next", at(2), LEASE_DURATION, &clusters()).await.unwrap().expect("it may be at an unsafe step");
+    let resumed = db
+        .store
+        .lease_next("next", at(2), LEASE_DURATION, &clusters())
+        .await
+        .unwrap()
+        .expect("it may be at an unsafe step");
     assert_eq!(resumed.control_request, Some(ControlRequest::Pause));
     db.store.pause_operation(&id, "next", None).await.unwrap();
-    let request: String = sqlx::query_scalar("select wish from operation").fetch_one(&db.pool).await.unwrap();
+    let request: String =
+        sqlx::query_scalar("select wish from operation").fetch_one(&db.pool).await.unwrap();
     assert_eq!(request, "roll_back");
-    assert!(db.store.lease_next("next", at(3), LEASE_DURATION, &clusters()).await.unwrap().is_none());
+    assert!(
+        db.store.lease_next("next", at(3), LEASE_DURATION, &clusters()).await.unwrap().is_none()
+    );
     assert_eq!(db.store.unreadable.counts(), [("operation", 1)]);
 }
 
@@ -221,7 +307,10 @@ async fn lease_is_extended_by_renewal_and_freed_by_release() {
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
     age_leases(&db, 29).await;
-    assert_eq!(db.store.renew_lease(&id, "a", LEASE_DURATION).await.unwrap(), Lease::Held { control_request: None });
+    assert_eq!(
+        db.store.renew_lease(&id, "a", LEASE_DURATION).await.unwrap(),
+        Lease::Held { control_request: None }
+    );
     age_leases(&db, 29).await;
     assert!(db.store.lease_next("b", at(40), LEASE_DURATION, &clusters()).await.unwrap().is_none());
     db.store.release_lease(&id, "a").await.unwrap();
@@ -232,15 +321,26 @@ async fn lease_is_extended_by_renewal_and_freed_by_release() {
 async fn finishing_operation_records_audit_outcome() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let operation = db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
-    let outcome = OperationOutcome::Failed(FailureReason::KubernetesRefused { message: "quota".into() });
+    let operation =
+        db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let outcome =
+        OperationOutcome::Failed(FailureReason::KubernetesRefused { message: "quota".into() });
     db.store.finish(&id, "a", &outcome, &progress(&operation, 1), at(60)).await.unwrap();
     let ended = find(&db.store, &id).await;
-    assert_eq!((ended.row.state, ended.row.ended_at, ended.elections), (OperationState::Failed, Some(at(60)), 1));
+    assert_eq!(
+        (ended.row.state, ended.row.ended_at, ended.elections),
+        (OperationState::Failed, Some(at(60)), 1)
+    );
     let event = &audit_events(&db.store).await[0];
-    assert_eq!((event.result, event.refusal.as_deref(), event.ended_at), (AuditResult::Failed, Some("kubernetes_refused"), Some(at(60))));
+    assert_eq!(
+        (event.result, event.refusal.as_deref(), event.ended_at),
+        (AuditResult::Failed, Some("kubernetes_refused"), Some(at(60)))
+    );
     assert!(db.store.open_operations().await.unwrap().is_empty());
-    assert!(begin(&db.store, &orders(), Intent::RESTART).await.is_ok(), "an ended operation frees its ensemble");
+    assert!(
+        begin(&db.store, &orders(), Intent::RESTART).await.is_ok(),
+        "an ended operation frees its ensemble"
+    );
 }
 
 #[tokio::test]
@@ -249,24 +349,37 @@ async fn control_requests_reach_engine_between_steps() {
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     let request = async |request, seconds| {
         let action = AuditAction::from_key(ControlRequest::key(request)).unwrap();
-        let intent = AuditIntent { action, at: at(seconds), ..audit_intent(&new_operation(&orders(), Intent::RESTART)) };
+        let intent = AuditIntent {
+            action,
+            at: at(seconds),
+            ..audit_intent(&new_operation(&orders(), Intent::RESTART))
+        };
         db.store.set_control_request(&id, request, &intent).await.unwrap()
     };
     assert_eq!(request(ControlRequest::Continue, 1).await, ControlOutcome::InvalidState);
-    let operation = db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let operation =
+        db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
     assert_eq!(request(ControlRequest::Pause, 2).await, ControlOutcome::Recorded);
     let lease = db.store.save_progress(&id, "a", &progress(&operation, 1)).await.unwrap();
     assert_eq!(lease, Lease::Held { control_request: Some(ControlRequest::Pause) });
     db.store.pause_operation(&id, "a", None).await.unwrap();
     assert_eq!(find(&db.store, &id).await.row.state, OperationState::Paused);
-    assert!(db.store.lease_next("a", at(3), LEASE_DURATION, &clusters()).await.unwrap().is_none(), "a paused operation waits for a user");
+    assert!(
+        db.store.lease_next("a", at(3), LEASE_DURATION, &clusters()).await.unwrap().is_none(),
+        "a paused operation waits for a user"
+    );
     assert_eq!(request(ControlRequest::Continue, 4).await, ControlOutcome::Recorded);
-    let resumed = db.store.lease_next("b", at(5), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let resumed =
+        db.store.lease_next("b", at(5), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
     assert_eq!((resumed.control_request, resumed.row.state), (None, OperationState::Running));
     assert_eq!(request(ControlRequest::Abort, 6).await, ControlOutcome::Recorded);
-    db.store.finish(&id, "b", &OperationOutcome::Aborted, &progress(&resumed, 1), at(7)).await.unwrap();
+    db.store
+        .finish(&id, "b", &OperationOutcome::Aborted, &progress(&resumed, 1), at(7))
+        .await
+        .unwrap();
     assert_eq!(request(ControlRequest::Abort, 8).await, ControlOutcome::InvalidState);
-    let recorded: Vec<_> = audit_events(&db.store).await.into_iter().map(|e| (e.action, e.result)).collect();
+    let recorded: Vec<_> =
+        audit_events(&db.store).await.into_iter().map(|e| (e.action, e.result)).collect();
     assert_eq!(
         recorded,
         [
@@ -290,10 +403,13 @@ async fn unknown_or_malformed_id_finds_no_operation() {
 async fn operation_list_paginates_and_filters() {
     let db = TestDatabase::new().await;
     for i in 0..53 {
-        begin(&db.store, &EnsembleName::new("alpha", "many", format!("zk-{i}")), Intent::RESTART).await.unwrap();
+        begin(&db.store, &EnsembleName::new("alpha", "many", format!("zk-{i}")), Intent::RESTART)
+            .await
+            .unwrap();
     }
     let list = async |state: &str, ensemble: &str, page: &str| {
-        let query = OperationQuery { state: state.into(), ensemble: ensemble.into(), page: page.into() };
+        let query =
+            OperationQuery { state: state.into(), ensemble: ensemble.into(), page: page.into() };
         let page = db.store.list_operations(&query, &[Scope::Everything]).await.unwrap();
         (page.rows.len(), page.matched, page.page)
     };
@@ -320,8 +436,12 @@ async fn aborted_recreation_in_a_removed_cluster_is_leased_after_a_day() {
         new_uid: None,
     };
     db.store.save_recreation(&recreation).await.unwrap();
-    for (hours, wish, is_leased) in [(23, Some("abort"), false), (25, None, false), (25, Some("abort"), true)] {
-        let age = sqlx::query("update operation set asked_at = now() - make_interval(hours => $1), wish = $2");
+    for (hours, wish, is_leased) in
+        [(23, Some("abort"), false), (25, None, false), (25, Some("abort"), true)]
+    {
+        let age = sqlx::query(
+            "update operation set asked_at = now() - make_interval(hours => $1), wish = $2",
+        );
         age.bind(hours).bind(wish).execute(&db.pool).await.unwrap();
         let leased = db.store.lease_next("elsewhere", at(1), LEASE_DURATION, &[]).await.unwrap();
         assert_eq!(leased.is_some(), is_leased, "{wish:?} after {hours} hours");

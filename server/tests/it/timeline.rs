@@ -1,4 +1,5 @@
-//! The timeline records each incident once, and metrics are downsampled with age without losing their peaks.
+//! The timeline records each incident once, and metrics are downsampled with age without losing
+//! their peaks.
 
 mod charts;
 mod order;
@@ -48,8 +49,12 @@ async fn timeline_survives_postgres_outage_and_failover() {
     let event_times = async |server: &TestServer, expected: &Event| -> Vec<Timestamp> {
         let mut times = Vec::new();
         let mut query = TimelineQuery::default();
-        while let Ok(page) = server.app.services.timeline().list_timeline(&admin(), &name, &query).await {
-            times.extend(page.items.iter().filter(|(_, event)| event == expected).map(|(at, _)| *at));
+        while let Ok(page) =
+            server.app.services.timeline().list_timeline(&admin(), &name, &query).await
+        {
+            times.extend(
+                page.items.iter().filter(|(_, event)| event == expected).map(|(at, _)| *at),
+            );
             let Some(older) = page.older else { break };
             query.before = older.rfc3339();
         }
@@ -58,23 +63,28 @@ async fn timeline_survives_postgres_outage_and_failover() {
     let scale = async |replicas: u16| {
         ensemble
             .stateful_sets()
-            .patch("zk", &PatchParams::default(), &Patch::Merge(json!({"spec": {"replicas": replicas}})))
+            .patch(
+                "zk",
+                &PatchParams::default(),
+                &Patch::Merge(json!({"spec": {"replicas": replicas}})),
+            )
             .await
             .unwrap();
     };
     let first = start_replica(proxy.url()).await;
     wait_until_healthy(&first.app.services, &name).await;
     let healthy = Event::Health { health: Health::Healthy, maintenance: None };
-    wait_until("recording has begun", 120, async || !event_times(&first, &healthy).await.is_empty()).await;
+    wait_until("recording has begun", 120, async || {
+        !event_times(&first, &healthy).await.is_empty()
+    })
+    .await;
 
     proxy.cut().await;
     scale(1).await;
     let is_lost = || {
-        first
-            .app
-            .services
-            .status_of(&name)
-            .is_ok_and(|status| status.health == Health::NoQuorum && status.since.plus_ms(8_000) < Clock.now())
+        first.app.services.status_of(&name).is_ok_and(|status| {
+            status.health == Health::NoQuorum && status.since.plus_ms(8_000) < Clock.now()
+        })
     };
     wait_until("the quorum has been lost for a while", 180, async || is_lost()).await;
     let restored_at = Clock.now();
@@ -90,21 +100,44 @@ async fn timeline_survives_postgres_outage_and_failover() {
     let at = lost_at().await.unwrap();
     assert!(at < restored_at, "the event must keep its original time");
     let query = TimelineQuery { at: at.rfc3339(), ..TimelineQuery::default() };
-    let moment = second.app.services.timeline().get_timeline_page(&admin(), &name, &query).await.unwrap().selected.unwrap();
-    assert_eq!((moment.state.unwrap().health, &moment.suspects[0].1), (Health::NoQuorum, &Event::Size { from: 3, to: 1 }));
+    let moment = second
+        .app
+        .services
+        .timeline()
+        .get_timeline_page(&admin(), &name, &query)
+        .await
+        .unwrap()
+        .selected
+        .unwrap();
+    assert_eq!(
+        (moment.state.unwrap().health, &moment.suspects[0].1),
+        (Health::NoQuorum, &Event::Size { from: 3, to: 1 })
+    );
 
     drop(first);
     scale(2).await;
-    wait_until("the second replica takes over", 180, async || event_times(&second, &Event::Size { from: 1, to: 2 }).await.len() == 1).await;
+    wait_until("the second replica takes over", 180, async || {
+        event_times(&second, &Event::Size { from: 1, to: 2 }).await.len() == 1
+    })
+    .await;
     assert_eq!(event_times(&second, &Event::Size { from: 3, to: 1 }).await.len(), 1);
     second.sign_in().await;
     let viewer = api_client(&second, "viewer", "*").await;
-    let response_contains =
-        async |path: &str, text: &str| viewer.get(&format!("/ensembles/{name}/{path}")).await.1.to_string().contains(text);
-    assert!(response_contains(&format!("timeline?before={}", restored_at.rfc3339()), "Pod zk-2, Killing").await);
-    wait_until("latency is recorded", 240, async || response_contains("series", "latency").await).await;
+    let response_contains = async |path: &str, text: &str| {
+        viewer.get(&format!("/ensembles/{name}/{path}")).await.1.to_string().contains(text)
+    };
     assert!(
-        response_contains("series?range=2h", r#""field":"range""#).await && response_contains("series?at=noon", r#""field":"at""#).await
+        response_contains(
+            &format!("timeline?before={}", restored_at.rfc3339()),
+            "Pod zk-2, Killing"
+        )
+        .await
+    );
+    wait_until("latency is recorded", 240, async || response_contains("series", "latency").await)
+        .await;
+    assert!(
+        response_contains("series?range=2h", r#""field":"range""#).await
+            && response_contains("series?at=noon", r#""field":"at""#).await
     );
 }
 
@@ -117,19 +150,37 @@ async fn external_setting_change_is_recorded_with_both_values() {
     let server = TestServer::start(config).await;
     let name = ensemble.name();
     let recorded = async || {
-        let states = database.store.states_before(std::slice::from_ref(&name), Clock.now()).await.unwrap();
+        let states =
+            database.store.states_before(std::slice::from_ref(&name), Clock.now()).await.unwrap();
         states.values().any(|state| state.members.iter().any(|member| member.settings[3].is_some()))
     };
     wait_until("its settings are recorded", 240, recorded).await;
 
     let config_maps = Api::<ConfigMap>::namespaced(ensemble.client.clone(), &ensemble.namespace);
-    let zoo_cfg = config_maps.get("zk-config").await.unwrap().data.unwrap()["zoo.cfg"].clone() + "maxSessionTimeout=77000\n";
-    config_maps.patch("zk-config", &PatchParams::default(), &Patch::Merge(json!({"data": {"zoo.cfg": zoo_cfg}}))).await.unwrap();
+    let zoo_cfg = config_maps.get("zk-config").await.unwrap().data.unwrap()["zoo.cfg"].clone()
+        + "maxSessionTimeout=77000\n";
+    config_maps
+        .patch(
+            "zk-config",
+            &PatchParams::default(),
+            &Patch::Merge(json!({"data": {"zoo.cfg": zoo_cfg}})),
+        )
+        .await
+        .unwrap();
     ensemble.pods().delete("zk-0", &DeleteParams::default()).await.unwrap();
     let changes = async || {
-        let entries = server.app.services.timeline().list_timeline(&admin(), &name, &TimelineQuery::default()).await.unwrap().items;
+        let entries = server
+            .app
+            .services
+            .timeline()
+            .list_timeline(&admin(), &name, &TimelineQuery::default())
+            .await
+            .unwrap()
+            .items;
         let setting = |(_, event)| match event {
-            Event::Member { pod, event: MemberEvent::Setting { key, from, to } } => Some((pod, key, from < to, to)),
+            Event::Member { pod, event: MemberEvent::Setting { key, from, to } } => {
+                Some((pod, key, from < to, to))
+            }
             _ => None,
         };
         entries.into_iter().filter_map(setting).collect::<Vec<_>>()
@@ -145,16 +196,23 @@ async fn concurrent_downsampling_never_hides_peaks() {
     let now = Clock.now();
     let store = &database.store;
     let hour = now.plus_ms(-3 * DAY).floor(HOUR);
-    let names: Vec<_> = (0..8).map(|number| EnsembleName::new("alpha", "orders", format!("zk-{number}"))).collect();
-    let peaks = async |name| store.read_series(name, Series::new(hour, HOUR, MINUTE)).await.unwrap().peaks(Metric::Lag);
+    let names: Vec<_> =
+        (0..8).map(|number| EnsembleName::new("alpha", "orders", format!("zk-{number}"))).collect();
+    let peaks = async |name| {
+        store.read_series(name, Series::new(hour, HOUR, MINUTE)).await.unwrap().peaks(Metric::Lag)
+    };
     let is_written = CancellationToken::new();
     let write_and_read = async {
         for minute in 0..60 {
             let mut series = Series::new(hour.plus_ms(i64::from(minute) * MINUTE), MINUTE, 10_000);
             series.record(Metric::Lag, 1, series.from, minute);
-            let rows: Vec<_> = names.iter().map(|name| (name.clone(), PackedSeries::pack(&series).unwrap())).collect();
+            let rows: Vec<_> = names
+                .iter()
+                .map(|name| (name.clone(), PackedSeries::pack(&series).unwrap()))
+                .collect();
             store.save_series(&rows).await.unwrap();
-            let expected: Vec<_> = (0..60).map(|index| (index <= minute).then_some(index)).collect();
+            let expected: Vec<_> =
+                (0..60).map(|index| (index <= minute).then_some(index)).collect();
             assert_eq!(peaks(&names[minute as usize % names.len()]).await, expected);
         }
         is_written.cancel();
@@ -169,7 +227,10 @@ async fn concurrent_downsampling_never_hides_peaks() {
     for name in &names {
         assert_eq!(peaks(name).await, (0..60).map(Some).collect::<Vec<_>>());
     }
-    let tiers: Vec<i16> = sqlx::query_scalar("select distinct tier from series").fetch_all(&database.pool).await.unwrap();
+    let tiers: Vec<i16> = sqlx::query_scalar("select distinct tier from series")
+        .fetch_all(&database.pool)
+        .await
+        .unwrap();
     assert_eq!(tiers, [2]);
 }
 
@@ -180,7 +241,8 @@ async fn downsampling_keeps_peaks_and_survives_clock_jump() {
     let now = Clock.now();
     let store = &database.store;
     // Each age is paired with the number of 10 s points that the spike covers after downsampling.
-    let ages = [(3 * HOUR, 1), (3 * DAY, 6), (30 * DAY, 60), (400 * DAY, 0)].map(|(age, points)| (now.plus_ms(-age).floor(HOUR), points));
+    let ages = [(3 * HOUR, 1), (3 * DAY, 6), (30 * DAY, 60), (400 * DAY, 0)]
+        .map(|(age, points)| (now.plus_ms(-age).floor(HOUR), points));
     for (hour, _) in ages {
         let minute = |index| {
             let mut series = Series::new(hour.plus_ms(index * MINUTE), MINUTE, 10_000);
@@ -192,11 +254,18 @@ async fn downsampling_keeps_peaks_and_survives_clock_jump() {
     tokio::try_join!(store.compact_history(now), store.compact_history(now)).unwrap();
     store.compact_history(now.plus_ms(3_000 * DAY)).await.unwrap();
     for (hour, points) in ages {
-        let peaks = store.read_series(&name, Series::new(hour, HOUR, 10_000)).await.unwrap().peaks(Metric::Lag);
+        let peaks = store
+            .read_series(&name, Series::new(hour, HOUR, 10_000))
+            .await
+            .unwrap()
+            .peaks(Metric::Lag);
         assert_eq!(peaks.iter().filter(|peak| **peak == Some(900)).count(), points);
         assert!(peaks[180..].iter().all(Option::is_none));
     }
-    let tiers: Vec<i16> = sqlx::query_scalar("select tier from series order by tier").fetch_all(&database.pool).await.unwrap();
+    let tiers: Vec<i16> = sqlx::query_scalar("select tier from series order by tier")
+        .fetch_all(&database.pool)
+        .await
+        .unwrap();
     assert_eq!(tiers, [1, 2, 3]);
 }
 
@@ -210,12 +279,25 @@ async fn events_are_deduplicated_and_capped_per_ensemble() {
     database.pool.execute(insert_events).await.unwrap();
     for count in [1, 2] {
         let at = now.plus_ms(i64::from(count) * MINUTE);
-        let event = KubeEvent { warning: true, reason: "Unhealthy".into(), message: "a\0b".into(), object: "Pod zk-0".into(), count, at };
+        let event = KubeEvent {
+            warning: true,
+            reason: "Unhealthy".into(),
+            message: "a\0b".into(),
+            object: "Pod zk-0".into(),
+            count,
+            at,
+        };
         database.store.save_timeline(&[TimelineRow::event(&name, event)]).await.unwrap();
     }
-    assert_eq!(database.store.events_within(&name, &(now..now.plus_ms(HOUR)), 9).await.unwrap().len(), 1);
+    assert_eq!(
+        database.store.events_within(&name, &(now..now.plus_ms(HOUR)), 9).await.unwrap().len(),
+        1
+    );
     let counts: Vec<i64> =
-        sqlx::query_scalar("select count(*) from timeline group by ensemble order by ensemble").fetch_all(&database.pool).await.unwrap();
+        sqlx::query_scalar("select count(*) from timeline group by ensemble order by ensemble")
+            .fetch_all(&database.pool)
+            .await
+            .unwrap();
     assert_eq!(counts, [10_100, 10_001]);
 }
 
@@ -225,10 +307,23 @@ async fn cluster_is_recorded_by_one_replica_at_a_time() {
     let first_replica = uuid::Uuid::new_v4();
     let second_replica = uuid::Uuid::new_v4();
     let clusters = ["alpha", "beta", "alpha"].map(String::from);
-    let lease = async |holder, count: usize| database.store.lease_history(holder, &clusters[..count]).await.unwrap().join(" ");
-    assert_eq!([lease(first_replica, 1).await, lease(second_replica, 2).await, lease(first_replica, 2).await], ["alpha", "beta", "alpha"]);
+    let lease = async |holder, count: usize| {
+        database.store.lease_history(holder, &clusters[..count]).await.unwrap().join(" ")
+    };
+    assert_eq!(
+        [
+            lease(first_replica, 1).await,
+            lease(second_replica, 2).await,
+            lease(first_replica, 2).await
+        ],
+        ["alpha", "beta", "alpha"]
+    );
     database.store.release_history(first_replica).await.unwrap();
     assert_eq!(lease(second_replica, 2).await, "alpha beta");
-    database.pool.execute("update history_lease set ends_at = now() - interval '1 s'").await.unwrap();
+    database
+        .pool
+        .execute("update history_lease set ends_at = now() - interval '1 s'")
+        .await
+        .unwrap();
     assert_eq!(lease(first_replica, 3).await, "alpha beta");
 }

@@ -2,7 +2,9 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use menagerie_core::context::{Access, AccessCache, AccountEntry, AuthMethod, Denials, RequestContext};
+use menagerie_core::context::{
+    Access, AccessCache, AccountEntry, AuthMethod, Denials, RequestContext,
+};
 use menagerie_model::{
     access::{AccountKind, Binding, Role, Scope},
     requests::SubmitOptions,
@@ -16,8 +18,17 @@ pub fn admin(name: &str) -> RequestContext {
 }
 
 pub fn with_roles(name: &str, bindings: Vec<Binding>) -> RequestContext {
-    let entry = AccountEntry { name: name.into(), kind: AccountKind::User, bindings, temporary: Vec::new() };
-    let cache = AccessCache { revision: 1, accounts: HashMap::from([(Uuid::nil(), entry)]), tokens: HashMap::new() };
+    let entry = AccountEntry {
+        name: name.into(),
+        kind: AccountKind::User,
+        bindings,
+        temporary: Vec::new(),
+    };
+    let cache = AccessCache {
+        revision: 1,
+        accounts: HashMap::from([(Uuid::nil(), entry)]),
+        tokens: HashMap::new(),
+    };
     let (_, cache) = watch::channel(Arc::new(cache));
     RequestContext {
         actor: name.into(),

@@ -1,4 +1,5 @@
-//! A proxy to the test node's API server that can be disconnected and reconnected, and a kubeconfig that uses it.
+//! A proxy to the test node's API server that can be disconnected and reconnected, and a kubeconfig
+//! that uses it.
 
 use std::net::SocketAddr;
 
@@ -28,10 +29,16 @@ impl ApiProxy {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
         let address = listener.local_addr().unwrap();
         let entry = kubeconfig.clusters[0].cluster.as_mut().unwrap();
-        let upstream = entry.server.replace(format!("https://{address}")).unwrap().trim_start_matches("https://").to_owned();
+        let upstream = entry
+            .server
+            .replace(format!("https://{address}"))
+            .unwrap()
+            .trim_start_matches("https://")
+            .to_owned();
         entry.tls_server_name = upstream.split(':').next().map(str::to_owned);
         let dir = tempfile::tempdir().unwrap();
-        std::fs::write(dir.path().join("kubeconfig"), serde_json::to_string(&kubeconfig).unwrap()).unwrap();
+        std::fs::write(dir.path().join("kubeconfig"), serde_json::to_string(&kubeconfig).unwrap())
+            .unwrap();
         let mut proxy = Self { dir, address, upstream, task: None };
         proxy.serve(listener);
         proxy
@@ -73,7 +80,12 @@ impl ApiProxy {
 
 /// Returns a fault-injecting proxy to the test cluster, and a kubeconfig that goes through it.
 pub async fn proxied_kubeconfig() -> (MemberProxy, NamedTempFile) {
-    let server = Kubeconfig::read_from(server_kubeconfig()).unwrap().clusters[0].cluster.clone().unwrap().server.unwrap();
+    let server = Kubeconfig::read_from(server_kubeconfig()).unwrap().clusters[0]
+        .cluster
+        .clone()
+        .unwrap()
+        .server
+        .unwrap();
     let address: SocketAddr = server.trim_start_matches("https://").parse().unwrap();
     let proxy = MemberProxy::start(address).await;
     let file = changed_kubeconfig(|kubeconfig| {

@@ -22,9 +22,27 @@ pub struct Authority {
 
 impl Authority {
     pub fn new() -> Self {
-        let mut this = Self { dir: tempfile::tempdir().expect("a folder"), certificate: String::new(), days: 30 };
+        let mut this = Self {
+            dir: tempfile::tempdir().expect("a folder"),
+            certificate: String::new(),
+            days: 30,
+        };
         fs::write(this.dir.path().join("leaf"), "basicConstraints=CA:FALSE\n").expect("a file");
-        this.openssl(&["req", "-x509", "-days", "30", "-subj", "/CN=authority", "-keyout", "own.key", "-out", "own.crt"], &KEY_ARGS);
+        this.openssl(
+            &[
+                "req",
+                "-x509",
+                "-days",
+                "30",
+                "-subj",
+                "/CN=authority",
+                "-keyout",
+                "own.key",
+                "-out",
+                "own.crt",
+            ],
+            &KEY_ARGS,
+        );
         this.certificate = this.read_file("own.crt");
         this
     }
@@ -32,10 +50,23 @@ impl Authority {
     /// Issues a key and its certificate as one PEM text, as servers and clients expect them.
     pub fn issue(&self, name: &str) -> String {
         let subject = format!("/CN={name}");
-        let [key, request, certificate] = ["key", "csr", "crt"].map(|kind| format!("{name}.{kind}"));
+        let [key, request, certificate] =
+            ["key", "csr", "crt"].map(|kind| format!("{name}.{kind}"));
         self.openssl(&["req", "-subj", &subject, "-keyout", &key, "-out", &request], &KEY_ARGS);
         let days = self.days.to_string();
-        let sign_args = ["x509", "-req", "-days", &days, "-CA", "own.crt", "-CAkey", "own.key", "-CAcreateserial", "-extfile", "leaf"];
+        let sign_args = [
+            "x509",
+            "-req",
+            "-days",
+            &days,
+            "-CA",
+            "own.crt",
+            "-CAkey",
+            "own.key",
+            "-CAcreateserial",
+            "-extfile",
+            "leaf",
+        ];
         self.openssl(&sign_args, &["-in", &request, "-out", &certificate]);
         self.read_file(&key) + &self.read_file(&certificate)
     }
@@ -46,13 +77,21 @@ impl Authority {
     }
 
     pub fn issue_for_address(&self, address: IpAddr) -> String {
-        fs::write(self.dir.path().join("leaf"), format!("basicConstraints=CA:FALSE\nsubjectAltName=IP:{address}\n")).expect("a file");
+        fs::write(
+            self.dir.path().join("leaf"),
+            format!("basicConstraints=CA:FALSE\nsubjectAltName=IP:{address}\n"),
+        )
+        .expect("a file");
         self.issue("loopback")
     }
 
     /// Like [`Self::issue`], for a server with this name. Later certificates have that name too.
     pub fn issue_for_host(&self, host: &str) -> String {
-        fs::write(self.dir.path().join("leaf"), format!("basicConstraints=CA:FALSE\nsubjectAltName=DNS:{host}\n")).expect("a file");
+        fs::write(
+            self.dir.path().join("leaf"),
+            format!("basicConstraints=CA:FALSE\nsubjectAltName=DNS:{host}\n"),
+        )
+        .expect("a file");
         self.issue("host")
     }
 
@@ -63,7 +102,12 @@ impl Authority {
     }
 
     fn openssl(&self, args: &[&str], extra_args: &[&str]) {
-        let output = program("openssl").args(args).args(extra_args).current_dir(self.dir.path()).output().expect("openssl");
+        let output = program("openssl")
+            .args(args)
+            .args(extra_args)
+            .current_dir(self.dir.path())
+            .output()
+            .expect("openssl");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     }
 

@@ -32,8 +32,17 @@ impl TestBucket {
         let data = tempfile::tempdir().unwrap();
         std::fs::create_dir(data.path().join("backups")).unwrap();
         let mut command = program("minio");
-        command.args(["server", "--address", &address.to_string()]).arg(data.path()).stdout(Stdio::null()).stderr(Stdio::null());
-        command.envs([("MINIO_ROOT_USER", USER), ("MINIO_ROOT_PASSWORD", SECRET), ("MINIO_UPDATE", "off"), ("MINIO_BROWSER", "off")]);
+        command
+            .args(["server", "--address", &address.to_string()])
+            .arg(data.path())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null());
+        command.envs([
+            ("MINIO_ROOT_USER", USER),
+            ("MINIO_ROOT_PASSWORD", SECRET),
+            ("MINIO_UPDATE", "off"),
+            ("MINIO_BROWSER", "off"),
+        ]);
         let s3 = S3Config {
             endpoint: format!("http://{address}"),
             bucket: "backups".into(),
@@ -42,17 +51,25 @@ impl TestBucket {
             secret_access_key: Some(SECRET.into()),
             ..S3Config::default()
         };
-        let this = Self { child: command.spawn().unwrap(), config: BackupConfig { s3: Some(s3), ..BackupConfig::default() }, _data: data };
+        let this = Self {
+            child: command.spawn().unwrap(),
+            config: BackupConfig { s3: Some(s3), ..BackupConfig::default() },
+            _data: data,
+        };
         let archive = menagerie_integrations::archive::from_config(&this.config).unwrap().unwrap();
         wait_until("the store accepts files", 120, async || archive.check().await.is_ok()).await;
         this
     }
 
-    /// Returns a configuration through which the bucket refuses to be listed, as for a key without `s3:ListBucket`.
+    /// Returns a configuration through which the bucket refuses to be listed, as for a key without
+    /// `s3:ListBucket`.
     pub async fn without_listing(&self) -> (BackupConfig, AbortOnDropHandle<()>) {
         let mut s3 = self.config.s3.clone().unwrap();
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let store = std::mem::replace(&mut s3.endpoint, format!("http://{}", listener.local_addr().unwrap()));
+        let store = std::mem::replace(
+            &mut s3.endpoint,
+            format!("http://{}", listener.local_addr().unwrap()),
+        );
         let proxy = tokio::spawn(async move {
             loop {
                 let (client, _) = listener.accept().await.unwrap();
@@ -71,7 +88,8 @@ async fn forward_unless_listing(mut client: TcpStream, store: String) -> io::Res
             length = client.read(&mut request) => match &request[..length?] {
                 [] => return Ok(()),
                 bytes if bytes.starts_with(b"GET ") && String::from_utf8_lossy(bytes).contains("list-type=2") => {
-                    return client.write_all(b"HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n<Error><Code>AccessDenied</Code></Error>").await;
+                    return client.write_all(b"HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n\
+                        <Error><Code>AccessDenied</Code></Error>").await;
                 }
                 bytes => store.write_all(bytes).await?,
             },

@@ -36,12 +36,19 @@ pub async fn create(services: &Services, name: &EnsembleName, members: u16) -> O
     create_from_form(services, &form, "StatefulSet").await
 }
 
-/// Reviews a form, confirms its plan and waits for the operation to finish. The plan must write an object of this `kind`.
+/// Reviews a form, confirms its plan and waits for the operation to finish. The plan must write an
+/// object of this `kind`.
 pub async fn create_from_form(services: &Services, form: &CreateForm, kind: &str) -> Operation {
     let is_offered = async || {
-        let offer = services.actions().get_create(&admin(), CreateForm::default()).await.unwrap().offer;
-        let has_driver = |cluster: &ClusterOffer| cluster.drivers.iter().any(|driver| driver.key() == form.driver);
-        offer.clusters.iter().any(|cluster| cluster.namespaces.contains(&form.namespace) && has_driver(cluster))
+        let offer =
+            services.actions().get_create(&admin(), CreateForm::default()).await.unwrap().offer;
+        let has_driver = |cluster: &ClusterOffer| {
+            cluster.drivers.iter().any(|driver| driver.key() == form.driver)
+        };
+        offer
+            .clusters
+            .iter()
+            .any(|cluster| cluster.namespaces.contains(&form.namespace) && has_driver(cluster))
     };
     wait_until("the namespace and the driver are offered", 30, is_offered).await;
     let review = async || {
@@ -52,7 +59,12 @@ pub async fn create_from_form(services: &Services, form: &CreateForm, kind: &str
         assert!(plan.writes.iter().any(|write| write.object.starts_with(kind)));
         plan
     };
-    let confirm = async |plan: Plan| services.operations().request_create(&admin(), form, "a new service", Some(&plan.fingerprint)).await;
+    let confirm = async |plan: Plan| {
+        services
+            .operations()
+            .request_create(&admin(), form, "a new service", Some(&plan.fingerprint))
+            .await
+    };
     let id = confirm_with_retry(review, confirm).await.expect("the request is accepted");
     wait_for_end(services, &id, 180).await
 }

@@ -8,8 +8,12 @@ use super::{members::connector, users::ApiClient};
 /// Creates a znode that only this `user:password` identity can access, and returns its path.
 pub async fn create_protected(address: &str, identity: &str) -> String {
     let path = format!("/guarded-{:08x}", rand::random::<u32>());
-    let owner = connector().with_auth("digest", identity.as_bytes()).connect(address).await.unwrap();
-    owner.create(&path, b"a secret plan", &CreateMode::Persistent.with_acls(Acls::creator_all())).await.unwrap();
+    let owner =
+        connector().with_auth("digest", identity.as_bytes()).connect(address).await.unwrap();
+    owner
+        .create(&path, b"a secret plan", &CreateMode::Persistent.with_acls(Acls::creator_all()))
+        .await
+        .unwrap();
     path
 }
 

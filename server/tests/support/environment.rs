@@ -13,7 +13,8 @@ use std::{
 pub enum Tier {
     /// Plain processes on loopback, which the first test starts (`end2end/services/services.sh`).
     Loopback,
-    /// A local node with a kubelet, which `make test-cluster` starts and names in environment variables.
+    /// A local node with a kubelet, which `make test-cluster` starts and names in environment
+    /// variables.
     Node,
 }
 
@@ -39,25 +40,48 @@ fn start_services() -> Result<Environment, String> {
     let in_use = File::create(repository(".local/services.lock")).unwrap();
     in_use.lock_shared().unwrap();
     if !are_services_up() {
-        let output = Command::new(repository("end2end/services/services.sh")).arg("up").stdin(Stdio::null()).output().unwrap();
+        let output = Command::new(repository("end2end/services/services.sh"))
+            .arg("up")
+            .stdin(Stdio::null())
+            .output()
+            .unwrap();
         if !output.status.success() {
-            return Err(format!("could not start the test services:\n{}", String::from_utf8_lossy(&output.stderr)));
+            return Err(format!(
+                "could not start the test services:\n{}",
+                String::from_utf8_lossy(&output.stderr)
+            ));
         }
     }
-    let database_url = fs::read_to_string(repository(".local/services/database-url")).unwrap().trim().to_owned();
-    Ok(Environment { kubeconfig: repository(".local/services/kubeconfig"), database_url, _in_use: Some(in_use) })
+    let database_url =
+        fs::read_to_string(repository(".local/services/database-url")).unwrap().trim().to_owned();
+    Ok(Environment {
+        kubeconfig: repository(".local/services/kubeconfig"),
+        database_url,
+        _in_use: Some(in_use),
+    })
 }
 
-/// Returns whether `make test` has already started the services, which saves each test process a run of the script.
+/// Returns whether `make test` has already started the services, which saves each test process a
+/// run of the script.
 #[expect(clippy::disallowed_methods, reason = "the script passes it on in the environment")]
 fn are_services_up() -> bool {
     env::var("MENAGERIE_TEST_SERVICES").is_ok_and(|state| state == "up")
 }
 
-#[expect(clippy::disallowed_methods, reason = "the script that starts the node passes it on in the environment")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "the script that starts the node passes it on in the environment"
+)]
 fn read_variables() -> Result<Environment, String> {
-    let read = |name| env::var(name).map_err(|_| format!("{name} is not set: run these tests with `make test-cluster`"));
-    Ok(Environment { kubeconfig: read("MENAGERIE_TEST_KUBECONFIG")?.into(), database_url: read("DATABASE_URL")?, _in_use: None })
+    let read = |name| {
+        env::var(name)
+            .map_err(|_| format!("{name} is not set: run these tests with `make test-cluster`"))
+    };
+    Ok(Environment {
+        kubeconfig: read("MENAGERIE_TEST_KUBECONFIG")?.into(),
+        database_url: read("DATABASE_URL")?,
+        _in_use: None,
+    })
 }
 
 /// Resolves a path relative to the root of the repository.
@@ -79,7 +103,10 @@ pub fn database_url() -> &'static str {
 pub fn program_path(name: &str) -> PathBuf {
     environment();
     let path = repository(".local/bin").join(name);
-    assert!(path.exists(), "{name} is not set up: CONTRIBUTING.md says which make target runs this test");
+    assert!(
+        path.exists(),
+        "{name} is not set up: CONTRIBUTING.md says which make target runs this test"
+    );
     path
 }
 
@@ -95,7 +122,8 @@ pub fn cluster_client(name: &str) -> Command {
     command
 }
 
-/// Waits for a lock that is shared by all test processes of the cluster. Dropping the file releases it.
+/// Waits for a lock that is shared by all test processes of the cluster. Dropping the file releases
+/// it.
 pub async fn lock(name: &str) -> File {
     let file = File::create(kubeconfig().with_file_name(format!("{name}.lock"))).unwrap();
     tokio::task::spawn_blocking(move || file.lock().map(|()| file)).await.unwrap().unwrap()

@@ -23,7 +23,10 @@ pub struct Events {
 impl Events {
     pub fn from_response(response: Response) -> Self {
         assert_eq!(response.headers()["content-type"], "text/event-stream");
-        Self { bytes: Box::pin(response.bytes_stream().map(|chunk| chunk.map(|bytes| bytes.to_vec()))), buffer: String::new() }
+        Self {
+            bytes: Box::pin(response.bytes_stream().map(|chunk| chunk.map(|bytes| bytes.to_vec()))),
+            buffer: String::new(),
+        }
     }
 
     /// Returns the next event, or `None` if the stream ends or none arrives in time.
@@ -33,9 +36,17 @@ impl Events {
 
     async fn read(&mut self) -> Option<SseEvent> {
         loop {
-            while let Some((event, rest)) = self.buffer.split_once("\n\n").map(|(event, rest)| (event.to_owned(), rest.to_owned())) {
+            while let Some((event, rest)) = self
+                .buffer
+                .split_once("\n\n")
+                .map(|(event, rest)| (event.to_owned(), rest.to_owned()))
+            {
                 self.buffer = rest;
-                let field = |name: &str| event.lines().find_map(|line| line.strip_prefix(&format!("{name}: ")).map(str::to_owned));
+                let field = |name: &str| {
+                    event
+                        .lines()
+                        .find_map(|line| line.strip_prefix(&format!("{name}: ")).map(str::to_owned))
+                };
                 if let Some(data) = field("data") {
                     return Some(SseEvent {
                         kind: field("event").unwrap_or_default(),
@@ -52,7 +63,8 @@ impl Events {
     pub async fn next_batch(&mut self) -> Vec<SseEvent> {
         let mut events = Vec::new();
         while events.last().is_none_or(|last: &SseEvent| last.id.is_none()) {
-            events.push(self.next(Duration::from_secs(20)).await.expect("the batch ends with an ID"));
+            events
+                .push(self.next(Duration::from_secs(20)).await.expect("the batch ends with an ID"));
         }
         events
     }

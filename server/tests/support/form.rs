@@ -33,7 +33,8 @@ impl PageForm {
 
     pub fn read(page: &str, field: &str) -> Self {
         let forms = page.rsplit("<form").filter_map(|rest| Some(rest.split_once("</form>")?.0));
-        let form = forms.map(Self::parse).find(|form| form.fields.iter().any(|(name, _)| name == field));
+        let form =
+            forms.map(Self::parse).find(|form| form.fields.iter().any(|(name, _)| name == field));
         form.unwrap_or_else(|| panic!("no form has the field {field}: {page}"))
     }
 
@@ -44,20 +45,33 @@ impl PageForm {
         for (tag, text) in body.split('<').filter_map(|element| element.split_once('>')) {
             let name = attribute(tag, "name").filter(|_| !has_flag(tag, "disabled"));
             let value = attribute(tag, "value").unwrap_or_default();
-            let is_choice = attribute(tag, "type").is_some_and(|kind| kind == "checkbox" || kind == "radio");
+            let is_choice =
+                attribute(tag, "type").is_some_and(|kind| kind == "checkbox" || kind == "radio");
             match (tag.split(' ').next().unwrap(), name, select.clone()) {
-                ("input", Some(name), _) if !is_choice || has_flag(tag, "checked") => fields.push((name, value)),
-                ("textarea", Some(name), _) => fields.push((name, unescape(text.strip_prefix('\n').unwrap_or(text)).replace('\n', "\r\n"))),
+                ("input", Some(name), _) if !is_choice || has_flag(tag, "checked") => {
+                    fields.push((name, value))
+                }
+                ("textarea", Some(name), _) => fields.push((
+                    name,
+                    unescape(text.strip_prefix('\n').unwrap_or(text)).replace('\n', "\r\n"),
+                )),
                 ("select", name, _) => select = name,
                 ("/select", ..) => select = None,
-                ("option", _, Some(name)) if has_flag(tag, "selected") || fields.iter().all(|(other, _)| *other != name) => {
+                ("option", _, Some(name))
+                    if has_flag(tag, "selected")
+                        || fields.iter().all(|(other, _)| *other != name) =>
+                {
                     fields.retain(|(other, _)| *other != name);
                     fields.push((name, value));
                 }
                 _ => {}
             }
         }
-        Self { action: attribute(head, "action").unwrap_or_default(), is_post: head.contains("method=\"post\""), fields }
+        Self {
+            action: attribute(head, "action").unwrap_or_default(),
+            is_post: head.contains("method=\"post\""),
+            fields,
+        }
     }
 
     pub fn value(&self, field: &str) -> &str {
@@ -67,12 +81,16 @@ impl PageForm {
     /// Submits the form with these fields changed.
     pub async fn submit(&self, server: &TestServer, edits: &[(&str, &str)]) -> Response {
         let fields = self.fields.iter().map(|(name, value)| (name.as_str(), value.as_str()));
-        let fields: Vec<_> =
-            fields.filter(|(name, _)| edits.iter().all(|(edited, _)| edited != name)).chain(edits.iter().copied()).collect();
+        let fields: Vec<_> = fields
+            .filter(|(name, _)| edits.iter().all(|(edited, _)| edited != name))
+            .chain(edits.iter().copied())
+            .collect();
         if self.is_post {
             return server.post(&self.action, &fields).await;
         }
-        server.get(&format!("{}?{}", self.action, serde_urlencoded::to_string(fields).unwrap())).await
+        server
+            .get(&format!("{}?{}", self.action, serde_urlencoded::to_string(fields).unwrap()))
+            .await
     }
 
     /// Submits the form, and asserts that it is accepted.

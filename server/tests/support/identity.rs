@@ -43,16 +43,26 @@ impl Identity {
         let accounts: Api<ServiceAccount> = Api::namespaced(client.clone(), namespace);
         let account = serde_json::from_value(json!({"metadata": {"name": NAME}})).unwrap();
         accounts.create(&PostParams::default(), &account).await.unwrap();
-        let request: TokenRequest = serde_json::from_value(json!({"metadata": {}, "spec": {"audiences": []}})).unwrap();
-        let token = accounts.create_token_request(NAME, &PostParams::default(), &request).await.unwrap().status.unwrap().token;
-        let kubeconfig =
-            changed_kubeconfig(|config| config.auth_infos[0].auth_info.as_mut().unwrap().token = Some(SecretString::from(token)));
+        let request: TokenRequest =
+            serde_json::from_value(json!({"metadata": {}, "spec": {"audiences": []}})).unwrap();
+        let token = accounts
+            .create_token_request(NAME, &PostParams::default(), &request)
+            .await
+            .unwrap()
+            .status
+            .unwrap()
+            .token;
+        let kubeconfig = changed_kubeconfig(|config| {
+            config.auth_infos[0].auth_info.as_mut().unwrap().token = Some(SecretString::from(token))
+        });
         Self { client: client.clone(), namespace: namespace.into(), kubeconfig }
     }
 
     /// Binds a ClusterRole cluster-wide.
     pub async fn with_cluster_role(self, role: &str) -> Self {
-        let binding: ClusterRoleBinding = serde_json::from_value(self.binding(&format!("{role}-{}", self.namespace), role)).unwrap();
+        let binding: ClusterRoleBinding =
+            serde_json::from_value(self.binding(&format!("{role}-{}", self.namespace), role))
+                .unwrap();
         Api::all(self.client.clone()).create(&PostParams::default(), &binding).await.unwrap();
         self.wait_for_role(role, None).await;
         self
@@ -61,7 +71,10 @@ impl Identity {
     /// Binds a ClusterRole in the account's namespace.
     pub async fn with_namespace_role(self, role: &str) -> Self {
         let binding: RoleBinding = serde_json::from_value(self.binding(role, role)).unwrap();
-        Api::namespaced(self.client.clone(), &self.namespace).create(&PostParams::default(), &binding).await.unwrap();
+        Api::namespaced(self.client.clone(), &self.namespace)
+            .create(&PostParams::default(), &binding)
+            .await
+            .unwrap();
         self.wait_for_role(role, Some(&self.namespace)).await;
         self
     }
@@ -71,14 +84,23 @@ impl Identity {
         let verbs = json!(["get", "list", "watch"]);
         let role = format!("part-{}", self.namespace);
         let rules = json!([
-            {"apiGroups": [""], "resources": ["pods", "services", "persistentvolumeclaims", "namespaces"], "verbs": verbs},
+            {
+                "apiGroups": [""],
+                "resources": ["pods", "services", "persistentvolumeclaims", "namespaces"],
+                "verbs": verbs,
+            },
             {"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": verbs},
             {"apiGroups": ["discovery.k8s.io"], "resources": ["endpointslices"], "verbs": verbs},
             {"apiGroups": ["storage.k8s.io"], "resources": ["storageclasses"], "verbs": verbs},
-            {"apiGroups": ["zookeeper.pravega.io", "zookeeper.stackable.tech"], "resources": ["zookeeperclusters"], "verbs": verbs},
+            {
+                "apiGroups": ["zookeeper.pravega.io", "zookeeper.stackable.tech"],
+                "resources": ["zookeeperclusters"],
+                "verbs": verbs,
+            },
             {"apiGroups": ["middleware.cn"], "resources": ["*"], "verbs": verbs},
         ]);
-        let object: ClusterRole = serde_json::from_value(json!({"metadata": {"name": role}, "rules": rules})).unwrap();
+        let object: ClusterRole =
+            serde_json::from_value(json!({"metadata": {"name": role}, "rules": rules})).unwrap();
         Api::all(self.client.clone()).create(&PostParams::default(), &object).await.unwrap();
         self.with_cluster_role(&role).await
     }
@@ -104,9 +126,15 @@ impl Identity {
         }
     }
 
-    /// Waits until the role is in effect. The API server authorises from a cache, which lags behind a new binding.
+    /// Waits until the role is in effect. The API server authorises from a cache, which lags behind
+    /// a new binding.
     async fn wait_for_role(&self, role: &str, namespace: Option<&str>) {
-        let rules = Api::<ClusterRole>::all(self.client.clone()).get(role).await.unwrap().rules.unwrap_or_default();
+        let rules = Api::<ClusterRole>::all(self.client.clone())
+            .get(role)
+            .await
+            .unwrap()
+            .rules
+            .unwrap_or_default();
         let reviews: Api<SubjectAccessReview> = Api::all(self.client.clone());
         for rule in rules {
             let first = |list: Option<Vec<String>>| list.and_then(|list| list.into_iter().next());
@@ -120,9 +148,20 @@ impl Identity {
                 "subresource": subresource,
                 "name": first(rule.resource_names),
             });
-            let review = json!({"metadata": {}, "spec": {"user": self.user(), "resourceAttributes": attributes}});
+            let review = json!({
+                "metadata": {},
+                "spec": {"user": self.user(), "resourceAttributes": attributes},
+            });
             let review: SubjectAccessReview = serde_json::from_value(review).unwrap();
-            let is_allowed = async || reviews.create(&PostParams::default(), &review).await.unwrap().status.unwrap().allowed;
+            let is_allowed = async || {
+                reviews
+                    .create(&PostParams::default(), &review)
+                    .await
+                    .unwrap()
+                    .status
+                    .unwrap()
+                    .allowed
+            };
             wait_until(&format!("the role {role} is in effect"), 30, is_allowed).await;
         }
     }
@@ -130,7 +169,11 @@ impl Identity {
     fn binding(&self, name: &str, role: &str) -> Value {
         json!({
             "metadata": {"name": name},
-            "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": role},
+            "roleRef": {
+                "apiGroup": "rbac.authorization.k8s.io",
+                "kind": "ClusterRole",
+                "name": role,
+            },
             "subjects": [{"kind": "ServiceAccount", "name": NAME, "namespace": self.namespace}],
         })
     }
@@ -138,7 +181,8 @@ impl Identity {
 
 /// Returns the reader's cluster configuration with direct connections only.
 ///
-/// Other tests' pods have no route while they start, and this reader lacks permission to fall back to port-forwarding.
+/// Other tests' pods have no route while they start, and this reader lacks permission to fall back
+/// to port-forwarding.
 pub fn direct_cluster(reader: &Identity) -> ClusterConfig {
     ClusterConfig { route: Route::Direct, ..reader.cluster() }
 }

@@ -11,7 +11,8 @@ use super::{
     node,
 };
 
-/// The Menagerie image, which is tagged with both `VERSIONS`. `POSTGRES_IMAGE` behaves like the official Postgres image.
+/// The Menagerie image, which is tagged with both `VERSIONS`. `POSTGRES_IMAGE` behaves like the
+/// official Postgres image.
 pub const MENAGERIE_IMAGE: &str = "docker.io/local/menagerie";
 pub const POSTGRES_IMAGE: &str = "docker.io/local/postgres:17";
 pub const VERSIONS: [&str; 2] = ["now", "next"];
@@ -34,21 +35,29 @@ pub fn import_menagerie_image(program: &Path, tags: &[&str]) {
     let folder = tempfile::tempdir().unwrap();
     let archive = folder.path().join("panel.tar");
     let names = tags.iter().map(|tag| format!("{MENAGERIE_IMAGE}:{tag}"));
-    run_checked(Command::new(repository("deploy/package/image.sh")).arg(program).arg(&archive).args(names));
+    run_checked(
+        Command::new(repository("deploy/package/image.sh")).arg(program).arg(&archive).args(names),
+    );
     import_archive(&archive);
 }
 
 pub fn import_postgres_image() {
     let folder = tempfile::tempdir().unwrap();
     let archive = folder.path().join("postgres.tar");
-    run_checked(Command::new(repository("end2end/local/postgres-image.sh")).arg(&archive).arg(POSTGRES_IMAGE));
+    run_checked(
+        Command::new(repository("end2end/local/postgres-image.sh"))
+            .arg(&archive)
+            .arg(POSTGRES_IMAGE),
+    );
     import_archive(&archive);
 }
 
 /// Imports the images of an OCI archive into the test node.
 pub fn import_archive(archive: &Path) {
     let file = std::fs::File::open(archive).unwrap();
-    run_checked(node::script("in").args(["ctr", "-n", "k8s.io", "images", "import", "-"]).stdin(file));
+    run_checked(
+        node::script("in").args(["ctr", "-n", "k8s.io", "images", "import", "-"]).stdin(file),
+    );
 }
 
 /// Runs kubectl in a namespace and returns its stdout.
@@ -60,18 +69,29 @@ pub fn kubectl(namespace: &str, arguments: &[&str]) -> String {
 pub fn helm(verb: &str, namespace: &str, values: &[&str]) -> String {
     let mut command = cluster_client("helm");
     command.args([verb, "panel"]).arg(repository("deploy/chart")).args(["--namespace", namespace]);
-    run_checked(command.args(values.iter().flat_map(|value| ["--set", value])).args(["--wait", "--timeout", "5m"]))
+    run_checked(command.args(values.iter().flat_map(|value| ["--set", value])).args([
+        "--wait",
+        "--timeout",
+        "5m",
+    ]))
 }
 
-/// Renders the chart and applies it as a server-side dry run. Returns the manifests and kubectl's output.
+/// Renders the chart and applies it as a server-side dry run. Returns the manifests and kubectl's
+/// output.
 pub fn dry_run_chart(values: &Path, arguments: &[&str]) -> (String, String) {
     let mut template = cluster_client("helm");
-    template.args(["template", "panel"]).arg(repository("deploy/chart")).args(["--namespace", "default", "--values"]).arg(values);
+    template
+        .args(["template", "panel"])
+        .arg(repository("deploy/chart"))
+        .args(["--namespace", "default", "--values"])
+        .arg(values);
     let objects = run_checked(template.args(arguments));
     let file = values.with_extension("objects");
     std::fs::write(&file, &objects).unwrap();
     let mut apply = cluster_client("kubectl");
-    let accepted = run_checked(apply.args(["apply", "--dry-run=server", "--validate=strict", "--filename"]).arg(file));
+    let accepted = run_checked(
+        apply.args(["apply", "--dry-run=server", "--validate=strict", "--filename"]).arg(file),
+    );
     (objects, accepted)
 }
 
@@ -86,7 +106,11 @@ pub struct PortForward {
 impl PortForward {
     pub fn start(namespace: &str, service: &str) -> Self {
         let mut command = cluster_client("kubectl");
-        let mut child = command.args(["-n", namespace, "port-forward", service, ":80"]).stdout(Stdio::piped()).spawn().unwrap();
+        let mut child = command
+            .args(["-n", namespace, "port-forward", service, ":80"])
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
         let mut line = String::new();
         let mut stdout = BufReader::new(child.stdout.take().unwrap());
         stdout.read_line(&mut line).unwrap();
@@ -106,11 +130,17 @@ impl Drop for PortForward {
 pub fn install_kind(group: &str, kind: &str) {
     let plural = format!("{}s", kind.to_lowercase());
     let name = format!("{plural}.{group}");
-    let schema = serde_json::json!({"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}});
+    let schema = serde_json::json!({
+        "openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true},
+    });
     let definition = serde_json::json!({
-        "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": name},
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": name},
         "spec": {
-            "group": group, "scope": "Namespaced", "names": {"plural": plural, "kind": kind},
+            "group": group,
+            "scope": "Namespaced",
+            "names": {"plural": plural, "kind": kind},
             "versions": [{"name": "v1", "served": true, "storage": true, "schema": schema}],
         },
     });

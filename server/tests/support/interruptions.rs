@@ -13,7 +13,8 @@ use super::{
     process::ServerProcess,
 };
 
-/// Kills a replica as soon as each step has begun, calls `after_kill` with the step's index, and asserts that the operation succeeds.
+/// Kills a replica as soon as each step has begun, calls `after_kill` with the step's index, and
+/// asserts that the operation succeeds.
 pub async fn finish_with_killed_replicas(
     database: &TestDatabase,
     id: &OperationId,
@@ -29,7 +30,11 @@ pub async fn finish_with_killed_replicas(
             assert!(operation.failure.is_none(), "{}", describe_operation(&operation));
             let record = &operation.steps[index];
             let is_restart = matches!(record.step, Step::RestartMember { .. });
-            let has_begun = if is_restart { record.checks.len() > 1 } else { record.state != StepState::Waiting };
+            let has_begun = if is_restart {
+                record.checks.len() > 1
+            } else {
+                record.state != StepState::Waiting
+            };
             if has_begun || record.state == StepState::Done {
                 break;
             }
@@ -51,7 +56,8 @@ pub async fn wait_for_leader(ensemble: &TestEnsemble) -> String {
         for pod in ensemble.pods().list(&Default::default()).await.unwrap() {
             if pod.metadata.deletion_timestamp.is_none()
                 && let Some(ip) = pod.status.and_then(|status| status.pod_ip)
-                && let ProbeOutcome::Serving { mode, .. } = srvr(format!("{ip}:2181").parse().unwrap()).await
+                && let ProbeOutcome::Serving { mode, .. } =
+                    srvr(format!("{ip}:2181").parse().unwrap()).await
             {
                 modes.push((mode, pod.metadata.name.unwrap()));
             }

@@ -1,4 +1,5 @@
-//! Runs a Java source file with libraries from Maven Central. It prints reports, and goes on after each line of input.
+//! Runs a Java source file with libraries from Maven Central. It prints reports, and goes on after
+//! each line of input.
 
 use std::{ffi::OsStr, process::Stdio};
 
@@ -21,15 +22,28 @@ impl JavaProgram {
     }
 
     /// Works like [`Self::start`], with options for the JVM.
-    pub async fn start_with_options(project: &str, source: &str, options: &[String], arguments: &[&OsStr]) -> Self {
+    pub async fn start_with_options(
+        project: &str,
+        source: &str,
+        options: &[String],
+        arguments: &[&OsStr],
+    ) -> Self {
         let class_path = tempfile::NamedTempFile::new().unwrap();
         let mut maven = Command::new(program_path("mvn"));
-        maven.args(["-q", "-B", "dependency:build-classpath"]).arg(format!("-Dmdep.outputFile={}", class_path.path().display()));
+        maven
+            .args(["-q", "-B", "dependency:build-classpath"])
+            .arg(format!("-Dmdep.outputFile={}", class_path.path().display()));
         assert!(maven.current_dir(repository(project)).status().await.unwrap().success());
         let mut java = Command::new(program_path("java"));
-        java.args(["-XX:TieredStopAtLevel=1", "-Xmx512m", "-cp", &std::fs::read_to_string(class_path).unwrap()]);
+        java.args([
+            "-XX:TieredStopAtLevel=1",
+            "-Xmx512m",
+            "-cp",
+            &std::fs::read_to_string(class_path).unwrap(),
+        ]);
         java.args(options).arg(repository(source)).args(arguments);
-        let mut process = java.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
+        let mut process =
+            java.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
         let output = BufReader::new(process.stdout.take().unwrap()).lines();
         Self { process, output }
     }
@@ -50,7 +64,13 @@ impl JavaProgram {
 
     /// Sends a line, and returns the next report.
     pub async fn ask(&mut self, line: &str) -> String {
-        self.process.stdin.as_mut().unwrap().write_all(format!("{line}\n").as_bytes()).await.unwrap();
+        self.process
+            .stdin
+            .as_mut()
+            .unwrap()
+            .write_all(format!("{line}\n").as_bytes())
+            .await
+            .unwrap();
         self.report().await
     }
 }

@@ -28,16 +28,21 @@ use super::{environment::kubeconfig, members, test_server::test_cluster};
 
 const IMAGE: &str = "docker.io/local/zookeeper:3.9.7";
 
-/// Returns the kubeconfig of Menagerie's service account, which has the roles in `deploy/kubernetes/`.
+/// Returns the kubeconfig of Menagerie's service account, which has the roles in
+/// `deploy/kubernetes/`.
 pub fn server_kubeconfig() -> PathBuf {
     kubeconfig().with_file_name("panel.kubeconfig")
 }
 
-/// Returns a cluster called `test` whose kubeconfig doesn't exist, for tests that need only its name.
+/// Returns a cluster called `test` whose kubeconfig doesn't exist, for tests that need only its
+/// name.
 ///
 /// Connecting to a cluster takes over 60 requests, even if the namespace is empty.
 pub fn offline_cluster() -> ClusterConfig {
-    ClusterConfig { kubeconfig: Some(kubeconfig().with_file_name("missing.kubeconfig")), ..test_cluster() }
+    ClusterConfig {
+        kubeconfig: Some(kubeconfig().with_file_name("missing.kubeconfig")),
+        ..test_cluster()
+    }
 }
 
 /// A namespace for one test, and a `Cluster` that watches it.
@@ -49,8 +54,17 @@ pub struct TestNamespace {
 }
 
 /// Connects to a cluster and watches it until the handle is aborted.
-pub async fn watch_cluster(kubeconfig: PathBuf, route: Route, namespace: Option<&str>) -> (Arc<Cluster>, JoinHandle<()>) {
-    let config = ClusterConfig { kubeconfig: Some(kubeconfig), route, namespace: namespace.map(str::to_owned), ..test_cluster() };
+pub async fn watch_cluster(
+    kubeconfig: PathBuf,
+    route: Route,
+    namespace: Option<&str>,
+) -> (Arc<Cluster>, JoinHandle<()>) {
+    let config = ClusterConfig {
+        kubeconfig: Some(kubeconfig),
+        route,
+        namespace: namespace.map(str::to_owned),
+        ..test_cluster()
+    };
     let clusters = Clusters::connect(&[config]);
     let cluster = clusters.find("test").unwrap();
     let watch_task = tokio::spawn({
@@ -84,9 +98,11 @@ impl TestNamespace {
     async fn create(route: Route, is_namespaced: bool) -> Self {
         let client = members::kube_client().await;
         let namespace = format!("it-{}", &Uuid::now_v7().simple().to_string()[20..]);
-        let object: Namespace = serde_json::from_value(json!({"metadata": {"name": namespace}})).unwrap();
+        let object: Namespace =
+            serde_json::from_value(json!({"metadata": {"name": namespace}})).unwrap();
         Api::all(client.clone()).create(&PostParams::default(), &object).await.unwrap();
-        let (cluster, watch_task) = watch_cluster(server_kubeconfig(), route, is_namespaced.then_some(&*namespace)).await;
+        let (cluster, watch_task) =
+            watch_cluster(server_kubeconfig(), route, is_namespaced.then_some(&*namespace)).await;
         let this = Self { cluster, client, namespace, watch_task };
         this.wait_for("the initial sync", async || this.cluster.state().ready.then_some(())).await;
         this
@@ -94,8 +110,14 @@ impl TestNamespace {
 
     /// Watches the namespace of `other`, with a different route to its pods.
     pub async fn with_route(other: &TestNamespace, route: Route) -> Self {
-        let (cluster, watch_task) = watch_cluster(server_kubeconfig(), route, Some(&other.namespace)).await;
-        let this = Self { cluster, client: other.client.clone(), namespace: other.namespace.clone(), watch_task };
+        let (cluster, watch_task) =
+            watch_cluster(server_kubeconfig(), route, Some(&other.namespace)).await;
+        let this = Self {
+            cluster,
+            client: other.client.clone(),
+            namespace: other.namespace.clone(),
+            watch_task,
+        };
         this.wait_for("the initial sync", async || this.cluster.state().ready.then_some(())).await;
         this
     }
@@ -106,21 +128,33 @@ impl TestNamespace {
 
     /// Applies a fixture's objects with a field manager other than Menagerie's.
     pub async fn apply(&self, yaml: &str) {
-        for document in yaml.replace("NAMESPACE", &self.namespace).replace("IMAGE", IMAGE).split("\n---\n") {
+        for document in
+            yaml.replace("NAMESPACE", &self.namespace).replace("IMAGE", IMAGE).split("\n---\n")
+        {
             let object: DynamicObject = serde_saphyr::from_str(document).unwrap();
             let types = object.types.clone().unwrap();
-            let (group, version) = types.api_version.split_once('/').unwrap_or(("", &types.api_version));
+            let (group, version) =
+                types.api_version.split_once('/').unwrap_or(("", &types.api_version));
             let plural = format!("{}s", types.kind.to_lowercase());
-            let resource = ApiResource::from_gvk_with_plural(&kube::core::GroupVersionKind::gvk(group, version, &types.kind), &plural);
-            let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), &self.namespace, &resource);
+            let resource = ApiResource::from_gvk_with_plural(
+                &kube::core::GroupVersionKind::gvk(group, version, &types.kind),
+                &plural,
+            );
+            let api: Api<DynamicObject> =
+                Api::namespaced_with(self.client.clone(), &self.namespace, &resource);
             let name = object.metadata.name.clone().unwrap();
-            api.patch(&name, &PatchParams::apply("somebody"), &Patch::Apply(&object)).await.unwrap();
+            api.patch(&name, &PatchParams::apply("somebody"), &Patch::Apply(&object))
+                .await
+                .unwrap();
         }
     }
 
     /// Deletes the namespace and everything in it.
     pub async fn remove(self) {
-        Api::<Namespace>::all(self.client.clone()).delete(&self.namespace, &DeleteParams::default()).await.unwrap();
+        Api::<Namespace>::all(self.client.clone())
+            .delete(&self.namespace, &DeleteParams::default())
+            .await
+            .unwrap();
     }
 
     pub fn config_maps(&self) -> Api<ConfigMap> {
@@ -138,20 +172,25 @@ impl TestNamespace {
 
     /// Returns the ensemble only if every member has a pod.
     pub fn observe_with_pods(&self, name: &str) -> Option<ObservedEnsemble> {
-        self.observe(name).filter(|observed| observed.members.iter().all(|member| member.facts.is_some()))
+        self.observe(name)
+            .filter(|observed| observed.members.iter().all(|member| member.facts.is_some()))
     }
 
     /// Polls every 100 ms until `poll` returns a value, for at most 180 s.
     ///
-    /// Two members that start together may both elect themselves. The one without followers gives up only after `initLimit`, about a
-    /// minute.
+    /// Two members that start together may both elect themselves. The one without followers gives
+    /// up only after `initLimit`, about a minute.
     pub async fn wait_for<T>(&self, description: &str, poll: impl AsyncFn() -> Option<T>) -> T {
         let deadline = Instant::now() + Duration::from_secs(180);
         loop {
             if let Some(value) = poll().await {
                 return value;
             }
-            assert!(Instant::now() < deadline, "timed out waiting for {description} in {}", self.namespace);
+            assert!(
+                Instant::now() < deadline,
+                "timed out waiting for {description} in {}",
+                self.namespace
+            );
             sleep(Duration::from_millis(100)).await;
         }
     }
@@ -159,7 +198,12 @@ impl TestNamespace {
     pub fn pod_port(&self, observed: &ObservedEnsemble, ordinal: usize) -> Option<PodPort> {
         let member = observed.members.get(ordinal)?;
         let ip = member.facts.as_ref()?.ip.clone();
-        Some(PodPort { namespace: self.namespace.clone(), pod: member.pod.clone(), ip, port: observed.client_port })
+        Some(PodPort {
+            namespace: self.namespace.clone(),
+            pod: member.pod.clone(),
+            ip,
+            port: observed.client_port,
+        })
     }
 
     /// Returns a member's response to `srvr`.
@@ -192,17 +236,27 @@ impl TestNamespace {
 
     /// Waits until a standalone server serves.
     pub async fn wait_until_standalone(&self, name: &str) {
-        self.wait_for("the standalone server to serve", async || (self.modes(name).await == [Mode::Standalone]).then_some(())).await;
+        self.wait_for("the standalone server to serve", async || {
+            (self.modes(name).await == [Mode::Standalone]).then_some(())
+        })
+        .await;
     }
 
     /// Opens a super-user session through the production code.
     pub async fn super_user(&self, name: &str) -> SuperUser {
         let observed = self.observe(name).unwrap();
-        let password: SecretString =
-            self.cluster.read_super_secret(&self.namespace, observed.super_secret.as_deref().unwrap()).await.unwrap();
-        let address = self.cluster.endpoint(self.pod_port(&observed, 0).unwrap()).await.unwrap().address;
+        let password: SecretString = self
+            .cluster
+            .read_super_secret(&self.namespace, observed.super_secret.as_deref().unwrap())
+            .await
+            .unwrap();
+        let address =
+            self.cluster.endpoint(self.pod_port(&observed, 0).unwrap()).await.unwrap().address;
         // A member refuses sessions for a moment after a leader change.
-        self.wait_for("a super-user session", async || SuperUser::connect(&[address], &password).await.ok()).await
+        self.wait_for("a super-user session", async || {
+            SuperUser::connect(&[address], &password).await.ok()
+        })
+        .await
     }
 }
 

@@ -57,10 +57,15 @@ impl AuditedRequest {
     pub fn by_user(user: &str) -> Vec<Self> {
         let dir = kubeconfig().with_file_name("log");
         let files = std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path());
-        let logs = files.filter(|path| path.file_name().unwrap().to_string_lossy().starts_with("audit"));
+        let logs =
+            files.filter(|path| path.file_name().unwrap().to_string_lossy().starts_with("audit"));
         let lines = logs.map(|path| std::fs::read_to_string(path).unwrap()).collect::<String>();
         // The last line may be half written.
-        lines.lines().filter_map(|line| serde_json::from_str::<Self>(line).ok()).filter(|request| request.user.username == user).collect()
+        lines
+            .lines()
+            .filter_map(|line| serde_json::from_str::<Self>(line).ok())
+            .filter(|request| request.user.username == user)
+            .collect()
     }
 
     /// Returns whether authorisation denied the request.
@@ -68,8 +73,8 @@ impl AuditedRequest {
         self.annotations.decision == "forbid"
     }
 
-    /// Returns the permissions that the request needed: none for a non-resource request, and two for a server-side apply that created an
-    /// object.
+    /// Returns the permissions that the request needed: none for a non-resource request, and two
+    /// for a server-side apply that created an object.
     pub fn permissions(&self) -> BTreeSet<Permission> {
         let Some(object) = &self.object_ref else { return BTreeSet::new() };
         let resource = match object.subresource.as_str() {
@@ -81,7 +86,8 @@ impl AuditedRequest {
             group: object.api_group.clone().into(),
             resource: resource.clone().into(),
         };
-        let created = self.verb == "patch" && self.response_status.as_ref().is_some_and(|status| status.code == 201);
+        let created = self.verb == "patch"
+            && self.response_status.as_ref().is_some_and(|status| status.code == 201);
         [permission(&self.verb)].into_iter().chain(created.then(|| permission("create"))).collect()
     }
 }

@@ -16,7 +16,8 @@ use super::environment::{Tier, kubeconfig, repository};
 /// The size of the block of addresses that an ensemble gets.
 const MAX_SERVERS: u8 = 8;
 
-/// A server's configuration as its pod would see it: data in `/data`, files in `/conf`, clients on port 2181.
+/// A server's configuration as its pod would see it: data in `/data`, files in `/conf`, clients on
+/// port 2181.
 pub struct ServerConfig {
     pub version: String,
     /// `zoo.cfg` and the other configuration files, by name.
@@ -79,7 +80,8 @@ impl LoopbackEnsemble {
             .stdin(Stdio::null())
             .stdout(log.try_clone().unwrap())
             .stderr(log)
-            // The shared ensemble outlives the test that started it. `services.sh` stops it by the PID file.
+            // The shared ensemble outlives the test that started it. `services.sh` stops it by the
+            // PID file.
             .process_group(0)
             .spawn()
             .unwrap();
@@ -90,20 +92,31 @@ impl LoopbackEnsemble {
     fn write_files(&self, folder: &Path, ordinal: u8, config: &ServerConfig) {
         fs::create_dir_all(folder.join("conf")).unwrap();
         fs::create_dir_all(folder.join("data/log")).unwrap();
-        fs::write(folder.join("data/myid"), config.files.get("myid").cloned().unwrap_or_else(|| (ordinal + 1).to_string())).unwrap();
+        fs::write(
+            folder.join("data/myid"),
+            config.files.get("myid").cloned().unwrap_or_else(|| (ordinal + 1).to_string()),
+        )
+        .unwrap();
         fs::write(folder.join("hosts"), self.hosts()).unwrap();
         for (name, text) in &config.files {
             fs::write(folder.join("conf").join(name), text).unwrap();
         }
-        fs::write(folder.join("conf/zoo.cfg"), relocate(&self.zoo_cfg(ordinal, &config.files["zoo.cfg"]), folder)).unwrap();
+        fs::write(
+            folder.join("conf/zoo.cfg"),
+            relocate(&self.zoo_cfg(ordinal, &config.files["zoo.cfg"]), folder),
+        )
+        .unwrap();
     }
 
-    /// Binds every port to the server's own address, where a pod would listen on all of its addresses.
+    /// Binds every port to the server's own address, where a pod would listen on all of its
+    /// addresses.
     fn zoo_cfg(&self, ordinal: u8, pod_config: &str) -> String {
         let address = self.address(ordinal);
         let mut lines = vec![format!("admin.serverAddress={address}")];
         for line in pod_config.lines() {
-            let myid = line.strip_prefix("server.").and_then(|rest| rest.split_once('=')?.0.parse::<u8>().ok());
+            let myid = line
+                .strip_prefix("server.")
+                .and_then(|rest| rest.split_once('=')?.0.parse::<u8>().ok());
             lines.push(match myid {
                 Some(myid) => line.replace(';', &format!(";{}:", self.address(myid - 1))),
                 None => line.to_owned(),
@@ -119,7 +132,11 @@ impl LoopbackEnsemble {
     fn hosts(&self) -> String {
         let line = |ordinal| {
             let name = format!("zk-{ordinal}.zk-headless");
-            format!("{} {name}.{}.svc.cluster.local {name}\n", self.address(ordinal), self.namespace)
+            format!(
+                "{} {name}.{}.svc.cluster.local {name}\n",
+                self.address(ordinal),
+                self.namespace
+            )
         };
         (0..MAX_SERVERS).map(line).chain(["127.0.0.1 localhost\n".to_owned()]).collect()
     }
@@ -127,7 +144,8 @@ impl LoopbackEnsemble {
 
 /// Returns the mount that a pod on loopback needs in addition to `/data`.
 ///
-/// A server reports the real path of its data. If no volume is mounted there, Menagerie rightly refuses to restart it.
+/// A server reports the real path of its data. If no volume is mounted there, Menagerie rightly
+/// refuses to restart it.
 pub fn data_mount(namespace: &str) -> Option<Value> {
     (crate::TIER == Tier::Loopback).then(|| json!({"name": "data", "mountPath": folder(namespace)}))
 }
@@ -138,7 +156,11 @@ pub fn log_tails(namespace: &str) -> String {
     for server in fs::read_dir(folder(namespace)).into_iter().flatten().flatten() {
         let log = fs::read_to_string(server.path().join("log")).unwrap_or_default();
         let lines: Vec<_> = log.lines().collect();
-        tails += &format!("{}:\n{}\n", server.file_name().display(), lines[lines.len().saturating_sub(30)..].join("\n"));
+        tails += &format!(
+            "{}:\n{}\n",
+            server.file_name().display(),
+            lines[lines.len().saturating_sub(30)..].join("\n")
+        );
     }
     tails
 }
@@ -156,15 +178,22 @@ pub fn folder(namespace: &str) -> PathBuf {
 /// Points the paths of a container's volumes into a server's folder.
 fn relocate(text: &str, folder: &Path) -> String {
     let folder = folder.display();
-    text.replace("=/data", &format!("={folder}/data")).replace("=/conf/", &format!("={folder}/conf/"))
+    text.replace("=/data", &format!("={folder}/data"))
+        .replace("=/conf/", &format!("={folder}/conf/"))
 }
 
-/// Picks a block of addresses that no other ensemble of this run has. It is random so that other checkouts are unlikely to use it.
+/// Picks a block of addresses that no other ensemble of this run has. It is random so that other
+/// checkouts are unlikely to use it.
 fn reserve_addresses() -> Ipv4Addr {
     let reserved = kubeconfig().with_file_name("addresses");
     fs::create_dir_all(&reserved).unwrap();
     loop {
-        let first = Ipv4Addr::new(127, rand::random_range(1..=250), rand::random(), rand::random_range(1..=30) * MAX_SERVERS);
+        let first = Ipv4Addr::new(
+            127,
+            rand::random_range(1..=250),
+            rand::random(),
+            rand::random_range(1..=30) * MAX_SERVERS,
+        );
         if File::create_new(reserved.join(first.to_string())).is_ok() {
             return first;
         }

@@ -1,4 +1,5 @@
-//! An ensemble as on virtual machines: servers on loopback that list each other by IP address, without Kubernetes.
+//! An ensemble as on virtual machines: servers on loopback that list each other by IP address,
+//! without Kubernetes.
 
 use std::{net::SocketAddr, path::PathBuf, time::Duration};
 
@@ -24,7 +25,11 @@ pub struct Machines {
 impl Machines {
     /// Starts the servers, and waits until all serve. A single one is standalone.
     pub async fn start(version: &str, count: u8) -> Self {
-        let machines = Self::spawn(count, |_| ServerConfig { version: version.into(), files: Default::default(), jvm_flags: Vec::new() });
+        let machines = Self::spawn(count, |_| ServerConfig {
+            version: version.into(),
+            files: Default::default(),
+            jvm_flags: Vec::new(),
+        });
         machines.wait_until_serving().await;
         machines
     }
@@ -54,11 +59,15 @@ impl Machines {
                 addresses.address(ordinal)
             )
         };
-        let list: String = if ids.len() > 1 { (0..).zip(ids).map(line).collect() } else { String::new() };
+        let list: String =
+            if ids.len() > 1 { (0..).zip(ids).map(line).collect() } else { String::new() };
         let start = |(ordinal, id): (u8, &u16)| {
             let ip = addresses.address(ordinal);
             let mut config = configure((ip, 2181).into());
-            let own = format!("tickTime=2000\ninitLimit=20\nsyncLimit=10\ndataDir=/data\nclientPort=2181\nclientPortAddress={ip}\n{list}");
+            let own = format!(
+                "tickTime=2000\ninitLimit=20\nsyncLimit=10\ndataDir=/data\nclientPort=2181\n\
+                 clientPortAddress={ip}\n{list}"
+            );
             config.files.entry("zoo.cfg".into()).or_default().push_str(&own);
             config.files.insert("myid".into(), id.to_string());
             Some(addresses.start(ordinal, &config))
@@ -76,7 +85,10 @@ impl Machines {
     }
 
     pub fn connect_string(&self) -> String {
-        (0..self.servers.len() as u8).map(|ordinal| self.address(ordinal).to_string()).collect::<Vec<_>>().join(",")
+        (0..self.servers.len() as u8)
+            .map(|ordinal| self.address(ordinal).to_string())
+            .collect::<Vec<_>>()
+            .join(",")
     }
 
     /// Returns `leader`, `follower` or `standalone` if the server says that it serves.
@@ -108,5 +120,8 @@ pub async fn allow(admin: &ApiClient, pattern: &str) {
 
 /// Saves the address of `by_address/vm/NAME`.
 pub async fn save_address(admin: &ApiClient, name: &str, body: &Value) -> (u16, Value) {
-    status_and_json(admin.request("PUT", &format!("/addresses/vm/{name}")).json(body).send().await.unwrap()).await
+    status_and_json(
+        admin.request("PUT", &format!("/addresses/vm/{name}")).json(body).send().await.unwrap(),
+    )
+    .await
 }

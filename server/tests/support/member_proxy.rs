@@ -1,4 +1,5 @@
-//! A TCP proxy in front of a real server that injects network faults: it delays traffic, holds it back or closes connections.
+//! A TCP proxy in front of a real server that injects network faults: it delays traffic, holds it
+//! back or closes connections.
 
 use std::{
     net::SocketAddr,
@@ -57,7 +58,8 @@ struct ProxyState {
 struct Connection(Arc<ProxyState>, usize);
 
 impl Connection {
-    /// Never returns if the connection is blackholed. Neither side receives anything more, not even the other's close.
+    /// Never returns if the connection is blackholed. Neither side receives anything more, not even
+    /// the other's close.
     async fn hang_if_blackholed(&self) {
         if self.1 < self.0.blackholed.load(Ordering::SeqCst) {
             std::future::pending::<()>().await;
@@ -79,8 +81,12 @@ impl MemberProxy {
                 let shared = shared.clone();
                 let mode_receiver = mode_receiver.clone();
                 tokio::spawn(async move {
-                    let connection = Connection(shared.clone(), shared.total.fetch_add(1, Ordering::SeqCst));
-                    shared.peak.fetch_max(shared.open.fetch_add(1, Ordering::SeqCst) + 1, Ordering::SeqCst);
+                    let connection =
+                        Connection(shared.clone(), shared.total.fetch_add(1, Ordering::SeqCst));
+                    shared.peak.fetch_max(
+                        shared.open.fetch_add(1, Ordering::SeqCst) + 1,
+                        Ordering::SeqCst,
+                    );
                     forward(stream, server, mode_receiver, &connection).await;
                     shared.open.fetch_sub(1, Ordering::SeqCst);
                 });
@@ -108,7 +114,8 @@ impl MemberProxy {
         self.state.closing.notify_waiters();
     }
 
-    /// Silently drops all traffic on the open connections, like a gateway that has lost their state. New ones work.
+    /// Silently drops all traffic on the open connections, like a gateway that has lost their
+    /// state. New ones work.
     pub fn blackhole_connections(&self) {
         self.state.blackholed.store(self.state.total.load(Ordering::SeqCst), Ordering::SeqCst);
     }
@@ -120,7 +127,12 @@ impl Drop for MemberProxy {
     }
 }
 
-async fn forward(client: TcpStream, server: SocketAddr, mut mode: watch::Receiver<Mode>, connection: &Connection) {
+async fn forward(
+    client: TcpStream,
+    server: SocketAddr,
+    mut mode: watch::Receiver<Mode>,
+    connection: &Connection,
+) {
     if *mode.borrow() == Mode::Cut {
         return;
     }

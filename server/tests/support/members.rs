@@ -28,7 +28,8 @@ const SRVR_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The image's default, in ticks of two seconds.
 const IMAGE_SYNC_LIMIT: u8 = 2;
-/// On a busy machine a follower can lag for more than four seconds, and an election would fail every test that is running.
+/// On a busy machine a follower can lag for more than four seconds, and an election would fail
+/// every test that is running.
 const SHARED_SYNC_LIMIT: u8 = 15;
 /// The shared ensemble holds the large znodes of all tests, and its last 500 transactions.
 const MAX_HEAP_MB: u16 = 512;
@@ -46,13 +47,19 @@ pub struct Members {
 /// Returns a Kubernetes client for the test cluster.
 pub async fn kube_client() -> Client {
     let config = Kubeconfig::read_from(kubeconfig()).unwrap();
-    Client::try_from(Config::from_custom_kubeconfig(config, &KubeConfigOptions::default()).await.unwrap()).unwrap()
+    Client::try_from(
+        Config::from_custom_kubeconfig(config, &KubeConfigOptions::default()).await.unwrap(),
+    )
+    .unwrap()
 }
 
 /// Deletes a namespace from `drop`, where the test's runtime may be shutting down.
 pub fn delete_namespace_blocking(namespace: &str) {
-    let delete = async { Api::<Namespace>::all(kube_client().await).delete(namespace, &DeleteParams::default()).await };
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let delete = async {
+        Api::<Namespace>::all(kube_client().await).delete(namespace, &DeleteParams::default()).await
+    };
+    let runtime =
+        tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     std::thread::scope(|scope| drop(scope.spawn(move || drop(runtime.block_on(delete))).join()));
 }
 
@@ -65,10 +72,16 @@ impl Members {
     async fn with_sync_limit(name: &str, count: u16, version: &str, sync_limit: u8) -> Self {
         let client = kube_client().await;
         let namespace = format!("it-{name}-{:08x}", rand::random::<u32>());
-        create::<Namespace>(&Api::all(client.clone()), json!({"metadata": {"name": namespace}})).await;
+        create::<Namespace>(&Api::all(client.clone()), json!({"metadata": {"name": namespace}}))
+            .await;
         create::<Service>(&Api::namespaced(client.clone(), &namespace), headless_service()).await;
-        create::<StatefulSet>(&Api::namespaced(client.clone(), &namespace), stateful_set(&namespace, count, version, sync_limit)).await;
-        let kubelet = Kubelet::start_if_needed(&namespace, Some(zoo_cfg(&namespace, count, sync_limit)));
+        create::<StatefulSet>(
+            &Api::namespaced(client.clone(), &namespace),
+            stateful_set(&namespace, count, version, sync_limit),
+        )
+        .await;
+        let kubelet =
+            Kubelet::start_if_needed(&namespace, Some(zoo_cfg(&namespace, count, sync_limit)));
         Self::wait_until_serving(namespace, count, kubelet).await
     }
 
@@ -81,7 +94,8 @@ impl Members {
         Self { namespace, addresses, kubelet }
     }
 
-    /// Returns the three-member ensemble that all test processes share. The first caller starts it, and no test stops it.
+    /// Returns the three-member ensemble that all test processes share. The first caller starts it,
+    /// and no test stops it.
     pub async fn shared() -> &'static Self {
         static SHARED: tokio::sync::OnceCell<Members> = tokio::sync::OnceCell::const_new();
         SHARED.get_or_init(Self::find_or_start_shared).await
@@ -106,7 +120,9 @@ impl Members {
     /// Deletes the ensemble.
     pub async fn remove(self) {
         if self.kubelet.is_none() {
-            let _ = Api::<Namespace>::all(kube_client().await).delete(&self.namespace, &DeleteParams::default()).await;
+            let _ = Api::<Namespace>::all(kube_client().await)
+                .delete(&self.namespace, &DeleteParams::default())
+                .await;
         }
     }
 
@@ -145,7 +161,9 @@ where
 async fn wait_for_member(pods: &Api<Pod>, name: &str) -> SocketAddr {
     for _ in 0..600 {
         let status = pods.get_opt(name).await.unwrap().and_then(|pod| pod.status);
-        let is_ready = |status: &PodStatus| status.container_statuses.iter().flatten().any(|container| container.ready);
+        let is_ready = |status: &PodStatus| {
+            status.container_statuses.iter().flatten().any(|container| container.ready)
+        };
         let ip = status.filter(is_ready).and_then(|status| status.pod_ip);
         if let Some(ip) = ip {
             let address = SocketAddr::new(ip.parse().unwrap(), 2181);
@@ -161,19 +179,33 @@ async fn wait_for_member(pods: &Api<Pod>, name: &str) -> SocketAddr {
 fn headless_service() -> Value {
     json!({
         "metadata": {"name": "zk-headless"},
-        "spec": {"clusterIP": "None", "publishNotReadyAddresses": true, "selector": {"app": "zk"}, "ports": [{"name": "client", "port": 2181}]},
+        "spec": {
+            "clusterIP": "None",
+            "publishNotReadyAddresses": true,
+            "selector": {"app": "zk"},
+            "ports": [{"name": "client", "port": 2181}],
+        },
     })
 }
 
 fn server_lines(namespace: &str, count: u16) -> Vec<String> {
-    (0..count).map(|n| format!("server.{}=zk-{n}.zk-headless.{namespace}.svc.cluster.local:2888:3888;2181", n + 1)).collect()
+    (0..count)
+        .map(|n| {
+            format!(
+                "server.{}=zk-{n}.zk-headless.{namespace}.svc.cluster.local:2888:3888;2181",
+                n + 1
+            )
+        })
+        .collect()
 }
 
-/// Returns the `zoo.cfg` that the image's entrypoint generates from the variables in `stateful_set`.
+/// Returns the `zoo.cfg` that the image's entrypoint generates from the variables in
+/// `stateful_set`.
 fn zoo_cfg(namespace: &str, count: u16, sync_limit: u8) -> String {
     format!(
-        "dataDir=/data\ndataLogDir=/data/log\ntickTime=2000\ninitLimit=5\nsyncLimit={sync_limit}\nmaxClientCnxns=60\n\
-         standaloneEnabled={}\n4lw.commands.whitelist=srvr,mntr\nreconfigEnabled=true\n{}",
+        "dataDir=/data\ndataLogDir=/data/log\ntickTime=2000\ninitLimit=5\nsyncLimit={sync_limit}\n\
+         maxClientCnxns=60\nstandaloneEnabled={}\n4lw.commands.whitelist=srvr,mntr\n\
+         reconfigEnabled=true\n{}",
         count == 1,
         server_lines(namespace, count).join("\n")
     )
@@ -182,9 +214,13 @@ fn zoo_cfg(namespace: &str, count: u16, sync_limit: u8) -> String {
 fn stateful_set(namespace: &str, count: u16, version: &str, sync_limit: u8) -> Value {
     let servers = server_lines(namespace, count).join(" ");
     let script = format!(
-        "export ZOO_MY_ID=$((${{HOSTNAME##*-}} + 1)) ZOO_SERVERS='{servers}'; exec /docker-entrypoint.sh zkServer.sh start-foreground"
+        "export ZOO_MY_ID=$((${{HOSTNAME##*-}} + 1)) ZOO_SERVERS='{servers}'; exec \
+         /docker-entrypoint.sh zkServer.sh start-foreground"
     );
-    let mounts: Vec<_> = [json!({"name": "data", "mountPath": "/data"})].into_iter().chain(loopback::data_mount(namespace)).collect();
+    let mounts: Vec<_> = [json!({"name": "data", "mountPath": "/data"})]
+        .into_iter()
+        .chain(loopback::data_mount(namespace))
+        .collect();
     let standalone = if count == 1 { "true" } else { "false" };
     json!({
         "metadata": {"name": "zk"},
@@ -208,7 +244,12 @@ fn stateful_set(namespace: &str, count: u16, version: &str, sync_limit: u8) -> V
                             {"name": "ZOO_DATA_LOG_DIR", "value": "/data/log"},
                             {"name": "ZOO_CFG_EXTRA", "value": "reconfigEnabled=true"},
                             {"name": "ZK_SERVER_HEAP", "value": MAX_HEAP_MB.to_string()},
-                            {"name": "SERVER_JVMFLAGS", "value": format!("-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPER_DIGEST} -Xmx{MAX_HEAP_MB}m")},
+                            {
+                                "name": "SERVER_JVMFLAGS",
+                                "value": format!(
+                                    "-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPER_DIGEST} -Xmx{MAX_HEAP_MB}m",
+                                ),
+                            },
                         ],
                         "resources": {"requests": {"cpu": "10m", "memory": "64Mi"}},
                         "volumeMounts": mounts,
@@ -217,7 +258,10 @@ fn stateful_set(namespace: &str, count: u16, version: &str, sync_limit: u8) -> V
             },
             "volumeClaimTemplates": [{
                 "metadata": {"name": "data"},
-                "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "100Mi"}}},
+                "spec": {
+                    "accessModes": ["ReadWriteOnce"],
+                    "resources": {"requests": {"storage": "100Mi"}},
+                },
             }],
         },
     })

@@ -26,7 +26,15 @@ pub async fn unlabel_during_rollout(ensemble: &TestEnsemble, key: &str) {
     for pod in ensemble.pods().list(&ListParams::default()).await.unwrap().items {
         set_finalizers(ensemble, &pod.metadata.name.unwrap(), json!([FINALIZER])).await;
     }
-    while !ensemble.pods().list(&ListParams::default()).await.unwrap().items.iter().any(|pod| pod.metadata.deletion_timestamp.is_some()) {
+    while !ensemble
+        .pods()
+        .list(&ListParams::default())
+        .await
+        .unwrap()
+        .items
+        .iter()
+        .any(|pod| pod.metadata.deletion_timestamp.is_some())
+    {
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
     set_label(ensemble, key, Value::Null).await;
@@ -37,12 +45,19 @@ pub async fn unlabel_during_rollout(ensemble: &TestEnsemble, key: &str) {
 
 async fn set_finalizers(ensemble: &TestEnsemble, pod: &str, finalizers: Value) {
     let patch = Patch::Merge(json!({"metadata": {"finalizers": finalizers}}));
-    ensemble.pods().patch(pod, &PatchParams::default(), &patch).await.expect("the finalizers are patched");
+    ensemble
+        .pods()
+        .patch(pod, &PatchParams::default(), &patch)
+        .await
+        .expect("the finalizers are patched");
 }
 
 async fn set_label(ensemble: &TestEnsemble, key: &str, value: Value) {
     let nodes: Api<Node> = Api::all(ensemble.client.clone());
     let first = nodes.list(&ListParams::default()).await.unwrap().items.remove(0);
     let patch = Patch::Merge(json!({"metadata": {"labels": {key: value}}}));
-    nodes.patch(&first.metadata.name.unwrap(), &PatchParams::default(), &patch).await.expect("the node is labelled");
+    nodes
+        .patch(&first.metadata.name.unwrap(), &PatchParams::default(), &patch)
+        .await
+        .expect("the node is labelled");
 }

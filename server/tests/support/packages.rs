@@ -1,4 +1,5 @@
-//! Builds OpenSaola packages from the example package, and publishes them without going through Menagerie.
+//! Builds OpenSaola packages from the example package, and publishes them without going through
+//! Menagerie.
 
 use std::{
     collections::BTreeMap,
@@ -11,14 +12,17 @@ use flate2::{Compression, write::GzEncoder};
 use k8s_openapi::{ByteString, api::core::v1::Secret};
 use kube::{
     Api,
-    api::{ApiResource, DeleteParams, DynamicObject, GroupVersionKind, Patch, PatchParams, PostParams},
+    api::{
+        ApiResource, DeleteParams, DynamicObject, GroupVersionKind, Patch, PatchParams, PostParams,
+    },
 };
 use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 use serde_json::json;
 
 use super::{environment, members, test_server::PACKAGE_NAMESPACE};
 
-/// Locks the test node's OpenSaola. A cluster has one enabled package, so tests that change or use it must take turns.
+/// Locks the test node's OpenSaola. A cluster has one enabled package, so tests that change or use
+/// it must take turns.
 pub async fn lock_platform() -> fs::File {
     environment::lock("platform").await
 }
@@ -28,14 +32,19 @@ pub type Files = BTreeMap<String, String>;
 
 /// Returns the example package with this version.
 pub fn example(version: &str) -> Files {
-    let folder: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("../end2end/fake-opensaola/package");
+    let folder: PathBuf =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../end2end/fake-opensaola/package");
     let read = |path: PathBuf| fs::read_to_string(path).unwrap();
-    let metadata = read(folder.join("metadata.yaml")).replace("version: 1.3.1-0.1.0", &format!("version: {version}"));
+    let metadata = read(folder.join("metadata.yaml"))
+        .replace("version: 1.3.1-0.1.0", &format!("version: {version}"));
     let mut files = Files::from([("metadata.yaml".into(), metadata)]);
     for subfolder in ["baselines", "actions", "configurations", "manifests"] {
         for entry in fs::read_dir(folder.join(subfolder)).unwrap() {
             let path = entry.unwrap().path();
-            files.insert(format!("{subfolder}/{}", path.file_name().unwrap().to_string_lossy()), read(path));
+            files.insert(
+                format!("{subfolder}/{}", path.file_name().unwrap().to_string_lossy()),
+                read(path),
+            );
         }
     }
     files
@@ -62,19 +71,36 @@ pub fn tar_gz(files: &Files) -> Vec<u8> {
 /// Publishes a package without validation, as OpenSaola's CLI does. Returns its name.
 pub async fn publish_unchecked(version: &str, files: &Files) -> String {
     let name = format!("zookeeper-{version}");
-    let labels = json!({"middleware.cn/project": "opensaola", "middleware.cn/component": "ZooKeeper", "middleware.cn/packageversion": version,
-        "middleware.cn/packagename": name, "middleware.cn/enabled": "false"});
+    let labels = json!({
+        "middleware.cn/project": "opensaola",
+        "middleware.cn/component": "ZooKeeper",
+        "middleware.cn/packageversion": version,
+        "middleware.cn/packagename": name,
+        "middleware.cn/enabled": "false",
+    });
     let mut secret: Secret = serde_json::from_value(json!({
-        "metadata": {"name": name, "labels": labels, "annotations": {"middleware.cn/install": "true"}}, "immutable": true,
+        "metadata": {
+            "name": name,
+            "labels": labels,
+            "annotations": {"middleware.cn/install": "true"},
+        },
+        "immutable": true,
     }))
     .unwrap();
-    let archive = compress_to_vec(tar(&format!("ZooKeeper-{version}"), files).as_slice(), CompressionLevel::Fastest);
+    let archive = compress_to_vec(
+        tar(&format!("ZooKeeper-{version}"), files).as_slice(),
+        CompressionLevel::Fastest,
+    );
     secret.data = Some(BTreeMap::from([("package".to_owned(), ByteString(archive))]));
-    Api::<Secret>::namespaced(members::kube_client().await, PACKAGE_NAMESPACE).create(&PostParams::default(), &secret).await.unwrap();
+    Api::<Secret>::namespaced(members::kube_client().await, PACKAGE_NAMESPACE)
+        .create(&PostParams::default(), &secret)
+        .await
+        .unwrap();
     name
 }
 
-/// Annotates a package's Secret directly. OpenSaola then reconciles it again, as it does at every start.
+/// Annotates a package's Secret directly. OpenSaola then reconciles it again, as it does at every
+/// start.
 pub async fn annotate(package: &str, annotation: &str) {
     let patch = json!({"metadata": {"annotations": {annotation: "true"}}});
     let secrets = Api::<Secret>::namespaced(members::kube_client().await, PACKAGE_NAMESPACE);
@@ -87,7 +113,12 @@ pub fn multipart(fields: &[(&str, &[u8])]) -> (String, Vec<u8>) {
     let mut body = Vec::new();
     for (name, bytes) in fields {
         let file = if *name == "archive" { "; filename=\"package.tar.gz\"" } else { "" };
-        body.extend(format!("--{BOUNDARY}\r\ncontent-disposition: form-data; name=\"{name}\"{file}\r\n\r\n").bytes());
+        body.extend(
+            format!(
+                "--{BOUNDARY}\r\ncontent-disposition: form-data; name=\"{name}\"{file}\r\n\r\n"
+            )
+            .bytes(),
+        );
         body.extend(*bytes);
         body.extend(b"\r\n");
     }
@@ -99,10 +130,15 @@ pub fn multipart(fields: &[(&str, &[u8])]) -> (String, Vec<u8>) {
 pub async fn create_action(package: &str) -> String {
     let name = format!("restart-{:08x}", rand::random::<u32>());
     let version = package.trim_start_matches("zookeeper-");
-    let labels =
-        json!({"middleware.cn/component": "ZooKeeper", "middleware.cn/packagename": package, "middleware.cn/packageversion": version});
+    let labels = json!({
+        "middleware.cn/component": "ZooKeeper",
+        "middleware.cn/packagename": package,
+        "middleware.cn/packageversion": version,
+    });
     let action: DynamicObject = serde_json::from_value(json!({
-        "apiVersion": "middleware.cn/v1", "kind": "MiddlewareAction", "metadata": {"name": name, "labels": labels},
+        "apiVersion": "middleware.cn/v1",
+        "kind": "MiddlewareAction",
+        "metadata": {"name": name, "labels": labels},
         "spec": {"baseline": "zookeeper-restart", "middlewareName": "nobody"},
     }))
     .unwrap();
@@ -116,6 +152,7 @@ pub async fn delete_action(action: &str) {
 }
 
 async fn actions() -> Api<DynamicObject> {
-    let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("middleware.cn", "v1", "MiddlewareAction"));
+    let resource =
+        ApiResource::from_gvk(&GroupVersionKind::gvk("middleware.cn", "v1", "MiddlewareAction"));
     Api::namespaced_with(members::kube_client().await, PACKAGE_NAMESPACE, &resource)
 }

@@ -43,12 +43,16 @@ impl TestDatabase {
         let server = environment::database_url().to_owned();
         let name = format!("menagerie_test_{}", uuid::Uuid::now_v7().simple());
         admin
-            .execute(sqlx::AssertSqlSafe(format!("create database {name} template {template} strategy file_copy")))
+            .execute(sqlx::AssertSqlSafe(format!(
+                "create database {name} template {template} strategy file_copy"
+            )))
             .await
             .expect("the database is created");
         let url = with_database(&server, &name);
         let store = Store::connect_lazy(&SecretString::from(url.clone())).unwrap();
-        let pool = PgPool::connect_lazy_with(PgConnectOptions::from_str(&with_role(SUPERUSER, &url)).unwrap());
+        let pool = PgPool::connect_lazy_with(
+            PgConnectOptions::from_str(&with_role(SUPERUSER, &url)).unwrap(),
+        );
         Self { name, server, store, pool }
     }
 
@@ -68,10 +72,13 @@ impl Drop for TestDatabase {
         let name = self.name.clone();
         // Use a separate thread and runtime, because the test's runtime may be shutting down.
         let thread = std::thread::spawn(move || {
-            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+            let runtime =
+                tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
             runtime.block_on(async {
                 let mut admin = PgConnection::connect(&with_role(SUPERUSER, &server)).await?;
-                admin.execute(sqlx::AssertSqlSafe(format!("drop database {name} with (force)"))).await
+                admin
+                    .execute(sqlx::AssertSqlSafe(format!("drop database {name} with (force)")))
+                    .await
             })
         });
         if !matches!(thread.join(), Ok(Ok(_))) {
@@ -84,13 +91,21 @@ async fn connect() -> PgConnection {
     PgConnection::connect(environment::database_url()).await.expect("Postgres is reachable")
 }
 
-/// Returns the name of a database that has all migrations and no connections. The first caller creates it.
+/// Returns the name of a database that has all migrations and no connections. The first caller
+/// creates it.
 async fn migrated_template(admin: &mut PgConnection) -> String {
     let migrations = sqlx::migrate!("../migrations");
-    let digest = migrations.iter().fold(Sha256::new(), |digest, migration| digest.chain_update(&migration.checksum)).finalize();
+    let digest = migrations
+        .iter()
+        .fold(Sha256::new(), |digest, migration| digest.chain_update(&migration.checksum))
+        .finalize();
     let template = format!("menagerie_template_{}", hex::encode(&digest[..8]));
     let _lock = environment::lock("database-template").await;
-    let existing = sqlx::query("select from pg_database where datname = $1").bind(&template).fetch_optional(&mut *admin).await.unwrap();
+    let existing = sqlx::query("select from pg_database where datname = $1")
+        .bind(&template)
+        .fetch_optional(&mut *admin)
+        .await
+        .unwrap();
     if existing.is_none() {
         // Migrate under another name, so that the template never exists half-migrated.
         let draft = TestDatabase::without_schema().await;
@@ -98,9 +113,16 @@ async fn migrated_template(admin: &mut PgConnection) -> String {
         // Otherwise each copy would set the hint bits of its catalogs again.
         draft.pool.execute("vacuum freeze").await.unwrap();
         draft.pool.close().await;
-        let disconnect = "select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = $1 and usename = current_user";
+        let disconnect = "select pg_terminate_backend(pid, 60000) from pg_stat_activity where \
+            datname = $1 and usename = current_user";
         sqlx::query(disconnect).bind(&draft.name).execute(&mut *admin).await.unwrap();
-        admin.execute(sqlx::AssertSqlSafe(format!("create database {template} template {} strategy file_copy", draft.name))).await.unwrap();
+        admin
+            .execute(sqlx::AssertSqlSafe(format!(
+                "create database {template} template {} strategy file_copy",
+                draft.name
+            )))
+            .await
+            .unwrap();
     }
     template
 }
@@ -112,7 +134,9 @@ fn with_role(role: &str, url: &str) -> String {
 
 /// Replaces the database name in a URL.
 fn with_database(server: &str, name: &str) -> String {
-    let (head, query) = server.split_once('?').map_or((server, String::new()), |(head, query)| (head, format!("?{query}")));
+    let (head, query) = server
+        .split_once('?')
+        .map_or((server, String::new()), |(head, query)| (head, format!("?{query}")));
     let slash = head.rfind('/').expect("a database URL has a path");
     format!("{}/{name}{query}", &head[..slash])
 }

@@ -1,4 +1,5 @@
-//! A proxy to Postgres that can be cut and restored. Faults are injected in the network, where they really occur, instead of in mocks.
+//! A proxy to Postgres that can be cut and restored. Faults are injected in the network, where they
+//! really occur, instead of in mocks.
 
 use std::{path::PathBuf, str::FromStr};
 
@@ -24,7 +25,8 @@ impl PostgresProxy {
     /// Starts forwarding to the server of this URL.
     pub fn start(url: &str) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let mut proxy = Self { folder, upstream: PgConnectOptions::from_str(url).unwrap(), task: None };
+        let mut proxy =
+            Self { folder, upstream: PgConnectOptions::from_str(url).unwrap(), task: None };
         proxy.restore();
         proxy
     }
@@ -32,7 +34,11 @@ impl PostgresProxy {
     /// Returns the URL of the same database through the proxy.
     pub fn url(&self) -> String {
         let database = self.upstream.get_database().unwrap();
-        format!("postgres:///{database}?host={}&user={}", self.folder.path().display(), self.upstream.get_username())
+        format!(
+            "postgres:///{database}?host={}&user={}",
+            self.folder.path().display(),
+            self.upstream.get_username()
+        )
     }
 
     fn socket(&self) -> PathBuf {
@@ -69,7 +75,9 @@ impl PostgresProxy {
 async fn connect(upstream: &PgConnectOptions) -> Option<Box<dyn Duplex>> {
     let port = upstream.get_port();
     match upstream.get_socket() {
-        Some(folder) => Some(Box::new(UnixStream::connect(folder.join(format!(".s.PGSQL.{port}"))).await.ok()?)),
+        Some(folder) => {
+            Some(Box::new(UnixStream::connect(folder.join(format!(".s.PGSQL.{port}"))).await.ok()?))
+        }
         None => Some(Box::new(TcpStream::connect((upstream.get_host(), port)).await.ok()?)),
     }
 }

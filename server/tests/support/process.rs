@@ -25,9 +25,11 @@ use super::environment::{kubeconfig, repository};
 
 /// Returns a loopback address whose port was free a moment ago.
 ///
-/// It is below the ports that the kernel hands out, so that no outgoing connection takes it before the caller listens.
+/// It is below the ports that the kernel hands out, so that no outgoing connection takes it before
+/// the caller listens.
 pub fn free_address() -> SocketAddr {
-    let listener = (0..100).find_map(|_| TcpListener::bind(("127.0.0.1", rand::random_range(20_000..30_000))).ok());
+    let listener = (0..100)
+        .find_map(|_| TcpListener::bind(("127.0.0.1", rand::random_range(20_000..30_000))).ok());
     listener.expect("a free port").local_addr().unwrap()
 }
 
@@ -42,7 +44,8 @@ pub async fn wait_until_listening(address: SocketAddr) {
     panic!("nothing is listening on {address}");
 }
 
-/// Builds a command for a program that refuses to run as root. It runs as `nobody` if the tests run as root.
+/// Builds a command for a program that refuses to run as root. It runs as `nobody` if the tests run
+/// as root.
 pub fn unprivileged(program: &Path) -> Command {
     const NOBODY: u32 = 65_534;
     let mut command = Command::new(program);
@@ -66,26 +69,53 @@ impl ServerProcess {
     }
 
     /// Starts a server like [`Self::start`], with extra environment variables.
-    pub fn start_with_env(database_url: &str, cluster: &ClusterConfig, variables: &[(&str, String)]) -> Self {
+    pub fn start_with_env(
+        database_url: &str,
+        cluster: &ClusterConfig,
+        variables: &[(&str, String)],
+    ) -> Self {
         let kubeconfig = cluster.kubeconfig.as_ref().unwrap().display();
-        let namespace = cluster.namespace.as_ref().map(|name| format!("namespace = '{name}'\n")).unwrap_or_default();
+        let namespace = cluster
+            .namespace
+            .as_ref()
+            .map(|name| format!("namespace = '{name}'\n"))
+            .unwrap_or_default();
         let listen = free_address();
         let text = format!(
-            "listen = '{listen}'\ndatabase_url = '{database_url}'\n[[clusters]]\nname = '{}'\nkubeconfig = '{kubeconfig}'\n{namespace}\
-             [operation]\nsteady_s = 4\nwatch_s = 2\nlease_s = 4\n[log]\nformat = 'text'\nfilter = 'warn,server::task::engine=info'\n",
+            "listen = '{listen}'\ndatabase_url = '{database_url}'\n[[clusters]]\nname = '{}'\n\
+             kubeconfig = '{kubeconfig}'\n{namespace}[operation]\nsteady_s = 4\nwatch_s = 2\n\
+             lease_s = 4\n[log]\nformat = 'text'\nfilter = 'warn,server::task::engine=info'\n",
             cluster.name
         );
         Self::start_binary(Path::new(env!("CARGO_BIN_EXE_menagerie")), listen, &text, variables)
     }
 
     /// Starts any Menagerie binary. `config` must make it listen on `listen`.
-    pub fn start_binary(program: &Path, listen: SocketAddr, config: &str, variables: &[(&str, String)]) -> Self {
-        Self::start_command(listen, config, Command::new(program).envs(variables.iter().cloned()).stdout(Stdio::null()))
+    pub fn start_binary(
+        program: &Path,
+        listen: SocketAddr,
+        config: &str,
+        variables: &[(&str, String)],
+    ) -> Self {
+        Self::start_command(
+            listen,
+            config,
+            Command::new(program).envs(variables.iter().cloned()).stdout(Stdio::null()),
+        )
     }
 
-    /// Starts this build, after `prepare` has set its environment or piped its output. `config` must make it listen on `listen`.
-    pub fn start_prepared(listen: SocketAddr, config: &str, prepare: impl FnOnce(&mut Command) -> &mut Command) -> Self {
-        Self::start_command(listen, config, prepare(&mut Command::new(env!("CARGO_BIN_EXE_menagerie"))))
+    /// Starts this build, after `prepare` has set its environment or piped its output. `config`
+    /// must make it listen on `listen`.
+    pub fn start_prepared(
+        listen: SocketAddr,
+        config: &str,
+        prepare: impl FnOnce(&mut Command) -> &mut Command,
+    ) -> Self {
+        Self::start_command(
+            listen,
+            config,
+            prepare(&mut Command::new(env!("CARGO_BIN_EXE_menagerie"))),
+        )
     }
 
     fn start_command(listen: SocketAddr, config: &str, command: &mut Command) -> Self {
@@ -117,8 +147,14 @@ impl ServerProcess {
         self.status_kb("VmRSS:")
     }
 
-    /// Runs `work` and prints the peak growth of the process's memory. If that reaches `max_kb`, the test fails, which kills the process.
-    pub async fn with_memory_limit<T>(&self, max_kb: u64, label: &str, work: impl Future<Output = T>) -> T {
+    /// Runs `work` and prints the peak growth of the process's memory. If that reaches `max_kb`,
+    /// the test fails, which kills the process.
+    pub async fn with_memory_limit<T>(
+        &self,
+        max_kb: u64,
+        label: &str,
+        work: impl Future<Output = T>,
+    ) -> T {
         // Resets the peak to the current size.
         std::fs::write(format!("/proc/{}/clear_refs", self.child.id()), "5").unwrap();
         let before = self.resident_kb();
@@ -136,7 +172,10 @@ impl ServerProcess {
 
     fn status_kb(&self, key: &str) -> u64 {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.child.id())).unwrap();
-        status.lines().find_map(|line| line.strip_prefix(key)?.split_whitespace().next()?.parse().ok()).unwrap()
+        status
+            .lines()
+            .find_map(|line| line.strip_prefix(key)?.split_whitespace().next()?.parse().ok())
+            .unwrap()
     }
 
     /// Sends SIGTERM and waits for the exit status.
@@ -158,14 +197,21 @@ impl Drop for ServerProcess {
     }
 }
 
-/// A second API server, on loopback port 6444, that can't stream the initial list of a watch. It is killed when dropped.
+/// A second API server, on loopback port 6444, that can't stream the initial list of a watch. It is
+/// killed when dropped.
 pub struct OlderApiServer(Child);
 
 impl OlderApiServer {
-    /// Starts the API server and waits until it is ready. It rejects all requests until it has loaded the roles.
+    /// Starts the API server and waits until it is ready. It rejects all requests until it has
+    /// loaded the roles.
     pub async fn start() -> Self {
         let started = Self::spawn();
-        let config = Config::from_custom_kubeconfig(older_api_kubeconfig(kubeconfig()), &KubeConfigOptions::default()).await.unwrap();
+        let config = Config::from_custom_kubeconfig(
+            older_api_kubeconfig(kubeconfig()),
+            &KubeConfigOptions::default(),
+        )
+        .await
+        .unwrap();
         let client = Client::try_from(config).unwrap();
         let ready = || Request::get("/readyz").body(Vec::new()).unwrap();
         for _ in 0..600 {
@@ -179,7 +225,11 @@ impl OlderApiServer {
 
     fn spawn() -> Self {
         let mut command = Command::new(repository("end2end/services/services.sh"));
-        command.arg("older-apiserver").stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+        command
+            .arg("older-apiserver")
+            .stdin(Stdio::null())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null());
         Self(command.spawn().unwrap())
     }
 }

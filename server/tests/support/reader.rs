@@ -24,11 +24,17 @@ impl Reader {
         let mut cluster = members.cluster();
         cluster.route = route;
         let stop = CancellationToken::new();
-        let app = server::build(config("postgres:///nowhere?host=/nonexistent", vec![cluster]), &TaskTracker::new(), &stop).unwrap();
+        let app = server::build(
+            config("postgres:///nowhere?host=/nonexistent", vec![cluster]),
+            &TaskTracker::new(),
+            &stop,
+        )
+        .unwrap();
         Self { app, _stop: stop.drop_guard() }
     }
 
-    /// Waits until the ensemble's status meets the condition. Returns the status and the time taken.
+    /// Waits until the ensemble's status meets the condition. Returns the status and the time
+    /// taken.
     pub async fn wait_for_status(
         &self,
         name: &EnsembleName,
@@ -47,13 +53,26 @@ impl Reader {
         panic!("gave up waiting until {description}: {last:#?}");
     }
 
-    pub async fn znode(&self, name: &EnsembleName, change: impl FnOnce(&mut ZnodeQuery)) -> Result<ZnodePage, AppError> {
+    pub async fn znode(
+        &self,
+        name: &EnsembleName,
+        change: impl FnOnce(&mut ZnodeQuery),
+    ) -> Result<ZnodePage, AppError> {
         let mut query = ZnodeQuery::default();
         change(&mut query);
         // A busy member may not respond in time, so retry as a user would.
         for _ in 0..60 {
-            match self.app.services.znodes().get_znode(&actor::admin("ann"), name, &query).await.map_err(|error| error.kind) {
-                Err(AppError::EnsembleUnreachable { .. }) => sleep(Duration::from_millis(500)).await,
+            match self
+                .app
+                .services
+                .znodes()
+                .get_znode(&actor::admin("ann"), name, &query)
+                .await
+                .map_err(|error| error.kind)
+            {
+                Err(AppError::EnsembleUnreachable { .. }) => {
+                    sleep(Duration::from_millis(500)).await
+                }
                 result => return result,
             }
         }

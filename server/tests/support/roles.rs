@@ -9,12 +9,21 @@ use menagerie_model::Permission;
 pub fn granted_permissions(file: &str) -> BTreeSet<Permission> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy/kubernetes").join(file);
     let text = std::fs::read_to_string(path).unwrap();
-    let roles: Vec<ClusterRole> = text.split("\n---\n").map(|document| serde_saphyr::from_str(document).unwrap()).collect();
+    let roles: Vec<ClusterRole> =
+        text.split("\n---\n").map(|document| serde_saphyr::from_str(document).unwrap()).collect();
     let mut permissions = BTreeSet::new();
     for rule in roles.into_iter().flat_map(|role| role.rules.unwrap_or_default()) {
-        for (group, resource) in rule.api_groups.iter().flatten().flat_map(|g| rule.resources.iter().flatten().map(move |r| (g, r))) {
-            let to_permission =
-                |verb: &String| Permission { verb: verb.clone().into(), group: group.clone().into(), resource: resource.clone().into() };
+        for (group, resource) in rule
+            .api_groups
+            .iter()
+            .flatten()
+            .flat_map(|g| rule.resources.iter().flatten().map(move |r| (g, r)))
+        {
+            let to_permission = |verb: &String| Permission {
+                verb: verb.clone().into(),
+                group: group.clone().into(),
+                resource: resource.clone().into(),
+            };
             permissions.extend(rule.verbs.iter().map(to_permission));
         }
     }

@@ -26,8 +26,13 @@ pub fn hosts(addresses: &[SocketAddr]) -> SessionParams {
     }
 }
 
-/// Retries until the ensemble accepts a session. Creating one is a write, which other tests' writes can delay beyond Menagerie's timeout.
-pub async fn open_session(znode_caches: &ZnodeCaches, name: &EnsembleName, options: impl Fn() -> SessionParams) -> Session {
+/// Retries until the ensemble accepts a session. Creating one is a write, which other tests' writes
+/// can delay beyond Menagerie's timeout.
+pub async fn open_session(
+    znode_caches: &ZnodeCaches,
+    name: &EnsembleName,
+    options: impl Fn() -> SessionParams,
+) -> Session {
     let deadline = Instant::now() + Duration::from_secs(60);
     loop {
         match znode_caches.sessions.get(name, CredentialIds::default(), async || options()).await {

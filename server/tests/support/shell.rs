@@ -11,7 +11,8 @@ use tokio::{
     time::timeout,
 };
 
-/// Timeouts for a command's next line and for its exit, sized for a busy machine. A command that hangs fails only its own test.
+/// Timeouts for a command's next line and for its exit, sized for a busy machine. A command that
+/// hangs fails only its own test.
 const LINE_TIMEOUT: Duration = Duration::from_secs(180);
 const EXIT_TIMEOUT: Duration = Duration::from_secs(600);
 
@@ -28,7 +29,10 @@ impl Shell {
 
     fn command(&self, program: &str) -> Command {
         let mut command = Command::new(program);
-        command.env("MENAGERIE_SERVER", &self.server).env("MENAGERIE_TOKEN", &self.token).env_remove("MENAGERIE_LANGUAGE");
+        command
+            .env("MENAGERIE_SERVER", &self.server)
+            .env("MENAGERIE_TOKEN", &self.token)
+            .env_remove("MENAGERIE_LANGUAGE");
         command
     }
 
@@ -40,18 +44,25 @@ impl Shell {
         (output.status.code().unwrap(), String::from_utf8(text).unwrap())
     }
 
-    /// Pipes the command into `consumer`. Returns the exit code under `pipefail`, and the consumer's stdout.
+    /// Pipes the command into `consumer`. Returns the exit code under `pipefail`, and the
+    /// consumer's stdout.
     pub async fn run_piped(&self, arguments: &[&str], consumer: &str) -> (i32, String) {
         let mut command = self.command("bash");
-        let line = format!("set -o pipefail; '{}' {} | {consumer}", env!("CARGO_BIN_EXE_menagerie"), arguments.join(" "));
+        let line = format!(
+            "set -o pipefail; '{}' {} | {consumer}",
+            env!("CARGO_BIN_EXE_menagerie"),
+            arguments.join(" ")
+        );
         let output = tokio::task::block_in_place(|| command.args(["-c", &line]).output().unwrap());
         (output.status.code().unwrap(), String::from_utf8(output.stdout).unwrap())
     }
 
     /// Starts the command in the background.
     pub fn spawn(&self, arguments: &[&str]) -> RunningCommand {
-        let mut command = tokio::process::Command::from(self.command(env!("CARGO_BIN_EXE_menagerie")));
-        let mut child = command.args(arguments).stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
+        let mut command =
+            tokio::process::Command::from(self.command(env!("CARGO_BIN_EXE_menagerie")));
+        let mut child =
+            command.args(arguments).stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
         let lines = BufReader::new(child.stdout.take().unwrap());
         RunningCommand { child, lines }
     }
@@ -66,12 +77,20 @@ pub struct RunningCommand {
 impl RunningCommand {
     pub async fn next_line(&mut self) -> String {
         let mut line = String::new();
-        timeout(LINE_TIMEOUT, self.lines.read_line(&mut line)).await.expect("the command prints a line").unwrap();
+        timeout(LINE_TIMEOUT, self.lines.read_line(&mut line))
+            .await
+            .expect("the command prints a line")
+            .unwrap();
         line
     }
 
     /// Waits for the command to exit, and returns its exit code.
     pub async fn wait(mut self) -> i32 {
-        timeout(EXIT_TIMEOUT, self.child.wait()).await.expect("the command exits").unwrap().code().unwrap()
+        timeout(EXIT_TIMEOUT, self.child.wait())
+            .await
+            .expect("the command exits")
+            .unwrap()
+            .code()
+            .unwrap()
     }
 }

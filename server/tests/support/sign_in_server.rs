@@ -1,4 +1,5 @@
-//! A server with only the sign-in endpoints, on its own port, plus one page that returns the current user's name.
+//! A server with only the sign-in endpoints, on its own port, plus one page that returns the
+//! current user's name.
 
 use std::{sync::Arc, time::Duration};
 
@@ -39,7 +40,11 @@ impl SignInServer {
     /// Starts a replica on this database, and ensures that the administrator exists.
     pub async fn start(database_url: &str) -> Self {
         let store = Store::connect_lazy(&database_url.into()).unwrap();
-        let config = SessionConfig { secure_cookie: false, trust_forwarded_for: true, ..SessionConfig::default() };
+        let config = SessionConfig {
+            secure_cookie: false,
+            trust_forwarded_for: true,
+            ..SessionConfig::default()
+        };
         let accounts = Arc::new(Accounts::new(store, Clock, config, None, Denials::channel().0));
         accounts.ensure_first_admin(&admin()).await.unwrap();
         let router = Router::new()
@@ -56,10 +61,21 @@ impl SignInServer {
     }
 
     /// Sends the sign-in form.
-    pub async fn sign_in(&self, name: &str, password: &str, origin: &str, cookie: &str) -> Response {
+    pub async fn sign_in(
+        &self,
+        name: &str,
+        password: &str,
+        origin: &str,
+        cookie: &str,
+    ) -> Response {
         let form = [("name", name), ("password", password), ("next", "/audit?open=3")];
         let request = self.client.post(format!("{}/login", self.url)).form(&form);
-        request.header("x-forwarded-for", origin).header(header::COOKIE, cookie).send().await.unwrap()
+        request
+            .header("x-forwarded-for", origin)
+            .header(header::COOKIE, cookie)
+            .send()
+            .await
+            .unwrap()
     }
 
     /// Signs in as the administrator and returns the cookie as `name=value`.
@@ -70,13 +86,24 @@ impl SignInServer {
 
     /// Returns the name of the user that this cookie belongs to.
     pub async fn current_user(&self, cookie: &str) -> String {
-        let response = self.client.get(format!("{}/me", self.url)).header(header::COOKIE, cookie).send().await.unwrap();
+        let response = self
+            .client
+            .get(format!("{}/me", self.url))
+            .header(header::COOKIE, cookie)
+            .send()
+            .await
+            .unwrap();
         response.text().await.unwrap()
     }
 
     /// Sends the sign-out form.
     pub async fn sign_out(&self, cookie: &str) -> Response {
-        self.client.post(format!("{}/logout", self.url)).header(header::COOKIE, cookie).send().await.unwrap()
+        self.client
+            .post(format!("{}/logout", self.url))
+            .header(header::COOKIE, cookie)
+            .send()
+            .await
+            .unwrap()
     }
 }
 
@@ -86,12 +113,18 @@ pub fn admin() -> FirstAdminConfig {
 }
 
 pub fn set_cookie(response: &Response) -> String {
-    response.headers().get(header::SET_COOKIE).map_or_else(String::new, |value| value.to_str().unwrap().to_owned())
+    response
+        .headers()
+        .get(header::SET_COOKIE)
+        .map_or_else(String::new, |value| value.to_str().unwrap().to_owned())
 }
 
 /// Returns the `Location` header, or an empty string.
 pub fn redirect_target(response: &Response) -> String {
-    response.headers().get(header::LOCATION).map_or_else(String::new, |value| value.to_str().unwrap().to_owned())
+    response
+        .headers()
+        .get(header::LOCATION)
+        .map_or_else(String::new, |value| value.to_str().unwrap().to_owned())
 }
 
 async fn me(cx: Option<Extension<RequestContext>>) -> String {

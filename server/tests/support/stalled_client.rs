@@ -8,7 +8,8 @@ use tokio::{
     net::{TcpSocket, TcpStream},
 };
 
-/// Connects and sends the requests. The kernel's buffers are kept minimal, so that the server soon notices the stall.
+/// Connects and sends the requests. The kernel's buffers are kept minimal, so that the server soon
+/// notices the stall.
 pub async fn connect(address: SocketAddr, requests: &str) -> TcpStream {
     let socket = TcpSocket::new_v4().unwrap();
     socket.set_recv_buffer_size(2_048).unwrap();

@@ -17,7 +17,8 @@ use tokio::{
 
 use super::loopback::{LoopbackEnsemble, Server, ServerConfig, log_tails};
 
-/// Any client reads everything, and neither a session nor a container nor a TTL znode ends during a test.
+/// Any client reads everything, and neither a session nor a container nor a TTL znode ends during a
+/// test.
 const FLAGS: [&str; 4] = [
     "-Dzookeeper.skipACL=yes",
     "-Dzookeeper.extendedTypesEnabled=true",
@@ -34,23 +35,35 @@ pub struct Standalone {
 }
 
 impl Standalone {
-    /// Starts a server whose `dataDir` is `folder`, and waits until it serves. Fails with its log if it ends instead.
+    /// Starts a server whose `dataDir` is `folder`, and waits until it serves. Fails with its log
+    /// if it ends instead.
     pub async fn start(version: &str, folder: &Path, flags: &[&str]) -> Self {
         fs::create_dir_all(folder).unwrap();
         let name = format!("standalone-{}", uuid::Uuid::now_v7());
         let addresses = LoopbackEnsemble::new(&name);
         let address = SocketAddr::from((addresses.address(0), 2181));
         let zoo_cfg = format!(
-            "tickTime=60000\ndataDir = {}\nclientPort=2181\nclientPortAddress={}\nadmin.enableServer=false\n",
+            "tickTime=60000\ndataDir = {}\nclientPort=2181\nclientPortAddress={}\n\
+             admin.enableServer=false\n",
             folder.display(),
             address.ip()
         );
         let jvm_flags = FLAGS.iter().chain(flags).map(|flag| (*flag).to_owned()).collect();
-        let mut server =
-            addresses.start(0, &ServerConfig { version: version.into(), files: [("zoo.cfg".into(), zoo_cfg)].into(), jvm_flags });
+        let mut server = addresses.start(
+            0,
+            &ServerConfig {
+                version: version.into(),
+                files: [("zoo.cfg".into(), zoo_cfg)].into(),
+                jvm_flags,
+            },
+        );
         let started = Instant::now();
         while last_zxid(address).await.is_none() {
-            assert!(server.is_running() && started.elapsed() < START_TIMEOUT, "ZooKeeper {version} didn't start: {}", log_tails(&name));
+            assert!(
+                server.is_running() && started.elapsed() < START_TIMEOUT,
+                "ZooKeeper {version} didn't start: {}",
+                log_tails(&name)
+            );
             sleep(Duration::from_millis(50)).await;
         }
         Self { address: address.to_string(), files: folder.join("version-2"), _server: server }
@@ -71,7 +84,8 @@ async fn last_zxid(address: SocketAddr) -> Option<Zxid> {
     response.lines().find_map(|line| Zxid::parse_hex(line.strip_prefix("Zxid:")?))
 }
 
-/// Writes a snapshot with a znode `/wide`, whose ACL has an ID that a server with the default `jute.maxbuffer` can't read.
+/// Writes a snapshot with a znode `/wide`, whose ACL has an ID that a server with the default
+/// `jute.maxbuffer` can't read.
 pub fn write_unreadable_snapshot(file: &Path) {
     let zxid = Zxid(0);
     let stat = Stat {
@@ -85,10 +99,20 @@ pub fn write_unreadable_snapshot(file: &Path) {
         aversion: 0,
         lifetime: Lifetime::Persistent,
     };
-    let wide = Acl { scheme: "digest".into(), id: "x".repeat(3_000_000), ..StoredAcl::open().entries().next().unwrap() };
-    let mut writer = SnapshotWriter::new(fs::File::create(file).unwrap(), std::iter::empty(), 1).unwrap();
+    let wide = Acl {
+        scheme: "digest".into(),
+        id: "x".repeat(3_000_000),
+        ..StoredAcl::open().entries().next().unwrap()
+    };
+    let mut writer =
+        SnapshotWriter::new(fs::File::create(file).unwrap(), std::iter::empty(), 1).unwrap();
     let wide = writer.write_acl(&StoredAcl::from_iter([wide])).unwrap();
-    for (path, acl) in [("/", AclId::OPEN), ("/zookeeper", AclId::OPEN), ("/zookeeper/quota", AclId::OPEN), ("/wide", wide)] {
+    for (path, acl) in [
+        ("/", AclId::OPEN),
+        ("/zookeeper", AclId::OPEN),
+        ("/zookeeper/quota", AclId::OPEN),
+        ("/wide", wide),
+    ] {
         writer.write_znode(path, None, acl, &stat).unwrap();
     }
     writer.finish().unwrap();

@@ -5,7 +5,10 @@ use std::{net::SocketAddr, sync::Arc, time::Duration};
 use argon2::{Argon2, Params, PasswordHasher};
 use menagerie_core::{
     clock::Clock,
-    config::{ClusterConfig, Config, DEFAULT_DATABASE_CONNECTIONS, FirstAdminConfig, MIN_DATABASE_CONNECTIONS, Route},
+    config::{
+        ClusterConfig, Config, DEFAULT_DATABASE_CONNECTIONS, FirstAdminConfig,
+        MIN_DATABASE_CONNECTIONS, Route,
+    },
     tls::http_client,
 };
 use menagerie_model::EnsembleStatus;
@@ -36,8 +39,8 @@ impl Drop for TestServer {
     }
 }
 
-/// Returns a client builder with a read timeout, so that a stalled response fails the test and names the URL. Streams send something every
-/// 15 s.
+/// Returns a client builder with a read timeout, so that a stalled response fails the test and
+/// names the URL. Streams send something every 15 s.
 pub fn client_builder() -> ClientBuilder {
     http_client().read_timeout(Duration::from_secs(90))
 }
@@ -69,22 +72,42 @@ pub fn config(database_url: &str, clusters: Vec<ClusterConfig>) -> Config {
         metrics_listen: None,
         public_url: None,
         database_url: database_url.into(),
-        // Each connection starts a Postgres process with cold caches, which costs more than the queries of most tests.
+        // Each connection starts a Postgres process with cold caches, which costs more than the
+        // queries of most tests.
         database_connections: MIN_DATABASE_CONNECTIONS,
         site_root: None,
         clusters,
         local_addresses: Vec::new(),
-        first_admin: Some(FirstAdminConfig { name: "admin".into(), password_file: None, password: Some(PASSWORD.into()) }),
+        first_admin: Some(FirstAdminConfig {
+            name: "admin".into(),
+            password_file: None,
+            password: Some(PASSWORD.into()),
+        }),
         oidc: None,
-        session: menagerie_core::config::SessionConfig { secure_cookie: false, ..Default::default() },
-        probe: menagerie_core::config::ProbeConfig { survey_interval_s: 0, canary_interval_s: 0, ..Default::default() },
-        operation: menagerie_core::config::OperationConfig { steady_s: 2, watch_s: 3, ..Default::default() },
+        session: menagerie_core::config::SessionConfig {
+            secure_cookie: false,
+            ..Default::default()
+        },
+        probe: menagerie_core::config::ProbeConfig {
+            survey_interval_s: 0,
+            canary_interval_s: 0,
+            ..Default::default()
+        },
+        operation: menagerie_core::config::OperationConfig {
+            steady_s: 2,
+            watch_s: 3,
+            ..Default::default()
+        },
         versions: vec![menagerie_model::actions::create::VersionOffer {
             version: "3.9.7".into(),
             image: "docker.io/local/zookeeper:3.9.7".into(),
             driver: Default::default(),
         }],
-        limits: menagerie_core::config::LimitsConfig { per_second: 1_000, burst: 10_000, ..Default::default() },
+        limits: menagerie_core::config::LimitsConfig {
+            per_second: 1_000,
+            burst: 10_000,
+            ..Default::default()
+        },
         encryption_key_file: None,
         encryption_key: Some("a key for tests, as long as it must be".into()),
         znodes: menagerie_core::config::ZnodesConfig {
@@ -107,38 +130,55 @@ pub async fn signed_in() -> (TestServer, TestDatabase) {
 
 /// Starts a server for this cluster configuration and signs in as its administrator.
 ///
-/// Prefer this, with a namespace, to [`signed_in`]: a server that watches all namespaces also polls the ensembles of every other test.
+/// Prefer this, with a namespace, to [`signed_in`]: a server that watches all namespaces also polls
+/// the ensembles of every other test.
 pub async fn signed_in_to(cluster: ClusterConfig) -> (TestServer, TestDatabase) {
     signed_in_with(vec![cluster], MIN_DATABASE_CONNECTIONS).await
 }
 
-/// Works like [`signed_in_to`], with the production pool. Tests of races need it, because a small pool would queue their transactions.
+/// Works like [`signed_in_to`], with the production pool. Tests of races need it, because a small
+/// pool would queue their transactions.
 pub async fn signed_in_with_full_pool(cluster: ClusterConfig) -> (TestServer, TestDatabase) {
     signed_in_with(vec![cluster], DEFAULT_DATABASE_CONNECTIONS).await
 }
 
-async fn signed_in_with(clusters: Vec<ClusterConfig>, database_connections: u32) -> (TestServer, TestDatabase) {
+async fn signed_in_with(
+    clusters: Vec<ClusterConfig>,
+    database_connections: u32,
+) -> (TestServer, TestDatabase) {
     let database = TestDatabase::new().await;
-    database.store.ensure_first_admin("admin", &cheap_password_hash(), Clock.now()).await.expect("an administrator");
-    let server = TestServer::start(Config { database_connections, ..config(&database.url(), clusters) }).await;
+    database
+        .store
+        .ensure_first_admin("admin", &cheap_password_hash(), Clock.now())
+        .await
+        .expect("an administrator");
+    let server =
+        TestServer::start(Config { database_connections, ..config(&database.url(), clusters) })
+            .await;
     server.sign_in().await;
     (server, database)
 }
 
-/// Hashes [`PASSWORD`] at the lowest cost, which a sign-in reads from the hash. Tests that call [`TestServer::start`] directly get the
-/// production cost.
+/// Hashes [`PASSWORD`] at the lowest cost, which a sign-in reads from the hash. Tests that call
+/// [`TestServer::start`] directly get the production cost.
 fn cheap_password_hash() -> String {
-    let params = Params::new(Params::MIN_M_COST, Params::MIN_T_COST, Params::MIN_P_COST, None).expect("valid costs");
+    let params = Params::new(Params::MIN_M_COST, Params::MIN_T_COST, Params::MIN_P_COST, None)
+        .expect("valid costs");
     Argon2::from(params).hash_password(PASSWORD.as_bytes()).expect("a hash").to_string()
 }
 
 /// Waits until the server sees the shared ensemble serving, and returns its REST path.
 pub async fn shared_ensemble_path(server: &TestServer) -> String {
     let shared = Members::shared().await;
-    // Its objects are discovered before its members first respond, and znodes are only read through a member that has responded.
-    let is_serving = |status: &Arc<EnsembleStatus>| status.name.namespace == shared.namespace && status.leader.is_some();
+    // Its objects are discovered before its members first respond, and znodes are only read through
+    // a member that has responded.
+    let is_serving = |status: &Arc<EnsembleStatus>| {
+        status.name.namespace == shared.namespace && status.leader.is_some()
+    };
     server
-        .wait_until("the shared ensemble is serving", async || server.app.services.state.statuses.statuses().iter().any(is_serving))
+        .wait_until("the shared ensemble is serving", async || {
+            server.app.services.state.statuses.statuses().iter().any(is_serving)
+        })
         .await;
     format!("/ensembles/test/{}/zk", shared.namespace)
 }
@@ -146,19 +186,37 @@ pub async fn shared_ensemble_path(server: &TestServer) -> String {
 impl TestServer {
     /// Starts a server and waits until it has synced its clusters.
     pub async fn start(config: Config) -> Self {
-        // The log is shown if the test fails. The first server of a process installs the subscriber.
-        let _ = tracing_subscriber::fmt().with_max_level(tracing::Level::WARN).with_ansi(false).with_test_writer().try_init();
+        // The log is shown if the test fails. The first server of a process installs the
+        // subscriber.
+        let _ = tracing_subscriber::fmt()
+            .with_max_level(tracing::Level::WARN)
+            .with_ansi(false)
+            .with_test_writer()
+            .try_init();
         let stop = CancellationToken::new();
         let tasks = TaskTracker::new();
         let stall_timeout = Duration::from_secs(config.limits.stalled_s.into());
         let listener = TcpListener::bind(config.listen).await.expect("a free port");
         let app = server::build(config, &tasks, &stop).expect("the server starts");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
-        tokio::spawn(menagerie_middleware::serve(listener, app.router.clone(), stall_timeout, stop.clone()));
+        tokio::spawn(menagerie_middleware::serve(
+            listener,
+            app.router.clone(),
+            stall_timeout,
+            stop.clone(),
+        ));
         let jar = Arc::new(Jar::default());
-        let client = client_builder().cookie_provider(jar.clone()).redirect(Policy::none()).build().expect("a client");
+        let client = client_builder()
+            .cookie_provider(jar.clone())
+            .redirect(Policy::none())
+            .build()
+            .expect("a client");
         let started = Self { app, url, client, jar, stop };
-        started.wait_until("the server is ready", async || started.get("/readyz").await.status() == StatusCode::OK).await;
+        started
+            .wait_until("the server is ready", async || {
+                started.get("/readyz").await.status() == StatusCode::OK
+            })
+            .await;
         started
     }
 
@@ -169,20 +227,40 @@ impl TestServer {
 
     /// Posts a form as a same-origin page would.
     pub async fn post(&self, path: &str, form: &[(&str, &str)]) -> Response {
-        self.client.post(format!("{}{path}", self.url)).header("sec-fetch-site", "same-origin").form(form).send().await.expect("a response")
+        self.client
+            .post(format!("{}{path}", self.url))
+            .header("sec-fetch-site", "same-origin")
+            .form(form)
+            .send()
+            .await
+            .expect("a response")
     }
 
     /// Signs in as the first administrator.
     pub async fn sign_in(&self) {
-        // The account is created after the server is ready, and an earlier attempt would be counted and audited as a failure.
-        self.wait_until("there is an account", async || self.app.services.store.has_accounts().await.unwrap_or(false)).await;
-        let post_login = || async { self.post("/login", &[("name", "admin"), ("password", PASSWORD), ("next", "/")]).await };
-        self.wait_until("the first sign-in works", async || post_login().await.headers().get("location").is_some_and(|to| to == "/")).await;
+        // The account is created after the server is ready, and an earlier attempt would be counted
+        // and audited as a failure.
+        self.wait_until("there is an account", async || {
+            self.app.services.store.has_accounts().await.unwrap_or(false)
+        })
+        .await;
+        let post_login = || async {
+            self.post("/login", &[("name", "admin"), ("password", PASSWORD), ("next", "/")]).await
+        };
+        self.wait_until("the first sign-in works", async || {
+            post_login().await.headers().get("location").is_some_and(|to| to == "/")
+        })
+        .await;
     }
 
     /// Returns the `Location` header, or an empty string.
     pub fn location(response: &Response) -> String {
-        response.headers().get("location").and_then(|to| to.to_str().ok()).unwrap_or_default().to_owned()
+        response
+            .headers()
+            .get("location")
+            .and_then(|to| to.to_str().ok())
+            .unwrap_or_default()
+            .to_owned()
     }
 
     /// Polls until the condition holds, for at most a minute.

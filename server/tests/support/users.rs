@@ -19,11 +19,19 @@ pub struct TestUser {
 
 /// Adds a user with one binding, or none if `role` is empty, and signs them in.
 pub async fn signed_in_user(server: &TestServer, name: &str, role: &str, scope: &str) -> TestUser {
-    let form = AccountForm { name: name.into(), kind: "person".into(), role: role.into(), scope: scope.into() };
-    let (id, password) = server.app.services.access().add_account(&actor::admin("admin"), &form).await.unwrap();
+    let form = AccountForm {
+        name: name.into(),
+        kind: "person".into(),
+        role: role.into(),
+        scope: scope.into(),
+    };
+    let (id, password) =
+        server.app.services.access().add_account(&actor::admin("admin"), &form).await.unwrap();
     let client = client_builder().cookie_store(true).redirect(Policy::none()).build().unwrap();
     let user = TestUser { id, url: server.url.clone(), client };
-    let response = user.post("/login", &[("name", name), ("password", &password.unwrap().secret), ("next", "/")]).await;
+    let response = user
+        .post("/login", &[("name", name), ("password", &password.unwrap().secret), ("next", "/")])
+        .await;
     assert_eq!(TestServer::location(&response), "/", "{name} signs in");
     user
 }
@@ -35,25 +43,39 @@ pub struct ApiClient {
     client: Client,
 }
 
-/// Creates a token for the administrator, limited to a role and a scope, and returns a client for it.
+/// Creates a token for the administrator, limited to a role and a scope, and returns a client for
+/// it.
 pub async fn api_client(server: &TestServer, role: &str, scope: &str) -> ApiClient {
     if role == "editor" {
         grant_editor_role(server).await;
     }
     let name = format!("{role} {:08x}", rand::random::<u32>());
-    let response = server.post("/access/tokens", &[("name", &name), ("role", role), ("scope", scope), ("days", "1")]).await;
+    let response = server
+        .post("/access/tokens", &[("name", &name), ("role", role), ("scope", scope), ("days", "1")])
+        .await;
     let status = response.status();
     let location = TestServer::location(&response);
     let page = response.text().await.unwrap();
-    let secret = page.split("class=\"secret\"").nth(1).and_then(|rest| rest.split_once('>')).map(|(_, rest)| rest[..47].to_owned());
-    ApiClient::new(&server.url, &secret.unwrap_or_else(|| panic!("no secret is shown: {status} {location} {page}")))
+    let secret = page
+        .split("class=\"secret\"")
+        .nth(1)
+        .and_then(|rest| rest.split_once('>'))
+        .map(|(_, rest)| rest[..47].to_owned());
+    ApiClient::new(
+        &server.url,
+        &secret.unwrap_or_else(|| panic!("no secret is shown: {status} {location} {page}")),
+    )
 }
 
 /// Lets the administrator change znodes, which no role but `editor` allows.
 pub async fn grant_editor_role(server: &TestServer) {
     let services = &server.app.services;
     let admin = actor::admin("admin");
-    let users = services.access().list_users(&admin, &UsersQuery { q: "admin".into(), ..UsersQuery::default() }).await.unwrap();
+    let users = services
+        .access()
+        .list_users(&admin, &UsersQuery { q: "admin".into(), ..UsersQuery::default() })
+        .await
+        .unwrap();
     let account = users.rows.iter().find(|row| row.name == "admin").unwrap();
     if !account.bindings.iter().any(|bound| bound.binding.role == Role::Editor) {
         services.access().bind_role(&admin, &account.id, "editor", "*").await.unwrap();
@@ -62,7 +84,11 @@ pub async fn grant_editor_role(server: &TestServer) {
 
 impl ApiClient {
     pub fn new(url: &str, secret: &str) -> Self {
-        Self { url: url.into(), secret: secret.into(), client: client_builder().build().expect("a client") }
+        Self {
+            url: url.into(),
+            secret: secret.into(),
+            client: client_builder().build().expect("a client"),
+        }
     }
 
     /// Returns a client with the same token for another server.
@@ -94,12 +120,20 @@ impl ApiClient {
     }
 }
 
-/// Returns the status and the JSON body. Asserts that an error response is `application/problem+json`.
+/// Returns the status and the JSON body. Asserts that an error response is
+/// `application/problem+json`.
 pub async fn status_and_json(response: Response) -> (u16, Value) {
     let status = response.status().as_u16();
-    let content_type = response.headers().get("content-type").map_or("", |content_type| content_type.to_str().unwrap()).to_owned();
+    let content_type = response
+        .headers()
+        .get("content-type")
+        .map_or("", |content_type| content_type.to_str().unwrap())
+        .to_owned();
     let text = response.text().await.unwrap();
-    assert!(status < 400 || content_type == "application/problem+json", "{status} {content_type} {text}");
+    assert!(
+        status < 400 || content_type == "application/problem+json",
+        "{status} {content_type} {text}"
+    );
     (status, serde_json::from_str(&text).unwrap_or(Value::Null))
 }
 
@@ -119,7 +153,8 @@ impl TestUser {
 
     /// Posts a form as a same-origin page would.
     pub async fn post(&self, path: &str, form: &[(&str, &str)]) -> Response {
-        let request = self.client.post(format!("{}{path}", self.url)).header("sec-fetch-site", "same-origin");
+        let request =
+            self.client.post(format!("{}{path}", self.url)).header("sec-fetch-site", "same-origin");
         request.form(form).send().await.unwrap()
     }
 }

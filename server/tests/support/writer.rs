@@ -1,4 +1,5 @@
-//! A ZooKeeper client that sends small writes continuously and records the longest gap between two successful ones.
+//! A ZooKeeper client that sends small writes continuously and records the longest gap between two
+//! successful ones.
 
 use std::{
     sync::{
@@ -54,9 +55,14 @@ impl Writer {
         self.stats.sessions.load(Ordering::Relaxed)
     }
 
-    /// Asserts that no stall reached the session timeout. A tighter limit would depend on how fast the machine completes an election.
+    /// Asserts that no stall reached the session timeout. A tighter limit would depend on how fast
+    /// the machine completes an election.
     pub fn assert_undisturbed(&self) {
-        assert!(self.longest_stall() < SESSION_TIMEOUT, "writes stalled for {:?}", self.longest_stall());
+        assert!(
+            self.longest_stall() < SESSION_TIMEOUT,
+            "writes stalled for {:?}",
+            self.longest_stall()
+        );
     }
 
     /// Returns the longest gap between two successful writes.
@@ -74,16 +80,24 @@ impl Drop for Writer {
 async fn write_loop(address: String, stats: Arc<Stats>) {
     let mut last: Option<Instant> = None;
     loop {
-        let connecting = Client::connector().with_session_timeout(SESSION_TIMEOUT).connect(&address);
+        let connecting =
+            Client::connector().with_session_timeout(SESSION_TIMEOUT).connect(&address);
         let Ok(Ok(client)) = timeout(WRITE_TIMEOUT, connecting).await else {
             tokio::time::sleep(WRITE_INTERVAL).await;
             continue;
         };
         stats.sessions.fetch_add(1, Ordering::Relaxed);
         let open_acl = Acls::anyone_all();
-        drop(timeout(WRITE_TIMEOUT, client.create("/written", b"", &CreateMode::Persistent.with_acls(open_acl))).await);
+        drop(
+            timeout(
+                WRITE_TIMEOUT,
+                client.create("/written", b"", &CreateMode::Persistent.with_acls(open_acl)),
+            )
+            .await,
+        );
         while !client.state().is_terminated() {
-            if let Ok(Ok(_)) = timeout(WRITE_TIMEOUT, client.set_data("/written", b"x", None)).await {
+            if let Ok(Ok(_)) = timeout(WRITE_TIMEOUT, client.set_data("/written", b"x", None)).await
+            {
                 let now = Instant::now();
                 let stall = last.map_or(Duration::ZERO, |last| now - last);
                 stats.longest_stall_ms.fetch_max(stall.as_millis() as u64, Ordering::Relaxed);

@@ -11,7 +11,13 @@ use utoipa::ToSchema;
 /// A role within a scope.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000004",
+        "role": "operator",
+        "scope": "alpha/orders"
+    })
+)]
 pub struct Binding {
     /// The binding's ID; null for a token's limit or a role granted through a group.
     pub id: Option<String>,
@@ -32,7 +38,13 @@ pub struct Binding {
 
 impl From<&access::Binding> for Binding {
     fn from(binding: &access::Binding) -> Self {
-        Self { id: None, group: None, role: binding.role.key().into(), scope: binding.scope.to_string(), expires_at: None }
+        Self {
+            id: None,
+            group: None,
+            role: binding.role.key().into(),
+            scope: binding.scope.to_string(),
+            expires_at: None,
+        }
     }
 }
 
@@ -45,14 +57,31 @@ impl From<&access::TemporaryBinding> for Binding {
 impl From<access::BindingRow> for Binding {
     fn from(row: access::BindingRow) -> Self {
         let id = row.group.is_none().then_some(row.id.0);
-        Self { id, group: row.group, expires_at: row.expires_at.map(|at| at.rfc3339()), ..(&row.binding).into() }
+        Self {
+            id,
+            group: row.group,
+            expires_at: row.expires_at.map(|at| at.rfc3339()),
+            ..(&row.binding).into()
+        }
     }
 }
 
 /// The caller's identity and permissions.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000003", "name": "mei", "token": "checkout-ci (mng_x7Qa)", "bindings": [{"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}],
-    "limit": {"id": null, "role": "viewer", "scope": "alpha/orders"}, "verbs": ["view", "znode_read"]}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000003",
+        "name": "mei",
+        "token": "checkout-ci (mng_x7Qa)",
+        "bindings": [{
+            "id": "0199c0de-0000-7000-8000-000000000004",
+            "role": "operator",
+            "scope": "alpha/orders"
+        }],
+        "limit": {"id": null, "role": "viewer", "scope": "alpha/orders"},
+        "verbs": ["view", "znode_read"]
+    })
+)]
 pub struct Me {
     /// The account's ID.
     pub id: String,
@@ -71,9 +100,19 @@ pub struct Me {
 /// An API token, without its secret.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000005", "name": "checkout-ci", "hint": "mng_x7Qa", "account": "mei",
-    "limit": {"id": null, "role": "viewer", "scope": "alpha/orders"}, "createdAt": "2026-11-25T14:02:17Z", "expiresAt": "2026-12-25T14:02:17Z",
-    "revokedAt": null, "lastUsedAt": null}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000005",
+        "name": "checkout-ci",
+        "hint": "mng_x7Qa",
+        "account": "mei",
+        "limit": {"id": null, "role": "viewer", "scope": "alpha/orders"},
+        "createdAt": "2026-11-25T14:02:17Z",
+        "expiresAt": "2026-12-25T14:02:17Z",
+        "revokedAt": null,
+        "lastUsedAt": null
+    })
+)]
 pub struct Token {
     pub id: String,
     pub name: String,
@@ -90,7 +129,8 @@ pub struct Token {
     pub revoked_at: Option<String>,
     #[schema(format = DateTime)]
     pub last_used_at: Option<String>,
-    /// When the token loses the roles that its owner has from groups, unless the owner signs in again. Absent if it needs none of them.
+    /// When the token loses the roles that its owner has from groups, unless the owner signs in
+    /// again. Absent if it needs none of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime, nullable = false)]
     pub group_roles_end_at: Option<String>,
@@ -113,10 +153,13 @@ impl From<TokenRow> for Token {
     }
 }
 
-/// A request to create an API token. It requires a web session, because tokens cannot create tokens.
+/// A request to create an API token. It requires a web session, because tokens cannot create
+/// tokens.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"name": "checkout-ci", "role": "viewer", "scope": "alpha/orders", "days": 30}))]
+#[schema(
+    example = json!({"name": "checkout-ci", "role": "viewer", "scope": "alpha/orders", "days": 30})
+)]
 pub struct NewToken {
     #[schema(example = "checkout-ci", min_length = 1, max_length = 100)]
     pub name: String,
@@ -135,7 +178,9 @@ pub struct NewToken {
 
 /// A secret that is returned only once.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000005", "secret": "mng_x7QaT4nS0vW1…"}))]
+#[schema(
+    example = json!({"id": "0199c0de-0000-7000-8000-000000000005", "secret": "mng_x7QaT4nS0vW1…"})
+)]
 pub struct Secret {
     /// The ID of the token or account.
     pub id: String,

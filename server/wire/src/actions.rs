@@ -1,4 +1,5 @@
-//! Request bodies of ensemble actions. Each has a reason for the audit log and an optional plan fingerprint.
+//! Request bodies of ensemble actions. Each has a reason for the audit log and an optional plan
+//! fingerprint.
 
 pub(crate) mod plan;
 pub(crate) mod pod_template;
@@ -24,7 +25,8 @@ pub struct Confirm {
     #[serde(default)]
     #[schema(example = "CHG-1042: new certificates", nullable = false)]
     pub reason: String,
-    /// The `fingerprint` from a dry run. If set, the request fails if the plan has changed. A plan with `losses` requires it.
+    /// The `fingerprint` from a dry run. If set, the request fails if the plan has changed. A plan
+    /// with `losses` requires it.
     pub plan: Option<String>,
 }
 
@@ -36,7 +38,8 @@ pub struct ScaleTo {
     /// The number of voters: 1, 3, 5, 7 or 9.
     #[schema(example = 5)]
     pub members: u16,
-    /// The number of observers, for Menagerie's own ensembles; at most 9 together with the voters. Left out, it is kept.
+    /// The number of observers, for Menagerie's own ensembles; at most 9 together with the voters.
+    /// Left out, it is kept.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 0)]
     pub observers: Option<u16>,
@@ -63,7 +66,14 @@ pub struct ReplaceMember {
 /// A request to expand one volume of every member.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"storage": "20Gi", "log": false, "reason": "INC-212: the disks are full", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({
+        "storage": "20Gi",
+        "log": false,
+        "reason": "INC-212: the disks are full",
+        "plan": "3f1c9a"
+    })
+)]
 pub struct ExpandVolumes {
     /// The new size of each volume, as a Kubernetes quantity. Larger volumes stay as they are.
     #[schema(example = "20Gi")]
@@ -77,15 +87,20 @@ pub struct ExpandVolumes {
     pub plan: Option<String>,
 }
 
-/// With `inline`, utoipa would describe the field in a second schema of the type `object`, which no string matches.
+/// With `inline`, utoipa would describe the field in a second schema of the type `object`, which no
+/// string matches.
 fn restart_method_schema() -> OneOfBuilder {
-    OneOfBuilder::new().item(RestartStrategy::schema()).description(Some("The restart method. Defaults to `panel`."))
+    OneOfBuilder::new()
+        .item(RestartStrategy::schema())
+        .description(Some("The restart method. Defaults to `panel`."))
 }
 
 /// A request to restart all members, or one.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"by": "panel", "reason": "CHG-1042: new certificates", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({"by": "panel", "reason": "CHG-1042: new certificates", "plan": "3f1c9a"})
+)]
 pub struct Restart {
     #[serde(default)]
     #[schema(schema_with = restart_method_schema)]
@@ -104,7 +119,8 @@ pub struct Restart {
 ///
 /// - `panel`: Menagerie restarts one pod at a time, leader last.
 /// - `owner`: the ensemble's operator or controller restarts the pods, through its own trigger.
-/// - `annotation`: like `owner`, but triggered by a pod annotation. Only OpenSaola has this in addition to its own trigger.
+/// - `annotation`: like `owner`, but triggered by a pod annotation. Only OpenSaola has this in
+///   addition to its own trigger.
 #[derive(Clone, Copy, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = By)]
@@ -128,7 +144,13 @@ impl From<RestartStrategy> for RestartBy {
 /// A request to delete an ensemble.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"volumes": false, "reason": "CHG-1045: moved to another cluster", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({
+        "volumes": false,
+        "reason": "CHG-1045: moved to another cluster",
+        "plan": "3f1c9a"
+    })
+)]
 pub struct Delete {
     /// Also delete the members' volumes and all their data. By default they are kept.
     #[serde(default)]
@@ -143,7 +165,13 @@ pub struct Delete {
 /// A request to change the ZooKeeper version.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"version": "3.9.4", "reason": "CHG-1045: the newest release", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({
+        "version": "3.9.4",
+        "reason": "CHG-1045: the newest release",
+        "plan": "3f1c9a"
+    })
+)]
 pub struct UpgradeTo {
     /// One of the versions available for the ensemble's driver.
     #[schema(example = "3.9.4")]
@@ -157,8 +185,21 @@ pub struct UpgradeTo {
 /// A request to create an ensemble. Omitted fields have the same defaults as in the web UI.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-new", "members": 3, "version": "3.9.4", "cpu": "250m",
-    "memory": "512Mi", "heapMb": 256, "storage": "1Gi", "storageClass": null, "reason": "CHG-1044: a queue for the shop"}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "namespace": "orders",
+        "name": "zk-new",
+        "members": 3,
+        "version": "3.9.4",
+        "cpu": "250m",
+        "memory": "512Mi",
+        "heapMb": 256,
+        "storage": "1Gi",
+        "storageClass": null,
+        "reason": "CHG-1044: a queue for the shop"
+    })
+)]
 pub struct NewEnsemble {
     /// `stateful_set` (the default), `open_saola`, `pravega` or `stackable`.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -175,8 +216,9 @@ pub struct NewEnsemble {
     pub members: u16,
     #[schema(example = "3.9.4")]
     pub version: String,
-    /// `development` (for 1 member) or `production` (for 3). Supplies `cpu`, `memory`, `heapMb` and `storage` where they are left out.
-    /// For `stateful_set`, `production` also supplies `tls`, `memberSasl`, `metrics` and `zoneSpread`.
+    /// `development` (for 1 member) or `production` (for 3). Supplies `cpu`, `memory`, `heapMb` and
+    /// `storage` where they are left out. For `stateful_set`, `production` also supplies `tls`,
+    /// `memberSasl`, `metrics` and `zoneSpread`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "production")]
     pub preset: Option<Preset>,
@@ -198,8 +240,9 @@ pub struct NewEnsemble {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "retain")]
     pub volumes: Option<String>,
-    /// Whether a NetworkPolicy restricts all non-client ports to the members and Menagerie. Defaults to true for `stateful_set`.
-    /// The other drivers get none, and their plan warns if this is true.
+    /// Whether a NetworkPolicy restricts all non-client ports to the members and Menagerie.
+    /// Defaults to true for `stateful_set`. The other drivers get none, and their plan warns if
+    /// this is true.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = true)]
     pub network_policy: Option<bool>,
@@ -211,7 +254,8 @@ pub struct NewEnsemble {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "dedicated=zk:NoSchedule")]
     pub tolerations: Option<String>,
-    /// `off`, `preferred`, `preferred_hostname`, `preferred_zone`, `required_hostname` or `required_zone`.
+    /// `off`, `preferred`, `preferred_hostname`, `preferred_zone`, `required_hostname` or
+    /// `required_zone`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "required_hostname")]
     pub anti_affinity: Option<String>,
@@ -222,7 +266,8 @@ pub struct NewEnsemble {
     /// Pod annotations as `key=value`, one per line.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub annotations: Option<String>,
-    /// `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`. This and the following fields up to `addUsers` are for `stateful_set` only.
+    /// `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`. This and the following fields up to `addUsers`
+    /// are for `stateful_set` only.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "INFO")]
     pub log_level: Option<String>,
@@ -274,7 +319,8 @@ pub struct NewEnsemble {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 0)]
     pub observers: Option<u16>,
-    /// `off`, or the source of the members' certificate: `menagerie`, `secret/NAME`, `issuer/NAME` or `cluster-issuer/NAME`.
+    /// `off`, or the source of the members' certificate: `menagerie`, `secret/NAME`, `issuer/NAME`
+    /// or `cluster-issuer/NAME`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "menagerie")]
     pub tls: Option<String>,
@@ -306,7 +352,9 @@ pub struct NewEnsemble {
 
 impl NewEnsemble {
     pub fn to_form(&self) -> CreateForm {
-        let defaults = self.preset.map_or_else(CreateForm::default, |preset| CreateForm::default().with_preset(preset));
+        let defaults = self
+            .preset
+            .map_or_else(CreateForm::default, |preset| CreateForm::default().with_preset(preset));
         let or_default = |value: &Option<String>, default: String| value.clone().unwrap_or(default);
         let form = CreateForm {
             driver: or_default(&self.driver, defaults.driver),
@@ -321,9 +369,9 @@ impl NewEnsemble {
             storage: or_default(&self.storage, defaults.storage),
             storage_class: or_default(&self.storage_class, defaults.storage_class),
             volumes: or_default(&self.volumes, defaults.volumes),
-            network_policy: self
-                .network_policy
-                .map_or(defaults.network_policy, |is_enabled| if is_enabled { REQUIRED } else { "no" }.into()),
+            network_policy: self.network_policy.map_or(defaults.network_policy, |is_enabled| {
+                if is_enabled { REQUIRED } else { "no" }.into()
+            }),
             node_selector: or_default(&self.node_selector, defaults.node_selector),
             tolerations: or_default(&self.tolerations, defaults.tolerations),
             anti_affinity: or_default(&self.anti_affinity, defaults.anti_affinity),
@@ -359,9 +407,17 @@ impl NewEnsemble {
 /// A request to change settings.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"settings": {"syncLimit": "12", "maxClientCnxns": null}, "later": false, "reason": "CHG-1046: slow disks", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({
+        "settings": {"syncLimit": "12", "maxClientCnxns": null},
+        "later": false,
+        "reason": "CHG-1046: slow disks",
+        "plan": "3f1c9a"
+    })
+)]
 pub struct Configure {
-    /// New values by `zoo.cfg` key; `null` restores the default. Omitted settings are unchanged. JSON numbers and booleans are accepted too.
+    /// New values by `zoo.cfg` key; `null` restores the default. Omitted settings are unchanged.
+    /// JSON numbers and booleans are accepted too.
     #[schema(value_type = BTreeMap<String, Option<String>>)]
     pub settings: BTreeMap<String, SettingValue>,
     /// Write the settings without restarting members.
@@ -389,13 +445,23 @@ pub enum SettingValue {
 /// A request to change the pod template.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"fields": {"cpu": "500m", "heapMb": "512", "labels": "team=orders\ntier=1", "tolerations": "dedicated=zk:NoSchedule"},
-    "reason": "CHG-1051: more heap", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({
+        "fields": {
+            "cpu": "500m",
+            "heapMb": "512",
+            "labels": "team=orders\ntier=1",
+            "tolerations": "dedicated=zk:NoSchedule"
+        },
+        "reason": "CHG-1051: more heap",
+        "plan": "3f1c9a"
+    })
+)]
 pub struct ChangePodTemplate {
     /// New values by field key. Omitted fields are unchanged.
     ///
-    /// A multi-line field is replaced as a whole, and `null` clears it. Lines may also be sent as an array, key-value pairs as an object,
-    /// and numbers as JSON numbers.
+    /// A multi-line field is replaced as a whole, and `null` clears it. Lines may also be sent as
+    /// an array, key-value pairs as an object, and numbers as JSON numbers.
     #[schema(value_type = BTreeMap<String, Option<String>>)]
     pub fields: BTreeMap<String, FieldValue>,
     #[serde(default)]

@@ -18,7 +18,8 @@ pub struct Address {
     pub connect_string: String,
     pub tls: bool,
     pub admin_port: Option<u16>,
-    /// Present in the response to a change that leaves the undo, backups, bookmarks and credentials with the earlier tree.
+    /// Present in the response to a change that leaves the undo, backups, bookmarks and credentials
+    /// with the earlier tree.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub new_tree: bool,
 }
@@ -49,8 +50,8 @@ pub struct SaveAddress {
     pub tls: bool,
     /// The port of every member's AdminServer. Without it, that isn't used.
     pub admin_port: Option<u16>,
-    /// Whether a changed address leads to the same tree, so that its undo, backups, bookmarks and credentials follow. Needed where
-    /// Menagerie can't prove that either way.
+    /// Whether a changed address leads to the same tree, so that its undo, backups, bookmarks and
+    /// credentials follow. Needed where Menagerie can't prove that either way.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub same_tree: Option<bool>,
 }
@@ -60,7 +61,8 @@ pub struct SaveAddress {
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"pattern": "10.0.0.0/24"}))]
 pub struct AllowedAddress {
-    /// A name, `*.` and a domain, or an IP address, each with an optional port; or a subnet. Without a port, all are allowed.
+    /// A name, `*.` and a domain, or an IP address, each with an optional port; or a subnet.
+    /// Without a port, all are allowed.
     pub pattern: String,
 }
 

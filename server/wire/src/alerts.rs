@@ -16,12 +16,27 @@ use crate::{Diagnosis, language::messages};
 /// One firing of an alert rule.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "scope": "alpha/orders/zk-orders", "rule": "latency", "severity": "warning", "since": "2026-12-25T03:04:11Z",
-    "fact": "zk-orders-1 reached 42 ms; the limit is 10 ms.", "advice": "compare fsync time and connections on the timeline.", "sentTo": ["on-call"],
-    "resolvedAt": null, "acknowledgedBy": "mei", "mutedUntil": null, "runbook": "/help/runbooks/slow-ensemble", "diagnosis": null}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000007",
+        "scope": "alpha/orders/zk-orders",
+        "rule": "latency",
+        "severity": "warning",
+        "since": "2026-12-25T03:04:11Z",
+        "fact": "zk-orders-1 reached 42 ms; the limit is 10 ms.",
+        "advice": "compare fsync time and connections on the timeline.",
+        "sentTo": ["on-call"],
+        "resolvedAt": null,
+        "acknowledgedBy": "mei",
+        "mutedUntil": null,
+        "runbook": "/help/runbooks/slow-ensemble",
+        "diagnosis": null
+    })
+)]
 pub struct Alert {
     pub id: String,
-    /// `cluster/namespace/name` for an ensemble, `cluster` for a cluster, or `*` for Menagerie itself.
+    /// `cluster/namespace/name` for an ensemble, `cluster` for a cluster, or `*` for Menagerie
+    /// itself.
     pub scope: String,
     /// The `rule` value from `listAlertRules`.
     pub rule: &'static str,
@@ -49,7 +64,9 @@ impl Alert {
     pub fn new(alert: alerts::Alert, muted_until: Option<Timestamp>, now: Timestamp) -> Self {
         let (fact, advice) = messages().explain_alert(&alert, now);
         let diagnosis = match (&alert.evidence, &alert.diagnosis) {
-            (alerts::Evidence::Finding(finding), Some(diagnosis)) => Some(Diagnosis::new(finding, diagnosis, now)),
+            (alerts::Evidence::Finding(finding), Some(diagnosis)) => {
+                Some(Diagnosis::new(finding, diagnosis, now))
+            }
             _ => None,
         };
         Self {
@@ -65,14 +82,27 @@ impl Alert {
             advice,
             acknowledged_by: alert.acknowledged_by,
             muted_until: muted_until.map(Timestamp::rfc3339),
-            sent_to: alert.notified.into_iter().filter_map(|(name, is_confirmed)| is_confirmed.then_some(name)).collect(),
+            sent_to: alert
+                .notified
+                .into_iter()
+                .filter_map(|(name, is_confirmed)| is_confirmed.then_some(name))
+                .collect(),
         }
     }
 }
 
 /// A temporary suppression of alert notifications.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "scope": "alpha/orders", "rule": null, "reason": "CHG-1071: new nodes", "by": "mei", "until": "2026-12-25T07:00:00Z"}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000007",
+        "scope": "alpha/orders",
+        "rule": null,
+        "reason": "CHG-1071: new nodes",
+        "by": "mei",
+        "until": "2026-12-25T07:00:00Z"
+    })
+)]
 pub struct Mute {
     pub id: String,
     pub scope: String,
@@ -87,7 +117,14 @@ pub struct Mute {
 impl From<MuteRow> for Mute {
     fn from(row: MuteRow) -> Self {
         let alerts::Mute { id, scope, rule, reason, by, until } = row.mute;
-        Self { id, scope: scope.to_string(), rule: rule.map(alerts::Rule::key), reason, by, until: until.rfc3339() }
+        Self {
+            id,
+            scope: scope.to_string(),
+            rule: rule.map(alerts::Rule::key),
+            reason,
+            by,
+            until: until.rfc3339(),
+        }
     }
 }
 
@@ -114,13 +151,24 @@ impl From<NewMute> for MuteForm {
 
 /// An alert rule with its effective threshold.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"rule": "latency", "severity": "warning", "unit": "milliseconds", "limit": 10, "seconds": 60, "off": false, "value": 2,
-    "runbook": "/help/runbooks/slow-ensemble"}))]
+#[schema(
+    example = json!({
+        "rule": "latency",
+        "severity": "warning",
+        "unit": "milliseconds",
+        "limit": 10,
+        "seconds": 60,
+        "off": false,
+        "value": 2,
+        "runbook": "/help/runbooks/slow-ensemble"
+    })
+)]
 pub struct AlertRule {
     /// The rule's stable identifier.
     pub rule: &'static str,
     pub severity: &'static str,
-    /// The unit of `limit` and `value`: `count`, `percent`, `milliseconds`, `seconds` or `days`. Rules in `days` fire below the limit.
+    /// The unit of `limit` and `value`: `count`, `percent`, `milliseconds`, `seconds` or `days`.
+    /// Rules in `days` fire below the limit.
     pub unit: Option<&'static str>,
     pub limit: Option<u32>,
     /// How long the condition must hold before the alert fires.
@@ -156,7 +204,18 @@ impl From<RuleRow> for AlertRule {
 
 /// An override of a rule's defaults within a scope.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "scope": "alpha", "labels": "tier=batch", "rule": "latency", "limit": 100, "seconds": 60, "off": false, "by": "mei"}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000007",
+        "scope": "alpha",
+        "labels": "tier=batch",
+        "rule": "latency",
+        "limit": 100,
+        "seconds": 60,
+        "off": false,
+        "by": "mei"
+    })
+)]
 pub struct Threshold {
     pub id: String,
     pub scope: String,
@@ -187,7 +246,9 @@ impl From<ThresholdRow> for Threshold {
 /// A request to set a threshold. Omitted values use the rule's defaults.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"scope": "alpha", "labels": "tier=batch", "rule": "latency", "limit": 100}))]
+#[schema(
+    example = json!({"scope": "alpha", "labels": "tier=batch", "rule": "latency", "limit": 100})
+)]
 pub struct NewThreshold {
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/name`.
     scope: String,
@@ -203,7 +264,15 @@ pub struct NewThreshold {
 
 impl From<NewThreshold> for ThresholdForm {
     fn from(NewThreshold { scope, labels, rule, limit, seconds, off }: NewThreshold) -> Self {
-        let [limit, seconds] = [limit, seconds].map(|number| number.map(|number| number.to_string()).unwrap_or_default());
-        Self { scope, labels: labels.unwrap_or_default(), rule, limit, seconds, off: off == Some(true) }
+        let [limit, seconds] = [limit, seconds]
+            .map(|number| number.map(|number| number.to_string()).unwrap_or_default());
+        Self {
+            scope,
+            labels: labels.unwrap_or_default(),
+            rule,
+            limit,
+            seconds,
+            off: off == Some(true),
+        }
     }
 }

@@ -7,10 +7,26 @@ use utoipa::ToSchema;
 /// An audit log entry: the actor, action, target, time, origin and result.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"number": 4711, "at": "2026-11-25T14:02:17Z", "endedAt": "2026-11-25T14:04:01Z", "actor": "mei", "token": null,
-    "action": "restart", "ensemble": "alpha/orders/zk-orders", "result": "done", "reason": "CHG-1042: new certificates", "refusal": null,
-    "origin": "10.0.3.7", "requestId": "0199c0de0000700080000000000000a1", "operation": "0199c0de-0000-7000-8000-000000000001",
-    "before": null, "after": "{\"action\":\"restart\"}", "hash": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"}))]
+#[schema(
+    example = json!({
+        "number": 4711,
+        "at": "2026-11-25T14:02:17Z",
+        "endedAt": "2026-11-25T14:04:01Z",
+        "actor": "mei",
+        "token": null,
+        "action": "restart",
+        "ensemble": "alpha/orders/zk-orders",
+        "result": "done",
+        "reason": "CHG-1042: new certificates",
+        "refusal": null,
+        "origin": "10.0.3.7",
+        "requestId": "0199c0de0000700080000000000000a1",
+        "operation": "0199c0de-0000-7000-8000-000000000001",
+        "before": null,
+        "after": "{\"action\":\"restart\"}",
+        "hash": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+    })
+)]
 pub struct AuditEvent {
     /// The position in the hash chain.
     pub number: i64,
@@ -43,12 +59,21 @@ pub struct AuditEvent {
 
 /// The result of verifying the audit log.
 ///
-/// Records removed from the end are not detected: compare `records` and `lastHash` with a copy stored elsewhere.
+/// Records removed from the end are not detected: compare `records` and `lastHash` with a copy
+/// stored elsewhere.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"whole": true, "records": 4711, "lastHash": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08", "brokenAt": null}))]
+#[schema(
+    example = json!({
+        "whole": true,
+        "records": 4711,
+        "lastHash": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
+        "brokenAt": null
+    })
+)]
 pub struct AuditChain {
-    /// Whether the chain is intact; null if it is too long to read in 50 s. `menagerie audit verify` has no time limit.
+    /// Whether the chain is intact; null if it is too long to read in 50 s.
+    /// `menagerie audit verify` has no time limit.
     pub whole: Option<bool>,
     /// The number of records. An action and its outcome are separate records.
     pub records: Option<i64>,
@@ -61,10 +86,15 @@ impl From<ChainStatus> for AuditChain {
     fn from(chain: ChainStatus) -> Self {
         let unknown = Self { whole: None, records: None, last_hash: None, broken_at: None };
         match chain {
-            ChainStatus::Intact { records, last_hash } => {
-                Self { whole: Some(true), records: Some(records), last_hash: Some(last_hash), ..unknown }
+            ChainStatus::Intact { records, last_hash } => Self {
+                whole: Some(true),
+                records: Some(records),
+                last_hash: Some(last_hash),
+                ..unknown
+            },
+            ChainStatus::Broken { number } => {
+                Self { whole: Some(false), broken_at: Some(number), ..unknown }
             }
-            ChainStatus::Broken { number } => Self { whole: Some(false), broken_at: Some(number), ..unknown },
             ChainStatus::TooLong => unknown,
         }
     }

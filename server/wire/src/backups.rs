@@ -14,8 +14,19 @@ use utoipa::ToSchema;
 /// A copy of an ensemble's znodes.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"at": "2026-12-22T02:00:04Z", "state": "done", "complete": true, "znodes": 12345, "bytes": 418000, "denied": 0,
-    "hiddenDigests": 0, "precedesDrop": false, "error": null}))]
+#[schema(
+    example = json!({
+        "at": "2026-12-22T02:00:04Z",
+        "state": "done",
+        "complete": true,
+        "znodes": 12345,
+        "bytes": 418000,
+        "denied": 0,
+        "hiddenDigests": 0,
+        "precedesDrop": false,
+        "error": null
+    })
+)]
 pub struct Backup {
     /// The start time, which identifies the backup for download.
     #[schema(format = DateTime)]
@@ -43,7 +54,9 @@ pub struct Backup {
 impl From<backups::Backup> for Backup {
     fn from(backup: backups::Backup) -> Self {
         let complete = backup.is_complete();
-        let backups::Backup { at, state, znodes, bytes, denied, hidden_digests, precedes_drop, .. } = backup;
+        let backups::Backup {
+            at, state, znodes, bytes, denied, hidden_digests, precedes_drop, ..
+        } = backup;
         Self {
             at: at.rfc3339(),
             state: state.key().into(),
@@ -61,14 +74,21 @@ impl From<backups::Backup> for Backup {
 /// A request to restore a backup.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"at": "2026-12-22T02:00:04Z", "into": "alpha/orders/zk-new", "reason": "monthly rehearsal"}))]
+#[schema(
+    example = json!({
+        "at": "2026-12-22T02:00:04Z",
+        "into": "alpha/orders/zk-new",
+        "reason": "monthly rehearsal"
+    })
+)]
 pub struct NewRestore {
     /// The backup's `at` value from `listBackups`. Defaults to the newest backup.
     #[serde(default)]
     pub at: String,
     /// An empty ensemble, as `cluster/namespace/name`.
     pub into: String,
-    /// ACL entries such as `sasl:kafka:cdrwa`, to replace those whose digests are missing from the backup.
+    /// ACL entries such as `sasl:kafka:cdrwa`, to replace those whose digests are missing from the
+    /// backup.
     // Always sent: an older server rejects it, and wouldn't report that a restore is incomplete.
     #[serde(default)]
     pub substitute_acl: Vec<String>,
@@ -84,9 +104,27 @@ impl From<NewRestore> for RestoreForm {
 /// A restore of a backup.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"number": 812, "backupAt": "2026-12-22T02:00:04Z", "into": "alpha/orders/zk-new", "actor": "mei", "at": "2026-12-22T09:14:30Z",
-    "state": "done", "written": 12344, "same": 12345, "different": 0, "identical": true, "denied": 0, "substituted": 0, "hasCounters": true,
-    "countersBehindCount": 0, "countersBehind": [], "hasLedgers": false, "error": null}))]
+#[schema(
+    example = json!({
+        "number": 812,
+        "backupAt": "2026-12-22T02:00:04Z",
+        "into": "alpha/orders/zk-new",
+        "actor": "mei",
+        "at": "2026-12-22T09:14:30Z",
+        "state": "done",
+        "written": 12344,
+        "same": 12345,
+        "different": 0,
+        "identical": true,
+        "denied": 0,
+        "substituted": 0,
+        "hasCounters": true,
+        "countersBehindCount": 0,
+        "countersBehind": [],
+        "hasLedgers": false,
+        "error": null
+    })
+)]
 pub struct Restore {
     /// The restore's number in the audit log.
     pub number: i64,
@@ -105,7 +143,8 @@ pub struct Restore {
     pub same: u64,
     /// Znodes that were missing or had different data when read back.
     pub different: u64,
-    /// Whether the target is known to hold everything that the original held. Switch clients to it only if this is true.
+    /// Whether the target is known to hold everything that the original held. Switch clients to it
+    /// only if this is true.
     #[serde(default)]
     #[schema(required = true)]
     pub identical: bool,
@@ -129,7 +168,8 @@ pub struct Restore {
     #[serde(default)]
     #[schema(required = true)]
     pub counters_behind: Vec<String>,
-    /// Whether the backup holds BookKeeper's metadata. Bookies that switch to it delete all newer ledgers.
+    /// Whether the backup holds BookKeeper's metadata. Bookies that switch to it delete all newer
+    /// ledgers.
     #[serde(default)]
     #[schema(required = true)]
     pub has_ledgers: bool,
@@ -140,7 +180,20 @@ pub struct Restore {
 impl From<backups::Restore> for Restore {
     fn from(restore: backups::Restore) -> Self {
         let identical = restore.is_identical();
-        let backups::Restore { number, backup_at, into, actor, at, state, written, same, different, gaps, has_ledgers, .. } = restore;
+        let backups::Restore {
+            number,
+            backup_at,
+            into,
+            actor,
+            at,
+            state,
+            written,
+            same,
+            different,
+            gaps,
+            has_ledgers,
+            ..
+        } = restore;
         let backup_at = backup_at.rfc3339();
         let into = into.to_string();
         let at = at.rfc3339();

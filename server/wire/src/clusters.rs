@@ -15,7 +15,15 @@ use utoipa::ToSchema;
 /// A Kubernetes cluster.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"name": "alpha", "ready": true, "silentSince": null, "noAccess": null, "ensembles": 3}))]
+#[schema(
+    example = json!({
+        "name": "alpha",
+        "ready": true,
+        "silentSince": null,
+        "noAccess": null,
+        "ensembles": 3
+    })
+)]
 pub struct Cluster {
     pub name: String,
     /// Whether the initial sync has completed.
@@ -23,8 +31,8 @@ pub struct Cluster {
     /// When the API server became unreachable; null if it is reachable.
     #[schema(format = DateTime)]
     pub silent_since: Option<String>,
-    /// Why Menagerie has no access: `credentials_refused`, `file_unreadable`, `access_unusable` or `sign_in_program`; null if no cause is
-    /// known.
+    /// Why Menagerie has no access: `credentials_refused`, `file_unreadable`, `access_unusable` or
+    /// `sign_in_program`; null if no cause is known.
     pub no_access: Option<&'static str>,
     /// The number of ensembles visible to the caller.
     pub ensembles: u32,
@@ -34,15 +42,31 @@ impl From<ClusterState> for Cluster {
     fn from(state: ClusterState) -> Self {
         let silent_since = state.unreachable_since.map(|at| at.rfc3339());
         let no_access = state.no_access.as_ref().map(NoAccess::key);
-        Self { name: state.name, ready: state.ready, silent_since, no_access, ensembles: state.ensembles }
+        Self {
+            name: state.name,
+            ready: state.ready,
+            silent_since,
+            no_access,
+            ensembles: state.ensembles,
+        }
     }
 }
 
 /// The options for a new ensemble.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"versions": ["3.9.4", "3.8.4"], "clusters": [{"name": "alpha", "namespaces": ["orders"], "storageClasses": ["standard"],
-    "drivers": ["stateful_set", "pravega"], "openSaolaLacks": "platform"}]}))]
+#[schema(
+    example = json!({
+        "versions": ["3.9.4", "3.8.4"],
+        "clusters": [{
+            "name": "alpha",
+            "namespaces": ["orders"],
+            "storageClasses": ["standard"],
+            "drivers": ["stateful_set", "pravega"],
+            "openSaolaLacks": "platform"
+        }]
+    })
+)]
 pub struct Offer {
     /// ZooKeeper versions, newest first.
     pub versions: Vec<String>,
@@ -53,8 +77,15 @@ pub struct Offer {
 /// The options for a new ensemble in one cluster.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"name": "alpha", "namespaces": ["orders"], "storageClasses": ["standard"], "drivers": ["stateful_set", "pravega"],
-    "openSaolaLacks": "platform"}))]
+#[schema(
+    example = json!({
+        "name": "alpha",
+        "namespaces": ["orders"],
+        "storageClasses": ["standard"],
+        "drivers": ["stateful_set", "pravega"],
+        "openSaolaLacks": "platform"
+    })
+)]
 pub struct OfferedCluster {
     pub name: String,
     /// The existing namespaces. Any other namespace is created with its first ensemble.
@@ -63,8 +94,9 @@ pub struct OfferedCluster {
     pub storage_classes: Vec<String>,
     /// The drivers available for a new ensemble.
     pub drivers: Vec<&'static str>,
-    /// The first missing prerequisite of the OpenSaola driver: `platform` (OpenSaola itself), `package` (an enabled ZooKeeper package) or
-    /// `operator` (a ready `MiddlewareOperator` from that package); null if none is missing.
+    /// The first missing prerequisite of the OpenSaola driver: `platform` (OpenSaola itself),
+    /// `package` (an enabled ZooKeeper package) or `operator` (a ready `MiddlewareOperator` from
+    /// that package); null if none is missing.
     pub open_saola_lacks: Option<&'static str>,
 }
 
@@ -82,6 +114,12 @@ impl From<ClusterOffer> for OfferedCluster {
         let storage_classes = offer.storage_classes.into_iter().map(|class| class.name).collect();
         let drivers = offer.drivers.into_iter().map(DriverKind::key).collect();
         let missing = offer.package.err().map(MissingPrerequisite::key);
-        Self { name: offer.name, namespaces: offer.namespaces, storage_classes, drivers, open_saola_lacks: missing }
+        Self {
+            name: offer.name,
+            namespaces: offer.namespaces,
+            storage_classes,
+            drivers,
+            open_saola_lacks: missing,
+        }
     }
 }

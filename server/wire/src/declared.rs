@@ -73,7 +73,8 @@ pub struct DeclaredTenant {
     /// A Kubernetes quantity.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bytes: Option<String>,
-    /// The chroot. Only an administrator of the shared ensemble may choose it. If it exists, its znodes become the tenant's.
+    /// The chroot. Only an administrator of the shared ensemble may choose it. If it exists, its
+    /// znodes become the tenant's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub path: Option<String>,
 }
@@ -89,7 +90,8 @@ pub struct Binding {
     pub group: Option<String>,
     /// `viewer`, `editor`, `operator`, `approver`, `admin` or `auditor`.
     pub role: String,
-    /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, optionally followed by `:/path`.
+    /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, optionally followed by
+    /// `:/path`.
     pub scope: String,
 }
 
@@ -135,7 +137,8 @@ pub struct SecretSource {
     pub file: Option<String>,
 }
 
-/// A move to begin, unless the source has one into this target that wasn't cancelled. It rehearses, and then waits for a person.
+/// A move to begin, unless the source has one into this target that wasn't cancelled. It rehearses,
+/// and then waits for a person.
 #[derive(Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct DeclaredMove {
@@ -161,7 +164,8 @@ pub struct EnsembleAddress {
     /// The port of every member's AdminServer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admin_port: Option<u16>,
-    /// Those that the ensemble lacks are added. A stored secret can't be read, so it is neither compared nor replaced.
+    /// Those that the ensemble lacks are added. A stored secret can't be read, so it is neither
+    /// compared nor replaced.
     #[serde(default, skip_serializing_if = "is_default")]
     pub credentials: Vec<EnsembleCredential>,
 }
@@ -216,7 +220,8 @@ pub struct Pods {
     /// Such as `dedicated=zk:NoSchedule`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tolerations: Option<Vec<String>>,
-    /// `off`, `preferred`, `preferred_hostname`, `preferred_zone`, `required_hostname` or `required_zone`.
+    /// `off`, `preferred`, `preferred_hostname`, `preferred_zone`, `required_hostname` or
+    /// `required_zone`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub anti_affinity: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -243,7 +248,8 @@ pub struct Pods {
     /// Only for OpenSaola: `both`, `stdout`, `files` or `off`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log_collection: Option<String>,
-    /// Only for OpenSaola: `failureThreshold`, `initialDelaySeconds`, `periodSeconds` and `timeoutSeconds`.
+    /// Only for OpenSaola: `failureThreshold`, `initialDelaySeconds`, `periodSeconds` and
+    /// `timeoutSeconds`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub liveness_probe: Option<BTreeMap<String, u32>>,
     /// Like `livenessProbe`.
@@ -285,7 +291,8 @@ pub struct OnCreate {
     pub volumes: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub network_policy: Option<bool>,
-    /// For `stateful_set`, like the next two: `off`, or the source of the certificate. They override the preset.
+    /// For `stateful_set`, like the next two: `off`, or the source of the certificate. They
+    /// override the preset.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tls: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -300,7 +307,8 @@ pub struct OnCreate {
 pub struct Backups {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// `scheduled`, `continuous` to ship logs too, or `inherited` for only what the configuration file and policies turn on.
+    /// `scheduled`, `continuous` to ship logs too, or `inherited` for only what the configuration
+    /// file and policies turn on.
     pub mode: String,
 }
 
@@ -328,7 +336,8 @@ impl Declarations {
     }
 }
 
-/// Makes OpenAPI's references local, and lets text go without quotes: the command reads `cpu: 2` and `version: 3.10` as they are written.
+/// Makes OpenAPI's references local, and lets text go without quotes: the command reads `cpu: 2`
+/// and `version: 3.10` as they are written.
 fn adapt_to_files(schema: &mut Value) {
     match schema {
         Value::Object(fields) => {
@@ -340,7 +349,9 @@ fn adapt_to_files(schema: &mut Value) {
             }
             match fields.get_mut("type") {
                 Some(kind) if *kind == "string" => *kind = json!(["string", "number", "boolean"]),
-                Some(Value::Array(kinds)) if kinds.contains(&json!("string")) => kinds.extend([json!("number"), json!("boolean")]),
+                Some(Value::Array(kinds)) if kinds.contains(&json!("string")) => {
+                    kinds.extend([json!("number"), json!("boolean")])
+                }
                 _ => {}
             }
             fields.values_mut().for_each(adapt_to_files);

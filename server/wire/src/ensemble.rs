@@ -22,8 +22,24 @@ use crate::{Diagnosis, language::messages};
 /// A summary of an ensemble.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-orders", "health": "serves", "since": "2026-11-25T14:02:17Z", "underway": null,
-    "voters": 3, "needed": 2, "survives": 1, "driver": "stateful_set", "version": "3.9.4", "znodes": 1842, "clients": 12, "operation": null}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "namespace": "orders",
+        "name": "zk-orders",
+        "health": "serves",
+        "since": "2026-11-25T14:02:17Z",
+        "underway": null,
+        "voters": 3,
+        "needed": 2,
+        "survives": 1,
+        "driver": "stateful_set",
+        "version": "3.9.4",
+        "znodes": 1842,
+        "clients": 12,
+        "operation": null
+    })
+)]
 pub struct EnsembleRow {
     #[schema(example = "alpha")]
     pub cluster: String,
@@ -37,8 +53,9 @@ pub struct EnsembleRow {
     /// When the health last changed, as observed by this replica.
     #[schema(format = DateTime)]
     pub since: String,
-    /// The maintenance that explains the current health: `creating`, `starting`, `stopping`, `deleting`, `restarting`, `upgrading`,
-    /// `scaling`, `repairing` or `changing`. Null if none explains it, or if the maintenance has failed.
+    /// The maintenance that explains the current health: `creating`, `starting`, `stopping`,
+    /// `deleting`, `restarting`, `upgrading`, `scaling`, `repairing` or `changing`. Null if none
+    /// explains it, or if the maintenance has failed.
     pub underway: Option<String>,
     /// The number of voting members.
     #[schema(example = 3)]
@@ -48,8 +65,8 @@ pub struct EnsembleRow {
     pub needed: u16,
     /// How many more voters can fail; null if unknown or without a quorum.
     pub survives: Option<u16>,
-    /// How the ensemble is managed: `open_saola`, `pravega`, `stackable`, `stateful_set`, or `foreign` for an owner that Menagerie does not
-    /// control.
+    /// How the ensemble is managed: `open_saola`, `pravega`, `stackable`, `stateful_set`, or
+    /// `foreign` for an owner that Menagerie does not control.
     #[schema(example = "stateful_set")]
     pub driver: String,
     /// The ZooKeeper version.
@@ -86,13 +103,45 @@ impl From<FleetRow> for EnsembleRow {
 /// The details of an ensemble.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-orders", "health": "degraded", "since": "2026-11-25T14:02:17Z", "underway": null, "voters": 3,
-    "serving": 3, "needed": 2, "survives": 1, "leader": "zk-orders-1", "driver": "stateful_set", "version": "3.9.4",
-    "image": "docker.io/library/zookeeper:3.9.4", "clientEndpoint": "zk-orders-client.orders:2181", "znodes": 1842, "dataSize": 190421,
-    "clients": 12, "chain": [{"kind": "StatefulSet", "apiVersion": "apps/v1", "name": "zk-orders", "says": "3 of 3 ready", "replicas": 3,
-    "behind": false}], "deployedBy": null, "spareVolumes": [],
-    "findings": [{"fact": "Member 3 is 1,204 transactions behind the leader.", "advice": "Look at its disk and network.", "severity": "degraded"}],
-    "actions": [{"action": "scale", "blockedBy": null}], "operations": []}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "namespace": "orders",
+        "name": "zk-orders",
+        "health": "degraded",
+        "since": "2026-11-25T14:02:17Z",
+        "underway": null,
+        "voters": 3,
+        "serving": 3,
+        "needed": 2,
+        "survives": 1,
+        "leader": "zk-orders-1",
+        "driver": "stateful_set",
+        "version": "3.9.4",
+        "image": "docker.io/library/zookeeper:3.9.4",
+        "clientEndpoint": "zk-orders-client.orders:2181",
+        "znodes": 1842,
+        "dataSize": 190421,
+        "clients": 12,
+        "chain": [{
+            "kind": "StatefulSet",
+            "apiVersion": "apps/v1",
+            "name": "zk-orders",
+            "says": "3 of 3 ready",
+            "replicas": 3,
+            "behind": false
+        }],
+        "deployedBy": null,
+        "spareVolumes": [],
+        "findings": [{
+            "fact": "Member 3 is 1,204 transactions behind the leader.",
+            "advice": "Look at its disk and network.",
+            "severity": "degraded"
+        }],
+        "actions": [{"action": "scale", "blockedBy": null}],
+        "operations": []
+    })
+)]
 pub struct Ensemble {
     pub cluster: String,
     pub namespace: String,
@@ -122,9 +171,11 @@ pub struct Ensemble {
     pub clients: Option<u32>,
     /// The pods' ownership chain, from the object that the user declares down to the StatefulSets.
     pub chain: Vec<Layer>,
-    /// What the first object of `chain` is deployed from; `null` unless its labels and annotations name Helm, Argo CD or Flux.
+    /// What the first object of `chain` is deployed from; `null` unless its labels and annotations
+    /// name Helm, Argo CD or Flux.
     pub deployed_by: Option<Deployer>,
-    /// Volumes that no desired member uses, left by a scale-down or by an earlier ensemble of the same name.
+    /// Volumes that no desired member uses, left by a scale-down or by an earlier ensemble of the
+    /// same name.
     pub spare_volumes: Vec<SpareVolume>,
     /// The detected problems, most severe first.
     pub findings: Vec<Finding>,
@@ -139,7 +190,10 @@ impl From<EnsembleSummary> for Ensemble {
         let status = page.status;
         let now = page.now;
         let survives = status.fault_tolerance();
-        let leader = status.leader.and_then(|i| status.members.get(usize::from(i))).map(|member| member.pod.clone());
+        let leader = status
+            .leader
+            .and_then(|i| status.members.get(usize::from(i)))
+            .map(|member| member.pod.clone());
         Self {
             cluster: status.name.cluster,
             namespace: status.name.namespace,
@@ -161,7 +215,11 @@ impl From<EnsembleSummary> for Ensemble {
             clients: status.clients,
             chain: status.chain.into_iter().map(Layer::from).collect(),
             deployed_by: status.deployer.as_deref().map(Deployer::from),
-            spare_volumes: status.spare_volumes.iter().map(|spare| SpareVolume::new(spare, status.scaling)).collect(),
+            spare_volumes: status
+                .spare_volumes
+                .iter()
+                .map(|spare| SpareVolume::new(spare, status.scaling))
+                .collect(),
             findings: status
                 .findings
                 .iter()
@@ -174,11 +232,20 @@ impl From<EnsembleSummary> for Ensemble {
     }
 }
 
-/// An object in the pods' ownership chain. Its self-reported status is informational and does not determine the ensemble's health.
+/// An object in the pods' ownership chain. Its self-reported status is informational and does not
+/// determine the ensemble's health.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"kind": "ZookeeperCluster", "apiVersion": "zookeeper.pravega.io/v1beta1", "name": "zk-orders", "says": "3 of 3 ready",
-    "replicas": 3, "behind": false}))]
+#[schema(
+    example = json!({
+        "kind": "ZookeeperCluster",
+        "apiVersion": "zookeeper.pravega.io/v1beta1",
+        "name": "zk-orders",
+        "says": "3 of 3 ready",
+        "replicas": 3,
+        "behind": false
+    })
+)]
 pub struct Layer {
     #[schema(example = "ZookeeperCluster")]
     pub kind: String,
@@ -197,16 +264,26 @@ pub struct Layer {
 
 impl From<menagerie_model::ensemble::driver::Layer> for Layer {
     fn from(layer: menagerie_model::ensemble::driver::Layer) -> Self {
-        let menagerie_model::ensemble::driver::Layer { kind, api_version, name, summary, replicas, behind, .. } = layer;
+        let menagerie_model::ensemble::driver::Layer {
+            kind,
+            api_version,
+            name,
+            summary,
+            replicas,
+            behind,
+            ..
+        } = layer;
         Self { kind, api_version, name, says: summary, replicas, behind }
     }
 }
 
-/// A Helm release, a chart or a GitOps object. Changes that aren't made in its source can be undone by it.
+/// A Helm release, a chart or a GitOps object. Changes that aren't made in its source can be undone
+/// by it.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"kind": "helm_release", "namespace": "orders", "name": "zk-orders"}))]
 pub struct Deployer {
-    /// `helm_release`, `helm_chart` (no release is known), `argo_application`, `flux_helm_release` or `flux_kustomization`.
+    /// `helm_release`, `helm_chart` (no release is known), `argo_application`, `flux_helm_release`
+    /// or `flux_kustomization`.
     pub kind: String,
     /// `null` for a chart, and for an Application in Argo CD's own namespace.
     pub namespace: Option<String>,
@@ -215,13 +292,23 @@ pub struct Deployer {
 
 impl From<&menagerie_model::ensemble::deployer::Deployer> for Deployer {
     fn from(deployer: &menagerie_model::ensemble::deployer::Deployer) -> Self {
-        Self { kind: deployer.kind.key().into(), namespace: deployer.namespace.clone(), name: deployer.name.clone() }
+        Self {
+            kind: deployer.kind.key().into(),
+            namespace: deployer.namespace.clone(),
+            name: deployer.name.clone(),
+        }
     }
 }
 
 /// A problem detected in an ensemble.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"fact": "Member 3 is 1,204 transactions behind the leader.", "advice": "Look at its disk and network.", "severity": "degraded"}))]
+#[schema(
+    example = json!({
+        "fact": "Member 3 is 1,204 transactions behind the leader.",
+        "advice": "Look at its disk and network.",
+        "severity": "degraded"
+    })
+)]
 pub struct Finding {
     /// As in `listFindings`, such as `mixed_versions`.
     #[serde(default)]
@@ -240,7 +327,11 @@ pub struct Finding {
 }
 
 impl Finding {
-    fn new(finding: &menagerie_model::ensemble::finding::Finding, diagnosis: &remedy::Diagnosis, now: Timestamp) -> Self {
+    fn new(
+        finding: &menagerie_model::ensemble::finding::Finding,
+        diagnosis: &remedy::Diagnosis,
+        now: Timestamp,
+    ) -> Self {
         let text = &messages().finding;
         Self {
             kind: finding.kind().into(),
@@ -266,14 +357,25 @@ pub struct Ability {
 
 impl From<page::ActionAvailability> for Ability {
     fn from(availability: page::ActionAvailability) -> Self {
-        Self { action: availability.action.key().into(), blocked_by: availability.blocked_by.map(|fact| (messages().plan.guard)(&fact)) }
+        Self {
+            action: availability.action.key().into(),
+            blocked_by: availability.blocked_by.map(|fact| (messages().plan.guard)(&fact)),
+        }
     }
 }
 
 /// A Kubernetes event about one of the ensemble's objects.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"warning": true, "reason": "FailedScheduling", "message": "0/3 nodes are available.", "object": "Pod/zk-orders-0",
-    "count": 4, "at": "2026-11-25T14:02:17Z"}))]
+#[schema(
+    example = json!({
+        "warning": true,
+        "reason": "FailedScheduling",
+        "message": "0/3 nodes are available.",
+        "object": "Pod/zk-orders-0",
+        "count": 4,
+        "at": "2026-11-25T14:02:17Z"
+    })
+)]
 pub struct KubeEvent {
     /// Whether the event's type is `Warning`.
     pub warning: bool,
@@ -293,15 +395,33 @@ pub struct KubeEvent {
 impl From<menagerie_model::ensemble::status::KubeEvent> for KubeEvent {
     fn from(event: menagerie_model::ensemble::status::KubeEvent) -> Self {
         let at = event.at.rfc3339();
-        Self { warning: event.warning, reason: event.reason, message: event.message, object: event.object, count: event.count, at }
+        Self {
+            warning: event.warning,
+            reason: event.reason,
+            message: event.message,
+            object: event.object,
+            count: event.count,
+            at,
+        }
     }
 }
 
 /// A volume that no desired member uses.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"claim": "data-zk-orders-3", "phase": "Bound", "size": "10Gi", "storageClass": "standard", "pod": "zk-orders-3", "members": 4,
-    "made": "2026-11-25T14:02:17Z", "ofEarlier": false, "usedAgain": "by zk-orders-3, once the StatefulSet has 4 replicas"}))]
+#[schema(
+    example = json!({
+        "claim": "data-zk-orders-3",
+        "phase": "Bound",
+        "size": "10Gi",
+        "storageClass": "standard",
+        "pod": "zk-orders-3",
+        "members": 4,
+        "made": "2026-11-25T14:02:17Z",
+        "ofEarlier": false,
+        "usedAgain": "by zk-orders-3, once the StatefulSet has 4 replicas"
+    })
+)]
 pub struct SpareVolume {
     /// The PersistentVolumeClaim.
     #[schema(example = "data-zk-orders-3")]
@@ -319,7 +439,8 @@ pub struct SpareVolume {
     /// When the claim was created.
     #[schema(format = DateTime)]
     pub made: Option<String>,
-    /// Whether the volume predates the StatefulSet, and so was left by an earlier one of the same name.
+    /// Whether the volume predates the StatefulSet, and so was left by an earlier one of the same
+    /// name.
     pub of_earlier: bool,
     /// A description of how the volume would be reused.
     pub used_again: String,

@@ -1,9 +1,11 @@
-//! The language of the sentences in responses. It is task-local, so that conversions from the model stay plain `From` implementations.
+//! The language of the sentences in responses. It is task-local, so that conversions from the model
+//! stay plain `From` implementations.
 
 use menagerie_i18n::Messages;
 use menagerie_model::Language;
 
-/// The request header that selects the language. Many HTTP clients send `Accept-Language` unasked, so that one is ignored.
+/// The request header that selects the language. Many HTTP clients send `Accept-Language` unasked,
+/// so that one is ignored.
 pub const HEADER: &str = "menagerie-language";
 
 tokio::task_local! {

@@ -15,8 +15,8 @@ use crate::{RequestCause, language::messages};
 pub struct NewMove {
     /// An empty ensemble that Menagerie created or adopted, as `cluster/namespace/name`.
     pub into: String,
-    /// Copy as a client, which resets times and most versions, and makes containers and TTL znodes persistent. Without it, a move that
-    /// can't be exact is refused.
+    /// Copy as a client, which resets times and most versions, and makes containers and TTL znodes
+    /// persistent. Without it, a move that can't be exact is refused.
     #[serde(default)]
     pub with_counters: bool,
     /// For the audit log. A check needs none.
@@ -37,7 +37,12 @@ pub struct MovePlan {
 
 /// One comparison of a move's target with its source.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"outcome": "warns", "message": "tickTime is 2000 on the target, and 3000 on the source."}))]
+#[schema(
+    example = json!({
+        "outcome": "warns",
+        "message": "tickTime is 2000 on the target, and 3000 on the source."
+    })
+)]
 pub struct MoveCheck {
     /// `blocks`, `warns` or `passes`.
     pub outcome: String,
@@ -55,16 +60,35 @@ impl From<view::MovePlan> for MovePlan {
             };
             MoveCheck { outcome: outcome.into(), message: (text.fact)(&check.fact).join(" ") }
         });
-        Self { method: plan.method.key().into(), explanation: (text.method)(plan.method).join(" "), checks: checks.collect() }
+        Self {
+            method: plan.method.key().into(),
+            explanation: (text.method)(plan.method).join(" "),
+            checks: checks.collect(),
+        }
     }
 }
 
 /// A move of an ensemble's znodes into another.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"source": "by_address/billing/zk", "into": "alpha/billing/zk", "beganAt": "2027-01-04T09:20:00Z",
-    "requestedBy": "mei", "method": "counters", "stage": "rehearsing", "progress": 81500, "rehearsal": null, "copy": null, "operation": null,
-    "failure": null, "clientsToRestart": [], "connected": null, "connectString": null}))]
+#[schema(
+    example = json!({
+        "source": "by_address/billing/zk",
+        "into": "alpha/billing/zk",
+        "beganAt": "2027-01-04T09:20:00Z",
+        "requestedBy": "mei",
+        "method": "counters",
+        "stage": "rehearsing",
+        "progress": 81500,
+        "rehearsal": null,
+        "copy": null,
+        "operation": null,
+        "failure": null,
+        "clientsToRestart": [],
+        "connected": null,
+        "connectString": null
+    })
+)]
 pub struct Move {
     pub source: String,
     pub into: String,
@@ -87,16 +111,20 @@ pub struct Move {
     pub failure: Option<RequestCause>,
     /// Up to 100 workloads and addresses that were seen on the source.
     pub clients_to_restart: Vec<String>,
-    /// The source's clients now. Only `listMoves` lists them, in the stages `waiting` and `switching`.
+    /// The source's clients now. Only `listMoves` lists them, in the stages `waiting` and
+    /// `switching`.
     pub connected: Option<ConnectedClients>,
-    /// The target's, with the source's chroot, once both trees are equal. It works inside the target's Kubernetes cluster.
+    /// The target's, with the source's chroot, once both trees are equal. It works inside the
+    /// target's Kubernetes cluster.
     pub connect_string: Option<String>,
 }
 
 /// A rehearsal or a copy that succeeded.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"endedAt": "2027-01-04T09:21:10Z", "durationMs": 14200, "znodes": 200_000}))]
+#[schema(
+    example = json!({"endedAt": "2027-01-04T09:21:10Z", "durationMs": 14200, "znodes": 200_000})
+)]
 pub struct TimedCopy {
     #[schema(format = DateTime)]
     pub ended_at: String,
@@ -117,18 +145,27 @@ pub struct ConnectedClients {
 
 impl From<Connected> for ConnectedClients {
     fn from(connected: Connected) -> Self {
-        Self { names: connected.clients.into_iter().map(|client| client.name).collect(), complete: connected.is_complete }
+        Self {
+            names: connected.clients.into_iter().map(|client| client.name).collect(),
+            complete: connected.is_complete,
+        }
     }
 }
 
 impl From<model::TimedCopy> for TimedCopy {
     fn from(copy: model::TimedCopy) -> Self {
-        Self { ended_at: copy.ended_at.rfc3339(), duration_ms: copy.duration_ms, znodes: copy.znodes }
+        Self {
+            ended_at: copy.ended_at.rfc3339(),
+            duration_ms: copy.duration_ms,
+            znodes: copy.znodes,
+        }
     }
 }
 
 impl From<view::MoveStatus> for Move {
-    fn from(view::MoveStatus { state, progress, connected, connect_string }: view::MoveStatus) -> Self {
+    fn from(
+        view::MoveStatus { state, progress, connected, connect_string }: view::MoveStatus,
+    ) -> Self {
         Self {
             source: state.source.to_string(),
             into: state.target.to_string(),

@@ -18,9 +18,19 @@ use utoipa::ToSchema;
 /// An OpenSaola ZooKeeper package in a cluster.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "name": "zookeeper-1.3.1-1.0.0", "version": "1.3.1-1.0.0", "state": "enabled", "threatens": null, "errors": [],
-    "users": [{"namespace": "orders", "name": "zk-orders"}], "operators": [{"namespace": "middleware-operator", "name": "zk-operator"}],
-    "deeds": ["disable", "remove"]}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "name": "zookeeper-1.3.1-1.0.0",
+        "version": "1.3.1-1.0.0",
+        "state": "enabled",
+        "threatens": null,
+        "errors": [],
+        "users": [{"namespace": "orders", "name": "zk-orders"}],
+        "operators": [{"namespace": "middleware-operator", "name": "zk-operator"}],
+        "deeds": ["disable", "remove"]
+    })
+)]
 pub struct Package {
     pub cluster: String,
     /// The name of the package and of its Secret.
@@ -34,8 +44,8 @@ pub struct Package {
     /// - `failed`: it could not be installed.
     /// - `gone`: it no longer exists, but is still referenced.
     pub state: String,
-    /// The enabled package that OpenSaola will uninstall at its next start, when it retries installing this one. Heal this package to
-    /// prevent that.
+    /// The enabled package that OpenSaola will uninstall at its next start, when it retries
+    /// installing this one. Heal this package to prevent that.
     pub threatens: Option<String>,
     /// The errors reported by OpenSaola, verbatim.
     pub errors: Vec<String>,
@@ -58,9 +68,16 @@ pub struct PackageUser {
 
 impl Package {
     pub fn from_row(cluster: &str, row: PackageRow) -> Self {
-        let user = |name: menagerie_model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };
-        let operator =
-            |name: &String| name.split_once('/').map(|(namespace, name)| PackageUser { namespace: namespace.into(), name: name.into() });
+        let user = |name: menagerie_model::EnsembleName| PackageUser {
+            namespace: name.namespace,
+            name: name.name,
+        };
+        let operator = |name: &String| {
+            name.split_once('/').map(|(namespace, name)| PackageUser {
+                namespace: namespace.into(),
+                name: name.into(),
+            })
+        };
         Self {
             cluster: cluster.to_owned(),
             name: row.name,

@@ -11,16 +11,30 @@ use crate::language::messages;
 /// A summary of an operation.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000001", "cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart",
-    "state": "running", "stepsDone": 1, "steps": 4, "askedBy": "mei", "askedAt": "2026-11-25T14:02:17Z", "endedAt": null}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000001",
+        "cluster": "alpha",
+        "namespace": "orders",
+        "ensemble": "zk-orders",
+        "action": "restart",
+        "state": "running",
+        "stepsDone": 1,
+        "steps": 4,
+        "askedBy": "mei",
+        "askedAt": "2026-11-25T14:02:17Z",
+        "endedAt": null
+    })
+)]
 pub struct OperationRow {
     #[schema(example = "0199c0de-0000-7000-8000-000000000001")]
     pub id: String,
     pub cluster: String,
     pub namespace: String,
     pub ensemble: String,
-    /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`, `replace`, `expand_volumes`, `adopt`,
-    /// `undo_adoption`, `restore`, `recover`, `stop`, `start` or `delete`.
+    /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`,
+    /// `replace`, `expand_volumes`, `adopt`, `undo_adoption`, `restore`, `recover`, `stop`, `start`
+    /// or `delete`.
     pub action: String,
     /// `queued`, `running`, `paused`, `succeeded`, `failed` or `aborted`.
     pub state: String,
@@ -52,18 +66,63 @@ impl From<menagerie_model::operations::OperationRow> for OperationRow {
     }
 }
 
-/// The details of an operation: what it is waiting for or where it stopped, and every step with its evidence.
+/// The details of an operation: what it is waiting for or where it stopped, and every step with its
+/// evidence.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000001", "cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart",
-    "state": "running", "stepsDone": 1, "steps": 4, "askedBy": "mei", "askedAt": "2026-11-25T14:02:17Z", "endedAt": null, "headline": "Restarting: step 2 of 4", "reason": "CHG-1042: new certificates",
-    "requestId": "0199c0de0000700080000000000000a1", "plan": {"cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart", "verdict": "allowed",
-    "guards": [{"outcome": "passes", "fact": "All 3 voters serve.", "note": ""}],
-    "steps": [{"says": "Member 1 · zk-orders-0", "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0", "aboutS": 20}],
-    "writes": [], "fingerprint": "3f1c9a", "plannedAt": "2026-11-25T14:02:17Z", "lastTime": null},
-    "progress": [{"says": "Member 1 · zk-orders-0", "state": "done", "startedAt": "2026-11-25T14:02:17Z", "endedAt": "2026-11-25T14:02:41Z",
-    "checks": [{"condition": "synced_with_leader", "met": true, "evidence": "zk-orders-0 follows, 0 transactions behind", "at": "2026-11-25T14:02:17Z"}]}],
-    "wish": null, "trouble": null, "why": null, "startedAt": "2026-11-25T14:02:17Z", "longestLeaderlessMs": 400, "elections": 1}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000001",
+        "cluster": "alpha",
+        "namespace": "orders",
+        "ensemble": "zk-orders",
+        "action": "restart",
+        "state": "running",
+        "stepsDone": 1,
+        "steps": 4,
+        "askedBy": "mei",
+        "askedAt": "2026-11-25T14:02:17Z",
+        "endedAt": null,
+        "headline": "Restarting: step 2 of 4",
+        "reason": "CHG-1042: new certificates",
+        "requestId": "0199c0de0000700080000000000000a1",
+        "plan": {
+            "cluster": "alpha",
+            "namespace": "orders",
+            "ensemble": "zk-orders",
+            "action": "restart",
+            "verdict": "allowed",
+            "guards": [{"outcome": "passes", "fact": "All 3 voters serve.", "note": ""}],
+            "steps": [{
+                "says": "Member 1 · zk-orders-0",
+                "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0",
+                "aboutS": 20
+            }],
+            "writes": [],
+            "fingerprint": "3f1c9a",
+            "plannedAt": "2026-11-25T14:02:17Z",
+            "lastTime": null
+        },
+        "progress": [{
+            "says": "Member 1 · zk-orders-0",
+            "state": "done",
+            "startedAt": "2026-11-25T14:02:17Z",
+            "endedAt": "2026-11-25T14:02:41Z",
+            "checks": [{
+                "condition": "synced_with_leader",
+                "met": true,
+                "evidence": "zk-orders-0 follows, 0 transactions behind",
+                "at": "2026-11-25T14:02:17Z"
+            }]
+        }],
+        "wish": null,
+        "trouble": null,
+        "why": null,
+        "startedAt": "2026-11-25T14:02:17Z",
+        "longestLeaderlessMs": 400,
+        "elections": 1
+    })
+)]
 pub struct Operation {
     #[serde(flatten)]
     pub row: OperationRow,
@@ -75,9 +134,9 @@ pub struct Operation {
     pub progress: Vec<Step>,
     /// The pending control request, if any: `pause`, `continue` or `abort`.
     pub wish: Option<String>,
-    /// Why the operation failed or stalled: `kubernetes_refused`, `conflict`, `reconfig_refused`, `timed_out`, `guard_failed`,
-    /// `ensemble_gone`, `deletion_hangs`, `image_not_pulled`, `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle` or
-    /// `trigger_unheard`.
+    /// Why the operation failed or stalled: `kubernetes_refused`, `conflict`, `reconfig_refused`,
+    /// `timed_out`, `guard_failed`, `ensemble_gone`, `deletion_hangs`, `image_not_pulled`,
+    /// `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle` or `trigger_unheard`.
     pub trouble: Option<String>,
     /// A human-readable explanation of `trouble`.
     pub why: Option<String>,
@@ -112,8 +171,20 @@ impl From<OperationPage> for Operation {
 /// A step and its progress.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"says": "Member 1 · zk-orders-0", "state": "done", "startedAt": "2026-11-25T14:02:17Z", "endedAt": "2026-11-25T14:02:41Z",
-    "checks": [{"condition": "synced_with_leader", "met": true, "evidence": "zk-orders-0 follows, 0 transactions behind", "at": "2026-11-25T14:02:17Z"}]}))]
+#[schema(
+    example = json!({
+        "says": "Member 1 · zk-orders-0",
+        "state": "done",
+        "startedAt": "2026-11-25T14:02:17Z",
+        "endedAt": "2026-11-25T14:02:41Z",
+        "checks": [{
+            "condition": "synced_with_leader",
+            "met": true,
+            "evidence": "zk-orders-0 follows, 0 transactions behind",
+            "at": "2026-11-25T14:02:17Z"
+        }]
+    })
+)]
 pub struct Step {
     pub says: String,
     /// `waiting`, `running`, `done`, `failed` or `skipped`.
@@ -139,7 +210,14 @@ impl From<StepRecord> for Step {
 
 /// A condition that a step waits for, with its latest observation.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"condition": "synced_with_leader", "met": true, "evidence": "zk-orders-0 follows, 0 transactions behind", "at": "2026-11-25T14:02:17Z"}))]
+#[schema(
+    example = json!({
+        "condition": "synced_with_leader",
+        "met": true,
+        "evidence": "zk-orders-0 follows, 0 transactions behind",
+        "at": "2026-11-25T14:02:17Z"
+    })
+)]
 pub struct Evidence {
     /// The condition's identifier.
     #[schema(example = "synced_with_leader")]
@@ -153,6 +231,11 @@ pub struct Evidence {
 
 impl From<Check> for Evidence {
     fn from(check: Check) -> Self {
-        Self { condition: variant_name(&check.condition), met: check.met, evidence: check.evidence, at: check.at.rfc3339() }
+        Self {
+            condition: variant_name(&check.condition),
+            met: check.met,
+            evidence: check.evidence,
+            at: check.at.rfc3339(),
+        }
     }
 }

@@ -17,7 +17,8 @@ pub struct Page<T> {
 }
 
 impl<T> Page<T> {
-    /// Builds a page from up to `limit + 1` rows. The extra row only signals that there is a next page.
+    /// Builds a page from up to `limit + 1` rows. The extra row only signals that there is a next
+    /// page.
     pub fn from_rows<R>(mut rows: Vec<R>, limit: usize, next: impl FnOnce(&R) -> String) -> Self
     where
         T: From<R>,

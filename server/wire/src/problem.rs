@@ -1,4 +1,5 @@
-//! The body of every error response. Every field has a default, because a proxy may send a JSON error of its own.
+//! The body of every error response. Every field has a default, because a proxy may send a JSON
+//! error of its own.
 
 use menagerie_model::{error::AppError, form_field::Field, znodes::change::ZnodeBlocker};
 use serde::{Deserialize, Serialize};
@@ -9,8 +10,16 @@ use crate::language::messages;
 /// An error response (RFC 9457).
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"type": "urn:menagerie:busy", "title": "Not started: another operation is running on this ensemble.", "status": 409,
-    "detail": "Wait until it has finished.", "kind": "busy", "operation": "0199c0de-0000-7000-8000-000000000001"}))]
+#[schema(
+    example = json!({
+        "type": "urn:menagerie:busy",
+        "title": "Not started: another operation is running on this ensemble.",
+        "status": 409,
+        "detail": "Wait until it has finished.",
+        "kind": "busy",
+        "operation": "0199c0de-0000-7000-8000-000000000001"
+    })
+)]
 pub struct Problem {
     /// `urn:menagerie:` followed by the kind.
     #[serde(default)]
@@ -48,8 +57,8 @@ pub struct Problem {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub skipped: Option<u64>,
-    /// Whether a change to znodes was refused only for its loss: it would have no undo, or may lock Menagerie out. `detail` says how to
-    /// accept that.
+    /// Whether a change to znodes was refused only for its loss: it would have no undo, or may lock
+    /// Menagerie out. `detail` says how to accept that.
     #[serde(default, skip_serializing_if = "crate::is_default")]
     pub confirmable: bool,
 }
@@ -59,16 +68,24 @@ impl Problem {
     pub fn new(kind: &AppError) -> Self {
         let message = (messages().problem.describe)(kind);
         let (field, operation, request_id) = match kind {
-            AppError::Invalid { field: Field::Policy(field), .. } => (Some(crate::Policy::path_of(*field).to_owned()), None, None),
-            AppError::Invalid { field: Field::Grantees(role), .. } => (Some(format!("roles.{}", role.key())), None, None),
+            AppError::Invalid { field: Field::Policy(field), .. } => {
+                (Some(crate::Policy::path_of(*field).to_owned()), None, None)
+            }
+            AppError::Invalid { field: Field::Grantees(role), .. } => {
+                (Some(format!("roles.{}", role.key())), None, None)
+            }
             AppError::Invalid { field, .. } => (Some(field.key().to_owned()), None, None),
             AppError::BadParameter { name, .. } => (Some(name.clone()), None, None),
             AppError::Busy { operation } => (None, Some(operation.0.clone()), None),
-            AppError::Internal { request_id } => (None, None, Some(request_id.clone()).filter(|id| !id.is_empty())),
+            AppError::Internal { request_id } => {
+                (None, None, Some(request_id.clone()).filter(|id| !id.is_empty()))
+            }
             _ => (None, None, None),
         };
         let skipped = match kind {
-            AppError::ZnodeBlocked { blocker: ZnodeBlocker::NothingToClear { skipped }, .. } => Some(*skipped),
+            AppError::ZnodeBlocked {
+                blocker: ZnodeBlocker::NothingToClear { skipped }, ..
+            } => Some(*skipped),
             _ => None,
         };
         let key = kind.key();
@@ -82,7 +99,13 @@ impl Problem {
             operation,
             request_id,
             skipped,
-            confirmable: matches!(kind, AppError::ZnodeBlocked { blocker: ZnodeBlocker::NoUndo(_) | ZnodeBlocker::LocksOut, .. }),
+            confirmable: matches!(
+                kind,
+                AppError::ZnodeBlocked {
+                    blocker: ZnodeBlocker::NoUndo(_) | ZnodeBlocker::LocksOut,
+                    ..
+                }
+            ),
         }
     }
 }

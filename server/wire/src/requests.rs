@@ -17,10 +17,29 @@ use crate::language::messages;
 /// A change that waits for an approval or for its time, or did so.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"kind": "request", "id": "0199c0de-0000-7000-8000-000000000002", "state": "pending", "isFinal": false,
-    "scope": "alpha/orders/zk-orders", "action": "restart", "title": "Restart", "reason": "CHG-1042: new certificates", "requestedBy": "mei",
-    "requestedAt": "2026-11-25T14:02:17Z", "startAt": null, "expiresAt": "2026-12-02T14:02:17Z", "approval": null, "emergency": null,
-    "closure": null, "cause": null, "operation": null, "bulk": null, "endedAt": null}))]
+#[schema(
+    example = json!({
+        "kind": "request",
+        "id": "0199c0de-0000-7000-8000-000000000002",
+        "state": "pending",
+        "isFinal": false,
+        "scope": "alpha/orders/zk-orders",
+        "action": "restart",
+        "title": "Restart",
+        "reason": "CHG-1042: new certificates",
+        "requestedBy": "mei",
+        "requestedAt": "2026-11-25T14:02:17Z",
+        "startAt": null,
+        "expiresAt": "2026-12-02T14:02:17Z",
+        "approval": null,
+        "emergency": null,
+        "closure": null,
+        "cause": null,
+        "operation": null,
+        "bulk": null,
+        "endedAt": null
+    })
+)]
 pub struct ChangeRequest {
     /// Always `request`, which tells this 202 response from that of a started change.
     pub kind: String,
@@ -84,7 +103,8 @@ impl From<model::ChangeRequest> for ChangeRequest {
     }
 }
 
-/// The state of a request. One for an operation ends at `started`; others go on to `done` or `failed`.
+/// The state of a request. One for an operation ends at `started`; others go on to `done` or
+/// `failed`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(example = "pending")]
@@ -118,7 +138,13 @@ impl From<model::RequestState> for RequestState {
 
 /// A decision that a person has made about a request.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"by": "lin", "at": "2026-11-25T14:10:03Z", "comment": "Checked with the on-call engineer."}))]
+#[schema(
+    example = json!({
+        "by": "lin",
+        "at": "2026-11-25T14:10:03Z",
+        "comment": "Checked with the on-call engineer."
+    })
+)]
 pub struct RecordedDecision {
     pub by: String,
     #[schema(format = DateTime)]
@@ -136,8 +162,8 @@ impl From<model::Decision> for RecordedDecision {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"kind": "not_decided", "message": "No approver decided in time."}))]
 pub struct RequestCause {
-    /// `not_decided`, `start_missed`, `ensemble_gone`, `change_differs`, `new_warning`, `requester_lost_rights`, `approver_lost_rights`,
-    /// `interrupted`, or the `kind` of a problem.
+    /// `not_decided`, `start_missed`, `ensemble_gone`, `change_differs`, `new_warning`,
+    /// `requester_lost_rights`, `approver_lost_rights`, `interrupted`, or the `kind` of a problem.
     pub kind: String,
     pub message: String,
 }
@@ -151,8 +177,17 @@ impl From<model::Cause> for RequestCause {
 /// What an open request would do now.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"plan": null, "change": null, "bulk": null, "unavailable": null, "newWarnings": [], "actions": ["approve", "decline"],
-    "fingerprint": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"}))]
+#[schema(
+    example = json!({
+        "plan": null,
+        "change": null,
+        "bulk": null,
+        "unavailable": null,
+        "newWarnings": [],
+        "actions": ["approve", "decline"],
+        "fingerprint": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+    })
+)]
 pub struct RequestPreview {
     /// The fresh plan of an operation.
     pub plan: Option<Plan>,
@@ -177,7 +212,11 @@ impl From<RequestPage> for RequestPreview {
             change: None,
             bulk: None,
             unavailable: None,
-            new_warnings: page.new_warnings.into_iter().map(|fact| Guard::warns(fact).into()).collect(),
+            new_warnings: page
+                .new_warnings
+                .into_iter()
+                .map(|fact| Guard::warns(fact).into())
+                .collect(),
             fingerprint: page.fingerprint,
             actions: page.abilities.actions.into_iter().map(|action| action.key().into()).collect(),
         };

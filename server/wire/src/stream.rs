@@ -4,7 +4,13 @@ use utoipa::ToSchema;
 
 /// A server-sent event.
 #[derive(ToSchema)]
-#[schema(example = json!({"event": "gone", "id": "1795578454838-12-9f86d081884c7d65", "data": "{\"cluster\":\"alpha\",\"namespace\":\"orders\",\"name\":\"zk-orders\"}"}))]
+#[schema(
+    example = json!({
+        "event": "gone",
+        "id": "1795578454838-12-9f86d081884c7d65",
+        "data": "{\"cluster\":\"alpha\",\"namespace\":\"orders\",\"name\":\"zk-orders\"}"
+    })
+)]
 pub struct StreamEvent {
     /// `ensemble`, `gone` or `reset` in the ensemble stream; `operation` in an operation's stream.
     #[schema(nullable = false)]

@@ -42,9 +42,22 @@ impl From<model::TenantQuota> for TenantUsage {
 /// A chroot on a shared ensemble, with its own user, quota and Secret.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"ensemble": "alpha/shop/tenant_cart", "sharedEnsemble": "alpha/platform/zk", "chroot": "/tenants/shop.cart.5d41402abc4b2a",
-    "user": "tenant-3f9a1c07be", "secret": "cart-zookeeper", "connectString": "zk-client.platform.svc:2181/tenants/shop.cart.5d41402abc4b2a", "stage": "ready",
-    "failure": null, "health": "serves", "quota": {"znodes": 10_000, "bytes": "16Mi"}, "used": {"znodes": 1, "bytes": 0}, "rotating": false}))]
+#[schema(
+    example = json!({
+        "ensemble": "alpha/shop/tenant_cart",
+        "sharedEnsemble": "alpha/platform/zk",
+        "chroot": "/tenants/shop.cart.5d41402abc4b2a",
+        "user": "tenant-3f9a1c07be",
+        "secret": "cart-zookeeper",
+        "connectString": "zk-client.platform.svc:2181/tenants/shop.cart.5d41402abc4b2a",
+        "stage": "ready",
+        "failure": null,
+        "health": "serves",
+        "quota": {"znodes": 10_000, "bytes": "16Mi"},
+        "used": {"znodes": 1, "bytes": 0},
+        "rotating": false
+    })
+)]
 pub struct Tenant {
     /// Its full name. The endpoints for an ensemble's znodes, clients, backups and history take it.
     pub ensemble: String,
@@ -67,9 +80,15 @@ pub struct Tenant {
 }
 
 impl From<view::TenantRow> for Tenant {
-    fn from(view::TenantRow { tenant, health, used, connect_string, is_rotating }: view::TenantRow) -> Self {
-        let describe =
-            |failure| (messages().finding.fact)(&Finding::Tenant { problem: TenantProblem::ChangeFails(failure) }, tenant.created_at);
+    fn from(
+        view::TenantRow { tenant, health, used, connect_string, is_rotating }: view::TenantRow,
+    ) -> Self {
+        let describe = |failure| {
+            (messages().finding.fact)(
+                &Finding::Tenant { problem: TenantProblem::ChangeFails(failure) },
+                tenant.created_at,
+            )
+        };
         Self {
             ensemble: tenant.name.to_string(),
             shared_ensemble: tenant.host.to_string(),
@@ -90,7 +109,14 @@ impl From<view::TenantRow> for Tenant {
 /// A tenant to create.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"sharedEnsemble": "alpha/platform/zk", "namespace": "shop", "name": "cart", "reason": "Locks for the cart"}))]
+#[schema(
+    example = json!({
+        "sharedEnsemble": "alpha/platform/zk",
+        "namespace": "shop",
+        "name": "cart",
+        "reason": "Locks for the cart"
+    })
+)]
 pub struct NewTenant {
     /// `cluster/namespace/name`.
     pub shared_ensemble: String,
@@ -102,7 +128,8 @@ pub struct NewTenant {
     pub znodes: Option<u64>,
     /// A Kubernetes quantity.
     pub bytes: Option<String>,
-    /// The chroot. Only an administrator of the shared ensemble may choose it. If it exists, its znodes become the tenant's.
+    /// The chroot. Only an administrator of the shared ensemble may choose it. If it exists, its
+    /// znodes become the tenant's.
     pub path: Option<String>,
     /// For the audit log. A dry run needs none.
     #[serde(default)]
@@ -147,8 +174,17 @@ pub struct CloseZnodes {
 
 /// The result of closing a tenant's open znodes, or of its dry run.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"effect": "There is nothing to close.", "znodes": 0, "paths": [], "locked": 0,
-    "affected": {"names": [], "complete": true}, "policy": null, "changes": []}))]
+#[schema(
+    example = json!({
+        "effect": "There is nothing to close.",
+        "znodes": 0,
+        "paths": [],
+        "locked": 0,
+        "affected": {"names": [], "complete": true},
+        "policy": null,
+        "changes": []
+    })
+)]
 pub struct ZnodesClosed {
     /// What the change does.
     pub effect: String,
@@ -158,7 +194,8 @@ pub struct ZnodesClosed {
     pub paths: Vec<String>,
     /// The number of further open znodes, whose ACLs the tenant may not change.
     pub locked: u64,
-    /// The clients with ephemeral znodes or watches in the chroot that aren't known to use the tenant's login.
+    /// The clients with ephemeral znodes or watches in the chroot that aren't known to use the
+    /// tenant's login.
     pub affected: ConnectedClients,
     pub policy: Option<PolicyDecision>,
     /// The numbers by which the changes can be undone. Empty in a dry run.
@@ -182,8 +219,19 @@ impl From<view::ClosingPlan> for ZnodesClosed {
 /// The result of a tenant's change, or of its dry run.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"ensemble": "alpha/shop/tenant_cart", "chroot": "/tenants/shop.cart.5d41402abc4b2a", "effect": "The new limits apply at once.",
-    "quota": {"znodes": 10_000, "bytes": "64Mi"}, "used": null, "isolation": [], "connected": null, "policy": null, "tenant": null}))]
+#[schema(
+    example = json!({
+        "ensemble": "alpha/shop/tenant_cart",
+        "chroot": "/tenants/shop.cart.5d41402abc4b2a",
+        "effect": "The new limits apply at once.",
+        "quota": {"znodes": 10_000, "bytes": "64Mi"},
+        "used": null,
+        "isolation": [],
+        "connected": null,
+        "policy": null,
+        "tenant": null
+    })
+)]
 pub struct TenantChange {
     pub ensemble: String,
     pub chroot: String,
@@ -197,7 +245,8 @@ pub struct TenantChange {
     /// Only for a deletion.
     pub connected: Option<ConnectedClients>,
     pub policy: Option<PolicyDecision>,
-    /// The tenant afterwards. Null in a dry run, and once it is deleted. A change that takes over 10 s goes on in the background.
+    /// The tenant afterwards. Null in a dry run, and once it is deleted. A change that takes over
+    /// 10 s goes on in the background.
     pub tenant: Option<Tenant>,
 }
 
@@ -228,19 +277,31 @@ pub struct IsolationCheck {
 
 impl From<&IsolationFact> for IsolationCheck {
     fn from(fact: &IsolationFact) -> Self {
-        let outcome = fact.is_protective().map_or("unknown", |is_protective| if is_protective { "passes" } else { "warns" });
-        Self { outcome: outcome.into(), message: (messages().tenants.isolation_fact)(fact).join(" ") }
+        let outcome = fact
+            .is_protective()
+            .map_or("unknown", |is_protective| if is_protective { "passes" } else { "warns" });
+        Self {
+            outcome: outcome.into(),
+            message: (messages().tenants.isolation_fact)(fact).join(" "),
+        }
     }
 }
 
 /// An ensemble on which the caller can create a tenant.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"ensemble": "alpha/platform/zk", "namespaces": ["shop"], "defaultQuota": {"znodes": 10_000, "bytes": "16Mi"},
-    "maxQuota": {"znodes": 100_000, "bytes": "128Mi"}}))]
+#[schema(
+    example = json!({
+        "ensemble": "alpha/platform/zk",
+        "namespaces": ["shop"],
+        "defaultQuota": {"znodes": 10_000, "bytes": "16Mi"},
+        "maxQuota": {"znodes": 100_000, "bytes": "128Mi"}
+    })
+)]
 pub struct SharedEnsemble {
     pub ensemble: String,
-    /// Where the caller can do so. If any of the cluster's namespaces will do, the list lacks those.
+    /// Where the caller can do so. If any of the cluster's namespaces will do, the list lacks
+    /// those.
     pub namespaces: Vec<String>,
     pub default_quota: TenantQuota,
     pub max_quota: TenantQuota,
@@ -276,7 +337,11 @@ pub struct SharingTerms {
 impl From<model::Sharing> for SharingTerms {
     fn from(sharing: model::Sharing) -> Self {
         Self {
-            teams: sharing.teams.iter().map(|team| team.parts()[1].unwrap_or("*").to_owned()).collect(),
+            teams: sharing
+                .teams
+                .iter()
+                .map(|team| team.parts()[1].unwrap_or("*").to_owned())
+                .collect(),
             default_znodes: Some(sharing.default_quota.znodes),
             default_bytes: Some(format_bytes(sharing.default_quota.bytes)),
             max_znodes: Some(sharing.max_quota.znodes),
@@ -289,8 +354,17 @@ impl From<model::Sharing> for SharingTerms {
 /// An ensemble's terms, spare logins and tenants.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"terms": {"teams": ["shop"]}, "readyLogins": 9, "addUsers": ["tenant-3f9a1c07be"], "removeUsers": [],
-    "needsIsolation": false, "tenants": [], "isolation": []}))]
+#[schema(
+    example = json!({
+        "terms": {"teams": ["shop"]},
+        "readyLogins": 9,
+        "addUsers": ["tenant-3f9a1c07be"],
+        "removeUsers": [],
+        "needsIsolation": false,
+        "tenants": [],
+        "isolation": []
+    })
+)]
 pub struct Sharing {
     /// Null if it was never shared.
     pub terms: Option<SharingTerms>,
@@ -300,7 +374,8 @@ pub struct Sharing {
     pub add_users: Vec<String>,
     /// The logins of deleted tenants.
     pub remove_users: Vec<String>,
-    /// Whether the members don't keep tenants apart yet. A change of security with `addUsers`, or with `requireSasl`, makes them do so.
+    /// Whether the members don't keep tenants apart yet. A change of security with `addUsers`, or
+    /// with `requireSasl`, makes them do so.
     #[serde(default)]
     #[schema(required = true)]
     pub needs_isolation: bool,

@@ -6,12 +6,16 @@ use utoipa::ToSchema;
 
 use super::*;
 
-const RELEASED_DOCUMENTS: [&str; 2] =
-    [include_str!("../../../end2end/released/openapi-released.json"), include_str!("../../../end2end/released/openapi-8ac5f9c.json")];
+const RELEASED_DOCUMENTS: [&str; 2] = [
+    include_str!("../../../end2end/released/openapi-released.json"),
+    include_str!("../../../end2end/released/openapi-8ac5f9c.json"),
+];
 
 fn released_schemas<T: ToSchema>() -> Vec<Value> {
     let pointer = format!("/components/schemas/{}", T::name());
-    let find = |document: &str| serde_json::from_str::<Value>(document).unwrap().pointer(&pointer).cloned();
+    let find = |document: &str| {
+        serde_json::from_str::<Value>(document).unwrap().pointer(&pointer).cloned()
+    };
     let schemas: Vec<Value> = RELEASED_DOCUMENTS.into_iter().filter_map(find).collect();
     assert!(!schemas.is_empty(), "{pointer}");
     schemas
@@ -58,8 +62,13 @@ fn requests_send_only_released_fields_by_default() {
             let request = json!(parse_example::<T>(&schema));
             for (key, value) in request.as_object().unwrap() {
                 let property = &schema["properties"][key];
-                let is_nullable = property["type"].as_array().is_some_and(|types| types.contains(&json!("null")));
-                assert!(property.is_object() && (is_nullable || !value.is_null()), "{}: {key} = {value}", T::name());
+                let is_nullable =
+                    property["type"].as_array().is_some_and(|types| types.contains(&json!("null")));
+                assert!(
+                    property.is_object() && (is_nullable || !value.is_null()),
+                    "{}: {key} = {value}",
+                    T::name()
+                );
             }
         }
     }

@@ -23,14 +23,22 @@ pub struct Timeline {
 
 /// An event on the timeline.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"at": "2026-12-25T03:04:11Z", "kind": "health", "subject": "at_risk", "text": "Health: At risk"}))]
+#[schema(
+    example = json!({
+        "at": "2026-12-25T03:04:11Z",
+        "kind": "health",
+        "subject": "at_risk",
+        "text": "Health: At risk"
+    })
+)]
 pub struct TimelineEntry {
     #[schema(format = DateTime)]
     pub at: String,
-    /// `recording`, `health`, `member`, `spec`, `found`, `resolved`, `kubernetes`, `operation`, `alert` or `unreadable`; more may be added.
+    /// `recording`, `health`, `member`, `spec`, `found`, `resolved`, `kubernetes`, `operation`,
+    /// `alert` or `unreadable`; more may be added.
     pub kind: String,
-    /// Depending on `kind`: the new health, the member's pod, the finding's kind, the Kubernetes object, the operation's ID or the alert's
-    /// rule.
+    /// Depending on `kind`: the new health, the member's pod, the finding's kind, the Kubernetes
+    /// object, the operation's ID or the alert's rule.
     pub subject: Option<String>,
     /// A human-readable description.
     pub text: String,
@@ -39,7 +47,14 @@ pub struct TimelineEntry {
 /// Time series of member metrics.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"startsAt": "2026-12-25T03:00:00Z", "stepSeconds": 20, "lines": [], "paths": []}))]
+#[schema(
+    example = json!({
+        "startsAt": "2026-12-25T03:00:00Z",
+        "stepSeconds": 20,
+        "lines": [],
+        "paths": []
+    })
+)]
 pub struct Series {
     #[schema(format = DateTime)]
     pub starts_at: String,
@@ -49,7 +64,8 @@ pub struct Series {
     pub paths: Vec<PathLines>,
 }
 
-/// The requests per second for a top-level znode and everything below it; null while it wasn't among the five busiest.
+/// The requests per second for a top-level znode and everything below it; null while it wasn't
+/// among the five busiest.
 #[derive(Serialize, ToSchema)]
 #[schema(example = json!({"path": "/locks", "reads": [null, 120.0], "writes": [null, 41.0]}))]
 pub struct PathLines {
@@ -63,8 +79,9 @@ pub struct PathLines {
 #[schema(example = json!({"myid": 1, "metric": "latency", "values": [0.4, null, 12.5]}))]
 pub struct SeriesLine {
     pub myid: u16,
-    /// `latency`, `fsync` and `canary` in milliseconds, `bytes` and `heap` in bytes, `outstanding`, `lag`, `connections`, `znodes`,
-    /// `watches`, `ephemerals`, and per second `reads`, `writes`, `written_bytes` and `new_sessions`.
+    /// `latency`, `fsync` and `canary` in milliseconds, `bytes` and `heap` in bytes, `outstanding`,
+    /// `lag`, `connections`, `znodes`, `watches`, `ephemerals`, and per second `reads`, `writes`,
+    /// `written_bytes` and `new_sessions`.
     pub metric: String,
     /// One value per step; null if nothing was measured.
     pub values: Vec<Option<f64>>,
@@ -72,7 +89,10 @@ pub struct SeriesLine {
 
 impl From<Entries> for Timeline {
     fn from(entries: Entries) -> Self {
-        Self { items: entries.items.into_iter().map(TimelineEntry::from).collect(), older: entries.older.map(|at| at.rfc3339()) }
+        Self {
+            items: entries.items.into_iter().map(TimelineEntry::from).collect(),
+            older: entries.older.map(|at| at.rfc3339()),
+        }
     }
 }
 
@@ -98,7 +118,13 @@ impl From<Entry> for TimelineEntry {
 
 impl From<PathSeries> for PathLines {
     fn from(PathSeries { path, series }: PathSeries) -> Self {
-        let values = |metric: Metric| series.peaks(metric).into_iter().map(|value| value.map(|value| metric.in_base_unit(value))).collect();
+        let values = |metric: Metric| {
+            series
+                .peaks(metric)
+                .into_iter()
+                .map(|value| value.map(|value| metric.in_base_unit(value)))
+                .collect()
+        };
         Self { path, reads: values(Metric::Reads), writes: values(Metric::Writes) }
     }
 }
@@ -106,10 +132,15 @@ impl From<PathSeries> for PathLines {
 impl Series {
     pub fn new(series: &series::Series, paths: Vec<PathSeries>) -> Self {
         let line = |line: &series::Line| {
-            let values = line.values.iter().map(|value| value.map(|value| line.metric.in_base_unit(value))).collect();
+            let values = line
+                .values
+                .iter()
+                .map(|value| value.map(|value| line.metric.in_base_unit(value)))
+                .collect();
             SeriesLine { myid: line.myid, metric: variant_name(&line.metric), values }
         };
-        let lines = Metric::charted().flat_map(|metric| series.lines_for(metric)).map(line).collect();
+        let lines =
+            Metric::charted().flat_map(|metric| series.lines_for(metric)).map(line).collect();
         Self {
             starts_at: series.from.rfc3339(),
             step_seconds: series.step_ms / 1_000,

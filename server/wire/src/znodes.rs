@@ -16,11 +16,45 @@ use super::znodes::quota::ZnodeQuota;
 /// A znode with its stat, its data in a readable form, and its ACL.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"path": "/brokers/ids/1", "stat": {"czxid": "0x100000002", "mzxid": "0x100000042", "pzxid": "0x100000002", "ctime": "2026-11-25T14:02:17Z", "mtime": "2026-11-25T14:02:17Z",
-    "version": 3, "cversion": 0, "aversion": 0, "ephemeralOwner": null, "dataLength": 18, "numChildren": 0},
-    "data": {"bytes": 18, "null": false, "packing": null, "form": "json", "text": "{\n  \"port\": 9092\n}", "shownBytes": 18},
-    "acl": [{"scheme": "world", "id": "anyone", "read": true, "write": true, "create": true, "delete": true, "admin": true}], "aclSkipped": false,
-    "quota": null, "member": "zk-orders-1", "readAt": "2026-11-25T14:02:17Z"}))]
+#[schema(
+    example = json!({
+        "path": "/brokers/ids/1",
+        "stat": {
+            "czxid": "0x100000002",
+            "mzxid": "0x100000042",
+            "pzxid": "0x100000002",
+            "ctime": "2026-11-25T14:02:17Z",
+            "mtime": "2026-11-25T14:02:17Z",
+            "version": 3,
+            "cversion": 0,
+            "aversion": 0,
+            "ephemeralOwner": null,
+            "dataLength": 18,
+            "numChildren": 0
+        },
+        "data": {
+            "bytes": 18,
+            "null": false,
+            "packing": null,
+            "form": "json",
+            "text": "{\n  \"port\": 9092\n}",
+            "shownBytes": 18
+        },
+        "acl": [{
+            "scheme": "world",
+            "id": "anyone",
+            "read": true,
+            "write": true,
+            "create": true,
+            "delete": true,
+            "admin": true
+        }],
+        "aclSkipped": false,
+        "quota": null,
+        "member": "zk-orders-1",
+        "readAt": "2026-11-25T14:02:17Z"
+    })
+)]
 pub struct Znode {
     #[schema(example = "/brokers/ids/1")]
     pub path: String,
@@ -29,7 +63,8 @@ pub struct Znode {
     pub data: Option<Data>,
     /// The ACL; null if reading it is denied.
     pub acl: Option<Vec<AclEntry>>,
-    /// Whether the members are known to skip all ACL checks (`skipACL=yes`), so that the ACL has no effect.
+    /// Whether the members are known to skip all ACL checks (`skipACL=yes`), so that the ACL has no
+    /// effect.
     #[serde(default)]
     #[schema(required = true)]
     pub acl_skipped: bool,
@@ -44,8 +79,21 @@ pub struct Znode {
 /// ZooKeeper's stat.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"czxid": "0x100000002", "mzxid": "0x100000042", "pzxid": "0x100000002", "ctime": "2026-11-25T14:02:17Z", "mtime": "2026-11-25T14:02:17Z",
-    "version": 3, "cversion": 0, "aversion": 0, "ephemeralOwner": null, "dataLength": 18, "numChildren": 0}))]
+#[schema(
+    example = json!({
+        "czxid": "0x100000002",
+        "mzxid": "0x100000042",
+        "pzxid": "0x100000002",
+        "ctime": "2026-11-25T14:02:17Z",
+        "mtime": "2026-11-25T14:02:17Z",
+        "version": 3,
+        "cversion": 0,
+        "aversion": 0,
+        "ephemeralOwner": null,
+        "dataLength": 18,
+        "numChildren": 0
+    })
+)]
 pub struct Stat {
     pub czxid: String,
     pub mzxid: String,
@@ -66,7 +114,16 @@ pub struct Stat {
 /// A znode's data in the requested format, or in the first format that fits.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"bytes": 18, "null": false, "packing": null, "form": "json", "text": "{\n  \"port\": 9092\n}", "shownBytes": 18}))]
+#[schema(
+    example = json!({
+        "bytes": 18,
+        "null": false,
+        "packing": null,
+        "form": "json",
+        "text": "{\n  \"port\": 9092\n}",
+        "shownBytes": 18
+    })
+)]
 pub struct Data {
     /// The size of the stored data.
     pub bytes: u64,
@@ -74,7 +131,8 @@ pub struct Data {
     #[serde(default)]
     #[schema(required = true)]
     pub null: bool,
-    /// The compression, such as `gzip`; null if there is none. If set, `text` is the decompressed data.
+    /// The compression, such as `gzip`; null if there is none. If set, `text` is the decompressed
+    /// data.
     pub packing: Option<String>,
     /// `json`, `text`, `hex`, `raw` or `decoded`.
     pub form: String,
@@ -85,7 +143,17 @@ pub struct Data {
 
 /// An ACL entry.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"scheme": "world", "id": "anyone", "read": true, "write": true, "create": true, "delete": true, "admin": true}))]
+#[schema(
+    example = json!({
+        "scheme": "world",
+        "id": "anyone",
+        "read": true,
+        "write": true,
+        "create": true,
+        "delete": true,
+        "admin": true
+    })
+)]
 pub struct AclEntry {
     #[schema(example = "world")]
     pub scheme: String,
@@ -161,7 +229,16 @@ impl From<menagerie_model::znodes::Child> for Child {
 /// A znode that matches a search.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"path": "/consumers/billing", "excerpt": "{\"topic\":\"orders.v3\"}", "bytes": 21, "version": 0, "ephemeral": true, "changedAt": "2026-11-25T14:02:17Z"}))]
+#[schema(
+    example = json!({
+        "path": "/consumers/billing",
+        "excerpt": "{\"topic\":\"orders.v3\"}",
+        "bytes": 21,
+        "version": 0,
+        "ephemeral": true,
+        "changedAt": "2026-11-25T14:02:17Z"
+    })
+)]
 pub struct ZnodeHit {
     pub path: String,
     /// The data around the match; null if the name matched.
@@ -201,7 +278,9 @@ pub struct ZnodeDifference {
 }
 
 impl From<Difference> for ZnodeDifference {
-    fn from(Difference { relative_path: below, bytes: here, other_bytes: there }: Difference) -> Self {
+    fn from(
+        Difference { relative_path: below, bytes: here, other_bytes: there }: Difference,
+    ) -> Self {
         Self { below, here, there }
     }
 }

@@ -1,4 +1,5 @@
-//! Parses pasted PEM text for TLS ensembles: trusted CAs, and optionally a client certificate with its key.
+//! Parses pasted PEM text for TLS ensembles: trusted CAs, and optionally a client certificate with
+//! its key.
 
 mod verifier;
 
@@ -36,10 +37,13 @@ impl Certificates {
             None => None,
         };
         let verifier = ServerVerifier::new(provider, certificates).ok_or(PemError::NoAuthority)?;
-        let config = tls::client_config().dangerous().with_custom_certificate_verifier(Arc::new(verifier));
+        let config =
+            tls::client_config().dangerous().with_custom_certificate_verifier(Arc::new(verifier));
         let has_client_certificate = identity.is_some();
         let config = match identity {
-            Some(identity) => config.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(identity))),
+            Some(identity) => {
+                config.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(identity)))
+            }
             None => config.with_no_client_auth(),
         };
         Ok(Self { config: Arc::new(config), has_client_certificate })
@@ -50,21 +54,25 @@ fn parse_key(text: &str) -> Result<Option<PrivateKeyDer<'static>>, PemError> {
     match PrivateKeyDer::from_pem_slice(text.as_bytes()) {
         Ok(_) if text.contains("Proc-Type: 4,ENCRYPTED") => Err(PemError::EncryptedKey),
         Ok(key) => Ok(Some(key)),
-        Err(pem::Error::NoItemsFound) if text.contains("BEGIN ENCRYPTED PRIVATE KEY") => Err(PemError::EncryptedKey),
+        Err(pem::Error::NoItemsFound) if text.contains("BEGIN ENCRYPTED PRIVATE KEY") => {
+            Err(PemError::EncryptedKey)
+        }
         Err(pem::Error::NoItemsFound) => Ok(None),
         Err(_) => Err(PemError::BadKey),
     }
 }
 
-/// Removes the certificate that matches the key, so that it isn't trusted as a CA. The others are sent as its chain.
+/// Removes the certificate that matches the key, so that it isn't trusted as a CA. The others are
+/// sent as its chain.
 fn take_client_identity(
     provider: &CryptoProvider,
     key: PrivateKeyDer<'static>,
     certificates: &mut Vec<CertificateDer<'static>>,
 ) -> Result<CertifiedKey, PemError> {
     let key = provider.key_provider.load_private_key(key).map_err(|_| PemError::BadKey)?;
-    let matches_key =
-        |certificate: &CertificateDer<'static>| CertifiedKey::new(vec![certificate.clone()], key.clone()).keys_match().is_ok();
+    let matches_key = |certificate: &CertificateDer<'static>| {
+        CertifiedKey::new(vec![certificate.clone()], key.clone()).keys_match().is_ok()
+    };
     let index = certificates.iter().position(matches_key).ok_or(PemError::OtherKey)?;
     let mut chain = vec![certificates.remove(index)];
     chain.extend(certificates.iter().cloned());

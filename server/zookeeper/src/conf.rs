@@ -25,20 +25,24 @@ pub fn parse(text: &str) -> Result<Reply, ParseConfError> {
         Some(Refusal::NotWhitelisted) => return Ok(Reply::NotWhitelisted),
         None => {}
     }
-    let (data, log) =
-        value(text, "dataDir").zip(value(text, "dataLogDir")).ok_or_else(|| ParseConfError(text.chars().take(80).collect()))?;
+    let (data, log) = value(text, "dataDir")
+        .zip(value(text, "dataLogDir"))
+        .ok_or_else(|| ParseConfError(text.chars().take(80).collect()))?;
     let settings = REPORTED_SETTINGS.map(|key| value(text, key)?.parse().ok());
     Ok(Reply::Serving(RunningConfig { directories: Directories::new(data, log), settings }))
 }
 
-/// Returns whether reading can stop: the last needed setting or a refusal has arrived. A standalone server closes the stream earlier.
+/// Returns whether reading can stop: the last needed setting or a refusal has arrived. A standalone
+/// server closes the stream earlier.
 pub fn is_complete(text: &str) -> bool {
     let full_lines = text.rsplit_once('\n').map_or("", |(lines, _)| lines);
     value(full_lines, "syncLimit").is_some() || refusal::is_complete(text)
 }
 
 fn value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
-    text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('=')).filter(|value| !value.is_empty())
+    text.lines()
+        .find_map(|line| line.strip_prefix(key)?.strip_prefix('='))
+        .filter(|value| !value.is_empty())
 }
 
 #[cfg(test)]
@@ -49,8 +53,17 @@ mod tests {
 
     #[test]
     fn directories_omit_version_folder() {
-        let directories = Directories { data: "/var/lib/zookeeper/s2/data".into(), log: "/var/lib/zookeeper/s2/datalog".into() };
-        assert_eq!(parse(LEADER), Ok(Reply::Serving(RunningConfig { directories, settings: [2_000, 0, 4_000, 40_000, 10, 5].map(Some) })));
+        let directories = Directories {
+            data: "/var/lib/zookeeper/s2/data".into(),
+            log: "/var/lib/zookeeper/s2/datalog".into(),
+        };
+        assert_eq!(
+            parse(LEADER),
+            Ok(Reply::Serving(RunningConfig {
+                directories,
+                settings: [2_000, 0, 4_000, 40_000, 10, 5].map(Some)
+            }))
+        );
     }
 
     #[test]
@@ -62,8 +75,14 @@ mod tests {
 
     #[test]
     fn refusals_differ_from_parse_errors() {
-        assert_eq!(parse("conf is not executed because it is not in the whitelist.\n"), Ok(Reply::NotWhitelisted));
-        assert_eq!(parse("This ZooKeeper instance is not currently serving requests\n"), Ok(Reply::NotServing));
+        assert_eq!(
+            parse("conf is not executed because it is not in the whitelist.\n"),
+            Ok(Reply::NotWhitelisted)
+        );
+        assert_eq!(
+            parse("This ZooKeeper instance is not currently serving requests\n"),
+            Ok(Reply::NotServing)
+        );
         assert!(parse("dataDir=/data\n").is_err());
     }
 }

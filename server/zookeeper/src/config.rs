@@ -36,18 +36,33 @@ impl EnsembleConfig {
         voters(&self.servers).collect()
     }
 
-    /// Returns all server lines after a change, without client addresses. Returns `None` if the lines would lose weights.
-    pub(crate) fn lines_after(&self, joining: &[String], leaving: &[String]) -> Option<Vec<String>> {
-        let is_replaced =
-            |myid: MyId| leaving.contains(&myid.to_string()) || joining.iter().any(|line| line.starts_with(&format!("server.{myid}=")));
+    /// Returns all server lines after a change, without client addresses. Returns `None` if the
+    /// lines would lose weights.
+    pub(crate) fn lines_after(
+        &self,
+        joining: &[String],
+        leaving: &[String],
+    ) -> Option<Vec<String>> {
+        let is_replaced = |myid: MyId| {
+            leaving.contains(&myid.to_string())
+                || joining.iter().any(|line| line.starts_with(&format!("server.{myid}=")))
+        };
         let staying = self.servers.iter().filter(|server| !is_replaced(server.myid));
-        let lines = staying.map(|server| format!("server.{}={}", server.myid, server.address)).chain(joining.iter().cloned());
-        self.votes.is_simple_majority().then(|| lines.map(|line| line.split(';').next().unwrap_or_default().to_owned()).collect())
+        let lines = staying
+            .map(|server| format!("server.{}={}", server.myid, server.address))
+            .chain(joining.iter().cloned());
+        self.votes.is_simple_majority().then(|| {
+            lines.map(|line| line.split(';').next().unwrap_or_default().to_owned()).collect()
+        })
     }
 
     /// Returns the ID and peer host name of each server with this role.
     pub fn hosts(&self, role: PeerType) -> Vec<(MyId, String)> {
-        self.servers.iter().filter(|server| server.peer_type == role).map(|server| (server.myid, server.host().to_owned())).collect()
+        self.servers
+            .iter()
+            .filter(|server| server.peer_type == role)
+            .map(|server| (server.myid, server.host().to_owned()))
+            .collect()
     }
 }
 
@@ -55,15 +70,18 @@ impl ConfigServer {
     /// Returns the host, without the brackets of an IPv6 address.
     pub fn host(&self) -> &str {
         let bracketed = self.address.strip_prefix('[').and_then(|rest| rest.split_once(']'));
-        bracketed.map_or_else(|| self.address.split(':').next().unwrap_or_default(), |(host, _)| host)
+        bracketed
+            .map_or_else(|| self.address.split(':').next().unwrap_or_default(), |(host, _)| host)
     }
 
-    /// Returns where the server accepts clients, if the line says so. It doesn't if `zoo.cfg` has `clientPort`.
+    /// Returns where the server accepts clients, if the line says so. It doesn't if `zoo.cfg` has
+    /// `clientPort`.
     pub fn client_address(&self) -> (&str, Option<u16>) {
         let client = self.address.split(';').nth(1).unwrap_or_default();
         let (host, port) = client.rsplit_once(':').unwrap_or(("", client));
         let host = host.trim_matches(['[', ']']);
-        let is_wildcard = host.is_empty() || host.parse::<std::net::IpAddr>().is_ok_and(|ip| ip.is_unspecified());
+        let is_wildcard =
+            host.is_empty() || host.parse::<std::net::IpAddr>().is_ok_and(|ip| ip.is_unspecified());
         (if is_wildcard { self.host() } else { host }, port.parse().ok())
     }
 }
@@ -72,42 +90,68 @@ impl ConfigServer {
 pub fn parse(text: &str) -> Option<EnsembleConfig> {
     let version = text.lines().find_map(|line| line.strip_prefix("version="))?;
     let version = ConfigVersion(i64::from_str_radix(version.trim(), 16).ok()?);
-    let mut servers = text.lines().filter_map(|line| line.strip_prefix("server.")).map(parse_server).collect::<Option<Vec<_>>>()?;
+    let mut servers = text
+        .lines()
+        .filter_map(|line| line.strip_prefix("server."))
+        .map(parse_server)
+        .collect::<Option<Vec<_>>>()?;
     servers.sort_by_key(|server| server.myid);
     let votes = parse_votes(text, &servers)?;
     Some(EnsembleConfig { servers, votes, version })
 }
 
 fn voters(servers: &[ConfigServer]) -> impl Iterator<Item = MyId> {
-    servers.iter().filter(|server| server.peer_type == PeerType::Participant).map(|server| server.myid)
+    servers
+        .iter()
+        .filter(|server| server.peer_type == PeerType::Participant)
+        .map(|server| server.myid)
 }
 
 /// Parses `1=host:2888:3888:participant;0.0.0.0:2181`. The role defaults to participant.
 fn parse_server(line: &str) -> Option<ConfigServer> {
     let (myid, address) = line.split_once('=')?;
     let roles = address.split(';').next()?;
-    let peer_type = if roles.ends_with(":observer") { PeerType::Observer } else { PeerType::Participant };
-    Some(ConfigServer { myid: myid.trim().parse().ok()?, peer_type, address: address.trim().to_owned() })
+    let peer_type =
+        if roles.ends_with(":observer") { PeerType::Observer } else { PeerType::Participant };
+    Some(ConfigServer {
+        myid: myid.trim().parse().ok()?,
+        peer_type,
+        address: address.trim().to_owned(),
+    })
 }
 
-/// Parses `group.1=1:2:3` and `weight.1=5`. Without groups all voters are equal; within groups the default weight is 1.
+/// Parses `group.1=1:2:3` and `weight.1=5`. Without groups all voters are equal; within groups the
+/// default weight is 1.
 ///
-/// Returns `None` unless each voter is in exactly one group, because ZooKeeper refuses to start otherwise.
+/// Returns `None` unless each voter is in exactly one group, because ZooKeeper refuses to start
+/// otherwise.
 fn parse_votes(text: &str, servers: &[ConfigServer]) -> Option<Votes> {
-    let entries = |prefix: &'static str| text.lines().filter_map(move |line| line.strip_prefix(prefix)?.split_once('='));
-    let groups: Vec<Vec<MyId>> =
-        entries("group.").map(|(_, members)| members.split(':').map(|myid| myid.trim().parse().ok()).collect()).collect::<Option<_>>()?;
+    let entries = |prefix: &'static str| {
+        text.lines().filter_map(move |line| line.strip_prefix(prefix)?.split_once('='))
+    };
+    let groups: Vec<Vec<MyId>> = entries("group.")
+        .map(|(_, members)| members.split(':').map(|myid| myid.trim().parse().ok()).collect())
+        .collect::<Option<_>>()?;
     if groups.is_empty() {
         return Some(Votes::equal(voters(servers)));
     }
-    let weights: BTreeMap<MyId, u64> =
-        entries("weight.").map(|(myid, weight)| Some((myid.trim().parse().ok()?, weight.trim().parse().ok()?))).collect::<Option<_>>()?;
-    let group_count = |myid: MyId| groups.iter().flatten().filter(|member| **member == myid).count();
+    let weights: BTreeMap<MyId, u64> = entries("weight.")
+        .map(|(myid, weight)| Some((myid.trim().parse().ok()?, weight.trim().parse().ok()?)))
+        .collect::<Option<_>>()?;
+    let group_count =
+        |myid: MyId| groups.iter().flatten().filter(|member| **member == myid).count();
     if voters(servers).any(|myid| group_count(myid) != 1) {
         return None;
     }
-    let weight = |myid: MyId| weights.get(&myid).copied().or_else(|| voters(servers).any(|voter| voter == myid).then_some(1));
-    let with_weights = |group: Vec<MyId>| group.into_iter().map(|myid| Some((myid, weight(myid)?))).collect::<Option<Vec<_>>>();
+    let weight = |myid: MyId| {
+        weights
+            .get(&myid)
+            .copied()
+            .or_else(|| voters(servers).any(|voter| voter == myid).then_some(1))
+    };
+    let with_weights = |group: Vec<MyId>| {
+        group.into_iter().map(|myid| Some((myid, weight(myid)?))).collect::<Option<Vec<_>>>()
+    };
     groups.into_iter().map(with_weights).collect::<Option<_>>().map(Votes::weighted)
 }
 
@@ -117,23 +161,35 @@ mod tests {
 
     #[test]
     fn whole_list_keeps_the_others_and_drops_client_addresses() {
-        let config =
-            parse("server.1=a:2888:3888:participant;2181\nserver.2=b:2888:3888:observer\nserver.3=c:2888:3888:observer\nversion=0");
-        let lines = config.unwrap().lines_after(&["server.2=b:2888:3888:participant".into()], &["3".into()]);
-        assert_eq!(lines.unwrap(), ["server.1=a:2888:3888:participant", "server.2=b:2888:3888:participant"]);
+        let config = parse(
+            "server.1=a:2888:3888:participant;2181\nserver.2=b:2888:3888:observer\n\
+             server.3=c:2888:3888:observer\nversion=0",
+        );
+        let lines = config
+            .unwrap()
+            .lines_after(&["server.2=b:2888:3888:participant".into()], &["3".into()]);
+        assert_eq!(
+            lines.unwrap(),
+            ["server.1=a:2888:3888:participant", "server.2=b:2888:3888:participant"]
+        );
     }
 
     #[test]
     fn parses_servers_and_version() {
         let config = parse(include_str!("fixtures/config.txt")).unwrap();
-        assert_eq!((config.voters(), config.version), (vec![1, 2, 3], ConfigVersion(0x1_0000_0000)));
+        assert_eq!(
+            (config.voters(), config.version),
+            (vec![1, 2, 3], ConfigVersion(0x1_0000_0000))
+        );
         assert_eq!(config.servers[0].address, "127.0.0.1:12881:13881:participant;127.0.0.1:21811");
         assert_eq!(config.votes, Votes::equal([1, 2, 3]));
     }
 
     #[test]
     fn role_defaults_to_participant() {
-        let config = parse("server.2=b:2888:3888:observer;2181\nserver.1=a:2888:3888;2181\nversion=0").unwrap();
+        let config =
+            parse("server.2=b:2888:3888:observer;2181\nserver.1=a:2888:3888;2181\nversion=0")
+                .unwrap();
         assert_eq!(config.voters(), [1]);
         assert_eq!(config.servers.len(), 2);
     }
@@ -150,15 +206,25 @@ mod tests {
         assert_eq!(weighted.votes, Votes::weighted(vec![vec![(1, 5), (2, 1), (3, 1)]]));
         assert_eq!(weighted.hosts(PeerType::Participant)[2], (3, "dune-2.dune-nodes".to_owned()));
         let grouped = parse(include_str!("fixtures/config-groups.txt")).unwrap();
-        assert_eq!(grouped.votes, Votes::weighted(vec![vec![(1, 1)], vec![(2, 1)], vec![(3, 1), (4, 1), (5, 1)]]));
-        let default_weight = parse("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.2=3\nversion=0").unwrap();
-        assert_eq!(default_weight.votes, Votes::weighted(vec![vec![(1, 1), (2, 3)]]), "without a weight a voter weighs one");
+        assert_eq!(
+            grouped.votes,
+            Votes::weighted(vec![vec![(1, 1)], vec![(2, 1)], vec![(3, 1), (4, 1), (5, 1)]])
+        );
+        let default_weight =
+            parse("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.2=3\nversion=0").unwrap();
+        assert_eq!(
+            default_weight.votes,
+            Votes::weighted(vec![vec![(1, 1), (2, 3)]]),
+            "without a weight a voter weighs one"
+        );
     }
 
     #[test]
     fn invalid_groups_are_rejected() {
         let servers = "server.1=a:1:2\nserver.2=b:1:2\nversion=0";
-        for groups in ["group.1=1", "group.1=1:2\ngroup.2=2", "group.1=1:x", "group.1=1:2\nweight.1=much"] {
+        for groups in
+            ["group.1=1", "group.1=1:2\ngroup.2=2", "group.1=1:x", "group.1=1:2\nweight.1=much"]
+        {
             assert_eq!(parse(&format!("{servers}\n{groups}")), None, "{groups}");
         }
     }

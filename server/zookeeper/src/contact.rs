@@ -1,4 +1,5 @@
-//! Tests whether a member is in contact with its leader. After a partition, `srvr` reports the old role for up to `syncLimit` ticks.
+//! Tests whether a member is in contact with its leader. After a partition, `srvr` reports the old
+//! role for up to `syncLimit` ticks.
 
 use std::time::Duration;
 
@@ -15,7 +16,8 @@ const SESSION_TIMEOUT: Duration = Duration::from_secs(12);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Contact {
     Responded,
-    /// This says nothing about the leader. A member also refuses clients for reasons of its own, such as a missing certificate.
+    /// This says nothing about the leader. A member also refuses clients for reasons of its own,
+    /// such as a missing certificate.
     Refused,
     Silent,
 }
@@ -30,7 +32,12 @@ pub async fn test(host: &Host) -> Contact {
 }
 
 async fn sync(host: &Host) -> Result<(), Error> {
-    let client = host.connector().with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly().connect(&host.address.to_string()).await?;
+    let client = host
+        .connector()
+        .with_session_timeout(SESSION_TIMEOUT)
+        .with_fail_eagerly()
+        .connect(&host.address.to_string())
+        .await?;
     // A local session opens without the leader.
     client.sync("/").await
 }
@@ -44,7 +51,17 @@ mod tests {
     async fn listen() -> (TcpListener, Host) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
-        (listener, Host { pod: "zk-0".into(), address, uses_tls: false, supports_multi_read: true, lacks_create2: false, sasl: None })
+        (
+            listener,
+            Host {
+                pod: "zk-0".into(),
+                address,
+                uses_tls: false,
+                supports_multi_read: true,
+                lacks_create2: false,
+                sasl: None,
+            },
+        )
     }
 
     #[tokio::test]

@@ -1,5 +1,5 @@
-//! Decodes application-specific znode data into readable text. A decoder returns `None` when unsure, because a wrong guess is worse than
-//! hex.
+//! Decodes application-specific znode data into readable text. A decoder returns `None` when
+//! unsure, because a wrong guess is worse than hex.
 
 mod bookkeeper;
 mod clickhouse;
@@ -31,8 +31,8 @@ use menagerie_model::znodes::DataFormat;
 /// Decodes a znode, given its path and data.
 type Decoder = fn(&str, &[u8]) -> Option<String>;
 
-/// Tried in order: formats with a magic prefix, those known by their path, then heuristics. Flink's records are Java streams, so Flink
-/// precedes Java.
+/// Tried in order: formats with a magic prefix, those known by their path, then heuristics. Flink's
+/// records are Java streams, so Flink precedes Java.
 const DECODERS: [(DataFormat, Decoder); 22] = [
     (DataFormat::Flink, flink::decode),
     (DataFormat::Java, java::decode),
@@ -71,7 +71,8 @@ pub fn as_text(bytes: &[u8]) -> Option<&str> {
     str::from_utf8(bytes).ok().filter(|text| !has_control_character(text))
 }
 
-/// Ignores line breaks and tabs. Matches bytes instead of decoding characters, because an export checks all of its data.
+/// Ignores line breaks and tabs. Matches bytes instead of decoding characters, because an export
+/// checks all of its data.
 const fn has_control_character(text: &str) -> bool {
     let mut rest = text.as_bytes();
     loop {
@@ -87,5 +88,6 @@ const fn has_control_character(text: &str) -> bool {
 
 /// Returns whether the text is a JSON object or array. Scalars count as plain text.
 pub fn is_json(text: &str) -> bool {
-    text.trim_start().starts_with(['{', '[']) && serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok()
+    text.trim_start().starts_with(['{', '['])
+        && serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok()
 }

@@ -17,7 +17,8 @@ struct Entry {
 }
 
 impl DigestLog {
-    /// Returns whether the server computes no digests. It then logs zeros, which are equal whatever the data.
+    /// Returns whether the server computes no digests. It then logs zeros, which are equal whatever
+    /// the data.
     pub fn is_off(&self) -> bool {
         self.digests.last().is_some_and(|entry| entry.digest == 0)
     }
@@ -33,8 +34,11 @@ impl DigestLog {
 pub fn newest_common(logs: &[DigestLog], since: Zxid) -> Option<Vec<i64>> {
     let mut recent = logs.first()?.digests.iter().rev().take_while(|entry| entry.zxid > since.0);
     recent.find_map(|first| {
-        let digest =
-            |log: &DigestLog| log.at(first.zxid).filter(|entry| entry.digest_version == first.digest_version).map(|entry| entry.digest);
+        let digest = |log: &DigestLog| {
+            log.at(first.zxid)
+                .filter(|entry| entry.digest_version == first.digest_version)
+                .map(|entry| entry.digest)
+        };
         logs.iter().map(digest).collect()
     })
 }
@@ -44,7 +48,12 @@ mod tests {
     use super::*;
 
     fn log(entries: &[(u64, i64)]) -> DigestLog {
-        DigestLog { digests: entries.iter().map(|&(zxid, digest)| Entry { zxid, digest, digest_version: 2 }).collect() }
+        DigestLog {
+            digests: entries
+                .iter()
+                .map(|&(zxid, digest)| Entry { zxid, digest, digest_version: 2 })
+                .collect(),
+        }
     }
 
     #[test]
@@ -58,7 +67,11 @@ mod tests {
     fn missing_disabled_and_incomparable_digests_prove_nothing() {
         let mut other_version = log(&[(128, 1)]);
         other_version.digests[0].digest_version = 3;
-        for logs in [[log(&[(128, 1)]), log(&[])], [log(&[(128, 0)]), log(&[(128, 0)])], [log(&[(128, 1)]), other_version]] {
+        for logs in [
+            [log(&[(128, 1)]), log(&[])],
+            [log(&[(128, 0)]), log(&[(128, 0)])],
+            [log(&[(128, 1)]), other_version],
+        ] {
             assert_eq!(newest_common(&logs, Zxid(0)), None, "{logs:?}");
         }
     }

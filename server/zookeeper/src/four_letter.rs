@@ -1,4 +1,5 @@
-//! Sends four-letter words over a stream that the caller has opened, and reads the response within size and time limits.
+//! Sends four-letter words over a stream that the caller has opened, and reads the response within
+//! size and time limits.
 
 use std::{io, time::Duration};
 
@@ -16,14 +17,16 @@ use super::{
     srvr,
 };
 
-/// The longest response, `mntr`, has about 20 KiB, and 500 bytes more for each top-level znode that clients have used.
+/// The longest response, `mntr`, has about 20 KiB, and 500 bytes more for each top-level znode that
+/// clients have used.
 const MAX_RESPONSE_BYTES: usize = 1024 * 1024;
-/// The limit for `cons` and `dump`, which take about 200 bytes per client, and more for each of its znodes.
+/// The limit for `cons` and `dump`, which take about 200 bytes per client, and more for each of its
+/// znodes.
 const MAX_LIST_BYTES: usize = 16 * 1024 * 1024;
 /// Enough for most responses, so that they need few reads.
 const INITIAL_BUFFER_BYTES: usize = 8 * 1024;
-/// A response without an end marker, such as `mntr`, counts as complete after this long without data. Through a port-forward, chunks arrive
-/// within 7 ms, but EOF comes a second late.
+/// A response without an end marker, such as `mntr`, counts as complete after this long without
+/// data. Through a port-forward, chunks arrive within 7 ms, but EOF comes a second late.
 const IDLE_TIMEOUT: Duration = Duration::from_millis(200);
 
 /// The failure of a four-letter word.
@@ -46,8 +49,12 @@ pub enum CommandError {
     NotWhitelisted,
 }
 
-/// Sends `srvr`. After an error the caller can try another source; [`CommandError::to_outcome`] gives what the error means for the member.
-pub async fn srvr(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<ProbeOutcome, CommandError> {
+/// Sends `srvr`. After an error the caller can try another source; [`CommandError::to_outcome`]
+/// gives what the error means for the member.
+pub async fn srvr(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    time_limit: Duration,
+) -> Result<ProbeOutcome, CommandError> {
     let text = request(stream, "srvr", time_limit, srvr::is_complete, None).await?;
     match srvr::parse(&text) {
         Ok(srvr::Reply::Serving(mode, srvr)) => Ok(ProbeOutcome::Serving { mode, srvr }),
@@ -58,9 +65,13 @@ pub async fn srvr(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Durat
 }
 
 /// Sends `mntr`. Returns `None` if the server isn't serving.
-pub async fn mntr(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<Option<Mntr>, CommandError> {
+pub async fn mntr(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    time_limit: Duration,
+) -> Result<Option<Mntr>, CommandError> {
     // A normal response has no final key to wait for, so it ends when the stream goes idle.
-    let text = request(stream, "mntr", time_limit, refusal::is_complete, Some(IDLE_TIMEOUT)).await?;
+    let text =
+        request(stream, "mntr", time_limit, refusal::is_complete, Some(IDLE_TIMEOUT)).await?;
     match mntr::parse(&text) {
         Ok(mntr::Reply::Mntr(mntr)) => Ok(Some(*mntr)),
         Ok(mntr::Reply::NotServing) => Ok(None),
@@ -70,7 +81,10 @@ pub async fn mntr(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Durat
 }
 
 /// Sends `conf` to read the running configuration. Returns `None` if the server isn't serving.
-pub async fn conf(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<Option<RunningConfig>, CommandError> {
+pub async fn conf(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    time_limit: Duration,
+) -> Result<Option<RunningConfig>, CommandError> {
     let text = request(stream, "conf", time_limit, conf::is_complete, Some(IDLE_TIMEOUT)).await?;
     match conf::parse(&text) {
         Ok(conf::Reply::Serving(conf)) => Ok(Some(conf)),
@@ -81,24 +95,40 @@ pub async fn conf(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Durat
 }
 
 /// Sends `cons` to list client connections.
-pub async fn cons(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<Vec<Connection>, CommandError> {
-    request_list(stream, "cons", time_limit, |text| text.ends_with("\n\n")).await.map(|text| clients::parse_cons(&text))
+pub async fn cons(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    time_limit: Duration,
+) -> Result<Vec<Connection>, CommandError> {
+    request_list(stream, "cons", time_limit, |text| text.ends_with("\n\n"))
+        .await
+        .map(|text| clients::parse_cons(&text))
 }
 
-/// Sends `dump` to list each session's ephemeral znodes. Returns `None` if the server isn't serving.
-pub async fn dump(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<Option<PathsBySession>, CommandError> {
-    // The connections follow the ephemeral znodes. A response without that section is read until EOF.
-    let text = request_list(stream, "dump", time_limit, |text| text.contains("\nConnections dump:")).await?;
+/// Sends `dump` to list each session's ephemeral znodes. Returns `None` if the server isn't
+/// serving.
+pub async fn dump(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    time_limit: Duration,
+) -> Result<Option<PathsBySession>, CommandError> {
+    // The connections follow the ephemeral znodes. A response without that section is read until
+    // EOF.
+    let text =
+        request_list(stream, "dump", time_limit, |text| text.contains("\nConnections dump:"))
+            .await?;
     Ok(PathsBySession::from_dump(&text))
 }
 
 /// Sends `wchc` to list each session's data watches. Returns `None` if the server isn't serving.
-pub async fn wchc(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Result<Option<PathsBySession>, CommandError> {
+pub async fn wchc(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    time_limit: Duration,
+) -> Result<Option<PathsBySession>, CommandError> {
     let text = request_list(stream, "wchc", time_limit, |text| text.ends_with("\n\n")).await?;
     Ok(refusal::parse(&text).is_none().then(|| PathsBySession::from_lines(text.lines())))
 }
 
-/// Sends a word whose response grows with the number of clients. Reads until EOF, or until the stream is idle and `is_complete` holds.
+/// Sends a word whose response grows with the number of clients. Reads until EOF, or until the
+/// stream is idle and `is_complete` holds.
 async fn request_list(
     mut stream: impl AsyncRead + AsyncWrite + Unpin,
     word: &str,
@@ -139,16 +169,22 @@ impl CommandError {
     pub fn to_outcome(&self) -> ProbeOutcome {
         match self {
             CommandError::Timeout(_) | CommandError::UnexpectedEof(_) => ProbeOutcome::TimedOut,
-            CommandError::Io(error) if error.kind() == io::ErrorKind::ConnectionRefused => ProbeOutcome::Refused,
-            CommandError::Io(error) if error.kind() == io::ErrorKind::ConnectionReset => ProbeOutcome::TimedOut,
-            CommandError::Io(_) | CommandError::TooLong(_) | CommandError::InvalidResponse(_) | CommandError::NotWhitelisted => {
-                ProbeOutcome::NoRoute(self.to_string())
+            CommandError::Io(error) if error.kind() == io::ErrorKind::ConnectionRefused => {
+                ProbeOutcome::Refused
             }
+            CommandError::Io(error) if error.kind() == io::ErrorKind::ConnectionReset => {
+                ProbeOutcome::TimedOut
+            }
+            CommandError::Io(_)
+            | CommandError::TooLong(_)
+            | CommandError::InvalidResponse(_)
+            | CommandError::NotWhitelisted => ProbeOutcome::NoRoute(self.to_string()),
         }
     }
 }
 
-/// Sends a word, and reads until `is_complete` returns true, the stream ends, or `idle_timeout` passes after a full line.
+/// Sends a word, and reads until `is_complete` returns true, the stream ends, or `idle_timeout`
+/// passes after a full line.
 async fn request(
     mut stream: impl AsyncRead + AsyncWrite + Unpin,
     word: &str,
@@ -179,7 +215,8 @@ async fn request(
     timeout_at(deadline, exchange).await.unwrap_or(Err(CommandError::Timeout(time_limit)))
 }
 
-/// Appends the next chunk to `response`. Returns true if there was none, because the stream ended or `idle_timeout` passed.
+/// Appends the next chunk to `response`. Returns true if there was none, because the stream ended
+/// or `idle_timeout` passed.
 async fn read_chunk_or_end(
     stream: &mut (impl AsyncRead + Unpin),
     response: &mut Vec<u8>,
@@ -187,7 +224,9 @@ async fn read_chunk_or_end(
 ) -> io::Result<bool> {
     let chunk = stream.read_buf(response);
     match idle_timeout {
-        Some(idle_timeout) => timeout(idle_timeout, chunk).await.map_or(Ok(true), |read| Ok(read? == 0)),
+        Some(idle_timeout) => {
+            timeout(idle_timeout, chunk).await.map_or(Ok(true), |read| Ok(read? == 0))
+        }
         None => Ok(chunk.await? == 0),
     }
 }
@@ -201,7 +240,9 @@ mod tests {
     const TIMEOUT: Duration = Duration::from_secs(2);
 
     /// Starts a fake server that reads the word, then runs `respond` on the stream.
-    fn fake_server<F: Future<Output = ()> + Send + 'static>(respond: impl FnOnce(DuplexStream) -> F + Send + 'static) -> DuplexStream {
+    fn fake_server<F: Future<Output = ()> + Send + 'static>(
+        respond: impl FnOnce(DuplexStream) -> F + Send + 'static,
+    ) -> DuplexStream {
         let (client_end, mut server_end) = duplex(1024);
         tokio::spawn(async move {
             let mut word = [0; 4];
@@ -258,26 +299,40 @@ mod tests {
 
     #[tokio::test]
     async fn truncated_response_is_an_error() {
-        let stream = fake_server(async |mut stream| stream.write_all(b"Zookeeper version: 3.9.4\nLatency min").await.unwrap());
+        let stream = fake_server(async |mut stream| {
+            stream.write_all(b"Zookeeper version: 3.9.4\nLatency min").await.unwrap()
+        });
         assert!(matches!(srvr(stream, TIMEOUT).await, Err(CommandError::UnexpectedEof(36))));
     }
 
     #[tokio::test]
     async fn endless_response_hits_size_limit() {
-        let stream = fake_server(async |mut stream| while stream.write_all(&[b'x'; 512]).await.is_ok() {});
-        assert!(matches!(srvr(stream, TIMEOUT).await, Err(CommandError::TooLong(MAX_RESPONSE_BYTES))));
+        let stream =
+            fake_server(async |mut stream| while stream.write_all(&[b'x'; 512]).await.is_ok() {});
+        assert!(matches!(
+            srvr(stream, TIMEOUT).await,
+            Err(CommandError::TooLong(MAX_RESPONSE_BYTES))
+        ));
     }
 
     #[tokio::test]
     async fn other_protocol_counts_as_no_route() {
-        let stream = fake_server(async |mut stream| stream.write_all(b"HTTP/1.1 400 Bad Request\r\n\r\n").await.unwrap());
-        assert!(matches!(srvr(stream, TIMEOUT).await.unwrap_err().to_outcome(), ProbeOutcome::NoRoute(_)));
+        let stream = fake_server(async |mut stream| {
+            stream.write_all(b"HTTP/1.1 400 Bad Request\r\n\r\n").await.unwrap()
+        });
+        assert!(matches!(
+            srvr(stream, TIMEOUT).await.unwrap_err().to_outcome(),
+            ProbeOutcome::NoRoute(_)
+        ));
     }
 
     #[tokio::test]
     async fn endless_list_reports_its_own_limit() {
         let stream = tokio::io::join(tokio::io::repeat(b'x'), tokio::io::sink());
-        assert_eq!(cons(stream, Duration::from_secs(60)).await.unwrap_err().to_string(), "the response exceeds 16777216 bytes");
+        assert_eq!(
+            cons(stream, Duration::from_secs(60)).await.unwrap_err().to_string(),
+            "the response exceeds 16777216 bytes"
+        );
     }
 
     #[tokio::test]

@@ -8,9 +8,13 @@ use menagerie_model::{
 use secrecy::{ExposeSecret, SecretString};
 use sha1::{Digest, Sha1};
 
-/// Returns the ID that stands for a user and a password in a digest ACL, with ZooKeeper's default hash.
+/// Returns the ID that stands for a user and a password in a digest ACL, with ZooKeeper's default
+/// hash.
 pub fn digest_id(user: &str, password: &SecretString) -> String {
-    format!("{user}:{}", STANDARD.encode(Sha1::digest(format!("{user}:{}", password.expose_secret()))))
+    format!(
+        "{user}:{}",
+        STANDARD.encode(Sha1::digest(format!("{user}:{}", password.expose_secret())))
+    )
 }
 
 /// The IDs that a session has authenticated as.
@@ -21,7 +25,10 @@ pub struct Identity {
 }
 
 impl Identity {
-    pub(super) fn from_logins<'a>(logins: impl Iterator<Item = &'a (Credential, SecretString)> + Clone, sasl_user: Option<String>) -> Self {
+    pub(super) fn from_logins<'a>(
+        logins: impl Iterator<Item = &'a (Credential, SecretString)> + Clone,
+        sasl_user: Option<String>,
+    ) -> Self {
         let id = |(credential, password): &(Credential, SecretString)| {
             let user = &credential.user;
             match credential.scheme {
@@ -30,23 +37,30 @@ impl Identity {
                 Scheme::Tls => ("x509", user.clone()),
             }
         };
-        let is_super_user = logins.clone().any(|(credential, _)| credential.scheme == Scheme::Super);
-        Self { is_super_user, ids: logins.map(id).chain(sasl_user.map(|user| ("sasl", user))).collect() }
+        let is_super_user =
+            logins.clone().any(|(credential, _)| credential.scheme == Scheme::Super);
+        Self {
+            is_super_user,
+            ids: logins.map(id).chain(sasl_user.map(|user| ("sasl", user))).collect(),
+        }
     }
 
-    /// Returns whether the ACL definitely grants the session a permission. Ignores `ip` entries, because the address that members see is
-    /// unknown.
+    /// Returns whether the ACL definitely grants the session a permission. Ignores `ip` entries,
+    /// because the address that members see is unknown.
     pub fn is_granted(&self, acl: &[Acl], permission: impl Fn(&Acl) -> bool) -> bool {
         let matches = |entry: &Acl| match entry.scheme.as_str() {
             "world" => true,
             "auth" => !self.ids.is_empty(),
-            scheme => self.ids.iter().any(|(id_scheme, id)| *id_scheme == scheme && *id == entry.id),
+            scheme => {
+                self.ids.iter().any(|(id_scheme, id)| *id_scheme == scheme && *id == entry.id)
+            }
         };
         self.is_super_user || acl.iter().any(|entry| permission(entry) && matches(entry))
     }
 
-    /// Returns whether the ACL definitely withholds a permission. It doesn't if an entry might match in a way that only servers know: by
-    /// the address, a masked or stronger digest, or a name that they derive from a ticket or a certificate.
+    /// Returns whether the ACL definitely withholds a permission. It doesn't if an entry might
+    /// match in a way that only servers know: by the address, a masked or stronger digest, or a
+    /// name that they derive from a ticket or a certificate.
     pub fn is_denied(&self, acl: &[Acl], permission: impl Fn(&Acl) -> bool) -> bool {
         let may_match = |entry: &Acl| {
             let mut own = self.ids.iter().filter(|(scheme, _)| *scheme == entry.scheme);
@@ -59,7 +73,8 @@ impl Identity {
         !self.is_super_user && !acl.iter().any(|entry| permission(entry) && may_match(entry))
     }
 
-    /// Returns whether this ACL would stop the session from reading the znode or from changing the ACL back.
+    /// Returns whether this ACL would stop the session from reading the znode or from changing the
+    /// ACL back.
     pub fn is_locked_out(&self, acl: &[Acl]) -> bool {
         !self.is_granted(acl, |entry| entry.read) || !self.is_granted(acl, |entry| entry.admin)
     }
@@ -87,14 +102,25 @@ mod tests {
             ("sasl:app:c", [true, true]),
         ] {
             let acl = [acl.parse().unwrap()];
-            assert_eq!([&Identity::default(), &app].map(|identity| identity.is_denied(&acl, |entry| entry.create)), expected, "{acl:?}");
+            assert_eq!(
+                [&Identity::default(), &app]
+                    .map(|identity| identity.is_denied(&acl, |entry| entry.create)),
+                expected,
+                "{acl:?}"
+            );
         }
     }
 
     #[test]
     fn session_is_locked_out_without_read_and_admin() {
         let id = CredentialId(String::new());
-        let credential = Credential { id, scope: Scope::Everything, scheme: Scheme::Digest, user: "super".into(), verb: Verb::Admin };
+        let credential = Credential {
+            id,
+            scope: Scope::Everything,
+            scheme: Scheme::Digest,
+            user: "super".into(),
+            verb: Verb::Admin,
+        };
         let authenticated = Identity::from_logins([(credential, "test".into())].iter(), None);
         // The hash is that of `super:test` in ZooKeeper's own tests.
         for (acl, expected) in [
@@ -106,7 +132,11 @@ mod tests {
             ("sasl:super:cdrwa", [true, true]),
         ] {
             let acl = parse_acl(acl).unwrap();
-            assert_eq!([Identity::default().is_locked_out(&acl), authenticated.is_locked_out(&acl)], expected, "{acl:?}");
+            assert_eq!(
+                [Identity::default().is_locked_out(&acl), authenticated.is_locked_out(&acl)],
+                expected,
+                "{acl:?}"
+            );
         }
     }
 }

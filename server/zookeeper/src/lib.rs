@@ -1,7 +1,8 @@
-//! Talks to ZooKeeper servers: four-letter commands, the AdminServer and client sessions. Also parses their logs and decodes znode data.
+//! Talks to ZooKeeper servers: four-letter commands, the AdminServer and client sessions. Also
+//! parses their logs and decodes znode data.
 //!
-//! [`session::Session`] is the entry point for znodes. Callers supply streams and addresses, so this crate depends on neither Kubernetes
-//! nor Postgres.
+//! [`session::Session`] is the entry point for znodes. Callers supply streams and addresses, so
+//! this crate depends on neither Kubernetes nor Postgres.
 
 pub mod admin_server;
 pub mod canary;

@@ -1,13 +1,16 @@
 //! The names of a znode's children, in bounded memory.
 //!
-//! ZooKeeper can only list all children at once, and a parent may have millions. A [`Selection`] sees them one by one and keeps the first that fit.
+//! ZooKeeper can only list all children at once, and a parent may have millions. A [`Selection`]
+//! sees them one by one and keeps the first that fit.
 
 use std::ops::Range;
 
-/// From this size on, a selection's buffer grows to its limit in one step. Doubling would leave copies behind that take twice the limit.
+/// From this size on, a selection's buffer grows to its limit in one step. Doubling would leave
+/// copies behind that take twice the limit.
 const GROW_AT_ONCE_BYTES: usize = 1 << 20;
 
-/// Sorted names, packed into one buffer. Short names take a third of the memory of as many `String`s.
+/// Sorted names, packed into one buffer. Short names take a third of the memory of as many
+/// `String`s.
 #[derive(Clone, Debug, Default)]
 pub struct NameList {
     bytes: Vec<u8>,
@@ -19,8 +22,9 @@ pub struct NameList {
 #[derive(Clone, Debug, Default)]
 pub struct NameRange {
     first: String,
-    /// The highest name of the first listing. Later ones leave out what was appended since, such as the newest items of a queue: their
-    /// numbers are above the sequence counter that an export has recorded for the parent by then.
+    /// The highest name of the first listing. Later ones leave out what was appended since, such as
+    /// the newest items of a queue: their numbers are above the sequence counter that an export has
+    /// recorded for the parent by then.
     last: Option<String>,
 }
 
@@ -70,7 +74,10 @@ impl NameList {
     pub fn range_from(&self, index: usize) -> Option<NameRange> {
         let first = self.spans.get(index)?;
         let last = self.spans.last()?;
-        Some(NameRange { first: self.name(*first).to_owned(), last: Some(self.name(*last).to_owned()) })
+        Some(NameRange {
+            first: self.name(*first).to_owned(),
+            last: Some(self.name(*last).to_owned()),
+        })
     }
 
     pub const fn memory_bytes(&self) -> usize {
@@ -86,7 +93,8 @@ impl NameList {
         self.spans.iter().take(indexes.end).skip(indexes.start).map(|span| self.name(*span))
     }
 
-    /// Returns the index of the first name that doesn't meet a condition, like [`slice::partition_point`].
+    /// Returns the index of the first name that doesn't meet a condition, like
+    /// [`slice::partition_point`].
     pub fn partition_point(&self, is_before: impl Fn(&str) -> bool) -> usize {
         self.spans.partition_point(|span| is_before(self.name(*span)))
     }
@@ -133,7 +141,13 @@ pub struct Selection {
 
 impl Selection {
     pub fn new(range: NameRange, max_bytes: usize) -> Self {
-        Self { range, max_bytes, selected: NameList::default(), first_dropped: None, highest: String::new() }
+        Self {
+            range,
+            max_bytes,
+            selected: NameList::default(),
+            first_dropped: None,
+            highest: String::new(),
+        }
     }
 
     pub fn finish(self) -> NameList {
@@ -142,16 +156,21 @@ impl Selection {
             list.bytes.shrink_to_fit();
         }
         if let (Some(_), Some(last_selected)) = (self.first_dropped, list.spans.last()) {
-            list.rest = Some(NameRange { last: Some(self.highest), ..NameRange::after(list.name(*last_selected)) });
+            list.rest = Some(NameRange {
+                last: Some(self.highest),
+                ..NameRange::after(list.name(*last_selected))
+            });
         }
         list
     }
 
-    /// Drops the highest quarter of the names, in place. Dropping that many keeps the cost per name constant.
+    /// Drops the highest quarter of the names, in place. Dropping that many keeps the cost per name
+    /// constant.
     fn shrink(&mut self) {
         let retain_count = self.selected.len() * 3 / 4;
         let NameList { bytes, spans, .. } = &mut self.selected;
-        let (_, first_dropped, _) = spans.select_nth_unstable_by_key(retain_count, |span| span.slice(bytes));
+        let (_, first_dropped, _) =
+            spans.select_nth_unstable_by_key(retain_count, |span| span.slice(bytes));
         self.first_dropped = Some(String::from_utf8_lossy(first_dropped.slice(bytes)).into_owned());
         spans.truncate(retain_count);
         spans.sort_unstable_by_key(|span| span.start);

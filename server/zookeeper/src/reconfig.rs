@@ -1,8 +1,9 @@
-//! Changes an ensemble's voters. Uses one short session and a single `reconfig` for all servers that join or leave, always conditional on
-//! the version that was read. The plan, not this module, decides whether a server may join or leave.
+//! Changes an ensemble's voters. Uses one short session and a single `reconfig` for all servers
+//! that join or leave, always conditional on the version that was read. The plan, not this module,
+//! decides whether a server may join or leave.
 //!
-//! Only an error code from ZooKeeper itself is a refusal. After any other error the change may have been applied, so the configuration must
-//! be read again.
+//! Only an error code from ZooKeeper itself is a refusal. After any other error the change may have
+//! been applied, so the configuration must be read again.
 
 use std::{net::SocketAddr, time::Duration};
 
@@ -16,11 +17,14 @@ use super::{
     session::Host,
 };
 
-/// The timeout for connecting, and for each request. A reconfig takes 0.03–0.2 s (3.7.2 to 3.9.4), and seconds on a slow disk.
+/// The timeout for connecting, and for each request. A reconfig takes 0.03–0.2 s (3.7.2 to 3.9.4),
+/// and seconds on a slow disk.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(8);
-/// The client drops its connection after 40% of this time without a response. The session itself ends with the connection.
+/// The client drops its connection after 40% of this time without a response. The session itself
+/// ends with the connection.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
-/// The message that `zookeeper-client` gives a `BadArguments` code from the server. Its own validation errors have other messages.
+/// The message that `zookeeper-client` gives a `BadArguments` code from the server. Its own
+/// validation errors have other messages.
 const SERVER_ERROR_MESSAGE: &str = "server error";
 
 /// The parent znode of the pravega operator's records.
@@ -81,15 +85,20 @@ impl ReconfigError {
         }
     }
 
-    /// Returns whether the request itself is valid, so that rereading the configuration and retrying may succeed.
+    /// Returns whether the request itself is valid, so that rereading the configuration and
+    /// retrying may succeed.
     pub const fn is_retryable(&self) -> bool {
         matches!(
             self,
-            ReconfigError::BadVersion | ReconfigError::InProgress | ReconfigError::NoResponse(_) | ReconfigError::NewConfigNoQuorum
+            ReconfigError::BadVersion
+                | ReconfigError::InProgress
+                | ReconfigError::NoResponse(_)
+                | ReconfigError::NewConfigNoQuorum
         )
     }
 
-    /// Returns whether ZooKeeper responded. Otherwise it isn't known yet whether the change was applied.
+    /// Returns whether ZooKeeper responded. Otherwise it isn't known yet whether the change was
+    /// applied.
     pub const fn is_from_server(&self) -> bool {
         !matches!(self, ReconfigError::NoResponse(_))
     }
@@ -102,26 +111,47 @@ pub struct SuperUser {
 }
 
 impl SuperUser {
-    /// Connects through the first member that accepts the session. A wrong password is only detected by the first change, as
-    /// [`ReconfigError::NoAuth`].
-    pub async fn connect(members: &[SocketAddr], password: &SecretString) -> Result<Self, ReconfigError> {
+    /// Connects through the first member that accepts the session. A wrong password is only
+    /// detected by the first change, as [`ReconfigError::NoAuth`].
+    pub async fn connect(
+        members: &[SocketAddr],
+        password: &SecretString,
+    ) -> Result<Self, ReconfigError> {
         Self::open(Client::connector(), members, Some(password)).await
     }
 
-    /// Connects without credentials. Members that check no ACLs (`skipACL=yes`) let any client change the configuration.
+    /// Connects without credentials. Members that check no ACLs (`skipACL=yes`) let any client
+    /// change the configuration.
     pub async fn connect_anonymously(members: &[SocketAddr]) -> Result<Self, ReconfigError> {
         Self::open(Client::connector(), members, None).await
     }
 
-    /// Like [`Self::connect`], for members that may require SASL. Skips those that need another login than the first.
-    pub async fn connect_to_hosts(hosts: &[Host], password: Option<&SecretString>) -> Result<Self, ReconfigError> {
+    /// Like [`Self::connect`], for members that may require SASL. Skips those that need another
+    /// login than the first.
+    pub async fn connect_to_hosts(
+        hosts: &[Host],
+        password: Option<&SecretString>,
+    ) -> Result<Self, ReconfigError> {
         let login = |host: &Host| host.sasl.as_ref().map(|login| login.user.clone());
         let first_login = hosts.first().and_then(login);
-        let members: Vec<SocketAddr> = hosts.iter().filter(|host| login(host) == first_login).map(|host| host.address).collect();
-        Self::open(hosts.first().map_or_else(Client::connector, Host::connector), &members, password).await
+        let members: Vec<SocketAddr> = hosts
+            .iter()
+            .filter(|host| login(host) == first_login)
+            .map(|host| host.address)
+            .collect();
+        Self::open(
+            hosts.first().map_or_else(Client::connector, Host::connector),
+            &members,
+            password,
+        )
+        .await
     }
 
-    async fn open(connector: Connector, members: &[SocketAddr], password: Option<&SecretString>) -> Result<Self, ReconfigError> {
+    async fn open(
+        connector: Connector,
+        members: &[SocketAddr],
+        password: Option<&SecretString>,
+    ) -> Result<Self, ReconfigError> {
         if members.is_empty() {
             // No member is serving during a leader handover.
             return Err(ReconfigError::NoResponse(Some(Error::NoHosts)));
@@ -129,7 +159,8 @@ impl SuperUser {
         let hosts = members.iter().map(SocketAddr::to_string).collect::<Vec<_>>().join(",");
         let mut connector = connector.with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly();
         if let Some(password) = password {
-            connector = connector.with_auth("digest", format!("super:{}", password.expose_secret()).as_bytes());
+            connector = connector
+                .with_auth("digest", format!("super:{}", password.expose_secret()).as_bytes());
         }
         Ok(Self { client: with_timeout(connector.connect(&hosts)).await? })
     }
@@ -141,22 +172,34 @@ impl SuperUser {
         parse_config(&data)
     }
 
-    /// Adds voters in a single commit. Each of `lines` is a full server line: `server.4=host:2888:3888:participant;2181`.
+    /// Adds voters in a single commit. Each of `lines` is a full server line:
+    /// `server.4=host:2888:3888:participant;2181`.
     ///
-    /// Joining servers should already be non-voting followers, because ZooKeeper only requires a majority of the new configuration to be in
-    /// sync.
-    pub async fn add_voters(&self, lines: &[String], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
+    /// Joining servers should already be non-voting followers, because ZooKeeper only requires a
+    /// majority of the new configuration to be in sync.
+    pub async fn add_voters(
+        &self,
+        lines: &[String],
+        version: ConfigVersion,
+    ) -> Result<EnsembleConfig, ReconfigError> {
         self.reconfig(lines, &[], version).await
     }
 
     /// Removes voters in a single commit. They run as non-voting followers until they are stopped.
     ///
-    /// If the leader is among them, it hands over first. That disconnects this session, and the response is lost.
-    pub async fn remove_voters(&self, myids: &[MyId], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
-        self.reconfig(&[], &myids.iter().map(ToString::to_string).collect::<Vec<_>>(), version).await
+    /// If the leader is among them, it hands over first. That disconnects this session, and the
+    /// response is lost.
+    pub async fn remove_voters(
+        &self,
+        myids: &[MyId],
+        version: ConfigVersion,
+    ) -> Result<EnsembleConfig, ReconfigError> {
+        self.reconfig(&[], &myids.iter().map(ToString::to_string).collect::<Vec<_>>(), version)
+            .await
     }
 
-    /// Sets the size that pravega's operator records for a `ZookeeperCluster`, and creates the record if it is missing.
+    /// Sets the size that pravega's operator records for a `ZookeeperCluster`, and creates the
+    /// record if it is missing.
     ///
     /// A member whose ID is above this size gives up its vote whenever it stops.
     pub async fn record_size(&self, cluster: &str, members: u16) -> Result<(), ReconfigError> {
@@ -176,13 +219,23 @@ impl SuperUser {
     }
 
     /// Adds these server lines and removes these IDs in a single commit.
-    pub async fn reconfig(&self, joining: &[String], leaving: &[String], version: ConfigVersion) -> Result<EnsembleConfig, ReconfigError> {
-        // An incremental change requires a client port in each new line, and members that have had TLS keep theirs in `zoo.cfg`.
+    pub async fn reconfig(
+        &self,
+        joining: &[String],
+        leaving: &[String],
+        version: ConfigVersion,
+    ) -> Result<EnsembleConfig, ReconfigError> {
+        // An incremental change requires a client port in each new line, and members that have had
+        // TLS keep theirs in `zoo.cfg`.
         let lacks_port = joining.iter().any(|line| !line.contains(';'));
-        let whole = if lacks_port { self.config().await?.lines_after(joining, leaving) } else { None };
+        let whole =
+            if lacks_port { self.config().await?.lines_after(joining, leaving) } else { None };
         let update = match &whole {
             Some(lines) => EnsembleUpdate::New { ensemble: as_strs(lines) },
-            None => EnsembleUpdate::Incremental { joinings: as_strs(joining), leavings: as_strs(leaving) },
+            None => EnsembleUpdate::Incremental {
+                joinings: as_strs(joining),
+                leavings: as_strs(leaving),
+            },
         };
         let (data, _) = with_timeout(self.client.update_ensemble(update, Some(version.0))).await?;
         parse_config(&data)
@@ -197,22 +250,32 @@ fn parse_config(data: &[u8]) -> Result<EnsembleConfig, ReconfigError> {
     str::from_utf8(data).ok().and_then(config::parse).ok_or(ReconfigError::NoConfig)
 }
 
-async fn with_timeout<T>(request: impl Future<Output = Result<T, Error>>) -> Result<T, ReconfigError> {
-    timeout(REQUEST_TIMEOUT, request).await.map_err(|_| ReconfigError::NoResponse(None))?.map_err(map_error)
+async fn with_timeout<T>(
+    request: impl Future<Output = Result<T, Error>>,
+) -> Result<T, ReconfigError> {
+    timeout(REQUEST_TIMEOUT, request)
+        .await
+        .map_err(|_| ReconfigError::NoResponse(None))?
+        .map_err(map_error)
 }
 
-/// Maps a client error. Only ZooKeeper's own codes are refusals. After any other error (a lost or slow connection, no hosts, an invalid
-/// address, an error within the library) it is unknown whether the change was applied.
+/// Maps a client error. Only ZooKeeper's own codes are refusals. After any other error (a lost or
+/// slow connection, no hosts, an invalid address, an error within the library) it is unknown
+/// whether the change was applied.
 fn map_error(error: Error) -> ReconfigError {
     match error {
         Error::BadVersion => ReconfigError::BadVersion,
         Error::NoAuth | Error::AuthFailed => ReconfigError::NoAuth,
         Error::ReconfigDisabled => ReconfigError::Disabled,
         Error::Unimplemented => ReconfigError::Unimplemented,
-        Error::BadArguments(message) if *message == SERVER_ERROR_MESSAGE => ReconfigError::BadArguments,
+        Error::BadArguments(message) if *message == SERVER_ERROR_MESSAGE => {
+            ReconfigError::BadArguments
+        }
         Error::UnexpectedErrorCode(NEW_CONFIG_NO_QUORUM) => ReconfigError::NewConfigNoQuorum,
         Error::UnexpectedErrorCode(RECONFIG_IN_PROGRESS) => ReconfigError::InProgress,
-        Error::UnexpectedErrorCode(_) | Error::MarshallingError | Error::NoNode => ReconfigError::Other(error),
+        Error::UnexpectedErrorCode(_) | Error::MarshallingError | Error::NoNode => {
+            ReconfigError::Other(error)
+        }
         other => ReconfigError::NoResponse(Some(other)),
     }
 }
@@ -232,7 +295,10 @@ mod tests {
         ];
         for (error, code) in permanent {
             let mapped = map_error(error);
-            assert_eq!((mapped.code(), mapped.is_from_server(), mapped.is_retryable()), (code, true, false));
+            assert_eq!(
+                (mapped.code(), mapped.is_from_server(), mapped.is_retryable()),
+                (code, true, false)
+            );
         }
         let retryable = [
             (Error::BadVersion, "BadVersion"),
@@ -241,7 +307,10 @@ mod tests {
         ];
         for (error, code) in retryable {
             let mapped = map_error(error);
-            assert_eq!((mapped.code(), mapped.is_from_server(), mapped.is_retryable()), (code, true, true));
+            assert_eq!(
+                (mapped.code(), mapped.is_from_server(), mapped.is_retryable()),
+                (code, true, true)
+            );
         }
     }
 

@@ -1,15 +1,16 @@
-//! A loopback relay that each session goes through. It adds five features that zookeeper-client 0.11 lacks, and forwards everything else
-//! unchanged.
+//! A loopback relay that each session goes through. It adds five features that zookeeper-client
+//! 0.11 lacks, and forwards everything else unchanged.
 //!
-//! - **Null data**, which the library reads as empty and can't write. In a request, a random placeholder becomes null.
-//!   In a reply with null data, the stat's data length becomes -1.
-//! - **A limit on replies.** Znode sizes are unknown before a multi-read, and the library would hold two copies of a
-//!   reply of any size. Data beyond a [`DataBudget`] is omitted, but the stat keeps its length. Child names beyond
-//!   the budget become empty.
+//! - **Null data**, which the library reads as empty and can't write. In a request, a random
+//!   placeholder becomes null. In a reply with null data, the stat's data length becomes -1.
+//! - **A limit on replies.** Znode sizes are unknown before a multi-read, and the library would
+//!   hold two copies of a reply of any size. Data beyond a [`DataBudget`] is omitted, but the stat
+//!   keeps its length. Child names beyond the budget become empty.
 //! - **Long lists of children**, which are streamed to the caller: see [`listing`].
-//! - **Any text in an ACL.** The library refuses the encoding that ZooKeeper uses above U+FFFF, so it becomes UTF-8.
-//! - **An ordered handshake.** The library sends its SASL token right behind the connect request. A Netty server may answer
-//!   that first, so the relay holds it back.
+//! - **Any text in an ACL.** The library refuses the encoding that ZooKeeper uses above U+FFFF, so
+//!   it becomes UTF-8.
+//! - **An ordered handshake.** The library sends its SASL token right behind the connect request. A
+//!   Netty server may answer that first, so the relay holds it back.
 
 mod acl;
 mod frame;
@@ -26,7 +27,9 @@ use std::{
 use parking_lot::Mutex;
 use regex::bytes::{NoExpand, Regex};
 use tokio::{
-    io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter, copy_buf, sink},
+    io::{
+        AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, BufWriter, copy_buf, sink,
+    },
     net::{TcpListener, TcpStream},
     time::timeout,
 };
@@ -53,7 +56,8 @@ const STAT_BYTES: usize = 68;
 /// Far larger than any request that Menagerie sends.
 const MAX_REQUEST_BYTES: usize = 32 << 20;
 const BUFFER_BYTES: usize = 64 << 10;
-/// Longer than any client waits. Until the server replies, the relay doesn't notice that its client has left.
+/// Longer than any client waits. Until the server replies, the relay doesn't notice that its client
+/// has left.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(30);
 /// The data limit for one reply. Only its first znode can exceed it.
 pub const MAX_REPLY_DATA_BYTES: usize = 1 << 20;
@@ -83,7 +87,8 @@ pub fn has_omitted_names(names: &[String]) -> bool {
     names.iter().any(String::is_empty)
 }
 
-/// The data allowance of one reply. The first znode always fits, so a reader that retries makes progress.
+/// The data allowance of one reply. The first znode always fits, so a reader that retries makes
+/// progress.
 #[derive(Default)]
 pub struct DataBudget {
     used_bytes: usize,
@@ -93,7 +98,8 @@ impl DataBudget {
     /// Takes data of this length from the budget, if it fits.
     pub fn try_take(&mut self, length: i32) -> bool {
         let bytes = usize::try_from(length).unwrap_or(0);
-        let fits = bytes == 0 || self.used_bytes == 0 || self.used_bytes + bytes <= MAX_REPLY_DATA_BYTES;
+        let fits =
+            bytes == 0 || self.used_bytes == 0 || self.used_bytes + bytes <= MAX_REPLY_DATA_BYTES;
         if fits {
             self.used_bytes += bytes;
         }
@@ -101,11 +107,13 @@ impl DataBudget {
     }
 }
 
-/// A loopback listener that forwards to one server. Open connections outlive it, so that a client can still close its session.
+/// A loopback listener that forwards to one server. Open connections outlive it, so that a client
+/// can still close its session.
 pub struct Relay {
     pub address: SocketAddr,
     pub listings: Arc<Listings>,
-    /// Closes its connections, and each later one. The listener stays, so that the client can't reconnect to another relay on its port.
+    /// Closes its connections, and each later one. The listener stays, so that the client can't
+    /// reconnect to another relay on its port.
     pub cut: CancellationToken,
     _accept_task: AbortOnDropHandle<()>,
 }
@@ -120,8 +128,13 @@ impl Relay {
         let on_cut = cut.clone();
         let accept_task = tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
-                // The client learns of a failure as it would without the relay: its connection closes.
-                tokio::spawn(on_cut.clone().run_until_cancelled_owned(relay(client, server, shared.clone())));
+                // The client learns of a failure as it would without the relay: its connection
+                // closes.
+                tokio::spawn(on_cut.clone().run_until_cancelled_owned(relay(
+                    client,
+                    server,
+                    shared.clone(),
+                )));
             }
         });
         Ok(Self { address, listings, cut, _accept_task: AbortOnDropHandle::new(accept_task) })
@@ -139,7 +152,11 @@ enum PendingRead {
 /// The reads that await a reply, by xid.
 type PendingReads = Mutex<HashMap<i32, PendingRead>>;
 
-async fn relay(mut client: TcpStream, server: SocketAddr, listings: Arc<Listings>) -> io::Result<()> {
+async fn relay(
+    mut client: TcpStream,
+    server: SocketAddr,
+    listings: Arc<Listings>,
+) -> io::Result<()> {
     let mut server = TcpStream::connect(server).await?;
     client.set_nodelay(true)?;
     server.set_nodelay(true)?;
@@ -181,7 +198,9 @@ async fn forward_requests(
     loop {
         let mut request = read_request(&mut from).await?;
         let read = match int_at(&request, 4) {
-            Some(operation @ (GET_DATA | GET_CHILDREN | MULTI_READ)) => Some(PendingRead::Limited(operation)),
+            Some(operation @ (GET_DATA | GET_CHILDREN | MULTI_READ)) => {
+                Some(PendingRead::Limited(operation))
+            }
             Some(GET_ACL) => Some(PendingRead::Acl),
             Some(GET_CHILDREN_AND_STAT) => listings.redeem(&mut request).map(PendingRead::Listing),
             _ => None,
@@ -210,13 +229,20 @@ async fn forward_replies(
         let mut body = (&mut from).take(u64::from(length.saturating_sub(4)));
         let read = pending.lock().remove(&xid);
         match read {
-            Some(PendingRead::Listing(on_name)) => listing::forward_reply(xid, body, &mut to, on_name).await?,
-            Some(PendingRead::Acl) if length as usize <= MAX_REQUEST_BYTES => acl::forward_reply(xid, body, &mut to).await?,
-            Some(PendingRead::Limited(operation)) if operation != GET_DATA && length as usize > MAX_REPLY_DATA_BYTES => {
+            Some(PendingRead::Listing(on_name)) => {
+                listing::forward_reply(xid, body, &mut to, on_name).await?
+            }
+            Some(PendingRead::Acl) if length as usize <= MAX_REQUEST_BYTES => {
+                acl::forward_reply(xid, body, &mut to).await?
+            }
+            Some(PendingRead::Limited(operation))
+                if operation != GET_DATA && length as usize > MAX_REPLY_DATA_BYTES =>
+            {
                 // The length comes first, and is known only at the end.
                 let mut shortened = xid.to_be_bytes().to_vec();
                 Frame { from: &mut body, to: &mut shortened }.forward_limited(operation).await?;
-                // When ZooKeeper 3.9.7 refuses a multi-read as too large, it still sends the 64 MB that it has read.
+                // When ZooKeeper 3.9.7 refuses a multi-read as too large, it still sends the 64 MB
+                // that it has read.
                 copy_buf(&mut body, &mut sink()).await?;
                 to.write_u32(shortened.len() as u32).await?;
                 to.write_all(&shortened).await?;
@@ -241,7 +267,8 @@ fn int_at(bytes: &[u8], offset: usize) -> Option<i32> {
     bytes.get(offset..)?.first_chunk().copied().map(i32::from_be_bytes)
 }
 
-/// Returns whether the next frame is fully buffered, so that it can share a write with the current one.
+/// Returns whether the next frame is fully buffered, so that it can share a write with the current
+/// one.
 fn has_complete_frame(buffered: &[u8]) -> bool {
     int_at(buffered, 0).is_some_and(|length| buffered.len() - 4 >= length.cast_unsigned() as usize)
 }
@@ -279,14 +306,22 @@ mod tests {
         let set_data = |data: &[u8]| frame(&[&ints(&[1, 5, 1]), b"/", data, &ints(&[0])]);
         let sent = set_data(&[&ints(&[32]), to_wire(None)].concat());
         let mut received = Vec::new();
-        forward_requests(BufReader::new(sent.as_slice()), &mut received, &PendingReads::default(), &Listings::default()).await.unwrap_err();
+        forward_requests(
+            BufReader::new(sent.as_slice()),
+            &mut received,
+            &PendingReads::default(),
+            &Listings::default(),
+        )
+        .await
+        .unwrap_err();
         assert_eq!(received, set_data(&ints(&[NULL])));
     }
 
     #[tokio::test]
     async fn listing_reaches_only_the_sink_at_any_chunk_size() {
         let string = |text: &str| [&ints(&[text.len() as i32]), text.as_bytes()].concat();
-        let request = |path: &str| frame(&[&ints(&[9, GET_CHILDREN_AND_STAT]), &string(path), &[0]]);
+        let request =
+            |path: &str| frame(&[&ints(&[9, GET_CHILDREN_AND_STAT]), &string(path), &[0]]);
         let reply = |names: &[&str]| {
             let list: Vec<u8> = names.iter().flat_map(|name| string(name)).collect();
             frame(&[&ints(&[9, 0, 0, 0, names.len() as i32]), &list, &[7; STAT_BYTES]])
@@ -299,18 +334,41 @@ mod tests {
             let mut to_server = Vec::new();
             let mut to_client = Vec::new();
             let requests = request(&ticket.path);
-            forward_requests(BufReader::new(requests.as_slice()), &mut to_server, &pending, &listings).await.unwrap_err();
+            forward_requests(
+                BufReader::new(requests.as_slice()),
+                &mut to_server,
+                &pending,
+                &listings,
+            )
+            .await
+            .unwrap_err();
             assert_eq!(to_server, request("/queue"));
-            forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut to_client, &pending).await.unwrap_err();
+            forward_replies(
+                BufReader::with_capacity(capacity, sent.as_slice()),
+                &mut to_client,
+                &pending,
+            )
+            .await
+            .unwrap_err();
             assert_eq!(to_client, reply(&[]), "{capacity}");
-            assert!(ticket.into_sink().unwrap().finish().iter().eq(["a", "b ", "名字"]), "{capacity}");
+            assert!(
+                ticket.into_sink().unwrap().finish().iter().eq(["a", "b ", "名字"]),
+                "{capacity}"
+            );
         }
     }
 
     #[tokio::test]
     async fn surrogates_in_an_acl_become_utf_8() {
         let string = |text: &[u8]| [&ints(&[text.len() as i32]), text].concat();
-        let reply = |id: &[u8]| frame(&[&ints(&[9, 0, 0, 0, 1, 31]), &string(b"digest"), &string(id), &[0xed; STAT_BYTES]]);
+        let reply = |id: &[u8]| {
+            frame(&[
+                &ints(&[9, 0, 0, 0, 1, 31]),
+                &string(b"digest"),
+                &string(id),
+                &[0xed; STAT_BYTES],
+            ])
+        };
         let refusal = frame(&[&ints(&[9, 0, 0, -102])]);
         for (sent, expected) in [
             (reply(b"\xed\xa1\x82\xed\xbe\xb7:x"), reply("\u{20bb7}:x".as_bytes())),
@@ -319,7 +377,9 @@ mod tests {
         ] {
             let mut received = Vec::new();
             let pending = Mutex::new(HashMap::from([(9, PendingRead::Acl)]));
-            forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
+            forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending)
+                .await
+                .unwrap_err();
             assert_eq!(received, expected);
         }
     }
@@ -335,14 +395,27 @@ mod tests {
     #[tokio::test]
     async fn multi_read_omits_data_over_budget_except_first() {
         let reply = |znodes: &[(i32, i32)]| {
-            let znode = |&(sent, length): &(i32, i32)| data(&[ints(&[sent]), vec![1; sent as usize]].concat(), length);
-            frame(&[&ints(&[9, 0, 0, 0]), &znodes.iter().flat_map(znode).collect::<Vec<_>>(), &ints(&[ERROR]), &[1], &ints(&[-1])])
+            let znode = |&(sent, length): &(i32, i32)| {
+                data(&[ints(&[sent]), vec![1; sent as usize]].concat(), length)
+            };
+            frame(&[
+                &ints(&[9, 0, 0, 0]),
+                &znodes.iter().flat_map(znode).collect::<Vec<_>>(),
+                &ints(&[ERROR]),
+                &[1],
+                &ints(&[-1]),
+            ])
         };
-        for (lengths, forwarded) in [([600_000, 600_000, 5], [600_000, 0, 5]), ([0, 3_000_000, 5], [0, 3_000_000, 0])] {
-            let sent = [reply(&lengths.map(|length| (length, length))), frame(&[&ints(&[10])])].concat();
+        for (lengths, forwarded) in
+            [([600_000, 600_000, 5], [600_000, 0, 5]), ([0, 3_000_000, 5], [0, 3_000_000, 0])]
+        {
+            let sent =
+                [reply(&lengths.map(|length| (length, length))), frame(&[&ints(&[10])])].concat();
             let mut received = Vec::new();
             let pending = Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))]));
-            forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
+            forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending)
+                .await
+                .unwrap_err();
             let expected: Vec<_> = forwarded.into_iter().zip(lengths).collect();
             assert!(received == [reply(&expected), frame(&[&ints(&[10])])].concat(), "{lengths:?}");
         }
@@ -355,7 +428,9 @@ mod tests {
         let sent = [frame(&[&header, &vec![1; 2 * MAX_REPLY_DATA_BYTES]]), next.clone()].concat();
         let mut received = Vec::new();
         let pending = Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))]));
-        forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending).await.unwrap_err();
+        forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending)
+            .await
+            .unwrap_err();
         assert!(received == [frame(&[&header]), next].concat(), "{} bytes", received.len());
     }
 
@@ -378,7 +453,13 @@ mod tests {
         for capacity in 1..=sent.len() {
             let mut received = Vec::new();
             let pending = Mutex::new(HashMap::from([(9, PendingRead::Limited(MULTI_READ))]));
-            forward_replies(BufReader::with_capacity(capacity, sent.as_slice()), &mut received, &pending).await.unwrap_err();
+            forward_replies(
+                BufReader::with_capacity(capacity, sent.as_slice()),
+                &mut received,
+                &pending,
+            )
+            .await
+            .unwrap_err();
             assert_eq!(received, reply(NULL), "{capacity}");
         }
     }

@@ -1,6 +1,7 @@
 //! Probes the largest request size that an ensemble accepts, its `jute.maxbuffer`.
 //!
-//! Servers don't report the limit, and it can be set in many ways. So it is probed with a read, which has no side effects.
+//! Servers don't report the limit, and it can be set in many ways. So it is probed with a read,
+//! which has no side effects.
 
 use std::{
     sync::atomic::{AtomicUsize, Ordering},
@@ -40,14 +41,23 @@ impl RequestLimit {
 
     /// Returns whether a request of this size is accepted, or `None` if that needs a probe.
     pub fn accepts(&self, bytes: usize) -> Option<bool> {
-        if bytes <= self.accepted_bytes() { Some(true) } else { (bytes >= self.refused.load(Ordering::Relaxed)).then_some(false) }
+        if bytes <= self.accepted_bytes() {
+            Some(true)
+        } else {
+            (bytes >= self.refused.load(Ordering::Relaxed)).then_some(false)
+        }
     }
 
-    /// Probes a size. A server refuses by closing the connection, so `spare` must be a session that nothing else uses.
+    /// Probes a size. A server refuses by closing the connection, so `spare` must be a session that
+    /// nothing else uses.
     pub async fn try_size(&self, spare: &Session, bytes: usize) -> Result<bool, ReadError> {
         let prefix = "/zookeeper/";
-        let path = prefix.to_owned() + &"x".repeat(bytes.saturating_sub(EXISTS_BYTES + prefix.len()).max(1));
-        match timeout(TIMEOUT, spare.client.check_stat(&path)).await.map_err(|_| ReadError::NoResponse(None))? {
+        let path = prefix.to_owned()
+            + &"x".repeat(bytes.saturating_sub(EXISTS_BYTES + prefix.len()).max(1));
+        match timeout(TIMEOUT, spare.client.check_stat(&path))
+            .await
+            .map_err(|_| ReadError::NoResponse(None))?
+        {
             Ok(_) | Err(Error::NoAuth) => {
                 self.accepted.fetch_max(bytes, Ordering::Relaxed);
                 Ok(true)

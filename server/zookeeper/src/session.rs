@@ -1,7 +1,9 @@
-//! A pool of client sessions for znode access, with at most one per ensemble and set of credentials.
+//! A pool of client sessions for znode access, with at most one per ensemble and set of
+//! credentials.
 //!
-//! A session is opened on first use, closed when idle, and replaced if it has ended or lost its connection, or once a login that it lacks
-//! can be read. The caller supplies the members' addresses.
+//! A session is opened on first use, closed when idle, and replaced if it has ended or lost its
+//! connection, or once a login that it lacks can be read. The caller supplies the members'
+//! addresses.
 
 use std::{
     any::Any,
@@ -29,21 +31,27 @@ use super::{identity::Identity, relay::Relay, request_limit::RequestLimit};
 
 /// A session that is unused for this long is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
-/// The time until the missing logins of a session in use are read again. Their passwords may be in a cluster that was unreachable.
+/// The time until the missing logins of a session in use are read again. Their passwords may be in
+/// a cluster that was unreachable.
 const FIRST_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(5);
-/// The longest delay between retries. The delay doubles, because requests wait for each retry, and members log each refused login.
+/// The longest delay between retries. The delay doubles, because requests wait for each retry, and
+/// members log each refused login.
 const MAX_LOGIN_RETRY_DELAY: Duration = Duration::from_secs(160);
-/// The timeout for one retry. It is short, because requests wait for it although their session works.
+/// The timeout for one retry. It is short, because requests wait for it although their session
+/// works.
 const LOGIN_RETRY_TIMEOUT: Duration = Duration::from_secs(3);
-/// The timeout for one member to accept a session. That is a quorum write, which takes seconds if the ensemble is overloaded.
+/// The timeout for one member to accept a session. That is a quorum write, which takes seconds if
+/// the ensemble is overloaded.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(4);
-/// The total timeout for finding routes to the members and trying them. It leaves time for a third if two stall.
+/// The total timeout for finding routes to the members and trying them. It leaves time for a third
+/// if two stall.
 const OPEN_TIMEOUT: Duration = Duration::from_secs(12);
-/// Added to both timeouts for TLS. A server's first handshake takes seconds, and the plaintext port, which is tried next, can't
-/// authenticate by certificate.
+/// Added to both timeouts for TLS. A server's first handshake takes seconds, and the plaintext
+/// port, which is tried next, can't authenticate by certificate.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(6);
-/// The time until the ensemble expires the session of a crashed replica. It must allow for a large transaction on a slow disk, which takes
-/// seconds: the connection counts as lost after 40% of this time without a response.
+/// The time until the ensemble expires the session of a crashed replica. It must allow for a large
+/// transaction on a slow disk, which takes seconds: the connection counts as lost after 40% of this
+/// time without a response.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A member that a session can connect to.
@@ -55,7 +63,8 @@ pub struct Host {
     pub uses_tls: bool,
     /// Multi-reads need ZooKeeper 3.6 or later.
     pub supports_multi_read: bool,
-    /// Whether it runs 3.4, which lacks `create2`. The library creates with nothing else in a transaction.
+    /// Whether it runs 3.4, which lacks `create2`. The library creates with nothing else in a
+    /// transaction.
     pub lacks_create2: bool,
     /// Menagerie's own login, if the member refuses clients without SASL.
     pub sasl: Option<SaslLogin>,
@@ -73,13 +82,17 @@ impl Host {
     pub fn connector(&self) -> Connector {
         let connector = Client::connector();
         match &self.sasl {
-            Some(login) => connector.with_sasl(SaslOptions::digest_md5(login.user.clone(), login.password.expose_secret().to_owned())),
+            Some(login) => connector.with_sasl(SaslOptions::digest_md5(
+                login.user.clone(),
+                login.password.expose_secret().to_owned(),
+            )),
             None => connector,
         }
     }
 }
 
-/// The members to try, and the resources that keep their addresses valid, such as a port-forward bridge.
+/// The members to try, and the resources that keep their addresses valid, such as a port-forward
+/// bridge.
 pub struct Hosts {
     /// In order of preference.
     pub hosts: Vec<Host>,
@@ -90,7 +103,8 @@ pub struct Hosts {
 /// The parameters of a new session.
 pub struct SessionParams {
     pub hosts: Hosts,
-    /// The credentials to authenticate with, and their passwords. Lacks those whose password couldn't be read.
+    /// The credentials to authenticate with, and their passwords. Lacks those whose password
+    /// couldn't be read.
     pub logins: Vec<(Credential, SecretString)>,
     pub tenant: Option<TenantAccess>,
 }
@@ -149,7 +163,8 @@ pub struct Session {
     pub user_names: Arc<[String]>,
     pub identity: Arc<Identity>,
     pub request_limit: Arc<RequestLimit>,
-    /// Shared by all clones, so that running work keeps its connection when the pool lets go of the session.
+    /// Shared by all clones, so that running work keeps its connection when the pool lets go of the
+    /// session.
     _resources: Arc<dyn Any + Send + Sync>,
 }
 
@@ -162,7 +177,8 @@ impl Session {
         Connection(Arc::downgrade(&self.relay))
     }
 
-    /// Returns the same session with all paths relative to `chroot`, or `None` if the client library refuses that path.
+    /// Returns the same session with all paths relative to `chroot`, or `None` if the client
+    /// library refuses that path.
     pub fn confined_to(&self, chroot: &ZnodePath) -> Option<Self> {
         let Ok(client) = self.root_client.clone().chroot(chroot.as_str()) else { return None };
         Some(Self { client, chroot: Some(chroot.clone()), ..self.clone() })
@@ -231,23 +247,46 @@ struct PooledSession {
 }
 
 impl PooledSession {
-    async fn open(read_params: impl AsyncFnOnce() -> SessionParams, credential_ids: CredentialIds) -> Result<Self, SessionError> {
+    async fn open(
+        read_params: impl AsyncFnOnce() -> SessionParams,
+        credential_ids: CredentialIds,
+    ) -> Result<Self, SessionError> {
         let deadline = Instant::now() + OPEN_TIMEOUT;
-        let params = timeout_at(deadline, read_params()).await.map_err(|_| SessionError::new(None))?;
+        let params =
+            timeout_at(deadline, read_params()).await.map_err(|_| SessionError::new(None))?;
         Self::connect(params, credential_ids, deadline).await
     }
 
-    async fn connect(params: SessionParams, credential_ids: CredentialIds, deadline: Instant) -> Result<Self, SessionError> {
+    async fn connect(
+        params: SessionParams,
+        credential_ids: CredentialIds,
+        deadline: Instant,
+    ) -> Result<Self, SessionError> {
         let login_count = params.logins.len();
-        let deadline = if params.hosts.hosts.iter().any(|host| host.uses_tls) { deadline + HANDSHAKE_TIMEOUT } else { deadline };
-        let session = timeout_at(deadline, connect(params, credential_ids)).await.unwrap_or(Err(SessionError::new(None)))?;
+        let deadline = if params.hosts.hosts.iter().any(|host| host.uses_tls) {
+            deadline + HANDSHAKE_TIMEOUT
+        } else {
+            deadline
+        };
+        let session = timeout_at(deadline, connect(params, credential_ids))
+            .await
+            .unwrap_or(Err(SessionError::new(None)))?;
         let now = Instant::now();
-        Ok(Self { session, used_at: now, login_count, logins_read_at: now, login_retry_delay: FIRST_LOGIN_RETRY_DELAY })
+        Ok(Self {
+            session,
+            used_at: now,
+            login_count,
+            logins_read_at: now,
+            login_retry_delay: FIRST_LOGIN_RETRY_DELAY,
+        })
     }
 
-    /// Replaces the session if more of its logins can be read by now. Otherwise it stays, and still reads what it could before.
+    /// Replaces the session if more of its logins can be read by now. Otherwise it stays, and still
+    /// reads what it could before.
     async fn retry_missing_logins(&mut self, open: impl AsyncFnOnce() -> SessionParams) {
-        if self.login_count >= self.session.credential_ids.len() || self.logins_read_at.elapsed() < self.login_retry_delay {
+        if self.login_count >= self.session.credential_ids.len()
+            || self.logins_read_at.elapsed() < self.login_retry_delay
+        {
             return;
         }
         self.logins_read_at = Instant::now();
@@ -255,7 +294,8 @@ impl PooledSession {
         let deadline = Instant::now() + LOGIN_RETRY_TIMEOUT;
         if let Ok(params) = timeout_at(deadline, open()).await
             && params.logins.len() > self.login_count
-            && let Ok(replacement) = Self::connect(params, self.session.credential_ids.clone(), deadline).await
+            && let Ok(replacement) =
+                Self::connect(params, self.session.credential_ids.clone(), deadline).await
         {
             *self = replacement;
         }
@@ -269,8 +309,9 @@ impl fmt::Debug for Sessions {
 }
 
 impl Sessions {
-    /// Returns the ensemble's session for these credentials, and opens one if none is connected. Concurrent callers wait while it is being
-    /// opened, and share a failure, so that their timeouts don't add up.
+    /// Returns the ensemble's session for these credentials, and opens one if none is connected.
+    /// Concurrent callers wait while it is being opened, and share a failure, so that their
+    /// timeouts don't add up.
     pub async fn get(
         &self,
         name: &EnsembleName,
@@ -303,7 +344,8 @@ impl Sessions {
         }
     }
 
-    /// Closes an ensemble's sessions, because the ensemble was removed or a session stopped responding.
+    /// Closes an ensemble's sessions, because the ensemble was removed or a session stopped
+    /// responding.
     pub fn close(&self, name: &EnsembleName) {
         self.slots.write().retain(|(ensemble, _), _| ensemble != name);
     }
@@ -316,29 +358,50 @@ impl Sessions {
     }
 }
 
-/// Returns whether the session is usable. A disconnected one would reconnect by itself, but its address may be stale.
+/// Returns whether the session is usable. A disconnected one would reconnect by itself, but its
+/// address may be stale.
 fn is_connected(session: &Session) -> bool {
     matches!(session.client.state(), SessionState::SyncConnected | SessionState::ConnectedReadOnly)
 }
 
-async fn connect(params: SessionParams, credential_ids: CredentialIds) -> Result<Session, SessionError> {
+async fn connect(
+    params: SessionParams,
+    credential_ids: CredentialIds,
+) -> Result<Session, SessionError> {
     let SessionParams { hosts: Hosts { hosts, resources }, logins, tenant } = params;
     let tenant_user = tenant.as_ref().map(|tenant| tenant.user.clone());
     let mut last_error = None;
     for host in &hosts {
-        let credentials =
-            logins.iter().map(|(credential, _)| credential).filter(|credential| host.uses_tls || credential.scheme != Scheme::Tls);
-        let user_names = credentials.map(|credential| credential.user.clone()).chain(tenant_user.clone()).collect();
+        let credentials = logins
+            .iter()
+            .map(|(credential, _)| credential)
+            .filter(|credential| host.uses_tls || credential.scheme != Scheme::Tls);
+        let user_names = credentials
+            .map(|credential| credential.user.clone())
+            .chain(tenant_user.clone())
+            .collect();
         let Ok(relay) = Relay::open(host.address).await.map(Arc::new) else { continue };
         let address = relay.address.to_string();
         // A SASL credential among the logins replaces the host's.
-        let connector = host.connector().with_session_timeout(SESSION_TIMEOUT).with_readonly(true).with_fail_eagerly();
-        let connector = if host.lacks_create2 { connector.with_server_version(3, 4, 0) } else { connector };
+        let connector = host
+            .connector()
+            .with_session_timeout(SESSION_TIMEOUT)
+            .with_readonly(true)
+            .with_fail_eagerly();
+        let connector =
+            if host.lacks_create2 { connector.with_server_version(3, 4, 0) } else { connector };
         let connector = logins.iter().fold(connector, add_auth);
         let connecting = connector.connect(&address);
-        match timeout(if host.uses_tls { CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT } else { CONNECT_TIMEOUT }, connecting).await {
+        match timeout(
+            if host.uses_tls { CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT } else { CONNECT_TIMEOUT },
+            connecting,
+        )
+        .await
+        {
             Ok(Ok(client)) => {
-                let usable = logins.iter().filter(|(credential, _)| host.uses_tls || credential.scheme != Scheme::Tls);
+                let usable = logins
+                    .iter()
+                    .filter(|(credential, _)| host.uses_tls || credential.scheme != Scheme::Tls);
                 let identity = Arc::new(Identity::from_logins(usable, tenant_user));
                 let session = Session {
                     root_client: client.clone(),
@@ -364,12 +427,17 @@ async fn connect(params: SessionParams, credential_ids: CredentialIds) -> Result
     Err(SessionError::new(last_error))
 }
 
-fn add_auth(connector: Connector, (credential, password): &(Credential, SecretString)) -> Connector {
+fn add_auth(
+    connector: Connector,
+    (credential, password): &(Credential, SecretString),
+) -> Connector {
     let user = credential.user.clone();
     let password = password.expose_secret();
     match credential.scheme {
         Scheme::Sasl => connector.with_sasl(SaslOptions::digest_md5(user, password.to_owned())),
-        Scheme::Digest | Scheme::Super => connector.with_auth("digest", format!("{user}:{password}").as_bytes()),
+        Scheme::Digest | Scheme::Super => {
+            connector.with_auth("digest", format!("{user}:{password}").as_bytes())
+        }
         // The TLS connection presents the certificate.
         Scheme::Tls => connector,
     }

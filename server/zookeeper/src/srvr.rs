@@ -1,4 +1,5 @@
-//! Parses the response to `srvr`, the only four-letter word that every server from 3.4 to 3.9 allows by default. Does no I/O.
+//! Parses the response to `srvr`, the only four-letter word that every server from 3.4 to 3.9
+//! allows by default. Does no I/O.
 
 use menagerie_core::observed::Mode;
 use menagerie_model::{Zxid, ensemble::member::Srvr};
@@ -31,9 +32,11 @@ pub fn parse(text: &str) -> Result<Reply, ParseSrvrError> {
     parse_serving(text).ok_or_else(|| ParseSrvrError(text.chars().take(80).collect()))
 }
 
-/// Returns whether the text has every line that [`parse`] needs. Doesn't wait for the leader's trailing `Proposal sizes` line.
+/// Returns whether the text has every line that [`parse`] needs. Doesn't wait for the leader's
+/// trailing `Proposal sizes` line.
 pub fn is_complete(text: &str) -> bool {
-    let has_node_count = text.rsplit_once("\nNode count: ").is_some_and(|(_, rest)| rest.contains('\n'));
+    let has_node_count =
+        text.rsplit_once("\nNode count: ").is_some_and(|(_, rest)| rest.contains('\n'));
     has_node_count || refusal::is_complete(text)
 }
 
@@ -64,14 +67,16 @@ pub fn parse_mode(text: &str) -> Option<Mode> {
     }
 }
 
-/// Extracts the version number. Releases write `3.9.4-<commit>, built on …`, and Debian writes `3.8.0-${mvngit.commit.id}, built on …`.
+/// Extracts the version number. Releases write `3.9.4-<commit>, built on …`, and Debian writes
+/// `3.8.0-${mvngit.commit.id}, built on …`.
 pub fn parse_version(text: &str) -> String {
     text.split(['-', ',', ' ']).next().unwrap_or_default().to_owned()
 }
 
 /// Parses `min/avg/max`. All are integers before 3.5; since then the average has a fraction.
 fn parse_latency(text: &str) -> Option<(f64, f64, f64)> {
-    let mut parts = text.split('/').map(|part| part.trim().parse::<f64>().ok().filter(|ms| ms.is_finite()));
+    let mut parts =
+        text.split('/').map(|part| part.trim().parse::<f64>().ok().filter(|ms| ms.is_finite()));
     Some((parts.next()??, parts.next()??, parts.next()??))
 }
 
@@ -115,7 +120,9 @@ mod tests {
 
     #[test]
     fn integer_latencies_of_3_4_parse() {
-        let text = "Zookeeper version: 3.4.14-4c25d480e66aadd371de8bd2fd8da255ac140bcf, built on 03/06/2019 16:18 GMT\nLatency min/avg/max: 0/1/15\nReceived: 1\nSent: 0\nConnections: 1\nOutstanding: 0\nZxid: 0x0\nMode: standalone\nNode count: 4\n";
+        let text = "Zookeeper version: 3.4.14-4c25d480e66aadd371de8bd2fd8da255ac140bcf, built on \
+            03/06/2019 16:18 GMT\nLatency min/avg/max: 0/1/15\nReceived: 1\nSent: 0\nConnections: \
+            1\nOutstanding: 0\nZxid: 0x0\nMode: standalone\nNode count: 4\n";
         let (_, srvr) = parse_stats(text);
         assert_eq!((srvr.version.as_str(), srvr.latency_avg_ms), ("3.4.14", 1.0));
     }
@@ -137,7 +144,9 @@ mod tests {
     #[test]
     fn truncated_response_is_incomplete_and_invalid() {
         let response = include_str!("fixtures/3.9.4-follower.srvr.txt");
-        let prefixes = (0..response.len()).filter(|end| response.is_char_boundary(*end)).map(|end| &response[..end]);
+        let prefixes = (0..response.len())
+            .filter(|end| response.is_char_boundary(*end))
+            .map(|end| &response[..end]);
         assert!(prefixes.clone().all(|part| !is_complete(part)));
         assert!(parse(&response[..response.len() / 2]).is_err());
         assert!(parse("HTTP/1.1 400 Bad Request\r\n").is_err());

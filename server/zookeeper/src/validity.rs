@@ -1,4 +1,5 @@
-//! Reads the validity period of a member's certificate. The handshake is then aborted, so the server is never trusted and no data is sent.
+//! Reads the validity period of a member's certificate. The handshake is then aborted, so the
+//! server is never trusted and no data is sent.
 
 use std::{
     sync::{Arc, OnceLock},
@@ -20,10 +21,22 @@ use tokio_rustls::TlsConnector;
 use x509_cert::{Certificate, der::Decode, time::Time};
 
 /// Returns the validity period of the port's certificate, or `None` if it presents none in time.
-pub async fn fetch(stream: impl AsyncRead + AsyncWrite + Unpin, time_limit: Duration) -> Option<Validity> {
+pub async fn fetch(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    time_limit: Duration,
+) -> Option<Validity> {
     let verifier = Arc::new(RecordingVerifier::default());
-    let config = tls::client_config().dangerous().with_custom_certificate_verifier(verifier.clone()).with_no_client_auth();
-    drop(timeout(time_limit, TlsConnector::from(Arc::new(config)).connect("zookeeper".try_into().ok()?, stream)).await);
+    let config = tls::client_config()
+        .dangerous()
+        .with_custom_certificate_verifier(verifier.clone())
+        .with_no_client_auth();
+    drop(
+        timeout(
+            time_limit,
+            TlsConnector::from(Arc::new(config)).connect("zookeeper".try_into().ok()?, stream),
+        )
+        .await,
+    );
     verifier.0.get().copied().flatten()
 }
 
@@ -42,10 +55,16 @@ impl ServerCertVerifier for RecordingVerifier {
         _: &[u8],
         _: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        let to_timestamp = |time: Time| Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?));
+        let to_timestamp = |time: Time| {
+            Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?))
+        };
         self.0.get_or_init(|| {
-            let validity = Certificate::from_der(end_entity).ok()?.tbs_certificate().validity().to_owned();
-            Some(Validity { from: to_timestamp(validity.not_before)?, until: to_timestamp(validity.not_after)? })
+            let validity =
+                Certificate::from_der(end_entity).ok()?.tbs_certificate().validity().to_owned();
+            Some(Validity {
+                from: to_timestamp(validity.not_before)?,
+                until: to_timestamp(validity.not_after)?,
+            })
         });
         Err(REFUSED)
     }

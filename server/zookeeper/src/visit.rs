@@ -1,4 +1,5 @@
-//! Finds out in short sessions which server is behind an address, which other servers it knows, and which of those share its quorum.
+//! Finds out in short sessions which server is behind an address, which other servers it knows, and
+//! which of those share its quorum.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -20,12 +21,14 @@ const MAX_CONFIG_BYTES: usize = 16 * 1024;
 
 pub struct Visit {
     pub session: i64,
-    /// The text of `/zookeeper/config`, which is empty if there is none to read. `None` if the server didn't answer.
+    /// The text of `/zookeeper/config`, which is empty if there is none to read. `None` if the
+    /// server didn't answer.
     pub config: Option<String>,
 }
 
 impl Visit {
-    /// Returns the last byte of the ID of the server that opened the session. A standalone server has 0 or 1.
+    /// Returns the last byte of the ID of the server that opened the session. A standalone server
+    /// has 0 or 1.
     pub const fn id_byte(&self) -> u8 {
         self.session.to_be_bytes()[0]
     }
@@ -33,9 +36,13 @@ impl Visit {
 
 /// Returns `None` if the server grants no session. One that does has a quorum.
 pub async fn visit(host: &Host) -> Option<Visit> {
-    let client = connect(host.connector(), host).await.ok_or_debug("could not open a session at an address")?;
+    let client = connect(host.connector(), host)
+        .await
+        .ok_or_debug("could not open a session at an address")?;
     let config = match timeout(REQUEST_TIMEOUT, client.get_config()).await {
-        Ok(Ok((text, _))) if text.len() <= MAX_CONFIG_BYTES => Some(String::from_utf8_lossy(&text).replace('\0', "")),
+        Ok(Ok((text, _))) if text.len() <= MAX_CONFIG_BYTES => {
+            Some(String::from_utf8_lossy(&text).replace('\0', ""))
+        }
         // Servers before 3.5 have no such znode. Before 3.5.3 only the super-user may read it.
         Ok(Ok(_) | Err(Error::NoNode | Error::NoAuth)) => Some(String::new()),
         Ok(Err(_)) | Err(_) => None,
@@ -45,19 +52,27 @@ pub async fn visit(host: &Host) -> Option<Visit> {
     Some(Visit { session, config })
 }
 
-/// Returns whether the server says that it is standalone. On a copied data folder, its configuration is that of the original.
+/// Returns whether the server says that it is standalone. On a copied data folder, its
+/// configuration is that of the original.
 pub async fn is_standalone(host: &Host) -> bool {
-    let Ok(Ok(stream)) = timeout(REQUEST_TIMEOUT, TcpStream::connect(host.address)).await else { return false };
-    matches!(four_letter::srvr(stream, REQUEST_TIMEOUT).await, Ok(ProbeOutcome::Serving { mode: Mode::Standalone, .. }))
+    let Ok(Ok(stream)) = timeout(REQUEST_TIMEOUT, TcpStream::connect(host.address)).await else {
+        return false;
+    };
+    matches!(
+        four_letter::srvr(stream, REQUEST_TIMEOUT).await,
+        Ok(ProbeOutcome::Serving { mode: Mode::Standalone, .. })
+    )
 }
 
 pub struct QuorumCheck {
     pub session: i64,
-    /// Whether each candidate is in the same running quorum, by [`Host::pod`]. Those that didn't answer are missing.
+    /// Whether each candidate is in the same running quorum, by [`Host::pod`]. Those that didn't
+    /// answer are missing.
     pub is_shared: HashMap<String, bool>,
 }
 
-/// Opens a session with one of the `known` servers, and asks each candidate to resume it. Only a server with the same leader can.
+/// Opens a session with one of the `known` servers, and asks each candidate to resume it. Only a
+/// server with the same leader can.
 ///
 /// No login is sent. Returns `None` if none of the known servers grants a session.
 pub async fn check_quorum(known: &[Host], candidates: &[Host]) -> Option<QuorumCheck> {
@@ -67,7 +82,10 @@ pub async fn check_quorum(known: &[Host], candidates: &[Host]) -> Option<QuorumC
         // All at once, so that the timeouts of an outage don't add up.
         None => join_all(others.iter().map(open_detached)).await.into_iter().flatten().next()?,
     };
-    let answers = join_all(candidates.iter().map(|host| resume(Client::connector().with_detached(), host, &session))).await;
+    let answers = join_all(
+        candidates.iter().map(|host| resume(Client::connector().with_detached(), host, &session)),
+    )
+    .await;
     // A refusal says nothing if the session has expired meanwhile.
     let is_alive = resume(Client::connector(), origin, &session).await == Some(true);
     let mut is_shared = HashMap::new();
@@ -83,13 +101,16 @@ pub async fn check_quorum(known: &[Host], candidates: &[Host]) -> Option<QuorumC
 
 /// Opens a session and leaves it without a connection.
 async fn open_detached(host: &Host) -> Option<(&Host, SessionInfo)> {
-    let client = connect(Client::connector().with_detached(), host).await.ok_or_debug("could not open a session at an address")?;
+    let client = connect(Client::connector().with_detached(), host)
+        .await
+        .ok_or_debug("could not open a session at an address")?;
     let session = client.session().clone();
     close(client).await;
     Some((host, session))
 }
 
-/// Returns whether the server knows the session, or `None` if it doesn't say. Ends the session, unless the connector is detached.
+/// Returns whether the server knows the session, or `None` if it doesn't say. Ends the session,
+/// unless the connector is detached.
 async fn resume(connector: Connector, host: &Host, session: &SessionInfo) -> Option<bool> {
     match connect(connector.with_session(session.clone()), host).await {
         Err(Error::SessionExpired) => Some(false),
@@ -102,5 +123,7 @@ async fn resume(connector: Connector, host: &Host, session: &SessionInfo) -> Opt
 
 async fn connect(connector: Connector, host: &Host) -> Result<Client, Error> {
     let connector = connector.with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly();
-    timeout(REQUEST_TIMEOUT, connector.connect(&host.address.to_string())).await.unwrap_or(Err(Error::Timeout))
+    timeout(REQUEST_TIMEOUT, connector.connect(&host.address.to_string()))
+        .await
+        .unwrap_or(Err(Error::Timeout))
 }

@@ -38,7 +38,8 @@ pub use write::{Created, SkippedDelete, Write, WriteError};
 const READ_TIMEOUT: Duration = Duration::from_secs(3);
 /// The timeout for listing children, of which there can be millions.
 const LIST_TIMEOUT: Duration = Duration::from_secs(15);
-/// The memory limit for one parent's names during a walk. A longer list is requested again for each page of this size.
+/// The memory limit for one parent's names during a walk. A longer list is requested again for each
+/// page of this size.
 const MAX_LIST_BYTES: usize = 8 << 20;
 const STAT_BATCH_SIZE: usize = 500;
 
@@ -73,18 +74,28 @@ impl StatResult {
 }
 
 impl Session {
-    /// Reads a znode's stat. ZooKeeper 3.9.4 requires READ permission for this; older servers require none.
+    /// Reads a znode's stat. ZooKeeper 3.9.4 requires READ permission for this; older servers
+    /// require none.
     pub async fn stat(&self, path: &ZnodePath) -> Result<Stat, ReadError> {
-        with_timeout(self.client.check_stat(path.as_str())).await?.map(|stat| convert::stat(&stat)).ok_or(ReadError::NoNode)
+        with_timeout(self.client.check_stat(path.as_str()))
+            .await?
+            .map(|stat| convert::stat(&stat))
+            .ok_or(ReadError::NoNode)
     }
 
-    /// Reads the stats of several znodes with pipelined requests. Each has its own result, and only a session failure fails them all.
+    /// Reads the stats of several znodes with pipelined requests. Each has its own result, and only
+    /// a session failure fails them all.
     pub async fn stats(&self, paths: &[ZnodePath]) -> Result<Vec<StatResult>, ReadError> {
         let mut stats = Vec::with_capacity(paths.len());
         for paths in paths.chunks(STAT_BATCH_SIZE) {
-            // Each request is sent when its future is created, so all are in flight before the first response is awaited.
-            let requests: Vec<_> = paths.iter().map(|path| self.client.check_stat(path.as_str())).collect();
-            for response in timeout(READ_TIMEOUT, join_all(requests)).await.map_err(|_| ReadError::NoResponse(None))? {
+            // Each request is sent when its future is created, so all are in flight before the
+            // first response is awaited.
+            let requests: Vec<_> =
+                paths.iter().map(|path| self.client.check_stat(path.as_str())).collect();
+            for response in timeout(READ_TIMEOUT, join_all(requests))
+                .await
+                .map_err(|_| ReadError::NoResponse(None))?
+            {
                 stats.push(to_stat_result(response)?);
             }
         }
@@ -96,9 +107,15 @@ impl Session {
         Ok(self.list_into(path, Selection::new(range, MAX_LIST_BYTES)).await?.0.finish())
     }
 
-    /// Feeds the names of a znode's children to a sink, without holding them. Returns it with the znode's stat.
-    pub async fn list_into<S: NameSink>(&self, path: &ZnodePath, sink: S) -> Result<(S, Stat), ReadError> {
-        let absolute = self.chroot.as_ref().and_then(|chroot| path.rebase(&ZnodePath::root(), chroot));
+    /// Feeds the names of a znode's children to a sink, without holding them. Returns it with the
+    /// znode's stat.
+    pub async fn list_into<S: NameSink>(
+        &self,
+        path: &ZnodePath,
+        sink: S,
+    ) -> Result<(S, Stat), ReadError> {
+        let absolute =
+            self.chroot.as_ref().and_then(|chroot| path.rebase(&ZnodePath::root(), chroot));
         let ticket = self.relay.listings.register(absolute.as_ref().unwrap_or(path).as_str(), sink);
         let response = timeout(LIST_TIMEOUT, self.root_client.get_children(&ticket.path)).await;
         let (_, stat) = response.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)?;
@@ -106,13 +123,22 @@ impl Session {
     }
 
     /// Returns the named children, each with its child count and ephemeral flag.
-    pub async fn children(&self, parent: &ZnodePath, names: &[String]) -> Result<Vec<Child>, ReadError> {
+    pub async fn children(
+        &self,
+        parent: &ZnodePath,
+        names: &[String],
+    ) -> Result<Vec<Child>, ReadError> {
         let paths: Vec<ZnodePath> = names.iter().map(|name| parent.child(name)).collect();
         let stats = self.stats(&paths).await?;
-        Ok(names.iter().zip(stats).map(|(name, result)| Child::new(name.clone(), result.ok().as_ref())).collect())
+        Ok(names
+            .iter()
+            .zip(stats)
+            .map(|(name, result)| Child::new(name.clone(), result.ok().as_ref()))
+            .collect())
     }
 
-    /// Counts a znode and its descendants. Returns `None` if the server doesn't support this, or the request fails.
+    /// Counts a znode and its descendants. Returns `None` if the server doesn't support this, or
+    /// the request fails.
     pub async fn count(&self, path: &ZnodePath) -> Option<u64> {
         if !self.supports_multi_read {
             return None;
@@ -129,11 +155,17 @@ impl Session {
     }
 
     /// Reads a znode's data (`None` if null) and the matching stat.
-    pub async fn data_and_stat(&self, path: &ZnodePath) -> Result<(Option<Vec<u8>>, Stat), ReadError> {
-        with_timeout(self.client.get_data(path.as_str())).await.map(|(data, stat)| (relay::from_wire(data, &stat), convert::stat(&stat)))
+    pub async fn data_and_stat(
+        &self,
+        path: &ZnodePath,
+    ) -> Result<(Option<Vec<u8>>, Stat), ReadError> {
+        with_timeout(self.client.get_data(path.as_str()))
+            .await
+            .map(|(data, stat)| (relay::from_wire(data, &stat), convert::stat(&stat)))
     }
 
-    /// Reads a znode's ACL, including any digests that the server reveals. Never show the result to a user or log it.
+    /// Reads a znode's ACL, including any digests that the server reveals. Never show the result to
+    /// a user or log it.
     pub async fn acl(&self, path: &ZnodePath) -> Result<Vec<Acl>, ReadError> {
         Ok(self.acl_and_stat(path).await?.0)
     }
@@ -146,7 +178,9 @@ impl Session {
     }
 }
 
-fn to_stat_result(response: Result<Option<zookeeper_client::Stat>, Error>) -> Result<StatResult, ReadError> {
+fn to_stat_result(
+    response: Result<Option<zookeeper_client::Stat>, Error>,
+) -> Result<StatResult, ReadError> {
     match response.map_err(map_error) {
         Ok(Some(stat)) => Ok(StatResult::Stat(convert::stat(&stat))),
         Ok(None) | Err(ReadError::NoNode) => Ok(StatResult::NotFound),
@@ -156,21 +190,29 @@ fn to_stat_result(response: Result<Option<zookeeper_client::Stat>, Error>) -> Re
 }
 
 async fn with_timeout<T>(request: impl Future<Output = Result<T, Error>>) -> Result<T, ReadError> {
-    timeout(READ_TIMEOUT, request).await.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)
+    timeout(READ_TIMEOUT, request)
+        .await
+        .map_err(|_| ReadError::NoResponse(None))?
+        .map_err(map_error)
 }
 
 fn map_error(error: Error) -> ReadError {
     match error {
         Error::NoNode => ReadError::NoNode,
         Error::NoAuth => ReadError::NoAuth,
-        Error::ConnectionLoss | Error::SessionExpired | Error::SessionMoved | Error::ClientClosed | Error::NoHosts | Error::Timeout => {
-            ReadError::NoResponse(Some(error))
-        }
-        // A busy server throttles requests, and a session that ends mid-response leaves the library with partial data (seen under load). A
-        // new session may succeed in both cases.
-        Error::Throttled | Error::RuntimeInconsistent | Error::UnexpectedError(_) | Error::UnmarshalError { .. } | Error::Custom(_) => {
-            ReadError::NoResponse(Some(error))
-        }
+        Error::ConnectionLoss
+        | Error::SessionExpired
+        | Error::SessionMoved
+        | Error::ClientClosed
+        | Error::NoHosts
+        | Error::Timeout => ReadError::NoResponse(Some(error)),
+        // A busy server throttles requests, and a session that ends mid-response leaves the library
+        // with partial data (seen under load). A new session may succeed in both cases.
+        Error::Throttled
+        | Error::RuntimeInconsistent
+        | Error::UnexpectedError(_)
+        | Error::UnmarshalError { .. }
+        | Error::Custom(_) => ReadError::NoResponse(Some(error)),
         other => ReadError::Other(other),
     }
 }

@@ -7,7 +7,8 @@ pub struct LoginMessages {
     pub submit: &'static str,
     /// The title, password label and button text for creating the first administrator.
     pub first_admin: [&'static str; 3],
-    /// The title and the explanation of the step that replaces a password which someone else has set.
+    /// The title and the explanation of the step that replaces a password which someone else has
+    /// set.
     pub choose_password: [&'static str; 2],
     /// The OpenID Connect button. Takes the provider's display name.
     pub oidc_sign_in: fn(&str) -> String,

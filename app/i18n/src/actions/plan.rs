@@ -13,8 +13,9 @@ use menagerie_model::{
 };
 
 pub struct PlanMessages {
-    /// The text before and after the ensemble's name in `Scale orders/zk-orders from 3 to 5 voters`. It is split so that the namespace can
-    /// be dimmed.
+    /// The text before and after the ensemble's name in
+    /// `Scale orders/zk-orders from 3 to 5 voters`. It is split so that the namespace can be
+    /// dimmed.
     pub title: fn(&Plan) -> (String, String),
     pub action_title: fn(ActionKind) -> &'static str,
     pub verdict: fn(&Plan) -> String,
@@ -107,12 +108,22 @@ impl DataNote {
         match (&data.storage, data.termination) {
             (VolatileStorage::InPods, _) if data.is_replicated => Self::ReplicatedInPods,
             (VolatileStorage::OnNodes, _) if data.is_replicated => Self::ReplicatedOnNodes,
-            (VolatileStorage::OnDeletedVolumes { .. }, _) if data.is_replicated => Self::ReplicatedOnDeletedVolumes,
-            (VolatileStorage::Unknown, Termination::Rolling) if data.is_replicated => Self::ReplicatedUnknownRolling,
+            (VolatileStorage::OnDeletedVolumes { .. }, _) if data.is_replicated => {
+                Self::ReplicatedOnDeletedVolumes
+            }
+            (VolatileStorage::Unknown, Termination::Rolling) if data.is_replicated => {
+                Self::ReplicatedUnknownRolling
+            }
             (VolatileStorage::Unknown, _) if data.is_replicated => Self::CheckMounts,
             (_, Termination::Shrink) => Self::ShrinkLosesLastCopy,
-            (VolatileStorage::OnDeletedVolumes { .. }, Termination::Delete | Termination::Stop) if !is_single => Self::RestartForNewVolumes,
-            (VolatileStorage::OnDeletedVolumes { .. }, Termination::Delete) => Self::DeleteLosesLastVolume,
+            (VolatileStorage::OnDeletedVolumes { .. }, Termination::Delete | Termination::Stop)
+                if !is_single =>
+            {
+                Self::RestartForNewVolumes
+            }
+            (VolatileStorage::OnDeletedVolumes { .. }, Termination::Delete) => {
+                Self::DeleteLosesLastVolume
+            }
             (VolatileStorage::OnDeletedVolumes { .. }, _) => Self::OnlyCopyOnDeletedVolume,
             (VolatileStorage::Unknown, Termination::Delete) => Self::DeleteUnknownStorage,
             (VolatileStorage::Unknown, _) => Self::OnlyCopyOnUnknownStorage,
@@ -126,11 +137,11 @@ impl DataNote {
     }
 }
 
-pub(crate) const ON_DELETE_COMMAND: &str =
-    r#"kubectl patch statefulset NAME -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'"#;
+pub(crate) const ON_DELETE_COMMAND: &str = r#"kubectl patch statefulset NAME -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'"#;
 
 pub(crate) fn count_guards(guards: &[Guard], outcome: GuardOutcome) -> u64 {
-    guards.iter().filter(|guard| guard.outcome == outcome && !guard.fact.is_unchecked()).count() as u64
+    guards.iter().filter(|guard| guard.outcome == outcome && !guard.fact.is_unchecked()).count()
+        as u64
 }
 
 pub(crate) fn estimate_ms(plan: &Plan) -> u64 {
@@ -139,17 +150,27 @@ pub(crate) fn estimate_ms(plan: &Plan) -> u64 {
 
 pub(crate) fn can_pause(plan: &Plan) -> bool {
     let holds_members = matches!(plan.intent, Intent::Restore { .. } | Intent::Recover { .. });
-    !holds_members && !matches!(plan.intent, Intent::Create(_) | Intent::Restart { by: RestartBy::Owner | RestartBy::Annotation })
+    !holds_members
+        && !matches!(
+            plan.intent,
+            Intent::Create(_) | Intent::Restart { by: RestartBy::Owner | RestartBy::Annotation }
+        )
 }
 
-/// Describes the first few reasons that nodes can't run a pod, and only counts the nodes with other reasons.
+/// Describes the first few reasons that nodes can't run a pod, and only counts the nodes with other
+/// reasons.
 pub(crate) fn unschedulable_reasons(
     fit: &NodeFit,
     describe: fn(&Unschedulable, u16) -> String,
     describe_others: fn(u16) -> String,
 ) -> Vec<String> {
     const MAX_REASONS: usize = 4;
-    let mut reasons: Vec<String> = fit.reasons.iter().take(MAX_REASONS).map(|(reason, nodes)| describe(reason, *nodes)).collect();
+    let mut reasons: Vec<String> = fit
+        .reasons
+        .iter()
+        .take(MAX_REASONS)
+        .map(|(reason, nodes)| describe(reason, *nodes))
+        .collect();
     let others: u16 = fit.reasons.iter().skip(MAX_REASONS).map(|(_, nodes)| *nodes).sum();
     if others > 0 {
         reasons.push(describe_others(others));
@@ -214,15 +235,23 @@ impl Impact {
             Intent::Start => Self::Start,
             Intent::Configure { later: true, .. } => Self::SaveOnly,
             _ if plan.is_for_outage() => Self::NoneServes,
-            _ => plan.guards.iter().find_map(Self::from_outage).unwrap_or_else(|| Self::without_outage(plan)),
+            _ => plan
+                .guards
+                .iter()
+                .find_map(Self::from_outage)
+                .unwrap_or_else(|| Self::without_outage(plan)),
         }
     }
 
     fn without_outage(plan: &Plan) -> Self {
-        let has_fewer_observers =
-            matches!(plan.intent, Intent::ScaleWithObservers { observers, .. } if usize::from(observers) < plan.now.observers.len());
+        let has_fewer_observers = matches!(
+            plan.intent,
+            Intent::ScaleWithObservers { observers, .. } if usize::from(observers) < plan.now.observers.len()
+        );
         match plan.intent.target_voters() {
-            Some(to) if usize::from(to) < plan.now.voters.len() || has_fewer_observers => Self::Shrink,
+            Some(to) if usize::from(to) < plan.now.voters.len() || has_fewer_observers => {
+                Self::Shrink
+            }
             Some(_) => Self::Grow,
             None => Self::NoDowntime,
         }
@@ -230,10 +259,11 @@ impl Impact {
 
     fn from_outage(guard: &Guard) -> Option<Self> {
         match guard.fact {
-            GuardFact::Restart(RestartFact::WritesPause { seconds }) => Some(Self::BriefOutage { seconds }),
-            GuardFact::Restart(RestartFact::SingleMemberOutage) | GuardFact::Restart(RestartFact::QuorumStops { .. }) => {
-                Some(Self::SingleMemberOutage)
+            GuardFact::Restart(RestartFact::WritesPause { seconds }) => {
+                Some(Self::BriefOutage { seconds })
             }
+            GuardFact::Restart(RestartFact::SingleMemberOutage)
+            | GuardFact::Restart(RestartFact::QuorumStops { .. }) => Some(Self::SingleMemberOutage),
             _ => None,
         }
     }
@@ -253,7 +283,10 @@ pub(crate) fn has_form(intent: &Intent) -> bool {
 
 pub(crate) fn has_form_input(intent: &Intent) -> bool {
     match intent {
-        Intent::Create(_) | Intent::ExpandVolumes { .. } | Intent::Security(_) | Intent::Restore { .. } => true,
+        Intent::Create(_)
+        | Intent::ExpandVolumes { .. }
+        | Intent::Security(_)
+        | Intent::Restore { .. } => true,
         Intent::Configure { changes, .. } => !changes.is_empty(),
         Intent::PodTemplate { changes } => !changes.is_empty(),
         _ => false,

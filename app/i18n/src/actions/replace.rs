@@ -17,5 +17,8 @@ pub struct ReplaceMessages {
 
 /// Returns the command that makes these PersistentVolumes outlive their claims.
 pub(crate) fn retain_command(volumes: &[String]) -> String {
-    format!(r#"kubectl patch pv {} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#, volumes.join(" "))
+    format!(
+        r#"kubectl patch pv {} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#,
+        volumes.join(" ")
+    )
 }

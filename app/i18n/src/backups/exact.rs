@@ -1,4 +1,5 @@
-//! Messages about exact backups, a znode's past, restores from them, and the recovery from a lost quorum.
+//! Messages about exact backups, a znode's past, restores from them, and the recovery from a lost
+//! quorum.
 
 use menagerie_model::{
     Timestamp, Zxid,
@@ -88,5 +89,8 @@ impl WriteKind {
 }
 
 pub(crate) fn format_write(last: LastWrite) -> String {
-    last.at.map_or_else(|| format!("zxid {}", last.zxid), |at| format!("{} (zxid {})", at.format_utc(), last.zxid))
+    last.at.map_or_else(
+        || format!("zxid {}", last.zxid),
+        |at| format!("{} (zxid {})", at.format_utc(), last.zxid),
+    )
 }

@@ -1,4 +1,5 @@
-//! Messages about whether an ensemble is protected, which backups it gets, and the choice of what to restore.
+//! Messages about whether an ensemble is protected, which backups it gets, and the choice of what
+//! to restore.
 
 use menagerie_model::{
     Timestamp,
@@ -8,7 +9,8 @@ use menagerie_view::backups::protection::Protection;
 
 pub struct ProtectionMessages {
     pub mode: fn(BackupMode) -> &'static str,
-    /// Says which backups an ensemble gets, who has turned them on, and why Menagerie has chosen their kind.
+    /// Says which backups an ensemble gets, who has turned them on, and why Menagerie has chosen
+    /// their kind.
     pub coverage: fn(&Coverage) -> String,
     /// Whether it is protected, to which times it can go back, and when that was proven.
     pub questions: [&'static str; 3],

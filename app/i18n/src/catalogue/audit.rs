@@ -60,7 +60,9 @@ pub const AUDIT: AuditMessages = AuditMessages {
         AuditAction::CreateTenant => text!("Create tenant", "创建租户"),
         AuditAction::ResizeTenant => text!("Change a tenant's quota", "修改租户配额"),
         AuditAction::DeleteTenant => text!("Delete tenant", "删除租户"),
-        AuditAction::RefreshTenant => text!("Refresh a tenant's chroot or Secret", "更新租户的 chroot 路径或 Secret"),
+        AuditAction::RefreshTenant => {
+            text!("Refresh a tenant's chroot or Secret", "更新租户的 chroot 路径或 Secret")
+        }
         AuditAction::SetAddress => text!("Set address", "设置地址"),
         AuditAction::RemoveAddress => text!("Remove address", "移除地址"),
         AuditAction::AllowAddress => text!("Allow address", "允许地址"),
@@ -154,7 +156,14 @@ pub const AUDIT: AuditMessages = AuditMessages {
         reason: text!("Reason", "原因"),
         from: text!("From", "来自"),
     },
-    count: |listed, total| message!("{} of {}", "显示 {} 个，共 {}", thousands(listed), count!(total, ["event", "events"], ["个事件"])),
+    count: |listed, total| {
+        message!(
+            "{} of {}",
+            "显示 {} 个，共 {}",
+            thousands(listed),
+            count!(total, ["event", "events"], ["个事件"])
+        )
+    },
     older: text!("Older", "更早"),
     newest: text!("Newest", "最新"),
     empty: text!("Nothing recorded yet", "还没有记录"),
@@ -180,7 +189,12 @@ pub const AUDIT: AuditMessages = AuditMessages {
     on_ensemble: text!("All on this ensemble", "此集群的全部记录"),
     close: text!("Close", "关闭"),
     open: |number| message!("Event {number}", "事件 {number}"),
-    invalid_filter: |field| message!("The filter “{field}” is invalid and was ignored.", "无法理解“{field}”，筛选时已忽略它。"),
+    invalid_filter: |field| {
+        message!(
+            "The filter “{field}” is invalid and was ignored.",
+            "无法理解“{field}”，筛选时已忽略它。"
+        )
+    },
     no_details: text!("No details are recorded for this kind of event.", "此类事件不保存内容。"),
     numbering_note: text!("Outcomes have numbers of their own", "操作与其结果各占一个编号"),
     export: text!("Export", "导出"),
@@ -195,17 +209,30 @@ fn chain(result: &ChainStatus) -> (String, String) {
         ChainStatus::Intact { records, last_hash } => {
             let records = count!(records.unsigned_abs(), ["record", "records"], ["条记录"]);
             (
-                message!("Verified: {records}, none missing or altered.", "校验通过：{records}，无缺失，无篡改。"),
+                message!(
+                    "Verified: {records}, none missing or altered.",
+                    "校验通过：{records}，无缺失，无篡改。"
+                ),
                 message!("Last hash: {last_hash}", "最后一条的哈希：{last_hash}"),
             )
         }
         ChainStatus::Broken { number } => (
-            message!("Record {} is missing or was altered.", "第 {} 条记录缺失或被篡改。", thousands(number.unsigned_abs())),
-            message!("The records before it are intact. Compare with a backup of the database.", "此前的记录完好。请与数据库备份对照。"),
+            message!(
+                "Record {} is missing or was altered.",
+                "第 {} 条记录缺失或被篡改。",
+                thousands(number.unsigned_abs())
+            ),
+            message!(
+                "The records before it are intact. Compare with a backup of the database.",
+                "此前的记录完好。请与数据库备份对照。"
+            ),
         ),
         ChainStatus::TooLong => (
             message!("The audit is too long to verify here.", "审计记录过多，无法在页面上校验。"),
-            message!("Run menagerie audit verify with the configuration of the server.", "请使用服务器的配置运行 menagerie audit verify。"),
+            message!(
+                "Run menagerie audit verify with the configuration of the server.",
+                "请使用服务器的配置运行 menagerie audit verify。"
+            ),
         ),
     }
 }
@@ -216,7 +243,9 @@ fn refusal_text(kind: &str) -> String {
         "sign_in_slowed" => text!("Too many attempts.", "尝试次数过多，须等待。"),
         "forbidden" => text!("Missing permission.", "角色不允许。"),
         "invalid" => text!("The form was incomplete.", "表单不完整。"),
-        "plan_outdated" => text!("The ensemble had changed since the plan.", "计划之后情况已变化。"),
+        "plan_outdated" => {
+            text!("The ensemble had changed since the plan.", "计划之后情况已变化。")
+        }
         "busy" => text!("Another operation was running.", "另一个操作正占用该集群。"),
         "blocked" => text!("A check failed.", "检查未通过。"),
         "not_now" => text!("The operation had already moved on.", "操作已进入下一阶段。"),
@@ -224,7 +253,9 @@ fn refusal_text(kind: &str) -> String {
         "no_ensemble" => text!("The ensemble was not there.", "集群不存在。"),
         "kubernetes_refused" => text!("Kubernetes rejected it.", "Kubernetes 拒绝了。"),
         "conflict" => text!("The object had been changed in the meantime.", "对象被别人修改了。"),
-        "reconfig_refused" => text!("ZooKeeper rejected the reconfig.", "ZooKeeper 拒绝了 reconfig。"),
+        "reconfig_refused" => {
+            text!("ZooKeeper rejected the reconfig.", "ZooKeeper 拒绝了 reconfig。")
+        }
         "timed_out" => text!("A step timed out.", "条件没有及时满足。"),
         "guard_failed" => text!("A check failed during the operation.", "检查不再通过。"),
         "ensemble_gone" => text!("The ensemble was gone.", "集群已消失。"),
@@ -232,7 +263,10 @@ fn refusal_text(kind: &str) -> String {
         "owner_idle" => text!("Its operator did not react.", "其 Operator 没有任何动作。"),
         "image_not_pulled" => text!("An image could not be pulled.", "有 Pod 无法获得镜像。"),
         "package_faults" => text!("The package had errors.", "软件包有错误。"),
-        "package_blocked" => text!("The package was in use or in the wrong state.", "有对象需要该软件包，或其状态不允许。"),
+        "package_blocked" => text!(
+            "The package was in use or in the wrong state.",
+            "有对象需要该软件包，或其状态不允许。"
+        ),
         "platform_refused" => text!("OpenSaola reported an error.", "OpenSaola 没有执行。"),
         "no_package" => text!("The package was not there.", "软件包不存在。"),
         "aborted" => text!("It was aborted.", "已被中止。"),

@@ -11,7 +11,11 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     title: text!("Backups", "备份"),
     move_title: text!("Move to another ensemble", "迁移到另一个集群"),
     schedule: |hours, retained| {
-        message!("Backed up every {hours} h, keeping {}.", "每 {hours} 小时备份一次，保留 {}。", count::backups(retained))
+        message!(
+            "Backed up every {hours} h, keeping {}.",
+            "每 {hours} 小时备份一次，保留 {}。",
+            count::backups(retained)
+        )
     },
     schedule_title: text!("Schedule", "备份计划"),
     custom_schedule: text!("Set for this ensemble", "为此集群单独设置"),
@@ -20,13 +24,22 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     choose_schedule: text!("Choose a backup schedule.", "请选择备份计划。"),
     earlier_schedule: |hours, retained| {
         message!(
-            "An earlier ensemble of this name was backed up every {hours} h, keeping {retained}. Until an administrator chooses, Menagerie combines that schedule with the default. Administrators of the cluster can restore the earlier backups.",
-            "此前的同名集群每 {hours} 小时备份一次，保留 {retained} 个。管理员做出选择之前，Menagerie 会合并该计划与默认计划。Kubernetes 集群的管理员可以恢复此前的备份。"
+            "An earlier ensemble of this name was backed up every {hours} h, keeping {retained}. \
+             Until an administrator chooses, Menagerie combines that schedule with the default. \
+             Administrators of the cluster can restore the earlier backups.",
+            "此前的同名集群每 {hours} 小时备份一次，保留 {retained} 个。管理员做出选择之前，\
+             Menagerie 会合并该计划与默认计划。Kubernetes 集群的管理员可以恢复此前的备份。"
         )
     },
     use_earlier: text!("Use the earlier schedule", "使用此前的计划"),
-    interval_hint: text!("An interval that divides 24 counts from 00:00 UTC.", "能整除 24 的间隔从 00:00 UTC 起算。"),
-    keep_hint: text!("Older ones are removed after the next successful backup.", "更早的备份会在下次备份成功后删除。"),
+    interval_hint: text!(
+        "An interval that divides 24 counts from 00:00 UTC.",
+        "能整除 24 的间隔从 00:00 UTC 起算。"
+    ),
+    keep_hint: text!(
+        "Older ones are removed after the next successful backup.",
+        "更早的备份会在下次备份成功后删除。"
+    ),
     save_schedule: text!("Save schedule", "保存计划"),
     use_default: text!("Use the default", "使用默认值"),
     file_schedule: |hours, retained| {
@@ -70,10 +83,20 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     no_target: text!("There is no empty ensemble that you administer.", "没有由你管理的空集群。"),
     create: text!("Create an ensemble", "创建集群"),
     restores: text!("Recent restores", "最近的恢复"),
-    restore_summary: |at, actor| message!("Backup of {at}, restored by {actor}", "{at} 的备份，由 {actor} 恢复"),
+    restore_summary: |at, actor| {
+        message!("Backup of {at}, restored by {actor}", "{at} 的备份，由 {actor} 恢复")
+    },
     result,
-    denied: |n| message!("The backup lacks {} that ACLs kept back.", "备份缺少被 ACL 阻止读取的 {}。", count::branches(n)),
-    substituted: |n| message!("{} got the substitute ACL.", "{} 使用了替代 ACL。", count::znodes(n)),
+    denied: |n| {
+        message!(
+            "The backup lacks {} that ACLs kept back.",
+            "备份缺少被 ACL 阻止读取的 {}。",
+            count::branches(n)
+        )
+    },
+    substituted: |n| {
+        message!("{} got the substitute ACL.", "{} 使用了替代 ACL。", count::znodes(n))
+    },
     no_counters: text!(
         "This backup has no sequence counters, so numbers of sequential znodes may be used twice.",
         "此备份没有顺序计数器，顺序节点的编号可能被重复使用。"
@@ -87,7 +110,8 @@ pub const BACKUPS: BackupMessages = BackupMessages {
     ],
     substitute: text!("Substitute ACL", "替代 ACL"),
     substitute_hint: text!(
-        "Only where digests are hidden: these entries replace them. One per line, e.g. sasl:kafka:cdrwa.",
+        "Only where digests are hidden: these entries replace them. One per line, e.g. \
+         sasl:kafka:cdrwa.",
         "仅在摘要被隐藏时需要：这些条目将取代它们。每行一条，例如 sasl:kafka:cdrwa。"
     ),
     compare: text!("Compare with the original", "与原集群比较"),
@@ -101,11 +125,22 @@ fn result(restore: &Restore) -> String {
     let znodes = |n: u64| count::znodes(n);
     match RestoreOutcome::choose(restore) {
         RestoreOutcome::Running { compared } => {
-            message!("{} written, {} compared.", "已写入 {}，已比较 {}。", znodes(restore.written), znodes(compared))
+            message!(
+                "{} written, {} compared.",
+                "已写入 {}，已比较 {}。",
+                znodes(restore.written),
+                znodes(compared)
+            )
         }
-        RestoreOutcome::Identical => message!("Identical to the backup: {}.", "与备份一致：{}。", znodes(restore.same)),
+        RestoreOutcome::Identical => {
+            message!("Identical to the backup: {}.", "与备份一致：{}。", znodes(restore.same))
+        }
         RestoreOutcome::HasGaps => {
-            message!("Restored {}, but not everything is as in the original.", "已恢复 {}，但与原集群不完全相同。", znodes(restore.same))
+            message!(
+                "Restored {}, but not everything is as in the original.",
+                "已恢复 {}，但与原集群不完全相同。",
+                znodes(restore.same)
+            )
         }
         RestoreOutcome::Different => {
             message!(
@@ -128,8 +163,10 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::DeletesBackups { count: backups, oldest, newest } => {
             let period = format_period(oldest, newest);
             let advice = message!(
-                "Nothing was changed. Confirm it in the form, or with --delete-backups {backups} (REST: deleteBackups).",
-                "未做任何修改。请在表单中确认，或使用 --delete-backups {backups}（REST：deleteBackups）。"
+                "Nothing was changed. Confirm it in the form, or with --delete-backups {backups} \
+                 (REST: deleteBackups).",
+                "未做任何修改。请在表单中确认，或使用 --delete-backups {backups}（REST：\
+                 deleteBackups）。"
             );
             return (
                 message!(
@@ -143,23 +180,42 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::NotShippedYet { wait_s } => {
             return (
                 message!("The logs of that time aren't shipped yet.", "该时间的日志尚未归档。"),
-                message!("The next segment is due in {wait_s} s. Try again then.", "下一段日志将在 {wait_s} 秒后归档，请届时重试。"),
+                message!(
+                    "The next segment is due in {wait_s} s. Try again then.",
+                    "下一段日志将在 {wait_s} 秒后归档，请届时重试。"
+                ),
             );
         }
         BackupBlocker::DeletionUnconfirmed { count: backups } => {
             let advice = message!(
-                "Nothing was deleted. Confirm that number in the form, or with --count {backups} (REST: count).",
+                "Nothing was deleted. Confirm that number in the form, or with --count {backups} \
+                 (REST: count).",
                 "未删除任何内容。请在表单中确认该数量，或使用 --count {backups}（REST：count）。"
             );
-            return (message!("This deletes {} for good.", "此操作会永久删除 {}。", count::backups(backups)), advice);
+            return (
+                message!(
+                    "This deletes {} for good.",
+                    "此操作会永久删除 {}。",
+                    count::backups(backups)
+                ),
+                advice,
+            );
         }
         BackupBlocker::SubtreeTooLarge { max_bytes } => {
             let advice = message!(
-                "Choose a smaller path, or restore everything into an empty ensemble. The command menagerie znodes import takes an export or a portable backup of any size.",
-                "请选择更小的路径，或将全部数据恢复到空集群。命令 menagerie znodes import 可导入任意大小的导出文件或可移植备份。"
+                "Choose a smaller path, or restore everything into an empty ensemble. The command \
+                 menagerie znodes import takes an export or a portable backup of any size.",
+                "请选择更小的路径，或将全部数据恢复到空集群。命令 menagerie znodes import \
+                 可导入任意大小的导出文件或可移植备份。"
             );
             let limit = (ZNODES.bytes)(max_bytes.into());
-            return (message!("The console brings back at most {limit} at once.", "控制台一次最多找回 {limit}。"), advice);
+            return (
+                message!(
+                    "The console brings back at most {limit} at once.",
+                    "控制台一次最多找回 {limit}。"
+                ),
+                advice,
+            );
         }
         BackupBlocker::NotATime => (
             text!("That is neither a time nor a zxid.", "这既不是时间，也不是 zxid。"),
@@ -169,23 +225,39 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             ),
         ),
         BackupBlocker::ModeNotAllowed => (
-            text!("Only the configuration file turns on this ensemble's backups.", "此集群的备份只能由配置文件开启。"),
-            text!("Add its scope to backup.allow_modes there.", "请在其中将它的范围加入 backup.allow_modes。"),
+            text!(
+                "Only the configuration file turns on this ensemble's backups.",
+                "此集群的备份只能由配置文件开启。"
+            ),
+            text!(
+                "Add its scope to backup.allow_modes there.",
+                "请在其中将它的范围加入 backup.allow_modes。"
+            ),
         ),
         BackupBlocker::NothingBefore => (
             text!("There is no backup from that time or before.", "该时间及之前没有备份。"),
-            text!("Choose a later time, or Restore in the row of a backup.", "请选择更晚的时间，或点击某个备份所在行的“恢复”。"),
+            text!(
+                "Choose a later time, or Restore in the row of a backup.",
+                "请选择更晚的时间，或点击某个备份所在行的“恢复”。"
+            ),
         ),
         BackupBlocker::NotInBackup => (
-            text!("The backup of that time doesn't have this znode.", "该时间的备份中没有此 znode。"),
             text!(
-                "Check the path, or choose an earlier time. Ephemeral znodes can't be brought back.",
+                "The backup of that time doesn't have this znode.",
+                "该时间的备份中没有此 znode。"
+            ),
+            text!(
+                "Check the path, or choose an earlier time. Ephemeral znodes can't be brought \
+                 back.",
                 "请检查路径，或选择更早的时间。临时 znode 无法找回。"
             ),
         ),
         BackupBlocker::BadUpload { fault } => return stored::upload_fault(fault),
         BackupBlocker::SeveralEnsembles => (
-            text!("That fits several ensembles that have had this name.", "有多个同名集群符合条件。"),
+            text!(
+                "That fits several ensembles that have had this name.",
+                "有多个同名集群符合条件。"
+            ),
             text!(
                 "Name a backup of the one that you mean with --backup (REST: backup).",
                 "请用 --backup（REST：backup）指定目标集群的任意一个备份。"
@@ -200,15 +272,27 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
                 "Menagerie can't tell which ensembles of this cluster are deleted.",
                 "Menagerie 无法判断此 Kubernetes 集群中哪些集群已被删除。"
             ),
-            text!("Try again when the cluster can be reached.", "请在能连接该 Kubernetes 集群后重试。"),
+            text!(
+                "Try again when the cluster can be reached.",
+                "请在能连接该 Kubernetes 集群后重试。"
+            ),
         ),
         BackupBlocker::Off => (
-            text!("Backups of this kind are not set up for this ensemble.", "此集群未配置这种备份。"),
-            text!("Its Backups tab says which it gets, and turns them on.", "其“备份”页会说明它有哪些备份，也可在那里开启。"),
+            text!(
+                "Backups of this kind are not set up for this ensemble.",
+                "此集群未配置这种备份。"
+            ),
+            text!(
+                "Its Backups tab says which it gets, and turns them on.",
+                "其“备份”页会说明它有哪些备份，也可在那里开启。"
+            ),
         ),
         BackupBlocker::NoStorage => (
             text!("Menagerie has no storage for backups.", "Menagerie 没有用于备份的存储。"),
-            text!("Set backup.folder or backup.s3 in its configuration.", "请在其配置中设置 backup.folder 或 backup.s3。"),
+            text!(
+                "Set backup.folder or backup.s3 in its configuration.",
+                "请在其配置中设置 backup.folder 或 backup.s3。"
+            ),
         ),
         BackupBlocker::Running => (
             text!("Another backup or restore is running.", "另一个备份或恢复正在进行。"),
@@ -217,13 +301,17 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::NoBackup => (
             text!("There is no such backup.", "没有这个备份。"),
             text!(
-                "Choose one from the list. For those of a deleted ensemble, ask an administrator of the cluster.",
+                "Choose one from the list. For those of a deleted ensemble, ask an administrator \
+                 of the cluster.",
                 "请从列表中选择。已删除集群的备份请联系 Kubernetes 集群的管理员。"
             ),
         ),
         BackupBlocker::Unreadable => (
             text!("The backup's file can't be read.", "无法读取备份文件。"),
-            text!("Run menagerie check to test the folder or bucket.", "请运行 menagerie check 检查目录或存储桶。"),
+            text!(
+                "Run menagerie check to test the folder or bucket.",
+                "请运行 menagerie check 检查目录或存储桶。"
+            ),
         ),
         BackupBlocker::NoTarget => (
             text!("The ensemble to restore into can't be read.", "无法读取要恢复到的集群。"),
@@ -241,11 +329,20 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         ),
         BackupBlocker::NotEmpty => (
             text!("The ensemble to restore into is not empty.", "要恢复到的集群不是空的。"),
-            text!("Create a new ensemble, or download the backup and import it.", "请新建一个集群，或下载备份后导入。"),
+            text!(
+                "Create a new ensemble, or download the backup and import it.",
+                "请新建一个集群，或下载备份后导入。"
+            ),
         ),
         BackupBlocker::NewestIsEmpty => (
-            text!("The newest backup is nearly empty, unlike an earlier one.", "最新的备份几乎为空，而更早的备份不是。"),
-            text!("Name the backup to restore with --at (REST: at).", "请用 --at（REST：at）指定要恢复的备份。"),
+            text!(
+                "The newest backup is nearly empty, unlike an earlier one.",
+                "最新的备份几乎为空，而更早的备份不是。"
+            ),
+            text!(
+                "Name the backup to restore with --at (REST: at).",
+                "请用 --at（REST：at）指定要恢复的备份。"
+            ),
         ),
         BackupBlocker::NeedsAcl => (
             text!("Digests are hidden in ACLs of this backup.", "此备份的 ACL 中有摘要被隐藏。"),
@@ -268,7 +365,8 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         BackupBlocker::SnapshotDenied => (
             text!("The ACL of / doesn't allow a snapshot.", "/ 的 ACL 不允许获取快照。"),
             text!(
-                "Add a digest credential with all permissions on / under Access, ZooKeeper credentials.",
+                "Add a digest credential with all permissions on / under Access, ZooKeeper \
+                 credentials.",
                 "请添加对 / 拥有全部权限的 digest 凭据。"
             ),
         ),
@@ -291,8 +389,14 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             text!("Choose a time from the backups page.", "请从备份页面选择一个时间。"),
         ),
         BackupBlocker::UnknownKey => (
-            text!("The backup is encrypted with a key that Menagerie doesn't have.", "此备份的加密密钥不在 Menagerie 的配置中。"),
-            text!("Add that key as another line of backup.exact.key_file.", "请把该密钥作为新的一行加入 backup.exact.key_file。"),
+            text!(
+                "The backup is encrypted with a key that Menagerie doesn't have.",
+                "此备份的加密密钥不在 Menagerie 的配置中。"
+            ),
+            text!(
+                "Add that key as another line of backup.exact.key_file.",
+                "请把该密钥作为新的一行加入 backup.exact.key_file。"
+            ),
         ),
         BackupBlocker::RehearsalRunning => (
             text!("The last rehearsal hasn't ended.", "上一次演练尚未结束。"),
@@ -300,24 +404,33 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
         ),
         BackupBlocker::RehearsalRestricted => (
             text!(
-                "A policy of that namespace restricts creating, restarting, restoring or deleting an ensemble.",
+                "A policy of that namespace restricts creating, restarting, restoring or deleting \
+                 an ensemble.",
                 "该命名空间的策略限制了集群的创建、重启、恢复或删除。"
             ),
             text!(
-                "A rehearsal can't wait for approvals. Choose a namespace where those actions and custom sizes are free.",
+                "A rehearsal can't wait for approvals. Choose a namespace where those actions and \
+                 custom sizes are free.",
                 "演练无法等待审批。请选择不限制这些操作和自定义规格的命名空间。"
             ),
         ),
         BackupBlocker::ReadTooSlow => (
             text!("Reading the backup and its logs took too long.", "读取备份及其日志耗时过长。"),
             text!(
-                "Choose a smaller subtree or a time closer to a backup, or restore into a new ensemble and look there.",
+                "Choose a smaller subtree or a time closer to a backup, or restore into a new \
+                 ensemble and look there.",
                 "请选择更小的子树或更接近某个备份的时间，或恢复到新集群后再查看。"
             ),
         ),
         BackupBlocker::TooManyChanges => (
-            text!("Too many of these znodes have changed since the backup.", "备份之后发生变化的 znode 太多。"),
-            text!("Choose a smaller subtree, or a time closer to a backup.", "请选择更小的子树，或更接近某个备份的时间。"),
+            text!(
+                "Too many of these znodes have changed since the backup.",
+                "备份之后发生变化的 znode 太多。"
+            ),
+            text!(
+                "Choose a smaller subtree, or a time closer to a backup.",
+                "请选择更小的子树，或更接近某个备份的时间。"
+            ),
         ),
     };
     (message.into(), advice.into())

@@ -19,7 +19,10 @@ pub const FLEET: FleetMessages = FleetMessages {
         name: text!("Name", "名称"),
         shared: text!("Share with everyone", "与所有人共享"),
         saved: text!("Saved", "已保存"),
-        none: text!("None yet. Filter the fleet, then choose “Save this view”.", "还没有。先筛选集群，再选择“保存此视图”。"),
+        none: text!(
+            "None yet. Filter the fleet, then choose “Save this view”.",
+            "还没有。先筛选集群，再选择“保存此视图”。"
+        ),
         remove: text!("Remove", "移除"),
         shared_badge: text!("shared", "共享"),
     },
@@ -28,7 +31,11 @@ pub const FLEET: FleetMessages = FleetMessages {
     reading: |clusters| {
         Some(match count_reachable(clusters) {
             0 => return None,
-            n => message!("{} connected.", "已连接 {}。", count!(n, ["cluster", "clusters"], ["个 Kubernetes 集群"])),
+            n => message!(
+                "{} connected.",
+                "已连接 {}。",
+                count!(n, ["cluster", "clusters"], ["个 Kubernetes 集群"])
+            ),
         })
     },
     unreachable,
@@ -49,7 +56,13 @@ pub const FLEET: FleetMessages = FleetMessages {
         size: text!("Size", "规模"),
         selected: |name, value| message!("{name}: {value}", "{name}：{value}"),
         any: text!("Any", "全部"),
-        voters: |n| plural!(n.parse::<u16>().unwrap_or_default(), ["{n} voter", "{n} voters"], ["{n} 个投票成员"]),
+        voters: |n| {
+            plural!(
+                n.parse::<u16>().unwrap_or_default(),
+                ["{n} voter", "{n} voters"],
+                ["{n} 个投票成员"]
+            )
+        },
     },
     column: |sort| match sort {
         Sort::Health => text!("Health", "健康"),
@@ -63,8 +76,13 @@ pub const FLEET: FleetMessages = FleetMessages {
         Sort::Since => text!("Since", "持续"),
     },
     column_hint: |sort| match sort {
-        Sort::Survives => Some(text!("How many more voters it can lose", "还能再失去几个投票成员而不停止写入")),
-        Sort::Lag => Some(text!("Transactions by which the slowest voter trails the leader", "最慢的在服务投票成员落后 Leader 的事务数")),
+        Sort::Survives => {
+            Some(text!("How many more voters it can lose", "还能再失去几个投票成员而不停止写入"))
+        }
+        Sort::Lag => Some(text!(
+            "Transactions by which the slowest voter trails the leader",
+            "最慢的在服务投票成员落后 Leader 的事务数"
+        )),
         Sort::Since => Some(text!("Start of the current health", "当前健康状态持续的时间")),
         _ => None,
     },
@@ -84,8 +102,13 @@ pub const FLEET: FleetMessages = FleetMessages {
     unknown_margin: "?",
     running,
     progress: |operation| message!("{} of {}", "{}/{} 步", operation.done, operation.steps),
-    operations_unknown: text!("Operations are unavailable: the database does not respond.", "操作未知：数据库没有应答。"),
-    range: |from, to, total| message!("{}–{} of {}", "{}–{}，共 {}", thousands(from), thousands(to), thousands(total)),
+    operations_unknown: text!(
+        "Operations are unavailable: the database does not respond.",
+        "操作未知：数据库没有应答。"
+    ),
+    range: |from, to, total| {
+        message!("{}–{} of {}", "{}–{}，共 {}", thousands(from), thousands(to), thousands(total))
+    },
     order_frozen: text!("Order is frozen while you read.", "查看期间各行位置不变。"),
     bulk_note: text!("Restart, upgrade or configure together:", "批量重启、升级或配置："),
     change_selected: text!("Change selected…", "变更所选集群…"),
@@ -101,13 +124,16 @@ pub const FLEET: FleetMessages = FleetMessages {
     empty_detail: |clusters| {
         let clusters = count!(clusters, ["cluster", "clusters"], ["个 Kubernetes 集群"]);
         message!(
-            "No ZooKeeper that you may see was found on {clusters}. To add one that is missing, label its StatefulSet menagerie.dev/zookeeper=true.",
-            "Menagerie 读取了 {clusters}，没有找到你有权查看的 ZooKeeper。如有遗漏，请为其 StatefulSet 加上标签 menagerie.dev/zookeeper=true。"
+            "No ZooKeeper that you may see was found on {clusters}. To add one that is missing, \
+             label its StatefulSet menagerie.dev/zookeeper=true.",
+            "Menagerie 读取了 {clusters}，没有找到你有权查看的 ZooKeeper。如有遗漏，请为其 \
+             StatefulSet 加上标签 menagerie.dev/zookeeper=true。"
         )
     },
     create_first: text!("Create your first ensemble", "创建第一个集群"),
     create_first_hint: text!(
-        "Unless your role or a policy limits it, it gets three small members with 1 GiB of storage each.",
+        "Unless your role or a policy limits it, it gets three small members with 1 GiB of storage \
+         each.",
         "如果角色或策略没有限制，第一个集群有三个小规格成员，各用 1 GiB 存储。"
     ),
     create_first_reason: text!("First ensemble", "第一个集群"),
@@ -125,12 +151,21 @@ pub const FLEET: FleetMessages = FleetMessages {
     no_match_detail: |total, query, has_filters| {
         let total = count::ensembles(total);
         match (query, has_filters) {
-            ("", _) => message!("{total}, none with this filter.", "共 {total}，没有符合此筛选的。"),
-            (query, false) => message!("{total}, none with “{query}”.", "共 {total}，没有包含“{query}”的。"),
-            (query, true) => message!("{total}, none with “{query}” and this filter.", "共 {total}，没有包含“{query}”且符合此筛选的。"),
+            ("", _) => {
+                message!("{total}, none with this filter.", "共 {total}，没有符合此筛选的。")
+            }
+            (query, false) => {
+                message!("{total}, none with “{query}”.", "共 {total}，没有包含“{query}”的。")
+            }
+            (query, true) => message!(
+                "{total}, none with “{query}” and this filter.",
+                "共 {total}，没有包含“{query}”且符合此筛选的。"
+            ),
         }
     },
-    did_you_mean: |name| message!("Did you mean {}/{}?", "是否要找 {}/{}？", name.namespace, name.name),
+    did_you_mean: |name| {
+        message!("Did you mean {}/{}?", "是否要找 {}/{}？", name.namespace, name.name)
+    },
     clear_filter: text!("Clear the filter", "清除筛选"),
 };
 
@@ -150,13 +185,30 @@ fn headline(tally: &Tally) -> String {
         ),
         Headline::AllUnknown(1) => message!("Your ensemble is unreachable", "唯一的集群无法连接"),
         Headline::AllUnknown(n) => message!("All {} are unknown", "全部 {}状态未知", ensembles(n)),
-        Headline::Unknown(n) => plural!(n, ["{} is unknown; {others}", "{} are unknown; {others}"], ["{}状态未知；{others}"], ensembles(n)),
+        Headline::Unknown(n) => plural!(
+            n,
+            ["{} is unknown; {others}", "{} are unknown; {others}"],
+            ["{}状态未知；{others}"],
+            ensembles(n)
+        ),
         Headline::Empty => message!("No ensembles known", "没有已知的集群"),
-        Headline::AllInMaintenance(n) => plural!(n, ["{} is being changed", "{} are being changed"], ["{}按计划变更中"], ensembles(n)),
+        Headline::AllInMaintenance(n) => plural!(
+            n,
+            ["{} is being changed", "{} are being changed"],
+            ["{}按计划变更中"],
+            ensembles(n)
+        ),
         Headline::InMaintenance(n) => {
-            plural!(n, ["{} is being changed; {others}", "{} are being changed; {others}"], ["{}按计划变更中，{others}"], ensembles(n))
+            plural!(
+                n,
+                ["{} is being changed; {others}", "{} are being changed; {others}"],
+                ["{}按计划变更中，{others}"],
+                ensembles(n)
+            )
         }
-        Headline::AllStopped(n) => plural!(n, ["{} is stopped", "{} are stopped"], ["{}已停止"], ensembles(n)),
+        Headline::AllStopped(n) => {
+            plural!(n, ["{} is stopped", "{} are stopped"], ["{}已停止"], ensembles(n))
+        }
         Headline::Stopped(n) => plural!(
             n,
             ["{} is stopped; the others are healthy", "{} are stopped; the others are healthy"],
@@ -165,10 +217,19 @@ fn headline(tally: &Tally) -> String {
         ),
         Headline::AllHealthy(1) => message!("Your ensemble is healthy", "唯一的集群正常服务"),
         Headline::AllHealthy(n) => message!("All {} are healthy", "全部 {}正常服务", ensembles(n)),
-        Headline::AtRisk(n) => plural!(n, ["{} is at risk", "{} are at risk"], ["{}有风险"], ensembles(n)),
-        Headline::NoQuorum(n) => plural!(n, ["{} has no quorum", "{} have no quorum"], ["{}失去法定人数"], ensembles(n)),
+        Headline::AtRisk(n) => {
+            plural!(n, ["{} is at risk", "{} are at risk"], ["{}有风险"], ensembles(n))
+        }
+        Headline::NoQuorum(n) => {
+            plural!(n, ["{} has no quorum", "{} have no quorum"], ["{}失去法定人数"], ensembles(n))
+        }
         Headline::NoQuorumAndAtRisk(n, m) => {
-            plural!(n, ["{} has no quorum; {m} at risk", "{} have no quorum; {m} at risk"], ["{}失去法定人数；{m} 个有风险"], ensembles(n))
+            plural!(
+                n,
+                ["{} has no quorum; {m} at risk", "{} have no quorum; {m} at risk"],
+                ["{}失去法定人数；{m} 个有风险"],
+                ensembles(n)
+            )
         }
     }
 }
@@ -187,6 +248,9 @@ fn unreachable(cluster: &ClusterState, now: Timestamp) -> Option<String> {
             "自 {since} 起无法访问 {name}：{}；{unknown}。",
             no_access(reason)
         ),
-        None => message!("{name} has not answered since {since}; {unknown}.", "{name} 自 {since} 起没有应答；{unknown}。"),
+        None => message!(
+            "{name} has not answered since {since}; {unknown}.",
+            "{name} 自 {since} 起没有应答；{unknown}。"
+        ),
     })
 }

@@ -1,4 +1,5 @@
-//! Every message, with its sentences in all languages. Each module of [`crate::languages`] compiles this one for itself.
+//! Every message, with its sentences in all languages. Each module of [`crate::languages`] compiles
+//! this one for itself.
 //!
 //! So its files refer to each other through `super`.
 
@@ -120,8 +121,11 @@ pub static PAGES: PageMessages = PageMessages {
     znodes: znodes::ZNODES,
 };
 
-const PUNCTUATION: Punctuation =
-    Punctuation { space: if SPACE.is_empty() { None } else { Some(SPACE) }, comma: text!(", ", "，"), colon: text!(": ", "：") };
+const PUNCTUATION: Punctuation = Punctuation {
+    space: if SPACE.is_empty() { None } else { Some(SPACE) },
+    comma: text!(", ", "，"),
+    colon: text!(": ", "："),
+};
 /// Separates the items of a list.
 const COMMA: &str = text!(", ", "、");
 /// Separates sentences.
@@ -134,7 +138,9 @@ pub(crate) fn list(items: &[impl ToString]) -> String {
 
 fn list_with(conjunction: &str, items: &[impl ToString]) -> String {
     match crate::to_strings(items).as_slice() {
-        [others @ .., last] if !others.is_empty() => format!("{}{conjunction}{last}", others.join(COMMA)),
+        [others @ .., last] if !others.is_empty() => {
+            format!("{}{conjunction}{last}", others.join(COMMA))
+        }
         one_or_none => one_or_none.concat(),
     }
 }

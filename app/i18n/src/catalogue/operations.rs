@@ -1,7 +1,10 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
     actions::ActionKind,
-    operations::{Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, StepState},
+    operations::{
+        Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState,
+        StepState,
+    },
     plan::Step,
 };
 
@@ -15,7 +18,10 @@ use super::{
 };
 use crate::{
     number::thousands,
-    operations::{Headline, Margin, OperationColumnMessages, OperationMessages, current_step_number, elapsed_ms},
+    operations::{
+        Headline, Margin, OperationColumnMessages, OperationMessages, current_step_number,
+        elapsed_ms,
+    },
 };
 
 pub const OPERATION: OperationMessages = OperationMessages {
@@ -58,7 +64,9 @@ pub const OPERATION: OperationMessages = OperationMessages {
     control_pending: |request| match request {
         ControlRequest::Pause => text!("It will pause after this step.", "本步骤后将暂停。"),
         ControlRequest::Continue => text!("It will continue.", "将继续进行。"),
-        ControlRequest::Abort => text!("It will abort as soon as that is safe.", "一旦安全即中止。"),
+        ControlRequest::Abort => {
+            text!("It will abort as soon as that is safe.", "一旦安全即中止。")
+        }
     },
     audit: text!("Audit record", "审计记录"),
     filter: text!("Filter by state", "按状态筛选"),
@@ -81,7 +89,9 @@ pub const OPERATION: OperationMessages = OperationMessages {
         requested_at: text!("Asked", "请求于"),
         duration: text!("Took", "用时"),
     },
-    range: |from, to, total| message!("{}–{} of {}", "{}–{}，共 {}", thousands(from), thousands(to), thousands(total)),
+    range: |from, to, total| {
+        message!("{}–{} of {}", "{}–{}，共 {}", thousands(from), thousands(to), thousands(total))
+    },
     show_changes: |n| message!("Show {}", "显示 {}", count!(n, ["change", "changes"], ["处变化"])),
     to_ensemble: text!("To the ensemble", "前往集群"),
     skipped: text!("not needed", "无需执行"),
@@ -102,7 +112,10 @@ fn summary(row: &OperationRow) -> String {
     let done = names::done(row.action);
     match (row.action, row.sizes) {
         (ActionKind::Scale, Some((from, to))) => {
-            message!("{done} from {from} to {to} by {by}", "{done}（从 {from} 到 {to}），由 {by} 发起")
+            message!(
+                "{done} from {from} to {to} by {by}",
+                "{done}（从 {from} 到 {to}），由 {by} 发起"
+            )
         }
         _ => message!("{done} by {by}", "{done}，由 {by} 发起"),
     }
@@ -111,49 +124,89 @@ fn summary(row: &OperationRow) -> String {
 fn step_result(step: &Step, took: &str) -> String {
     match step {
         Step::Recheck => message!("All checks passed", "所有检查均已通过"),
-        Step::RestartMember { .. } | Step::RecoverMembers { .. } => message!("Back and in sync after {took}", "{took}后恢复服务并完成同步"),
-        Step::SaveMemberData { .. } | Step::SaveTenants { .. } => message!("Saved after {took}", "{took}后完成保存"),
-        Step::ReplaceMember { .. } => message!("Replaced and in sync after {took}", "{took}后完成替换和同步"),
+        Step::RestartMember { .. } | Step::RecoverMembers { .. } => {
+            message!("Back and in sync after {took}", "{took}后恢复服务并完成同步")
+        }
+        Step::SaveMemberData { .. } | Step::SaveTenants { .. } => {
+            message!("Saved after {took}", "{took}后完成保存")
+        }
+        Step::ReplaceMember { .. } => {
+            message!("Replaced and in sync after {took}", "{took}后完成替换和同步")
+        }
         Step::ExpandClaims { .. } => message!("Expanded after {took}", "{took}后完成扩容"),
         Step::RecreateStatefulSet { .. } => message!("Recreated after {took}", "{took}后完成重建"),
-        Step::Adoption(_) | Step::Security(_) | Step::Restore(_) | Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => {
+        Step::Adoption(_)
+        | Step::Security(_)
+        | Step::Restore(_)
+        | Step::AwaitDeployment { .. }
+        | Step::AwaitSettings { .. } => {
             message!("Done after {took}", "{took}后完成")
         }
-        Step::StartMember { .. } => message!("Started and in sync after {took}", "{took}后启动并完成同步"),
-        Step::GiveVote { .. } | Step::GrowByOwner { .. } => message!("Voting after {took}", "{took}后参与投票"),
+        Step::StartMember { .. } => {
+            message!("Started and in sync after {took}", "{took}后启动并完成同步")
+        }
+        Step::GiveVote { .. } | Step::GrowByOwner { .. } => {
+            message!("Voting after {took}", "{took}后参与投票")
+        }
         Step::TakeVote { .. } => message!("No longer voting after {took}", "{took}后不再参与投票"),
         Step::SetObservers { .. } => message!("Roles changed after {took}", "{took}后角色已变更"),
-        Step::StopMember { .. } | Step::ShrinkByOwner { .. } => message!("Stopped after {took}", "{took}后停止"),
-        Step::StopAll { .. } => message!("Stopped after {took}, with all volumes kept", "{took}后停止，所有卷均已保留"),
+        Step::StopMember { .. } | Step::ShrinkByOwner { .. } => {
+            message!("Stopped after {took}", "{took}后停止")
+        }
+        Step::StopAll { .. } => {
+            message!("Stopped after {took}, with all volumes kept", "{took}后停止，所有卷均已保留")
+        }
         Step::StartAll { .. } => message!("Started after {took}", "{took}后启动"),
-        Step::DeleteVolume { .. } | Step::DeleteObject { .. } | Step::DeleteAuxiliary { .. } | Step::RemoveFinalizer { .. } => {
+        Step::DeleteVolume { .. }
+        | Step::DeleteObject { .. }
+        | Step::DeleteAuxiliary { .. }
+        | Step::RemoveFinalizer { .. } => {
             message!("Removed after {took}", "{took}后移除")
         }
-        Step::WriteObjects { .. } | Step::WriteSettings { .. } | Step::WritePodTemplate { .. } | Step::WriteImage { .. } => {
+        Step::WriteObjects { .. }
+        | Step::WriteSettings { .. }
+        | Step::WritePodTemplate { .. }
+        | Step::WriteImage { .. } => {
             message!("Written after {took}", "{took}后写入完成")
         }
         Step::RestoreImage { .. } | Step::RestoreTemplate { .. } | Step::RestoreSettings { .. } => {
             message!("Restored after {took}", "{took}后还原完成")
         }
-        Step::ClearUpgrade { .. } => message!("Failed upgrade cleared after {took}", "{took}后清除了失败的升级"),
+        Step::ClearUpgrade { .. } => {
+            message!("Failed upgrade cleared after {took}", "{took}后清除了失败的升级")
+        }
         Step::AwaitServing { .. } => message!("Serving after {took}", "{took}后开始服务"),
-        Step::AwaitPods { .. } | Step::AwaitRestart { .. } => message!("Every member was back after {took}", "{took}后所有成员均已恢复"),
-        Step::AwaitRollout { version, .. } => message!("Every member ran {version} after {took}", "{took}后所有成员均运行 {version}"),
+        Step::AwaitPods { .. } | Step::AwaitRestart { .. } => {
+            message!("Every member was back after {took}", "{took}后所有成员均已恢复")
+        }
+        Step::AwaitRollout { version, .. } => {
+            message!("Every member ran {version} after {took}", "{took}后所有成员均运行 {version}")
+        }
         Step::TryChange { .. } | Step::TrySettings { .. } | Step::TryWhileStopped { .. } => {
             message!("Loaded its data after {took}", "{took}后加载了数据")
         }
         Step::ReplacePods { .. } => message!("Replaced after {took}", "{took}后完成替换"),
-        Step::TriggerRestart { .. } => message!("The restart began after {took}", "{took}后开始重启"),
-        Step::Watch { seconds } => message!("Stayed steady for {seconds} s", "持续 {seconds} 秒保持稳定"),
+        Step::TriggerRestart { .. } => {
+            message!("The restart began after {took}", "{took}后开始重启")
+        }
+        Step::Watch { seconds } => {
+            message!("Stayed steady for {seconds} s", "持续 {seconds} 秒保持稳定")
+        }
     }
 }
 
 fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
     let quorum = status.quorum;
-    let pause_note =
-        if is_open { text!(" If too few are left, the operation pauses.", "如果剩余太少，会自动暂停。") } else { "" };
+    let pause_note = if is_open {
+        text!(" If too few are left, the operation pauses.", "如果剩余太少，会自动暂停。")
+    } else {
+        ""
+    };
     match Margin::choose(status) {
-        Margin::SingleVoter => message!("single voter, no redundancy.{pause_note}", "唯一的投票成员在服务；按设计没有余量。{pause_note}"),
+        Margin::SingleVoter => message!(
+            "single voter, no redundancy.{pause_note}",
+            "唯一的投票成员在服务；按设计没有余量。{pause_note}"
+        ),
         Margin::NoSpareVoter => message!(
             "{} of {} voters up; can't lose another.{pause_note}",
             "{1} 个中有 {0} 个在服务；再失去一个投票成员将停止服务。{pause_note}",
@@ -193,9 +246,13 @@ const fn state(state: OperationState) -> &'static str {
 const fn condition(condition: Condition) -> &'static str {
     match condition {
         Condition::GuardsPass => text!("Checks passed", "检查通过"),
-        Condition::BudgetAllows => text!("Disruption budget allows it", "中断预算（PodDisruptionBudget）允许"),
+        Condition::BudgetAllows => {
+            text!("Disruption budget allows it", "中断预算（PodDisruptionBudget）允许")
+        }
         Condition::NewPodReady => text!("New pod, Ready", "新 Pod 就绪"),
-        Condition::RespondsToSrvr => text!("Answers srvr as leader or follower", "以 Leader 或 Follower 应答 srvr"),
+        Condition::RespondsToSrvr => {
+            text!("Answers srvr as leader or follower", "以 Leader 或 Follower 应答 srvr")
+        }
         Condition::SyncedWithLeader => text!("Synced with the leader", "与 Leader 同步"),
         Condition::ZxidReached => text!("Caught up with the leader", "zxid 已达到 Leader 的"),
         Condition::DataRetained => text!("No less data than before", "数据不少于之前"),
@@ -209,9 +266,13 @@ const fn condition(condition: Condition) -> &'static str {
         Condition::PodGone => text!("Pod gone", "Pod 已消失"),
         Condition::VolumeGone => text!("Volume gone", "卷已消失"),
         Condition::VolumesExpanded => text!("Volumes expanded", "卷已扩容"),
-        Condition::PodsAdopted => text!("New StatefulSet owns the pods", "新的 StatefulSet 已接管 Pod"),
+        Condition::PodsAdopted => {
+            text!("New StatefulSet owns the pods", "新的 StatefulSet 已接管 Pod")
+        }
         Condition::BackedUp => text!("Complete backup", "完整的备份"),
-        Condition::AccessVerified => text!("Accepts and refuses clients as configured", "按配置接受和拒绝客户端"),
+        Condition::AccessVerified => {
+            text!("Accepts and refuses clients as configured", "按配置接受和拒绝客户端")
+        }
         Condition::CertificateReady => text!("Usable certificate", "证书可用"),
         Condition::BackupVerified => text!("The backup is whole", "备份完整"),
         Condition::MembersHeld => text!("Every pod waits", "所有 Pod 都在等待"),
@@ -247,42 +308,72 @@ fn headline(operation: &Operation) -> String {
     match Headline::choose(operation) {
         Headline::Queued => message!("Queued", "等待开始"),
         Headline::AwaitsBudget(myid) => {
-            message!("Waiting until the disruption budget allows member {myid} to stop", "等待中断预算允许成员 {myid} 离开")
+            message!(
+                "Waiting until the disruption budget allows member {myid} to stop",
+                "等待中断预算允许成员 {myid} 离开"
+            )
         }
-        Headline::AwaitsPod(myid) => message!("Waiting for the new pod of member {myid}", "等待成员 {myid} 的新 Pod"),
-        Headline::AwaitsRejoin(myid) => message!("Waiting for member {myid} to rejoin", "等待成员 {myid} 开始服务"),
-        Headline::Watches(myid) => message!("Watching whether member {myid} stays healthy", "观察成员 {myid} 是否稳定"),
-        Headline::AwaitsSync(myid) => message!("Waiting for member {myid} to catch up", "等待成员 {myid} 追上"),
+        Headline::AwaitsPod(myid) => {
+            message!("Waiting for the new pod of member {myid}", "等待成员 {myid} 的新 Pod")
+        }
+        Headline::AwaitsRejoin(myid) => {
+            message!("Waiting for member {myid} to rejoin", "等待成员 {myid} 开始服务")
+        }
+        Headline::Watches(myid) => {
+            message!("Watching whether member {myid} stays healthy", "观察成员 {myid} 是否稳定")
+        }
+        Headline::AwaitsSync(myid) => {
+            message!("Waiting for member {myid} to catch up", "等待成员 {myid} 追上")
+        }
         Headline::Running(step) => (PLAN.step)(step),
         Headline::BetweenSteps => message!("Preparing the next step", "正在查找下一步"),
-        Headline::PausedByFailure => message!("Paused automatically; no further changes", "已自动暂停；不再继续执行"),
+        Headline::PausedByFailure => {
+            message!("Paused automatically; no further changes", "已自动暂停；不再继续执行")
+        }
         Headline::Paused => message!("Paused; no further changes", "已暂停；不再继续执行"),
         Headline::Succeeded => {
             message!("Done: {done}, {}", "完成：{done}，{}", elections(operation.elections))
         }
-        Headline::FailedAt { number, step } => message!("Failed at step {}: {}", "在第 {} 步失败：{}", number, (PLAN.step)(step)),
+        Headline::FailedAt { number, step } => {
+            message!("Failed at step {}: {}", "在第 {} 步失败：{}", number, (PLAN.step)(step))
+        }
         Headline::Failed => message!("Failed", "失败"),
         Headline::Aborted => message!("Aborted after {done}", "完成 {done}后中止"),
     }
 }
 
 fn elections(n: u16) -> String {
-    if n == 0 { message!("no election", "没有选举") } else { count!(n, ["election", "elections"], ["次选举"]) }
+    if n == 0 {
+        message!("no election", "没有选举")
+    } else {
+        count!(n, ["election", "elections"], ["次选举"])
+    }
 }
 
 fn detail(operation: &Operation, now: Timestamp) -> String {
     let row = &operation.row;
     let failure = operation.failure.as_ref().map(failure);
     let ms = elapsed_ms(operation, now);
-    let time = if row.state.is_open() { (TIME.so_far)(ms) } else { message!("took {}", "用时 {}", (TIME.duration)(ms)) };
+    let time = if row.state.is_open() {
+        (TIME.so_far)(ms)
+    } else {
+        message!("took {}", "用时 {}", (TIME.duration)(ms))
+    };
     let done = message!("Step {} of {}", "第 {} 步，共 {} 步", current_step_number(row), row.steps);
     match (failure, row.state) {
         (Some(failure), _) => {
-            message!("{failure} Completed steps are kept. Duration: {}.", "{failure}已完成的保持不变；{}。", (TIME.duration)(ms))
+            message!(
+                "{failure} Completed steps are kept. Duration: {}.",
+                "{failure}已完成的保持不变；{}。",
+                (TIME.duration)(ms)
+            )
         }
         (None, OperationState::Queued) => message!("Starting…", "引擎会在几秒内接手。"),
         (None, OperationState::Running) => message!("{done}; {time}.", "{done}；{time}。"),
-        (None, OperationState::Paused) => message!("{done} is next. Continue when you are ready.", "接下来是{done}。由你决定何时继续。"),
+        (None, OperationState::Paused) => message!(
+            "{done} is next. Continue when you are ready.",
+            "接下来是{done}。由你决定何时继续。"
+        ),
         (None, OperationState::Succeeded) => message!("It {time}.", "{time}。"),
         (None, _) => message!("Completed steps are kept; it {time}.", "已完成的保持不变；{time}。"),
     }
@@ -291,13 +382,23 @@ fn detail(operation: &Operation, now: Timestamp) -> String {
 fn failure(failure: &FailureReason) -> String {
     match failure {
         FailureReason::KubernetesRefused { message } => {
-            message!("Kubernetes rejected the request: “{}”.", "Kubernetes 拒绝了：“{}”。", message.trim_end_matches('.'))
+            message!(
+                "Kubernetes rejected the request: “{}”.",
+                "Kubernetes 拒绝了：“{}”。",
+                message.trim_end_matches('.')
+            )
         }
         FailureReason::Conflict { object } => {
-            message!("{object} was changed after the plan was made. Refresh the plan.", "计划之后 {object} 被别人修改了。请重新计划。")
+            message!(
+                "{object} was changed after the plan was made. Refresh the plan.",
+                "计划之后 {object} 被别人修改了。请重新计划。"
+            )
         }
         FailureReason::ReconfigRefused { error } => {
-            message!("ZooKeeper rejected the reconfig: {error}.", "ZooKeeper 拒绝了 reconfig：{error}。")
+            message!(
+                "ZooKeeper rejected the reconfig: {error}.",
+                "ZooKeeper 拒绝了 reconfig：{error}。"
+            )
         }
         FailureReason::TimedOut { condition: Condition::VolumesExpanded, after_s } => {
             expand_volumes::timed_out(&(TIME.duration)(u64::from(*after_s) * 1000))
@@ -310,9 +411,13 @@ fn failure(failure: &FailureReason) -> String {
                 (TIME.duration)(u64::from(*after_s) * 1000)
             )
         }
-        FailureReason::GuardFailed { fact } => message!("A check failed: {}", "有一项检查不再通过：{}", (GUARDS.fact)(fact)),
+        FailureReason::GuardFailed { fact } => {
+            message!("A check failed: {}", "有一项检查不再通过：{}", (GUARDS.fact)(fact))
+        }
         FailureReason::OwnerIdle { problem } => owner::fact_with_advice(problem),
-        FailureReason::DataLost { pod, before, after } => data_at_risk::data_lost(pod, before, after),
+        FailureReason::DataLost { pod, before, after } => {
+            data_at_risk::data_lost(pod, before, after)
+        }
         FailureReason::EnsembleGone => message!("The ensemble no longer exists.", "集群已消失。"),
         FailureReason::DeletionHangs { object, finalizers } => {
             message!(
@@ -321,10 +426,13 @@ fn failure(failure: &FailureReason) -> String {
                 finalizers.join(COMMA)
             )
         }
-        FailureReason::TriggerIgnored { object, after_s, removed } => restart::trigger_ignored(object, *after_s, removed),
+        FailureReason::TriggerIgnored { object, after_s, removed } => {
+            restart::trigger_ignored(object, *after_s, removed)
+        }
         FailureReason::PodUnschedulable { pod, message } => {
             message!(
-                "{pod} can't be scheduled: “{}”. The other members were not touched. Revert the pod template.",
+                "{pod} can't be scheduled: “{}”. The other members were not touched. Revert the \
+                 pod template.",
                 "没有节点接纳 {pod}：“{}”。其他成员未受影响。请把 Pod 模板改回去。",
                 message.trim_end_matches('.')
             )
@@ -332,7 +440,9 @@ fn failure(failure: &FailureReason) -> String {
         FailureReason::PodNotAsWritten { pod, actual } => {
             message!("{pod} has unexpected values: {actual}.", "{pod} 的值与写入的不同：{actual}。")
         }
-        FailureReason::RestoreFailed { reason, has_switched } => exact::failure(reason, *has_switched),
+        FailureReason::RestoreFailed { reason, has_switched } => {
+            exact::failure(reason, *has_switched)
+        }
         FailureReason::ImageNotPulled { pod, image, reason, driver, .. } => {
             message!(
                 "{pod} can't pull the image {image}: {reason}. {}",

@@ -122,17 +122,25 @@ fn describe(error: &AppError) -> ProblemText {
     ProblemText { message, advice }
 }
 
-/// Describes a rejected form from the error kind in the URL. Further details are on the page that the user was redirected to.
+/// Describes a rejected form from the error kind in the URL. Further details are on the page that
+/// the user was redirected to.
 fn form_error(form: &FormError) -> Option<ProblemText> {
     let (message, advice) = match Rejection::parse(form)? {
         Rejection::Error(error) => return Some(describe(&error)),
         Rejection::Busy => (
-            text!("Not started: another operation is running on this ensemble.", "没有写入：另一个操作正占用此集群。"),
-            text!("Wait until it has finished.", "等它结束；同一时间只执行一个操作，以保证法定人数。"),
+            text!(
+                "Not started: another operation is running on this ensemble.",
+                "没有写入：另一个操作正占用此集群。"
+            ),
+            text!(
+                "Wait until it has finished.",
+                "等它结束；同一时间只执行一个操作，以保证法定人数。"
+            ),
         ),
-        Rejection::Blocked => {
-            (text!("Blocked by a failed check.", "没有写入：检查未通过。"), text!("See the checks below.", "下面的检查说明是哪一项。"))
-        }
+        Rejection::Blocked => (
+            text!("Blocked by a failed check.", "没有写入：检查未通过。"),
+            text!("See the checks below.", "下面的检查说明是哪一项。"),
+        ),
         Rejection::Incomplete => (
             text!("The form is incomplete.", "没有写入：表单不完整。"),
             text!(
@@ -145,7 +153,10 @@ fn form_error(form: &FormError) -> Option<ProblemText> {
             text!("Ask an administrator for a role that allows it.", "管理员可以绑定允许的角色。"),
         ),
         Rejection::OperatorChanged => (
-            text!("This can't be done to the operator now.", "没有写入：现在不能对此 Operator 这样做。"),
+            text!(
+                "This can't be done to the operator now.",
+                "没有写入：现在不能对此 Operator 这样做。"
+            ),
             text!("Its state has changed. Reload the page.", "它的状态已经改变。请再看一次。"),
         ),
         Rejection::PackageChanged => (

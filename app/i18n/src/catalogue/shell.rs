@@ -2,7 +2,10 @@ use menagerie_model::{Permission, access::Role};
 use menagerie_routes::PageKind;
 use menagerie_view::fleet::installation::{SettingsSection, SetupStep};
 
-use super::{SPACE, access::ACCESS, clusters::no_access::no_access, fleet::objects::OBJECTS, permissions, time::TIME};
+use super::{
+    SPACE, access::ACCESS, clusters::no_access::no_access, fleet::objects::OBJECTS, permissions,
+    time::TIME,
+};
 use crate::shell::{ClusterStatus, ShellMessages, Unavailable, is_current};
 
 pub const SHELL: ShellMessages = ShellMessages {
@@ -38,18 +41,25 @@ pub const SHELL: ShellMessages = ShellMessages {
     setup_step: |step| match step {
         SetupStep::Cluster => [
             text!("Connect a cluster", "接入 Kubernetes 集群"),
-            text!("Menagerie finds the ensembles that run there.", "Menagerie 会找到其中运行的集群。"),
+            text!(
+                "Menagerie finds the ensembles that run there.",
+                "Menagerie 会找到其中运行的集群。"
+            ),
         ],
         SetupStep::Ensemble => [
             text!("Create or adopt an ensemble", "创建或接管集群"),
             text!("Existing ones appear in the fleet.", "已有的集群会显示在集群总览中。"),
         ],
-        SetupStep::Backups => {
-            [text!("Turn on backups", "开启备份"), text!("They need a folder or a bucket.", "备份需要一个目录或存储桶。")]
-        }
+        SetupStep::Backups => [
+            text!("Turn on backups", "开启备份"),
+            text!("They need a folder or a bucket.", "备份需要一个目录或存储桶。"),
+        ],
         SetupStep::Receiver => [
             text!("Add a receiver", "添加接收方"),
-            text!("Without one, alerts show only in the console.", "没有接收方时，告警只显示在控制台中。"),
+            text!(
+                "Without one, alerts show only in the console.",
+                "没有接收方时，告警只显示在控制台中。"
+            ),
         ],
     },
     step_done: text!("(done)", "（已完成）"),
@@ -82,20 +92,39 @@ pub const SHELL: ShellMessages = ShellMessages {
     cluster: |cluster, now| {
         Some(match ClusterStatus::choose(cluster) {
             ClusterStatus::NoAccess { since, reason } => {
-                message!("no access since {}: {}", "自 {} 起无法访问：{}", (TIME.timestamp)(since, now), no_access(reason))
+                message!(
+                    "no access since {}: {}",
+                    "自 {} 起无法访问：{}",
+                    (TIME.timestamp)(since, now),
+                    no_access(reason)
+                )
             }
-            ClusterStatus::Unreachable { since } => message!("has not answered since {}", "自 {} 起没有应答", (TIME.timestamp)(since, now)),
+            ClusterStatus::Unreachable { since } => message!(
+                "has not answered since {}",
+                "自 {} 起没有应答",
+                (TIME.timestamp)(since, now)
+            ),
             ClusterStatus::Loading => message!("loading", "正在首次读取"),
             ClusterStatus::MissingPermissions => {
-                message!("missing permissions: {}", "无法完整读取，没有权限：{}", permissions(&cluster.forbidden))
+                message!(
+                    "missing permissions: {}",
+                    "无法完整读取，没有权限：{}",
+                    permissions(&cluster.forbidden)
+                )
             }
             ClusterStatus::Ready => return None,
         })
     },
     forbidden: |cluster, missing| {
-        message!("Menagerie lacks permission to {} on {cluster}.", "Menagerie 在 {cluster} 上没有权限：{}。", permissions(missing))
+        message!(
+            "Menagerie lacks permission to {} on {cluster}.",
+            "Menagerie 在 {cluster} 上没有权限：{}。",
+            permissions(missing)
+        )
     },
-    forbidden_detail: |missing| missing.iter().filter_map(permission_impact).collect::<Vec<_>>().join(SPACE),
+    forbidden_detail: |missing| {
+        missing.iter().filter_map(permission_impact).collect::<Vec<_>>().join(SPACE)
+    },
     read_only: text!("Read-only.", "仅可读取。"),
     read_only_detail: text!(
         "The database does not respond. Actions are disabled, because they can't be recorded.",
@@ -104,8 +133,10 @@ pub const SHELL: ShellMessages = ShellMessages {
     unreadable_rows: text!("Some stored rows can't be read.", "部分已存储的记录无法读取。"),
     unreadable_rows_detail: |tables| {
         message!(
-            "Unreadable rows by table: {tables}. A newer version wrote them, or they are damaged. Lists may be incomplete; the log names each row.",
-            "各表中无法读取的行数：{tables}。它们由更新的版本写入，或已损坏。列表可能不完整；日志中列出了每一行。"
+            "Unreadable rows by table: {tables}. A newer version wrote them, or they are damaged. \
+             Lists may be incomplete; the log names each row.",
+            "各表中无法读取的行数：{tables}。它们由更新的版本写入，或已损坏。列表可能不完整；\
+             日志中列出了每一行。"
         )
     },
     language: text!("Language", "语言"),
@@ -114,15 +145,30 @@ pub const SHELL: ShellMessages = ShellMessages {
     theme_light: text!("Light", "浅色"),
     theme_dark: text!("Dark", "深色"),
     live: text!("Live", "实时"),
-    live_ago: |span| if is_current(span) { message!("now", "刚刚") } else { message!("{} ago", "{}前", (TIME.span)(span)) },
+    live_ago: |span| {
+        if is_current(span) {
+            message!("now", "刚刚")
+        } else {
+            message!("{} ago", "{}前", (TIME.span)(span))
+        }
+    },
     live_at: |at| message!("Last update {}", "最近消息 {}", at.format_utc()),
     reconnecting: text!("Reconnecting", "正在重连"),
-    stale: |since, now| message!("No live updates since {}.", "自 {} 起没有实时更新。", (TIME.timestamp)(since, now)),
+    stale: |since, now| {
+        message!(
+            "No live updates since {}.",
+            "自 {} 起没有实时更新。",
+            (TIME.timestamp)(since, now)
+        )
+    },
     stale_detail: text!(
         "The health shown may be outdated. Reconnecting…",
         "在 Menagerie 恢复应答之前，此页的所有健康状态都是未知的。它会不断重试。"
     ),
-    gone: text!("This item no longer exists. You see its last state.", "此页所示的内容已不存在。你看到的是它最后的状态。"),
+    gone: text!(
+        "This item no longer exists. You see its last state.",
+        "此页所示的内容已不存在。你看到的是它最后的状态。"
+    ),
     shortcuts: text!("Keys", "快捷键"),
     all_shortcuts: text!("all keys", "全部快捷键"),
     disable_shortcuts: text!("Turn off single-key shortcuts", "单键不起作用"),
@@ -145,11 +191,23 @@ pub const SHELL: ShellMessages = ShellMessages {
         (&["u"], text!("upgrade this ensemble", "计划变更此集群的版本")),
         (&["b"], text!("browse the znodes of this ensemble", "浏览此集群的 znode")),
         (&["t"], text!("go to the znode tree", "转到 znode 树")),
-        (&["e"], text!("edit the znode, or open the operation's ensemble", "编辑 znode，或打开操作所属的集群")),
+        (
+            &["e"],
+            text!(
+                "edit the znode, or open the operation's ensemble",
+                "编辑 znode，或打开操作所属的集群"
+            ),
+        ),
         (&["p"], text!("pause an operation after its step", "在本步骤后暂停操作")),
         (&["c"], text!("continue a paused operation", "继续已暂停的操作")),
         (&["?"], text!("this list", "本列表")),
-        (&[text!("Esc", "Esc")], text!("leave a menu, field or plan without changes", "离开菜单、输入框或计划；不写入任何内容")),
+        (
+            &[text!("Esc", "Esc")],
+            text!(
+                "leave a menu, field or plan without changes",
+                "离开菜单、输入框或计划；不写入任何内容"
+            ),
+        ),
     ],
     footer_shortcuts: |kind| match kind {
         PageKind::List => &[
@@ -172,20 +230,28 @@ pub const SHELL: ShellMessages = ShellMessages {
             (&["c"], text!("continue", "继续")),
             (&["g", "o"], text!("changes", "变更")),
         ],
-        PageKind::Plan => &[(&[text!("Esc", "Esc")], text!("leave", "离开")), (&["g", "f"], text!("fleet", "总览"))],
+        PageKind::Plan => &[
+            (&[text!("Esc", "Esc")], text!("leave", "离开")),
+            (&["g", "f"], text!("fleet", "总览")),
+        ],
         PageKind::Znodes => &[
             (&["t"], text!("tree", "树")),
             (&["e"], text!("edit", "编辑")),
             (&["g", "f"], text!("fleet", "总览")),
             (&["g", "o"], text!("changes", "变更")),
         ],
-        PageKind::Other => &[(&["g", "f"], text!("fleet", "总览")), (&["g", "o"], text!("changes", "变更"))],
+        PageKind::Other => {
+            &[(&["g", "f"], text!("fleet", "总览")), (&["g", "o"], text!("changes", "变更"))]
+        }
     },
     copy: text!("Copy", "复制"),
     copied: text!("Copied", "已复制"),
     unknown: text!("unknown", "未知"),
     not_found: text!("Page not found", "没有这个页面"),
-    not_found_detail: text!("Check the address; the item may have been deleted.", "地址可能输入有误，或所指的内容已消失。"),
+    not_found_detail: text!(
+        "Check the address; the item may have been deleted.",
+        "地址可能输入有误，或所指的内容已消失。"
+    ),
     working: text!("Working…", "处理中…"),
     not_loaded: text!("This page couldn't be loaded.", "无法加载此页面。"),
     not_loaded_detail: text!(
@@ -198,18 +264,41 @@ pub const SHELL: ShellMessages = ShellMessages {
 
 fn permission_impact(missing: &Permission) -> Option<&'static str> {
     Some(match Unavailable::without(missing) {
-        Unavailable::Ensembles => text!("Ensembles there can't be found.", "在那里找不到任何集群。"),
-        Unavailable::Pods => text!("Pods and their addresses are unknown.", "成员的 Pod 和地址未知。"),
+        Unavailable::Ensembles => {
+            text!("Ensembles there can't be found.", "在那里找不到任何集群。")
+        }
+        Unavailable::Pods => {
+            text!("Pods and their addresses are unknown.", "成员的 Pod 和地址未知。")
+        }
         Unavailable::ClientAddresses => text!("Client addresses are unknown.", "客户端地址未知。"),
         Unavailable::Volumes => text!("Volumes are unknown.", "卷的情况未知。"),
-        Unavailable::Events => text!("Kubernetes events are not shown.", "不显示 Kubernetes 事件。"),
-        Unavailable::Namespaces => text!("The create form can't list namespaces.", "创建时不列出命名空间。"),
-        Unavailable::StorageClasses => text!("The create form can't list storage classes.", "创建时不列出存储类。"),
-        Unavailable::NodeFit => text!("Plans can't check whether pods fit on a node.", "Pod 在等待节点之前，不知道是否有节点能接纳。"),
-        Unavailable::ManualEndpoints => text!("Some client addresses are unknown.", "手工端点后面的客户端地址未知。"),
-        Unavailable::OpenSaola => text!("OpenSaola can't be offered for new ensembles.", "不知道 OpenSaola 能否创建集群。"),
-        Unavailable::DisruptionBudgets => text!("Conflicting disruption budgets are noticed late.", "与新集群冲突的中断预算会较晚发现。"),
-        Unavailable::PortForward => text!("Members without a direct route can't be polled.", "没有路由可达的成员无法询问。"),
+        Unavailable::Events => {
+            text!("Kubernetes events are not shown.", "不显示 Kubernetes 事件。")
+        }
+        Unavailable::Namespaces => {
+            text!("The create form can't list namespaces.", "创建时不列出命名空间。")
+        }
+        Unavailable::StorageClasses => {
+            text!("The create form can't list storage classes.", "创建时不列出存储类。")
+        }
+        Unavailable::NodeFit => text!(
+            "Plans can't check whether pods fit on a node.",
+            "Pod 在等待节点之前，不知道是否有节点能接纳。"
+        ),
+        Unavailable::ManualEndpoints => {
+            text!("Some client addresses are unknown.", "手工端点后面的客户端地址未知。")
+        }
+        Unavailable::OpenSaola => text!(
+            "OpenSaola can't be offered for new ensembles.",
+            "不知道 OpenSaola 能否创建集群。"
+        ),
+        Unavailable::DisruptionBudgets => text!(
+            "Conflicting disruption budgets are noticed late.",
+            "与新集群冲突的中断预算会较晚发现。"
+        ),
+        Unavailable::PortForward => {
+            text!("Members without a direct route can't be polled.", "没有路由可达的成员无法询问。")
+        }
         Unavailable::Other => return None,
     })
 }

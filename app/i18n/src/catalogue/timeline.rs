@@ -39,7 +39,10 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
     ],
     invalid_zone: [
         text!("The time zone is unknown.", "时区未知。"),
-        text!("Times are in UTC. Use a name such as Europe/Berlin.", "时间以 UTC 显示，请使用 Asia/Shanghai 这样的名称。"),
+        text!(
+            "Times are in UTC. Use a name such as Europe/Berlin.",
+            "时间以 UTC 显示，请使用 Asia/Shanghai 这样的名称。"
+        ),
     ],
     time: |zone| message!("Time ({zone})", "时间（{zone}）"),
     submit: text!("Show", "查看"),
@@ -83,7 +86,10 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
     enlarge: text!("Enlarge", "放大图表"),
     markers: [text!("other change", "其他变更"), text!("fault or alert", "故障或告警")],
     marked_since: |time| {
-        message!("Only events since {time} are marked. Zoom in for earlier ones.", "仅标出 {time} 之后的事件，放大可查看更早的事件。")
+        message!(
+            "Only events since {time} are marked. Zoom in for earlier ones.",
+            "仅标出 {time} 之后的事件，放大可查看更早的事件。"
+        )
     },
     last_hour: text!("Last hour", "最近一小时"),
     all_charts: text!("All charts", "全部图表"),
@@ -104,7 +110,10 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
         "Menagerie 仅在运行期间记录，新数据会在两分钟内出现。"
     ),
     disabled: text!("Recording is turned off.", "记录已关闭。"),
-    disabled_advice: text!("An administrator can set history.enabled.", "管理员可通过 history.enabled 开启。"),
+    disabled_advice: text!(
+        "An administrator can set history.enabled.",
+        "管理员可通过 history.enabled 开启。"
+    ),
     unrecorded: text!("Nothing was recorded at this time.", "此时刻没有记录。"),
     likely_causes: text!("What changed?", "有什么变化？"),
     likely_causes_note: text!("the hour before, likely causes first", "此前一小时，可能的原因在前"),
@@ -125,27 +134,51 @@ fn event(text: &Messages, event: &Event, at: Timestamp) -> String {
     match event {
         Event::Recording { resumed: false } => message!("Recording began", "开始记录"),
         Event::Recording { resumed: true } => {
-            message!("Recording resumed; changes listed at this time may have happened earlier", "恢复记录；此时刻列出的变化可能发生得更早")
+            message!(
+                "Recording resumed; changes listed at this time may have happened earlier",
+                "恢复记录；此时刻列出的变化可能发生得更早"
+            )
         }
-        Event::Health { health, maintenance } => message!("Health: {}", "健康状态：{}", text.health.status_label(*health, *maintenance)),
+        Event::Health { health, maintenance } => {
+            message!("Health: {}", "健康状态：{}", text.health.status_label(*health, *maintenance))
+        }
         Event::Member { pod, event: change } => member_event(text, pod, change),
-        Event::Size { from, to } => message!("Size changed from {from} to {to}", "成员数从 {from} 改为 {to}"),
-        Event::Template { image: Some(image) } => message!("Image changed to {image}", "镜像改为 {image}"),
+        Event::Size { from, to } => {
+            message!("Size changed from {from} to {to}", "成员数从 {from} 改为 {to}")
+        }
+        Event::Template { image: Some(image) } => {
+            message!("Image changed to {image}", "镜像改为 {image}")
+        }
         Event::Template { image: None } => message!("Pod template changed", "Pod 模板已变更"),
         Event::Unreadable => {
-            message!("Unreadable record: a newer version wrote it, or it is damaged", "无法读取的记录：由更新的版本写入，或已损坏")
+            message!(
+                "Unreadable record: a newer version wrote it, or it is damaged",
+                "无法读取的记录：由更新的版本写入，或已损坏"
+            )
         }
         Event::Settings => message!("Settings changed", "配置已变更"),
         Event::Found(finding) => (text.finding.fact)(finding, at),
-        Event::Resolved(kind) => message!("Resolved: {}", "已解决：{}", (text.finding.fleet.kind)(kind)),
-        Event::Kubernetes(event) => message!("{}, {}: {}", "{}，{}：{}", event.object, event.reason, event.message),
-        Event::Operation(row) => message!("{}, requested by {}", "{}，由 {} 发起", (text.operation.action)(row), row.requested_by),
+        Event::Resolved(kind) => {
+            message!("Resolved: {}", "已解决：{}", (text.finding.fleet.kind)(kind))
+        }
+        Event::Kubernetes(event) => {
+            message!("{}, {}: {}", "{}，{}：{}", event.object, event.reason, event.message)
+        }
+        Event::Operation(row) => message!(
+            "{}, requested by {}",
+            "{}，由 {} 发起",
+            (text.operation.action)(row),
+            row.requested_by
+        ),
         Event::Alert { rule, event: change } => (text.alerts.event)(*rule, change),
         Event::Spike { myid, metric, from, to } => {
             let name = text.timeline.metric(*metric);
             let from = quantity(*metric, *from);
             let to = quantity(*metric, *to);
-            message!("{name} of member {myid} rose from {from} to {to}", "成员 {myid} 的{name}从 {from} 升至 {to}")
+            message!(
+                "{name} of member {myid} rose from {from} to {to}",
+                "成员 {myid} 的{name}从 {from} 升至 {to}"
+            )
         }
     }
 }
@@ -157,12 +190,25 @@ fn member_event(text: &Messages, pod: &str, change: &MemberEvent) -> String {
         MemberEvent::Votes(true) => message!("{pod} became a voter", "{pod} 成为投票成员"),
         MemberEvent::Votes(false) => message!("{pod} is no longer a voter", "{pod} 不再是投票成员"),
         MemberEvent::PodDeleted => message!("Pod {pod} was deleted", "Pod {pod} 已删除"),
-        MemberEvent::PodCreated(Some(node)) => message!("Pod {pod} was created on {node}", "Pod {pod} 已在 {node} 上创建"),
+        MemberEvent::PodCreated(Some(node)) => {
+            message!("Pod {pod} was created on {node}", "Pod {pod} 已在 {node} 上创建")
+        }
         MemberEvent::PodCreated(None) => message!("Pod {pod} was created", "Pod {pod} 已创建"),
-        MemberEvent::Restarted(Some(code)) => message!("{pod} restarted after exit code {code}", "{pod} 已重启，退出码 {code}"),
+        MemberEvent::Restarted(Some(code)) => {
+            message!("{pod} restarted after exit code {code}", "{pod} 已重启，退出码 {code}")
+        }
         MemberEvent::Restarted(None) => message!("{pod} restarted", "{pod} 已重启"),
-        MemberEvent::Role(from, to) => message!("{pod}: {} → {}", "{pod}：{} → {}", (text.health.member)(*from), (text.health.member)(*to)),
-        MemberEvent::Version(from, to) => message!("{pod}: version {from} → {to}", "{pod}：版本 {from} → {to}"),
-        MemberEvent::Setting { key, from, to } => message!("{pod}: {key} {from} → {to}", "{pod}：配置 {key} {from} → {to}"),
+        MemberEvent::Role(from, to) => message!(
+            "{pod}: {} → {}",
+            "{pod}：{} → {}",
+            (text.health.member)(*from),
+            (text.health.member)(*to)
+        ),
+        MemberEvent::Version(from, to) => {
+            message!("{pod}: version {from} → {to}", "{pod}：版本 {from} → {to}")
+        }
+        MemberEvent::Setting { key, from, to } => {
+            message!("{pod}: {key} {from} → {to}", "{pod}：配置 {key} {from} → {to}")
+        }
     }
 }

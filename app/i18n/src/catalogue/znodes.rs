@@ -19,7 +19,9 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     open_path: text!("Open a path, or search", "打开路径或搜索"),
     submit: text!("Open", "打开"),
     tree: text!("Tree", "目录树"),
-    range: |from, to, total| message!("{}–{} of {}", "{}–{}，共 {}", thousands(from), thousands(to), thousands(total)),
+    range: |from, to, total| {
+        message!("{}–{} of {}", "{}–{}，共 {}", thousands(from), thousands(to), thousands(total))
+    },
     next: |n| message!("Next {}", "后 {} 个", thousands(n)),
     previous: |n| message!("Previous {}", "前 {} 个", thousands(n)),
     prefix: text!("Names that start with", "名称前缀"),
@@ -63,11 +65,16 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
         DataFormat::Number => text!("Number", "数字"),
     },
     bytes,
-    truncated: |visible, total| message!("The first {} of {}", "{1} 中的前 {0}", bytes(visible), bytes(total)),
+    truncated: |visible, total| {
+        message!("The first {} of {}", "{1} 中的前 {0}", bytes(visible), bytes(total))
+    },
     download: text!("Download", "下载"),
     no_data: text!("No data: 0 bytes.", "没有数据：0 字节。"),
     null_data: text!("No data: null.", "没有数据：null。"),
-    denied: text!("The ACL doesn't allow Menagerie to read the data.", "ACL 不允许 Menagerie 读取数据。"),
+    denied: text!(
+        "The ACL doesn't allow Menagerie to read the data.",
+        "ACL 不允许 Menagerie 读取数据。"
+    ),
     holder: text!("Who holds it", "持有者"),
     holder_note: text!("deleted when the session ends", "会话结束时消失"),
     session: text!("Session", "会话"),
@@ -83,12 +90,21 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     quota_znodes: text!("znodes", "znode 数"),
     quota_bytes: text!("bytes", "字节数"),
     quota_used: |used, soft_limit, hard_limit| {
-        let limit = |limit: Option<String>, effect: &str| limit.map(|limit| message!("{effect} above {limit}", "超过 {limit} 时{effect}"));
-        let limits: Vec<String> = [limit(soft_limit, text!("warns", "告警")), limit(hard_limit, text!("rejects writes", "拒绝写入"))]
-            .into_iter()
-            .flatten()
-            .collect();
-        if limits.is_empty() { used } else { message!("{used}, {}", "{used}，{}", limits.join(text!(", ", "，"))) }
+        let limit = |limit: Option<String>, effect: &str| {
+            limit.map(|limit| message!("{effect} above {limit}", "超过 {limit} 时{effect}"))
+        };
+        let limits: Vec<String> = [
+            limit(soft_limit, text!("warns", "告警")),
+            limit(hard_limit, text!("rejects writes", "拒绝写入")),
+        ]
+        .into_iter()
+        .flatten()
+        .collect();
+        if limits.is_empty() {
+            used
+        } else {
+            message!("{used}, {}", "{used}，{}", limits.join(text!(", ", "，")))
+        }
     },
     deleted: text!("This znode was deleted.", "此 znode 已被删除。"),
     history: text!("History", "历史"),
@@ -106,12 +122,18 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     next_sequence: text!("next sequence", "下一个序号"),
     was_changed,
     acl: text!("ACL", "权限 ACL"),
-    acl_caption: |version| message!("Access control list, version {version}", "访问控制列表，版本 {version}"),
-    acl_denied: text!("Can't be read without READ or ADMIN permission.", "无法读取：没有 READ 或 ADMIN 权限。"),
+    acl_caption: |version| {
+        message!("Access control list, version {version}", "访问控制列表，版本 {version}")
+    },
+    acl_denied: text!(
+        "Can't be read without READ or ADMIN permission.",
+        "无法读取：没有 READ 或 ADMIN 权限。"
+    ),
     acl_skipped: [
         text!("Not enforced.", "未生效。"),
         text!(
-            "This ensemble skips ACL checks (skipACL=yes): every client can read, change and delete this znode.",
+            "This ensemble skips ACL checks (skipACL=yes): every client can read, change and \
+             delete this znode.",
             "此集群不检查 ACL（skipACL=yes）：任何客户端都可以读取、修改和删除此 znode。"
         ),
     ],
@@ -126,7 +148,9 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     yes: text!("yes", "有"),
     no: text!("no", "无"),
     no_children: text!("No children.", "没有子节点。"),
-    no_match: |prefix| message!("No child starts with “{prefix}”.", "没有以“{prefix}”开头的子节点。"),
+    no_match: |prefix| {
+        message!("No child starts with “{prefix}”.", "没有以“{prefix}”开头的子节点。")
+    },
     children: text!("Children", "子节点"),
     column: |column| match column {
         ChildColumn::Name => text!("Name", "名称"),
@@ -140,9 +164,15 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     sort_again: text!("Sort again", "重新排序"),
     unsorted: [
         text!("Sorted by name instead.", "已改为按名称排序。"),
-        text!("Reading all children took too long. Filter by a prefix to sort fewer.", "读取全部子节点耗时过长。请先按前缀筛选，再排序。"),
+        text!(
+            "Reading all children took too long. Filter by a prefix to sort fewer.",
+            "读取全部子节点耗时过长。请先按前缀筛选，再排序。"
+        ),
     ],
-    unlisted: text!("Too many to list, or hidden by the ACL.", "子节点过多或被 ACL 隐藏，无法列出。"),
+    unlisted: text!(
+        "Too many to list, or hidden by the ACL.",
+        "子节点过多或被 ACL 隐藏，无法列出。"
+    ),
     unreadable: text!("Deleted, or hidden by its ACL", "已删除，或被 ACL 隐藏"),
     loading: text!("Loading…", "正在加载…"),
     row_gone: text!("That row is gone. Choose another.", "该行已不存在，请重新选择。"),
@@ -150,7 +180,10 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     open_ancestor: |path| message!("Open {path}", "打开 {path}"),
     selected: |n| message!("{} selected", "已选择 {}", count::znodes(n)),
     selection_limit: |n| {
-        message!("Select at most {n} nearby rows, or use Delete children.", "最多可选择邻近的 {n} 行；如需更多，请删除全部子节点。")
+        message!(
+            "Select at most {n} nearby rows, or use Delete children.",
+            "最多可选择邻近的 {n} 行；如需更多，请删除全部子节点。"
+        )
     },
     menu: text!("Znode menu", "Znode 菜单"),
     copy_path: text!("Copy path", "复制路径"),

@@ -13,7 +13,8 @@ pub struct ClientMessages {
     pub more_znodes: &'static str,
     pub none: &'static str,
     pub none_detail: &'static str,
-    /// The headings: client, sessions, requests and writes per second, waiting, latency, data watches, ephemeral znodes, reconnects.
+    /// The headings: client, sessions, requests and writes per second, waiting, latency, data
+    /// watches, ephemeral znodes, reconnects.
     pub columns: [&'static str; 9],
     pub watches: &'static str,
     pub own: &'static str,
@@ -54,6 +55,7 @@ pub struct ClientMessages {
     pub session_timeout: fn(u32) -> String,
     /// Shown when no client is connected with the owning session.
     pub disconnected: &'static str,
-    /// Takes the number of znodes that are deleted if the client stops, and its session timeout in milliseconds.
+    /// Takes the number of znodes that are deleted if the client stops, and its session timeout in
+    /// milliseconds.
     pub expiry_note: fn(u64, u32) -> String,
 }

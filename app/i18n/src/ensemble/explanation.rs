@@ -21,10 +21,12 @@ pub struct ExplanationMessages {
 }
 
 impl FindingMessages {
-    /// Returns the paragraphs that follow the evidence: the consequences, and the state of the search for the cause.
+    /// Returns the paragraphs that follow the evidence: the consequences, and the state of the
+    /// search for the cause.
     pub fn notes(&self, explanation: &Explanation, now: Timestamp) -> Vec<String> {
         let facts = self.join_facts(&explanation.consequences.iter().collect::<Vec<_>>(), now);
-        let consequences = (!facts.is_empty()).then(|| self.punctuation.join(&[self.explanation.consequences, &facts]));
+        let consequences = (!facts.is_empty())
+            .then(|| self.punctuation.join(&[self.explanation.consequences, &facts]));
         self.unknown_cause(explanation).into_iter().chain(consequences).collect()
     }
 
@@ -33,7 +35,8 @@ impl FindingMessages {
         let text = &self.explanation;
         let unknown = explanation.unknown.as_ref()?;
         let mut sentences = vec![text.unknown.to_owned()];
-        sentences.extend((!unknown.ruled_out.is_empty()).then(|| (text.ruled_out)(&unknown.ruled_out)));
+        sentences
+            .extend((!unknown.ruled_out.is_empty()).then(|| (text.ruled_out)(&unknown.ruled_out)));
         sentences.extend(unknown.unread.iter().map(|source| (text.unread)(*source).to_owned()));
         Some(self.punctuation.join(&sentences))
     }
@@ -41,7 +44,11 @@ impl FindingMessages {
     /// Returns the evidence and the notes as lines of plain text.
     pub fn details(&self, explanation: &Explanation, now: Timestamp) -> Vec<String> {
         let line = |clue: &Clue| {
-            let quote = if clue.text.is_empty() { (self.explanation.hidden)(clue.source).to_owned() } else { clue.quote() };
+            let quote = if clue.text.is_empty() {
+                (self.explanation.hidden)(clue.source).to_owned()
+            } else {
+                clue.quote()
+            };
             [&(self.explanation.origin)(clue, now), self.punctuation.colon, &quote].concat()
         };
         explanation.clues.iter().map(line).chain(self.notes(explanation, now)).collect()

@@ -34,7 +34,8 @@ pub struct FindingMessages {
     pub upgrade_advice: fn(&str) -> String,
     /// Replaces `advice` when that release isn't among the configured ones.
     pub add_version_advice: fn(&str) -> String,
-    /// Puts a possible step before the advice that it is given, which calls for a change that the user can't plan now.
+    /// Puts a possible step before the advice that it is given, which calls for a change that the
+    /// user can't plan now.
     pub blocked_advice: fn(&str) -> String,
     /// The same, where an adoption makes the change possible.
     pub adoption_advice: fn(&str) -> String,
@@ -79,7 +80,11 @@ impl FindingMessages {
     /// Returns [`Self::advice_text`] with its label.
     pub fn advice_for(&self, finding: &Finding, remedies: &[Remedy]) -> String {
         let advice = self.advice_text(finding, remedies);
-        if advice.is_empty() { advice } else { self.punctuation.join(&[self.advice_label, &advice]) }
+        if advice.is_empty() {
+            advice
+        } else {
+            self.punctuation.join(&[self.advice_label, &advice])
+        }
     }
 
     /// Returns the advice that agrees with the first remedy. Empty if none is needed.
@@ -93,10 +98,16 @@ impl FindingMessages {
         Some(match (remedies.first(), finding.fixed_release()) {
             (Some(Remedy::Action(ActionKind::Repair)), _) => self.repair_advice.to_owned(),
             (Some(Remedy::UpgradeTo(version)), _) => (self.upgrade_advice)(version),
-            (Some(Remedy::Command(Purpose::ListImages, _)), Some(version)) => (self.add_version_advice)(version),
+            (Some(Remedy::Command(Purpose::ListImages, _)), Some(version)) => {
+                (self.add_version_advice)(version)
+            }
             (_, Some(version)) => (self.upgrade_advice)(version),
-            (Some(Remedy::ReplaceMember(_)), _) if finding.is_data_difference() => self.replace_diverged_advice.to_owned(),
-            (Some(Remedy::Action(ActionKind::Adopt)), _) => (self.adoption_advice)((self.advice)(finding)),
+            (Some(Remedy::ReplaceMember(_)), _) if finding.is_data_difference() => {
+                self.replace_diverged_advice.to_owned()
+            }
+            (Some(Remedy::Action(ActionKind::Adopt)), _) => {
+                (self.adoption_advice)((self.advice)(finding))
+            }
             _ if lacks_cure(finding, remedies) => (self.blocked_advice)((self.advice)(finding)),
             _ if !needs_other_volume => return None,
             (Some(Remedy::ReplaceMember(_)), _) => self.replace_advice.to_owned(),
@@ -108,7 +119,8 @@ impl FindingMessages {
 
     /// Joins the sentences of several findings.
     pub fn join_facts(&self, findings: &[&Finding], now: Timestamp) -> String {
-        self.punctuation.join(&findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>())
+        self.punctuation
+            .join(&findings.iter().map(|finding| (self.fact)(finding, now)).collect::<Vec<_>>())
     }
 }
 

@@ -98,8 +98,16 @@ impl Spare {
 }
 
 /// Counts the voters in each labelled state, and omits states without any.
-pub(crate) fn count_states(bar: &QuorumBar, labels: &[(VoterState, &'static str)]) -> impl Iterator<Item = (usize, &'static str)> {
-    labels.iter().map(move |(state, label)| (bar.voters.iter().filter(|voter| *voter == state).count(), *label)).filter(|(n, _)| *n > 0)
+pub(crate) fn count_states(
+    bar: &QuorumBar,
+    labels: &[(VoterState, &'static str)],
+) -> impl Iterator<Item = (usize, &'static str)> {
+    labels
+        .iter()
+        .map(move |(state, label)| {
+            (bar.voters.iter().filter(|voter| *voter == state).count(), *label)
+        })
+        .filter(|(n, _)| *n > 0)
 }
 
 fn all_voters_are(bar: &QuorumBar, state: VoterState) -> bool {

@@ -1,4 +1,5 @@
-//! Chooses the sentences of a [`Verdict`](crate::health::Verdict), so that all languages give the same advice.
+//! Chooses the sentences of a [`Verdict`](crate::health::Verdict), so that all languages give the
+//! same advice.
 
 use menagerie_model::{
     EnsembleStatus, Health, Maintenance, Member, MemberState, MyId, Timestamp,
@@ -35,23 +36,37 @@ impl<'a> Headline<'a> {
             return Self::Maintenance(maintenance);
         }
         if let Some(split) = status.findings.iter().find(|finding| finding.is_split()) {
-            return if let Finding::TwoLeaders { members } = split { Self::TwoLeaders(members) } else { Self::SeparateServers };
+            return if let Finding::TwoLeaders { members } = split {
+                Self::TwoLeaders(members)
+            } else {
+                Self::SeparateServers
+            };
         }
         match (status.health, status.fault_tolerance()) {
-            (Health::NoQuorum, _) if status.members.iter().any(|member| member.state == MemberState::ReadOnly) => Self::ReadOnly,
+            (Health::NoQuorum, _)
+                if status.members.iter().any(|member| member.state == MemberState::ReadOnly) =>
+            {
+                Self::ReadOnly
+            }
             (Health::NoQuorum, _) => Self::NoQuorum,
-            (Health::Unknown, _) if status.findings.contains(&Finding::LeaderUnreachable) => Self::LeaderUnreachable,
+            (Health::Unknown, _) if status.findings.contains(&Finding::LeaderUnreachable) => {
+                Self::LeaderUnreachable
+            }
             (Health::Unknown, _) => Self::Unknown,
             (Health::Stopped, _) => {
                 let recorded = status.findings.iter().find_map(|finding| match finding {
-                    Finding::Stopped { since, by, .. } => Some(Self::Stopped { since: *since, by: by.as_deref() }),
+                    Finding::Stopped { since, by, .. } => {
+                        Some(Self::Stopped { since: *since, by: by.as_deref() })
+                    }
                     _ => None,
                 });
                 recorded.unwrap_or(Self::Stopped { since: None, by: None })
             }
             _ if status.findings.iter().any(Finding::leaves_clients_unserved) => Self::Unserved,
             (Health::Healthy, _) if status.quorum.voters == 1 => Self::SingleMember,
-            (_, Some(0) | None) if !status.critical_voters().is_empty() && status.weights.is_some() => {
+            (_, Some(0) | None)
+                if !status.critical_voters().is_empty() && status.weights.is_some() =>
+            {
                 Self::CriticalVoters(status.critical_voters())
             }
             (_, Some(0) | None) => Self::NoSpareVoter,
@@ -74,7 +89,9 @@ impl Detail {
     pub fn choose(status: &EnsembleStatus) -> Self {
         match status.health {
             _ if status.findings.iter().any(Finding::is_split) => Self::Split,
-            Health::Unknown if status.findings.contains(&Finding::LeaderUnreachable) => Self::LeaderUnreachable,
+            Health::Unknown if status.findings.contains(&Finding::LeaderUnreachable) => {
+                Self::LeaderUnreachable
+            }
             Health::Unknown => Self::Unknown,
             Health::Stopped => Self::Stopped,
             Health::Healthy if status.quorum.voters == 1 => Self::SingleMember,
@@ -106,11 +123,16 @@ impl<'a> Advice<'a> {
         if let Some((voters, object)) = status.scaled_below_quorum() {
             return Self::ScaleBack { voters, object };
         }
-        if let Some(cause) = status.findings.iter().find(|finding| finding.is_root_cause() || finding.is_split()) {
+        if let Some(cause) =
+            status.findings.iter().find(|finding| finding.is_root_cause() || finding.is_split())
+        {
             return Self::FixRootCause(cause);
         }
-        let lost = voter_ids(status, |member| !member.state.is_serving() && member.state != MemberState::Stopped);
-        let could_elect = status.votes().has_quorum(&voter_ids(status, |member| member.state.responds()));
+        let lost = voter_ids(status, |member| {
+            !member.state.is_serving() && member.state != MemberState::Stopped
+        });
+        let could_elect =
+            status.votes().has_quorum(&voter_ids(status, |member| member.state.responds()));
         match status.health {
             _ if status.maintenance.is_some() => Self::AwaitMaintenance,
             Health::Stopped => Self::Start,
@@ -119,11 +141,19 @@ impl<'a> Advice<'a> {
                 .iter()
                 .find(|finding| matches!(finding, Finding::Address { .. }))
                 .map_or(Self::CheckNetwork, Self::FixRootCause),
-            Health::NoQuorum if could_elect && status.since.plus_ms(ELECTION_MS) > now => Self::AwaitElection,
+            Health::NoQuorum if could_elect && status.since.plus_ms(ELECTION_MS) > now => {
+                Self::AwaitElection
+            }
             Health::NoQuorum if could_elect || lost.is_empty() => Self::ReadLogs,
-            Health::NoQuorum => Self::RestoreQuorum(voter_ids(status, |member| !member.state.responds())),
+            Health::NoQuorum => {
+                Self::RestoreQuorum(voter_ids(status, |member| !member.state.responds()))
+            }
             _ if !lost.is_empty() => Self::RestoreVoter(lost),
-            Health::Healthy if status.quorum.voters == 1 && status.scaling == ScalingMethod::Menagerie => Self::AddRedundancy,
+            Health::Healthy
+                if status.quorum.voters == 1 && status.scaling == ScalingMethod::Menagerie =>
+            {
+                Self::AddRedundancy
+            }
             Health::Healthy if !status.findings.is_empty() => Self::ReadFindings,
             Health::Healthy => Self::Nothing,
             _ => Self::while_all_serve(status),
@@ -131,10 +161,20 @@ impl<'a> Advice<'a> {
     }
 
     fn while_all_serve(status: &'a EnsembleStatus) -> Self {
-        match status.findings.iter().find(|finding| finding.is_data_difference() || finding.leaves_clients_unserved()) {
+        match status
+            .findings
+            .iter()
+            .find(|finding| finding.is_data_difference() || finding.leaves_clients_unserved())
+        {
             Some(cause) => Self::FixRootCause(cause),
             None if status.is_low_on_heap() => Self::RaiseHeap,
-            None if status.findings.iter().any(|finding| matches!(finding, Finding::MemberLags { .. })) => Self::AwaitSync,
+            None if status
+                .findings
+                .iter()
+                .any(|finding| matches!(finding, Finding::MemberLags { .. })) =>
+            {
+                Self::AwaitSync
+            }
             None => Self::ReadFindings,
         }
     }
@@ -154,11 +194,16 @@ impl Avoid {
     pub fn choose(status: &EnsembleStatus) -> Self {
         match status.health {
             _ if status.findings.iter().any(Finding::is_split) => Self::AnyDisruption,
-            Health::NoQuorum if status.scaled_below_quorum().is_some() || status.findings.iter().any(Finding::is_root_cause) => {
+            Health::NoQuorum
+                if status.scaled_below_quorum().is_some()
+                    || status.findings.iter().any(Finding::is_root_cause) =>
+            {
                 Self::DeletingVolumes
             }
             Health::NoQuorum => Self::AnyDisruption,
-            Health::AtRisk if status.findings.iter().any(Finding::leaves_clients_unserved) => Self::DeletingVolumes,
+            Health::AtRisk if status.findings.iter().any(Finding::leaves_clients_unserved) => {
+                Self::DeletingVolumes
+            }
             Health::AtRisk => Self::Restarting(voter_ids(status, Member::keeps_serving)),
             Health::Degraded if status.is_low_on_heap() => Self::HeapPressure,
             Health::Degraded => Self::LosingAnotherVoter,
@@ -169,5 +214,10 @@ impl Avoid {
 }
 
 fn voter_ids(status: &EnsembleStatus, predicate: impl Fn(&Member) -> bool) -> Vec<MyId> {
-    status.members.iter().filter(|member| member.votes() && predicate(member)).map(|member| member.myid).collect()
+    status
+        .members
+        .iter()
+        .filter(|member| member.votes() && predicate(member))
+        .map(|member| member.myid)
+        .collect()
 }

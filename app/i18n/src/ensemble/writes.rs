@@ -23,7 +23,8 @@ pub struct WriteMessages {
     pub cut_advice: &'static str,
     pub none: &'static str,
     pub none_detail: &'static str,
-    /// The titles of the tables by path, client and kind, each with the heading of its first column.
+    /// The titles of the tables by path, client and kind, each with the heading of its first
+    /// column.
     pub tables: [[&'static str; 2]; 3],
     /// The other headings: writes, bytes.
     pub columns: [&'static str; 2],

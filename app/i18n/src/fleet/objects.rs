@@ -1,4 +1,5 @@
-//! Messages of the page for objects outside the listed ensembles: retained volumes and hidden StatefulSets.
+//! Messages of the page for objects outside the listed ensembles: retained volumes and hidden
+//! StatefulSets.
 
 use menagerie_model::actions::create::RetainedVolumes;
 use menagerie_view::fleet::object_action::ObjectAction;
@@ -17,7 +18,8 @@ pub struct ObjectMessages {
     pub hidden: &'static str,
     pub hidden_note: &'static str,
     pub no_hidden: &'static str,
-    /// Explains why a StatefulSet is hidden: by its label (`true`), or because its pod did not respond like ZooKeeper.
+    /// Explains why a StatefulSet is hidden: by its label (`true`), or because its pod did not
+    /// respond like ZooKeeper.
     pub hidden_reason: fn(bool) -> &'static str,
     pub action_label: fn(ObjectAction) -> &'static str,
     pub action_title: fn(ObjectAction, &str) -> String,

@@ -21,6 +21,9 @@ macro_rules! plural_form {
     }};
 }
 
-#[expect(clippy::duplicate_mod, reason = "each language compiles the catalogue with macros of its own")]
+#[expect(
+    clippy::duplicate_mod,
+    reason = "each language compiles the catalogue with macros of its own"
+)]
 #[path = "../catalogue/mod.rs"]
 pub(crate) mod catalogue;

@@ -1,6 +1,8 @@
 //! Messages of the pages that create and change MiddlewareOperators.
 
-use menagerie_model::opensaola::operator::{OperatorAction, OperatorBlocker, OperatorOverlap, OperatorWrite, Topology};
+use menagerie_model::opensaola::operator::{
+    OperatorAction, OperatorBlocker, OperatorOverlap, OperatorWrite, Topology,
+};
 
 pub struct OperatorMessages {
     /// The link on the packages page.

@@ -46,7 +46,8 @@ pub struct PackageMessages {
 }
 
 impl PackageMessages {
-    /// Returns the state that OpenSaola reports for an action, or `pending` if it has reported none.
+    /// Returns the state that OpenSaola reports for an action, or `pending` if it has reported
+    /// none.
     pub fn action_state(&self, action: &ActionRow) -> String {
         if action.state.is_empty() { self.pending.to_owned() } else { action.state.clone() }
     }

@@ -1,6 +1,8 @@
 //! Messages of the pages that publish and change OpenSaola packages.
 
-use menagerie_model::opensaola::{PackageAction, PackageBlocker, PackageCheck, PackageErrorKind, PackageWrite};
+use menagerie_model::opensaola::{
+    PackageAction, PackageBlocker, PackageCheck, PackageErrorKind, PackageWrite,
+};
 
 pub struct PublishMessages {
     /// The link on the packages page.

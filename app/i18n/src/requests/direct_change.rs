@@ -4,7 +4,8 @@ use menagerie_model::requests::direct_change::{DirectChange, ZnodeEffect};
 use menagerie_view::requests::direct_change::WriteKind;
 
 pub struct DirectChangeMessages {
-    /// Names neither a restore's source nor any data, so it can be shown to all who see the request.
+    /// Names neither a restore's source nor any data, so it can be shown to all who see the
+    /// request.
     pub title: fn(&DirectChange) -> String,
     pub heading: &'static str,
     pub counts: fn(&ZnodeEffect) -> String,

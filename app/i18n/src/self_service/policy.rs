@@ -1,6 +1,8 @@
 //! Messages of policies: their terms, their checks, and the effects of saving one.
 
-use menagerie_model::self_service::policy::{CheckResult, PolicyAction, PolicyCheck, PolicyError, PolicyField, Rule, Timing};
+use menagerie_model::self_service::policy::{
+    CheckResult, PolicyAction, PolicyCheck, PolicyError, PolicyField, Rule, Timing,
+};
 use menagerie_view::self_service::policy_preview::PolicyPreview;
 
 pub struct PolicyMessages {

@@ -39,7 +39,8 @@ pub struct TeamMessages {
     pub no_requests: &'static str,
 }
 
-/// Formats an amount in one unit per resource, so that use and ceiling compare at a glance: `0.75` cores, `1,536 Gi`. Rounds up.
+/// Formats an amount in one unit per resource, so that use and ceiling compare at a glance: `0.75`
+/// cores, `1,536 Gi`. Rounds up.
 pub fn amount(resource: Resource, amount: u64) -> String {
     let (unit, suffix) = match resource {
         Resource::Ensembles | Resource::Members => (1, ""),
@@ -48,7 +49,11 @@ pub fn amount(resource: Resource, amount: u64) -> String {
     };
     let hundredths = (u128::from(amount) * 100).div_ceil(unit);
     let fraction = format!(".{:02}", hundredths % 100);
-    format!("{}{}{suffix}", thousands((hundredths / 100) as u64), fraction.trim_end_matches(['0', '.']))
+    format!(
+        "{}{}{suffix}",
+        thousands((hundredths / 100) as u64),
+        fraction.trim_end_matches(['0', '.'])
+    )
 }
 
 #[cfg(test)]
@@ -57,7 +62,10 @@ mod tests {
 
     #[test]
     fn amount_has_at_most_two_decimals() {
-        assert_eq!([0, 1, 750, 1500, 10_000].map(|milli| amount(Resource::Cpu, milli)), ["0", "0.01", "0.75", "1.5", "10"]);
+        assert_eq!(
+            [0, 1, 750, 1500, 10_000].map(|milli| amount(Resource::Cpu, milli)),
+            ["0", "0.01", "0.75", "1.5", "10"]
+        );
         assert_eq!(amount(Resource::Storage, 1536 << 30), "1,536\u{a0}Gi");
     }
 }

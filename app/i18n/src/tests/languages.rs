@@ -1,6 +1,7 @@
 //! Checks the catalogue for untranslated text, missing arguments and banned phrases.
 //!
-//! The compiler ensures that each language is complete. These tests read the source files, so they cover every branch of every message.
+//! The compiler ensures that each language is complete. These tests read the source files, so they
+//! cover every branch of every message.
 
 use std::{collections::BTreeSet, fs, path::Path};
 
@@ -77,13 +78,21 @@ fn read_sources(path: &Path, found: &mut Vec<Sentences>) {
 fn read_tokens(file: &str, tokens: &[TokenTree], found: &mut Vec<Sentences>) {
     for (index, token) in tokens.iter().enumerate() {
         let TokenTree::Group(group) = token else {
-            found.extend(string(token).map(|text| Sentences { file: file.into(), english: vec![text.clone()], chinese: vec![text] }));
+            found.extend(string(token).map(|text| Sentences {
+                file: file.into(),
+                english: vec![text.clone()],
+                chinese: vec![text],
+            }));
             continue;
         };
         let mut inner = Vec::from_iter(group.stream());
         if let Some(at) = first_sentence(&tokens[..index], &inner) {
             let sentences: Vec<_> = inner.drain(at..at + 3).collect();
-            found.push(Sentences { file: file.into(), english: strings(&sentences[0]), chinese: strings(&sentences[2]) });
+            found.push(Sentences {
+                file: file.into(),
+                english: strings(&sentences[0]),
+                chinese: strings(&sentences[2]),
+            });
         }
         read_tokens(file, &inner, found);
     }
@@ -94,7 +103,9 @@ fn first_sentence(before: &[TokenTree], arguments: &[TokenTree]) -> Option<usize
     let [.., TokenTree::Ident(name), TokenTree::Punct(bang)] = before else { return None };
     match format!("{name}{bang}").as_str() {
         "text!" | "message!" | "phrase!" => Some(0),
-        "plural!" | "count!" => arguments.iter().position(|token| token.to_string() == ",").map(|comma| comma + 1),
+        "plural!" | "count!" => {
+            arguments.iter().position(|token| token.to_string() == ",").map(|comma| comma + 1)
+        }
         _ => None,
     }
 }
@@ -110,19 +121,29 @@ fn string(token: &TokenTree) -> Option<String> {
 /// Returns a literal's text, or those of a list of forms.
 fn strings(token: &TokenTree) -> Vec<String> {
     match token {
-        TokenTree::Group(forms) => forms.stream().into_iter().filter_map(|form| string(&form)).collect(),
+        TokenTree::Group(forms) => {
+            forms.stream().into_iter().filter_map(|form| string(&form)).collect()
+        }
         literal => Vec::from_iter(string(literal)),
     }
 }
 
 /// Returns what a language can show, as `(file name, text)`.
 fn literals(language: fn(&Sentences) -> &[String]) -> Vec<(String, String)> {
-    catalogue().iter().flat_map(|message| language(message).iter().map(|text| (message.file.clone(), text.clone()))).collect()
+    catalogue()
+        .iter()
+        .flat_map(|message| {
+            language(message).iter().map(|text| (message.file.clone(), text.clone()))
+        })
+        .collect()
 }
 
 /// Returns the names that the forms of a sentence insert.
 fn placeholders(forms: &[String]) -> BTreeSet<&str> {
-    let names = forms.iter().flat_map(|form| form.split('{').skip(1)).filter_map(|rest| rest.split(['}', ':']).next());
+    let names = forms
+        .iter()
+        .flat_map(|form| form.split('{').skip(1))
+        .filter_map(|rest| rest.split(['}', ':']).next());
     names.filter(|name| name.starts_with(char::is_alphabetic)).collect()
 }
 
@@ -153,7 +174,8 @@ fn chinese_catalogue_has_no_english_text() {
         })
         .filter(|(_, text)| {
             let stripped = strip_placeholders(text);
-            stripped.chars().filter(char::is_ascii_alphabetic).count() > 1 && !stripped.chars().any(is_chinese)
+            stripped.chars().filter(char::is_ascii_alphabetic).count() > 1
+                && !stripped.chars().any(is_chinese)
         })
         .collect();
     assert!(untranslated.is_empty(), "{untranslated:#?}");
@@ -161,7 +183,10 @@ fn chinese_catalogue_has_no_english_text() {
 
 #[test]
 fn english_catalogue_has_no_chinese_text() {
-    let untranslated: Vec<_> = literals(|message| &message.english).into_iter().filter(|(_, text)| text.chars().any(is_chinese)).collect();
+    let untranslated: Vec<_> = literals(|message| &message.english)
+        .into_iter()
+        .filter(|(_, text)| text.chars().any(is_chinese))
+        .collect();
     assert!(untranslated.is_empty(), "{untranslated:#?}");
 }
 
@@ -170,7 +195,8 @@ fn english_catalogue_has_no_chinese_text() {
 fn languages_insert_the_same_arguments() {
     let mut differing = catalogue();
     differing.retain(|message| placeholders(&message.english) != placeholders(&message.chinese));
-    let differing: Vec<_> = differing.into_iter().map(|message| (message.file, message.english)).collect();
+    let differing: Vec<_> =
+        differing.into_iter().map(|message| (message.file, message.english)).collect();
     assert!(differing.is_empty(), "{differing:#?}");
 }
 
@@ -184,8 +210,14 @@ fn no_arm_returns_an_empty_string() {
             continue;
         }
         let code: String = fs::read_to_string(&path).unwrap().split_whitespace().collect();
-        for empty in ["=>String::new()", "=>{String::new()}", "returnString::new()", r#"=>"","#, r#"=>{""}"#] {
-            assert!(!code.contains(empty), "{} has `{empty}`: return an `Option` instead", path.display());
+        for empty in
+            ["=>String::new()", "=>{String::new()}", "returnString::new()", r#"=>"","#, r#"=>{""}"#]
+        {
+            assert!(
+                !code.contains(empty),
+                "{} has `{empty}`: return an `Option` instead",
+                path.display()
+            );
         }
     }
 }
@@ -213,10 +245,17 @@ const BANNED_PHRASES: [&str; 16] = [
 #[test]
 fn english_catalogue_follows_wording_rules() {
     let contains_phrase = |text: &str, phrase: &str| {
-        text.match_indices(phrase).any(|(at, _)| !text[at + phrase.len()..].starts_with(|c: char| c.is_alphanumeric() || c == '_'))
+        text.match_indices(phrase).any(|(at, _)| {
+            !text[at + phrase.len()..].starts_with(|c: char| c.is_alphanumeric() || c == '_')
+        })
     };
-    let find_banned = |text: &str| BANNED_PHRASES.into_iter().find(|phrase| contains_phrase(&text.to_lowercase(), phrase));
+    let find_banned = |text: &str| {
+        BANNED_PHRASES.into_iter().find(|phrase| contains_phrase(&text.to_lowercase(), phrase))
+    };
     let english = literals(|message| &message.english);
-    let violations: Vec<_> = english.into_iter().filter_map(|(file, text)| Some((file, find_banned(&text)?, text))).collect();
+    let violations: Vec<_> = english
+        .into_iter()
+        .filter_map(|(file, text)| Some((file, find_banned(&text)?, text)))
+        .collect();
     assert!(violations.is_empty(), "{violations:#?}");
 }

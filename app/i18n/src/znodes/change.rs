@@ -4,7 +4,9 @@ use menagerie_model::{
     audit::{AuditAction, AuditResult},
     znodes::change::{NoUndo, QuotaLimit, ZnodeMode, ZnodeOwner},
 };
-use menagerie_view::znodes::change::{action::ZnodeAction, form::InputFormat, summary::SubtreeSummary};
+use menagerie_view::znodes::change::{
+    action::ZnodeAction, form::InputFormat, summary::SubtreeSummary,
+};
 
 pub struct ZnodeChangeMessages {
     /// The text of the link to an action's page.
@@ -50,7 +52,8 @@ pub struct ZnodeChangeMessages {
     /// Takes the number of znodes that aren't listed.
     pub subtree_more: fn(u64) -> String,
     pub subtree_refused: &'static str,
-    /// The label of the checkbox that extends the action to the subtree. Takes its number of znodes.
+    /// The label of the checkbox that extends the action to the subtree. Takes its number of
+    /// znodes.
     pub recursive: fn(ZnodeAction, u64) -> String,
     pub skips_ephemeral: fn(u64) -> String,
     pub owner_warning: fn(ZnodeOwner) -> [&'static str; 2],
@@ -59,7 +62,8 @@ pub struct ZnodeChangeMessages {
     pub confirm_name: fn(&str) -> String,
     pub undoable: &'static str,
     pub no_undo: fn(NoUndo) -> [&'static str; 2],
-    /// Warns that sequence counters restart. Takes the first affected parents and the number of further ones.
+    /// Warns that sequence counters restart. Takes the first affected parents and the number of
+    /// further ones.
     pub counters_reset: fn(&str, u64) -> [String; 2],
     /// Reports a concurrent write. Takes the znode's new version.
     pub conflict: fn(i32) -> [String; 2],

@@ -8,7 +8,8 @@ pub struct ZnodeCompareMessages {
     pub other_path: &'static str,
     pub submit: &'static str,
     pub hint: &'static str,
-    /// Takes the number of differences, the number of znodes compared, and whether the comparison is complete.
+    /// Takes the number of differences, the number of znodes compared, and whether the comparison
+    /// is complete.
     pub summary: fn(u64, u64, bool) -> String,
     pub identical: &'static str,
     pub identical_detail: &'static str,

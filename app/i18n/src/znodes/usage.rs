@@ -25,7 +25,8 @@ pub struct ZnodeUsageMessages {
     pub bytes_note: &'static str,
     pub partial: &'static str,
     pub partial_detail: &'static str,
-    /// Takes the path, the number of children, and the percentage of the packet limit that their list uses.
+    /// Takes the path, the number of children, and the percentage of the packet limit that their
+    /// list uses.
     pub many_children: fn(&str, u64, u64) -> String,
     pub many_children_advice: &'static str,
     /// Takes the path, and the values of its sequence counter and its version.

@@ -11,7 +11,19 @@ use crate::{EnsembleName, variants::variants, znodes::ZnodePath};
 pub struct CredentialId(pub String);
 
 /// A method of authenticating to ZooKeeper.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Scheme {
@@ -80,15 +92,18 @@ pub struct Credential {
     pub scheme: Scheme,
     /// The user name in ZooKeeper.
     pub user: String,
-    /// The verb that a user must hold for the credential to be used on their behalf. One of [`Credential::VERBS`].
+    /// The verb that a user must hold for the credential to be used on their behalf. One of
+    /// [`Credential::VERBS`].
     pub verb: Verb,
 }
 
 impl Credential {
-    /// The verbs that a credential can require: those of znode readers, znode writers and administrators.
+    /// The verbs that a credential can require: those of znode readers, znode writers and
+    /// administrators.
     pub const VERBS: [Verb; 3] = [Verb::ZnodeRead, Verb::ZnodeWrite, Verb::Admin];
 
-    /// Returns whether the credential is used for a user with these permissions, at and below `path`.
+    /// Returns whether the credential is used for a user with these permissions, at and below
+    /// `path`.
     pub fn applies_to(&self, rights: &Rights, ensemble: &EnsembleName, path: &ZnodePath) -> bool {
         self.scope.covers(ensemble) && rights.may_at(self.verb, ensemble, path)
     }
@@ -101,7 +116,13 @@ mod tests {
 
     fn credential(scope: &str, verb: Verb) -> Credential {
         let id = CredentialId(String::new());
-        Credential { id, scope: scope.parse().unwrap(), scheme: Scheme::Digest, user: "app".into(), verb }
+        Credential {
+            id,
+            scope: scope.parse().unwrap(),
+            scheme: Scheme::Digest,
+            user: "app".into(),
+            verb,
+        }
     }
 
     #[test]
@@ -110,13 +131,26 @@ mod tests {
         let editor = Binding { role: Role::Editor, scope: "alpha/orders:/config".parse().unwrap() };
         let rights = Rights::new(vec![editor]);
         let path = ZnodePath::parse("/config/a").unwrap();
-        assert!(!credential("*", Verb::ZnodeWrite).applies_to(&rights, &orders, &ZnodePath::root()), "outside the editor's path");
+        assert!(
+            !credential("*", Verb::ZnodeWrite).applies_to(&rights, &orders, &ZnodePath::root()),
+            "outside the editor's path"
+        );
         assert!(credential("alpha/orders", Verb::ZnodeRead).applies_to(&rights, &orders, &path));
         assert!(credential("*", Verb::ZnodeWrite).applies_to(&rights, &orders, &path));
-        assert!(!credential("*", Verb::Admin).applies_to(&rights, &orders, &path), "an editor is not an administrator");
-        assert!(!credential("alpha/search", Verb::ZnodeRead).applies_to(&rights, &orders, &path), "outside the credential's scope");
-        let token = rights.with_limit(Some(Binding { role: Role::Viewer, scope: Scope::Everything }));
-        assert!(!credential("*", Verb::ZnodeWrite).applies_to(&token, &orders, &path), "beyond the token's limit");
+        assert!(
+            !credential("*", Verb::Admin).applies_to(&rights, &orders, &path),
+            "an editor is not an administrator"
+        );
+        assert!(
+            !credential("alpha/search", Verb::ZnodeRead).applies_to(&rights, &orders, &path),
+            "outside the credential's scope"
+        );
+        let token =
+            rights.with_limit(Some(Binding { role: Role::Viewer, scope: Scope::Everything }));
+        assert!(
+            !credential("*", Verb::ZnodeWrite).applies_to(&token, &orders, &path),
+            "beyond the token's limit"
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! Explains an access decision: how each of the user's bindings applies, which roles would grant the verb, and who can bind them.
+//! Explains an access decision: how each of the user's bindings applies, which roles would grant
+//! the verb, and who can bind them.
 
 use serde::{Deserialize, Serialize};
 
@@ -42,7 +43,8 @@ mod tests {
     #[test]
     fn role_match_reports_what_is_missing() {
         let role_match = |role, bound_scope: &str| {
-            Binding { role, scope: bound_scope.parse().unwrap() }.role_match(Verb::Scale, &"alpha/orders/zk".parse().unwrap())
+            Binding { role, scope: bound_scope.parse().unwrap() }
+                .role_match(Verb::Scale, &"alpha/orders/zk".parse().unwrap())
         };
         assert_eq!(role_match(Role::Operator, "alpha"), RoleMatch::Grants);
         assert_eq!(role_match(Role::Viewer, "*"), RoleMatch::MissingVerb);

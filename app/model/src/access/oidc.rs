@@ -1,4 +1,5 @@
-//! OpenID Connect sign-in: the rules that map the provider's groups to roles, and the users who signed in through it.
+//! OpenID Connect sign-in: the rules that map the provider's groups to roles, and the users who
+//! signed in through it.
 
 use serde::{Deserialize, Serialize};
 
@@ -20,7 +21,8 @@ pub struct GroupRule {
     pub group: String,
     /// The binding that the group's members receive.
     pub binding: Binding,
-    /// Whether the rule takes effect. Otherwise it is on trial, so that its effect can be reviewed first.
+    /// Whether the rule takes effect. Otherwise it is on trial, so that its effect can be reviewed
+    /// first.
     #[serde(rename = "in_force")]
     pub enforced: bool,
     /// Whether the viewer may change the rule.
@@ -63,7 +65,13 @@ mod tests {
             removable: false,
         };
         let groups = ["ops".to_owned(), "dev".to_owned()];
-        assert!(rule("ops").matches(&groups) && rule("*").matches(&groups) && rule("*").matches(&[]));
-        assert!(!rule("op").matches(&groups) && !rule("Ops").matches(&groups) && !rule("ops").matches(&[]));
+        assert!(
+            rule("ops").matches(&groups) && rule("*").matches(&groups) && rule("*").matches(&[])
+        );
+        assert!(
+            !rule("op").matches(&groups)
+                && !rule("Ops").matches(&groups)
+                && !rule("ops").matches(&[])
+        );
     }
 }

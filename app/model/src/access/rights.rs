@@ -1,4 +1,5 @@
-//! The permissions of a user or token: roles bound to scopes and, for a token, one binding that limits them.
+//! The permissions of a user or token: roles bound to scopes and, for a token, one binding that
+//! limits them.
 
 use serde::{Deserialize, Serialize};
 
@@ -19,9 +20,14 @@ impl Binding {
     }
 }
 
-/// Returns the least privileged role that is still useful for a token of an account with these bindings.
+/// Returns the least privileged role that is still useful for a token of an account with these
+/// bindings.
 pub fn minimal_role(bindings: &[Binding]) -> Role {
-    if bindings.iter().any(|binding| binding.role.may(Verb::ZnodeRead)) { Role::Viewer } else { Role::Auditor }
+    if bindings.iter().any(|binding| binding.role.may(Verb::ZnodeRead)) {
+        Role::Viewer
+    } else {
+        Role::Auditor
+    }
 }
 
 /// An account's bindings, optionally limited by a token. Without a binding, nothing is allowed.
@@ -36,7 +42,8 @@ impl Rights {
         Self { bindings, limit: None }
     }
 
-    /// Restricts the permissions to those that `limit` also grants, so a token never exceeds its account.
+    /// Restricts the permissions to those that `limit` also grants, so a token never exceeds its
+    /// account.
     #[must_use]
     pub fn with_limit(mut self, limit: Option<Binding>) -> Self {
         self.limit = limit;
@@ -48,16 +55,18 @@ impl Rights {
         let granted = self.bindings.iter().filter_map(|binding| binding.scope_for(verb));
         match &self.limit {
             None => granted.collect(),
-            Some(limit) => {
-                limit.scope_for(verb).map_or_else(Vec::new, |limit| granted.filter_map(|scope| scope.intersect(&limit)).collect())
-            }
+            Some(limit) => limit.scope_for(verb).map_or_else(Vec::new, |limit| {
+                granted.filter_map(|scope| scope.intersect(&limit)).collect()
+            }),
         }
     }
 
-    /// Returns the roots of the subtrees in which `verb` is allowed: `/` for the whole ensemble, and none if it is denied.
+    /// Returns the roots of the subtrees in which `verb` is allowed: `/` for the whole ensemble,
+    /// and none if it is denied.
     pub fn paths(&self, verb: Verb, name: &EnsembleName) -> Vec<ZnodePath> {
         let granted = self.scopes(verb).into_iter().filter(|scope| scope.covers(name));
-        let mut granted: Vec<ZnodePath> = granted.map(|scope| scope.path().cloned().unwrap_or_else(ZnodePath::root)).collect();
+        let mut granted: Vec<ZnodePath> =
+            granted.map(|scope| scope.path().cloned().unwrap_or_else(ZnodePath::root)).collect();
         // Sorting puts every ancestor before its descendants.
         granted.sort();
         let mut widest: Vec<ZnodePath> = Vec::new();
@@ -71,7 +80,8 @@ impl Rights {
 
     /// Returns whether `verb` is allowed on a znode.
     pub fn may_at(&self, verb: Verb, name: &EnsembleName, path: &ZnodePath) -> bool {
-        !is_closed(verb, name) && self.paths(verb, name).iter().any(|granted| granted.contains(path))
+        !is_closed(verb, name)
+            && self.paths(verb, name).iter().any(|granted| granted.contains(path))
     }
 
     /// Returns whether `verb` is allowed on an ensemble.
@@ -84,7 +94,8 @@ impl Rights {
         !self.scopes(verb).is_empty()
     }
 
-    /// Returns whether `verb` is allowed globally, which includes resources that belong to no ensemble.
+    /// Returns whether `verb` is allowed globally, which includes resources that belong to no
+    /// ensemble.
     pub fn may_everywhere(&self, verb: Verb) -> bool {
         self.scopes(verb).contains(&Scope::Everything)
     }
@@ -96,18 +107,23 @@ impl Rights {
 
     /// Returns whether these permissions include everything that `binding` grants.
     pub fn includes(&self, binding: &Binding) -> bool {
-        Verb::ALL.into_iter().all(|verb| binding.scope_for(verb).is_none_or(|scope| self.may_within(verb, &scope)))
+        Verb::ALL
+            .into_iter()
+            .all(|verb| binding.scope_for(verb).is_none_or(|scope| self.may_within(verb, &scope)))
     }
 
     /// Returns whether these permissions allow something that `other` doesn't.
     pub fn exceeds(&self, other: &Self) -> bool {
-        Verb::ALL.into_iter().any(|verb| self.scopes(verb).iter().any(|scope| !other.may_within(verb, scope)))
+        Verb::ALL
+            .into_iter()
+            .any(|verb| self.scopes(verb).iter().any(|scope| !other.may_within(verb, scope)))
     }
 
     /// Returns the token's role if that lacks `verb`, although another role of the account has it.
     pub fn limiting_role(&self, verb: Verb) -> Option<Role> {
         let role = self.limit.as_ref()?.role;
-        (!role.may(verb) && self.bindings.iter().any(|binding| binding.role.may(verb))).then_some(role)
+        (!role.may(verb) && self.bindings.iter().any(|binding| binding.role.may(verb)))
+            .then_some(role)
     }
 
     /// Returns the bindings, for display.
@@ -121,7 +137,8 @@ impl Rights {
     }
 }
 
-/// A rehearsal's ensemble holds the znodes of another, which the roles in its namespace don't cover.
+/// A rehearsal's ensemble holds the znodes of another, which the roles in its namespace don't
+/// cover.
 fn is_closed(verb: Verb, name: &EnsembleName) -> bool {
     verb.is_znode_verb() && is_temporary(name)
 }
@@ -145,7 +162,8 @@ mod tests {
 
     #[test]
     fn bindings_combine_per_scope() {
-        let rights = Rights::new(vec![binding(Role::Viewer, "*"), binding(Role::Operator, "alpha/search")]);
+        let rights =
+            Rights::new(vec![binding(Role::Viewer, "*"), binding(Role::Operator, "alpha/search")]);
         assert!(rights.may(Verb::View, &orders()) && !rights.may(Verb::Restart, &orders()));
         assert!(rights.may(Verb::Restart, &EnsembleName::new("alpha", "search", "zk")));
         assert!(rights.may_everywhere(Verb::View) && !rights.may_everywhere(Verb::Restart));
@@ -164,9 +182,16 @@ mod tests {
 
     #[test]
     fn includes_requires_every_verb_of_binding() {
-        let rights = Rights::new(vec![binding(Role::Operator, "alpha"), binding(Role::Auditor, "*")]);
-        assert!(rights.includes(&binding(Role::Viewer, "alpha/orders")) && rights.includes(&binding(Role::Auditor, "beta")));
-        assert!(!rights.includes(&binding(Role::Operator, "*")) && !rights.includes(&binding(Role::Admin, "alpha/orders")));
+        let rights =
+            Rights::new(vec![binding(Role::Operator, "alpha"), binding(Role::Auditor, "*")]);
+        assert!(
+            rights.includes(&binding(Role::Viewer, "alpha/orders"))
+                && rights.includes(&binding(Role::Auditor, "beta"))
+        );
+        assert!(
+            !rights.includes(&binding(Role::Operator, "*"))
+                && !rights.includes(&binding(Role::Admin, "alpha/orders"))
+        );
         assert!(!Rights::default().includes(&binding(Role::Viewer, "alpha")));
     }
 
@@ -188,16 +213,25 @@ mod tests {
         assert!(rights.may(Verb::View, &orders()) && !rights.may(Verb::Restart, &orders()));
         assert_eq!(rights.paths(Verb::ZnodeWrite, &orders()), [path("/config")]);
         assert_eq!(rights.paths(Verb::ZnodeRead, &orders()), [path("/app"), path("/config")]);
-        assert!(rights.may_at(Verb::ZnodeDelete, &orders(), &path("/config/b")) && !rights.may_at(Verb::ZnodeRead, &orders(), &path("/")));
+        assert!(
+            rights.may_at(Verb::ZnodeDelete, &orders(), &path("/config/b"))
+                && !rights.may_at(Verb::ZnodeRead, &orders(), &path("/"))
+        );
         let token = rights.with_limit(Some(binding(Role::Editor, "*:/config/b")));
         assert_eq!(token.paths(Verb::ZnodeWrite, &orders()), [path("/config/b")]);
     }
 
     #[test]
     fn nested_paths_collapse_to_ancestor() {
-        let rights = Rights::new(["/a", "/a-b", "/a/b", "/"].map(|path| binding(Role::Viewer, &format!("*:{path}"))).to_vec());
+        let rights = Rights::new(
+            ["/a", "/a-b", "/a/b", "/"]
+                .map(|path| binding(Role::Viewer, &format!("*:{path}")))
+                .to_vec(),
+        );
         assert_eq!(rights.paths(Verb::ZnodeRead, &orders()), [ZnodePath::root()]);
-        let rights = Rights::new(["/a", "/a-b", "/a/b"].map(|path| binding(Role::Viewer, &format!("*:{path}"))).to_vec());
+        let rights = Rights::new(
+            ["/a", "/a-b", "/a/b"].map(|path| binding(Role::Viewer, &format!("*:{path}"))).to_vec(),
+        );
         assert_eq!(rights.paths(Verb::ZnodeRead, &orders()).len(), 2);
     }
 }

@@ -6,7 +6,19 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 use crate::variants::variants;
 
 /// An action that a role can grant.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Verb {
@@ -66,7 +78,20 @@ impl Verb {
 }
 
 /// A fixed set of verbs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Role {
@@ -85,21 +110,36 @@ pub enum Role {
 }
 
 impl Role {
-    /// All roles, in the order of the role table's rows. It can't be derived, because the variants' order is that of `Ord`.
-    pub const ALL: [Role; 6] = [Role::Viewer, Role::Editor, Role::Operator, Role::Approver, Role::Admin, Role::Auditor];
+    /// All roles, in the order of the role table's rows. It can't be derived, because the variants'
+    /// order is that of `Ord`.
+    pub const ALL: [Role; 6] =
+        [Role::Viewer, Role::Editor, Role::Operator, Role::Approver, Role::Admin, Role::Auditor];
 
     /// Returns whether the role grants `verb`.
     pub const fn may(self, verb: Verb) -> bool {
         match self {
             Role::Viewer => matches!(verb, Verb::View | Verb::ZnodeRead),
             Role::Operator => {
-                let changes = matches!(verb, Verb::Scale | Verb::Restart | Verb::Configure | Verb::Upgrade | Verb::Stop | Verb::Start);
-                changes || matches!(verb, Verb::View | Verb::ZnodeRead | Verb::LogRead | Verb::Create | Verb::Delete)
+                let changes = matches!(
+                    verb,
+                    Verb::Scale
+                        | Verb::Restart
+                        | Verb::Configure
+                        | Verb::Upgrade
+                        | Verb::Stop
+                        | Verb::Start
+                );
+                changes
+                    || matches!(
+                        verb,
+                        Verb::View | Verb::ZnodeRead | Verb::LogRead | Verb::Create | Verb::Delete
+                    )
             }
             Role::Approver => matches!(verb, Verb::View | Verb::ZnodeRead | Verb::Approve),
             Role::Auditor => matches!(verb, Verb::View | Verb::AuditRead),
             Role::Editor => verb.is_znode_verb() || matches!(verb, Verb::View),
-            // The data's owner decides who may change it. Administrators who need to can bind the editor role to themselves.
+            // The data's owner decides who may change it. Administrators who need to can bind the
+            // editor role to themselves.
             Role::Admin => !matches!(verb, Verb::ZnodeWrite | Verb::ZnodeDelete),
         }
     }
@@ -128,7 +168,8 @@ mod tests {
         let table: Vec<String> = Role::ALL
             .iter()
             .map(|role| {
-                let granted = Verb::ALL.iter().filter(|verb| role.may(**verb)).map(|verb| verb.key());
+                let granted =
+                    Verb::ALL.iter().filter(|verb| role.may(**verb)).map(|verb| verb.key());
                 format!("{}: {}", role.key(), granted.collect::<Vec<_>>().join(" "))
             })
             .collect();
@@ -137,9 +178,11 @@ mod tests {
             [
                 "viewer: view znode_read",
                 "editor: view znode_read znode_write znode_delete",
-                "operator: view znode_read log_read create scale restart configure upgrade stop start delete",
+                "operator: view znode_read log_read create scale restart configure upgrade stop \
+                 start delete",
                 "approver: view znode_read approve",
-                "admin: view znode_read log_read create scale restart configure upgrade stop start delete package approve audit_read admin",
+                "admin: view znode_read log_read create scale restart configure upgrade stop start \
+                 delete package approve audit_read admin",
                 "auditor: view audit_read",
             ]
         );

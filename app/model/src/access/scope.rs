@@ -1,7 +1,7 @@
 //! The scope of a role binding: everything, a cluster, a namespace or one ensemble.
 //!
-//! Scopes are written `*`, `alpha`, `alpha/orders` and `alpha/orders/zk-orders`. A path after a colon limits the scope to that znode
-//! subtree: `alpha/orders:/config`.
+//! Scopes are written `*`, `alpha`, `alpha/orders` and `alpha/orders/zk-orders`. A path after a
+//! colon limits the scope to that znode subtree: `alpha/orders:/config`.
 
 use std::{fmt, str::FromStr};
 
@@ -33,7 +33,8 @@ pub enum Scope {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 #[error(
-    "a scope is `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, optionally followed by `:/path` to limit it to znodes"
+    "a scope is `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`, optionally \
+     followed by `:/path` to limit it to znodes"
 )]
 pub struct ScopeError;
 
@@ -43,7 +44,9 @@ impl Scope {
         match self {
             Scope::Everything => true,
             Scope::Cluster(cluster) => *cluster == name.cluster,
-            Scope::Namespace(cluster, namespace) => *cluster == name.cluster && *namespace == name.namespace,
+            Scope::Namespace(cluster, namespace) => {
+                *cluster == name.cluster && *namespace == name.namespace
+            }
             Scope::Ensemble(ensemble) => ensemble == name,
             Scope::Znodes(parent, _) => parent.covers(name),
         }
@@ -51,8 +54,13 @@ impl Scope {
 
     /// Returns whether `other` lies entirely within this scope.
     pub fn contains(&self, other: &Scope) -> bool {
-        let ensembles = self.parts().iter().zip(other.parts()).all(|(this, other)| this.is_none() || *this == other);
-        let znodes = self.path().is_none_or(|this| other.path().is_some_and(|other| this.contains(other)));
+        let ensembles = self
+            .parts()
+            .iter()
+            .zip(other.parts())
+            .all(|(this, other)| this.is_none() || *this == other);
+        let znodes =
+            self.path().is_none_or(|this| other.path().is_some_and(|other| this.contains(other)));
         ensembles && znodes
     }
 
@@ -110,12 +118,18 @@ impl Scope {
     }
 
     /// Builds a scope from its parts. Fails if a part is given without the preceding one.
-    pub fn from_parts(cluster: Option<String>, namespace: Option<String>, ensemble: Option<String>) -> Result<Self, ScopeError> {
+    pub fn from_parts(
+        cluster: Option<String>,
+        namespace: Option<String>,
+        ensemble: Option<String>,
+    ) -> Result<Self, ScopeError> {
         match (cluster, namespace, ensemble) {
             (None, None, None) => Ok(Scope::Everything),
             (Some(cluster), None, None) => Ok(Scope::Cluster(cluster)),
             (Some(cluster), Some(namespace), None) => Ok(Scope::Namespace(cluster, namespace)),
-            (Some(cluster), Some(namespace), Some(name)) => Ok(Scope::Ensemble(EnsembleName::new(cluster, namespace, name))),
+            (Some(cluster), Some(namespace), Some(name)) => {
+                Ok(Scope::Ensemble(EnsembleName::new(cluster, namespace, name)))
+            }
             _ => Err(ScopeError),
         }
     }
@@ -135,12 +149,16 @@ impl FromStr for Scope {
     fn from_str(text: &str) -> Result<Self, ScopeError> {
         let text = text.trim();
         if let Some((parent, path)) = text.split_once(':') {
-            return Ok(parent.parse::<Scope>()?.with_path(Some(ZnodePath::parse(path).map_err(|_| ScopeError)?)));
+            return Ok(parent
+                .parse::<Scope>()?
+                .with_path(Some(ZnodePath::parse(path).map_err(|_| ScopeError)?)));
         }
         if text == "*" {
             return Ok(Scope::Everything);
         }
-        let mut parts = text.split('/').map(|part| is_valid_name(part).then(|| part.to_owned()).ok_or(ScopeError));
+        let mut parts = text
+            .split('/')
+            .map(|part| is_valid_name(part).then(|| part.to_owned()).ok_or(ScopeError));
         let cluster = parts.next().transpose()?;
         let namespace = parts.next().transpose()?;
         let ensemble = parts.next().transpose()?;
@@ -156,7 +174,8 @@ fn narrower<'a, T>(left: &'a T, right: &'a T, contains: impl Fn(&T, &T) -> bool)
 }
 
 fn is_valid_name(part: &str) -> bool {
-    (1..=MAX_NAME_LEN).contains(&part.len()) && part.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c))
+    (1..=MAX_NAME_LEN).contains(&part.len())
+        && part.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c))
 }
 
 impl TryFrom<String> for Scope {
@@ -183,13 +202,30 @@ mod tests {
 
     #[test]
     fn scope_round_trips_through_text() {
-        for text in ["*", "alpha", "alpha/orders", "alpha/orders/zk-orders", "*:/config", "alpha/orders:/config/a:b"] {
+        for text in [
+            "*",
+            "alpha",
+            "alpha/orders",
+            "alpha/orders/zk-orders",
+            "*:/config",
+            "alpha/orders:/config/a:b",
+        ] {
             assert_eq!(scope(text).to_string(), text);
         }
         assert_eq!(scope("alpha:/"), scope("alpha"));
-        for text in
-            ["", "/", "alpha/", "a/b/c/d", "*/orders", "alpha/or ders", "alpha//zk", "alpha:config", "alpha:", ":/config", "alpha:/a/"]
-        {
+        for text in [
+            "",
+            "/",
+            "alpha/",
+            "a/b/c/d",
+            "*/orders",
+            "alpha/or ders",
+            "alpha//zk",
+            "alpha:config",
+            "alpha:",
+            ":/config",
+            "alpha:/a/",
+        ] {
             assert_eq!(text.parse::<Scope>(), Err(ScopeError), "{text}");
         }
     }
@@ -197,27 +233,46 @@ mod tests {
     #[test]
     fn scope_does_not_cover_same_name_elsewhere() {
         let orders = EnsembleName::new("alpha", "orders", "zk");
-        assert!(["*", "alpha", "alpha/orders", "alpha/orders/zk"].iter().all(|text| scope(text).covers(&orders)));
-        assert!(!["beta", "alpha/order", "beta/orders", "alpha/orders/zk-2"].iter().any(|text| scope(text).covers(&orders)));
+        assert!(
+            ["*", "alpha", "alpha/orders", "alpha/orders/zk"]
+                .iter()
+                .all(|text| scope(text).covers(&orders))
+        );
+        assert!(
+            !["beta", "alpha/order", "beta/orders", "alpha/orders/zk-2"]
+                .iter()
+                .any(|text| scope(text).covers(&orders))
+        );
     }
 
     #[test]
     fn intersection_is_narrower_scope_or_none() {
         assert_eq!(scope("*").intersect(&scope("alpha/orders")), Some(scope("alpha/orders")));
-        assert_eq!(scope("alpha/orders/zk").intersect(&scope("alpha")), Some(scope("alpha/orders/zk")));
+        assert_eq!(
+            scope("alpha/orders/zk").intersect(&scope("alpha")),
+            Some(scope("alpha/orders/zk"))
+        );
         assert_eq!(scope("alpha/orders").intersect(&scope("alpha/search")), None);
         assert_eq!(scope("alpha").intersect(&scope("beta/orders")), None);
     }
     #[test]
     fn path_narrows_scope() {
         assert!(
-            scope("alpha").contains(&scope("alpha/orders:/config")) && scope("alpha:/config").contains(&scope("alpha/orders:/config/a"))
+            scope("alpha").contains(&scope("alpha/orders:/config"))
+                && scope("alpha:/config").contains(&scope("alpha/orders:/config/a"))
         );
         assert!(
-            !scope("alpha:/config").contains(&scope("alpha/orders")) && !scope("alpha:/config").contains(&scope("alpha:/configuration"))
+            !scope("alpha:/config").contains(&scope("alpha/orders"))
+                && !scope("alpha:/config").contains(&scope("alpha:/configuration"))
         );
-        assert_eq!(scope("alpha:/config").intersect(&scope("alpha/orders")), Some(scope("alpha/orders:/config")));
-        assert_eq!(scope("alpha:/config").intersect(&scope("alpha/orders:/config/a")), Some(scope("alpha/orders:/config/a")));
+        assert_eq!(
+            scope("alpha:/config").intersect(&scope("alpha/orders")),
+            Some(scope("alpha/orders:/config"))
+        );
+        assert_eq!(
+            scope("alpha:/config").intersect(&scope("alpha/orders:/config/a")),
+            Some(scope("alpha/orders:/config/a"))
+        );
         assert_eq!(scope("alpha:/config").intersect(&scope("alpha:/brokers")), None);
     }
 
@@ -227,7 +282,10 @@ mod tests {
         assert_eq!(subtree.for_verb(Verb::View), Some(scope("alpha/orders")));
         assert_eq!(subtree.for_verb(Verb::ZnodeWrite), Some(subtree.clone()));
         assert!(
-            Verb::ALL.into_iter().filter(|verb| *verb != Verb::View && !verb.is_znode_verb()).all(|verb| subtree.for_verb(verb).is_none())
+            Verb::ALL
+                .into_iter()
+                .filter(|verb| *verb != Verb::View && !verb.is_znode_verb())
+                .all(|verb| subtree.for_verb(verb).is_none())
         );
     }
 }

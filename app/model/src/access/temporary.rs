@@ -49,13 +49,21 @@ impl FromStr for RoleDuration {
                 rest = tail;
             }
         }
-        if rest.is_empty() && (1..=Self::MAX_MINUTES).contains(&minutes) { Ok(Self { minutes }) } else { Err(RoleDurationError) }
+        if rest.is_empty() && (1..=Self::MAX_MINUTES).contains(&minutes) {
+            Ok(Self { minutes })
+        } else {
+            Err(RoleDurationError)
+        }
     }
 }
 
 impl fmt::Display for RoleDuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.parts().into_iter().zip(UNITS).filter(|(count, _)| *count > 0).try_for_each(|(count, (unit, _))| write!(f, "{count}{unit}"))
+        self.parts()
+            .into_iter()
+            .zip(UNITS)
+            .filter(|(count, _)| *count > 0)
+            .try_for_each(|(count, (unit, _))| write!(f, "{count}{unit}"))
     }
 }
 
@@ -115,21 +123,47 @@ mod tests {
 
     #[test]
     fn duration_is_normalized() {
-        for (input, expected) in [("1m", "1m"), (" 2 h ", "2h"), ("90m", "1h30m"), ("1d 12h", "1d12h"), ("0h5m", "5m"), ("8760h", "365d")] {
+        for (input, expected) in [
+            ("1m", "1m"),
+            (" 2 h ", "2h"),
+            ("90m", "1h30m"),
+            ("1d 12h", "1d12h"),
+            ("0h5m", "5m"),
+            ("8760h", "365d"),
+        ] {
             assert_eq!(input.parse::<RoleDuration>().unwrap().to_string(), expected);
         }
     }
 
     #[test]
     fn duration_rejects_bad_syntax_and_range() {
-        for input in ["", "2", "h", "0m", "-1h", "1.5h", "30s", "5ms", "1M", "30m1h", "1h1h", "365d1m", "4294967295d", "两小时"] {
+        for input in [
+            "",
+            "2",
+            "h",
+            "0m",
+            "-1h",
+            "1.5h",
+            "30s",
+            "5ms",
+            "1M",
+            "30m1h",
+            "1h1h",
+            "365d1m",
+            "4294967295d",
+            "两小时",
+        ] {
             assert_eq!(input.parse::<RoleDuration>(), Err(RoleDurationError), "{input}");
         }
     }
 
     #[test]
     fn requested_role_runs_from_approval() {
-        let request = RoleRequest { role: Role::Editor, scope: Scope::Everything, duration: "1m".parse().unwrap() };
+        let request = RoleRequest {
+            role: Role::Editor,
+            scope: Scope::Everything,
+            duration: "1m".parse().unwrap(),
+        };
         let granted = request.granted_at(Timestamp::from_ms(1_000));
         assert!(granted.is_active(Timestamp::from_ms(60_999)));
         assert!(!granted.is_active(Timestamp::from_ms(61_000)));

@@ -29,7 +29,8 @@ pub struct TokenRow {
     pub last_used_at: Option<Timestamp>,
     /// Client address of the last use.
     pub last_used_origin: Option<String>,
-    /// When the token loses permissions unless its owner signs in again. `None` if it has none that only OIDC groups grant.
+    /// When the token loses permissions unless its owner signs in again. `None` if it has none that
+    /// only OIDC groups grant.
     #[serde(default)]
     pub group_roles_end_at: Option<Timestamp>,
 }

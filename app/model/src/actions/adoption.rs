@@ -1,11 +1,13 @@
-//! The vocabulary of adopting a StatefulSet that Menagerie didn't create. `docs/ensembles/adoption.md` describes the procedure.
+//! The vocabulary of adopting a StatefulSet that Menagerie didn't create.
+//! `docs/ensembles/adoption.md` describes the procedure.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
 use crate::ensemble::deployer::Deployer;
 
-/// The annotation by which a person confirms that Helm, Argo CD or Flux no longer manages a StatefulSet.
+/// The annotation by which a person confirms that Helm, Argo CD or Flux no longer manages a
+/// StatefulSet.
 pub const RELEASED_ANNOTATION: &str = "menagerie.dev/released";
 
 /// An unfinished adoption, as recorded on the StatefulSet.
@@ -14,7 +16,8 @@ pub struct Adoption {
     pub stage: AdoptionStage,
     /// The template revision from before the adoption.
     pub original_revision: String,
-    /// Whether the original keeps its transaction log in the pod, so that going back discards a member's recent writes.
+    /// Whether the original keeps its transaction log in the pod, so that going back discards a
+    /// member's recent writes.
     pub moves_log: bool,
 }
 
@@ -25,7 +28,8 @@ pub enum AdoptionStage {
     Begun,
     /// It has its original template again.
     Undoing,
-    /// Members may have a versioned server list, which the original ones would refuse. There is no way back.
+    /// Members may have a versioned server list, which the original ones would refuse. There is no
+    /// way back.
     Committed,
 }
 

@@ -50,8 +50,8 @@ pub struct CreateSpec {
     /// The package to use, if the driver is OpenSaola.
     #[serde(default)]
     pub package: Option<platform::Package>,
-    /// Whether a NetworkPolicy restricts the internal ports to the members. An operator's ensemble gets none, and its plan warns if
-    /// this is set.
+    /// Whether a NetworkPolicy restricts the internal ports to the members. An operator's ensemble
+    /// gets none, and its plan warns if this is set.
     #[serde(default)]
     pub network_policy: bool,
     /// Whether to reuse the volumes left by an earlier ensemble of the same name.
@@ -77,8 +77,12 @@ impl CreateSpec {
 
     /// Returns what each pod requires of a node.
     pub fn pod_requirements(&self) -> PodRequirements {
-        PodRequirements { cpu: Some(self.cpu.clone()), memory: Some(self.memory.clone()), ..PodRequirements::default() }
-            .with_changes(&self.pods)
+        PodRequirements {
+            cpu: Some(self.cpu.clone()),
+            memory: Some(self.memory.clone()),
+            ..PodRequirements::default()
+        }
+        .with_changes(&self.pods)
     }
 }
 
@@ -103,10 +107,13 @@ pub struct ClusterOffer {
 }
 
 impl ClusterOffer {
-    /// Returns the namespaces that the ready operators watch, or `None` if one of them watches `namespace`.
+    /// Returns the namespaces that the ready operators watch, or `None` if one of them watches
+    /// `namespace`.
     pub fn watched_elsewhere(&self, namespace: &str) -> Option<Vec<String>> {
-        let is_covered = self.operators.iter().any(|operator| is_watched(&operator.watches, namespace));
-        (!is_covered).then(|| self.operators.iter().flat_map(|operator| operator.watches.clone()).collect())
+        let is_covered =
+            self.operators.iter().any(|operator| is_watched(&operator.watches, namespace));
+        (!is_covered)
+            .then(|| self.operators.iter().flat_map(|operator| operator.watches.clone()).collect())
     }
 }
 
@@ -124,8 +131,9 @@ pub struct VersionOffer {
     pub version: String,
     /// For example `docker.io/library/zookeeper:3.9.4`.
     ///
-    /// The pravega operator can only start images that contain its scripts. The OpenSaola package builds the image name from registry,
-    /// project and version: `registry/project/zookeeper:3.7.2`. The Stackable operator derives it from the version.
+    /// The pravega operator can only start images that contain its scripts. The OpenSaola package
+    /// builds the image name from registry, project and version:
+    /// `registry/project/zookeeper:3.7.2`. The Stackable operator derives it from the version.
     pub image: String,
     /// The driver that can run the image.
     #[serde(default)]

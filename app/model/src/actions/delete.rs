@@ -20,7 +20,8 @@ pub enum DeleteFact {
     LastRun(Box<LastRun>),
 }
 
-/// The version and the sizes with which an ensemble ran until its deletion. Each value is written as in the forms, and `None` if unknown.
+/// The version and the sizes with which an ensemble ran until its deletion. Each value is written
+/// as in the forms, and `None` if unknown.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LastRun {
     pub version: String,
@@ -29,7 +30,8 @@ pub struct LastRun {
     pub heap_mb: Option<String>,
     /// Also `None` if `jute.maxbuffer` wasn't set.
     pub max_buffer: Option<String>,
-    /// The JVM option for the encoding in which the members decoded passwords. Also `None` if that was the image's.
+    /// The JVM option for the encoding in which the members decoded passwords. Also `None` if that
+    /// was the image's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub encoding_option: Option<String>,
 }

@@ -46,7 +46,9 @@ pub struct ClaimState {
 impl ClaimState {
     /// Returns whether the volume exists and is smaller than `storage`.
     pub fn is_below(&self, storage: &str) -> bool {
-        self.capacity.as_deref().is_some_and(|capacity| Quantity::parse(capacity) < Quantity::parse(storage))
+        self.capacity
+            .as_deref()
+            .is_some_and(|capacity| Quantity::parse(capacity) < Quantity::parse(storage))
     }
 
     /// Returns whether an earlier expansion is unfinished.
@@ -55,11 +57,18 @@ impl ClaimState {
     }
 }
 
-/// Proposes the largest size if a volume is below it, as a new member's may be, and otherwise twice that size.
+/// Proposes the largest size if a volume is below it, as a new member's may be, and otherwise twice
+/// that size.
 pub fn proposed_size(claims: &[ClaimState], purpose: VolumePurpose) -> Option<String> {
     let claims = || claims.iter().filter(|claim| claim.purpose == purpose);
-    let largest = claims().filter_map(|claim| claim.capacity.as_deref()).max_by_key(|capacity| Quantity::parse(capacity))?;
-    if claims().any(|claim| claim.is_below(largest)) { Some(largest.to_owned()) } else { doubled(largest) }
+    let largest = claims()
+        .filter_map(|claim| claim.capacity.as_deref())
+        .max_by_key(|capacity| Quantity::parse(capacity))?;
+    if claims().any(|claim| claim.is_below(largest)) {
+        Some(largest.to_owned())
+    } else {
+        doubled(largest)
+    }
 }
 
 /// Doubles a size, and rounds it up to whole GiB.
@@ -100,7 +109,8 @@ pub struct GrowingClaim {
 impl GrowingClaim {
     /// Returns whether the claim's `current` request must be set to `storage`.
     ///
-    /// Lowering a request is the way out of an expansion that the provider can't fulfil, but only a request that the plan showed is lowered.
+    /// Lowering a request is the way out of an expansion that the provider can't fulfil, but only a
+    /// request that the plan showed is lowered.
     pub fn needs_write(&self, current: &str, storage: &str) -> bool {
         let [current, planned, wanted] = [current, &self.requested, storage].map(Quantity::parse);
         current < wanted || (current > wanted && current == planned)

@@ -6,8 +6,8 @@ use super::restart::RestartBy;
 use crate::{
     EnsembleName, MyId, QuorumBar, Timestamp,
     actions::{
-        ActionKind, create::CreateSpec, expand_volumes::VolumePurpose, pod_template::PodChange, security::SecurityChange,
-        settings::SettingChange,
+        ActionKind, create::CreateSpec, expand_volumes::VolumePurpose, pod_template::PodChange,
+        security::SecurityChange, settings::SettingChange,
     },
 };
 
@@ -20,7 +20,8 @@ pub enum Intent {
     Scale {
         to: u16,
     },
-    /// Like `Scale`, for an ensemble that has or gets observers. It is a variant of its own, so that an older replica can't ignore them.
+    /// Like `Scale`, for an ensemble that has or gets observers. It is a variant of its own, so
+    /// that an older replica can't ignore them.
     ScaleWithObservers {
         to: u16,
         observers: u16,
@@ -30,7 +31,8 @@ pub enum Intent {
         #[serde(default)]
         by: RestartBy,
     },
-    /// Restart one member. It is a variant of its own, so that an older replica can't mistake it for a restart of all.
+    /// Restart one member. It is a variant of its own, so that an older replica can't mistake it
+    /// for a restart of all.
     RestartMember {
         myid: MyId,
     },
@@ -38,7 +40,8 @@ pub enum Intent {
     Delete {
         volumes: bool,
     },
-    /// Run this ZooKeeper version. The image always comes from the configuration, never from the request.
+    /// Run this ZooKeeper version. The image always comes from the configuration, never from the
+    /// request.
     Upgrade {
         version: String,
         image: String,
@@ -73,7 +76,8 @@ pub enum Intent {
     UndoAdoption,
     /// Change TLS, SASL users or passwords.
     Security(Box<SecurityChange>),
-    /// Replace all data with that of `source` at this time, which is that of an exact backup or within its shipped logs.
+    /// Replace all data with that of `source` at this time, which is that of an exact backup or
+    /// within its shipped logs.
     Restore {
         source: EnsembleName,
         at: Timestamp,
@@ -81,18 +85,27 @@ pub enum Intent {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         zxid: Option<crate::Zxid>,
     },
-    /// Rebuild every member from the most recent volume or exact backup. The volumes of `lost` are given up.
+    /// Rebuild every member from the most recent volume or exact backup. The volumes of `lost` are
+    /// given up.
     Recover {
         lost: Vec<MyId>,
     },
 }
 
 impl Intent {
-    /// Returns whether a form must confirm it with a typed name, because it stops the ensemble or gives data up. `now` has its members.
+    /// Returns whether a form must confirm it with a typed name, because it stops the ensemble or
+    /// gives data up. `now` has its members.
     pub fn needs_typed_name(&self, now: &QuorumBar) -> bool {
         match self {
-            Self::Delete { .. } | Self::Stop | Self::Replace { .. } | Self::Restore { .. } | Self::Recover { .. } | Self::Adopt => true,
-            Self::Scale { to } | Self::ScaleWithObservers { to, .. } => super::size::needs_typed_name(now, *to),
+            Self::Delete { .. }
+            | Self::Stop
+            | Self::Replace { .. }
+            | Self::Restore { .. }
+            | Self::Recover { .. }
+            | Self::Adopt => true,
+            Self::Scale { to } | Self::ScaleWithObservers { to, .. } => {
+                super::size::needs_typed_name(now, *to)
+            }
             Self::Create(_)
             | Self::Restart { .. }
             | Self::RestartMember { .. }
@@ -110,7 +123,8 @@ impl Intent {
     /// A restart performed by Menagerie.
     pub const RESTART: Intent = Intent::Restart { by: RestartBy::Menagerie };
 
-    /// Returns a restart of `member`, which Menagerie always performs itself, or else of all members.
+    /// Returns a restart of `member`, which Menagerie always performs itself, or else of all
+    /// members.
     pub const fn restart(by: RestartBy, member: Option<MyId>) -> Self {
         match member {
             Some(myid) => Intent::RestartMember { myid },
@@ -132,7 +146,11 @@ impl Intent {
 
     /// Returns the number of voters that a scaling leads to.
     pub const fn target_voters(&self) -> Option<u16> {
-        if let Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } = self { Some(*to) } else { None }
+        if let Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } = self {
+            Some(*to)
+        } else {
+            None
+        }
     }
 
     pub const fn action(&self) -> ActionKind {

@@ -1,10 +1,14 @@
 //! The last pod template and settings known to start a server.
 //!
-//! Anything newer is unverified. It must not reach all members at once, and it is what a rollback reverts.
+//! Anything newer is unverified. It must not reach all members at once, and it is what a rollback
+//! reverts.
 
 use serde::{Deserialize, Serialize};
 
-use crate::{EnsembleStatus, Member, Timestamp, actions::settings::SettingChange, ensemble::driver::ScalingMethod};
+use crate::{
+    EnsembleStatus, Member, Timestamp, actions::settings::SettingChange,
+    ensemble::driver::ScalingMethod,
+};
 
 /// The newest configuration, and the last one with which members served.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -41,16 +45,21 @@ pub struct LastGoodUpdate {
 }
 
 impl LastKnownGood {
-    /// Returns the parts with which no member has served, although members served with an earlier version.
+    /// Returns the parts with which no member has served, although members served with an earlier
+    /// version.
     pub fn unverified(&self, members: &[Member]) -> Vec<Unverified> {
         let template = self.is_template_unverified(members).then_some(Unverified::Template);
-        template.into_iter().chain(self.are_settings_unverified(members).then_some(Unverified::Settings)).collect()
+        template
+            .into_iter()
+            .chain(self.are_settings_unverified(members).then_some(Unverified::Settings))
+            .collect()
     }
 
     /// Returns whether no member has served with the newest template.
     pub fn is_template_unverified(&self, members: &[Member]) -> bool {
         let Some(newest) = self.newest.as_deref() else { return false };
-        let is_other = |member: &Member| revision(member).is_some_and(|revision| revision != newest);
+        let is_other =
+            |member: &Member| revision(member).is_some_and(|revision| revision != newest);
         self.recorded.as_deref() != Some(newest)
             && !any_serves_revision(members, newest)
             && (self.recorded.is_some() || members.iter().any(is_other))
@@ -69,8 +78,13 @@ impl LastKnownGood {
     /// Returns whether a down member was created from a template with which no member has served.
     pub fn has_unverified_template(&self, members: &[Member], member: &Member) -> bool {
         let Some(current) = revision(member) else { return false };
-        let has_served = self.recorded.as_deref() == Some(current) || any_serves_revision(members, current);
-        !has_served && (self.recorded.is_some() || members.iter().any(|other| other.state.is_serving() && revision(other).is_some()))
+        let has_served =
+            self.recorded.as_deref() == Some(current) || any_serves_revision(members, current);
+        !has_served
+            && (self.recorded.is_some()
+                || members
+                    .iter()
+                    .any(|other| other.state.is_serving() && revision(other).is_some()))
     }
 
     /// Returns whether a down member started with settings with which no member has served.
@@ -78,61 +92,86 @@ impl LastKnownGood {
         self.are_settings_unverified(members) && self.has_loaded_settings(member) != Some(false)
     }
 
-    /// Returns whether a member has the newest template, and didn't start before the newest settings.
+    /// Returns whether a member has the newest template, and didn't start before the newest
+    /// settings.
     pub fn is_newest_in(&self, member: &Member) -> bool {
-        revision(member) == self.newest.as_deref() && self.has_loaded_settings(member) != Some(false)
+        revision(member) == self.newest.as_deref()
+            && self.has_loaded_settings(member) != Some(false)
     }
 
-    /// Returns whether a rollback may fix a down member, because it was the first to start with the current template or settings.
+    /// Returns whether a rollback may fix a down member, because it was the first to start with the
+    /// current template or settings.
     pub fn rollback_may_fix(&self, members: &[Member], member: &Member) -> bool {
         // During a rollback, the restored settings are unverified too.
-        self.has_unverified_template(members, member) || self.are_settings_unverified(members) || !self.settings.is_empty()
+        self.has_unverified_template(members, member)
+            || self.are_settings_unverified(members)
+            || !self.settings.is_empty()
     }
 
     /// Returns the last known good revision.
     ///
-    /// This is the recorded one if a serving member has it or if none serves. Otherwise it is the most common one among serving members.
+    /// This is the recorded one if a serving member has it or if none serves. Otherwise it is the
+    /// most common one among serving members.
     pub fn last_revision<'a>(&'a self, members: &'a [Member]) -> Option<&'a str> {
         let recorded = self.recorded.as_deref();
-        let serving_revisions = || members.iter().filter(|member| member.state.is_serving()).filter_map(revision);
-        if serving_revisions().next().is_none() || serving_revisions().any(|revision| Some(revision) == recorded) {
+        let serving_revisions =
+            || members.iter().filter(|member| member.state.is_serving()).filter_map(revision);
+        if serving_revisions().next().is_none()
+            || serving_revisions().any(|revision| Some(revision) == recorded)
+        {
             return recorded;
         }
-        serving_revisions().max_by_key(|candidate| serving_revisions().filter(|other| other == candidate).count())
+        serving_revisions()
+            .max_by_key(|candidate| serving_revisions().filter(|other| other == candidate).count())
     }
 
     /// Returns the update to record, or `None` if the record is current.
     ///
-    /// Revisions are only recorded for Menagerie's own StatefulSets, because it doesn't roll back other templates.
+    /// Revisions are only recorded for Menagerie's own StatefulSets, because it doesn't roll back
+    /// other templates.
     pub fn pending_update(&self, status: &EnsembleStatus) -> Option<LastGoodUpdate> {
         let members = &status.members;
         let mut serving = members.iter().filter(|member| member.state.is_serving());
-        let verified_newest = self.newest.as_deref().filter(|newest| any_serves_revision(members, newest));
+        let verified_newest =
+            self.newest.as_deref().filter(|newest| any_serves_revision(members, newest));
         let revision = verified_newest.or_else(|| {
             let first = serving.clone().find_map(revision)?;
             serving.clone().all(|member| revision(member) == Some(first)).then_some(first)
         });
-        let revision =
-            revision.filter(|revision| status.scaling == ScalingMethod::Menagerie && self.recorded.as_deref() != Some(*revision));
-        let settings = !self.settings.is_empty() && serving.any(|member| self.has_loaded_settings(member) == Some(true));
-        (revision.is_some() || settings).then(|| LastGoodUpdate { revision: revision.map(str::to_owned), settings })
+        let revision = revision.filter(|revision| {
+            status.scaling == ScalingMethod::Menagerie
+                && self.recorded.as_deref() != Some(*revision)
+        });
+        let settings = !self.settings.is_empty()
+            && serving.any(|member| self.has_loaded_settings(member) == Some(true));
+        (revision.is_some() || settings)
+            .then(|| LastGoodUpdate { revision: revision.map(str::to_owned), settings })
     }
 
-    /// Returns the unverified settings after `changes` are written too. A setting written twice keeps its last known good value as
-    /// `before`.
+    /// Returns the unverified settings after `changes` are written too. A setting written twice
+    /// keeps its last known good value as `before`.
     pub fn merge_settings(&self, changes: &[SettingChange]) -> Vec<SettingChange> {
-        let before =
-            |change: &SettingChange| self.settings.iter().find(|earlier| earlier.key == change.key).map(|earlier| earlier.before.clone());
-        let merged = changes
+        let before = |change: &SettingChange| {
+            self.settings
+                .iter()
+                .find(|earlier| earlier.key == change.key)
+                .map(|earlier| earlier.before.clone())
+        };
+        let merged = changes.iter().map(|change| SettingChange {
+            before: before(change).unwrap_or_else(|| change.before.clone()),
+            ..change.clone()
+        });
+        let others = self
+            .settings
             .iter()
-            .map(|change| SettingChange { before: before(change).unwrap_or_else(|| change.before.clone()), ..change.clone() });
-        let others = self.settings.iter().filter(|earlier| changes.iter().all(|change| change.key != earlier.key));
+            .filter(|earlier| changes.iter().all(|change| change.key != earlier.key));
         others.cloned().chain(merged).collect()
     }
 
     /// Returns whether the member started after the settings were written.
     ///
-    /// Kubernetes reports start times in whole seconds, so the result is `None` for a start within the same second.
+    /// Kubernetes reports start times in whole seconds, so the result is `None` for a start within
+    /// the same second.
     fn has_loaded_settings(&self, member: &Member) -> Option<bool> {
         let written = self.settings_at?.floor_to_second();
         let started = member.facts.as_ref()?.started_at?;

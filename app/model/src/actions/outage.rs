@@ -12,6 +12,7 @@ pub enum OutageFact {
     Stopped,
     /// Members serve again, so the change has to go through them one by one.
     Ended,
-    /// A start first restores the settings, because no member has loaded its data with the newer ones.
+    /// A start first restores the settings, because no member has loaded its data with the newer
+    /// ones.
     SettingsRolledBack,
 }

@@ -1,4 +1,5 @@
-//! The editable fields of an ensemble's pod template: resources, the JVM, placement, probes, labels, annotations and the log.
+//! The editable fields of an ensemble's pod template: resources, the JVM, placement, probes,
+//! labels, annotations and the log.
 //!
 //! Defines where each driver stores them, and turns form input into validated changes.
 //!
@@ -27,7 +28,9 @@ pub use pairs::{is_reserved, pairs};
 pub use probe::PROBE_TIMINGS;
 pub use source::{PodObject, PodTemplateSource, ReadOnlyReason};
 
-pub use crate::kubernetes::pod::{AntiAffinity, LOG_LEVELS, NodeRule, PodKey, PodValueFormat, Toleration, TolerationEffect};
+pub use crate::kubernetes::pod::{
+    AntiAffinity, LOG_LEVELS, NodeRule, PodKey, PodValueFormat, Toleration, TolerationEffect,
+};
 
 /// The account of pods that name none. It counts as unset.
 pub const DEFAULT_SERVICE_ACCOUNT: &str = "default";
@@ -57,7 +60,8 @@ impl PodChange {
 
     /// Returns whether `values` already reflect this change.
     ///
-    /// Only the changed lines of a multi-line field count, because Kubernetes adds its own tolerations to each pod.
+    /// Only the changed lines of a multi-line field count, because Kubernetes adds its own
+    /// tolerations to each pod.
     pub fn is_applied(&self, values: &PodValues) -> bool {
         let current = values.get(&self.key).map(String::as_str).unwrap_or_default();
         if !self.key.is_multiline() {
@@ -65,10 +69,12 @@ impl PodChange {
         }
         let (removed, added) = self.line_diff();
         let current_lines: BTreeSet<&str> = current.lines().collect();
-        added.iter().all(|line| current_lines.contains(line)) && !removed.iter().any(|line| current_lines.contains(line))
+        added.iter().all(|line| current_lines.contains(line))
+            && !removed.iter().any(|line| current_lines.contains(line))
     }
 
-    /// Like [`Self::is_applied`], for a pod that was created from the changed template. A LimitRange, for example, fills in an unset limit.
+    /// Like [`Self::is_applied`], for a pod that was created from the changed template. A
+    /// LimitRange, for example, fills in an unset limit.
     pub fn is_met_by_new_pod(&self, values: &PodValues) -> bool {
         self.is_applied(values) || self.after.is_none() && self.key.is_defaulted_by_admission()
     }
@@ -82,7 +88,8 @@ impl PodChange {
 /// A fact about a change of the pod template.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PodTemplateFact {
-    /// The object that holds the pod template, or `None` if Menagerie can't change it for this kind of ensemble.
+    /// The object that holds the pod template, or `None` if Menagerie can't change it for this kind
+    /// of ensemble.
     #[serde(rename = "PodTemplateKept")]
     PodTemplateSource { driver: DriverKind, object: Option<String> },
     /// The number of pod template fields that would change.
@@ -90,6 +97,7 @@ pub enum PodTemplateFact {
     /// The data would take more than a third of the lowered heap, both in MiB.
     #[serde(rename = "HeapCrowded")]
     HeapPressure { data_mb: u32, heap_mb: u32 },
-    /// A required spread over zones would have to move members, whose volumes may be bound to their zones.
+    /// A required spread over zones would have to move members, whose volumes may be bound to their
+    /// zones.
     ZonesUneven,
 }

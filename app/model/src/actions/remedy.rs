@@ -47,7 +47,10 @@ pub enum Remedy {
 
 impl Remedy {
     pub const fn expands_volumes(&self) -> bool {
-        matches!(self, Self::Action(ActionKind::ExpandVolumes) | Self::Command(Purpose::ExpandVolume, _))
+        matches!(
+            self,
+            Self::Action(ActionKind::ExpandVolumes) | Self::Command(Purpose::ExpandVolume, _)
+        )
     }
 
     pub const fn needs_kubernetes(&self) -> bool {
@@ -100,11 +103,20 @@ pub enum Purpose {
 
 impl Purpose {
     pub const fn is_write(self) -> bool {
-        matches!(self, Self::ExpandVolume | Self::RestoreReplicas | Self::SetImage | Self::Resume | Self::ClearRestartTrigger | Self::Edit)
+        matches!(
+            self,
+            Self::ExpandVolume
+                | Self::RestoreReplicas
+                | Self::SetImage
+                | Self::Resume
+                | Self::ClearRestartTrigger
+                | Self::Edit
+        )
     }
 }
 
-/// Returns whether only a change cures the finding, and none of its remedies makes one: it is blocked, unsupported or not permitted.
+/// Returns whether only a change cures the finding, and none of its remedies makes one: it is
+/// blocked, unsupported or not permitted.
 pub fn lacks_cure(finding: &Finding, remedies: &[Remedy]) -> bool {
     let needs_change = match finding {
         Finding::Faulty { fault, .. } => matches!(fault.cure(), Cure::Resources | Cure::Setting),

@@ -21,7 +21,8 @@ pub enum RepairFact {
         #[serde(rename = "what")]
         part: Unverified,
     },
-    /// The template changed while the ensemble was stopped. The last known good one is restored first.
+    /// The template changed while the ensemble was stopped. The last known good one is restored
+    /// first.
     #[serde(rename = "TemplateReturns")]
     TemplateRolledBack,
 }

@@ -13,7 +13,8 @@ pub struct LostMember {
     pub uid: Option<Uid>,
     /// The data claim, if it exists.
     pub claim: Option<PlannedClaim>,
-    /// The transaction log's claim, if separate. A server refuses a log without its snapshots, so both are deleted.
+    /// The transaction log's claim, if separate. A server refuses a log without its snapshots, so
+    /// both are deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub log_claim: Option<PlannedClaim>,
     /// The pod's node, if it is gone or unreachable.
@@ -34,18 +35,21 @@ pub struct PlannedClaim {
     pub uid: Uid,
 }
 
-/// A fact about the agreement of the members that stay, or about the data of the one that is replaced.
+/// A fact about the agreement of the members that stay, or about the data of the one that is
+/// replaced.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AgreementFact {
     /// No difference was seen, but nothing proves that the members that stay agree.
     Unknown,
-    /// A difference was seen, and the members that stay aren't proven to agree and to be a majority.
+    /// A difference was seen, and the members that stay aren't proven to agree and to be a
+    /// majority.
     Unproven,
     /// The data of these members differs, and no majority has shown which is right.
     Disputed { members: Vec<MyId> },
     /// These PersistentVolumes outlive their claims.
     VolumesRetained { volumes: Vec<String> },
-    /// The member's data differs, and would be neither saved nor retained. `volumes` are its PersistentVolumes.
+    /// The member's data differs, and would be neither saved nor retained. `volumes` are its
+    /// PersistentVolumes.
     DataUnkept { myid: MyId, volumes: Vec<String> },
     /// Like `DataUnkept`, but Menagerie may not read whether the volumes are retained.
     ReclaimPolicyUnread { myid: MyId },
@@ -60,7 +64,8 @@ pub enum ReplaceFact {
     MemberServes { myid: MyId },
     /// The member to replace is starting and may serve soon.
     MemberStarts { myid: MyId },
-    /// The member has a vote but is beyond the StatefulSet's replicas, so no new pod would be created.
+    /// The member has a vote but is beyond the StatefulSet's replicas, so no new pod would be
+    /// created.
     #[serde(rename = "MemberUnwanted")]
     MemberScaledAway { myid: MyId, replicas: u16 },
     /// The number of other voters that serve, and the number that a quorum needs.

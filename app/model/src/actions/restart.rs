@@ -1,4 +1,5 @@
-//! Triggers that make an owner restart its ensemble, and the reasons why a trigger may have no effect.
+//! Triggers that make an owner restart its ensemble, and the reasons why a trigger may have no
+//! effect.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
@@ -10,7 +11,19 @@ use crate::{
 };
 
 /// The party that performs a rolling restart.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RestartBy {
@@ -44,9 +57,11 @@ impl RestartBy {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RestartTrigger {
-    /// `spec.triggerRollingRestart` of pravega's `ZookeeperCluster`, which the operator clears immediately.
+    /// `spec.triggerRollingRestart` of pravega's `ZookeeperCluster`, which the operator clears
+    /// immediately.
     Flag { cluster: String },
-    /// An OpenSaola `MiddlewareAction`. It marks the underlying `ZookeeperCluster`, which only works if the operator knows the mark.
+    /// An OpenSaola `MiddlewareAction`. It marks the underlying `ZookeeperCluster`, which only
+    /// works if the operator knows the mark.
     Action { middleware: String, cluster: String },
     /// A pod annotation in the parameters of a `Middleware`.
     Parameter { middleware: String },
@@ -59,7 +74,8 @@ impl RestartTrigger {
     pub fn object(&self) -> String {
         match self {
             RestartTrigger::Flag { cluster } => format!("ZookeeperCluster {cluster}"),
-            RestartTrigger::Action { middleware, .. } | RestartTrigger::Parameter { middleware } => format!("Middleware {middleware}"),
+            RestartTrigger::Action { middleware, .. }
+            | RestartTrigger::Parameter { middleware } => format!("Middleware {middleware}"),
             RestartTrigger::Template { stateful_set } => format!("StatefulSet {stateful_set}"),
         }
     }
@@ -67,7 +83,9 @@ impl RestartTrigger {
     /// Returns whether the trigger restarts this member.
     pub fn restarts(&self, member: &Member) -> bool {
         match self {
-            RestartTrigger::Template { stateful_set } => member.pod.rsplit_once('-').is_some_and(|(set, _)| set == stateful_set),
+            RestartTrigger::Template { stateful_set } => {
+                member.pod.rsplit_once('-').is_some_and(|(set, _)| set == stateful_set)
+            }
             _ => true,
         }
     }
@@ -98,10 +116,12 @@ pub enum TriggerBlocker {
     Rollout(RolloutBlocker),
 }
 
-/// Returns whether `name` has only the letters, digits, dashes and dots of a Kubernetes name, none of which is special to a shell.
+/// Returns whether `name` has only the letters, digits, dashes and dots of a Kubernetes name, none
+/// of which is special to a shell.
 pub fn is_shell_safe(name: &str) -> bool {
     let is_alphanumeric = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
-    let has_valid_ends = name.bytes().next().is_some_and(is_alphanumeric) && name.bytes().last().is_some_and(is_alphanumeric);
+    let has_valid_ends = name.bytes().next().is_some_and(is_alphanumeric)
+        && name.bytes().last().is_some_and(is_alphanumeric);
     has_valid_ends && name.bytes().all(|byte| is_alphanumeric(byte) || byte == b'-' || byte == b'.')
 }
 

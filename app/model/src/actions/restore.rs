@@ -1,9 +1,13 @@
-//! The forms, steps and facts of a restore from an exact backup, and of the recovery from a lost quorum.
+//! The forms, steps and facts of a restore from an exact backup, and of the recovery from a lost
+//! quorum.
 
 use serde::{Deserialize, Serialize};
 
 use super::settings::SettingKey;
-use crate::{EnsembleName, MyId, Permission, Timestamp, Zxid, actions::replace::LostMember, backups::exact::Application};
+use crate::{
+    EnsembleName, MyId, Permission, Timestamp, Zxid, actions::replace::LostMember,
+    backups::exact::Application,
+};
 
 /// A step of a restore or a recovery.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,17 +19,19 @@ pub enum RestoreStep {
     Hold { lost: Vec<LostMember> },
     /// Back up the volume with the newest write.
     Save,
-    /// Give the lost members new volumes. Put the files beside the data on every volume, with a server list that has these voters.
-    /// Have the ensemble's own image load them.
+    /// Give the lost members new volumes. Put the files beside the data on every volume, with a
+    /// server list that has these voters. Have the ensemble's own image load them.
     Stage { voters: Vec<MyId> },
     /// Tell all members at once to switch to those files and start.
     Switch,
-    /// Compare what ZooKeeper has loaded with the backup. Then remove the earlier data, if it was saved.
+    /// Compare what ZooKeeper has loaded with the backup. Then remove the earlier data, if it was
+    /// saved.
     Compare,
 }
 
 impl RestoreStep {
-    /// Returns whether the members are held after this step, and would return with their earlier data.
+    /// Returns whether the members are held after this step, and would return with their earlier
+    /// data.
     pub const fn leaves_members_held(&self) -> bool {
         matches!(self, Self::Hold { .. } | Self::Save | Self::Stage { .. })
     }
@@ -116,7 +122,8 @@ pub enum RestoreFact {
     DigestDiffers,
     /// A restore to a zxid keeps this write and none after it.
     ///
-    /// It is a warning, because plans and requests both store those. A release that would ignore the zxid then can't read either.
+    /// It is a warning, because plans and requests both store those. A release that would ignore
+    /// the zxid then can't read either.
     StopsAt {
         last: LastWrite,
     },
@@ -128,7 +135,8 @@ pub enum RestoreFact {
     },
     /// Writes after the point have times before it.
     ClockWentBack,
-    /// The log segments around the point couldn't be read, so neither of the last two can be ruled out.
+    /// The log segments around the point couldn't be read, so neither of the last two can be ruled
+    /// out.
     LogsUnread,
     /// The point is a backup that no shipped log follows, so a series may have gone on after it.
     NoLaterLogs,
@@ -136,7 +144,8 @@ pub enum RestoreFact {
     MembersDiffer {
         members: Vec<MyId>,
     },
-    /// ZooKeeper deletes those whose time has run out since the backup. The count is 0 if it wasn't recorded, or the logs add some.
+    /// ZooKeeper deletes those whose time has run out since the backup. The count is 0 if it wasn't
+    /// recorded, or the logs add some.
     TtlZnodes {
         count: u64,
     },

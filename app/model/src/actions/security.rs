@@ -1,17 +1,22 @@
-//! Requests to change an ensemble's TLS and SASL, and what their plans report. `docs/ensembles/security.md` describes the procedure.
+//! Requests to change an ensemble's TLS and SASL, and what their plans report.
+//! `docs/ensembles/security.md` describes the procedure.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use crate::{
-    ensemble::security::{CertificateSource, Enforcement, Generation, Overlap, SUPER_USER, Security, Tls},
+    ensemble::security::{
+        CertificateSource, Enforcement, Generation, Overlap, SUPER_USER, Security, Tls,
+    },
     tenants::is_tenant_user,
 };
 
-/// The limit on an ensemble's SASL users. Each password is one more Secret that every member mounts.
+/// The limit on an ensemble's SASL users. Each password is one more Secret that every member
+/// mounts.
 pub const MAX_USERS: u16 = 100;
 
-/// A validated request. Whatever it leaves out stays as it is, so an empty one finishes an unfinished change.
+/// A validated request. Whatever it leaves out stays as it is, so an empty one finishes an
+/// unfinished change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct SecurityChange {
@@ -42,7 +47,11 @@ impl SecurityChange {
             Some(TlsChoice::Off) => target.tls = None,
             Some(TlsChoice::On(source)) => {
                 let certificates = Overlap::only(source.clone());
-                target.tls = Some(Tls { certificates, members: Enforcement::Required, allows_plaintext: current.allows_plaintext() });
+                target.tls = Some(Tls {
+                    certificates,
+                    members: Enforcement::Required,
+                    allows_plaintext: current.allows_plaintext(),
+                });
             }
             None => {}
         }
@@ -56,10 +65,14 @@ impl SecurityChange {
         }
         target.requires_sasl = self.requires_sasl.unwrap_or(current.requires_sasl);
         self.change_users(current, &mut target)?;
-        // An ensemble can have tenants' logins without being isolated. Only requiring SASL or adding such a login isolates it, because
-        // an unrelated change, such as a rotation, must not lock out the clients that don't use SASL.
-        let begins_sharing =
-            self.requires_sasl == Some(true) || self.add_users.iter().any(|user| is_tenant_user(user) && !current.users.contains_key(user));
+        // An ensemble can have tenants' logins without being isolated. Only requiring SASL or
+        // adding such a login isolates it, because an unrelated change, such as a rotation, must
+        // not lock out the clients that don't use SASL.
+        let begins_sharing = self.requires_sasl == Some(true)
+            || self
+                .add_users
+                .iter()
+                .any(|user| is_tenant_user(user) && !current.users.contains_key(user));
         target.is_shared = target.has_tenant_logins() && (current.is_shared || begins_sharing);
         if target.is_shared && self.requires_sasl == Some(false) {
             return Err(SecurityFact::TenantsNeedIsolation);
@@ -67,17 +80,30 @@ impl SecurityChange {
         target.requires_sasl |= target.is_shared;
         match target.users.len() {
             0 if target.requires_sasl => Err(SecurityFact::NoUsers),
-            count if count > MAX_USERS.into() => Err(SecurityFact::TooManyUsers { limit: MAX_USERS }),
+            count if count > MAX_USERS.into() => {
+                Err(SecurityFact::TooManyUsers { limit: MAX_USERS })
+            }
             _ => Ok(target),
         }
     }
 
-    /// Returns whether a client or a peer that `current` refuses could connect afterwards, or could do so under a new identity.
+    /// Returns whether a client or a peer that `current` refuses could connect afterwards, or could
+    /// do so under a new identity.
     pub fn widens_access(&self, current: &Security) -> bool {
         // A new password goes to those who could read the old one.
-        let Self { tls, allows_plaintext, member_sasl, requires_sasl, add_users, remove_users: _, rotate: _, retire: _ } = self;
+        let Self {
+            tls,
+            allows_plaintext,
+            member_sasl,
+            requires_sasl,
+            add_users,
+            remove_users: _,
+            rotate: _,
+            retire: _,
+        } = self;
         let changes_trust = match (tls, current.certificate_source()) {
-            (None, _) | (Some(TlsChoice::Off | TlsChoice::On(CertificateSource::Menagerie)), None) => false,
+            (None, _)
+            | (Some(TlsChoice::Off | TlsChoice::On(CertificateSource::Menagerie)), None) => false,
             (Some(TlsChoice::Off), Some(_)) => true,
             (Some(TlsChoice::On(source)), trusted) => Some(source) != trusted,
         };
@@ -100,7 +126,8 @@ impl SecurityChange {
         let is_rotating = current.super_user.current != target.super_user.current;
         for user in self.rotate.iter().filter(|user| !(is_rotating && *user == SUPER_USER)) {
             let passwords = passwords_of(target, user)?;
-            let next = if passwords.other.is_none() { passwords.current.0.checked_add(1) } else { None };
+            let next =
+                if passwords.other.is_none() { passwords.current.0.checked_add(1) } else { None };
             let next = next.ok_or_else(|| SecurityFact::RetireFirst { user: user.clone() })?;
             *passwords = Overlap { current: Generation(next), other: Some(passwords.current) };
         }
@@ -108,7 +135,10 @@ impl SecurityChange {
     }
 }
 
-fn passwords_of<'a>(security: &'a mut Security, user: &str) -> Result<&'a mut Overlap<Generation>, SecurityFact> {
+fn passwords_of<'a>(
+    security: &'a mut Security,
+    user: &str,
+) -> Result<&'a mut Overlap<Generation>, SecurityFact> {
     if user == SUPER_USER {
         return Ok(&mut security.super_user);
     }
@@ -118,13 +148,16 @@ fn passwords_of<'a>(security: &'a mut Security, user: &str) -> Result<&'a mut Ov
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "phase", rename_all = "snake_case")]
 pub enum SecurityStep {
-    /// Create the passwords and certificates that `to` needs, and write it to the template, which must have `from`.
+    /// Create the passwords and certificates that `to` needs, and write it to the template, which
+    /// must have `from`.
     BeginRound { number: u8, of: u8, from: Box<Security>, to: Box<Security> },
-    /// Set the ACLs of `/` and `/zookeeper/quota` in a shared ensemble, so that tenants can't create children there.
+    /// Set the ACLs of `/` and `/zookeeper/quota` in a shared ensemble, so that tenants can't
+    /// create children there.
     CloseRoot,
     /// Delete the passwords and certificates that only these configurations use.
     CleanUp { earlier: Vec<Security> },
-    /// Keep the old and a new password in a Secret, write one of them to the `Middleware`, and wait for what its operator does.
+    /// Keep the old and a new password in a Secret, write one of them to the `Middleware`, and wait
+    /// for what its operator does.
     WritePassword { restores: bool },
     /// Delete that Secret.
     EndRotation,
@@ -192,13 +225,15 @@ pub enum SecurityFact {
     },
     /// OpenSaola's package has a parameter for one user's password, and for nothing else.
     PlatformOnly,
-    /// These members didn't accept the password in the `Middleware`, so a new one couldn't be verified.
+    /// These members didn't accept the password in the `Middleware`, so a new one couldn't be
+    /// verified.
     PasswordNotAccepted {
         pods: Vec<String>,
     },
     /// Each member accepts only one password at a time.
     NoOverlap,
-    /// No member serves with the password of an unfinished rotation, so the previous one is restored.
+    /// No member serves with the password of an unfinished rotation, so the previous one is
+    /// restored.
     RestoresPassword,
     FinishRotationFirst,
 }

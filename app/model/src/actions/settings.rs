@@ -1,6 +1,7 @@
 //! The editable ZooKeeper settings.
 //!
-//! Defines each setting and where each driver stores it, and turns form input into validated changes.
+//! Defines each setting and where each driver stores it, and turns form input into validated
+//! changes.
 
 mod error;
 mod source;
@@ -48,7 +49,8 @@ impl SettingChange {
     ///
     /// Operators get the default explicitly, because they keep the old value if a field is removed.
     pub fn desired_value(&self, source: SettingsSource) -> Option<&str> {
-        let default = if source == SettingsSource::ConfigMap { None } else { source.default(self.key) };
+        let default =
+            if source == SettingsSource::ConfigMap { None } else { source.default(self.key) };
         self.after.as_deref().or(default)
     }
 }
@@ -71,12 +73,13 @@ pub enum SettingRisk {
     SessionTimeoutsCross { min_ms: u32, max_ms: u32 },
     /// Clients that asked for a longer session timeout get this one when they reconnect.
     SessionsShortened { max_ms: u32 },
-    /// Without extended types, a server takes TTL znodes for ephemeral ones of dead sessions, and drops them with their children when it
-    /// loads its data (seen on 3.9.4).
+    /// Without extended types, a server takes TTL znodes for ephemeral ones of dead sessions, and
+    /// drops them with their children when it loads its data (seen on 3.9.4).
     TtlZnodesDeleted,
     /// Members that haven't restarted yet can't handle what the new value allows.
     NeedsAllMembers { key: SettingKey },
-    /// A member can't start from files with a larger transaction. Their files differ, so the first member proves nothing about the others.
+    /// A member can't start from files with a larger transaction. Their files differ, so the first
+    /// member proves nothing about the others.
     MaxBufferLowered,
     /// The start script sets `jute.maxbuffer` itself, or starts the server in an unknown way.
     StartScriptUnknown,
@@ -85,7 +88,8 @@ pub enum SettingRisk {
 /// A fact about a change of settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SettingsFact {
-    /// The object that holds the settings, or `None` if Menagerie can't change them for this kind of ensemble.
+    /// The object that holds the settings, or `None` if Menagerie can't change them for this kind
+    /// of ensemble.
     #[serde(rename = "SettingsKept")]
     SettingsSource { driver: DriverKind, object: Option<String> },
     /// The number of settings that would change.
@@ -94,11 +98,13 @@ pub enum SettingsFact {
     SettingOverridden { object: String, key: SettingKey },
     /// Session timeouts and all limits measured in ticks change with `tickTime`.
     TickTimeChanges,
-    /// Like `TickTimeChanges`, but the operator has written fixed session timeout limits, which don't follow `tickTime`.
+    /// Like `TickTimeChanges`, but the operator has written fixed session timeout limits, which
+    /// don't follow `tickTime`.
     SessionLimitsStay,
     /// Members keep the old values until they restart.
     OldUntilRestart,
-    /// Followers with the new tick would time out between two pings of a leader with the old one. `min` is the smallest safe tick.
+    /// Followers with the new tick would time out between two pings of a leader with the old one.
+    /// `min` is the smallest safe tick.
     #[serde(rename = "TickFallsOut")]
     TickTooShort {
         from: u32,

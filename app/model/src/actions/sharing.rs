@@ -22,7 +22,8 @@ pub enum SharingFact {
     SaveFailed {
         reason: String,
     },
-    /// These logins of deleted tenants still work, and a restore may bring back the znodes that admit them.
+    /// These logins of deleted tenants still work, and a restore may bring back the znodes that
+    /// admit them.
     DeletedLoginsReturn {
         logins: Vec<String>,
     },

@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::{MyId, QuorumBar};
 
-/// The allowed sizes. Every write waits for a majority, so more voters make writes slower, not safer.
+/// The allowed sizes. Every write waits for a majority, so more voters make writes slower, not
+/// safer.
 pub const SIZES: [u16; 5] = [1, 3, 5, 7, 9];
 /// The limit on voters, and on voters and observers together.
 pub const MAX_SIZE: u16 = SIZES[SIZES.len() - 1];
@@ -51,8 +52,8 @@ impl SizeError {
     }
 }
 
-/// Returns whether scaling to `to` voters must be confirmed by typing the ensemble's name. An invalid size is left to the plan, which
-/// blocks it.
+/// Returns whether scaling to `to` voters must be confirmed by typing the ensemble's name. An
+/// invalid size is left to the plan, which blocks it.
 pub fn needs_typed_name(now: &QuorumBar, to: u16) -> bool {
     SizeError::for_size(to).is_none() && usize::from(to) < now.voters.len()
 }
@@ -63,8 +64,9 @@ pub fn needs_typed_name(now: &QuorumBar, to: u16) -> bool {
 pub enum StaticListRisk {
     /// Two empty members would outvote the one with the data (observed: 5 of 55 znodes were left).
     FromOne,
-    /// The operator restarts all members, which don't always form a quorum while their lists differ. Observed: from three to four, the last
-    /// two stayed outside if the third had been the leader; from four to three, there were two complete outages.
+    /// The operator restarts all members, which don't always form a quorum while their lists
+    /// differ. Observed: from three to four, the last two stayed outside if the third had been the
+    /// leader; from four to three, there were two complete outages.
     Differing,
     /// Nothing restarts the members, so none reads the new list.
     NotRead,
@@ -102,7 +104,8 @@ pub enum ScaleFact {
         #[serde(rename = "why")]
         reason: StaticListRisk,
     },
-    /// Clients are connected, so a removed member is killed before it gives up its vote. `field` is the setting that gives it more time.
+    /// Clients are connected, so a removed member is killed before it gives up its vote. `field` is
+    /// the setting that gives it more time.
     #[serde(rename = "StopsTooSoon")]
     GracePeriodTooShort { object: String, field: String, seconds: u32 },
     /// The ensemble briefly has an even number of voters.
@@ -122,7 +125,8 @@ pub enum ScaleFact {
     TooManyMembers { limit: u16 },
     /// These members have no vote, so a scaling hasn't finished.
     MembersWithoutVote { members: Vec<MyId> },
-    /// The operator hasn't finished scaling. Holds its declared size, the StatefulSet's replicas and the number of voters.
+    /// The operator hasn't finished scaling. Holds its declared size, the StatefulSet's replicas
+    /// and the number of voters.
     SizeUnsettled {
         object: String,
         declared: u16,

@@ -13,12 +13,14 @@ pub enum StopFact {
     /// The ensemble is unavailable until it is started again.
     #[serde(rename = "NobodyServes")]
     OutageUntilStart,
-    /// The data of these members is in their pods and would be lost. Only occurs in operations stored by an earlier release.
+    /// The data of these members is in their pods and would be lost. Only occurs in operations
+    /// stored by an earlier release.
     DataInPods { pods: Vec<String> },
     /// This object deletes the volumes when its members are scaled away.
     #[serde(rename = "VolumesGoWithMembers")]
     VolumesDeletedOnScale { object: String },
-    /// The number of members to start, and whether it was recorded at the stop or inferred from the existing volumes.
+    /// The number of members to start, and whether it was recorded at the stop or inferred from the
+    /// existing volumes.
     #[serde(rename = "ComeBack")]
     MembersToStart {
         members: u16,

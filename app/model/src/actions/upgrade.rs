@@ -42,11 +42,15 @@ pub enum VersionChange {
 impl VersionChange {
     /// Classifies the change from the running version to `to`.
     pub fn between(from: Option<&str>, to: &str) -> Self {
-        let (Some(from), Some(to)) = (from.and_then(parse_version), parse_version(to)) else { return Self::Unknown };
+        let (Some(from), Some(to)) = (from.and_then(parse_version), parse_version(to)) else {
+            return Self::Unknown;
+        };
         match (from, to) {
             _ if from < MIN_UPGRADABLE_TO_3_5 && to >= V3_5 => Self::TooOld,
             _ if from == to => Self::Same,
-            ((from_major, from_minor, from_patch), (to_major, to_minor, to_patch)) if (from_major, from_minor) == (to_major, to_minor) => {
+            ((from_major, from_minor, from_patch), (to_major, to_minor, to_patch))
+                if (from_major, from_minor) == (to_major, to_minor) =>
+            {
                 if to_patch > from_patch {
                     Self::Patch
                 } else {
@@ -89,7 +93,9 @@ mod tests {
 
     #[test]
     fn version_pairs_are_classified() {
-        use VersionChange::{Downgrade, Major, Minor, Patch, PatchDowngrade, Same, Skips, TooOld, Unknown};
+        use VersionChange::{
+            Downgrade, Major, Minor, Patch, PatchDowngrade, Same, Skips, TooOld, Unknown,
+        };
         for (from, to, change) in [
             ("3.9.3", "3.9.4", Patch),
             ("3.8.4", "3.9.4", Minor),

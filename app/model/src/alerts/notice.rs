@@ -5,12 +5,14 @@ use strum::IntoStaticStr;
 
 use crate::{EnsembleName, OperationId, Timestamp, access::Scope, audit::AuditAction};
 
-/// An event that the people of a scope should hear of. Stored as JSON: new fields need a default, and serialized names must not change.
+/// An event that the people of a scope should hear of. Stored as JSON: new fields need a default,
+/// and serialized names must not change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Notice {
     pub kind: NoticeKind,
     pub at: Timestamp,
-    /// The ensemble to change, or the scope of a requested role. Its znode path is neither stored nor sent.
+    /// The ensemble to change, or the scope of a requested role. Its znode path is neither stored
+    /// nor sent.
     pub scope: Scope,
     /// The request's ID. An override needs no request.
     pub request: Option<String>,
@@ -29,9 +31,26 @@ pub struct Notice {
 
 impl Notice {
     /// Describes a change of an ensemble that belongs to no request.
-    pub fn without_request(kind: NoticeKind, at: Timestamp, name: &EnsembleName, actor: &str, action: AuditAction, reason: &str) -> Self {
+    pub fn without_request(
+        kind: NoticeKind,
+        at: Timestamp,
+        name: &EnsembleName,
+        actor: &str,
+        action: AuditAction,
+        reason: &str,
+    ) -> Self {
         let scope = Scope::Ensemble(name.clone());
-        Self { kind, at, scope, request: None, operation: None, actor: actor.into(), action, reason: reason.into(), is_aborted: false }
+        Self {
+            kind,
+            at,
+            scope,
+            request: None,
+            operation: None,
+            actor: actor.into(),
+            action,
+            reason: reason.into(),
+            is_aborted: false,
+        }
     }
 }
 
@@ -66,7 +85,9 @@ impl NoticeKind {
     }
 }
 
-/// Accepts the actions of newer versions, so that their notices are still delivered during an upgrade.
+/// Accepts the actions of newer versions, so that their notices are still delivered during an
+/// upgrade.
 fn lenient_action<'de, D: Deserializer<'de>>(deserializer: D) -> Result<AuditAction, D::Error> {
-    Ok(AuditAction::from_key(&String::deserialize(deserializer)?).unwrap_or(AuditAction::Unreadable))
+    Ok(AuditAction::from_key(&String::deserialize(deserializer)?)
+        .unwrap_or(AuditAction::Unreadable))
 }

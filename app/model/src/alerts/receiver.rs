@@ -1,4 +1,5 @@
-//! Receivers of alerts and events: their protocols, what they subscribe to, and the form that adds one in the console.
+//! Receivers of alerts and events: their protocols, what they subscribe to, and the form that adds
+//! one in the console.
 
 mod event;
 mod host;
@@ -36,8 +37,16 @@ pub enum ReceiverKind {
 
 impl ReceiverKind {
     /// The kinds that the console offers. E-mail needs the installation's mail server.
-    pub const CONSOLE: [Self; 8] =
-        [Self::Slack, Self::Teams, Self::Dingtalk, Self::Feishu, Self::Wecom, Self::Webhook, Self::Alertmanager, Self::Email];
+    pub const CONSOLE: [Self; 8] = [
+        Self::Slack,
+        Self::Teams,
+        Self::Dingtalk,
+        Self::Feishu,
+        Self::Wecom,
+        Self::Webhook,
+        Self::Alertmanager,
+        Self::Email,
+    ];
 
     /// Returns the name used in the configuration.
     pub const fn as_str(self) -> &'static str {
@@ -64,7 +73,20 @@ impl ReceiverKind {
 }
 
 /// A class of messages that a receiver can subscribe to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Deserialize,
+    Serialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Topic {
@@ -86,7 +108,8 @@ impl Topic {
     }
 }
 
-/// A console receiver, without its URL and secret. Stored as JSON: new fields need a default, and serialized names must not change.
+/// A console receiver, without its URL and secret. Stored as JSON: new fields need a default, and
+/// serialized names must not change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReceiverSettings {
     pub name: String,
@@ -107,7 +130,8 @@ pub struct ReceiverSettings {
     pub to: Vec<String>,
 }
 
-/// The reason that a field of a receiver or an allowed host is invalid. Of a URL it holds only the host.
+/// The reason that a field of a receiver or an allowed host is invalid. Of a URL it holds only the
+/// host.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ReceiverError {
     NameTaken,
@@ -115,7 +139,8 @@ pub enum ReceiverError {
     ReadOnly,
     /// The scope differs from the stored one.
     ScopeChanged,
-    /// The change would stop or redirect reports of emergency overrides, which takes a permanent administrator of the scope.
+    /// The change would stop or redirect reports of emergency overrides, which takes a permanent
+    /// administrator of the scope.
     ReportsOverrides,
     NoTopic,
     UnsupportedTopic {

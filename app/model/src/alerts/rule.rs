@@ -1,4 +1,5 @@
-//! The alert rules and their defaults. Rules taken from the OpenSaola package keep its limits and durations.
+//! The alert rules and their defaults. Rules taken from the OpenSaola package keep its limits and
+//! durations.
 
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
@@ -11,7 +12,9 @@ use crate::{
 /// An alert rule. Among the first five, the most severe supersedes the others.
 ///
 /// The variant names are public, because [`Rule::alert_name`] is derived from them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Rule {
     NoQuorum,
@@ -46,7 +49,19 @@ pub enum Rule {
 }
 
 /// The urgency of an alert, most urgent first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Severity {
@@ -68,7 +83,8 @@ impl Rule {
     /// All rules, in declaration order.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
-    /// Returns the key, the severity, the seconds that the condition must hold, and the gauge with its limit.
+    /// Returns the key, the severity, the seconds that the condition must hold, and the gauge with
+    /// its limit.
     const fn row(self) -> (&'static str, Severity, u32, Option<(Gauge, u32)>) {
         use Severity::{Critical, Warning};
         match self {
@@ -78,9 +94,13 @@ impl Rule {
             Self::Degraded => ("degraded", Warning, 300, None),
             Self::Unreachable => ("unreachable", Warning, 120, None),
             Self::Latency => ("latency", Warning, 60, Some((Gauge::Latency, 10))),
-            Self::Outstanding => ("outstanding_requests", Warning, 60, Some((Gauge::Outstanding, 10))),
+            Self::Outstanding => {
+                ("outstanding_requests", Warning, 60, Some((Gauge::Outstanding, 10)))
+            }
             Self::PendingSyncs => ("pending_syncs", Warning, 60, Some((Gauge::PendingSyncs, 10))),
-            Self::FileDescriptors => ("file_descriptors", Critical, 60, Some((Gauge::FileDescriptors, 85))),
+            Self::FileDescriptors => {
+                ("file_descriptors", Critical, 60, Some((Gauge::FileDescriptors, 85)))
+            }
             Self::Volume => ("volume", Warning, 60, Some((Gauge::Volume, 70))),
             Self::Cpu => ("cpu", Warning, 300, Some((Gauge::Cpu, 80))),
             Self::Memory => ("memory", Warning, 300, Some((Gauge::Memory, 80))),
@@ -90,7 +110,9 @@ impl Rule {
             Self::VolumeFills => ("volume_fills", Warning, 900, Some((Gauge::VolumeLeft, 7))),
             Self::Certificate => ("certificate", Warning, 300, Some((Gauge::CertificateLeft, 14))),
             Self::Clock => ("clock", Warning, 900, Some((Gauge::ClockOffset, 5))),
-            Self::EphemeralPaths => ("ephemeral_paths", Critical, 15, Some((Gauge::EphemeralPaths, 50))),
+            Self::EphemeralPaths => {
+                ("ephemeral_paths", Critical, 15, Some((Gauge::EphemeralPaths, 50)))
+            }
             Self::ChildList => ("child_list", Warning, 300, Some((Gauge::ChildList, 70))),
             Self::Counter => ("counter", Warning, 60, Some((Gauge::Counter, 80))),
             Self::Quota => ("quota", Warning, 15, Some((Gauge::Quota, 90))),

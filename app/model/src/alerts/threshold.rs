@@ -36,13 +36,29 @@ pub struct Threshold {
 }
 
 impl Rule {
-    /// Returns the settings that apply in `scope`. The narrowest scope wins, then a threshold with labels, then the newest.
-    pub fn effective_settings(self, thresholds: &[Threshold], scope: &Scope, labels: &Labels) -> RuleSettings {
-        let matching = thresholds
-            .iter()
-            .filter(|threshold| threshold.rule == self && threshold.scope.contains(scope) && threshold.labels.selects(labels));
-        let narrowest = matching
-            .max_by_key(|threshold| (threshold.scope.parts().iter().flatten().count(), !threshold.labels.is_empty(), &threshold.id));
-        narrowest.map_or(RuleSettings { limit: self.limit(), for_s: self.for_s(), is_off: false }, |threshold| threshold.settings)
+    /// Returns the settings that apply in `scope`. The narrowest scope wins, then a threshold with
+    /// labels, then the newest.
+    pub fn effective_settings(
+        self,
+        thresholds: &[Threshold],
+        scope: &Scope,
+        labels: &Labels,
+    ) -> RuleSettings {
+        let matching = thresholds.iter().filter(|threshold| {
+            threshold.rule == self
+                && threshold.scope.contains(scope)
+                && threshold.labels.selects(labels)
+        });
+        let narrowest = matching.max_by_key(|threshold| {
+            (
+                threshold.scope.parts().iter().flatten().count(),
+                !threshold.labels.is_empty(),
+                &threshold.id,
+            )
+        });
+        narrowest.map_or(
+            RuleSettings { limit: self.limit(), for_s: self.for_s(), is_off: false },
+            |threshold| threshold.settings,
+        )
     }
 }

@@ -53,7 +53,8 @@ pub enum Ownership {
     Own,
     /// It is of a deleted ensemble, so only the cluster's administrators see it.
     Earlier,
-    /// It has other data, and was given to this ensemble or uploaded for it. Neither a recovery nor retention touches it.
+    /// It has other data, and was given to this ensemble or uploaded for it. Neither a recovery nor
+    /// retention touches it.
     Assigned,
 }
 
@@ -90,7 +91,8 @@ impl ExactBackup {
         self.state == BackupState::Done
     }
 
-    /// Returns whether it is finished, and was taken while the ensemble served. Only those hold nothing but committed writes.
+    /// Returns whether it is finished, and was taken while the ensemble served. Only those hold
+    /// nothing but committed writes.
     pub fn is_committed(&self) -> bool {
         self.is_done() && !self.cause.is_of_stopped_server()
     }
@@ -101,32 +103,48 @@ impl ExactBackup {
     }
 }
 
-/// Returns the name of a backup's or a log segment's file. It contains no colons, which some systems reject.
+/// Returns the name of a backup's or a log segment's file. It contains no colons, which some
+/// systems reject.
 pub fn file_name(at: Timestamp, is_encrypted: bool) -> String {
     at.rfc3339().replace([':', '-'], "") + if is_encrypted { ".tar.gz.enc" } else { ".tar.gz" }
 }
 
 /// Why an exact backup was made.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum BackupCause {
     Schedule,
     Request,
-    /// The earlier backups and logs don't lead to the present data, after a restore or a gap in the logs.
+    /// The earlier backups and logs don't lead to the present data, after a restore or a gap in the
+    /// logs.
     Gap,
-    /// A restore or a recovery saved what was there. It may end in writes that were never committed.
+    /// A restore or a recovery saved what was there. It may end in writes that were never
+    /// committed.
     Restore,
     /// A scan found it in the store, which doesn't say why it was made.
     Found,
-    /// An administrator uploaded a server's files. They too may end in writes that were never committed.
+    /// An administrator uploaded a server's files. They too may end in writes that were never
+    /// committed.
     Upload,
 }
 
 impl BackupCause {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
-    /// Returns whether the logs were copied to their end, because no running server told what is committed.
+    /// Returns whether the logs were copied to their end, because no running server told what is
+    /// committed.
     pub const fn is_of_stopped_server(self) -> bool {
         matches!(self, Self::Restore | Self::Upload)
     }
@@ -157,7 +175,19 @@ impl Contents {
 }
 
 /// An application whose own data must fit its znodes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase", const_into_str)]
 pub enum Application {

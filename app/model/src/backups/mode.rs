@@ -1,4 +1,5 @@
-//! Which backups an ensemble gets. The configuration file, policies and the ensemble's administrators can each turn them on.
+//! Which backups an ensemble gets. The configuration file, policies and the ensemble's
+//! administrators can each turn them on.
 //!
 //! None of the three can turn off what another has turned on.
 
@@ -8,7 +9,20 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 use crate::{access::Scope, variants::variants};
 
 /// What a policy or an administrator asks for, weakest first. Menagerie chooses the kind of backup.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum BackupMode {
@@ -50,18 +64,22 @@ impl BackupKinds {
 /// Everything that decides on one ensemble's backups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Coverage {
-    /// Whether there is a folder or a bucket that may hold this ensemble's data. Without one, the other fields are empty.
+    /// Whether there is a folder or a bucket that may hold this ensemble's data. Without one, the
+    /// other fields are empty.
     pub has_storage: bool,
     /// What the configuration file turns on.
     pub configured: BackupKinds,
-    /// Whether the configuration file lets nobody else turn on backups here. `policy` and `own` are then empty.
+    /// Whether the configuration file lets nobody else turn on backups here. `policy` and `own` are
+    /// then empty.
     pub is_fixed: bool,
     /// The policy that asks for the most.
     pub policy: Option<(Scope, BackupMode)>,
     pub own: Option<BackupMode>,
-    /// Whether Menagerie may run commands in the members' pods. `None` until Kubernetes has answered that.
+    /// Whether Menagerie may run commands in the members' pods. `None` until Kubernetes has
+    /// answered that.
     pub may_read_files: Option<bool>,
-    /// Whether it is a tenant or outside Kubernetes, so that no role would give access to its files.
+    /// Whether it is a tenant or outside Kubernetes, so that no role would give access to its
+    /// files.
     pub lacks_pods: bool,
 }
 
@@ -75,7 +93,8 @@ impl Coverage {
         self.configured.logs || self.requested() == Some(BackupMode::Continuous)
     }
 
-    /// Returns whether missing exact backups should raise an alert: they are on, or have stopped for lack of a permission.
+    /// Returns whether missing exact backups should raise an alert: they are on, or have stopped
+    /// for lack of a permission.
     pub fn expects_exact(&self, has_made_one: bool) -> bool {
         self.kinds().exact || (self.requested().is_some() && has_made_one)
     }
@@ -106,22 +125,45 @@ mod tests {
             (Some(Continuous), Some(false), [true, false, false]),
             (Some(Scheduled), None, [true, false, false]),
         ] {
-            let coverage = Coverage { has_storage: true, own, may_read_files, ..Coverage::default() };
+            let coverage =
+                Coverage { has_storage: true, own, may_read_files, ..Coverage::default() };
             assert_eq!(kinds(&coverage), expected, "{coverage:?}");
         }
     }
 
     #[test]
     fn exact_backups_stay_expected_when_the_permission_is_lost() {
-        let lost = Coverage { has_storage: true, own: Some(Scheduled), may_read_files: Some(false), ..Coverage::default() };
-        assert_eq!([true, false].map(|has_made_one| lost.expects_exact(has_made_one)), [true, false]);
+        let lost = Coverage {
+            has_storage: true,
+            own: Some(Scheduled),
+            may_read_files: Some(false),
+            ..Coverage::default()
+        };
+        assert_eq!(
+            [true, false].map(|has_made_one| lost.expects_exact(has_made_one)),
+            [true, false]
+        );
         assert!(!Coverage { own: None, ..lost }.expects_exact(true));
     }
 
     #[test]
     fn weaker_mode_turns_nothing_off() {
-        let own = Coverage { has_storage: true, own: Some(Scheduled), may_read_files: Some(true), ..Coverage::default() };
-        assert_eq!(kinds(&Coverage { policy: Some((Scope::Everything, Continuous)), ..own.clone() }), [false, true, true]);
-        assert_eq!(kinds(&Coverage { configured: BackupKinds { portable: true, exact: true, logs: true }, ..own }), [true; 3]);
+        let own = Coverage {
+            has_storage: true,
+            own: Some(Scheduled),
+            may_read_files: Some(true),
+            ..Coverage::default()
+        };
+        assert_eq!(
+            kinds(&Coverage { policy: Some((Scope::Everything, Continuous)), ..own.clone() }),
+            [false, true, true]
+        );
+        assert_eq!(
+            kinds(&Coverage {
+                configured: BackupKinds { portable: true, exact: true, logs: true },
+                ..own
+            }),
+            [true; 3]
+        );
     }
 }

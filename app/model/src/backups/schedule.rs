@@ -9,11 +9,13 @@ use crate::{
 
 /// The longest interval that can be set for one ensemble: 30 days.
 pub const MAX_EVERY_HOURS: u16 = 720;
-/// The highest retention that can be set for one ensemble, unless it or the default keeps more. A week of hourly backups fits.
+/// The highest retention that can be set for one ensemble, unless it or the default keeps more. A
+/// week of hourly backups fits.
 pub const MAX_KEEP: u16 = 200;
 /// How long after its failure a scheduled backup is tried again.
 pub const RETRY_DELAY_MS: i64 = 2 * MINUTE;
-/// The same for one that exceeded `backup.max_mib` or `backup.max_minutes`. It will likely do so again, and loads the ensemble meanwhile.
+/// The same for one that exceeded `backup.max_mib` or `backup.max_minutes`. It will likely do so
+/// again, and loads the ensemble meanwhile.
 pub const RETRY_DELAY_AFTER_LIMIT_MS: i64 = HOUR;
 /// How long a due backup may be queued and running before it counts as overdue.
 const GRACE_MS: i64 = 2 * HOUR;
@@ -35,7 +37,8 @@ impl BackupSchedule {
     ///
     /// It may exceed [`MAX_KEEP`], because a cap would delete backups that one of the two keeps.
     pub fn covering(self, other: Self) -> Self {
-        let span_hours = |schedule: Self| u32::from(schedule.every_hours) * u32::from(schedule.keep);
+        let span_hours =
+            |schedule: Self| u32::from(schedule.every_hours) * u32::from(schedule.keep);
         let every_hours = self.every_hours.min(other.every_hours);
         let needed = span_hours(self).max(span_hours(other)).div_ceil(every_hours.into());
         Self { every_hours, keep: u16::try_from(needed).unwrap_or(u16::MAX) }

@@ -1,4 +1,5 @@
-//! Backups that no present ensemble has made: those of deleted ensembles, those that a scan finds in the store, and uploaded ones.
+//! Backups that no present ensemble has made: those of deleted ensembles, those that a scan finds
+//! in the store, and uploaded ones.
 
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +24,15 @@ impl StoreScan {
     const MAX_PROBLEMS: usize = 20;
 
     pub const fn started(scope: Scope, began_at: Timestamp) -> Self {
-        Self { scope, began_at, state: BackupState::Running, backups: 0, segments: 0, skipped: 0, problems: Vec::new() }
+        Self {
+            scope,
+            began_at,
+            state: BackupState::Running,
+            backups: 0,
+            segments: 0,
+            skipped: 0,
+            problems: Vec::new(),
+        }
     }
 
     pub fn skip(&mut self, files: u64, problem: String) {

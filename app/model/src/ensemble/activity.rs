@@ -5,7 +5,8 @@
 pub struct Activity {
     /// The requests that this member answered by itself, pings included.
     pub reads: u64,
-    /// The znodes that were created, written or deleted. Every member counts those of the whole ensemble.
+    /// The znodes that were created, written or deleted. Every member counts those of the whole
+    /// ensemble.
     pub writes: u64,
     /// The size of their paths and data.
     pub written_bytes: u64,

@@ -1,17 +1,24 @@
-//! Whether the members have the same data: the result of comparing them, and the record of a difference.
+//! Whether the members have the same data: the result of comparing them, and the record of a
+//! difference.
 //!
 //! # Invariants
 //!
-//! - Only a complete comparison clears a member that a comparison found to differ. A restart, an election or silence doesn't.
+//! - Only a complete comparison clears a member that a comparison found to differ. A restart, an
+//!   election or silence doesn't.
 //! - A member is named only if it differs from a majority. Who leads doesn't matter.
 
 use std::collections::BTreeSet;
 
 use crate::{MyId, ensemble::finding::Finding};
 
-/// Returns the copies of the data that a restore or recovery may use. That of a diverged member counts only if there is no other.
-pub fn trusted_copies<T>(copies: impl IntoIterator<Item = (MyId, T)>, is_diverged: impl Fn(MyId) -> bool) -> Vec<T> {
-    let (diverged, others): (Vec<_>, Vec<_>) = copies.into_iter().partition(|(myid, _)| is_diverged(*myid));
+/// Returns the copies of the data that a restore or recovery may use. That of a diverged member
+/// counts only if there is no other.
+pub fn trusted_copies<T>(
+    copies: impl IntoIterator<Item = (MyId, T)>,
+    is_diverged: impl Fn(MyId) -> bool,
+) -> Vec<T> {
+    let (diverged, others): (Vec<_>, Vec<_>) =
+        copies.into_iter().partition(|(myid, _)| is_diverged(*myid));
     let trusted = if others.is_empty() { diverged } else { others };
     trusted.into_iter().map(|(_, copy)| copy).collect()
 }
@@ -35,11 +42,13 @@ impl Comparison {
     }
 }
 
-/// Returns whether these members can vouch for their data: more than half of the voters, and at least two copies.
+/// Returns whether these members can vouch for their data: more than half of the voters, and at
+/// least two copies.
 ///
 /// Weights don't count, because a heavy vote doesn't make a copy more likely to be right.
 pub fn is_majority(members: &[MyId], voters: &[MyId]) -> bool {
-    members.len() > 1 && 2 * voters.iter().filter(|voter| members.contains(voter)).count() > voters.len()
+    members.len() > 1
+        && 2 * voters.iter().filter(|voter| members.contains(voter)).count() > voters.len()
 }
 
 /// The members whose data was seen to differ. Empty if none was.
@@ -73,13 +82,17 @@ impl Difference {
             Some(majority) => self.update_with_majority(comparison, majority),
             None => self.update_without_majority(comparison),
         }
-        self.is_confirmed = (self.is_confirmed || comparison.found_difference()) && !self.is_empty();
+        self.is_confirmed =
+            (self.is_confirmed || comparison.found_difference()) && !self.is_empty();
     }
 
     fn update_with_majority(&mut self, comparison: &Comparison, majority: &[MyId]) {
-        let minority: BTreeSet<MyId> = comparison.members().filter(|myid| !majority.contains(myid)).collect();
-        // A diverged leader passes its data to each member that it syncs in full. The minority then has the good copy.
-        let may_have_spread = majority.iter().any(|myid| self.diverged.contains(myid)) && !minority.is_subset(&self.diverged);
+        let minority: BTreeSet<MyId> =
+            comparison.members().filter(|myid| !majority.contains(myid)).collect();
+        // A diverged leader passes its data to each member that it syncs in full. The minority then
+        // has the good copy.
+        let may_have_spread = majority.iter().any(|myid| self.diverged.contains(myid))
+            && !minority.is_subset(&self.diverged);
         if may_have_spread {
             self.disputed.extend(comparison.members());
             return;
@@ -94,8 +107,11 @@ impl Difference {
     }
 
     fn update_without_majority(&mut self, comparison: &Comparison) {
-        let unnamed = |group: &Vec<MyId>| group.iter().copied().filter(|myid| !self.diverged.contains(myid)).collect::<Vec<_>>();
-        let sides: Vec<Vec<MyId>> = comparison.groups.iter().map(unnamed).filter(|side| !side.is_empty()).collect();
+        let unnamed = |group: &Vec<MyId>| {
+            group.iter().copied().filter(|myid| !self.diverged.contains(myid)).collect::<Vec<_>>()
+        };
+        let sides: Vec<Vec<MyId>> =
+            comparison.groups.iter().map(unnamed).filter(|side| !side.is_empty()).collect();
         if sides.len() > 1 {
             self.disputed.extend(sides.concat());
         }
@@ -103,8 +119,10 @@ impl Difference {
 
     /// Reports those of `members` that are concerned.
     pub fn findings(&self, members: &[MyId]) -> Vec<Finding> {
-        let named = self.diverged.iter().filter(|myid| self.names(**myid) && members.contains(myid));
-        let disputed: Vec<MyId> = self.disputed.iter().copied().filter(|myid| members.contains(myid)).collect();
+        let named =
+            self.diverged.iter().filter(|myid| self.names(**myid) && members.contains(myid));
+        let disputed: Vec<MyId> =
+            self.disputed.iter().copied().filter(|myid| members.contains(myid)).collect();
         let dispute = (!disputed.is_empty()).then_some(Finding::DataDisputed { members: disputed });
         named.map(|myid| Finding::MemberDiverged { myid: *myid }).chain(dispute).collect()
     }
@@ -118,7 +136,10 @@ mod tests {
     const FIVE: &[MyId] = &[1, 2, 3, 4, 5];
 
     fn complete(groups: &[&[MyId]]) -> Comparison {
-        Comparison { groups: groups.iter().map(|group| group.to_vec()).collect(), is_complete: true }
+        Comparison {
+            groups: groups.iter().map(|group| group.to_vec()).collect(),
+            is_complete: true,
+        }
     }
 
     fn partial(groups: &[&[MyId]]) -> Comparison {
@@ -153,7 +174,11 @@ mod tests {
             (&[1], complete(&[&[1, 3], &[2]]), vec![diverged(2)]),
         ];
         for (voters, comparison, expected) in cases {
-            assert_eq!(findings_after(voters, std::slice::from_ref(&comparison)), expected, "{comparison:?} of {voters:?}");
+            assert_eq!(
+                findings_after(voters, std::slice::from_ref(&comparison)),
+                expected,
+                "{comparison:?} of {voters:?}"
+            );
         }
     }
 
@@ -162,7 +187,11 @@ mod tests {
         let then = |later| findings_after(THREE, &[complete(&[&[1, 3], &[2]]), later]);
         assert_eq!(then(complete(&[&[1, 3]])), [diverged(2)], "it wasn't compared");
         assert_eq!(then(partial(&[&[1, 2, 3]])), [diverged(2)], "an ACL may hide the difference");
-        assert_eq!(then(complete(&[&[2], &[3]])), [diverged(2)], "it still explains the difference");
+        assert_eq!(
+            then(complete(&[&[2], &[3]])),
+            [diverged(2)],
+            "it still explains the difference"
+        );
         assert_eq!(then(complete(&[&[1, 2, 3]])), []);
     }
 

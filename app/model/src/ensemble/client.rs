@@ -29,7 +29,8 @@ pub struct KnownClient {
 }
 
 impl KnownClient {
-    /// Returns the most telling name: `Menagerie`, the pod as `namespace/name`, the address, or the user.
+    /// Returns the most telling name: `Menagerie`, the pod as `namespace/name`, the address, or the
+    /// user.
     pub fn name(&self) -> String {
         match &self.pod {
             _ if self.is_own => "Menagerie".to_owned(),

@@ -1,6 +1,8 @@
-//! The trouble of clients whose ensemble answers its polls: a limit that they approach, a jump of their load, or failing sessions.
+//! The trouble of clients whose ensemble answers its polls: a limit that they approach, a jump of
+//! their load, or failing sessions.
 //!
-//! These are stored, and shown to everyone who can view the ensemble. So paths and clients are named only in their clues.
+//! These are stored, and shown to everyone who can view the ensemble. So paths and clients are
+//! named only in their clues.
 
 use serde::{Deserialize, Serialize};
 use strum::VariantArray;
@@ -15,7 +17,8 @@ use crate::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, strum::EnumCount)]
 #[serde(rename_all = "snake_case")]
 pub enum ClientProblem {
-    /// Closing one session would log this many bytes of paths in one transaction. Members fail on one that is too large.
+    /// Closing one session would log this many bytes of paths in one transaction. Members fail on
+    /// one that is too large.
     EphemeralPaths {
         znodes: u64,
         bytes: u64,
@@ -40,12 +43,14 @@ pub enum ClientProblem {
         limit: u64,
         is_rejecting: bool,
     },
-    /// The members' logs have at least this many recent attempts of clients that keep being refused.
+    /// The members' logs have at least this many recent attempts of clients that keep being
+    /// refused.
     Refused {
         reason: Refusal,
         attempts: u32,
     },
-    /// Something has kept growing. At its rate so far, it fills a member's heap within this many hours.
+    /// Something has kept growing. At its rate so far, it fills a member's heap within this many
+    /// hours.
     Growth {
         of: Growing,
         per_hour: u64,
@@ -57,7 +62,8 @@ pub enum ClientProblem {
         from: u32,
         to: u32,
     },
-    /// A member answers polls, but the canary's sessions with it keep failing. `None` stands for every member that answers.
+    /// A member answers polls, but the canary's sessions with it keep failing. `None` stands for
+    /// every member that answers.
     Unserved {
         member: Option<MyId>,
     },
@@ -116,15 +122,22 @@ impl ClientProblem {
         }
     }
 
-    /// Returns the gauge that measures it, and the value. A jump is no reason for an alert, and failing sessions change the health.
+    /// Returns the gauge that measures it, and the value. A jump is no reason for an alert, and
+    /// failing sessions change the health.
     pub fn measure(self) -> Option<(Gauge, f64)> {
         let percent = |part: u64, whole: u64| part as f64 * 100.0 / whole.max(1) as f64;
         Some(match self {
-            Self::EphemeralPaths { bytes, max_buffer, .. } => (Gauge::EphemeralPaths, percent(bytes, max_buffer)),
+            Self::EphemeralPaths { bytes, max_buffer, .. } => {
+                (Gauge::EphemeralPaths, percent(bytes, max_buffer))
+            }
             Self::ChildList { bytes, .. } => (Gauge::ChildList, percent(bytes, PACKET_LIMIT)),
-            Self::SequenceEnds { value } | Self::VersionEnds { value } => (Gauge::Counter, percent(value.into(), 1 << 31)),
+            Self::SequenceEnds { value } | Self::VersionEnds { value } => {
+                (Gauge::Counter, percent(value.into(), 1 << 31))
+            }
             // A large write is rejected while there is still room for a small one.
-            Self::Quota { used, limit, is_rejecting: true, .. } => (Gauge::Quota, percent(used, limit).max(100.0)),
+            Self::Quota { used, limit, is_rejecting: true, .. } => {
+                (Gauge::Quota, percent(used, limit).max(100.0))
+            }
             Self::Quota { used, limit, .. } => (Gauge::Quota, percent(used, limit)),
             Self::Refused { attempts, .. } => (Gauge::Refusals, attempts.into()),
             Self::Growth { hours_left, .. } => (Gauge::HeapLeft, f64::from(hours_left) / 24.0),
@@ -133,7 +146,8 @@ impl ClientProblem {
     }
 }
 
-/// A measurement with its evidence. It becomes a finding once it passes the limit of its alert rule.
+/// A measurement with its evidence. It becomes a finding once it passes the limit of its alert
+/// rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientReport {
     pub problem: ClientProblem,

@@ -1,6 +1,7 @@
 //! The tool that deploys an ensemble's topmost object from a chart or from Git.
 //!
-//! These tools set no owner reference. They mark their objects with labels and annotations, which stay behind when the tool lets go.
+//! These tools set no owner reference. They mark their objects with labels and annotations, which
+//! stay behind when the tool lets go.
 
 use std::fmt;
 
@@ -13,7 +14,8 @@ use strum::IntoStaticStr;
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum DeployerKind {
     HelmRelease,
-    /// A chart without a known release: `helm template`, Helm before 3.2, or Argo CD with its old default label.
+    /// A chart without a known release: `helm template`, Helm before 3.2, or Argo CD with its old
+    /// default label.
     HelmChart,
     ArgoApplication,
     FluxHelmRelease,
@@ -50,7 +52,9 @@ pub struct Deployer {
 impl Deployer {
     /// Returns `namespace/name`, or the name alone.
     pub fn qualified_name(&self) -> String {
-        self.namespace.as_ref().map_or_else(|| self.name.clone(), |namespace| format!("{namespace}/{}", self.name))
+        self.namespace
+            .as_ref()
+            .map_or_else(|| self.name.clone(), |namespace| format!("{namespace}/{}", self.name))
     }
 }
 

@@ -39,8 +39,16 @@ pub struct ClientGauges {
 /// The values of [`REPORTED_SETTINGS`].
 pub type RunningSettings = [Option<u32>; REPORTED_SETTINGS.len()];
 
-/// The settings that a server reports. The AdminServer reports only the first four. Values are stored in this order, so it must not change.
-pub const REPORTED_SETTINGS: [&str; 6] = ["tickTime", "maxClientCnxns", "minSessionTimeout", "maxSessionTimeout", "initLimit", "syncLimit"];
+/// The settings that a server reports. The AdminServer reports only the first four. Values are
+/// stored in this order, so it must not change.
+pub const REPORTED_SETTINGS: [&str; 6] = [
+    "tickTime",
+    "maxClientCnxns",
+    "minSessionTimeout",
+    "maxSessionTimeout",
+    "initLimit",
+    "syncLimit",
+];
 
 /// Connection counts compared with `maxClientCnxns`, which applies per address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,7 +69,8 @@ pub struct Validity {
 }
 
 impl Validity {
-    /// Returns whether the last quarter of the period has begun. Issuers renew before then, however short the lifetime.
+    /// Returns whether the last quarter of the period has begun. Issuers renew before then, however
+    /// short the lifetime.
     pub const fn is_overdue(self, now: Timestamp) -> bool {
         (self.until.ms() - now.ms()) * 4 < self.until.ms() - self.from.ms()
     }

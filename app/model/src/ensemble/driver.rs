@@ -1,5 +1,5 @@
-//! How an ensemble is managed: its driver, its chain of owner objects and its scaling method. See `operator_problem` for the states that
-//! operators get stuck in.
+//! How an ensemble is managed: its driver, its chain of owner objects and its scaling method. See
+//! `operator_problem` for the states that operators get stuck in.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
@@ -8,14 +8,28 @@ use crate::{Timestamp, variants::variants};
 
 /// The driver of an ensemble, determined by the topmost owner object that a driver recognises.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum DriverKind {
     /// A `Middleware` of OpenSaola (middleware.cn/v1).
     OpenSaola,
-    /// A `ZookeeperCluster` of pravega's operator or HarmonyCloud's fork of it (zookeeper.pravega.io/v1beta1).
+    /// A `ZookeeperCluster` of pravega's operator or HarmonyCloud's fork of it
+    /// (zookeeper.pravega.io/v1beta1).
     Pravega,
     /// A `ZookeeperCluster` of Stackable's operator (zookeeper.stackable.tech/v1alpha1).
     Stackable,
@@ -32,9 +46,15 @@ pub enum DriverKind {
 
 impl DriverKind {
     /// The drivers that can create ensembles, Menagerie's own first.
-    pub const CREATABLE: [DriverKind; 4] = [DriverKind::StatefulSet, DriverKind::OpenSaola, DriverKind::Pravega, DriverKind::Stackable];
+    pub const CREATABLE: [DriverKind; 4] = [
+        DriverKind::StatefulSet,
+        DriverKind::OpenSaola,
+        DriverKind::Pravega,
+        DriverKind::Stackable,
+    ];
 
-    /// All drivers, topmost layer first. If two objects share a name, the one with the earlier driver keeps the unqualified name.
+    /// All drivers, topmost layer first. If two objects share a name, the one with the earlier
+    /// driver keeps the unqualified name.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns the key used in URLs.
@@ -42,20 +62,22 @@ impl DriverKind {
         self.into_str()
     }
 
-    /// Returns whether a member opens a session to make itself a voter before its pod is Ready, as the start script of the pravega images
-    /// does.
+    /// Returns whether a member opens a session to make itself a voter before its pod is Ready, as
+    /// the start script of the pravega images does.
     pub const fn members_promote_themselves(self) -> bool {
         matches!(self, DriverKind::Pravega | DriverKind::OpenSaola)
     }
 
-    /// Returns the ensemble name for an object that shares its name with one of an earlier driver. Kubernetes names can't contain `~`.
+    /// Returns the ensemble name for an object that shares its name with one of an earlier driver.
+    /// Kubernetes names can't contain `~`.
     pub fn qualified_name(self, name: &str) -> String {
         format!("{name}~{}", self.key())
     }
 
     /// Returns every ensemble name that an object called `name` could have.
     pub fn candidate_names(name: &str) -> impl Iterator<Item = String> {
-        std::iter::once(name.to_owned()).chain(Self::ALL.into_iter().map(move |kind| kind.qualified_name(name)))
+        std::iter::once(name.to_owned())
+            .chain(Self::ALL.into_iter().map(move |kind| kind.qualified_name(name)))
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
@@ -106,7 +128,8 @@ pub struct OwnerSize {
     pub max: u16,
 }
 
-/// The reason that a template change wouldn't make Kubernetes replace all of a StatefulSet's pods one at a time.
+/// The reason that a template change wouldn't make Kubernetes replace all of a StatefulSet's pods
+/// one at a time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RolloutBlocker {
@@ -122,7 +145,8 @@ pub enum RolloutBlocker {
     NoReadinessProbe,
 }
 
-/// An object in the owner chain that ends at the StatefulSets. Its self-reported status is evidence, never the verdict.
+/// An object in the owner chain that ends at the StatefulSets. Its self-reported status is
+/// evidence, never the verdict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Layer {
     pub kind: String,

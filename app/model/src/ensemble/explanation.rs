@@ -1,7 +1,7 @@
 //! A finding's evidence and consequences, or how far the search for its cause has got.
 //!
-//! Explanations quote logs, so they are never stored, and only receivers and users who may read logs get those quotes.
-//! The same holds for paths and clients.
+//! Explanations quote logs, so they are never stored, and only receivers and users who may read
+//! logs get those quotes. The same holds for paths and clients.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -29,7 +29,11 @@ impl Clue {
 
     /// Returns the text for display.
     pub fn quote(&self) -> String {
-        if self.source == ClueSource::Znode { escape_invisible(&self.text) } else { self.text.clone() }
+        if self.source == ClueSource::Znode {
+            escape_invisible(&self.text)
+        } else {
+            self.text.clone()
+        }
     }
 }
 

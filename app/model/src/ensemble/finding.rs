@@ -1,4 +1,5 @@
-//! Findings: problems detected in an ensemble, with their evidence. Their messages are in the catalogue.
+//! Findings: problems detected in an ensemble, with their evidence. Their messages are in the
+//! catalogue.
 
 pub mod acceptance;
 mod kind;
@@ -35,8 +36,8 @@ pub enum Finding {
         votes: bool,
         since: Option<Timestamp>,
     },
-    /// The ensemble has a leader, but a running member keeps retrying to join for longer than that normally takes. `ready` is the pod's
-    /// readiness.
+    /// The ensemble has a leader, but a running member keeps retrying to join for longer than that
+    /// normally takes. `ready` is the pod's readiness.
     #[serde(rename = "MemberStaysOut")]
     MemberCannotJoin {
         myid: MyId,
@@ -63,7 +64,8 @@ pub enum Finding {
         members: Vec<MyId>,
         fault: ServerFault,
     },
-    /// Running voters have been looking for a leader for longer than an election takes. Only occurs in what an earlier release stored.
+    /// Running voters have been looking for a leader for longer than an election takes. Only occurs
+    /// in what an earlier release stored.
     #[serde(rename = "NeverMeet")]
     MembersIsolated {
         members: Vec<MyId>,
@@ -79,13 +81,14 @@ pub enum Finding {
     TlsOnly {
         members: Vec<MyId>,
     },
-    /// Menagerie can't see these members of an ensemble outside Kubernetes. Empty if the problem is the whole ensemble's.
+    /// Menagerie can't see these members of an ensemble outside Kubernetes. Empty if the problem is
+    /// the whole ensemble's.
     Address {
         members: Vec<MyId>,
         problem: AddressProblem,
     },
-    /// Some voters run where Menagerie can't see them: in another namespace or cluster, or outside Kubernetes. `in_sync` means that the
-    /// leader reports them as synced.
+    /// Some voters run where Menagerie can't see them: in another namespace or cluster, or outside
+    /// Kubernetes. `in_sync` means that the leader reports them as synced.
     #[serde(rename = "RunElsewhere")]
     ExternalMembers {
         members: Vec<MyId>,
@@ -113,7 +116,8 @@ pub enum Finding {
         myid: MyId,
         behind: u32,
     },
-    /// A server reports itself as a follower but isn't in the voting view: it was removed or hasn't been added yet.
+    /// A server reports itself as a follower but isn't in the voting view: it was removed or hasn't
+    /// been added yet.
     NotInVotingView {
         myid: MyId,
         pod: String,
@@ -130,7 +134,8 @@ pub enum Finding {
         desired: u16,
         object: String,
     },
-    /// Several members report being the leader: a stale response, or a split that ends within `syncLimit` ticks.
+    /// Several members report being the leader: a stale response, or a split that ends within
+    /// `syncLimit` ticks.
     TwoLeaders {
         members: Vec<MyId>,
     },
@@ -142,14 +147,15 @@ pub enum Finding {
     DataDisputed {
         members: Vec<MyId>,
     },
-    /// Members at the same zxid have clearly different znode counts. Only occurs in what an earlier release stored.
+    /// Members at the same zxid have clearly different znode counts. Only occurs in what an earlier
+    /// release stored.
     ZnodeCountDiffers {
         myid: MyId,
         znodes: u64,
         leader_znodes: u64,
     },
-    /// ZooKeeper's digest of the member's data didn't match the leader's, for this number of transactions. Only occurs in what an
-    /// earlier release stored.
+    /// ZooKeeper's digest of the member's data didn't match the leader's, for this number of
+    /// transactions. Only occurs in what an earlier release stored.
     DigestDiffers {
         myid: MyId,
         transactions: u64,
@@ -169,18 +175,20 @@ pub enum Finding {
         updated: u16,
         replicas: u16,
     },
-    /// The StatefulSet's template changed, and `waiting` members still run an older one. With `OnDelete`, nothing replaces them
-    /// automatically.
+    /// The StatefulSet's template changed, and `waiting` members still run an older one. With
+    /// `OnDelete`, nothing replaces them automatically.
     RestartNeeded {
         waiting: u16,
     },
-    /// Menagerie changed settings after `waiting` members started. They use the old values until they restart.
+    /// Menagerie changed settings after `waiting` members started. They use the old values until
+    /// they restart.
     #[serde(rename = "SettingsWait")]
     SettingsPending {
         waiting: u16,
         since: Timestamp,
     },
-    /// A member's data volume is being deleted and disappears when its pod terminates. `last` means that no other voter has a copy.
+    /// A member's data volume is being deleted and disappears when its pod terminates. `last` means
+    /// that no other voter has a copy.
     #[serde(rename = "VolumeLeaves")]
     VolumeDeleted {
         myid: MyId,
@@ -188,8 +196,8 @@ pub enum Finding {
         claim: String,
         last: bool,
     },
-    /// These members lose their data with their pods, although storage wasn't declared ephemeral. `last` means that there is only one
-    /// voter.
+    /// These members lose their data with their pods, although storage wasn't declared ephemeral.
+    /// `last` means that there is only one voter.
     DataInPods {
         members: Vec<MyId>,
         last: bool,
@@ -216,7 +224,8 @@ pub enum Finding {
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         is_packaged: bool,
     },
-    /// The data uses more than a third of the heap (both in MiB). All members hold the same data, so they would fail together.
+    /// The data uses more than a third of the heap (both in MiB). All members hold the same data,
+    /// so they would fail together.
     #[serde(rename = "HeapCrowded")]
     HeapPressure {
         data_mb: u32,
@@ -232,12 +241,14 @@ pub enum Finding {
         pod: String,
         at: Timestamp,
     },
-    /// This percentage of the epoch's transaction counter is used. The leader resigns when it runs out.
+    /// This percentage of the epoch's transaction counter is used. The leader resigns when it runs
+    /// out.
     #[serde(rename = "EpochEnds")]
     ZxidRollover {
         percent: u8,
     },
-    /// At the last day's growth rate, a member's volume will be full within `days`. Sizes are in MB.
+    /// At the last day's growth rate, a member's volume will be full within `days`. Sizes are in
+    /// MB.
     VolumeFills {
         pod: String,
         free_mb: u64,
@@ -269,13 +280,14 @@ pub enum Finding {
     AclsSkipped {
         by: SkippedBy,
     },
-    /// The AdminServer on this port lets anyone allowed by the root's ACL download or replace the entire database (since 3.9.0).
+    /// The AdminServer on this port lets anyone allowed by the root's ACL download or replace the
+    /// entire database (since 3.9.0).
     #[serde(rename = "CopiesOpen")]
     SnapshotsOpen {
         port: u16,
     },
-    /// Menagerie created the ensemble, but its members don't know yet that it has served. If most volumes were lost, an empty ensemble
-    /// could replace it.
+    /// Menagerie created the ensemble, but its members don't know yet that it has served. If most
+    /// volumes were lost, an empty ensemble could replace it.
     Unprotected,
     Tenant {
         problem: TenantProblem,
@@ -290,7 +302,8 @@ pub enum Finding {
     KubernetesUnreachable {
         since: Timestamp,
     },
-    /// The ensemble was stopped on purpose and will have `members` members when started. `since` and `by` are set if they were recorded.
+    /// The ensemble was stopped on purpose and will have `members` members when started. `since`
+    /// and `by` are set if they were recorded.
     Stopped {
         members: u16,
         since: Option<Timestamp>,
@@ -334,16 +347,20 @@ pub enum DownCause {
 }
 
 impl Finding {
-    /// Returns the members of a `Faulty` finding, plus the peer whose address they have wrong, if any.
+    /// Returns the members of a `Faulty` finding, plus the peer whose address they have wrong, if
+    /// any.
     pub fn faulty_members(&self) -> Vec<MyId> {
         match self {
-            Finding::Faulty { members, fault: ServerFault::AddressOutdated { myid, .. } } => [members.as_slice(), &[*myid]].concat(),
+            Finding::Faulty { members, fault: ServerFault::AddressOutdated { myid, .. } } => {
+                [members.as_slice(), &[*myid]].concat()
+            }
             Finding::Faulty { members, .. } => members.clone(),
             _ => Vec::new(),
         }
     }
 
-    /// Returns whether the finding explains why members aren't serving. If so, its advice is the one to show.
+    /// Returns whether the finding explains why members aren't serving. If so, its advice is the
+    /// one to show.
     pub const fn is_root_cause(&self) -> bool {
         matches!(
             self,
@@ -367,7 +384,10 @@ impl Finding {
 
     /// Returns whether several members accept writes without each other.
     pub const fn is_split(&self) -> bool {
-        matches!(self, Finding::TwoLeaders { .. } | Finding::Faulty { fault: ServerFault::RunsStandalone, .. })
+        matches!(
+            self,
+            Finding::TwoLeaders { .. } | Finding::Faulty { fault: ServerFault::RunsStandalone, .. }
+        )
     }
 
     /// Returns why Kubernetes isn't running `member`, if this finding explains it.
@@ -375,7 +395,10 @@ impl Finding {
         match self {
             Finding::MemberDown { myid, cause, .. } if *myid == member => Some(cause.clone()),
             Finding::ImagePullFailed { members, image, .. } if members.contains(&member) => {
-                Some(DownCause::PodPending { reason: Some("ImagePullBackOff".into()), message: Some(image.clone()) })
+                Some(DownCause::PodPending {
+                    reason: Some("ImagePullBackOff".into()),
+                    message: Some(image.clone()),
+                })
             }
             Finding::ObjectMissing { members, object } if members.contains(&member) => {
                 Some(DownCause::PodPending { reason: None, message: Some(object.clone()) })
@@ -384,7 +407,8 @@ impl Finding {
         }
     }
 
-    /// Returns the members whose data may be wrong. Nothing may be automated while there are any, except their replacement.
+    /// Returns the members whose data may be wrong. Nothing may be automated while there are any,
+    /// except their replacement.
     pub fn differing_members(&self) -> &[MyId] {
         match self {
             Finding::MemberDiverged { myid } => std::slice::from_ref(myid),
@@ -400,9 +424,15 @@ impl Finding {
     /// Returns the nearest release without this finding, if an upgrade can fix it.
     pub fn fixed_release(&self) -> Option<&'static str> {
         match self {
-            Finding::ReleaseFlawed { version, is_packaged: false } => KnownIssue::for_version(version).map(|issue| issue.fixed_in),
-            Finding::ReleaseUnsupported { version, is_packaged: false } => KnownIssue::end_of_life(version).map(|issue| issue.fixed_in),
-            Finding::ReleaseVulnerable { version, is_packaged: false } => vulnerabilities(version).map(|(_, fixed)| fixed),
+            Finding::ReleaseFlawed { version, is_packaged: false } => {
+                KnownIssue::for_version(version).map(|issue| issue.fixed_in)
+            }
+            Finding::ReleaseUnsupported { version, is_packaged: false } => {
+                KnownIssue::end_of_life(version).map(|issue| issue.fixed_in)
+            }
+            Finding::ReleaseVulnerable { version, is_packaged: false } => {
+                vulnerabilities(version).map(|(_, fixed)| fixed)
+            }
             _ => None,
         }
     }
@@ -423,9 +453,15 @@ impl Finding {
             | Finding::Address { .. }
             | Finding::ExternalMembers { in_sync: false, .. }
             | Finding::KubernetesUnreachable { .. } => Health::Unknown,
-            Finding::Clients { problem: ClientProblem::Unserved { member: None } } => Health::AtRisk,
+            Finding::Clients { problem: ClientProblem::Unserved { member: None } } => {
+                Health::AtRisk
+            }
             Finding::Clients { problem: ClientProblem::Unserved { .. } } => Health::Degraded,
-            Finding::HeapPressure { data_mb, heap_mb } if heap::is_half_full(*data_mb, *heap_mb) => Health::Degraded,
+            Finding::HeapPressure { data_mb, heap_mb }
+                if heap::is_half_full(*data_mb, *heap_mb) =>
+            {
+                Health::Degraded
+            }
             Finding::SingleMember
             | Finding::EvenVoters { .. }
             | Finding::MixedVersions { .. }

@@ -1,4 +1,5 @@
-//! The member metrics that users alert on. This is their single source for alerts, forecasts and `/metrics`.
+//! The member metrics that users alert on. This is their single source for alerts, forecasts and
+//! `/metrics`.
 
 use strum::VariantArray;
 
@@ -60,11 +61,20 @@ impl Gauge {
 
     pub const fn unit(self) -> Unit {
         match self {
-            Self::Serving | Self::Outstanding | Self::PendingSyncs | Self::Lag | Self::Connections | Self::Refusals => Unit::Count,
+            Self::Serving
+            | Self::Outstanding
+            | Self::PendingSyncs
+            | Self::Lag
+            | Self::Connections
+            | Self::Refusals => Unit::Count,
             Self::EphemeralPaths | Self::ChildList | Self::Counter | Self::Quota => Unit::Percent,
-            Self::ConnectionLimit | Self::FileDescriptors | Self::Heap | Self::Epoch | Self::Volume | Self::Cpu | Self::Memory => {
-                Unit::Percent
-            }
+            Self::ConnectionLimit
+            | Self::FileDescriptors
+            | Self::Heap
+            | Self::Epoch
+            | Self::Volume
+            | Self::Cpu
+            | Self::Memory => Unit::Percent,
             Self::Latency => Unit::Milliseconds,
             Self::ResponseAge | Self::ClockOffset => Unit::Seconds,
             Self::VolumeLeft | Self::CertificateLeft | Self::HeapLeft => Unit::Days,
@@ -85,9 +95,14 @@ impl Gauge {
         let srvr = member.current_srvr().map(|observed| &observed.value);
         let diagnostics = &member.diagnostics;
         let mntr = srvr.and(member.mntr.as_ref()).map(|observed| &observed.value);
-        let percent = |part: u64, total: u64| (total > 0).then(|| part as f64 * 100.0 / total as f64);
+        let percent =
+            |part: u64, total: u64| (total > 0).then(|| part as f64 * 100.0 / total as f64);
         Some(match self {
-            Self::Serving if matches!(member.state, MemberState::Unknown | MemberState::Stopped) => return None,
+            Self::Serving
+                if matches!(member.state, MemberState::Unknown | MemberState::Stopped) =>
+            {
+                return None;
+            }
             Self::Serving => u8::from(member.state.is_serving()).into(),
             Self::ResponseAge => member.srvr.as_ref()?.at.seconds_until(now) as f64,
             Self::Latency => mntr?.load.latency? as f64 / 10.0,
@@ -95,11 +110,15 @@ impl Gauge {
             Self::PendingSyncs => mntr?.load.pending_syncs? as f64,
             Self::Lag => srvr.and(member.behind)?.into(),
             Self::Connections => member.clients()?.into(),
-            Self::ConnectionLimit => {
-                percent(diagnostics.connections?.busiest.min(member.clients()?).into(), diagnostics.connections?.limit.into())?
-            }
+            Self::ConnectionLimit => percent(
+                diagnostics.connections?.busiest.min(member.clients()?).into(),
+                diagnostics.connections?.limit.into(),
+            )?,
             Self::FileDescriptors => percent(mntr?.open_fds?, mntr?.load.max_fds?)?,
-            Self::Heap => percent(heap::tree_size(mntr?.data_size?, srvr?.znodes), u64::from(diagnostics.heap_mb?) << 20)?,
+            Self::Heap => percent(
+                heap::tree_size(mntr?.data_size?, srvr?.znodes),
+                u64::from(diagnostics.heap_mb?) << 20,
+            )?,
             Self::Epoch if member.state == MemberState::Leader => srvr?.zxid.used_percent().into(),
             Self::Epoch => return None,
             Self::Volume => diagnostics.usage.volume? * 100.0,
@@ -107,7 +126,13 @@ impl Gauge {
             Self::Memory => diagnostics.usage.memory? * 100.0,
             Self::VolumeLeft => diagnostics.usage.growth?.days_until_full(),
             Self::CertificateLeft => {
-                (diagnostics.certificate.filter(|certificate| certificate.is_overdue(now))?.until.ms() - now.ms()) as f64 / DAY as f64
+                (diagnostics
+                    .certificate
+                    .filter(|certificate| certificate.is_overdue(now))?
+                    .until
+                    .ms()
+                    - now.ms()) as f64
+                    / DAY as f64
             }
             Self::ClockOffset => diagnostics.clock_offset_s?.unsigned_abs().into(),
             Self::EphemeralPaths => diagnostics.clients.ephemeral_paths?.into(),
@@ -120,12 +145,18 @@ impl Gauge {
     }
 
     /// Returns the member with the worst value, and that value.
-    pub fn worst<'a>(self, members: impl IntoIterator<Item = &'a Member>, now: Timestamp) -> Option<(&'a Member, f64)> {
-        let values = members.into_iter().filter_map(|member| Some((member, self.read(member, now)?)));
+    pub fn worst<'a>(
+        self,
+        members: impl IntoIterator<Item = &'a Member>,
+        now: Timestamp,
+    ) -> Option<(&'a Member, f64)> {
+        let values =
+            members.into_iter().filter_map(|member| Some((member, self.read(member, now)?)));
         values.reduce(|worst, next| if self.is_worse(next.1, worst.1) { next } else { worst })
     }
 
-    /// Rounds a value for display. Rounds towards worse, so that a value past its limit never appears equal to it.
+    /// Rounds a value for display. Rounds towards worse, so that a value past its limit never
+    /// appears equal to it.
     pub fn round(self, value: f64) -> u32 {
         (if self.is_lower_worse() { value.floor() } else { value.ceil() }) as u32
     }

@@ -1,4 +1,5 @@
-//! The health level of a verdict. Unknown is a valid result, and pod readiness never counts as health.
+//! The health level of a verdict. Unknown is a valid result, and pod readiness never counts as
+//! health.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
@@ -6,7 +7,21 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 use crate::variants::variants;
 
 /// The health of an ensemble, worst first. The fleet page sorts in this order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Health {

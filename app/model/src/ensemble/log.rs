@@ -6,7 +6,19 @@ use strum::{IntoStaticStr, VariantArray};
 use crate::{MyId, ServerFault, Timestamp, variants::variants};
 
 /// The severity of a log entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum LogLevel {
@@ -82,10 +94,17 @@ impl LogEntry {
     }
 }
 
-/// Returns an entry's text without the prefix of ZooKeeper's usual log layouts: time, level and thread.
+/// Returns an entry's text without the prefix of ZooKeeper's usual log layouts: time, level and
+/// thread.
 pub fn message_of(text: &str) -> &str {
     let first_line = text.lines().next().unwrap_or_default();
     // The last field is `Class@line`.
-    let ends_prefix = |index: &usize| first_line[..*index].trim_end_matches(|c: char| c.is_ascii_digit()).ends_with('@');
-    first_line.match_indices("] - ").map(|(index, _)| index).find(ends_prefix).map_or(text, |index| &text[index + "] - ".len()..])
+    let ends_prefix = |index: &usize| {
+        first_line[..*index].trim_end_matches(|c: char| c.is_ascii_digit()).ends_with('@')
+    };
+    first_line
+        .match_indices("] - ")
+        .map(|(index, _)| index)
+        .find(ends_prefix)
+        .map_or(text, |index| &text[index + "] - ".len()..])
 }

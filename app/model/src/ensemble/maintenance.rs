@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-/// An intended change that explains an ensemble's reduced health. It needs no attention unless it goes wrong.
+/// An intended change that explains an ensemble's reduced health. It needs no attention unless it
+/// goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -32,6 +33,12 @@ impl Maintenance {
 
     /// Returns whether all members are down at once.
     pub const fn affects_all_members(self) -> bool {
-        matches!(self, Maintenance::Creating | Maintenance::Starting | Maintenance::Stopping | Maintenance::Deleting)
+        matches!(
+            self,
+            Maintenance::Creating
+                | Maintenance::Starting
+                | Maintenance::Stopping
+                | Maintenance::Deleting
+        )
     }
 }

@@ -1,4 +1,5 @@
-//! A member of an ensemble: its configured role, its reported state, the status of its pod, and when each was observed.
+//! A member of an ensemble: its configured role, its reported state, the status of its pod, and
+//! when each was observed.
 
 use std::sync::Arc;
 
@@ -78,10 +79,17 @@ pub enum MemberState {
 impl MemberState {
     /// Returns whether the member takes part in serving client writes.
     pub const fn is_serving(self) -> bool {
-        matches!(self, MemberState::Leader | MemberState::Follower | MemberState::Observer | MemberState::Standalone)
+        matches!(
+            self,
+            MemberState::Leader
+                | MemberState::Follower
+                | MemberState::Observer
+                | MemberState::Standalone
+        )
     }
 
-    /// Returns whether the server responds, which it does only once it has loaded its data and takes part in elections.
+    /// Returns whether the server responds, which it does only once it has loaded its data and
+    /// takes part in elections.
     pub const fn responds(self) -> bool {
         self.is_serving() || matches!(self, MemberState::NotServing | MemberState::ReadOnly)
     }
@@ -105,7 +113,8 @@ pub struct Srvr {
     pub znodes: u64,
 }
 
-/// The additional values from `mntr` or the AdminServer's `monitor`. Absent keys are `None`, because versions and metrics providers differ.
+/// The additional values from `mntr` or the AdminServer's `monitor`. Absent keys are `None`,
+/// because versions and metrics providers differ.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Mntr {
     /// `zk_peer_state` (3.6+), for example `following - broadcast`.
@@ -116,7 +125,8 @@ pub struct Mntr {
     pub synced_voters: Option<u16>,
     /// `zk_synced_non_voting_followers` (3.6+), leader only.
     pub synced_non_voting: Option<u16>,
-    /// `zk_digest_mismatches_count` (3.6+): transactions after which the tree differed from the leader's.
+    /// `zk_digest_mismatches_count` (3.6+): transactions after which the tree differed from the
+    /// leader's.
     #[serde(default)]
     pub digest_mismatches: Option<u64>,
     /// `zk_approximate_data_size` in bytes.
@@ -160,15 +170,25 @@ pub struct Load {
 }
 
 impl Load {
-    /// Fills in the means and rates since `earlier`, because totals since startup don't reflect the current load.
+    /// Fills in the means and rates since `earlier`, because totals since startup don't reflect the
+    /// current load.
     #[must_use]
     pub fn with_means_since(self, earlier: Self, elapsed_ms: i64) -> Self {
-        let rates = self.activity.zip(earlier.activity).and_then(|(now, before)| now.since(before)?.per_second(elapsed_ms));
-        Self { latency: mean(earlier.requests, self.requests), fsync: mean(earlier.fsyncs, self.fsyncs), rates, ..self }
+        let rates = self
+            .activity
+            .zip(earlier.activity)
+            .and_then(|(now, before)| now.since(before)?.per_second(elapsed_ms));
+        Self {
+            latency: mean(earlier.requests, self.requests),
+            fsync: mean(earlier.fsyncs, self.fsyncs),
+            rates,
+            ..self
+        }
     }
 }
 
-/// Returns the mean between two samples in tenths of a millisecond, or `None` if the counters were reset.
+/// Returns the mean between two samples in tenths of a millisecond, or `None` if the counters were
+/// reset.
 fn mean(before: Option<Timing>, after: Option<Timing>) -> Option<u64> {
     let count = after?.count.checked_sub(before?.count)?;
     let ms = after?.ms.checked_sub(before?.ms)?;
@@ -202,7 +222,8 @@ pub struct PodFacts {
     /// The server's last exit code, if it isn't running or hasn't become ready since.
     #[serde(default)]
     pub exit_code: Option<i32>,
-    /// The same, also once the pod is Ready. Without a readiness probe, a server that is about to crash again is Ready.
+    /// The same, also once the pod is Ready. Without a readiness probe, a server that is about to
+    /// crash again is Ready.
     #[serde(skip)]
     pub last_exit_code: Option<i32>,
     /// When the server's container was OOMKilled, if that was its last termination.
@@ -213,7 +234,8 @@ pub struct PodFacts {
     pub node: Option<String>,
     pub ip: Option<String>,
     pub started_at: Option<Timestamp>,
-    /// When the pod started or, until then, was created. Unlike `started_at`, it stays when the container restarts.
+    /// When the pod started or, until then, was created. Unlike `started_at`, it stays when the
+    /// container restarts.
     #[serde(skip)]
     pub pod_since: Option<Timestamp>,
     /// Marked for deletion.
@@ -225,7 +247,8 @@ pub struct PodFacts {
     /// When the owner will replace the pod because its certificates expire.
     #[serde(default)]
     pub replaced_at: Option<Timestamp>,
-    /// Whether there is no pod, but a server outside Kubernetes. Only `uid` and `ip` are facts then.
+    /// Whether there is no pod, but a server outside Kubernetes. Only `uid` and `ip` are facts
+    /// then.
     #[serde(skip)]
     pub is_stand_in: bool,
 }
@@ -256,7 +279,8 @@ pub struct SpareVolume {
     /// Creation time of the claim.
     #[serde(rename = "made")]
     pub created_at: Option<Timestamp>,
-    /// Whether the volume is older than the StatefulSet, meaning that an earlier one of the same name left it.
+    /// Whether the volume is older than the StatefulSet, meaning that an earlier one of the same
+    /// name left it.
     #[serde(rename = "of_earlier")]
     pub is_inherited: bool,
 }
@@ -303,8 +327,8 @@ impl Member {
         matches!(self.peer_type, PeerType::Participant)
     }
 
-    /// Returns whether the member is serving and its pod isn't terminating. A terminating member still responds for a while, but counts as
-    /// lost.
+    /// Returns whether the member is serving and its pod isn't terminating. A terminating member
+    /// still responds for a while, but counts as lost.
     pub fn keeps_serving(&self) -> bool {
         self.state.is_serving() && !self.facts.as_ref().is_some_and(|facts| facts.terminating)
     }
@@ -317,7 +341,8 @@ impl Member {
     /// Returns whether the member has lately missed a poll, or takes long over its requests.
     pub fn is_sluggish(&self, now: Timestamp) -> bool {
         let latency = self.mntr.as_ref().and_then(|mntr| mntr.value.load.latency);
-        latency >= Some(SLUGGISH_LATENCY) || self.diagnostics.stalled_at.is_some_and(|at| at.plus_ms(SLUGGISH_FOR_MS) > now)
+        latency >= Some(SLUGGISH_LATENCY)
+            || self.diagnostics.stalled_at.is_some_and(|at| at.plus_ms(SLUGGISH_FOR_MS) > now)
     }
 
     /// Returns the pod's status, unless it only stands in for a server outside Kubernetes.
@@ -332,12 +357,17 @@ impl Member {
 
     /// Returns the `srvr` response if the member is serving or read-only.
     pub fn current_srvr(&self) -> Option<&Observation<Srvr>> {
-        if self.state.is_serving() || self.state == MemberState::ReadOnly { self.srvr.as_ref() } else { None }
+        if self.state.is_serving() || self.state == MemberState::ReadOnly {
+            self.srvr.as_ref()
+        } else {
+            None
+        }
     }
 
     /// Returns the number of clients if the member is serving or read-only.
     ///
-    /// Subtracts the probe's own connection, which a four-letter command counts but the AdminServer doesn't.
+    /// Subtracts the probe's own connection, which a four-letter command counts but the AdminServer
+    /// doesn't.
     pub fn clients(&self) -> Option<u32> {
         let srvr = self.current_srvr()?;
         Some(srvr.value.connections.saturating_sub(u32::from(srvr.from == Source::Srvr)))

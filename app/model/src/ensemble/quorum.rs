@@ -62,7 +62,8 @@ impl VoterState {
     }
 }
 
-/// The quorum bar: the voters (leader, followers, then those not serving), the majority marker, and the observers separately.
+/// The quorum bar: the voters (leader, followers, then those not serving), the majority marker, and
+/// the observers separately.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuorumBar {
     /// The number of cells to the left of the majority marker.
@@ -92,15 +93,31 @@ impl QuorumBar {
         Self { needed, voters, observers, by_weight: None }
     }
 
-    pub fn from_members<'a>(members: impl Iterator<Item = &'a Member> + Clone, weights: Option<&Votes>) -> Self {
-        Self::from_states(members.map(|member| (member.myid, member.votes(), member.voter_state)), weights)
+    pub fn from_members<'a>(
+        members: impl Iterator<Item = &'a Member> + Clone,
+        weights: Option<&Votes>,
+    ) -> Self {
+        Self::from_states(
+            members.map(|member| (member.myid, member.votes(), member.voter_state)),
+            weights,
+        )
     }
 
-    /// Builds the bar from `(myid, is_voter, state)` tuples. If `weights` are given, they determine the quorum.
-    pub fn from_states(members: impl Iterator<Item = (MyId, bool, VoterState)> + Clone, weights: Option<&Votes>) -> Self {
-        let cells = |votes: bool| members.clone().filter(|member| member.1 == votes).map(|member| member.2).collect();
+    /// Builds the bar from `(myid, is_voter, state)` tuples. If `weights` are given, they determine
+    /// the quorum.
+    pub fn from_states(
+        members: impl Iterator<Item = (MyId, bool, VoterState)> + Clone,
+        weights: Option<&Votes>,
+    ) -> Self {
+        let cells = |votes: bool| {
+            members.clone().filter(|member| member.1 == votes).map(|member| member.2).collect()
+        };
         let by_weight = weights.map(|weights| {
-            let serving: Vec<MyId> = members.clone().filter(|member| member.1 && member.2.is_serving()).map(|member| member.0).collect();
+            let serving: Vec<MyId> = members
+                .clone()
+                .filter(|member| member.1 && member.2.is_serving())
+                .map(|member| member.0)
+                .collect();
             WeightedQuorum { survives: weights.fault_tolerance(&serving) }
         });
         Self { by_weight, ..Self::new(cells(true), cells(false)) }
@@ -108,14 +125,28 @@ impl QuorumBar {
 
     /// Marks every cell as unknown, except stopped and planned ones.
     pub fn into_unknown(self) -> Self {
-        let to_unknown = |cell| if matches!(cell, VoterState::Stopped | VoterState::Planned) { cell } else { VoterState::Unknown };
+        let to_unknown = |cell| {
+            if matches!(cell, VoterState::Stopped | VoterState::Planned) {
+                cell
+            } else {
+                VoterState::Unknown
+            }
+        };
         let all_unknown = |cells: Vec<VoterState>| cells.into_iter().map(to_unknown).collect();
-        Self { needed: self.needed, voters: all_unknown(self.voters), observers: all_unknown(self.observers), by_weight: self.by_weight }
+        Self {
+            needed: self.needed,
+            voters: all_unknown(self.voters),
+            observers: all_unknown(self.observers),
+            by_weight: self.by_weight,
+        }
     }
 
     /// Counts the voters, ignoring weights.
     pub fn quorum(&self) -> Quorum {
-        Quorum { voters: self.voters.len() as u16, serving: self.voters.iter().filter(|c| c.is_serving()).count() as u16 }
+        Quorum {
+            voters: self.voters.len() as u16,
+            serving: self.voters.iter().filter(|c| c.is_serving()).count() as u16,
+        }
     }
 
     /// Returns how many more voters can fail in the worst case, or `None` without a quorum.
@@ -147,7 +178,10 @@ mod tests {
 
     #[test]
     fn bar_sorts_leader_first_and_down_last() {
-        let bar = QuorumBar::new(vec![VoterState::Down, VoterState::Follower, VoterState::Leader], vec![]);
+        let bar = QuorumBar::new(
+            vec![VoterState::Down, VoterState::Follower, VoterState::Leader],
+            vec![],
+        );
         assert_eq!(bar.voters, [VoterState::Leader, VoterState::Follower, VoterState::Down]);
         assert_eq!(bar.needed, 2);
         assert_eq!(bar.quorum().fault_tolerance(), Some(0));

@@ -1,6 +1,8 @@
-//! Known issues of ZooKeeper releases, used by the create form, the upgrade guards and the findings.
+//! Known issues of ZooKeeper releases, used by the create form, the upgrade guards and the
+//! findings.
 //!
-//! An unlisted release isn't necessarily safe. See <https://zookeeper.apache.org/releases.html> for the supported branches.
+//! An unlisted release isn't necessarily safe. See <https://zookeeper.apache.org/releases.html> for
+//! the supported branches.
 
 use serde::{Deserialize, Serialize};
 
@@ -32,7 +34,13 @@ pub struct KnownIssue {
     pub fixed_in: &'static str,
 }
 
-const fn row(flaw: ReleaseFlaw, from: VersionNumber, to: VersionNumber, reference: &'static str, fixed_in: &'static str) -> KnownIssue {
+const fn row(
+    flaw: ReleaseFlaw,
+    from: VersionNumber,
+    to: VersionNumber,
+    reference: &'static str,
+    fixed_in: &'static str,
+) -> KnownIssue {
     KnownIssue { flaw, from, to, reference, fixed_in }
 }
 
@@ -53,7 +61,8 @@ const TABLE: [KnownIssue; 10] = [
 ];
 
 impl KnownIssue {
-    /// Returns the worst known issue of a release. `None` if there is none or the version can't be parsed.
+    /// Returns the worst known issue of a release. `None` if there is none or the version can't be
+    /// parsed.
     pub fn for_version(version: &str) -> Option<&'static Self> {
         Self::all(version).next()
     }
@@ -65,11 +74,14 @@ impl KnownIssue {
 
     fn all(version: &str) -> impl Iterator<Item = &'static Self> {
         let number = parse_version(version);
-        TABLE.iter().filter(move |issue| number.is_some_and(|number| (issue.from..=issue.to).contains(&number)))
+        TABLE.iter().filter(move |issue| {
+            number.is_some_and(|number| (issue.from..=issue.to).contains(&number))
+        })
     }
 }
 
-/// The most severe Apache advisories up to November 2026, each with the last affected patch of 3.8 and of 3.9.
+/// The most severe Apache advisories up to November 2026, each with the last affected patch of 3.8
+/// and of 3.9.
 const ADVISORIES: [(&str, u32, u32); 6] = [
     ("CVE-2026-24281", 5, 4),
     ("CVE-2026-24308", 5, 4),
@@ -79,19 +91,24 @@ const ADVISORIES: [(&str, u32, u32); 6] = [
     ("CVE-2026-100302", 7, 6),
 ];
 
-/// Returns the known vulnerabilities of a release, and the first release of its branch without them.
+/// Returns the known vulnerabilities of a release, and the first release of its branch without
+/// them.
 ///
 /// Older branches aren't listed, because they are reported as out of support.
 pub fn vulnerabilities(version: &str) -> Option<(Vec<&'static str>, &'static str)> {
     let (3, minor @ (8 | 9), patch) = parse_version(version)? else { return None };
-    let affecting = ADVISORIES.iter().filter(|(_, last_3_8, last_3_9)| patch <= if minor == 8 { *last_3_8 } else { *last_3_9 });
+    let affecting = ADVISORIES
+        .iter()
+        .filter(|(_, last_3_8, last_3_9)| patch <= if minor == 8 { *last_3_8 } else { *last_3_9 });
     let ids: Vec<_> = affecting.map(|(id, ..)| *id).collect();
     (!ids.is_empty()).then_some((ids, if minor == 8 { "3.8.8" } else { "3.9.7" }))
 }
 
-/// Returns whether no client can get around the release's ACLs, or stop it with a quota. An unknown version can't promise that.
+/// Returns whether no client can get around the release's ACLs, or stop it with a quota. An unknown
+/// version can't promise that.
 pub fn holds_acls(version: &str) -> bool {
-    parse_version(version).is_some_and(|number| number >= (3, 8, 0)) && vulnerabilities(version).is_none()
+    parse_version(version).is_some_and(|number| number >= (3, 8, 0))
+        && vulnerabilities(version).is_none()
 }
 
 /// Returns whether the release's AdminServer can snapshot and restore the entire database.
@@ -101,7 +118,9 @@ pub fn has_snapshot_commands(version: &str) -> bool {
 
 /// Parses a version and ignores any suffix: `3.9.4-jre-17` is 3.9.4. A missing patch counts as 0.
 pub fn parse_version(version: &str) -> Option<VersionNumber> {
-    let digits = |part: &str| -> Option<u32> { part.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok() };
+    let digits = |part: &str| -> Option<u32> {
+        part.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+    };
     let mut parts = version.trim().split('.');
     let major = digits(parts.next()?)?;
     let minor = digits(parts.next()?)?;
@@ -112,7 +131,8 @@ pub fn parse_version(version: &str) -> Option<VersionNumber> {
     Some((major, minor, patch))
 }
 
-/// Returns whether the release logs with Logback, as it does from 3.8 on. An unknown version counts as recent.
+/// Returns whether the release logs with Logback, as it does from 3.8 on. An unknown version counts
+/// as recent.
 pub fn has_logback(version: &str) -> bool {
     parse_version(version).is_none_or(|version| version >= (3, 8, 0))
 }
@@ -155,19 +175,28 @@ mod tests {
             ("3.7.2", None),
             ("latest", None),
         ] {
-            assert_eq!(vulnerabilities(version).map(|(ids, fixed_in)| (ids.len(), fixed_in)), expected, "{version}");
+            assert_eq!(
+                vulnerabilities(version).map(|(ids, fixed_in)| (ids.len(), fixed_in)),
+                expected,
+                "{version}"
+            );
         }
     }
 
     #[test]
     fn acls_hold_only_on_fixed_releases() {
-        let versions = ["3.7.2", "3.8.6", "3.8.8", "3.9.4", "3.9.6", "3.9.7-jre-17", "3.10.0", "latest"];
-        assert_eq!(Vec::from_iter(versions.into_iter().filter(|version| holds_acls(version))), ["3.8.8", "3.9.7-jre-17", "3.10.0"]);
+        let versions =
+            ["3.7.2", "3.8.6", "3.8.8", "3.9.4", "3.9.6", "3.9.7-jre-17", "3.10.0", "latest"];
+        assert_eq!(
+            Vec::from_iter(versions.into_iter().filter(|version| holds_acls(version))),
+            ["3.8.8", "3.9.7-jre-17", "3.10.0"]
+        );
     }
 
     #[test]
     fn end_of_life_branches_have_dates() {
-        let end_of_life = |version: &str| KnownIssue::end_of_life(version).map(|issue| issue.reference);
+        let end_of_life =
+            |version: &str| KnownIssue::end_of_life(version).map(|issue| issue.reference);
         for (version, day) in [
             ("3.9.3", None),
             ("3.8.4", None),

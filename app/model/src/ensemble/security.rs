@@ -1,4 +1,5 @@
-//! The TLS and SASL configuration of Menagerie's own ensembles, and the rounds of restarts that lead from one to another.
+//! The TLS and SASL configuration of Menagerie's own ensembles, and the rounds of restarts that
+//! lead from one to another.
 //!
 //! A pod template and each of its pods carry one [`Security`]. It names Secrets, and holds none.
 //!
@@ -16,14 +17,16 @@ use crate::tenants::is_tenant_user;
 
 /// The client port that speaks TLS.
 pub const TLS_PORT: u16 = 2281;
-/// The name under which the passwords of the super-user, Menagerie and the members are rotated together.
+/// The name under which the passwords of the super-user, Menagerie and the members are rotated
+/// together.
 pub const SUPER_USER: &str = "super";
 /// The SASL user as which Menagerie connects where SASL is required. It has no rights of its own.
 pub const MENAGERIE_USER: &str = "menagerie";
 
 /// How one member encrypts and authenticates. The default is neither.
 ///
-/// Unknown fields are an error, so that a replica never overwrites what a later release has configured.
+/// Unknown fields are an error, so that a replica never overwrites what a later release has
+/// configured.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Security {
@@ -36,7 +39,8 @@ pub struct Security {
     pub requires_sasl: bool,
     /// Also the generation of Menagerie's and the members' SASL passwords.
     pub super_user: Overlap<Generation>,
-    /// Whether the member keeps tenants apart: it enforces quotas, and has no client addresses in its server list. Implies `requires_sasl`.
+    /// Whether the member keeps tenants apart: it enforces quotas, and has no client addresses in
+    /// its server list. Implies `requires_sasl`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_shared: bool,
 }
@@ -53,7 +57,9 @@ pub struct Tls {
 }
 
 /// How far a member applies a protocol to its peers. Neighbouring levels can connect to each other.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Enforcement {
     #[default]
@@ -136,7 +142,9 @@ impl Security {
 
     /// Returns each valid password of the clients' users.
     pub fn passwords(&self) -> impl Iterator<Item = (&str, Generation)> {
-        self.users.iter().flat_map(|(user, passwords)| passwords.all().map(move |generation| (user.as_str(), *generation)))
+        self.users.iter().flat_map(|(user, passwords)| {
+            passwords.all().map(move |generation| (user.as_str(), *generation))
+        })
     }
 }
 
@@ -159,7 +167,8 @@ impl Generation {
 
     /// Returns the SASL user name that goes with this password.
     ///
-    /// DIGEST-MD5 allows one password per name. Members drop the suffix as they would a Kerberos realm, so ACLs see only `user`.
+    /// DIGEST-MD5 allows one password per name. Members drop the suffix as they would a Kerberos
+    /// realm, so ACLs see only `user`.
     pub fn login(self, user: &str) -> String {
         if self == Self::FIRST { user.to_owned() } else { format!("{user}@{}", self.0) }
     }
@@ -198,19 +207,26 @@ impl CertificateSource {
         }
     }
 
-    /// Returns the object with the keys `tls.crt` and `ca.crt`: a ConfigMap for Menagerie's CA, and otherwise a Secret.
+    /// Returns the object with the keys `tls.crt` and `ca.crt`: a ConfigMap for Menagerie's CA, and
+    /// otherwise a Secret.
     pub fn object_name(&self, ensemble: &str) -> String {
         match self {
             Self::Menagerie => format!("{ensemble}-certificates"),
             Self::Secret(name) => name.clone(),
-            Self::Issuer(name) | Self::ClusterIssuer(name) => format!("{ensemble}-{}-{name}", self.kind()),
+            Self::Issuer(name) | Self::ClusterIssuer(name) => {
+                format!("{ensemble}-{}-{name}", self.kind())
+            }
         }
     }
 
     /// Returns a command that saves the CA's certificate as `ca.pem`.
     pub fn ca_command(&self, namespace: &str, ensemble: &str) -> String {
-        let (kind, decode) = if *self == Self::Menagerie { ("configmap", "") } else { ("secret", " | base64 -d") };
-        format!(r"kubectl -n {namespace} get {kind} {} -o jsonpath='{{.data.ca\.crt}}'{decode} >ca.pem", self.object_name(ensemble))
+        let (kind, decode) =
+            if *self == Self::Menagerie { ("configmap", "") } else { ("secret", " | base64 -d") };
+        format!(
+            r"kubectl -n {namespace} get {kind} {} -o jsonpath='{{.data.ca\.crt}}'{decode} >ca.pem",
+            self.object_name(ensemble)
+        )
     }
 }
 
@@ -232,8 +248,11 @@ impl SecurityState {
 
     /// Returns the newest password of a user that every member accepts.
     pub fn usable_password(&self, user: &str) -> Option<Generation> {
-        let is_everywhere =
-            |generation: &Generation| self.all().all(|security| security.users.get(user).is_some_and(|known| known.accepts(generation)));
+        let is_everywhere = |generation: &Generation| {
+            self.all().all(|security| {
+                security.users.get(user).is_some_and(|known| known.accepts(generation))
+            })
+        };
         self.template.users.get(user)?.all().copied().find(is_everywhere)
     }
 

@@ -1,6 +1,7 @@
 //! The causes for which members fail or are slow, and the kind of cure that each needs.
 //!
-//! To add one, add its variant and its row here, and the rule that finds its evidence: see docs/monitoring/diagnosis.md.
+//! To add one, add its variant and its row here, and the rule that finds its evidence: see
+//! docs/monitoring/diagnosis.md.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -8,7 +9,18 @@ use strum::IntoStaticStr;
 use crate::MyId;
 
 /// A cause that evidence has shown.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, strum::EnumCount)]
+#[derive(
+    Clone,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    strum::EnumCount,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
 pub enum ServerFault {
@@ -18,9 +30,11 @@ pub enum ServerFault {
     DataForbidden,
     /// The snapshots and transaction logs can't be loaded.
     DataBroken,
-    /// The epoch on disk is older than that of the last transaction, or the accepted one older than the current.
+    /// The epoch on disk is older than that of the last transaction, or the accepted one older than
+    /// the current.
     EpochOutdated,
-    /// The server's accepted epoch is newer than the current leader's, so it refuses to follow. It may have writes that the leader lacks.
+    /// The server's accepted epoch is newer than the current leader's, so it refuses to follow. It
+    /// may have writes that the leader lacks.
     EpochAhead,
     /// The data doesn't fit in the heap.
     HeapExhausted,
@@ -101,7 +115,8 @@ pub enum ServerFault {
     CpuThrottled,
     /// The process has as many files and connections open as it may.
     FileLimitReached,
-    /// The StatefulSet creates no further pod until this one is Ready, and its readiness probe fails.
+    /// The StatefulSet creates no further pod until this one is Ready, and its readiness probe
+    /// fails.
     AwaitsReadyPod { pod: String },
 }
 
@@ -144,13 +159,17 @@ impl ServerFault {
         const SLOW: &str = "member_slow";
         match self {
             Self::DiskFull { .. } => (SERVER, Cure::LargerVolume, Lasting),
-            Self::DataBroken | Self::EpochOutdated | Self::EpochNeverBegan | Self::SnapshotMissing => (SERVER, Cure::NewData, Lasting),
+            Self::DataBroken
+            | Self::EpochOutdated
+            | Self::EpochNeverBegan
+            | Self::SnapshotMissing => (SERVER, Cure::NewData, Lasting),
             Self::DataLost => ("data_lost", Cure::NewData, Lasting),
             Self::HeapExhausted => (SERVER, Cure::Resources, Lasting),
             Self::TransactionTooLarge { .. } => (SERVER, Cure::Setting, Lasting),
-            Self::DataForbidden | Self::AdminPortTaken | Self::JvmOptionsInvalid | Self::ClassMissing => {
-                (SERVER, Cure::Definition, Lasting)
-            }
+            Self::DataForbidden
+            | Self::AdminPortTaken
+            | Self::JvmOptionsInvalid
+            | Self::ClassMissing => (SERVER, Cure::Definition, Lasting),
             Self::EpochAhead
             | Self::IdMissing
             | Self::IdUnlisted { .. }
@@ -161,14 +180,22 @@ impl ServerFault {
             | Self::SaslLoginFailed
             | Self::SaslRejected => (SERVER, Cure::Logs, Lasting),
             Self::IdTaken | Self::IdAddressMismatch { .. } => (SERVER, Cure::Logs, Passing),
-            Self::CertificateExpired | Self::CertificateLacksName | Self::CertificateUntrusted | Self::KeyStoreUnreadable => {
-                (SERVER, Cure::Pods, Lasting)
-            }
-            Self::CannotListen { .. } | Self::HostsUnknown { .. } | Self::AddressOutdated { .. } => (SERVER, Cure::Network, Passing),
+            Self::CertificateExpired
+            | Self::CertificateLacksName
+            | Self::CertificateUntrusted
+            | Self::KeyStoreUnreadable => (SERVER, Cure::Pods, Lasting),
+            Self::CannotListen { .. }
+            | Self::HostsUnknown { .. }
+            | Self::AddressOutdated { .. } => (SERVER, Cure::Network, Passing),
             Self::Partitioned { .. } => ("members_isolated", Cure::Network, Passing),
             Self::RunsStandalone => ("separate_servers", Cure::Owners, Lasting),
-            Self::QuotaExceeded { .. } | Self::PodRefused | Self::AwaitsReadyPod { .. } => (POD, Cure::Owners, Lasting),
-            Self::NodesLackResources | Self::VolumeUnavailable | Self::NoNodeFits | Self::KilledByProbe => (POD, Cure::Pods, Lasting),
+            Self::QuotaExceeded { .. } | Self::PodRefused | Self::AwaitsReadyPod { .. } => {
+                (POD, Cure::Owners, Lasting)
+            }
+            Self::NodesLackResources
+            | Self::VolumeUnavailable
+            | Self::NoNodeFits
+            | Self::KilledByProbe => (POD, Cure::Pods, Lasting),
             Self::MemoryLimitReached => (POD, Cure::Resources, Lasting),
             Self::FileLimitReached => (SERVER, Cure::Logs, Lasting),
             Self::Suspended => ("member_unreachable", Cure::Pods, Passing),
@@ -209,10 +236,17 @@ impl ServerFault {
     pub fn merge(&mut self, other: &Self) -> bool {
         match (self, other) {
             (Self::DiskFull { volumes: all }, Self::DiskFull { volumes: more })
-            | (Self::HostsUnknown { hosts: all }, Self::HostsUnknown { hosts: more }) => add_new(all, more),
-            (Self::Partitioned { peers: all }, Self::Partitioned { peers: more }) => add_new(all, more),
-            (Self::TransactionTooLarge { bytes }, Self::TransactionTooLarge { bytes: other }) => *bytes = (*bytes).max(*other),
-            // Members with swapped IDs share one finding, which names the address only if they agree on it.
+            | (Self::HostsUnknown { hosts: all }, Self::HostsUnknown { hosts: more }) => {
+                add_new(all, more)
+            }
+            (Self::Partitioned { peers: all }, Self::Partitioned { peers: more }) => {
+                add_new(all, more)
+            }
+            (Self::TransactionTooLarge { bytes }, Self::TransactionTooLarge { bytes: other }) => {
+                *bytes = (*bytes).max(*other)
+            }
+            // Members with swapped IDs share one finding, which names the address only if they
+            // agree on it.
             (Self::IdAddressMismatch { address }, Self::IdAddressMismatch { address: other })
             | (Self::CannotListen { address }, Self::CannotListen { address: other }) => {
                 *address = address.take().filter(|address| Some(address) == other.as_ref());

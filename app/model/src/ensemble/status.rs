@@ -8,7 +8,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EnsembleName, Health, Maintenance, Member, MemberState, MyId, Quorum, QuorumBar, ServerFault, Timestamp, Uid, VoterState, Votes,
+    EnsembleName, Health, Maintenance, Member, MemberState, MyId, Quorum, QuorumBar, ServerFault,
+    Timestamp, Uid, VoterState, Votes,
     ensemble::{
         deployer::Deployer,
         driver::{DriverKind, Layer, ScalingMethod},
@@ -21,7 +22,8 @@ use crate::{
     timestamp::MINUTE,
 };
 
-/// One indication that a StatefulSet runs ZooKeeper, quoted from the object (`image zookeeper:3.9.4`).
+/// One indication that a StatefulSet runs ZooKeeper, quoted from the object
+/// (`image zookeeper:3.9.4`).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Evidence {
     /// Strong evidence counts double. The equivalent of two strong indications is required.
@@ -33,9 +35,11 @@ pub struct Evidence {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct EnsembleStatus {
     pub name: EnsembleName,
-    /// The UID of the topmost object that a driver recognises. It stays the same if Menagerie recreates that object.
+    /// The UID of the topmost object that a driver recognises. It stays the same if Menagerie
+    /// recreates that object.
     pub uid: Uid,
-    /// The observed resource version of that object. It lets Kubernetes reject a planned change if the object was modified since.
+    /// The observed resource version of that object. It lets Kubernetes reject a planned change if
+    /// the object was modified since.
     pub resource_version: String,
     pub driver: DriverKind,
     #[serde(rename = "layout")]
@@ -59,12 +63,14 @@ pub struct EnsembleStatus {
     /// For those findings that have one. They quote logs, so the services hand them out.
     #[serde(skip)]
     pub explanations: Vec<(Finding, Explanation)>,
-    /// The majority that a comparison has proven to have the same data, without those that have rejoined since. Empty if that is unknown.
+    /// The majority that a comparison has proven to have the same data, without those that have
+    /// rejoined since. Empty if that is unknown.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub agreeing: Vec<MyId>,
     /// Majority arithmetic over the voting view.
     pub quorum: Quorum,
-    /// The voters' weights and groups in the committed configuration. `None` if all voters are equal.
+    /// The voters' weights and groups in the committed configuration. `None` if all voters are
+    /// equal.
     #[serde(default)]
     pub weights: Option<Votes>,
     #[serde(rename = "strip")]
@@ -91,7 +97,8 @@ pub struct EnsembleStatus {
     pub lag: Option<u32>,
     /// `host:port` for clients inside the cluster.
     pub client_endpoint: Option<String>,
-    /// Set for a tenant. It has no members, and its `znodes` and `data_size` are what counts against its quota.
+    /// Set for a tenant. It has no members, and its `znodes` and `data_size` are what counts
+    /// against its quota.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tenant: Option<Arc<Tenant>>,
     /// The last time anything but a counter changed.
@@ -119,27 +126,36 @@ pub struct KubeEvent {
 }
 
 impl KubeEvent {
-    /// Returns the key that identifies the event in the history. A repeating event counts once per quarter of an hour.
+    /// Returns the key that identifies the event in the history. A repeating event counts once per
+    /// quarter of an hour.
     pub fn dedup_key(&self) -> (&str, &str, &str, Timestamp) {
         (&self.object, &self.reason, &self.message, self.at.floor(15 * MINUTE))
     }
 }
 
 impl EnsembleStatus {
-    /// Returns the owner above the objects that Menagerie reads, if any. It is known only by name and can overwrite those objects.
+    /// Returns the owner above the objects that Menagerie reads, if any. It is known only by name
+    /// and can overwrite those objects.
     pub fn unwatched_owner(&self) -> Option<&Layer> {
         let (first, others) = self.chain.split_first()?;
-        let is_unwatched_owner = self.driver != DriverKind::Foreign && !first.is_watched && others.iter().any(|layer| layer.is_watched);
+        let is_unwatched_owner = self.driver != DriverKind::Foreign
+            && !first.is_watched
+            && others.iter().any(|layer| layer.is_watched);
         is_unwatched_owner.then_some(first)
     }
 
     pub fn explanation_of(&self, finding: &Finding) -> Option<&Explanation> {
-        self.explanations.iter().find(|(explained, _)| explained == finding).map(|(_, explanation)| explanation)
+        self.explanations
+            .iter()
+            .find(|(explained, _)| explained == finding)
+            .map(|(_, explanation)| explanation)
     }
 
     /// Returns the findings, and then their consequences.
     pub fn all_findings(&self) -> impl Iterator<Item = &Finding> {
-        self.findings.iter().chain(self.explanations.iter().flat_map(|(_, explanation)| &explanation.consequences))
+        self.findings
+            .iter()
+            .chain(self.explanations.iter().flat_map(|(_, explanation)| &explanation.consequences))
     }
 
     /// Returns the cause that was found for a member.
@@ -147,19 +163,27 @@ impl EnsembleStatus {
         self.findings.iter().find(|finding| finding.faulty_members().contains(&myid))?.fault()
     }
 
-    /// Returns whether the finding is an expected effect of ongoing maintenance. Lists of findings hide it meanwhile.
+    /// Returns whether the finding is an expected effect of ongoing maintenance. Lists of findings
+    /// hide it meanwhile.
     pub fn is_expected(&self, finding: &Finding) -> bool {
         self.maintenance.is_some() && finding.severity().needs_attention()
     }
 
-    /// Returns whether the Kubernetes objects may be outdated, because their cluster is unreachable.
+    /// Returns whether the Kubernetes objects may be outdated, because their cluster is
+    /// unreachable.
     pub fn is_stale(&self) -> bool {
         self.findings.iter().any(|finding| matches!(finding, Finding::KubernetesUnreachable { .. }))
     }
 
-    /// Returns whether an ensemble outside Kubernetes is known to serve, although too little of it is visible to judge its health.
+    /// Returns whether an ensemble outside Kubernetes is known to serve, although too little of it
+    /// is visible to judge its health.
     pub fn is_partly_visible(&self) -> bool {
-        self.findings.iter().any(|finding| matches!(finding, Finding::Address { problem, .. } if problem.proves_service()))
+        self.findings.iter().any(|finding| {
+            matches!(
+                finding,
+                Finding::Address { problem, .. } if problem.proves_service()
+            )
+        })
     }
 
     /// Returns the chroot in the connect string of an ensemble outside Kubernetes.
@@ -171,7 +195,8 @@ impl EnsembleStatus {
         endpoint.find('/').map(|start| &endpoint[start..])
     }
 
-    /// Returns whether the ensemble is a StatefulSet in Menagerie's own layout, with no operator above it.
+    /// Returns whether the ensemble is a StatefulSet in Menagerie's own layout, with no operator
+    /// above it.
     pub fn is_native(&self) -> bool {
         (self.driver, self.scaling) == (DriverKind::StatefulSet, ScalingMethod::Menagerie)
     }
@@ -211,13 +236,21 @@ impl ObjectRef {
             name: layer.name.clone(),
         });
         let with_pods = status.members.iter().filter(|member| member.facts.is_some());
-        let pods = with_pods.map(|member| Self { api_version: "v1".into(), kind: "Pod".into(), name: member.pod.clone() });
+        let pods = with_pods.map(|member| Self {
+            api_version: "v1".into(),
+            kind: "Pod".into(),
+            name: member.pod.clone(),
+        });
         layers.chain(pods).collect()
     }
 
     /// Returns the object that a user declares: the first in the owner chain that Menagerie reads.
     pub fn top(status: &EnsembleStatus) -> Option<Self> {
         let top = status.chain.iter().find(|layer| layer.is_watched)?;
-        Some(Self { api_version: top.api_version.clone(), kind: top.kind.clone(), name: top.name.clone() })
+        Some(Self {
+            api_version: top.api_version.clone(),
+            kind: top.kind.clone(),
+            name: top.name.clone(),
+        })
     }
 }

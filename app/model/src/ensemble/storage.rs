@@ -141,13 +141,24 @@ mod tests {
     #[test]
     fn storage_is_durable_only_if_data_and_log_are() {
         let claim = |deleting| StorageLocation::Claim { claim: "data-zk-0".into(), deleting };
-        let storage = |data: StorageLocation, log: StorageLocation| Storage { data, log, other_claims: vec![] };
+        let storage = |data: StorageLocation, log: StorageLocation| Storage {
+            data,
+            log,
+            other_claims: vec![],
+        };
         assert_eq!(storage(claim(false), claim(false)).is_durable(), Some(true));
         assert_eq!(
-            (storage(claim(false), StorageLocation::Pod).is_durable(), storage(claim(false), StorageLocation::Pod).least_durable()),
+            (
+                storage(claim(false), StorageLocation::Pod).is_durable(),
+                storage(claim(false), StorageLocation::Pod).least_durable()
+            ),
             (Some(false), &StorageLocation::Pod)
         );
-        assert_eq!(storage(claim(true), claim(true)).is_durable(), Some(false), "a claim that is being deleted isn't durable");
+        assert_eq!(
+            storage(claim(true), claim(true)).is_durable(),
+            Some(false),
+            "a claim that is being deleted isn't durable"
+        );
         assert_eq!(
             (
                 storage(StorageLocation::Unknown, claim(false)).is_durable(),

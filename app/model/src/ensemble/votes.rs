@@ -1,6 +1,8 @@
-//! Weighted quorums, counted as in ZooKeeper's `QuorumHierarchical`: a majority of the weight in a majority of the groups.
+//! Weighted quorums, counted as in ZooKeeper's `QuorumHierarchical`: a majority of the weight in a
+//! majority of the groups.
 //!
-//! Without configured groups, all voters form one group and have weight one, which gives the simple majority of `QuorumMaj`.
+//! Without configured groups, all voters form one group and have weight one, which gives the simple
+//! majority of `QuorumMaj`.
 
 use serde::{Deserialize, Serialize};
 
@@ -18,7 +20,8 @@ impl Votes {
         Self::weighted(vec![voters.into_iter().map(|myid| (myid, 1)).collect()])
     }
 
-    /// Builds the votes from groups of weighted servers. Groups with a total weight of zero are ignored.
+    /// Builds the votes from groups of weighted servers. Groups with a total weight of zero are
+    /// ignored.
     pub fn weighted(groups: Vec<Vec<(MyId, u64)>>) -> Self {
         Self { groups: groups.into_iter().filter(|group| weight(group) > 0).collect() }
     }
@@ -30,14 +33,24 @@ impl Votes {
 
     /// Returns whether the servers in `serving` form a quorum.
     pub fn has_quorum(&self, serving: &[MyId]) -> bool {
-        self.groups.iter().filter(|group| failures_to_lose_majority(group, serving).is_some()).count() > self.groups.len() / 2
+        self.groups
+            .iter()
+            .filter(|group| failures_to_lose_majority(group, serving).is_some())
+            .count()
+            > self.groups.len() / 2
     }
 
-    /// Returns how many of `serving` can fail in the worst case, or `None` if they don't form a quorum.
+    /// Returns how many of `serving` can fail in the worst case, or `None` if they don't form a
+    /// quorum.
     pub fn fault_tolerance(&self, serving: &[MyId]) -> Option<u16> {
-        let mut majorities: Vec<u16> = self.groups.iter().filter_map(|group| failures_to_lose_majority(group, serving)).collect();
+        let mut majorities: Vec<u16> = self
+            .groups
+            .iter()
+            .filter_map(|group| failures_to_lose_majority(group, serving))
+            .collect();
         let spare = majorities.len().checked_sub(self.groups.len() / 2 + 1)?;
-        // In the worst case, the spare groups and one more lose their majority, weakest group and heaviest server first.
+        // In the worst case, the spare groups and one more lose their majority, weakest group and
+        // heaviest server first.
         majorities.sort_unstable();
         Some(majorities.iter().take(spare + 1).sum::<u16>().saturating_sub(1))
     }
@@ -53,10 +66,15 @@ fn weight(group: &[(MyId, u64)]) -> u64 {
     group.iter().fold(0, |sum, (_, weight)| sum.saturating_add(*weight))
 }
 
-/// Returns how many serving servers must fail, heaviest first, for the group to lose its majority. `None` if it has no majority.
+/// Returns how many serving servers must fail, heaviest first, for the group to lose its majority.
+/// `None` if it has no majority.
 fn failures_to_lose_majority(group: &[(MyId, u64)], serving: &[MyId]) -> Option<u16> {
     let half = weight(group) / 2;
-    let mut weights: Vec<u64> = group.iter().filter(|(myid, _)| serving.contains(myid)).map(|(_, weight)| *weight).collect();
+    let mut weights: Vec<u64> = group
+        .iter()
+        .filter(|(myid, _)| serving.contains(myid))
+        .map(|(_, weight)| *weight)
+        .collect();
     weights.sort_unstable();
     let mut remaining = weights.iter().fold(0_u64, |sum, weight| sum.saturating_add(*weight));
     let mut lost = 0;

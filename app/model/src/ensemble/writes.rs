@@ -36,7 +36,10 @@ impl Sub for WriteCount {
     type Output = Self;
 
     fn sub(self, other: Self) -> Self {
-        Self { bytes: self.bytes.saturating_sub(other.bytes), writes: self.writes.saturating_sub(other.writes) }
+        Self {
+            bytes: self.bytes.saturating_sub(other.bytes),
+            writes: self.writes.saturating_sub(other.writes),
+        }
     }
 }
 
@@ -46,7 +49,9 @@ impl Sum for WriteCount {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, VariantArray, IntoStaticStr)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, VariantArray, IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum WriteKind {
     Create,

@@ -1,6 +1,7 @@
 //! Parses container image references. Never contacts a registry.
 
-/// Splits an image into repository and tag. The tag defaults to `latest`, and a port counts as part of the registry.
+/// Splits an image into repository and tag. The tag defaults to `latest`, and a port counts as part
+/// of the registry.
 pub fn split(image: &str) -> (&str, &str) {
     match image.rsplit_once(':') {
         Some((repository, tag)) if !tag.contains('/') => (repository, tag),
@@ -17,10 +18,12 @@ fn without_digest(image: &str) -> &str {
     image.split_once('@').map_or(image, |(name, _)| name)
 }
 
-/// Returns whether admission may have made `actual` of `declared`, by adding a digest or by redirecting it to a mirror.
+/// Returns whether admission may have made `actual` of `declared`, by adding a digest or by
+/// redirecting it to a mirror.
 pub fn may_stand_for(actual: &str, declared: &str) -> bool {
     let name = |image| split(without_digest(image)).0.rsplit('/').next();
-    let has_only_digest = actual.contains('@') && split(without_digest(actual)).0 == without_digest(actual);
+    let has_only_digest =
+        actual.contains('@') && split(without_digest(actual)).0 == without_digest(actual);
     name(actual) == name(declared) && (has_only_digest || tag(actual) == tag(declared))
 }
 
@@ -30,7 +33,8 @@ pub fn registry(image: &str) -> &str {
     host.filter(|host| host.contains(['.', ':']) || *host == "localhost").unwrap_or("docker.io")
 }
 
-/// Returns the full name that a node reports, adding the default registry, `library` and tag if omitted.
+/// Returns the full name that a node reports, adding the default registry, `library` and tag if
+/// omitted.
 pub fn canonical(image: &str) -> String {
     let tag = if image.contains('@') || image != split(image).0 { "" } else { ":latest" };
     let host = registry(image);
@@ -61,17 +65,30 @@ mod tests {
 
     #[test]
     fn rewritten_image_keeps_its_name_and_tag() {
-        for actual in ["zookeeper:3.9.4", "zookeeper:3.9.4@sha256:12", "mirror:5000/hub/library/zookeeper:3.9.4", "zookeeper@sha256:12"] {
+        for actual in [
+            "zookeeper:3.9.4",
+            "zookeeper:3.9.4@sha256:12",
+            "mirror:5000/hub/library/zookeeper:3.9.4",
+            "zookeeper@sha256:12",
+        ] {
             assert!(may_stand_for(actual, "docker.io/library/zookeeper:3.9.4"), "{actual}");
         }
-        for actual in ["zookeeper:3.8.6", "zookeeper:3.8.6@sha256:12", "zookeeper", "exporter:3.9.4"] {
+        for actual in
+            ["zookeeper:3.8.6", "zookeeper:3.8.6@sha256:12", "zookeeper", "exporter:3.9.4"]
+        {
             assert!(!may_stand_for(actual, "docker.io/library/zookeeper:3.9.4"), "{actual}");
         }
     }
 
     #[test]
     fn registry_port_is_not_a_tag() {
-        assert_eq!(split("registry:5000/pravega/zookeeper:0.2.15"), ("registry:5000/pravega/zookeeper", "0.2.15"));
-        assert_eq!(split("registry:5000/pravega/zookeeper"), ("registry:5000/pravega/zookeeper", "latest"));
+        assert_eq!(
+            split("registry:5000/pravega/zookeeper:0.2.15"),
+            ("registry:5000/pravega/zookeeper", "0.2.15")
+        );
+        assert_eq!(
+            split("registry:5000/pravega/zookeeper"),
+            ("registry:5000/pravega/zookeeper", "latest")
+        );
     }
 }

@@ -3,12 +3,14 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-/// The reason that Menagerie can't access a cluster. Contains no file content or plugin output, which might be secret.
+/// The reason that Menagerie can't access a cluster. Contains no file content or plugin output,
+/// which might be secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum NoAccess {
-    /// The API server rejects the credentials: the token or certificate has expired or was never valid.
+    /// The API server rejects the credentials: the token or certificate has expired or was never
+    /// valid.
     #[error("the API server refuses the credentials (401)")]
     #[strum(serialize = "credentials_refused")]
     Refused,

@@ -1,7 +1,7 @@
 //! Kubernetes nodes and the scheduling requirements of a pod.
 //!
-//! A node is only ruled out if it definitely can't run the pod. Requests are compared with its allocatable resources, never with what is
-//! currently free.
+//! A node is only ruled out if it definitely can't run the pod. Requests are compared with its
+//! allocatable resources, never with what is currently free.
 
 mod fit;
 mod terms;
@@ -24,7 +24,8 @@ pub const CORDONED: &str = "node.kubernetes.io/unschedulable";
 pub struct Node {
     pub name: String,
     pub labels: BTreeMap<String, String>,
-    /// Includes the taints for cordoned and unready nodes, which are all that the scheduler considers of those states.
+    /// Includes the taints for cordoned and unready nodes, which are all that the scheduler
+    /// considers of those states.
     pub taints: Vec<Taint>,
     /// Allocatable CPU, as a Kubernetes quantity.
     pub cpu: Option<String>,
@@ -43,7 +44,8 @@ impl Node {
 impl Node {
     /// Creates a node with two cores, 4 GiB and these labels.
     pub fn labelled(labels: &[(&str, &str)]) -> Self {
-        let labels = labels.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
+        let labels =
+            labels.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
         Self { labels, cpu: Some("2".into()), memory: Some("4Gi".into()), ..Self::default() }
     }
 }

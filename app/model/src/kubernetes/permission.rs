@@ -1,4 +1,5 @@
-//! Menagerie's Kubernetes permissions, in the syntax of `kubectl auth can-i`. See `access` for user roles.
+//! Menagerie's Kubernetes permissions, in the syntax of `kubectl auth can-i`. See `access` for user
+//! roles.
 
 use std::{borrow::Cow, fmt};
 
@@ -16,13 +17,21 @@ pub struct Permission {
 
 impl Permission {
     pub const fn new(verb: &'static str, group: &'static str, resource: &'static str) -> Self {
-        Self { verb: Cow::Borrowed(verb), group: Cow::Borrowed(group), resource: Cow::Borrowed(resource) }
+        Self {
+            verb: Cow::Borrowed(verb),
+            group: Cow::Borrowed(group),
+            resource: Cow::Borrowed(resource),
+        }
     }
 }
 
 impl fmt::Display for Permission {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { verb, group, resource } = self;
-        if group.is_empty() { write!(f, "{verb} {resource}") } else { write!(f, "{verb} {resource}.{group}") }
+        if group.is_empty() {
+            write!(f, "{verb} {resource}")
+        } else {
+            write!(f, "{verb} {resource}.{group}")
+        }
     }
 }

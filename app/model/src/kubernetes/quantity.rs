@@ -1,4 +1,5 @@
-//! Parses Kubernetes quantities (`500m`, `1.5`, `512Mi`, `2G`, `1e9`) as the API server does. No amount is silently rounded away.
+//! Parses Kubernetes quantities (`500m`, `1.5`, `512Mi`, `2G`, `1e9`) as the API server does. No
+//! amount is silently rounded away.
 
 use std::fmt;
 
@@ -9,7 +10,11 @@ pub struct Quantity(u128);
 /// Formats as whole units, or else as thousandths, so that YAML can't misread the value.
 impl fmt::Display for Quantity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.0.is_multiple_of(1000) { write!(f, "{}", self.0 / 1000) } else { write!(f, "{}m", self.0) }
+        if self.0.is_multiple_of(1000) {
+            write!(f, "{}", self.0 / 1000)
+        } else {
+            write!(f, "{}m", self.0)
+        }
     }
 }
 
@@ -42,7 +47,8 @@ impl Quantity {
         (self.0 / 1000 / (1 << 20)) as u64
     }
 
-    /// Parses a quantity. Returns `None` if the API server would reject it, or if it is negative or too large.
+    /// Parses a quantity. Returns `None` if the API server would reject it, or if it is negative or
+    /// too large.
     pub fn parse(text: &str) -> Option<Self> {
         let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
         let (number, suffix) = text.split_at(end);
@@ -50,7 +56,10 @@ impl Quantity {
         if integer.len() + fraction.len() == 0 || fraction.contains('.') || number.len() > 18 {
             return None;
         }
-        let digits = integer.bytes().chain(fraction.bytes()).fold(0_u128, |value, digit| value * 10 + u128::from(digit - b'0'));
+        let digits = integer
+            .bytes()
+            .chain(fraction.bytes())
+            .fold(0_u128, |value, digit| value * 10 + u128::from(digit - b'0'));
         let scale = 10_u128.pow(fraction.len() as u32);
         // Like Kubernetes, round up anything finer than a thousandth.
         Some(Self((digits.checked_mul(factor(suffix)?)?).div_ceil(scale)))
@@ -109,7 +118,10 @@ mod tests {
             assert_eq!(Quantity::parse(text), Some(Quantity(milli)), "{text}");
         }
         assert_eq!(Quantity::parse("512Mi").unwrap().mib(), 512);
-        assert_eq!(["1.5k", "1m", "99999999999999999E"].map(|text| Quantity::parse(text).unwrap().units()), [1500, 1, u64::MAX]);
+        assert_eq!(
+            ["1.5k", "1m", "99999999999999999E"].map(|text| Quantity::parse(text).unwrap().units()),
+            [1500, 1, u64::MAX]
+        );
     }
 
     #[test]

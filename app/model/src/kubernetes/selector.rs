@@ -35,8 +35,11 @@ impl Selector {
 
     /// Returns whether an object with these labels matches.
     pub fn selects(&self, labels: &Labels) -> bool {
-        let is_match =
-            |term: &Term| labels.get(&term.key).is_some_and(|value| term.value.as_ref().is_none_or(|expected| expected == value));
+        let is_match = |term: &Term| {
+            labels
+                .get(&term.key)
+                .is_some_and(|value| term.value.as_ref().is_none_or(|expected| expected == value))
+        };
         self.0.iter().all(|term| is_match(term) != term.is_negated)
     }
 }
@@ -46,7 +49,10 @@ impl FromStr for Selector {
 
     fn from_str(text: &str) -> Result<Self, SelectorError> {
         let terms = text.split(',').map(str::trim).filter(|term| !term.is_empty()).map(parse_term);
-        let mut terms: Vec<Term> = (text.len() <= MAX_LEN).then(|| terms.collect::<Option<_>>()).flatten().ok_or(SelectorError)?;
+        let mut terms: Vec<Term> = (text.len() <= MAX_LEN)
+            .then(|| terms.collect::<Option<_>>())
+            .flatten()
+            .ok_or(SelectorError)?;
         terms.sort();
         terms.dedup();
         Ok(Self(terms))
@@ -63,7 +69,8 @@ fn parse_term(text: &str) -> Option<Term> {
     };
     let key = key.trim();
     let value = value.map(str::trim);
-    let is_valid = |text: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
+    let is_valid =
+        |text: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
     (!key.is_empty() && is_valid(key) && value.is_none_or(is_valid)).then(|| Term {
         key: key.into(),
         value: value.map(Into::into),
@@ -105,9 +112,15 @@ mod tests {
 
     #[test]
     fn selector_matches_like_kubectl() {
-        let labels = Labels::from([("team".into(), "orders".into()), ("app.kubernetes.io/name".into(), "zookeeper".into())]);
-        let selects = |text: &str| text.parse::<Selector>().map(|selector| selector.selects(&labels));
-        for text in ["", " team = orders , ", "team==orders,tier!=test", "app.kubernetes.io/name", "!tier"] {
+        let labels = Labels::from([
+            ("team".into(), "orders".into()),
+            ("app.kubernetes.io/name".into(), "zookeeper".into()),
+        ]);
+        let selects =
+            |text: &str| text.parse::<Selector>().map(|selector| selector.selects(&labels));
+        for text in
+            ["", " team = orders , ", "team==orders,tier!=test", "app.kubernetes.io/name", "!tier"]
+        {
             assert_eq!(selects(text), Ok(true), "{text}");
         }
         for text in ["team=shop", "team!=orders", "tier", "!team", "team=", "team=orders,tier=1"] {
@@ -121,9 +134,14 @@ mod tests {
     #[test]
     fn all_short_selectors_round_trip() {
         const LETTERS: [char; 6] = ['a', 'b', '=', '!', ',', ' '];
-        let text = |number: usize| (0..6).map(|place| LETTERS[number / 6_usize.pow(place) % 6]).collect::<String>();
-        let parsed: Vec<Selector> = (0..6_usize.pow(6)).filter_map(|number| text(number).parse().ok()).collect();
+        let text = |number: usize| {
+            (0..6).map(|place| LETTERS[number / 6_usize.pow(place) % 6]).collect::<String>()
+        };
+        let parsed: Vec<Selector> =
+            (0..6_usize.pow(6)).filter_map(|number| text(number).parse().ok()).collect();
         assert!(parsed.len() > 1_000);
-        assert!(parsed.iter().all(|selector| selector.to_string().parse().as_ref() == Ok(selector)));
+        assert!(
+            parsed.iter().all(|selector| selector.to_string().parse().as_ref() == Ok(selector))
+        );
     }
 }

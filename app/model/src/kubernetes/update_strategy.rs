@@ -10,7 +10,8 @@ pub enum UpdateStrategy {
     RollingUpdate,
     /// A pod keeps its template until something deletes it.
     OnDelete,
-    /// A strategy that Menagerie doesn't know. The name is empty for a workload that isn't a StatefulSet.
+    /// A strategy that Menagerie doesn't know. The name is empty for a workload that isn't a
+    /// StatefulSet.
     Other(String),
 }
 

@@ -1,7 +1,9 @@
-//! Tells which ACLs a move needn't read again. Each costs a request of its own, which would be most of the stop.
+//! Tells which ACLs a move needn't read again. Each costs a request of its own, which would be most
+//! of the stop.
 //!
-//! A pass compares every path that both trees have throughout, and sets the target's ACL if it differs. So two znodes that are older than a
-//! finished pass, and whose ACLs were never set, have the same ACL.
+//! A pass compares every path that both trees have throughout, and sets the target's ACL if it
+//! differs. So two znodes that are older than a finished pass, and whose ACLs were never set, have
+//! the same ACL.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,14 +17,19 @@ pub struct ComparedZnodes {
 }
 
 impl ComparedZnodes {
-    /// Returns whether these are still the same trees. An address may lead to another ensemble by now.
+    /// Returns whether these are still the same trees. An address may lead to another ensemble by
+    /// now.
     pub fn is_continued_by(&self, later: &Self) -> bool {
-        self.source.first_at == later.source.first_at && self.target.first_at == later.target.first_at
+        self.source.first_at == later.source.first_at
+            && self.target.first_at == later.target.first_at
     }
 
     /// Returns whether the znodes of one path are known to have the same ACL.
     pub fn have_equal_acls(&self, source: &Stat, target: &Stat) -> bool {
-        source.aversion == 0 && target.aversion == 0 && self.source.includes(source) && self.target.includes(target)
+        source.aversion == 0
+            && target.aversion == 0
+            && self.source.includes(source)
+            && self.target.includes(target)
     }
 }
 
@@ -41,7 +48,11 @@ impl Creations {
     }
 
     pub fn with(self, stat: &Stat) -> Self {
-        Self { first_at: self.first_at.min(stat.ctime), last_at: self.last_at.max(stat.ctime), last_zxid: self.last_zxid.max(stat.czxid) }
+        Self {
+            first_at: self.first_at.min(stat.ctime),
+            last_at: self.last_at.max(stat.ctime),
+            last_zxid: self.last_zxid.max(stat.czxid),
+        }
     }
 
     pub fn includes(&self, stat: &Stat) -> bool {
@@ -78,7 +89,12 @@ mod tests {
     #[test]
     fn only_an_older_znode_whose_acl_was_never_set_is_known() {
         let old = stat(5, 500, 0);
-        for (other, is_known) in [(stat(9, 900, 0), true), (stat(5, 500, 1), false), (stat(10, 900, 0), false), (stat(5, 901, 0), false)] {
+        for (other, is_known) in [
+            (stat(9, 900, 0), true),
+            (stat(5, 500, 1), false),
+            (stat(10, 900, 0), false),
+            (stat(5, 901, 0), false),
+        ] {
             assert_eq!(compared(100).have_equal_acls(&old, &other), is_known, "{other:?}");
             assert_eq!(compared(100).have_equal_acls(&other, &old), is_known, "{other:?}");
         }

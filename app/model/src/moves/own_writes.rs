@@ -13,13 +13,16 @@ use crate::{
 /// The transactions of the target whose znodes a copy may replace.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OwnWrites {
-    /// The move wrote each znode that was last written up to here, or found it equal to the source's.
+    /// The move wrote each znode that was last written up to here, or found it equal to the
+    /// source's.
     until: Zxid,
     /// The move's transactions since then.
     later: BTreeSet<Zxid>,
-    /// The sum of the versions of the target's ACLs, when the move last noted its writes. A new ACL leaves no zxid in its znode.
+    /// The sum of the versions of the target's ACLs, when the move last noted its writes. A new ACL
+    /// leaves no zxid in its znode.
     pub acl_changes: u64,
-    /// The source's znodes before the last whole pass. That pass has left each of them on the target.
+    /// The source's znodes before the last whole pass. That pass has left each of them on the
+    /// target.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     copied: Option<Creations>,
     /// The znodes that the user was told to delete on the target since then.
@@ -29,7 +32,13 @@ pub struct OwnWrites {
 
 impl OwnWrites {
     pub fn new(until: Zxid, acl_changes: u64) -> Self {
-        Self { until, later: BTreeSet::new(), acl_changes, copied: None, in_the_way: BTreeSet::new() }
+        Self {
+            until,
+            later: BTreeSet::new(),
+            acl_changes,
+            copied: None,
+            in_the_way: BTreeSet::new(),
+        }
     }
 
     pub fn includes(&self, zxid: Zxid) -> bool {
@@ -52,18 +61,21 @@ impl OwnWrites {
         self.in_the_way.clear();
     }
 
-    /// Lets the next pass create the listed znodes and their descendants again, once the user has deleted them.
+    /// Lets the next pass create the listed znodes and their descendants again, once the user has
+    /// deleted them.
     pub fn allow_deletion(&mut self, znodes: &ListedPaths) {
         self.in_the_way.extend(znodes.first.iter().cloned());
     }
 
-    /// Returns whether a znode of the source must be on the target, unless a client has deleted it there.
+    /// Returns whether a znode of the source must be on the target, unless a client has deleted it
+    /// there.
     pub fn expects(&self, path: &ZnodePath, source: &Stat) -> bool {
         let was_in_the_way = self.in_the_way.iter().any(|listed| listed.contains(path));
         !was_in_the_way && self.copied.is_some_and(|copied| copied.includes(source))
     }
 
-    /// Expects a restore, after which this is the target's newest write. Until that has succeeded, lower zxids may be those of clients.
+    /// Expects a restore, after which this is the target's newest write. Until that has succeeded,
+    /// lower zxids may be those of clients.
     pub fn begin_restore(&mut self, newest_write: Zxid) {
         self.later = BTreeSet::from([newest_write]);
     }
@@ -84,7 +96,10 @@ mod tests {
         own.insert(Zxid(5));
         own.insert(Zxid(7));
         own.extend_to(Zxid(3));
-        assert_eq!((1..9).filter(|zxid| own.includes(Zxid(*zxid))).collect::<Vec<_>>(), [1, 2, 3, 5, 7]);
+        assert_eq!(
+            (1..9).filter(|zxid| own.includes(Zxid(*zxid))).collect::<Vec<_>>(),
+            [1, 2, 3, 5, 7]
+        );
     }
 
     #[test]

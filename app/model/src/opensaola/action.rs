@@ -1,9 +1,11 @@
-//! Actions on an existing package. Each is planned from the current Secret, confirmed, and audited before and after.
+//! Actions on an existing package. Each is planned from the current Secret, confirmed, and audited
+//! before and after.
 //!
 //! # Invariants
 //!
 //! - A package in use is never disabled or removed.
-//! - A failed installation is cancelled before another package is enabled, because OpenSaola's retry would remove that one.
+//! - A failed installation is cancelled before another package is enabled, because OpenSaola's
+//!   retry would remove that one.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
@@ -12,7 +14,18 @@ use super::{ClusterPackages, PackageRow, PackageState};
 use crate::variants::variants;
 
 /// An action on a package.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PackageAction {
@@ -80,7 +93,8 @@ pub struct PackagePlan {
 pub enum PackageWrite {
     /// Adds an annotation that requests an action from the platform.
     Annotate { secret: String, annotation: String },
-    /// Removes the install annotation. While it exists, the platform retries at every start and uninstalls the enabled package.
+    /// Removes the install annotation. While it exists, the platform retries at every start and
+    /// uninstalls the enabled package.
     #[serde(rename = "take_back")]
     CancelInstall { secret: String },
     /// Deletes a Secret. The platform garbage-collects the objects created from it.
@@ -113,13 +127,26 @@ pub enum PackageBlocker {
 }
 
 impl PackagePlan {
-    /// Plans an action from the cluster's packages and the resource version of the Secret that was just read.
-    pub fn new(cluster: &ClusterPackages, row: &PackageRow, action: PackageAction, resource_version: String) -> Self {
-        let enabled = cluster.packages.iter().find(|other| other.state == PackageState::Enabled && other.name != row.name);
+    /// Plans an action from the cluster's packages and the resource version of the Secret that was
+    /// just read.
+    pub fn new(
+        cluster: &ClusterPackages,
+        row: &PackageRow,
+        action: PackageAction,
+        resource_version: String,
+    ) -> Self {
+        let enabled = cluster
+            .packages
+            .iter()
+            .find(|other| other.state == PackageState::Enabled && other.name != row.name);
         // No fallback is needed while another package is enabled.
         let fallback = if enabled.is_none() { find_fallback(cluster, row) } else { None };
         let install = |row: &PackageRow| annotate(row, "install");
-        let cancellations = cluster.packages.iter().filter(|other| other.is_retried && other.name != row.name).map(cancel_install);
+        let cancellations = cluster
+            .packages
+            .iter()
+            .filter(|other| other.is_retried && other.name != row.name)
+            .map(cancel_install);
         let writes = match action {
             PackageAction::Enable => cancellations.chain([install(row)]).collect(),
             PackageAction::Disable => vec![annotate(row, "uninstall")],
@@ -137,7 +164,11 @@ impl PackagePlan {
             package: row.name.clone(),
             action,
             writes,
-            replaces: if action == PackageAction::Enable { enabled.map(|other| other.name.clone()) } else { None },
+            replaces: if action == PackageAction::Enable {
+                enabled.map(|other| other.name.clone())
+            } else {
+                None
+            },
             blocker: find_blocker(row, action, is_stuck),
             resource_version,
         }
@@ -146,7 +177,9 @@ impl PackagePlan {
     /// Returns the other package that this plan enables, if any.
     pub fn fallback(&self) -> Option<&str> {
         self.writes.iter().find_map(|write| match write {
-            PackageWrite::Annotate { secret, .. } if *secret != self.package => Some(secret.as_str()),
+            PackageWrite::Annotate { secret, .. } if *secret != self.package => {
+                Some(secret.as_str())
+            }
             _ => None,
         })
     }
@@ -161,7 +194,10 @@ impl PackagePlan {
 }
 
 fn annotate(row: &PackageRow, command: &str) -> PackageWrite {
-    PackageWrite::Annotate { secret: row.name.clone(), annotation: format!("middleware.cn/{command}=true") }
+    PackageWrite::Annotate {
+        secret: row.name.clone(),
+        annotation: format!("middleware.cn/{command}=true"),
+    }
 }
 
 fn cancel_install(row: &PackageRow) -> PackageWrite {
@@ -172,7 +208,8 @@ fn delete(row: &PackageRow) -> PackageWrite {
     PackageWrite::Delete { secret: row.name.clone() }
 }
 
-/// Returns the blocker, if any. Users must be checked here, because the Secret has no finalizer to protect them.
+/// Returns the blocker, if any. Users must be checked here, because the Secret has no finalizer to
+/// protect them.
 fn find_blocker(row: &PackageRow, action: PackageAction, is_stuck: bool) -> Option<PackageBlocker> {
     let by = users(row);
     let removes_package = matches!(action, PackageAction::Disable | PackageAction::Remove);
@@ -188,12 +225,20 @@ fn find_blocker(row: &PackageRow, action: PackageAction, is_stuck: bool) -> Opti
 }
 
 fn users(row: &PackageRow) -> Vec<String> {
-    row.users.iter().map(|user| format!("{}/{}", user.namespace, user.name)).chain(row.operators.clone()).collect()
+    row.users
+        .iter()
+        .map(|user| format!("{}/{}", user.namespace, user.name))
+        .chain(row.operators.clone())
+        .collect()
 }
 
-/// Finds the previous package: the one that an install replaced most recently. If unknown, picks the most used, then the newest.
+/// Finds the previous package: the one that an install replaced most recently. If unknown, picks
+/// the most used, then the newest.
 fn find_fallback<'a>(cluster: &'a ClusterPackages, row: &PackageRow) -> Option<&'a PackageRow> {
-    let others = cluster.packages.iter().filter(|other| other.state == PackageState::Disabled && other.name != row.name);
+    let others = cluster
+        .packages
+        .iter()
+        .filter(|other| other.state == PackageState::Disabled && other.name != row.name);
     others.max_by_key(|other| (other.replaced, other.users.len(), version_numbers(&other.version)))
 }
 

@@ -1,4 +1,5 @@
-//! The result of a dry run on an uploaded package. The platform itself only reads a package after it has uninstalled the previous one.
+//! The result of a dry run on an uploaded package. The platform itself only reads a package after
+//! it has uninstalled the previous one.
 
 use serde::{Deserialize, Serialize};
 

@@ -89,7 +89,8 @@ pub enum PackageErrorKind {
         #[serde(rename = "wanted")]
         expected: String,
     },
-    /// A package with this name and version already exists. Published packages are immutable, so this one needs a new version.
+    /// A package with this name and version already exists. Published packages are immutable, so
+    /// this one needs a new version.
     Exists { name: String },
 }
 

@@ -1,7 +1,8 @@
 //! MiddlewareOperators, which manage the ensembles created from a package.
 //!
-//! Creating one overwrites the cluster's CRD with the package's and creates RBAC bindings under the operator's name. Each change is
-//! therefore planned from the current state, confirmed, and audited before and after.
+//! Creating one overwrites the cluster's CRD with the package's and creates RBAC bindings under the
+//! operator's name. Each change is therefore planned from the current state, confirmed, and audited
+//! before and after.
 
 mod facts;
 mod plan;
@@ -24,9 +25,11 @@ pub struct OperatorRow {
     pub baseline: String,
     /// The watched namespaces. Empty means all.
     pub watches: Vec<String>,
-    /// Whether its pods are ready. The object's own state can't be used, because it reports ready before any pod exists.
+    /// Whether its pods are ready. The object's own state can't be used, because it reports ready
+    /// before any pod exists.
     pub is_ready: bool,
-    /// The operator in its namespace that holds their shared lock, if the lock was read. This one does nothing meanwhile.
+    /// The operator in its namespace that holds their shared lock, if the lock was read. This one
+    /// does nothing meanwhile.
     #[serde(default)]
     pub waits_for: Option<String>,
     /// Whether OpenSaola has reconciled the current spec. Until then the pods may be the old ones.
@@ -66,7 +69,8 @@ impl OperatorRow {
 ///
 /// Operators treat any empty entry as all namespaces, so this does too.
 pub fn parse_watch_namespaces(value: &str) -> Vec<String> {
-    let namespaces: Vec<String> = value.split(',').map(|namespace| namespace.trim().to_owned()).collect();
+    let namespaces: Vec<String> =
+        value.split(',').map(|namespace| namespace.trim().to_owned()).collect();
     if namespaces.iter().any(String::is_empty) { Vec::new() } else { namespaces }
 }
 
@@ -85,7 +89,8 @@ pub enum OperatorAction {
 
 impl OperatorAction {
     /// The actions for an existing operator.
-    pub const FOR_EXISTING: [OperatorAction; 3] = [OperatorAction::Restore, OperatorAction::Upgrade, OperatorAction::Remove];
+    pub const FOR_EXISTING: [OperatorAction; 3] =
+        [OperatorAction::Restore, OperatorAction::Upgrade, OperatorAction::Remove];
 
     /// Returns the value used in URLs and the REST API.
     pub const fn key(self) -> &'static str {
@@ -102,8 +107,12 @@ impl OperatorAction {
         let is_older = enabled.is_some_and(|enabled| enabled != row.package);
         match self {
             OperatorAction::Create => false,
-            OperatorAction::Upgrade => is_older && !row.is_unfinished && row.pending_version.is_none() && !row.is_deleting,
-            OperatorAction::Restore => (row.is_unfinished || row.pending_version.is_some()) && !row.is_deleting,
+            OperatorAction::Upgrade => {
+                is_older && !row.is_unfinished && row.pending_version.is_none() && !row.is_deleting
+            }
+            OperatorAction::Restore => {
+                (row.is_unfinished || row.pending_version.is_some()) && !row.is_deleting
+            }
             OperatorAction::Remove => !row.is_deleting,
         }
     }

@@ -6,7 +6,8 @@ use crate::{EnsembleName, Timestamp, Uid};
 
 /// An action that OpenSaola was requested to run on an ensemble.
 ///
-/// OpenSaola garbage-collects the object ten minutes after it ends. Menagerie retains the last state that it saw.
+/// OpenSaola garbage-collects the object ten minutes after it ends. Menagerie retains the last
+/// state that it saw.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActionRow {
     pub uid: Uid,

@@ -1,7 +1,7 @@
 //! Moves an existing ensemble to another package.
 //!
-//! The update is requested with an annotation. If OpenSaola can't find the version, it keeps retrying and ignores all other changes until
-//! the annotation is removed.
+//! The update is requested with an annotation. If OpenSaola can't find the version, it keeps
+//! retrying and ignores all other changes until the annotation is removed.
 //!
 //! # Invariants
 //!
@@ -78,11 +78,15 @@ mod tests {
 
     #[test]
     fn update_and_cancel_report_their_blockers() {
-        let blocker = |to, pending_version, cancel| update(to, pending_version).with_blocker(cancel).blocker;
+        let blocker =
+            |to, pending_version, cancel| update(to, pending_version).with_blocker(cancel).blocker;
         assert_eq!(blocker("zookeeper-2", None, false), None);
         assert_eq!(blocker("zookeeper-1", None, false), Some(PackageBlocker::SamePackage));
         assert_eq!(blocker("", None, false), Some(PackageBlocker::NothingEnabled));
-        assert_eq!(blocker("zookeeper-2", Some("9"), false), Some(PackageBlocker::Pending { version: "9".into() }));
+        assert_eq!(
+            blocker("zookeeper-2", Some("9"), false),
+            Some(PackageBlocker::Pending { version: "9".into() })
+        );
         assert_eq!(blocker("zookeeper-2", None, true), Some(PackageBlocker::NothingPending));
         assert_eq!(blocker("", Some("9"), true), None, "a pending request can always be cancelled");
         let plain = PackageUpdate { from: String::new(), ..update("zookeeper-2", None) };

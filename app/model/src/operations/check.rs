@@ -53,7 +53,8 @@ pub enum Condition {
     /// The operator's object declares the desired number of members.
     #[serde(rename = "number_written")]
     SizeWritten,
-    /// The operator's status agrees with the members. The next size must not be written before then.
+    /// The operator's status agrees with the members. The next size must not be written before
+    /// then.
     OwnerCaughtUp,
     ObjectGone,
     /// All pods of the ensemble are gone.
@@ -100,7 +101,8 @@ pub enum Condition {
     PodsAdopted,
     /// A complete backup has been written and read back.
     BackedUp,
-    /// A connection shows that the member accepts or refuses clients as its TLS and SASL settings say.
+    /// A connection shows that the member accepts or refuses clients as its TLS and SASL settings
+    /// say.
     AccessVerified,
     /// The Secret has a certificate with which members can start.
     CertificateReady,

@@ -46,7 +46,8 @@ pub enum FailureReason {
         #[serde(rename = "trouble")]
         problem: OperatorProblem,
     },
-    /// The object is marked for deletion, but the controllers of these finalizers don't remove them.
+    /// The object is marked for deletion, but the controllers of these finalizers don't remove
+    /// them.
     DeletionHangs {
         object: String,
         finalizers: Vec<String>,
@@ -72,8 +73,8 @@ pub enum FailureReason {
         #[serde(rename = "has")]
         actual: String,
     },
-    /// A pod can't pull the new image. `reason` comes from Kubernetes. `object` declares the image, for example `ZookeeperCluster
-    /// zk-orders`, and `driver` manages that object.
+    /// A pod can't pull the new image. `reason` comes from Kubernetes. `object` declares the image,
+    /// for example `ZookeeperCluster zk-orders`, and `driver` manages that object.
     ImageNotPulled {
         driver: DriverKind,
         object: String,
@@ -81,7 +82,8 @@ pub enum FailureReason {
         image: String,
         reason: String,
     },
-    /// A step of a restore or a recovery failed. Unless `has_switched`, the members have their earlier data.
+    /// A step of a restore or a recovery failed. Unless `has_switched`, the members have their
+    /// earlier data.
     RestoreFailed {
         reason: String,
         has_switched: bool,

@@ -1,7 +1,7 @@
 //! Checks whether the namespace would admit the pods and volumes that a change asks for.
 //!
-//! The StatefulSet's own dry run can't tell, because quotas, LimitRanges and most admission policies apply to pods. What couldn't be
-//! checked is named, and doesn't block.
+//! The StatefulSet's own dry run can't tell, because quotas, LimitRanges and most admission
+//! policies apply to pods. What couldn't be checked is named, and doesn't block.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,8 @@ use crate::kubernetes::quantity::Quantity;
 
 pub const CPU_LIMIT: &str = "limits.cpu";
 /// The resources that each container must state if a quota counts them.
-const REQUIRED_RESOURCES: [&str; 4] = ["requests.cpu", "requests.memory", CPU_LIMIT, "limits.memory"];
+const REQUIRED_RESOURCES: [&str; 4] =
+    ["requests.cpu", "requests.memory", CPU_LIMIT, "limits.memory"];
 const MIB_IN_MILLI: u128 = 1_000 << 20;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,9 +96,12 @@ pub struct Admission {
 
 impl Admission {
     pub fn guards(&self) -> Vec<Guard> {
-        let containers: Vec<Amounts> = self.containers.iter().map(|container| self.with_defaults(container)).collect();
+        let containers: Vec<Amounts> =
+            self.containers.iter().map(|container| self.with_defaults(container)).collect();
         let limits = self.limits.iter().flatten();
-        let mut facts: Vec<AdmissionFact> = limits.filter_map(|limit| containers.iter().find_map(|amounts| limit.check(amounts))).collect();
+        let mut facts: Vec<AdmissionFact> = limits
+            .filter_map(|limit| containers.iter().find_map(|amounts| limit.check(amounts)))
+            .collect();
         facts.extend(self.quotas.iter().filter_map(|quota| self.check_quota(quota, &containers)));
         facts.dedup();
         if facts.is_empty() && self.has_other_quotas {
@@ -109,7 +113,8 @@ impl Admission {
         facts.into_iter().map(guard).collect()
     }
 
-    /// Fills in what Kubernetes would: a limit stands in for its request, and only then do the LimitRanges' defaults apply.
+    /// Fills in what Kubernetes would: a limit stands in for its request, and only then do the
+    /// LimitRanges' defaults apply.
     fn with_defaults(&self, container: &Amounts) -> Amounts {
         let mut amounts = container.clone();
         for (name, limit) in container {
@@ -118,7 +123,9 @@ impl Admission {
             }
         }
         for limit in self.limits.iter().flatten() {
-            for (kind, default) in [("requests", limit.default_request), ("limits", limit.default_limit)] {
+            for (kind, default) in
+                [("requests", limit.default_request), ("limits", limit.default_limit)]
+            {
                 if let Some(default) = default {
                     amounts.entry(format!("{kind}.{}", limit.resource)).or_insert(default);
                 }
@@ -136,44 +143,65 @@ impl Admission {
             short @ ("cpu" | "memory" | "ephemeral-storage") => format!("requests.{short}"),
             name => name.to_owned(),
         };
-        if REQUIRED_RESOURCES.contains(&name.as_str()) && containers.iter().any(|amounts| !amounts.contains_key(&name)) {
+        if REQUIRED_RESOURCES.contains(&name.as_str())
+            && containers.iter().any(|amounts| !amounts.contains_key(&name))
+        {
             return Some(if self.limits.is_some() {
                 AdmissionFact::AmountMissing { quota, resource }
             } else {
                 AdmissionFact::QuotasUnchecked
             });
         }
-        let total = |all: &[Amounts]| all.iter().filter_map(|amounts| amounts.get(&name)).map(|amount| amount.milli()).sum::<u128>();
-        let per_pod = if name == "pods" { Quantity::from_units(1).milli() } else { total(containers) };
+        let total = |all: &[Amounts]| {
+            all.iter()
+                .filter_map(|amounts| amounts.get(&name))
+                .map(|amount| amount.milli())
+                .sum::<u128>()
+        };
+        let per_pod =
+            if name == "pods" { Quantity::from_units(1).milli() } else { total(containers) };
         let needed =
-            (per_pod.saturating_mul(self.replicas.into()).saturating_add(total(&self.new_claims))).saturating_sub(total(&self.existing));
+            (per_pod.saturating_mul(self.replicas.into()).saturating_add(total(&self.new_claims)))
+                .saturating_sub(total(&self.existing));
         // A new quota has no usage until its controller has counted it.
-        let (Some(hard), Some(used)) = (Quantity::parse(&usage.hard), Quantity::parse(&usage.used)) else {
+        let (Some(hard), Some(used)) = (Quantity::parse(&usage.hard), Quantity::parse(&usage.used))
+        else {
             return Some(AdmissionFact::QuotasUnchecked);
         };
         let left = hard.milli().saturating_sub(used.milli());
-        (needed > left).then(|| AdmissionFact::QuotaTooSmall { quota, resource, needed: format(&name, needed), left: format(&name, left) })
+        (needed > left).then(|| AdmissionFact::QuotaTooSmall {
+            quota,
+            resource,
+            needed: format(&name, needed),
+            left: format(&name, left),
+        })
     }
 }
 
 impl ContainerLimit {
     fn check(&self, amounts: &Amounts) -> Option<AdmissionFact> {
-        let [request, limit] = ["requests", "limits"].map(|kind| amounts.get(&format!("{kind}.{}", self.resource)).copied());
+        let [request, limit] = ["requests", "limits"]
+            .map(|kind| amounts.get(&format!("{kind}.{}", self.resource)).copied());
         let is_too_low = self.min.is_some_and(|min| request.is_none_or(|request| request < min));
         let is_too_high = self.max.is_some_and(|max| limit.is_none_or(|limit| limit > max));
         let is_too_far_apart = self.max_ratio.is_some_and(|ratio| {
-            request
-                .zip(limit)
-                .is_none_or(|(request, limit)| limit.milli().saturating_mul(1_000) > request.milli().saturating_mul(ratio.milli()))
+            request.zip(limit).is_none_or(|(request, limit)| {
+                limit.milli().saturating_mul(1_000) > request.milli().saturating_mul(ratio.milli())
+            })
         });
-        let is_default_below_request = limit.is_some() && limit == self.default_limit && request > limit;
+        let is_default_below_request =
+            limit.is_some() && limit == self.default_limit && request > limit;
         let is_refused = is_too_low || is_too_high || is_too_far_apart || is_default_below_request;
-        is_refused.then(|| AdmissionFact::OutOfRange { range: self.range.clone(), resource: self.resource.clone() })
+        is_refused.then(|| AdmissionFact::OutOfRange {
+            range: self.range.clone(),
+            resource: self.resource.clone(),
+        })
     }
 }
 
 pub fn guard(fact: AdmissionFact) -> Guard {
-    let passes = fact.is_unchecked() || matches!(fact, AdmissionFact::PodAdmitted | AdmissionFact::QuotasFit);
+    let passes = fact.is_unchecked()
+        || matches!(fact, AdmissionFact::PodAdmitted | AdmissionFact::QuotasFit);
     let fact = GuardFact::Admission(fact);
     if passes { Guard::passes(fact) } else { Guard::blocks(fact) }
 }
@@ -193,7 +221,10 @@ mod tests {
     use super::{AdmissionFact::*, *};
 
     fn amounts(pairs: &[(&str, &str)]) -> Amounts {
-        pairs.iter().map(|(name, text)| ((*name).to_owned(), Quantity::parse(text).unwrap())).collect()
+        pairs
+            .iter()
+            .map(|(name, text)| ((*name).to_owned(), Quantity::parse(text).unwrap()))
+            .collect()
     }
 
     /// Three new members under one quota.
@@ -205,7 +236,12 @@ mod tests {
             existing: Vec::new(),
             supplied_cpu_limit: None,
             new_claims: vec![amounts(&[("requests.storage", "1Gi")]); 3],
-            quotas: vec![QuotaUsage { quota: "team".into(), resource: resource.into(), used: used.into(), hard: hard.into() }],
+            quotas: vec![QuotaUsage {
+                quota: "team".into(),
+                resource: resource.into(),
+                used: used.into(),
+                hard: hard.into(),
+            }],
             has_other_quotas: false,
             limits: Some(Vec::new()),
         }
@@ -225,7 +261,12 @@ mod tests {
             ("requests.storage", "1Gi", "4Gi", "2Gi", "3072Mi", "1024Mi"),
         ] {
             assert_eq!(first_fact(&under_quota(resource, used, fitting)), QuotasFit, "{resource}");
-            let too_small = QuotaTooSmall { quota: "team".into(), resource: resource.into(), needed: needed.into(), left: left.into() };
+            let too_small = QuotaTooSmall {
+                quota: "team".into(),
+                resource: resource.into(),
+                needed: needed.into(),
+                left: left.into(),
+            };
             assert_eq!(first_fact(&under_quota(resource, used, tight)), too_small);
         }
     }
@@ -238,13 +279,17 @@ mod tests {
 
     #[test]
     fn replaced_pods_free_their_share_of_a_full_quota() {
-        let full = Admission { existing: vec![amounts(&[("requests.cpu", "250m")]); 3], ..under_quota("requests.cpu", "750m", "750m") };
+        let full = Admission {
+            existing: vec![amounts(&[("requests.cpu", "250m")]); 3],
+            ..under_quota("requests.cpu", "750m", "750m")
+        };
         assert_eq!(first_fact(&full), QuotasFit);
     }
 
     #[test]
     fn missing_limit_blocks_only_if_no_limit_range_can_supply_it() {
-        let with = |limits| first_fact(&Admission { limits, ..under_quota("limits.cpu", "0", "3") });
+        let with =
+            |limits| first_fact(&Admission { limits, ..under_quota("limits.cpu", "0", "3") });
         let default = |limit| {
             Some(vec![ContainerLimit {
                 range: "r".into(),
@@ -253,9 +298,18 @@ mod tests {
                 ..Default::default()
             }])
         };
-        assert_eq!(with(Some(Vec::new())), AmountMissing { quota: "team".into(), resource: "limits.cpu".into() });
+        assert_eq!(
+            with(Some(Vec::new())),
+            AmountMissing { quota: "team".into(), resource: "limits.cpu".into() }
+        );
         assert_eq!(with(None), QuotasUnchecked);
-        assert_eq!(first_fact(&Admission { supplied_cpu_limit: Quantity::parse("1"), ..under_quota(CPU_LIMIT, "0", "3") }), QuotasFit);
+        assert_eq!(
+            first_fact(&Admission {
+                supplied_cpu_limit: Quantity::parse("1"),
+                ..under_quota(CPU_LIMIT, "0", "3")
+            }),
+            QuotasFit
+        );
         assert_eq!(with(default("1")), QuotasFit);
         assert!(matches!(with(default("2")), QuotaTooSmall { .. }));
         assert_eq!(with(default("100m")), OutOfRange { range: "r".into(), resource: "cpu".into() });

@@ -18,7 +18,8 @@ pub const SOURCE: SettingsSource = SettingsSource::Deployer;
 pub struct DeployedSettings {
     /// Normalized, with the defaults of the image and of ZooKeeper filled in.
     pub values: SettingValues,
-    /// For each file or variable that holds many entries, a hash of those that aren't among `values`.
+    /// For each file or variable that holds many entries, a hash of those that aren't among
+    /// `values`.
     pub others: BTreeMap<String, String>,
 }
 
@@ -26,26 +27,44 @@ impl DeployedSettings {
     /// Returns the changes that these settings lack, as `key=value`.
     pub fn pending(&self, changes: &[SettingChange]) -> Vec<String> {
         let pending = changes.iter().filter(|change| !change.is_applied(&self.values, SOURCE));
-        pending.map(|change| SOURCE.line(change.key, change.desired_value(SOURCE).unwrap_or_default())).collect()
+        pending
+            .map(|change| SOURCE.line(change.key, change.desired_value(SOURCE).unwrap_or_default()))
+            .collect()
     }
 
     /// Names the settings, files and variables in which `deployed` differs beyond the plan.
     pub fn unplanned(&self, deployed: &Self, planned: &[SettingChange]) -> Vec<String> {
-        let keys =
-            self.changes_to(deployed).into_iter().map(|change| change.key).filter(|key| planned.iter().all(|change| change.key != *key));
-        let names = self.others.keys().chain(deployed.others.keys().filter(|name| !self.others.contains_key(*name)));
+        let keys = self
+            .changes_to(deployed)
+            .into_iter()
+            .map(|change| change.key)
+            .filter(|key| planned.iter().all(|change| change.key != *key));
+        let names = self
+            .others
+            .keys()
+            .chain(deployed.others.keys().filter(|name| !self.others.contains_key(*name)));
         let changed = names.filter(|name| self.others.get(*name) != deployed.others.get(*name));
         keys.map(|key| key.key().to_owned()).chain(changed.cloned()).collect()
     }
 
-    /// Returns why restarting the members with `deployed` could cost data or the quorum, whether or not it was planned.
+    /// Returns why restarting the members with `deployed` could cost data or the quorum, whether or
+    /// not it was planned.
     pub fn blockers(&self, deployed: &Self) -> Vec<GuardFact> {
         let changes = self.changes_to(deployed);
-        let guards = changes.iter().filter_map(check_risk).chain(check_timing(SOURCE, &self.values, &changes, None));
-        guards.filter(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| guard.fact).collect()
+        let guards = changes.iter().filter_map(check_risk).chain(check_timing(
+            SOURCE,
+            &self.values,
+            &changes,
+            None,
+        ));
+        guards
+            .filter(|guard| guard.outcome == GuardOutcome::Blocks)
+            .map(|guard| guard.fact)
+            .collect()
     }
 
-    /// Takes over the values with which a member with `other` may have written data that these settings couldn't load.
+    /// Takes over the values with which a member with `other` may have written data that these
+    /// settings couldn't load.
     #[must_use]
     pub fn allowing_data_of(mut self, other: Self) -> Self {
         let lowered = other.changes_to(&self).into_iter().filter(endangers_data);
@@ -54,7 +73,15 @@ impl DeployedSettings {
     }
 
     fn changes_to(&self, deployed: &Self) -> Vec<SettingChange> {
-        let change = |key| SettingChange { key, before: self.values.get(&key).cloned(), after: deployed.values.get(&key).cloned() };
-        SettingKey::ALL.into_iter().map(change).filter(|change| change.before != change.after).collect()
+        let change = |key| SettingChange {
+            key,
+            before: self.values.get(&key).cloned(),
+            after: deployed.values.get(&key).cloned(),
+        };
+        SettingKey::ALL
+            .into_iter()
+            .map(change)
+            .filter(|change| change.before != change.after)
+            .collect()
     }
 }

@@ -62,10 +62,12 @@ pub struct QuotaUsage {
 }
 
 impl QuotaUsage {
-    /// Returns whether usage is already above the limit. Only then is a new pod certain to be refused, because the deleted pod frees what
-    /// its replacement requests.
+    /// Returns whether usage is already above the limit. Only then is a new pod certain to be
+    /// refused, because the deleted pod frees what its replacement requests.
     pub fn is_exceeded(&self) -> bool {
-        Quantity::parse(&self.used).zip(Quantity::parse(&self.hard)).is_some_and(|(used, hard)| used > hard)
+        Quantity::parse(&self.used)
+            .zip(Quantity::parse(&self.hard))
+            .is_some_and(|(used, hard)| used > hard)
     }
 
     pub fn guard(&self) -> Guard {
@@ -82,13 +84,16 @@ pub enum PreflightFact {
     PodUnschedulable { pod: String, fit: NodeFit },
     /// The pod template refers to these objects, which don't exist.
     ObjectsMissing { objects: Vec<String> },
-    /// Kubernetes only recreates `pod` once all pods with lower ordinals are Ready, and `lower` isn't.
+    /// Kubernetes only recreates `pod` once all pods with lower ordinals are Ready, and `lower`
+    /// isn't.
     LowerPodUnready { pod: String, lower: String },
-    /// The image must be pulled, because no node is known to have it or because the pull policy is `Always`.
+    /// The image must be pulled, because no node is known to have it or because the pull policy is
+    /// `Always`.
     #[serde(rename = "ImageNotThere")]
     ImagePullRequired { image: String, always: bool },
-    /// These pods will be recreated from a different template. `image` has the old and new server image if they differ, `volumes` says
-    /// whether the data would move, and `owns_template` whether only Menagerie changes the template.
+    /// These pods will be recreated from a different template. `image` has the old and new server
+    /// image if they differ, `volumes` says whether the data would move, and `owns_template`
+    /// whether only Menagerie changes the template.
     OtherTemplate {
         pods: Vec<String>,
         image: Option<(String, String)>,
@@ -98,7 +103,8 @@ pub enum PreflightFact {
     },
     /// A quota is already exceeded, so a new pod would be refused.
     QuotaExceeded { quota: String, resource: String, used: String, hard: String },
-    /// These template fields violate the namespace's Pod Security level, so a new pod would be refused.
+    /// These template fields violate the namespace's Pod Security level, so a new pod would be
+    /// refused.
     PodSecurity { level: String, fields: Vec<String> },
     /// This claim was expanded, but new claims get the smaller size of the StatefulSet's template.
     VolumeExpanded { claim: String, size: String, template: String },

@@ -20,10 +20,14 @@ impl<'a> ProposedChange<'a> {
         if let Intent::ScaleWithObservers { to, observers } = plan.intent
             && usize::from(to) > plan.now.voters.len()
         {
-            change.size = Some(SizeChange::GrowsTo(EnsembleSize { members: to.saturating_add(observers), ..current }));
+            change.size = Some(SizeChange::GrowsTo(EnsembleSize {
+                members: to.saturating_add(observers),
+                ..current
+            }));
         }
         if plan.intent.target_voters().is_some() || plan.intent == Intent::UndoAdoption {
-            change.restarts_members = plan.steps.iter().any(|planned| matches!(planned.step, Step::RestartMember { .. }));
+            change.restarts_members =
+                plan.steps.iter().any(|planned| matches!(planned.step, Step::RestartMember { .. }));
         }
         if plan.steps.iter().any(|planned| matches!(planned.step, Step::RecoverMembers { .. })) {
             change.time_limits = Some(TimeLimits::None);

@@ -8,18 +8,25 @@ use crate::{
     plan::{Guard, GuardFact},
 };
 
-/// Checks a change to a setting that determines which data members can load. Such a setting may only allow more.
+/// Checks a change to a setting that determines which data members can load. Such a setting may
+/// only allow more.
 pub fn check(change: &SettingChange) -> Option<Guard> {
     let (before, after) = (change.before.as_deref(), change.after.as_deref());
     let (direction, loss) = match change.key {
-        SettingKey::ExtendedTypes => (is_true(after).cmp(&is_true(before)), SettingRisk::TtlZnodesDeleted),
-        SettingKey::MaxBuffer => (max_buffer(after).cmp(&max_buffer(before)), SettingRisk::MaxBufferLowered),
+        SettingKey::ExtendedTypes => {
+            (is_true(after).cmp(&is_true(before)), SettingRisk::TtlZnodesDeleted)
+        }
+        SettingKey::MaxBuffer => {
+            (max_buffer(after).cmp(&max_buffer(before)), SettingRisk::MaxBufferLowered)
+        }
         _ => return None,
     };
     match direction {
         Ordering::Less => Some(Guard::blocks(GuardFact::Setting(loss))),
         Ordering::Equal => None,
-        Ordering::Greater => Some(Guard::warns(GuardFact::Setting(SettingRisk::NeedsAllMembers { key: change.key }))),
+        Ordering::Greater => {
+            Some(Guard::warns(GuardFact::Setting(SettingRisk::NeedsAllMembers { key: change.key })))
+        }
     }
 }
 
@@ -29,8 +36,12 @@ fn is_true(value: Option<&str>) -> bool {
 
 /// Reads the value as ZooKeeper does: decimal or hexadecimal, and otherwise the default.
 fn max_buffer(value: Option<&str>) -> Option<u32> {
-    let parse =
-        |text: &str| text.to_ascii_lowercase().strip_prefix("0x").map_or_else(|| text.parse(), |hex| u32::from_str_radix(hex, 16)).ok();
+    let parse = |text: &str| {
+        text.to_ascii_lowercase()
+            .strip_prefix("0x")
+            .map_or_else(|| text.parse(), |hex| u32::from_str_radix(hex, 16))
+            .ok()
+    };
     value.and_then(parse).or_else(|| parse(SettingKey::MaxBuffer.setting().default?))
 }
 

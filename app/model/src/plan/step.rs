@@ -29,7 +29,8 @@ pub struct PlannedStep {
     pub estimate_s: u16,
 }
 
-/// A step of an operation. Each is idempotent: it checks the state, acts only if needed, and waits for the result.
+/// A step of an operation. Each is idempotent: it checks the state, acts only if needed, and waits
+/// for the result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum Step {
@@ -38,7 +39,8 @@ pub enum Step {
     Recheck,
     /// Delete the member's pod with this UID, and wait for the restart checks to pass.
     RestartMember { myid: MyId, pod: String, uid: Uid, leads: bool },
-    /// Write `spec.replicas` so that this member starts and joins without a vote, and wait until the leader reports it as synced.
+    /// Write `spec.replicas` so that this member starts and joins without a vote, and wait until
+    /// the leader reports it as synced.
     StartMember { myid: MyId, pod: String },
     /// Promote this member and those in `others` to voters in one `reconfig`.
     GiveVote {
@@ -46,56 +48,69 @@ pub enum Step {
         #[serde(default, rename = "also")]
         others: Vec<MyId>,
     },
-    /// Remove the votes of this member and those in `others` in one `reconfig`. `leads` says whether the leader is among them.
+    /// Remove the votes of this member and those in `others` in one `reconfig`. `leads` says
+    /// whether the leader is among them.
     TakeVote {
         myid: MyId,
         leads: bool,
         #[serde(default, rename = "also")]
         others: Vec<MyId>,
     },
-    /// Make exactly these members, which have no vote, the observers: in one `reconfig`, and on the StatefulSet.
+    /// Make exactly these members, which have no vote, the observers: in one `reconfig`, and on the
+    /// StatefulSet.
     SetObservers { myids: Vec<MyId> },
     /// Write `spec.replicas` so that the highest member's pod terminates.
     StopMember { myid: MyId, pod: String },
-    /// Raise the operator's size to include this member, and wait until each new member votes and the operator has caught up.
+    /// Raise the operator's size to include this member, and wait until each new member votes and
+    /// the operator has caught up.
     GrowByOwner { object: String, myid: MyId, members: u16 },
-    /// Lower the operator's size so that the highest member gives up its vote and terminates, and wait until the operator has caught up.
+    /// Lower the operator's size so that the highest member gives up its vote and terminates, and
+    /// wait until the operator has caught up.
     ShrinkByOwner { object: String, myid: MyId, pod: String, members: u16 },
     /// Delete the volume of a removed member, so that a later member doesn't start with its data.
     DeleteVolume { claim: String },
     /// Remove a finalizer that no controller handles any more, so that the deletion can finish.
     RemoveFinalizer { object: ObjectRef, finalizer: String },
-    /// Delete the top-level object with the planned UID, and wait until it and the members' pods are gone.
+    /// Delete the top-level object with the planned UID, and wait until it and the members' pods
+    /// are gone.
     DeleteObject { object: ObjectRef, stateful_sets: Vec<String> },
-    /// Delete the other objects that Menagerie created with the StatefulSet. The super-user's Secret is retained if the data is.
+    /// Delete the other objects that Menagerie created with the StatefulSet. The super-user's
+    /// Secret is retained if the data is.
     #[serde(rename = "delete_beside")]
     DeleteAuxiliary { secret: bool },
     /// Write the objects of a new ensemble.
     WriteObjects { count: u16 },
     /// Wait until this many voters serve under one leader.
     AwaitServing { voters: u16 },
-    /// Write the changed settings, conditional on the observed version, and wait until they reach the ConfigMap that members read.
+    /// Write the changed settings, conditional on the observed version, and wait until they reach
+    /// the ConfigMap that members read.
     WriteSettings { object: SettingsObject },
-    /// Write the changed pod template fields, conditional on the observed version, and wait until the controller has observed them.
+    /// Write the changed pod template fields, conditional on the observed version, and wait until
+    /// the controller has observed them.
     WritePodTemplate { object: PodObject },
-    /// Wait until the owner has replaced every pod, one at a time, with one that has the new values.
+    /// Wait until the owner has replaced every pod, one at a time, with one that has the new
+    /// values.
     AwaitPods { object: PodObject },
-    /// Scale to zero and record the previous size. Wait until every pod is gone, and check that every claim remains.
+    /// Scale to zero and record the previous size. Wait until every pod is gone, and check that
+    /// every claim remains.
     StopAll { object: String, members: u16 },
     /// Scale back up to this many members.
     StartAll { object: String, members: u16 },
     /// Check that the ensemble stays healthy for this long.
     Watch { seconds: u16 },
-    /// Write the image. On Menagerie's own StatefulSets, also set `OnDelete` so that Kubernetes replaces no pod itself.
+    /// Write the image. On Menagerie's own StatefulSets, also set `OnDelete` so that Kubernetes
+    /// replaces no pod itself.
     WriteImage { object: String, image: String },
     /// Wait until the operator has replaced every pod, one at a time, with one of this version.
     AwaitRollout { object: String, version: String },
     /// Restore the pre-upgrade image in the operator's object.
     #[serde(rename = "put_image_back")]
     RestoreImage { object: String, image: String },
-    /// Clear the upgrade from the status of the operator's object, and wait until its StatefulSet has the image.
+    /// Clear the upgrade from the status of the operator's object, and wait until its StatefulSet
+    /// has the image.
     ClearUpgrade { object: String, image: String },
-    /// Restore this template revision in one of Menagerie's own StatefulSets, and wait until new pods would use it.
+    /// Restore this template revision in one of Menagerie's own StatefulSets, and wait until new
+    /// pods would use it.
     #[serde(rename = "put_template_back")]
     RestoreTemplate { object: String, revision: String },
     /// Restore the previous settings, and wait until members can read them.
@@ -103,27 +118,34 @@ pub enum Step {
     RestoreSettings { object: SettingsObject, changes: Vec<SettingChange> },
     /// Delete these non-serving pods, and wait until each has been recreated.
     ReplacePods { pods: Vec<PlannedPod> },
-    /// Delete this non-serving pod, and wait until its successor has loaded its data with the change.
+    /// Delete this non-serving pod, and wait until its successor has loaded its data with the
+    /// change.
     TryChange { myid: MyId, pod: String, uid: Uid },
-    /// Like `TryChange`, with settings that only this pod reads. They are written for all members once it has loaded its data.
+    /// Like `TryChange`, with settings that only this pod reads. They are written for all members
+    /// once it has loaded its data.
     TrySettings { object: SettingsObject, myid: MyId, pod: String, uid: Uid },
-    /// Start the first member, wait until it has loaded its data with the change, and stop it again.
+    /// Start the first member, wait until it has loaded its data with the change, and stop it
+    /// again.
     TryWhileStopped { myid: MyId, pod: String, members: u16 },
     /// Export the znodes of a member whose data differs to the backup storage.
     SaveMemberData { myid: MyId, pod: String },
-    /// Save each tenant as a portable backup. That may fail only for those in `excused`. With `locks_out`, their clients can't write again.
+    /// Save each tenant as a portable backup. That may fail only for those in `excused`. With
+    /// `locks_out`, their clients can't write again.
     SaveTenants { excused: Vec<EnsembleName>, locks_out: bool },
     /// Delete a lost member's pod and claims, and wait until its replacement has synced.
     ReplaceMember { lost: LostMember },
-    /// Trigger a restart by the owner, and wait until it has begun. The trigger is removed if nothing reacts to it.
+    /// Trigger a restart by the owner, and wait until it has begun. The trigger is removed if
+    /// nothing reacts to it.
     TriggerRestart { trigger: RestartTrigger, pods: Vec<PlannedPod> },
     /// Wait until each of these pods has been recreated and all members serve again.
     AwaitRestart { object: String, pods: Vec<PlannedPod> },
     /// Request this size for the claims, and wait until each reports it as its capacity.
     ExpandClaims { claims: Vec<GrowingClaim>, storage: String },
-    /// Wait until these members, whose disks were full, are in sync. Delete a crashed pod if that is safe, to skip its back-off.
+    /// Wait until these members, whose disks were full, are in sync. Delete a crashed pod if that
+    /// is safe, to skip its back-off.
     RecoverMembers { pods: Vec<PlannedPod> },
-    /// Delete the StatefulSet without its pods, create it with this size in a claim template, and wait until it has adopted them.
+    /// Delete the StatefulSet without its pods, create it with this size in a claim template, and
+    /// wait until it has adopted them.
     RecreateStatefulSet { template: String, storage: String },
     /// Run one step of an adoption, or of undoing it.
     Adoption(AdoptionStep),
@@ -131,17 +153,22 @@ pub enum Step {
     Security(SecurityStep),
     /// Run one step of a restore or a recovery.
     Restore(RestoreStep),
-    /// Wait until Helm or GitOps has written a template with this version, and check what else it has changed.
+    /// Wait until Helm or GitOps has written a template with this version, and check what else it
+    /// has changed.
     AwaitDeployment { version: String, replicas: u16 },
-    /// Like `AwaitDeployment`, for the intent's settings. `before` is what the members ran at planning time.
+    /// Like `AwaitDeployment`, for the intent's settings. `before` is what the members ran at
+    /// planning time.
     AwaitSettings { before: DeployedSettings, replicas: u16 },
 }
 
 impl Step {
-    /// Returns the member that tries a change in this step, and the UID of its pod from before the change.
+    /// Returns the member that tries a change in this step, and the UID of its pod from before the
+    /// change.
     pub fn trial(&self) -> Option<(MyId, Option<&str>)> {
         match self {
-            Step::TryChange { myid, uid, .. } | Step::TrySettings { myid, uid, .. } => Some((*myid, Some(uid))),
+            Step::TryChange { myid, uid, .. } | Step::TrySettings { myid, uid, .. } => {
+                Some((*myid, Some(uid)))
+            }
             Step::TryWhileStopped { myid, .. } => Some((*myid, None)),
             _ => None,
         }
@@ -149,7 +176,12 @@ impl Step {
 
     /// Returns the size that a deployment must keep, if the step waits for one.
     pub const fn deployed_replicas(&self) -> Option<u16> {
-        if let Step::AwaitDeployment { replicas, .. } | Step::AwaitSettings { replicas, .. } = self { Some(*replicas) } else { None }
+        if let Step::AwaitDeployment { replicas, .. } | Step::AwaitSettings { replicas, .. } = self
+        {
+            Some(*replicas)
+        } else {
+            None
+        }
     }
 
     /// Returns whether the step grants (`true`) or removes votes, and the affected members.

@@ -1,9 +1,12 @@
-//! Bulk changes: one action on many ensembles, carried by one request and run as one operation per ensemble.
+//! Bulk changes: one action on many ensembles, carried by one request and run as one operation per
+//! ensemble.
 //!
 //! # Invariants
 //!
-//! - The first ensemble that needs the change is the canary. No other starts until it has succeeded.
-//! - Nothing starts after a failure. Operations that are running then continue, as they do after a pause or an abort.
+//! - The first ensemble that needs the change is the canary. No other starts until it has
+//!   succeeded.
+//! - Nothing starts after a failure. Operations that are running then continue, as they do after a
+//!   pause or an abort.
 
 mod plan;
 #[cfg(test)]
@@ -61,7 +64,8 @@ pub struct BulkItem {
 pub enum ItemState {
     Waiting,
     Running,
-    /// Its operation is paused, which holds back the others too: a guard may have found a fault of the change.
+    /// Its operation is paused, which holds back the others too: a guard may have found a fault of
+    /// the change.
     Paused,
     Succeeded,
     /// It had the version or the settings by the time of its turn.
@@ -124,7 +128,11 @@ impl BulkItem {
         match ItemPlan::from(plan) {
             ItemPlan::Planned(plan) if plan.intent != self.intent => {
                 // Another operation may be making the same change right now.
-                ItemPlan::Unavailable(Cause::from_guards(&plan.guards).filter(Cause::is_temporary).unwrap_or(Cause::ChangeDiffers))
+                ItemPlan::Unavailable(
+                    Cause::from_guards(&plan.guards)
+                        .filter(Cause::is_temporary)
+                        .unwrap_or(Cause::ChangeDiffers),
+                )
             }
             other => other,
         }
@@ -132,7 +140,10 @@ impl BulkItem {
 
     /// Returns the warnings of a fresh plan that haven't been accepted.
     pub fn new_warnings(&self, plan: &Plan) -> Vec<GuardFact> {
-        warnings::of(plan).filter(|warning| !warnings::is_accepted(warning, &self.warnings)).cloned().collect()
+        warnings::of(plan)
+            .filter(|warning| !warnings::is_accepted(warning, &self.warnings))
+            .cloned()
+            .collect()
     }
 
     /// Ends the wait.
@@ -150,8 +161,14 @@ impl BulkChange {
 
     /// Returns the narrowest scope that covers every ensemble.
     pub fn scope(&self) -> Scope {
-        let candidates = self.ensembles().take(1).flat_map(|name| enclosing_scopes(&Scope::Ensemble(name.clone())));
-        candidates.take_while(|scope| self.ensembles().all(|name| scope.covers(name))).last().unwrap_or(Scope::Everything)
+        let candidates = self
+            .ensembles()
+            .take(1)
+            .flat_map(|name| enclosing_scopes(&Scope::Ensemble(name.clone())));
+        candidates
+            .take_while(|scope| self.ensembles().all(|name| scope.covers(name)))
+            .last()
+            .unwrap_or(Scope::Everything)
     }
 
     /// Returns whether the rights grant `verb` on every ensemble.
@@ -159,7 +176,8 @@ impl BulkChange {
         self.ensembles().all(|name| rights.may(verb, name))
     }
 
-    /// Returns whether the rights suffice for a control. An approver can stop the change, but not resume it.
+    /// Returns whether the rights suffice for a control. An approver can stop the change, but not
+    /// resume it.
     pub fn may_control(&self, rights: &Rights, control: ControlRequest) -> bool {
         self.is_granted(rights, self.action.descriptor().verb)
             || (control != ControlRequest::Continue && self.is_granted(rights, Verb::Approve))
@@ -175,7 +193,8 @@ impl BulkChange {
 
     /// Returns whether it was stopped by aborting operations, and nothing else went wrong.
     pub fn is_aborted(&self) -> bool {
-        self.failure().is_some() && self.items.iter().all(|item| item.is_aborted || !item.state.is_failure())
+        self.failure().is_some()
+            && self.items.iter().all(|item| item.is_aborted || !item.state.is_failure())
     }
 
     pub fn is_finished(&self) -> bool {
@@ -184,16 +203,27 @@ impl BulkChange {
 
     /// Returns the index of the item to try now, if one may start.
     ///
-    /// After the canary, an item that has to wait lets the others pass, because their windows may differ.
+    /// After the canary, an item that has to wait lets the others pass, because their windows may
+    /// differ.
     pub fn next_item(&self, now: Timestamp) -> Option<usize> {
         let is_proven = self.count(ItemState::Succeeded) > 0;
-        let (slots, candidates) = if is_proven { (usize::from(self.concurrency), self.items.len()) } else { (1, 1) };
-        let is_held = self.paused.is_some() || self.failure().is_some() || self.count(ItemState::Paused) > 0;
+        let (slots, candidates) =
+            if is_proven { (usize::from(self.concurrency), self.items.len()) } else { (1, 1) };
+        let is_held =
+            self.paused.is_some() || self.failure().is_some() || self.count(ItemState::Paused) > 0;
         if is_held || self.count(ItemState::Running) >= slots {
             return None;
         }
-        let waiting = self.items.iter().enumerate().filter(|(_, item)| item.state == ItemState::Waiting).take(candidates);
-        waiting.filter(|(_, item)| item.retry_at <= Some(now)).min_by_key(|(_, item)| item.retry_at).map(|(index, _)| index)
+        let waiting = self
+            .items
+            .iter()
+            .enumerate()
+            .filter(|(_, item)| item.state == ItemState::Waiting)
+            .take(candidates);
+        waiting
+            .filter(|(_, item)| item.retry_at <= Some(now))
+            .min_by_key(|(_, item)| item.retry_at)
+            .map(|(index, _)| index)
     }
 
     /// Records that an ensemble's operation has started.
@@ -207,7 +237,9 @@ impl BulkChange {
     /// Takes over the states of operations.
     pub fn observe(&mut self, operations: &[OperationRow]) {
         for item in &mut self.items {
-            if let Some(row) = operations.iter().find(|row| item.operation.as_ref() == Some(&row.id)) {
+            if let Some(row) =
+                operations.iter().find(|row| item.operation.as_ref() == Some(&row.id))
+            {
                 item.state = row.state.into();
                 item.is_aborted = row.state == OperationState::Aborted;
             }
@@ -238,23 +270,37 @@ impl BulkChange {
         if self.count(ItemState::Waiting) == 0 {
             return Vec::new();
         }
-        vec![if self.paused.is_some() { ControlRequest::Continue } else { ControlRequest::Pause }, ControlRequest::Abort]
+        vec![
+            if self.paused.is_some() { ControlRequest::Continue } else { ControlRequest::Pause },
+            ControlRequest::Abort,
+        ]
     }
 
     /// Returns the warnings of a fresh plan that haven't been accepted, each with its ensemble.
     pub fn new_warnings(&self, plan: &BulkPlan) -> Vec<(EnsembleName, GuardFact)> {
-        let plans = self.items.iter().filter_map(|item| Some((item, plan.plans().find(|plan| plan.ensemble == item.ensemble)?)));
-        plans.flat_map(|(item, plan)| item.new_warnings(plan).into_iter().map(|warning| (item.ensemble.clone(), warning))).collect()
+        let plans = self.items.iter().filter_map(|item| {
+            Some((item, plan.plans().find(|plan| plan.ensemble == item.ensemble)?))
+        });
+        plans
+            .flat_map(|(item, plan)| {
+                item.new_warnings(plan).into_iter().map(|warning| (item.ensemble.clone(), warning))
+            })
+            .collect()
     }
 
     pub fn accept_warnings(&mut self, new: &[(EnsembleName, GuardFact)]) {
         for item in &mut self.items {
-            item.warnings.extend(new.iter().filter(|(name, _)| *name == item.ensemble).map(|(_, warning)| warning.clone()));
+            item.warnings.extend(
+                new.iter()
+                    .filter(|(name, _)| *name == item.ensemble)
+                    .map(|(_, warning)| warning.clone()),
+            );
         }
     }
 }
 
-/// Drops a cause from a newer release. It only explains, so it must not make the bulk change unreadable.
+/// Drops a cause from a newer release. It only explains, so it must not make the bulk change
+/// unreadable.
 fn lenient_cause<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Cause>, D::Error> {
     // Parsing text reuses the deserializer that the browser build has anyway.
     Ok(serde_json::from_str(&serde_json::Value::deserialize(deserializer)?.to_string()).ok())

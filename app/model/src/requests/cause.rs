@@ -24,7 +24,8 @@ pub enum Cause {
     NotDecided,
     /// The time to start passed, for example because Menagerie wasn't running.
     StartMissed,
-    /// No maintenance window is open, or a freeze applies. `until` is `None` if no opening is in sight.
+    /// No maintenance window is open, or a freeze applies. `until` is `None` if no opening is in
+    /// sight.
     OutsideWindow {
         until: Option<Timestamp>,
     },
@@ -58,10 +59,13 @@ pub enum Cause {
 }
 
 impl Cause {
-    /// Returns what blocks a plan. A temporary blocker comes first, because the others may only be its symptoms.
+    /// Returns what blocks a plan. A temporary blocker comes first, because the others may only be
+    /// its symptoms.
     pub fn from_guards(guards: &[Guard]) -> Option<Self> {
         let blockers = guards.iter().filter(|guard| guard.outcome == GuardOutcome::Blocks);
-        blockers.min_by_key(|guard| !is_temporary_blocker(&guard.fact)).map(|guard| Self::Blocked { fact: Box::new(guard.fact.clone()) })
+        blockers
+            .min_by_key(|guard| !is_temporary_blocker(&guard.fact))
+            .map(|guard| Self::Blocked { fact: Box::new(guard.fact.clone()) })
     }
 
     /// Returns the stable key used in responses and audit rows.
@@ -76,7 +80,10 @@ impl Cause {
             // A member that is rejoining after an election.
             Self::NewWarning { fact } => matches!(**fact, GuardFact::VoterRestartsFirst { .. }),
             Self::Blocked { fact } => is_temporary_blocker(fact),
-            Self::Refused { error } => matches!(**error, AppError::Busy { .. } | AppError::RateLimited { .. }) || error.status() >= 500,
+            Self::Refused { error } => {
+                matches!(**error, AppError::Busy { .. } | AppError::RateLimited { .. })
+                    || error.status() >= 500
+            }
             _ => false,
         }
     }
@@ -87,7 +94,9 @@ impl From<AppError> for Cause {
     fn from(error: AppError) -> Self {
         match error {
             AppError::Blocked { fact } => Self::Blocked { fact },
-            AppError::PackageBlocked { blocker } => Self::PackageBlocked { blocker: Box::new(blocker) },
+            AppError::PackageBlocked { blocker } => {
+                Self::PackageBlocked { blocker: Box::new(blocker) }
+            }
             AppError::OutsideWindow { until } => Self::OutsideWindow { until },
             AppError::NoEnsemble { .. } => Self::EnsembleGone,
             AppError::PlanOutdated => Self::ChangeDiffers,
@@ -144,7 +153,12 @@ mod tests {
             (AppError::ClusterUnreachable { cluster: "alpha".into() }, true),
             (blocked(GuardFact::OneLeader { leader: None }), true),
             (blocked(GuardFact::Repair(RepairFact::NothingToRepair)), false),
-            (blocked(GuardFact::Create(CreateFact::NameFree { taken_by: Some("StatefulSet zk".into()) })), false),
+            (
+                blocked(GuardFact::Create(CreateFact::NameFree {
+                    taken_by: Some("StatefulSet zk".into()),
+                })),
+                false,
+            ),
             (AppError::NoEnsemble { name: EnsembleName::new("alpha", "orders", "zk") }, false),
             (AppError::PlanOutdated, false),
         ] {

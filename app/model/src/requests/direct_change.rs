@@ -1,8 +1,10 @@
-//! Changes that aren't operations, as a request describes them. They have no steps, and run at most once.
+//! Changes that aren't operations, as a request describes them. They have no steps, and run at most
+//! once.
 //!
 //! # Invariants
 //!
-//! - A [`DirectChange`] holds no znode data and no ACL, so it can be listed and kept. Those are stored apart until the request ends.
+//! - A [`DirectChange`] holds no znode data and no ACL, so it can be listed and kept. Those are
+//!   stored apart until the request ends.
 
 use serde::{Deserialize, Serialize};
 
@@ -25,7 +27,8 @@ pub const MAX_BYTES: usize = 2 << 20;
 /// A change that waits for an approval or a time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DirectChange {
-    /// The ensemble that changes: the target of a restore or a move, or the deleted ensemble that left volumes.
+    /// The ensemble that changes: the target of a restore or a move, or the deleted ensemble that
+    /// left volumes.
     pub ensemble: EnsembleName,
     /// `None` if the ensemble didn't exist when the change was requested.
     pub ensemble_uid: Option<Uid>,
@@ -100,10 +103,15 @@ impl DirectChange {
         }
     }
 
-    /// Returns the main verb that the change needs on its ensemble. [`Self::is_permitted`] checks all of them.
+    /// Returns the main verb that the change needs on its ensemble. [`Self::is_permitted`] checks
+    /// all of them.
     pub fn verb(&self) -> Verb {
         match &self.effect {
-            Effect::Znodes(znodes) if znodes.verbs.iter().any(|(verb, _)| *verb == Verb::ZnodeDelete) => Verb::ZnodeDelete,
+            Effect::Znodes(znodes)
+                if znodes.verbs.iter().any(|(verb, _)| *verb == Verb::ZnodeDelete) =>
+            {
+                Verb::ZnodeDelete
+            }
             Effect::Znodes(_) => Verb::ZnodeWrite,
             Effect::Restore { .. } | Effect::Move { .. } => Verb::Admin,
             Effect::Tenant(change) => change.verb(),
@@ -118,24 +126,41 @@ impl DirectChange {
         let has_other_verbs = match &self.effect {
             Effect::Znodes(znodes) => {
                 rights.may_at(Verb::ZnodeRead, &self.ensemble, &znodes.path)
-                    && znodes.verbs.iter().all(|(verb, path)| rights.may_at(*verb, &self.ensemble, path))
+                    && znodes
+                        .verbs
+                        .iter()
+                        .all(|(verb, path)| rights.may_at(*verb, &self.ensemble, path))
             }
-            Effect::Restore { source, .. } | Effect::Move { source, .. } => rights.may(Verb::Admin, source),
-            Effect::Tenant(change) => change.administered_host().is_none_or(|host| rights.may(Verb::Admin, host)),
-            Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => true,
+            Effect::Restore { source, .. } | Effect::Move { source, .. } => {
+                rights.may(Verb::Admin, source)
+            }
+            Effect::Tenant(change) => {
+                change.administered_host().is_none_or(|host| rights.may(Verb::Admin, host))
+            }
+            Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => {
+                true
+            }
         };
         has_other_verbs && rights.may(self.verb(), &self.ensemble)
     }
 
-    /// Returns the smallest subtree that contains every znode of the change. Users who can't read it don't see the request.
+    /// Returns the smallest subtree that contains every znode of the change. Users who can't read
+    /// it don't see the request.
     pub fn znode_path(&self) -> Option<ZnodePath> {
         let Effect::Znodes(znodes) = &self.effect else { return None };
-        Some(znodes.verbs.iter().fold(znodes.path.clone(), |ancestor, (_, path)| common_ancestor(ancestor, path)))
+        Some(
+            znodes
+                .verbs
+                .iter()
+                .fold(znodes.path.clone(), |ancestor, (_, path)| common_ancestor(ancestor, path)),
+        )
     }
 
     /// Returns whether a user with these rights can see the change.
     pub fn is_visible(&self, rights: &Rights) -> bool {
-        let may_read = self.znode_path().is_none_or(|path| rights.may_at(Verb::ZnodeRead, &self.ensemble, &path));
+        let may_read = self
+            .znode_path()
+            .is_none_or(|path| rights.may_at(Verb::ZnodeRead, &self.ensemble, &path));
         self.is_permitted(rights) || (may_read && rights.may(Verb::View, &self.ensemble))
     }
 }
@@ -156,18 +181,29 @@ pub fn common_ancestor(path: ZnodePath, other: &ZnodePath) -> ZnodePath {
         return path;
     }
     let names = path.as_str().split('/').zip(other.as_str().split('/'));
-    let shared: Vec<&str> = names.take_while(|(name, other)| name == other).map(|(name, _)| name).collect();
+    let shared: Vec<&str> =
+        names.take_while(|(name, other)| name == other).map(|(name, _)| name).collect();
     ZnodePath::parse(&shared.join("/")).unwrap_or_else(|_| ZnodePath::root())
 }
 
 impl<'a> ProposedChange<'a> {
     /// Describes the direct change of a request.
     pub fn from_effect(effect: &Effect) -> Self {
-        let action = |verb: Verb| if verb == Verb::ZnodeDelete { PolicyAction::ZnodeDelete } else { PolicyAction::ZnodeWrite };
-        let actions = match effect {
-            Effect::Znodes(znodes) => {
-                znodes.verbs.iter().map(|(verb, _)| *verb).filter(|verb| *verb != Verb::ZnodeRead).map(action).collect()
+        let action = |verb: Verb| {
+            if verb == Verb::ZnodeDelete {
+                PolicyAction::ZnodeDelete
+            } else {
+                PolicyAction::ZnodeWrite
             }
+        };
+        let actions = match effect {
+            Effect::Znodes(znodes) => znodes
+                .verbs
+                .iter()
+                .map(|(verb, _)| *verb)
+                .filter(|verb| *verb != Verb::ZnodeRead)
+                .map(action)
+                .collect(),
             Effect::Restore { .. } | Effect::Move { .. } => vec![PolicyAction::Restore],
             Effect::Tenant(TenantChange::Create { .. }) => vec![PolicyAction::Create],
             Effect::Tenant(TenantChange::Resize { .. }) => vec![PolicyAction::Scale],
@@ -186,9 +222,14 @@ mod tests {
     #[test]
     fn common_ancestor_compares_whole_names() {
         let path = |text| ZnodePath::parse(text).unwrap();
-        for (a, b, expected) in
-            [("/a/b", "/a/c", "/a"), ("/a", "/a/b", "/a"), ("/a/b", "/a", "/a"), ("/ab", "/a", "/"), ("/a", "/", "/"), ("/a", "/a", "/a")]
-        {
+        for (a, b, expected) in [
+            ("/a/b", "/a/c", "/a"),
+            ("/a", "/a/b", "/a"),
+            ("/a/b", "/a", "/a"),
+            ("/ab", "/a", "/"),
+            ("/a", "/", "/"),
+            ("/a", "/a", "/a"),
+        ] {
             assert_eq!(common_ancestor(path(a), &path(b)), path(expected), "{a} {b}");
         }
     }

@@ -19,7 +19,8 @@ use crate::{
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Subject {
-    /// An operation. Its steps aren't stored: they name pods and the leader, which may change before the start.
+    /// An operation. Its steps aren't stored: they name pods and the leader, which may change
+    /// before the start.
     Operation {
         ensemble: EnsembleName,
         /// The ensemble's UID. Empty for a creation.
@@ -49,7 +50,9 @@ impl Subject {
     pub fn scope(&self) -> Scope {
         match self {
             Self::Operation { ensemble, .. } => Scope::Ensemble(ensemble.clone()),
-            Self::Direct(change) => Scope::Ensemble(change.ensemble.clone()).with_path(change.znode_path()),
+            Self::Direct(change) => {
+                Scope::Ensemble(change.ensemble.clone()).with_path(change.znode_path())
+            }
             Self::Role(role) => role.scope.clone(),
             Self::Bulk(bulk) => bulk.scope(),
         }
@@ -68,7 +71,8 @@ impl Subject {
         match self {
             Self::Bulk(bulk) => bulk.is_granted(rights, verb),
             Self::Direct(DirectChange { ensemble, effect: Effect::Tenant(change), .. }) => {
-                rights.may(verb, ensemble) && change.administered_host().is_none_or(|host| rights.may(verb, host))
+                rights.may(verb, ensemble)
+                    && change.administered_host().is_none_or(|host| rights.may(verb, host))
             }
             _ => rights.may_within(verb, &self.scope()),
         }
@@ -77,7 +81,9 @@ impl Subject {
     /// Returns the ensemble that would change, if the request is about a single one.
     pub const fn ensemble(&self) -> Option<&EnsembleName> {
         match self {
-            Self::Operation { ensemble, .. } | Self::Direct(DirectChange { ensemble, .. }) => Some(ensemble),
+            Self::Operation { ensemble, .. } | Self::Direct(DirectChange { ensemble, .. }) => {
+                Some(ensemble)
+            }
             Self::Role(_) | Self::Bulk(_) => None,
         }
     }
@@ -112,24 +118,31 @@ impl Subject {
     /// Returns the verb that a requester with these rights lacks. Any account can ask for a role.
     pub fn missing_verb(&self, rights: &Rights) -> Option<Verb> {
         match self {
-            Self::Operation { ensemble, intent, .. } => {
-                intent.requirements().verbs(ensemble).find(|(verb, name)| !rights.may(*verb, name)).map(|(verb, _)| verb)
-            }
+            Self::Operation { ensemble, intent, .. } => intent
+                .requirements()
+                .verbs(ensemble)
+                .find(|(verb, name)| !rights.may(*verb, name))
+                .map(|(verb, _)| verb),
             Self::Direct(change) => (!change.is_permitted(rights)).then(|| change.verb()),
             Self::Role(_) => None,
-            Self::Bulk(bulk) => Some(bulk.action.descriptor().verb).filter(|verb| !bulk.is_granted(rights, *verb)),
+            Self::Bulk(bulk) => {
+                Some(bulk.action.descriptor().verb).filter(|verb| !bulk.is_granted(rights, *verb))
+            }
         }
     }
 
     /// Returns why a fresh plan is not for the requested change, if it isn't.
     pub fn mismatch(&self, plan: &Plan) -> Option<Cause> {
         let is_lost_adoption = |fact: &GuardFact| {
-            matches!(fact, GuardFact::Create(CreateFact::VolumesTakenOver { .. })) && plan.guards.iter().all(|guard| guard.fact != *fact)
+            matches!(fact, GuardFact::Create(CreateFact::VolumesTakenOver { .. }))
+                && plan.guards.iter().all(|guard| guard.fact != *fact)
         };
         match self {
             Self::Operation { uid, .. } if *uid != plan.uid => Some(Cause::EnsembleGone),
             // Without the volumes that it was to adopt, a new ensemble would start empty.
-            Self::Operation { warnings, .. } if warnings.iter().any(is_lost_adoption) => Some(Cause::ChangeDiffers),
+            Self::Operation { warnings, .. } if warnings.iter().any(is_lost_adoption) => {
+                Some(Cause::ChangeDiffers)
+            }
             Self::Operation { intent, .. } if *intent == plan.intent => None,
             _ => Some(Cause::ChangeDiffers),
         }
@@ -138,7 +151,10 @@ impl Subject {
     /// Returns the warnings of a fresh plan that haven't been accepted.
     pub fn new_warnings(&self, plan: &Plan) -> Vec<GuardFact> {
         let Self::Operation { warnings: accepted, .. } = self else { return Vec::new() };
-        warnings::of(plan).filter(|warning| !warnings::is_accepted(warning, accepted)).cloned().collect()
+        warnings::of(plan)
+            .filter(|warning| !warnings::is_accepted(warning, accepted))
+            .cloned()
+            .collect()
     }
 
     pub fn accept_warnings(&mut self, new: Vec<GuardFact>) {

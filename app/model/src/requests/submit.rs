@@ -13,15 +13,18 @@ pub const MAX_DAYS_AHEAD: u16 = 90;
 const APPROVAL_WAIT_MS: i64 = 7 * DAY;
 /// How long an emergency waits for its approval. It must not outlive its incident.
 const EMERGENCY_WAIT_MS: i64 = 4 * HOUR;
-/// How long an approved request waits for a chance to start. One that misses a weekly window gets the next.
+/// How long an approved request waits for a chance to start. One that misses a weekly window gets
+/// the next.
 const START_WAIT_MS: i64 = 8 * DAY;
-/// How late a change may start after its chosen time. One that was meant for the night must not run at noon.
+/// How late a change may start after its chosen time. One that was meant for the night must not run
+/// at noon.
 const MAX_DELAY_MS: i64 = HOUR;
 
 /// How to treat a change that can't or shouldn't start at once. By default it is refused.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SubmitOptions {
-    /// Whether the caller can handle a request in place of a started change. A later `start` implies it.
+    /// Whether the caller can handle a request in place of a started change. A later `start`
+    /// implies it.
     pub allow_request: bool,
     pub start: StartTime,
     /// The reason to skip windows and freezes. Approval, bans and ceilings still apply.
@@ -80,7 +83,11 @@ mod tests {
             (StartTime::At(at(DAY)), DAY + HOUR, DAY + HOUR),
             (StartTime::At(at(30 * DAY)), 7 * DAY, 30 * DAY + HOUR),
         ] {
-            assert_eq!(SubmitOptions { start, ..SubmitOptions::default() }.approval_deadline(at(0)), at(approval), "{start:?}");
+            assert_eq!(
+                SubmitOptions { start, ..SubmitOptions::default() }.approval_deadline(at(0)),
+                at(approval),
+                "{start:?}"
+            );
             assert_eq!(start.start_deadline(at(20 * DAY)), at(latest_start), "{start:?}");
         }
     }

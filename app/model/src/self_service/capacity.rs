@@ -2,7 +2,8 @@
 //!
 //! # Invariants
 //!
-//! - A ceiling refuses only growth of its own resource, so a scope that is over a lowered ceiling can still shrink and recover.
+//! - A ceiling refuses only growth of its own resource, so a scope that is over a lowered ceiling
+//!   can still shrink and recover.
 //! - An ensemble counts once, with the larger of what was observed and what is reserved for it.
 
 mod claim;
@@ -16,10 +17,15 @@ use strum::{IntoStaticStr, VariantArray};
 
 use crate::{kubernetes::quantity::Quantity, variants::variants};
 
-pub use claim::{Allocation, Allocations, CapacityClaim, CeilingCheck, CeilingExceeded, CeilingResult, Reservation};
+pub use claim::{
+    Allocation, Allocations, CapacityClaim, CeilingCheck, CeilingExceeded, CeilingResult,
+    Reservation,
+};
 
 /// Something that a ceiling limits. Amounts are counts, millicores or bytes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Resource {
@@ -44,8 +50,13 @@ impl Resource {
             Resource::Ensembles | Resource::Members => amount.to_string(),
             Resource::Cpu => Quantity::from_milli(amount).to_string(),
             Resource::Memory | Resource::Storage => {
-                let exact = BYTE_UNITS.iter().filter(|(_, size)| amount > 0 && amount.is_multiple_of(*size));
-                exact.max_by_key(|(_, size)| *size).map_or_else(|| amount.to_string(), |(unit, size)| format!("{}{unit}", amount / size))
+                let exact = BYTE_UNITS
+                    .iter()
+                    .filter(|(_, size)| amount > 0 && amount.is_multiple_of(*size));
+                exact.max_by_key(|(_, size)| *size).map_or_else(
+                    || amount.to_string(),
+                    |(unit, size)| format!("{}{unit}", amount / size),
+                )
             }
         }
     }
@@ -163,6 +174,7 @@ pub struct ScopeUsage {
     pub used: Footprint,
     /// The part of `used` that is held for approved, running and just finished changes.
     pub reserved: Footprint,
-    /// Whether all clusters of the scope are reachable and listed. If not, the figures are the last known ones.
+    /// Whether all clusters of the scope are reachable and listed. If not, the figures are the last
+    /// known ones.
     pub is_current: bool,
 }

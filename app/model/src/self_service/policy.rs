@@ -1,9 +1,11 @@
 //! Policies: the rules within which a team changes its ensembles without asking.
 //!
-//! A [`Policy`] belongs to a scope. Each policy that covers an ensemble checks a [`ProposedChange`] on its own, and the checks together
-//! are the [`PolicyDecision`]. The strictest policy therefore wins, and each check can name whom to ask.
+//! A [`Policy`] belongs to a scope. Each policy that covers an ensemble checks a [`ProposedChange`]
+//! on its own, and the checks together are the [`PolicyDecision`]. The strictest policy therefore
+//! wins, and each check can name whom to ask.
 //!
-//! Windows and freezes are in local time here. The server resolves them, because the time zone database is too large for the browser.
+//! Windows and freezes are in local time here. The server resolves them, because the time zone
+//! database is too large for the browser.
 
 mod action;
 pub mod allow_list;
@@ -23,7 +25,10 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
-use crate::{Timestamp, access::Scope, actions::create::Preset, backups::mode::BackupMode, self_service::capacity::Ceilings};
+use crate::{
+    Timestamp, access::Scope, actions::create::Preset, backups::mode::BackupMode,
+    self_service::capacity::Ceilings,
+};
 
 pub use action::{PolicyAction, Rule, TimeLimits};
 pub use allow_list::PodAllowLists;
@@ -37,7 +42,8 @@ pub use window::Window;
 
 /// The rules of one scope.
 ///
-/// Unknown fields are an error, so that a replica never enforces only part of a policy that a newer release wrote.
+/// Unknown fields are an error, so that a replica never enforces only part of a policy that a newer
+/// release wrote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Policy {
@@ -53,7 +59,8 @@ pub struct Policy {
     pub versions: Vec<String>,
     pub ceilings: Ceilings,
     pub pods: PodAllowLists,
-    /// The values that a new ensemble's pod template gets unless it has its own, each as `field=value`.
+    /// The values that a new ensemble's pod template gets unless it has its own, each as
+    /// `field=value`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pod_defaults: Vec<String>,
     /// An action without an entry is free.
@@ -94,8 +101,9 @@ impl Policy {
 
     /// Returns the rule in force for an action.
     ///
-    /// A custom size at least needs approval where presets are listed, and so does a restore where writing znodes isn't free. A ban on
-    /// writes doesn't ban restores, so that lost data can be recovered.
+    /// A custom size at least needs approval where presets are listed, and so does a restore where
+    /// writing znodes isn't free. A ban on writes doesn't ban restores, so that lost data can be
+    /// recovered.
     pub fn rule(&self, action: PolicyAction) -> Rule {
         let rule = self.rules.get(&action).copied().unwrap_or_default();
         let implies_approval = match action {
@@ -110,9 +118,14 @@ impl Policy {
         if self.presets.is_empty() { &Preset::ALL } else { &self.presets }
     }
 
-    /// Returns whether the version or its series is listed. `3.9` allows `3.9.4`, but `3.9.1` doesn't allow `3.9.10`.
+    /// Returns whether the version or its series is listed. `3.9` allows `3.9.4`, but `3.9.1`
+    /// doesn't allow `3.9.10`.
     pub fn allows_version(&self, version: &str) -> bool {
-        let matches = |listed: &String| version.strip_prefix(listed).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '-']));
+        let matches = |listed: &String| {
+            version
+                .strip_prefix(listed)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '-']))
+        };
         self.versions.is_empty() || self.versions.iter().any(matches)
     }
 
@@ -123,7 +136,19 @@ impl Policy {
 }
 
 /// Whether a change needs a reason, laxest first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ReasonRule {
@@ -140,7 +165,8 @@ impl ReasonRule {
     }
 }
 
-/// Returns whether one of the policies that cover an ensemble makes the reason for a change to znodes optional, and none requires it.
+/// Returns whether one of the policies that cover an ensemble makes the reason for a change to
+/// znodes optional, and none requires it.
 pub fn is_znode_reason_optional(policies: &[Policy]) -> bool {
     policies.iter().filter_map(|policy| policy.znode_reasons).max() == Some(ReasonRule::Optional)
 }
@@ -161,14 +187,17 @@ impl StoredPolicy {
     pub const ABSENT: i64 = 0;
 }
 
-/// Returns the scopes whose policies apply throughout `scope`, from everything down to the scope itself.
+/// Returns the scopes whose policies apply throughout `scope`, from everything down to the scope
+/// itself.
 pub fn enclosing_scopes(scope: &Scope) -> Vec<Scope> {
-    let mut scopes: Vec<Scope> = std::iter::successors(Some(scope.ensembles().clone()), parent_scope).collect();
+    let mut scopes: Vec<Scope> =
+        std::iter::successors(Some(scope.ensembles().clone()), parent_scope).collect();
     scopes.reverse();
     scopes
 }
 
-/// Returns the scope whose administrators may change the policy of `scope`. It is wider, so that a team can't lift its own limits.
+/// Returns the scope whose administrators may change the policy of `scope`. It is wider, so that a
+/// team can't lift its own limits.
 pub fn governing_scope(scope: &Scope) -> Scope {
     parent_scope(scope).unwrap_or(Scope::Everything)
 }
@@ -178,7 +207,9 @@ fn parent_scope(scope: &Scope) -> Option<Scope> {
         Scope::Everything => None,
         Scope::Cluster(_) => Some(Scope::Everything),
         Scope::Namespace(cluster, _) => Some(Scope::Cluster(cluster.clone())),
-        Scope::Ensemble(name) => Some(Scope::Namespace(name.cluster.clone(), name.namespace.clone())),
+        Scope::Ensemble(name) => {
+            Some(Scope::Namespace(name.cluster.clone(), name.namespace.clone()))
+        }
         Scope::Znodes(ensembles, _) => parent_scope(ensembles),
     }
 }

@@ -1,10 +1,15 @@
-//! The requirements of an intent: roles, the rules of policies, and room under ceilings. Planning, filing and starting all read them here.
+//! The requirements of an intent: roles, the rules of policies, and room under ceilings. Planning,
+//! filing and starting all read them here.
 //!
-//! The patterns name every field, so that a new action or parameter doesn't compile until its requirements are decided.
+//! The patterns name every field, so that a new action or parameter doesn't compile until its
+//! requirements are decided.
 
 use crate::{
     EnsembleName, Verb,
-    actions::{create::CreateSpec, intent::Intent, pod_template::PodChange, security::SecurityChange, settings::SettingKey},
+    actions::{
+        create::CreateSpec, intent::Intent, pod_template::PodChange, security::SecurityChange,
+        settings::SettingKey,
+    },
     ensemble::security::{CertificateSource, Security},
     self_service::policy::PolicyAction,
 };
@@ -42,7 +47,9 @@ pub enum Growth<'a> {
 
 impl Intent {
     pub fn requirements(&self) -> Requirements<'_> {
-        use PolicyAction::{Configure, PodTemplate, Replace, Restore, Stop, Upgrade, ZnodeDelete, ZnodeWrite};
+        use PolicyAction::{
+            Configure, PodTemplate, Replace, Restore, Stop, Upgrade, ZnodeDelete, ZnodeWrite,
+        };
         let action = self.action();
         let base = Requirements {
             verbs: vec![action.descriptor().verb],
@@ -54,16 +61,23 @@ impl Intent {
         match self {
             Self::Create(spec) => base.with_creation(spec),
             Self::Scale { to } => Requirements { growth: Growth::Members(*to), ..base },
-            Self::ScaleWithObservers { to, observers } => Requirements { growth: Growth::Members(to.saturating_add(*observers)), ..base },
+            Self::ScaleWithObservers { to, observers } => {
+                Requirements { growth: Growth::Members(to.saturating_add(*observers)), ..base }
+            }
             Self::PodTemplate { changes } => Requirements { growth: Growth::Pods(changes), ..base },
-            Self::ExpandVolumes { volume: _, storage: _ } => Requirements { growth: Growth::Volumes, ..base },
+            Self::ExpandVolumes { volume: _, storage: _ } => {
+                Requirements { growth: Growth::Volumes, ..base }
+            }
             Self::Security(change) => Requirements { grant: Grant::IfWider(change), ..base },
             Self::Adopt => Requirements { rules: vec![Upgrade, Configure, PodTemplate], ..base },
             // The rule `restore` alone is for filling an empty ensemble that keeps running.
-            Self::Restore { source, at: _, zxid: _ } => {
-                Requirements { source: Some(source), rules: vec![Restore, Stop, ZnodeWrite, ZnodeDelete], ..base }
-            }
-            // No ceiling may stand in the way of a recovery. Stopped members, and the volumes that would replace theirs, count already.
+            Self::Restore { source, at: _, zxid: _ } => Requirements {
+                source: Some(source),
+                rules: vec![Restore, Stop, ZnodeWrite, ZnodeDelete],
+                ..base
+            },
+            // No ceiling may stand in the way of a recovery. Stopped members, and the volumes that
+            // would replace theirs, count already.
             Self::Recover { lost: _ } => Requirements { rules: vec![Restore, Replace], ..base },
             Self::Start | Self::Repair | Self::Replace { myid: _ } => base,
             Self::Restart { by: _ }
@@ -79,12 +93,18 @@ impl Intent {
 
 impl<'a> Requirements<'a> {
     /// Returns each verb that a change to `ensemble` takes, with the ensemble that it is needed on.
-    pub fn verbs<'b>(&'b self, ensemble: &'b EnsembleName) -> impl Iterator<Item = (Verb, &'b EnsembleName)> {
-        self.verbs.iter().map(move |verb| (*verb, ensemble)).chain(self.source.map(|source| (Verb::Admin, source)))
+    pub fn verbs<'b>(
+        &'b self,
+        ensemble: &'b EnsembleName,
+    ) -> impl Iterator<Item = (Verb, &'b EnsembleName)> {
+        self.verbs
+            .iter()
+            .map(move |verb| (*verb, ensemble))
+            .chain(self.source.map(|source| (Verb::Admin, source)))
     }
 
-    /// Returns whether clients would gain access to an ensemble with this configuration. That outlasts a temporary role, so it takes a
-    /// permanent administrator.
+    /// Returns whether clients would gain access to an ensemble with this configuration. That
+    /// outlasts a temporary role, so it takes a permanent administrator.
     pub fn grants_access(&self, current: &Security) -> bool {
         match self.grant {
             Grant::Never => false,
@@ -113,12 +133,15 @@ impl<'a> Requirements<'a> {
             package: _,
             network_policy: _,
         } = spec;
-        let has_identities = security.has_client_sasl() || security.trusted_sources().any(|source| *source != CertificateSource::Menagerie);
+        let has_identities = security.has_client_sasl()
+            || security.trusted_sources().any(|source| *source != CertificateSource::Menagerie);
         // No preset has any of these.
-        if has_identities || settings.iter().any(|change| change.key != SettingKey::MetricsProvider) {
+        if has_identities || settings.iter().any(|change| change.key != SettingKey::MetricsProvider)
+        {
             self.rules.push(PolicyAction::Configure);
         }
-        // Users and holders of certificates get whatever the ACLs in the kept data grant to their names.
+        // Users and holders of certificates get whatever the ACLs in the kept data grant to their
+        // names.
         if has_identities && *reuses_volumes {
             self.verbs.push(Verb::Admin);
             self.grant = Grant::Always;

@@ -17,7 +17,8 @@ pub enum IsolationFact {
     Quotas(Option<bool>),
     /// The ACLs above the chroot let no client write.
     AncestorsClosed,
-    /// The ACL of this znode above the chroot lets some clients write. They aren't named, because they may be neighbours.
+    /// The ACL of this znode above the chroot lets some clients write. They aren't named, because
+    /// they may be neighbours.
     AncestorRestricted {
         path: ZnodePath,
     },
@@ -40,7 +41,10 @@ impl IsolationFact {
             Self::Acls(is_enforced) | Self::Quotas(is_enforced) => *is_enforced,
             Self::AncestorRestricted { .. } => None,
             Self::AncestorsClosed | Self::QuotaTree { is_open: false } => Some(true),
-            Self::WeakRelease { .. } | Self::AncestorOpen { .. } | Self::QuotaTree { is_open: true } | Self::SharedResources => Some(false),
+            Self::WeakRelease { .. }
+            | Self::AncestorOpen { .. }
+            | Self::QuotaTree { is_open: true }
+            | Self::SharedResources => Some(false),
         }
     }
 }
@@ -50,10 +54,13 @@ impl Tenant {
         acl.iter().any(|entry| self.admits_others(entry))
     }
 
-    /// Returns the ACL without the entries that admit others. The tenant gets what its own clients may have had through those.
+    /// Returns the ACL without the entries that admit others. The tenant gets what its own clients
+    /// may have had through those.
     pub fn close(&self, acl: &[Acl]) -> Vec<Acl> {
-        let has =
-            |permission: fn(&Acl) -> bool| acl.iter().any(|entry| permission(entry) && (self.is_named_by(entry) || is_anonymous(entry)));
+        let has = |permission: fn(&Acl) -> bool| {
+            acl.iter()
+                .any(|entry| permission(entry) && (self.is_named_by(entry) || is_anonymous(entry)))
+        };
         let own = Acl {
             read: has(|entry| entry.read),
             write: has(|entry| entry.write),
@@ -62,13 +69,16 @@ impl Tenant {
             admin: has(|entry| entry.admin),
             ..self.acl_entry()
         };
-        let kept = acl.iter().filter(|entry| !self.admits_others(entry) && !self.is_named_by(entry));
+        let kept =
+            acl.iter().filter(|entry| !self.admits_others(entry) && !self.is_named_by(entry));
         [own].into_iter().chain(kept.cloned()).collect()
     }
 
-    /// Digests, certificates and ordinary users don't count, because the team has chosen each of them.
+    /// Digests, certificates and ordinary users don't count, because the team has chosen each of
+    /// them.
     fn admits_others(&self, entry: &Acl) -> bool {
-        let is_neighbour = entry.scheme == "sasl" && is_tenant_user(&entry.id) && !self.is_named_by(entry);
+        let is_neighbour =
+            entry.scheme == "sasl" && is_tenant_user(&entry.id) && !self.is_named_by(entry);
         (is_anonymous(entry) || is_neighbour) && (entry.read || allows_changes(entry))
     }
 }
@@ -119,21 +129,34 @@ mod tests {
             failure: None,
             created_at: Timestamp::from_ms(0),
         };
-        let parse = |text: &str| -> Vec<Acl> { text.split(',').map(|entry| entry.parse().unwrap()).collect() };
+        let parse = |text: &str| -> Vec<Acl> {
+            text.split(',').map(|entry| entry.parse().unwrap()).collect()
+        };
         for (open, closed) in [
             ("world:anyone:cdrwa", "sasl:tenant-0000000001:cdrwa"),
             ("sasl:tenant-0000000001:cdrwa,world:anyone:r", "sasl:tenant-0000000001:cdrwa"),
             ("ip:10.0.0.0/8:r,digest:ann:hash:a", "sasl:tenant-0000000001:r,digest:ann:hash:a"),
-            ("sasl:tenant-0000000001:ra,sasl:tenant-0000000002:w,sasl:app:r", "sasl:tenant-0000000001:ra,sasl:app:r"),
+            (
+                "sasl:tenant-0000000001:ra,sasl:tenant-0000000002:w,sasl:app:r",
+                "sasl:tenant-0000000001:ra,sasl:app:r",
+            ),
         ] {
             assert_eq!(tenant.close(&parse(open)), parse(closed));
-            assert!(tenant.is_open_to_others(&parse(open)) && !tenant.is_open_to_others(&parse(closed)), "{open}");
+            assert!(
+                tenant.is_open_to_others(&parse(open)) && !tenant.is_open_to_others(&parse(closed)),
+                "{open}"
+            );
         }
     }
 
     #[test]
     fn permission_for_everyone_or_an_address_is_open_to_any_login() {
-        for (text, is_open) in [("world:anyone:r", true), ("ip:10.0.0.0/8:w", true), ("ip:10.0.0.1:", false), ("sasl:app:cdrwa", false)] {
+        for (text, is_open) in [
+            ("world:anyone:r", true),
+            ("ip:10.0.0.0/8:w", true),
+            ("ip:10.0.0.1:", false),
+            ("sasl:app:cdrwa", false),
+        ] {
             assert_eq!(is_open_to_any_login(&[text.parse().unwrap()]), is_open, "{text}");
         }
     }

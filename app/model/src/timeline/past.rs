@@ -1,4 +1,5 @@
-//! The recorded state of an ensemble. Stored as JSON: new fields need a default, and serialised names must not change.
+//! The recorded state of an ensemble. Stored as JSON: new fields need a default, and serialised
+//! names must not change.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,7 @@
 //! Time series of member metrics.
 //!
-//! Each point is the peak of its interval, so short spikes survive downsampling and merging is idempotent.
+//! Each point is the peak of its interval, so short spikes survive downsampling and merging is
+//! idempotent.
 
 use std::ops::Range;
 
@@ -10,7 +11,9 @@ use strum::VariantArray;
 use crate::{MyId, Timestamp, VoterState, variants::variants};
 
 /// A recorded metric. The discriminants are stored and must not change.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Metric {
     /// An index into [`ROLES`].
@@ -32,7 +35,8 @@ pub enum Metric {
     Heap = 8,
     /// Reads and pings between two polls, in tenths per second.
     Reads = 9,
-    /// Changed znodes in the whole ensemble, in tenths per second. Recorded for the leader, as are the next and `Ephemerals`.
+    /// Changed znodes in the whole ensemble, in tenths per second. Recorded for the leader, as are
+    /// the next and `Ephemerals`.
     Writes = 10,
     /// The paths and data of those changes, in bytes per second.
     WrittenBytes = 11,
@@ -44,8 +48,8 @@ pub enum Metric {
     Canary = 15,
 }
 
-/// The values of [`Metric::Role`]. If two occur in one interval, the later entry wins. The indexes are stored, so the order must not
-/// change.
+/// The values of [`Metric::Role`]. If two occur in one interval, the later entry wins. The indexes
+/// are stored, so the order must not change.
 pub const ROLES: [VoterState; 8] = [
     VoterState::Stopped,
     VoterState::Follower,
@@ -69,7 +73,12 @@ impl Metric {
     /// Converts a value to milliseconds, bytes, a count, or one of the last two per second.
     pub fn in_base_unit(self, value: u32) -> f64 {
         match self {
-            Self::Latency | Self::Fsync | Self::Reads | Self::Writes | Self::NewSessions | Self::Canary => f64::from(value) / 10.0,
+            Self::Latency
+            | Self::Fsync
+            | Self::Reads
+            | Self::Writes
+            | Self::NewSessions
+            | Self::Canary => f64::from(value) / 10.0,
             Self::Bytes => f64::from(value) * 1e3,
             Self::Heap => f64::from(value) * 1e6,
             _ => value.into(),
@@ -137,7 +146,9 @@ impl Series {
 
     /// Returns the highest value of any member in each interval.
     pub fn peaks(&self, metric: Metric) -> Vec<Option<u32>> {
-        (0..self.points).map(|point| self.lines_for(metric).filter_map(|line| line.values[point]).max()).collect()
+        (0..self.points)
+            .map(|point| self.lines_for(metric).filter_map(|line| line.values[point]).max())
+            .collect()
     }
 
     /// Records a measurement. Ignores it if it is outside the series' time range.
@@ -152,16 +163,24 @@ impl Series {
     pub fn merge(&mut self, other: &Self) {
         let runs = self.runs(other);
         for line in &other.lines {
-            let peak_of = |source: &Range<usize>| line.values.get(source.clone())?.iter().flatten().copied().max();
-            let mut updates = runs.iter().filter_map(|(source, target)| Some((peak_of(source)?, target.clone()))).peekable();
+            let peak_of = |source: &Range<usize>| {
+                line.values.get(source.clone())?.iter().flatten().copied().max()
+            };
+            let mut updates = runs
+                .iter()
+                .filter_map(|(source, target)| Some((peak_of(source)?, target.clone())))
+                .peekable();
             if updates.peek().is_some() {
                 let peaks = self.values(line.metric, line.myid);
-                updates.for_each(|(value, target)| peaks[target].iter_mut().for_each(|peak| *peak = Some(value).max(*peak)));
+                updates.for_each(|(value, target)| {
+                    peaks[target].iter_mut().for_each(|peak| *peak = Some(value).max(*peak))
+                });
             }
         }
     }
 
-    /// Groups adjacent points of `other` that overlap the same points of this series. Returns pairs of their range and ours.
+    /// Groups adjacent points of `other` that overlap the same points of this series. Returns pairs
+    /// of their range and ours.
     fn runs(&self, other: &Self) -> Vec<(Range<usize>, Range<usize>)> {
         let mut runs: Vec<(Range<usize>, Range<usize>)> = Vec::new();
         for point in 0..other.points {
@@ -178,20 +197,28 @@ impl Series {
     /// Fills missing values from a series with the same intervals.
     pub fn fill_gaps(&mut self, other: &Self) {
         for line in &other.lines {
-            self.values(line.metric, line.myid).iter_mut().zip(&line.values).for_each(|(target, source)| *target = target.or(*source));
+            self.values(line.metric, line.myid)
+                .iter_mut()
+                .zip(&line.values)
+                .for_each(|(target, source)| *target = target.or(*source));
         }
     }
 
     fn overlapping(&self, from: Timestamp, ms: i64) -> Range<usize> {
-        let point = |ms: i64| (ms - self.from.ms()).div_euclid(self.step_ms).clamp(0, self.points as i64) as usize;
+        let point = |ms: i64| {
+            (ms - self.from.ms()).div_euclid(self.step_ms).clamp(0, self.points as i64) as usize
+        };
         point(from.ms())..point(from.ms() + ms + self.step_ms - 1)
     }
 
     fn values(&mut self, metric: Metric, myid: MyId) -> &mut [Option<u32>] {
-        let index = self.lines.binary_search_by_key(&(metric, myid), |line| (line.metric, line.myid)).unwrap_or_else(|index| {
-            self.lines.insert(index, Line { metric, myid, values: vec![None; self.points] });
-            index
-        });
+        let index = self
+            .lines
+            .binary_search_by_key(&(metric, myid), |line| (line.metric, line.myid))
+            .unwrap_or_else(|index| {
+                self.lines.insert(index, Line { metric, myid, values: vec![None; self.points] });
+                index
+            });
         &mut self.lines[index].values
     }
 }

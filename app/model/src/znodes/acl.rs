@@ -52,11 +52,13 @@ pub struct ParseAclError;
 
 /// The placeholder for a masked digest.
 const MASK: &str = ":x";
-/// Sizes of SHA-1, the default, and of the stronger hashes that `DigestAuthenticationProvider.digestAlg` can name.
+/// Sizes of SHA-1, the default, and of the stronger hashes that
+/// `DigestAuthenticationProvider.digestAlg` can name.
 const HASH_BYTES: [usize; 5] = [20, 28, 32, 48, 64];
 
 impl Acl {
-    /// Masks the digest, from which the password could be brute-forced. ZooKeeper does the same for readers without ADMIN.
+    /// Masks the digest, from which the password could be brute-forced. ZooKeeper does the same for
+    /// readers without ADMIN.
     #[must_use]
     pub fn masked(mut self) -> Self {
         if self.scheme == "digest"
@@ -71,29 +73,45 @@ impl Acl {
         self.scheme == "digest" && self.id.find(':').is_some_and(|colon| &self.id[colon..] == MASK)
     }
 
-    /// Returns whether this digest entry holds something other than a hash, usually a password. No client can ever match it.
+    /// Returns whether this digest entry holds something other than a hash, usually a password. No
+    /// client can ever match it.
     pub fn has_invalid_digest(&self) -> bool {
         let is_hash = |text: &str| {
             let digits = text.trim_end_matches('=');
-            let is_base64 = text.len().is_multiple_of(4) && digits.bytes().all(|c| c.is_ascii_alphanumeric() || b"+/".contains(&c));
-            // A generated password such as that of `openssl rand -hex 32`. No real hash has only these characters.
+            let is_base64 = text.len().is_multiple_of(4)
+                && digits.bytes().all(|c| c.is_ascii_alphanumeric() || b"+/".contains(&c));
+            // A generated password such as that of `openssl rand -hex 32`. No real hash has only
+            // these characters.
             let is_hex = digits.bytes().all(|c| c.is_ascii_hexdigit());
             is_base64 && !is_hex && HASH_BYTES.contains(&(digits.len() * 3 / 4))
         };
-        self.scheme == "digest" && !self.is_masked() && !self.id.split_once(':').is_some_and(|(_, hash)| is_hash(hash))
+        self.scheme == "digest"
+            && !self.is_masked()
+            && !self.id.split_once(':').is_some_and(|(_, hash)| is_hash(hash))
     }
 
-    /// Returns whether an entry has a password in place of a digest, and no valid entry has the right to repair that.
+    /// Returns whether an entry has a password in place of a digest, and no valid entry has the
+    /// right to repair that.
     pub fn is_administered_by_password(acl: &[Self]) -> bool {
-        acl.iter().any(Self::has_invalid_digest) && acl.iter().all(|entry| !entry.admin || entry.has_invalid_digest())
+        acl.iter().any(Self::has_invalid_digest)
+            && acl.iter().all(|entry| !entry.admin || entry.has_invalid_digest())
     }
 }
 
 impl fmt::Display for Acl {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}:", self.scheme, self.id)?;
-        let granted = [(self.create, "c"), (self.delete, "d"), (self.read, "r"), (self.write, "w"), (self.admin, "a")];
-        granted.into_iter().filter(|(granted, _)| *granted).try_for_each(|(_, letter)| f.write_str(letter))
+        let granted = [
+            (self.create, "c"),
+            (self.delete, "d"),
+            (self.read, "r"),
+            (self.write, "w"),
+            (self.admin, "a"),
+        ];
+        granted
+            .into_iter()
+            .filter(|(granted, _)| *granted)
+            .try_for_each(|(_, letter)| f.write_str(letter))
     }
 }
 
@@ -110,7 +128,15 @@ impl FromStr for Acl {
         let has = |letter| letters.contains(letter);
         let scheme = scheme.to_owned();
         let id = id.to_owned();
-        Ok(Self { scheme, id, read: has('r'), write: has('w'), create: has('c'), delete: has('d'), admin: has('a') })
+        Ok(Self {
+            scheme,
+            id,
+            read: has('r'),
+            write: has('w'),
+            create: has('c'),
+            delete: has('d'),
+            admin: has('a'),
+        })
     }
 }
 
@@ -138,7 +164,10 @@ mod tests {
     #[test]
     fn only_digests_are_masked() {
         let masked = |text: &str| text.parse::<Acl>().unwrap().masked();
-        assert_eq!(masked("digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r").to_string(), "digest:ann:x:r");
+        assert_eq!(
+            masked("digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r").to_string(),
+            "digest:ann:x:r"
+        );
         assert!(masked("digest:ann:abc:r").is_masked() && !masked("ip:10.0.0.0/8:r").is_masked());
     }
 }

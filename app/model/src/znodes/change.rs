@@ -9,7 +9,8 @@ pub use blocker::{ImportFileError, NoUndo, ZnodeBlocker, ZnodeInputError, ZnodeO
 pub use mode::ZnodeMode;
 pub use quota::{Quota, QuotaLimit, QuotaLimits};
 
-/// The maximum data size that Menagerie shows or writes for one znode. The ensemble's `jute.maxbuffer` is usually lower.
+/// The maximum data size that Menagerie shows or writes for one znode. The ensemble's
+/// `jute.maxbuffer` is usually lower.
 pub const MAX_DATA_BYTES: usize = 8 << 20;
 
 /// The maximum size of a text whose concurrent edits are merged.
@@ -18,8 +19,10 @@ pub const MAX_MERGE_BYTES: usize = 64 * 1024;
 /// The maximum number of znodes in one deletion or ACL change.
 pub const MAX_ZNODES: u32 = 100_000;
 
-/// The maximum number of the newest children that a deletion can be told to keep. Each batch holds their names in memory.
+/// The maximum number of the newest children that a deletion can be told to keep. Each batch holds
+/// their names in memory.
 pub const MAX_KEPT_CHILDREN: u16 = 10_000;
 
-/// The maximum number of counter increments (steps) per request, across all parents. Each step costs two ZooKeeper operations.
+/// The maximum number of counter increments (steps) per request, across all parents. Each step
+/// costs two ZooKeeper operations.
 pub const MAX_COUNTER_STEPS: u32 = 200_000;

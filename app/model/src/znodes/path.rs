@@ -1,4 +1,5 @@
-//! A znode's absolute path, checked by the rules of ZooKeeper's `PathUtils.validatePath` (the same from 3.4 to 3.9).
+//! A znode's absolute path, checked by the rules of ZooKeeper's `PathUtils.validatePath` (the same
+//! from 3.4 to 3.9).
 
 use std::{cmp::Ordering, fmt};
 
@@ -39,7 +40,8 @@ impl ZnodePath {
         Self("/".into())
     }
 
-    /// Parses a path from a request. Also limits its size, and rejects characters in Java's surrogate range and private use area.
+    /// Parses a path from a request. Also limits its size, and rejects characters in Java's
+    /// surrogate range and private use area.
     pub fn parse_input(text: &str) -> Result<Self, PathError> {
         if text.len() > MAX_PATH_BYTES || text.matches('/').count() > MAX_PATH_DEPTH {
             return Err(PathError::TooLong);
@@ -52,7 +54,12 @@ impl ZnodePath {
 
     /// Checks a stored path, which may predate the limits of [`Self::parse_input`].
     pub fn parse(text: &str) -> Result<Self, PathError> {
-        let refused = |c: &char| matches!(*c, '\u{0}'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{f000}'..='\u{f8ff}' | '\u{fff0}'..='\u{ffff}');
+        let refused = |c: &char| {
+            matches!(
+                *c,
+                '\u{0}'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{f000}'..='\u{f8ff}' | '\u{fff0}'..='\u{ffff}'
+            )
+        };
         if !text.starts_with('/') {
             return Err(PathError::NotAbsolute);
         }
@@ -103,13 +110,18 @@ impl ZnodePath {
 
     /// Works like [`Self::contains`], for a path that hasn't been parsed.
     pub fn contains_str(&self, other: &str) -> bool {
-        self.0 == "/" || other.strip_prefix(&self.0).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        self.0 == "/"
+            || other
+                .strip_prefix(&self.0)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     }
 
     /// Returns this path after moving `from` to `to`, or `None` if it is outside `from`.
     pub fn rebase(&self, from: &Self, to: &Self) -> Option<Self> {
         let prefix_len = |path: &Self| path.0.trim_end_matches('/').len();
-        let suffix = from.contains(self).then(|| &self.0[prefix_len(from)..self.0.len().max(prefix_len(from))])?;
+        let suffix = from
+            .contains(self)
+            .then(|| &self.0[prefix_len(from)..self.0.len().max(prefix_len(from))])?;
         let path = format!("{}{}", &to.0[..prefix_len(to)], suffix.trim_end_matches('/'));
         Some(Self(if path.is_empty() { "/".into() } else { path }))
     }
@@ -137,19 +149,26 @@ impl ZnodePath {
 
 /// Formats a name or a path so that different ones look different.
 ///
-/// Invisible characters, direction marks and unusual spaces become codes. A space at either end of a name, or beside another, becomes `␣`.
+/// Invisible characters, direction marks and unusual spaces become codes. A space at either end of
+/// a name, or beside another, becomes `␣`.
 pub fn escape_invisible(text: &str) -> String {
     let is_invisible = |c: char| {
         c.is_control()
             || c.is_whitespace()
-            || matches!(c, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
+            || matches!(
+                c,
+                '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}'
+            )
     };
     let mut escaped = String::with_capacity(text.len());
     for (index, c) in text.char_indices() {
         match c {
             ' ' => {
-                let neighbours = [text[..index].chars().next_back(), text[index + 1..].chars().next()];
-                let is_between_words = neighbours.iter().all(|neighbour| neighbour.is_some_and(|c| c != ' ' && c != '/'));
+                let neighbours =
+                    [text[..index].chars().next_back(), text[index + 1..].chars().next()];
+                let is_between_words = neighbours
+                    .iter()
+                    .all(|neighbour| neighbour.is_some_and(|c| c != ' ' && c != '/'));
                 escaped.push(if is_between_words { ' ' } else { '␣' });
             }
             // Escape a literal `\u{`, so that it can't be mistaken for an escape.
@@ -180,7 +199,8 @@ impl fmt::Display for ZnodePath {
     }
 }
 
-/// Compares two absolute or two relative paths in walk order: a znode before its children, and siblings by name.
+/// Compares two absolute or two relative paths in walk order: a znode before its children, and
+/// siblings by name.
 pub fn cmp_walk_order(a: &str, b: &str) -> Ordering {
     a.split('/').cmp(b.split('/'))
 }
@@ -202,15 +222,27 @@ mod tests {
     #[test]
     fn input_is_limited_in_length_depth_and_characters() {
         assert!(ZnodePath::parse_input(&"/a".repeat(MAX_PATH_DEPTH)).is_ok());
-        assert_eq!(ZnodePath::parse_input(&"/a".repeat(MAX_PATH_DEPTH + 1)), Err(PathError::TooLong));
-        assert_eq!(ZnodePath::parse_input(&format!("/{}", "a".repeat(MAX_PATH_BYTES))), Err(PathError::TooLong));
+        assert_eq!(
+            ZnodePath::parse_input(&"/a".repeat(MAX_PATH_DEPTH + 1)),
+            Err(PathError::TooLong)
+        );
+        assert_eq!(
+            ZnodePath::parse_input(&format!("/{}", "a".repeat(MAX_PATH_BYTES))),
+            Err(PathError::TooLong)
+        );
         assert_eq!(ZnodePath::parse_input("/\u{1f600}"), Err(PathError::Character('\u{1f600}')));
     }
 
     #[test]
     fn escape_marks_ambiguous_spaces() {
-        let cases =
-            [("/a b", "/a b"), ("/blue ", "/blue␣"), ("/a / b", "/a␣/␣b"), ("a  b", "a␣␣b"), ("a\u{a0}", r"a\u{a0}"), ("␣", r"\u{2423}")];
+        let cases = [
+            ("/a b", "/a b"),
+            ("/blue ", "/blue␣"),
+            ("/a / b", "/a␣/␣b"),
+            ("a  b", "a␣␣b"),
+            ("a\u{a0}", r"a\u{a0}"),
+            ("␣", r"\u{2423}"),
+        ];
         for (name, escaped) in cases {
             assert_eq!(escape_invisible(name), escaped);
         }
@@ -228,13 +260,18 @@ mod tests {
         assert_eq!(path("/a/b").ancestry(), [path("/"), path("/a"), path("/a/b")]);
         assert_eq!(path("/").ancestry(), [path("/")]);
         assert_eq!(path("/").child("x"), path("/x"));
-        assert_eq!([path("/a/b").parent(), path("/a").parent(), path("/").parent()], [Some(path("/a")), Some(path("/")), None]);
+        assert_eq!(
+            [path("/a/b").parent(), path("/a").parent(), path("/").parent()],
+            [Some(path("/a")), Some(path("/")), None]
+        );
         assert_eq!([path("/a/b").depth(), path("/a").depth(), path("/").depth()], [2, 1, 0]);
     }
 
     #[test]
     fn path_contains_itself_and_descendants() {
-        let contains = |parent: &str, other: &str| ZnodePath::parse(parent).unwrap().contains(&ZnodePath::parse(other).unwrap());
+        let contains = |parent: &str, other: &str| {
+            ZnodePath::parse(parent).unwrap().contains(&ZnodePath::parse(other).unwrap())
+        };
         assert!(contains("/", "/a") && contains("/a", "/a") && contains("/a", "/a/b"));
         assert!(!contains("/a", "/ab") && !contains("/a/b", "/a") && !contains("/a", "/"));
     }

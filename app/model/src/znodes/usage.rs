@@ -1,4 +1,5 @@
-//! The size of a subtree, by branch. These types are stored as JSON, so a new field needs a default.
+//! The size of a subtree, by branch. These types are stored as JSON, so a new field needs a
+//! default.
 
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
@@ -77,7 +78,11 @@ impl HighCounter {
         let version = stat.version.cast_unsigned();
         // ZooKeeper gives its configuration the version -1.
         let is_built_in = path.as_str() == "/zookeeper/config";
-        (sequence.max(version) > 1 << 30 && !is_built_in).then(|| Self { path: path.clone(), sequence, version })
+        (sequence.max(version) > 1 << 30 && !is_built_in).then(|| Self {
+            path: path.clone(),
+            sequence,
+            version,
+        })
     }
 
     pub fn highest(&self) -> u32 {
@@ -121,9 +126,11 @@ impl Usage {
         self.branches.len() as u64 == self.total.children
     }
 
-    /// Returns the size of the root or of one of its children. The branch is empty if it didn't exist, and `None` if that is unknown.
+    /// Returns the size of the root or of one of its children. The branch is empty if it didn't
+    /// exist, and `None` if that is unknown.
     pub fn branch(&self, path: &ZnodePath) -> Option<Branch> {
-        let absent = || Branch { path: path.clone(), bytes: 0, znodes: 0, children: 0, is_estimate: false };
+        let absent =
+            || Branch { path: path.clone(), bytes: 0, znodes: 0, children: 0, is_estimate: false };
         self.branches
             .iter()
             .chain([&self.total])

@@ -29,7 +29,8 @@ impl Confirming {
     }
 }
 
-/// Takes the error and the input of the last submission from the URL, for a page whose data has a plan.
+/// Takes the error and the input of the last submission from the URL, for a page whose data has a
+/// plan.
 pub fn use_confirming<T: 'static>(page: PageResource<T>) -> Confirming {
     let form_error = use_form_error();
     let reason = RwSignal::new(form_error.read_untracked().reason.clone());
@@ -37,7 +38,8 @@ pub fn use_confirming<T: 'static>(page: PageResource<T>) -> Confirming {
     Confirming { form_error, reason, replan: Callback::new(move |()| page.refetch()) }
 }
 
-/// Shows a plan that needs no form before it. `parts` returns how to confirm it, and a choice of other plans if there is one.
+/// Shows a plan that needs no form before it. `parts` returns how to confirm it, and a choice of
+/// other plans if there is one.
 pub fn plan_page(
     plan: PageResource<Plan>,
     parts: impl Fn(&Plan) -> (PlanForm, Option<AnyView>) + Clone + Send + Sync + 'static,
@@ -45,9 +47,13 @@ pub fn plan_page(
     let confirming = use_confirming(plan);
     let body = move |plan: Plan| {
         let (plan_form, choice) = parts(&plan);
-        erased(view! { <PlanView plan plan_form confirming>{choice}</PlanView> })
+        erased(view! {
+            <PlanView plan plan_form confirming>
+                {choice}
+            </PlanView>
+        })
     };
-    erased(view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body/> })
+    erased(view! { <Loaded resource=plan now=|plan: &Plan| Some(plan.planned_at) view=body /> })
 }
 
 impl PlanForm {

@@ -1,5 +1,5 @@
-//! A plan's summary: its verdict, the impact on clients, and the quorum before and after. If the plan becomes outdated, a notice takes the
-//! verdict's place, so the content below doesn't shift.
+//! A plan's summary: its verdict, the impact on clients, and the quorum before and after. If the
+//! plan becomes outdated, a notice takes the verdict's place, so the content below doesn't shift.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -35,7 +35,9 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
     let before = plan.now.clone();
     let after = plan.after.clone();
     let current = Memo::new(move |_| {
-        drift.latest.with(|current| current.as_ref().map_or_else(|| before.clone(), |status| status.quorum_bar.clone()))
+        drift.latest.with(|current| {
+            current.as_ref().map_or_else(|| before.clone(), |status| status.quorum_bar.clone())
+        })
     });
     let shape = move || if is_outdated.get() { Shape::Warn } else { verdict_shape };
     let headline = move || {
@@ -45,12 +47,20 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
             ((text.verdict)(&plan), describe_plan(&plan))
         };
         view! {
-            <h2 id="sum"><Mark shape=shape()/>{title}</h2>
+            <h2 id="sum">
+                <Mark shape=shape() />
+                {title}
+            </h2>
             <p class="soft">{detail}</p>
         }
     };
     view! {
-        <section class="panel sum" data-s=move || shape().key() aria-labelledby="sum" aria-live="polite">
+        <section
+            class="panel sum"
+            data-s=move || shape().key()
+            aria-labelledby="sum"
+            aria-live="polite"
+        >
             <div>{headline}</div>
             <dl class="ba">
                 {(!is_new).then(|| view! { {move || labelled_bar(text.now, current.get())} })}
@@ -73,7 +83,9 @@ pub fn describe_plan(plan: &Plan) -> String {
 
 /// Describes the ensemble's current state for an outdated plan.
 fn describe_drift(drift: Drift) -> String {
-    let headline = drift.latest.with(|current| current.as_ref().map(|status| (messages().verdict)(status, status.changed_at).headline));
+    let headline = drift.latest.with(|current| {
+        current.as_ref().map(|status| (messages().verdict)(status, status.changed_at).headline)
+    });
     (messages().plan.changed_note)(headline.as_deref())
 }
 
@@ -83,7 +95,7 @@ fn labelled_bar(name: &'static str, bar: QuorumBar) -> impl IntoView {
         <div>
             <dt>{name}</dt>
             <dd>
-                <QuorumBarView bar medium=true/>
+                <QuorumBarView bar medium=true />
                 <span>{margin}</span>
             </dd>
         </div>

@@ -1,5 +1,5 @@
-//! The OIDC page: the provider's status, the roles that its groups grant, and its claims about users. A rule can be previewed before it is
-//! enforced.
+//! The OIDC page: the provider's status, the roles that its groups grant, and its claims about
+//! users. A rule can be previewed before it is enforced.
 
 mod rules;
 mod users;
@@ -25,11 +25,17 @@ pub fn Oidc() -> impl IntoView {
     let page = server_fns::page_resource(move || query.get(), server_fns::get_oidc);
     subscribe_layout();
     view! {
-        <PageTitle text=text.oidc_page.title/>
+        <PageTitle text=text.oidc_page.title />
         <div class="view access-page">
-            <header class="row"><h1>{text.title}</h1></header>
-            {move || view! { <FormErrorNote error=form_error.get()/> }}
-            <Loaded resource=page now=|page: &OidcPage| Some(page.now) view=move |page| view! { <Body page q=query.get_untracked().q/> }/>
+            <header class="row">
+                <h1>{text.title}</h1>
+            </header>
+            {move || view! { <FormErrorNote error=form_error.get() /> }}
+            <Loaded
+                resource=page
+                now=|page: &OidcPage| Some(page.now)
+                view=move |page| view! { <Body page q=query.get_untracked().q /> }
+            />
         </div>
     }
 }
@@ -39,16 +45,21 @@ fn Body(page: OidcPage, q: String) -> impl IntoView {
     let text = &messages().access.oidc_page;
     let OidcPage { provider, rules, users, matched, scopes, can_manage, now } = page;
     let content = match provider {
-        None => Either::Left(
-            view! { <Empty icon=IconName::Lock title=text.none detail=text.none_detail>{help_step("install/single-sign-on.md")}</Empty> },
-        ),
+        None => Either::Left(view! {
+            <Empty icon=IconName::Lock title=text.none detail=text.none_detail>
+                {help_step("install/single-sign-on.md")}
+            </Empty>
+        }),
         Some(provider) => Either::Right(view! {
-            <ProviderStatus provider/>
-            <Rules rules=rules.clone() scopes/>
-            {can_manage.then(|| view! { <Users users rules matched q now/> })}
+            <ProviderStatus provider />
+            <Rules rules=rules.clone() scopes />
+            {can_manage.then(|| view! { <Users users rules matched q now /> })}
         }),
     };
-    view! { <Tabs active="company" can_admin=true/> {content} }
+    view! {
+        <Tabs active="company" can_admin=true />
+        {content}
+    }
 }
 
 #[component]
@@ -56,7 +67,11 @@ fn ProviderStatus(provider: Provider) -> impl IntoView {
     let text = &messages().access.oidc_page;
     let name = oidc_name().unwrap_or_default();
     match provider.failure {
-        Some(failure) => Either::Left(view! { <Note shape=Shape::Down title=(text.failure)(&name) detail=failure/> }),
-        None => Either::Right(view! { <p class="soft">{(text.provider)(&name, &provider.issuer, &provider.groups_claim)}</p> }),
+        Some(failure) => Either::Left(
+            view! { <Note shape=Shape::Down title=(text.failure)(&name) detail=failure /> },
+        ),
+        None => Either::Right(
+            view! { <p class="soft">{(text.provider)(&name, &provider.issuer, &provider.groups_claim)}</p> },
+        ),
     }
 }

@@ -22,11 +22,17 @@ pub fn OwnRoles() -> impl IntoView {
     let page = server_fns::page_resource(|| (), |()| server_fns::list_own_roles());
     subscribe_layout();
     view! {
-        <PageTitle text=messages().roles.title/>
+        <PageTitle text=messages().roles.title />
         <div class="view access-page">
-            <header class="row"><h1>{messages().access.title}</h1></header>
-            {move || view! { <FormErrorNote error=form_error.get()/> }}
-            <Loaded resource=page now=|page: &RolesPage| Some(page.now) view=|page| view! { <Body page/> }/>
+            <header class="row">
+                <h1>{messages().access.title}</h1>
+            </header>
+            {move || view! { <FormErrorNote error=form_error.get() /> }}
+            <Loaded
+                resource=page
+                now=|page: &RolesPage| Some(page.now)
+                view=|page| view! { <Body page /> }
+            />
         </div>
     }
 }
@@ -36,12 +42,14 @@ fn Body(page: RolesPage) -> impl IntoView {
     let text = &messages().roles;
     let RolesPage { rows, controllers, scopes, can_admin, .. } = page;
     let empty = rows.is_empty().then(|| view! { <p class="soft">{text.none}</p> });
-    let rows = rows.into_iter().map(|row| view! { <BindingItem row/> }).collect_view();
+    let rows = rows.into_iter().map(|row| view! { <BindingItem row /> }).collect_view();
     view! {
-        <Tabs active="roles" can_admin/>
-        <Panel id="roles" title=text.title><div class="body">{empty}<ul class="plain stack tight">{rows}</ul></div></Panel>
-        {(!controllers.is_empty()).then(|| view! { <Controllers names=controllers/> })}
-        <RequestForm scopes/>
+        <Tabs active="roles" can_admin />
+        <Panel id="roles" title=text.title>
+            <div class="body">{empty}<ul class="plain stack tight">{rows}</ul></div>
+        </Panel>
+        {(!controllers.is_empty()).then(|| view! { <Controllers names=controllers /> })}
+        <RequestForm scopes />
     }
 }
 
@@ -55,8 +63,12 @@ fn Controllers(names: Vec<String>) -> impl IntoView {
             <div class="body stack">
                 <p class="soft">{text.controlled_detail}</p>
                 <div class="row">
-                    <a class="btn" href=routes::sessions().to_string()>{text.change_password}</a>
-                    <a class="btn" href=routes::tokens().to_string()>{text.review_tokens}</a>
+                    <a class="btn" href=routes::sessions().to_string()>
+                        {text.change_password}
+                    </a>
+                    <a class="btn" href=routes::tokens().to_string()>
+                        {text.review_tokens}
+                    </a>
                 </div>
             </div>
         </Panel>
@@ -76,12 +88,35 @@ fn RequestForm(scopes: Vec<String>) -> impl IntoView {
             <form method="post" action=routes::own_roles().to_string() class="body stack">
                 <p class="soft">{text.request_detail}</p>
                 <div class="fields">
-                    <Field name="role" label=label(FormField::Role) value=role choices=role_choices(None)/>
-                    <Field name="scope" label=label(FormField::Scope) value=scope hint=messages().access.scope_hint list=scopes/>
-                    <Field name="duration" label=label(FormField::Duration) value=duration hint=text.duration_hint/>
+                    <Field
+                        name="role"
+                        label=label(FormField::Role)
+                        value=role
+                        choices=role_choices(None)
+                    />
+                    <Field
+                        name="scope"
+                        label=label(FormField::Scope)
+                        value=scope
+                        hint=messages().access.scope_hint
+                        list=scopes
+                    />
+                    <Field
+                        name="duration"
+                        label=label(FormField::Duration)
+                        value=duration
+                        hint=text.duration_hint
+                    />
                 </div>
-                <Field name="reason" label=label(FormField::Reason) value=reason hint=text.reason_hint/>
-                <div class="row"><button class="btn primary">{text.submit}</button></div>
+                <Field
+                    name="reason"
+                    label=label(FormField::Reason)
+                    value=reason
+                    hint=text.reason_hint
+                />
+                <div class="row">
+                    <button class="btn primary">{text.submit}</button>
+                </div>
             </form>
         </Panel>
     }

@@ -1,4 +1,5 @@
-//! Explains an access decision: the user's roles, the roles that would grant the verb, and the administrators who can bind one.
+//! Explains an access decision: the user's roles, the roles that would grant the verb, and the
+//! administrators who can bind one.
 
 use leptos::prelude::*;
 use menagerie_model::access::RoleMatch;
@@ -20,9 +21,13 @@ pub fn Why() -> impl IntoView {
     let explanation = server_fns::page_resource(move || query.get(), server_fns::explain_access);
     subscribe_layout();
     view! {
-        <PageTitle text=text.title/>
+        <PageTitle text=text.title />
         <div class="view objects-page">
-            <Loaded resource=explanation now=|_: &AccessExplanation| None view=|explanation| view! { <Body explanation/> }/>
+            <Loaded
+                resource=explanation
+                now=|_: &AccessExplanation| None
+                view=|explanation| view! { <Body explanation /> }
+            />
         </div>
     }
 }
@@ -39,7 +44,12 @@ fn Body(explanation: AccessExplanation) -> impl IntoView {
         view! {
             <li>
                 <div>
-                    <div class="row"><span data-s=shape.key()><Mark shape/></span><strong>{role}</strong></div>
+                    <div class="row">
+                        <span data-s=shape.key()>
+                            <Mark shape />
+                        </span>
+                        <strong>{role}</strong>
+                    </div>
                     <p class="soft">{(text.role_match)(role_match)}</p>
                 </div>
             </li>
@@ -47,15 +57,26 @@ fn Body(explanation: AccessExplanation) -> impl IntoView {
     });
     let rows = rows.collect_view();
     let help = (!allowed).then(|| {
-        let roles: Vec<String> = roles.into_iter().map(|role| (messages().shell.role)(role).to_owned()).collect();
+        let roles: Vec<String> =
+            roles.into_iter().map(|role| (messages().shell.role)(role).to_owned()).collect();
         view! {
             <p>{(text.required_roles)(&roles)}</p>
             <p>{(text.assignable_by)(&administrators)}</p>
-            <p><a class="btn" href=routes::role_request_form(&form).to_string()>{messages().roles.request}</a></p>
+            <p>
+                <a class="btn" href=routes::role_request_form(&form).to_string()>
+                    {messages().roles.request}
+                </a>
+            </p>
         }
     });
     view! {
-        <header class="stack tight"><h1>{(text.verdict)(allowed, verb, &scope)}</h1>{help}</header>
-        <Panel id="own" title=text.your_roles>{empty}<ul class="others">{rows}</ul></Panel>
+        <header class="stack tight">
+            <h1>{(text.verdict)(allowed, verb, &scope)}</h1>
+            {help}
+        </header>
+        <Panel id="own" title=text.your_roles>
+            {empty}
+            <ul class="others">{rows}</ul>
+        </Panel>
     }
 }

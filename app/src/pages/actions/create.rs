@@ -1,5 +1,5 @@
-//! The page that creates an ensemble: a form with a summary next to it, then a review of every object. The whole form is in the URL, and
-//! contains no secrets.
+//! The page that creates an ensemble: a form with a summary next to it, then a review of every
+//! object. The whole form is in the URL, and contains no secrets.
 
 mod drivers;
 mod errors;
@@ -26,7 +26,9 @@ use menagerie_view::{
 
 use self::{form::FormFields, sizes::healthy_bar};
 use crate::{
-    components::{Confirming, LargeQuorumBar, PageTitle, PlanForm, PlanView, create_kinds, use_confirming},
+    components::{
+        Confirming, LargeQuorumBar, PageTitle, PlanForm, PlanView, create_kinds, use_confirming,
+    },
     i18n::{messages, punctuation},
     server_fns,
     state::{subscribe_layout, use_query},
@@ -41,10 +43,14 @@ pub fn Create() -> impl IntoView {
     let form = use_query::<CreateForm>();
     let page = server_fns::page_resource(move || form.get(), server_fns::get_create);
     let confirming = use_confirming(page);
-    let body = move |page: CreatePage| view! { <Body page confirming/> };
+    let body = move |page: CreatePage| view! { <Body page confirming /> };
     view! {
-        <PageTitle text=text.title/>
-        <Loaded resource=page now=|page: &CreatePage| page.plan.as_ref().map(|plan| plan.planned_at) view=body/>
+        <PageTitle text=text.title />
+        <Loaded
+            resource=page
+            now=|page: &CreatePage| page.plan.as_ref().map(|plan| plan.planned_at)
+            view=body
+        />
     }
 }
 
@@ -53,7 +59,14 @@ fn Body(page: CreatePage, confirming: Confirming) -> impl IntoView {
     let text = &messages().create;
     if page.offer.clusters.is_empty() {
         subscribe_layout();
-        return view! { <section class="panel"><Empty icon=IconName::Fleet title=text.no_cluster detail=text.no_cluster_detail>{next_step(&routes::settings(), messages().shell.settings)}</Empty></section> }.into_any();
+        return view! {
+            <section class="panel">
+                <Empty icon=IconName::Fleet title=text.no_cluster detail=text.no_cluster_detail>
+                    {next_step(&routes::settings(), messages().shell.settings)}
+                </Empty>
+            </section>
+        }
+        .into_any();
     }
     match page.plan {
         Some(plan) => {
@@ -65,9 +78,9 @@ fn Body(page: CreatePage, confirming: Confirming) -> impl IntoView {
                 cancel: routes::create(&edit),
                 hidden: hidden_fields(&page.form),
             };
-            view! { <PlanView plan plan_form confirming/> }.into_any()
+            view! { <PlanView plan plan_form confirming /> }.into_any()
         }
-        None => view! { <EditForm page form_error=confirming.error()/> }.into_any(),
+        None => view! { <EditForm page form_error=confirming.error() /> }.into_any(),
     }
 }
 
@@ -77,26 +90,37 @@ fn EditForm(page: CreatePage, form_error: FormError) -> impl IntoView {
     subscribe_layout();
     let mut page = page;
     // A preset hides these fields, so their errors could be neither seen nor corrected.
-    if page.errors.iter().any(|error| matches!(error.field, Field::Members | Field::Cpu | Field::Memory | Field::HeapMb | Field::Storage)) {
+    if page.errors.iter().any(|error| {
+        matches!(
+            error.field,
+            Field::Members | Field::Cpu | Field::Memory | Field::HeapMb | Field::Storage
+        )
+    }) {
         page.form.preset = CUSTOM_SIZE.into();
     }
     view! {
         <div class="view create-page">
             <h1>{text.title}</h1>
             {create_kinds(false, &page.form.namespace)}
-            <FormErrorNote error=form_error/>
-            <ErrorSummary errors=page.errors.clone()/>
-            <form class="cols" method="get" action=routes::create(&CreateForm::default()).to_string()>
-                <input type="hidden" name="review" value="yes"/>
-                <input type="hidden" name="kept" value=checkbox::value(page.form.reuse_volumes)/>
+            <FormErrorNote error=form_error />
+            <ErrorSummary errors=page.errors.clone() />
+            <form
+                class="cols"
+                method="get"
+                action=routes::create(&CreateForm::default()).to_string()
+            >
+                <input type="hidden" name="review" value="yes" />
+                <input type="hidden" name="kept" value=checkbox::value(page.form.reuse_volumes) />
                 <div class="stack gap">
-                    <FormFields page=page.clone()/>
+                    <FormFields page=page.clone() />
                 </div>
                 <aside class="stack gap review">
-                    <CreateSummary form=page.form/>
+                    <CreateSummary form=page.form />
                     <div class="row">
                         <button class="btn primary">{text.review}</button>
-                        <a class="btn plain" href=routes::fleet(&FleetQuery::default()).to_string()>{messages().plan.cancel}</a>
+                        <a class="btn plain" href=routes::fleet(&FleetQuery::default()).to_string()>
+                            {messages().plan.cancel}
+                        </a>
                     </div>
                     <p class="dim small">{text.review_next}</p>
                 </aside>
@@ -151,13 +175,20 @@ fn hidden_fields(form: &CreateForm) -> Vec<(&'static str, String)> {
     ]
 }
 
-/// Renders the failures that a size tolerates and the resources that it uses. The style sheet shows only the selected size.
+/// Renders the failures that a size tolerates and the resources that it uses. The style sheet shows
+/// only the selected size.
 fn size_totals(key: &'static str, form: &CreateForm) -> AnyView {
     let text = &messages().create;
     let totals = SizeError::check(&form.members).ok().map(|n| {
         view! {
-            <figure class="tl"><LargeQuorumBar bar=healthy_bar(n)/></figure>
-            <p><strong>{(text.fault_tolerance)(n)}</strong> {punctuation().space} <span class="soft">{(text.write_cost)(n)}</span></p>
+            <figure class="tl">
+                <LargeQuorumBar bar=healthy_bar(n) />
+            </figure>
+            <p>
+                <strong>{(text.fault_tolerance)(n)}</strong>
+                {punctuation().space}
+                <span class="soft">{(text.write_cost)(n)}</span>
+            </p>
             <dl class="kv num">
                 <dt>{text.cpu}</dt>
                 <dd>{(text.times)(n, &form.cpu)}</dd>
@@ -168,22 +199,31 @@ fn size_totals(key: &'static str, form: &CreateForm) -> AnyView {
             </dl>
         }
     });
-    view! { <div class="stack" data-size=key>{totals}</div> }.into_any()
+    view! {
+        <div class="stack" data-size=key>
+            {totals}
+        </div>
+    }
+    .into_any()
 }
 
 /// A summary of the selected size, and of the objects that the submitted driver creates.
 #[component]
 fn CreateSummary(form: CreateForm) -> impl IntoView {
     let text = &messages().create;
-    let presets = Preset::ALL.map(|preset| size_totals(preset.key(), &CreateForm::default().with_preset(preset)));
+    let presets = Preset::ALL
+        .map(|preset| size_totals(preset.key(), &CreateForm::default().with_preset(preset)));
     let totals = presets.into_iter().chain([size_totals(CUSTOM_SIZE, &form)]).collect_view();
     let driver = DriverKind::from_key(form.driver.trim()).unwrap_or_default();
-    let objects = (text.object_list)(driver).iter().map(|object| view! { <li>{*object}</li> }).collect_view();
+    let objects =
+        (text.object_list)(driver).iter().map(|object| view! { <li>{*object}</li> }).collect_view();
     view! {
         <Panel id="facts" title=text.requirements note=text.requirements_note>
             <div class="body stack">
-                {totals}
-                <div><strong>{text.objects}</strong><ul class="made soft small">{objects}</ul></div>
+                {totals} <div>
+                    <strong>{text.objects}</strong>
+                    <ul class="made soft small">{objects}</ul>
+                </div>
             </div>
         </Panel>
     }

@@ -1,5 +1,5 @@
-//! The plan for deleting an ensemble, with or without its data. Nothing changes until the user types the ensemble's name and submits the
-//! form.
+//! The plan for deleting an ensemble, with or without its data. Nothing changes until the user
+//! types the ensemble's name and submits the form.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -32,16 +32,21 @@ struct DeleteQuery {
 impl DeleteQuery {
     /// Returns whether to delete the volumes, or `None` if the user hasn't chosen yet.
     fn choice(&self) -> Option<bool> {
-        (!self.volumes.is_empty() || !self.problem.is_empty()).then(|| self.volumes == routes::DELETE_VOLUMES)
+        (!self.volumes.is_empty() || !self.problem.is_empty())
+            .then(|| self.volumes == routes::DELETE_VOLUMES)
     }
 }
 
-/// Plans the user's choice. Without one, the volumes are kept unless all of them are set to go with the ensemble.
+/// Plans the user's choice. Without one, the volumes are kept unless all of them are set to go with
+/// the ensemble.
 async fn plan_choice(name: EnsembleName, choice: Option<bool>) -> Result<Plan, AppError> {
     let plan = server_fns::plan_delete(name.clone(), choice.unwrap_or_default()).await?;
     if choice.is_none()
         && plan.blocker().is_some()
-        && loses_volumes_anyway(&plan, &server_fns::get_ensemble_summary(name.clone()).await?.status)
+        && loses_volumes_anyway(
+            &plan,
+            &server_fns::get_ensemble_summary(name.clone()).await?.status,
+        )
     {
         return server_fns::plan_delete(name, true).await;
     }
@@ -52,9 +57,9 @@ async fn plan_choice(name: EnsembleName, choice: Option<bool>) -> Result<Plan, A
 pub fn Delete() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<DeleteQuery>();
-    let body = move || view! { <DeletePlan choice=query.get().choice()/> };
+    let body = move || view! { <DeletePlan choice=query.get().choice() /> };
     view! {
-        <PageTitle text=move || format!("{} {}", messages().shell.delete, name.get().name)/>
+        <PageTitle text=move || format!("{} {}", messages().shell.delete, name.get().name) />
         {reactive(body)}
     }
 }
@@ -67,8 +72,12 @@ fn DeletePlan(choice: Option<bool>) -> impl IntoView {
         let volumes = matches!(plan.intent, Intent::Delete { volumes: true });
         let is_forced = volumes && choice.is_none();
         let volumes_param = if volumes { routes::DELETE_VOLUMES } else { "" };
-        let plan_form = PlanForm::new(plan, routes::delete_choice(&plan.ensemble, volumes), vec![("volumes", volumes_param.to_owned())]);
-        let choice = view! { <VolumeChoice plan=plan.clone() is_forced/> };
+        let plan_form = PlanForm::new(
+            plan,
+            routes::delete_choice(&plan.ensemble, volumes),
+            vec![("volumes", volumes_param.to_owned())],
+        );
+        let choice = view! { <VolumeChoice plan=plan.clone() is_forced /> };
         (plan_form, Some(erased(choice)))
     };
     plan_page(plan, parts)
@@ -92,7 +101,11 @@ fn VolumeChoice(plan: Plan, is_forced: bool) -> impl IntoView {
     view! {
         <Panel id="data" title=text.data note=text.data_note>
             <nav class="body pick" aria-label=text.data>
-                {choice(false, text.keep_volumes, if is_forced { text.cannot_keep_hint } else { text.keep_volumes_hint })}
+                {choice(
+                    false,
+                    text.keep_volumes,
+                    if is_forced { text.cannot_keep_hint } else { text.keep_volumes_hint },
+                )}
                 {choice(true, text.delete_volumes, text.delete_volumes_hint)}
             </nav>
         </Panel>
@@ -106,11 +119,16 @@ mod tests {
     #[test]
     fn choice_survives_links_and_rejected_confirmations() {
         let name = EnsembleName::new("alpha", "orders", "zk");
-        let choice = |url: String| routes::parse_query::<DeleteQuery>(url.split_once('?').unwrap_or_default().1).choice();
+        let choice = |url: String| {
+            routes::parse_query::<DeleteQuery>(url.split_once('?').unwrap_or_default().1).choice()
+        };
         assert_eq!(choice(routes::delete(&name, false).to_string()), None);
         for volumes in [false, true] {
             assert_eq!(choice(routes::delete_choice(&name, volumes).to_string()), Some(volumes));
-            assert_eq!(choice(routes::delete(&name, volumes).with_problem(&AppError::PlanOutdated, "x")), Some(volumes));
+            assert_eq!(
+                choice(routes::delete(&name, volumes).with_problem(&AppError::PlanOutdated, "x")),
+                Some(volumes)
+            );
         }
     }
 }

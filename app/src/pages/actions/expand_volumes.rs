@@ -23,7 +23,10 @@ const ACTION: ActionKind = ActionKind::ExpandVolumes;
 pub fn ExpandVolumes() -> impl IntoView {
     let name = use_ensemble_name();
     let form = use_query::<ExpandForm>();
-    let page = server_fns::page_resource(move || (name.get(), form.get()), |(name, form)| server_fns::get_expand_volumes(name, form));
+    let page = server_fns::page_resource(
+        move || (name.get(), form.get()),
+        |(name, form)| server_fns::get_expand_volumes(name, form),
+    );
     let confirming = use_confirming(page);
     let body = move |mut page: ExpandPage| {
         if let Some(fact) = &page.blocked_by {
@@ -31,18 +34,23 @@ pub fn ExpandVolumes() -> impl IntoView {
         }
         let Some(plan) = page.plan.take() else { return size_form(page) };
         let plan_form = PlanForm {
-            cancel: routes::expand_volumes(&page.name, &ExpandForm { review: false, ..page.form.clone() }),
+            cancel: routes::expand_volumes(
+                &page.name,
+                &ExpandForm { review: false, ..page.form.clone() },
+            ),
             ..PlanForm::new(
                 &plan,
                 routes::expand_volumes(&page.name, &page.form),
                 vec![("volume", page.form.volume.key().to_owned()), ("storage", page.form.storage)],
             )
         };
-        erased(view! { <PlanView plan plan_form confirming/> })
+        erased(view! { <PlanView plan plan_form confirming /> })
     };
     view! {
-        <PageTitle text=move || format!("{} {}", (messages().plan.action_title)(ACTION), name.get().name)/>
-        <Loaded resource=page now=|page: &ExpandPage| Some(page.now) view=body/>
+        <PageTitle text=move || {
+            format!("{} {}", (messages().plan.action_title)(ACTION), name.get().name)
+        } />
+        <Loaded resource=page now=|page: &ExpandPage| Some(page.now) view=body />
     }
 }
 
@@ -52,32 +60,56 @@ fn size_form(page: ExpandPage) -> AnyView {
     let ExpandPage { name, claims, form, error, .. } = page;
     let volume = form.volume;
     let purpose_link = |purpose: VolumePurpose| {
-        let href = routes::expand_volumes(&name, &ExpandForm { volume: purpose, ..ExpandForm::default() }).to_string();
-        view! { <a class="btn s" href=href aria-current=(purpose == volume).then_some("true")>{(text.purpose)(purpose)}</a> }
+        let href =
+            routes::expand_volumes(&name, &ExpandForm { volume: purpose, ..ExpandForm::default() })
+                .to_string();
+        view! {
+            <a class="btn s" href=href aria-current=(purpose == volume).then_some("true")>
+                {(text.purpose)(purpose)}
+            </a>
+        }
     };
     let purposes = claims.iter().any(|claim| claim.purpose != volume).then(|| {
         let links = VolumePurpose::ALL.into_iter().map(purpose_link).collect_view();
-        view! { <div class="row"><span class="join">{links}</span></div> }
+        view! {
+            <div class="row">
+                <span class="join">{links}</span>
+            </div>
+        }
     });
-    let value = if form.storage.is_empty() && error.is_none() { proposed_size(&claims, volume).unwrap_or_default() } else { form.storage };
-    let error = error.map(|invalid| (messages().problem.field_error)(invalid.field, &invalid.error));
-    let headings = text.columns.into_iter().map(|heading| view! { <th scope="col">{heading}</th> }).collect_view();
-    let rows = claims.into_iter().filter(|claim| claim.purpose == volume).map(claim_row).collect_view();
+    let value = if form.storage.is_empty() && error.is_none() {
+        proposed_size(&claims, volume).unwrap_or_default()
+    } else {
+        form.storage
+    };
+    let error =
+        error.map(|invalid| (messages().problem.field_error)(invalid.field, &invalid.error));
+    let headings = text
+        .columns
+        .into_iter()
+        .map(|heading| view! { <th scope="col">{heading}</th> })
+        .collect_view();
+    let rows =
+        claims.into_iter().filter(|claim| claim.purpose == volume).map(claim_row).collect_view();
     erased(view! {
         <h2 class="page-title">{(plan_text.action_title)(ACTION)}</h2>
         {purposes}
         <Panel id="volumes" title=(text.purpose)(volume)>
             <table class="tbl claims" aria-labelledby="volumes">
-                <thead><tr>{headings}</tr></thead>
+                <thead>
+                    <tr>{headings}</tr>
+                </thead>
                 <tbody>{rows}</tbody>
             </table>
             <form class="body stack" method="get" action=routes::action(&name, ACTION).to_string()>
-                <input type="hidden" name="volume" value=volume.key()/>
-                <input type="hidden" name="review" value="yes"/>
-                <Field name="storage" label=text.size value hint=text.size_hint error/>
+                <input type="hidden" name="volume" value=volume.key() />
+                <input type="hidden" name="review" value="yes" />
+                <Field name="storage" label=text.size value hint=text.size_hint error />
                 <div class="row">
                     <button class="btn primary">{plan_text.review}</button>
-                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{plan_text.cancel}</a>
+                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>
+                        {plan_text.cancel}
+                    </a>
                 </div>
             </form>
         </Panel>
@@ -91,5 +123,13 @@ fn claim_row(claim: ClaimState) -> impl IntoView {
         Some(capacity) if claim.is_growing() => (text.growing)(capacity, &claim.requested),
         Some(capacity) => capacity.clone(),
     };
-    view! { <tr><th scope="row" class="mono">{claim.name}</th><td>{capacity}</td><td>{claim.storage_class}</td></tr> }
+    view! {
+        <tr>
+            <th scope="row" class="mono">
+                {claim.name}
+            </th>
+            <td>{capacity}</td>
+            <td>{claim.storage_class}</td>
+        </tr>
+    }
 }

@@ -1,4 +1,5 @@
-//! The plan for a restart, with a choice of method. Nothing changes until the user submits the form.
+//! The plan for a restart, with a choice of method. Nothing changes until the user submits the
+//! form.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -28,12 +29,14 @@ pub fn Restart() -> impl IntoView {
     let body = move || {
         let form = query.get();
         match form.member() {
-            Ok(member) => erased(view! { <RestartPlan by=form.method() member/> }),
-            Err(InvalidField { field, error }) => erased(view! { <Problem error=AppError::Invalid { field, error }/> }),
+            Ok(member) => erased(view! { <RestartPlan by=form.method() member /> }),
+            Err(InvalidField { field, error }) => {
+                erased(view! { <Problem error=AppError::Invalid { field, error } /> })
+            }
         }
     };
     view! {
-        <PageTitle text=move || format!("{} {}", messages().shell.restart, name.get().name)/>
+        <PageTitle text=move || format!("{} {}", messages().shell.restart, name.get().name) />
         {reactive(body)}
     }
 }
@@ -41,31 +44,60 @@ pub fn Restart() -> impl IntoView {
 #[component]
 fn RestartPlan(by: RestartBy, member: Option<MyId>) -> impl IntoView {
     let name = use_ensemble_name();
-    let page = server_fns::page_resource(move || name.get(), move |name| server_fns::get_restart(name, by, member));
+    let page = server_fns::page_resource(
+        move || name.get(),
+        move |name| server_fns::get_restart(name, by, member),
+    );
     let confirming = use_confirming(page);
     let body = move |RestartPage { driver, plan, methods }: RestartPage| {
-        let plan_form = PlanForm::new(
-            &plan,
-            member.map_or_else(|| routes::restart_by(&plan.ensemble, by), |myid| routes::restart_member(&plan.ensemble, myid)),
-            vec![member.map_or_else(|| ("by", by.key().to_owned()), |myid| ("member", myid.to_string()))],
-        );
-        let methods = if plan.blocker().is_some_and(GuardFact::is_permanent) { Vec::new() } else { methods };
-        let choice = view! { <MethodChoice name=plan.ensemble.clone() driver by methods/> };
-        view! { <PlanView plan plan_form confirming>{choice}</PlanView> }
+        let plan_form =
+            PlanForm::new(
+                &plan,
+                member.map_or_else(
+                    || routes::restart_by(&plan.ensemble, by),
+                    |myid| routes::restart_member(&plan.ensemble, myid),
+                ),
+                vec![member.map_or_else(
+                    || ("by", by.key().to_owned()),
+                    |myid| ("member", myid.to_string()),
+                )],
+            );
+        let methods =
+            if plan.blocker().is_some_and(GuardFact::is_permanent) { Vec::new() } else { methods };
+        let choice = view! { <MethodChoice name=plan.ensemble.clone() driver by methods /> };
+        view! {
+            <PlanView plan plan_form confirming>
+                {choice}
+            </PlanView>
+        }
     };
-    view! { <Loaded resource=page now=|page: &RestartPage| Some(page.plan.planned_at) view=body/> }
+    view! { <Loaded resource=page now=|page: &RestartPage| Some(page.plan.planned_at) view=body /> }
 }
 
-/// The restart methods, each with its limitations or the reason why it would have no effect. Renders nothing if there is only one.
+/// The restart methods, each with its limitations or the reason why it would have no effect.
+/// Renders nothing if there is only one.
 #[component]
-fn MethodChoice(name: EnsembleName, driver: DriverKind, by: RestartBy, methods: Vec<RestartMethod>) -> impl IntoView {
+fn MethodChoice(
+    name: EnsembleName,
+    driver: DriverKind,
+    by: RestartBy,
+    methods: Vec<RestartMethod>,
+) -> impl IntoView {
     let text = &messages().restart;
     let selected = describe(by, driver).0;
     (methods.len() > 1).then(|| {
-        let cards = methods.into_iter().map(|method| view! { <MethodOption method driver selected=by/> }).collect_view();
+        let cards = methods
+            .into_iter()
+            .map(|method| view! { <MethodOption method driver selected=by /> })
+            .collect_view();
         view! {
             <details class="command" open=by != RestartBy::Menagerie>
-                <summary><Icon name=IconName::Right/>{text.method} {punctuation().colon} {selected}</summary>
+                <summary>
+                    <Icon name=IconName::Right />
+                    {text.method}
+                    {punctuation().colon}
+                    {selected}
+                </summary>
                 <form class="stack" method="get" action=routes::restart(&name).to_string()>
                     <fieldset>
                         <legend class="vh">{text.method}</legend>
@@ -95,11 +127,20 @@ fn describe(by: RestartBy, driver: DriverKind) -> (&'static str, &'static str) {
 fn MethodOption(method: RestartMethod, driver: DriverKind, selected: RestartBy) -> impl IntoView {
     let text = &messages().restart;
     let (title, limits) = describe(method.by, driver);
-    let detail = method.blocker.as_ref().map_or_else(|| limits.to_owned(), |reason| (text.unavailable)(reason));
+    let detail = method
+        .blocker
+        .as_ref()
+        .map_or_else(|| limits.to_owned(), |reason| (text.unavailable)(reason));
     view! {
         <label>
             <b>
-                <input type="radio" name="by" value=method.by.key() disabled=method.blocker.is_some() checked=method.by == selected/>
+                <input
+                    type="radio"
+                    name="by"
+                    value=method.by.key()
+                    disabled=method.blocker.is_some()
+                    checked=method.by == selected
+                />
                 {title}
             </b>
             <span class="soft small">{detail}</span>

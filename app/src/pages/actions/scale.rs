@@ -1,4 +1,5 @@
-//! The page that scales an ensemble: the choice of size, then the plan. Nothing changes until the user submits the form.
+//! The page that scales an ensemble: the choice of size, then the plan. Nothing changes until the
+//! user submits the form.
 
 mod choice;
 
@@ -23,18 +24,21 @@ pub fn Scale() -> impl IntoView {
     let body = move || {
         let ScaleForm { to: input, observers } = query.get();
         match (input.trim().parse::<u16>(), parse_observers(&observers)) {
-            (Ok(to), Ok(observers)) => EitherOf3::A(view! { <ScalePlan to observers/> }),
-            (_, Ok(Some(observers))) if input.is_empty() => EitherOf3::B(view! { <ObserverPlan observers/> }),
-            _ => EitherOf3::C(view! { <SizeChoice input/> }),
+            (Ok(to), Ok(observers)) => EitherOf3::A(view! { <ScalePlan to observers /> }),
+            (_, Ok(Some(observers))) if input.is_empty() => {
+                EitherOf3::B(view! { <ObserverPlan observers /> })
+            }
+            _ => EitherOf3::C(view! { <SizeChoice input /> }),
         }
     };
     view! {
-        <PageTitle text=move || format!("{} {}", messages().shell.scale, name.get().name)/>
+        <PageTitle text=move || format!("{} {}", messages().shell.scale, name.get().name) />
         {reactive(body)}
     }
 }
 
-/// The plan that changes only the observers. The voters are counted now, because others may have scaled since the form was opened.
+/// The plan that changes only the observers. The voters are counted now, because others may have
+/// scaled since the form was opened.
 #[component]
 fn ObserverPlan(observers: u16) -> impl IntoView {
     let name = use_ensemble_name();
@@ -45,13 +49,18 @@ fn ObserverPlan(observers: u16) -> impl IntoView {
             server_fns::plan_scale(name, voters, Some(observers)).await
         },
     );
-    plan_page(plan, move |plan: &Plan| (scale_form(plan, plan.intent.target_voters().unwrap_or_default(), Some(observers)), None))
+    plan_page(plan, move |plan: &Plan| {
+        (scale_form(plan, plan.intent.target_voters().unwrap_or_default(), Some(observers)), None)
+    })
 }
 
 #[component]
 fn ScalePlan(to: u16, observers: Option<u16>) -> impl IntoView {
     let name = use_ensemble_name();
-    let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_scale(name, to, observers));
+    let plan = server_fns::page_resource(
+        move || name.get(),
+        move |name| server_fns::plan_scale(name, to, observers),
+    );
     plan_page(plan, move |plan: &Plan| (scale_form(plan, to, observers), None))
 }
 

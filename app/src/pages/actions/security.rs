@@ -1,5 +1,5 @@
-//! The page that changes TLS and SASL: what the ensemble has and the form, then the plan. The whole form is in the URL, and contains no
-//! secrets.
+//! The page that changes TLS and SASL: what the ensemble has and the form, then the plan. The whole
+//! form is in the URL, and contains no secrets.
 
 mod fields;
 mod platform;
@@ -50,40 +50,62 @@ pub fn Security() -> impl IntoView {
         }
         let Some(plan) = page.plan.take() else { return overview(page, confirming.error()) };
         // The buttons of the users' table aren't fields of the form.
-        let edit =
-            SecurityForm { remove_users: String::new(), rotate: String::new(), retire: String::new(), review: false, ..page.form.clone() };
+        let edit = SecurityForm {
+            remove_users: String::new(),
+            rotate: String::new(),
+            retire: String::new(),
+            review: false,
+            ..page.form.clone()
+        };
         let plan_form = PlanForm {
             cancel: routes::security(&page.name, &edit),
             ..PlanForm::new(&plan, routes::security(&page.name, &page.form), page.form.pairs())
         };
-        erased(view! { <PlanView plan plan_form confirming/> })
+        erased(view! { <PlanView plan plan_form confirming /> })
     };
     view! {
-        <PageTitle text=move || format!("{} {}", (messages().plan.action_title)(ACTION), name.get().name)/>
-        <Loaded resource=page now=|page: &SecurityPage| Some(page.now) view=body/>
+        <PageTitle text=move || {
+            format!("{} {}", (messages().plan.action_title)(ACTION), name.get().name)
+        } />
+        <Loaded resource=page now=|page: &SecurityPage| Some(page.now) view=body />
     }
 }
 
-/// Renders the form and the tables. They stay visible while the action is blocked, because an incident is when they are needed.
+/// Renders the form and the tables. They stay visible while the action is blocked, because an
+/// incident is when they are needed.
 fn overview(page: SecurityPage, form_error: FormError) -> AnyView {
     let text = &messages().security;
     let plan_text = &messages().plan;
     let SecurityPage { name, overview, form, errors, blocked_by, .. } = page;
     let finish = routes::security(&name, &SecurityForm::for_review()).to_string();
     let notice = match &blocked_by {
-        Some(fact) => Some(erased(
-            view! { <Note shape=Shape::Warn title=(plan_text.guard)(fact) detail=(plan_text.guard_note)(fact).unwrap_or_default()/> },
-        )),
+        Some(fact) => Some(erased(view! {
+            <Note
+                shape=Shape::Warn
+                title=(plan_text.guard)(fact)
+                detail=(plan_text.guard_note)(fact).unwrap_or_default()
+            />
+        })),
         None => overview.is_unfinished.then(|| {
-            let action = move || view! { <a class="btn s" href=finish.clone()>{text.finish}</a> };
-            let detail = if overview.platform.is_some() { text.unfinished_rotation } else { text.unfinished_note };
-            erased(view! { <Note shape=Shape::Warn title=text.unfinished detail action/> })
+            let action = move || {
+                view! {
+                    <a class="btn s" href=finish.clone()>
+                        {text.finish}
+                    </a>
+                }
+            };
+            let detail = if overview.platform.is_some() {
+                text.unfinished_rotation
+            } else {
+                text.unfinished_note
+            };
+            erased(view! { <Note shape=Shape::Warn title=text.unfinished detail action /> })
         }),
     };
     let heading = erased(view! {
         <h2 class="page-title">{(plan_text.action_title)(ACTION)}</h2>
-        <FormErrorNote error=form_error/>
-        <ErrorSummary errors=errors.clone()/>
+        <FormErrorNote error=form_error />
+        <ErrorSummary errors=errors.clone() />
         {notice}
     });
     if let Some(login) = &overview.platform {
@@ -103,23 +125,33 @@ fn overview(page: SecurityPage, form_error: FormError) -> AnyView {
         input(SecurityField::AddUsers, &values.add_users),
     ];
     let expiry = overview.security.certificate_source().zip(overview.certificate_expires_at);
-    let expiry = expiry.map(|(source, at)| view! { <p class="soft">{(text.expiry)(source, &at.format_utc())}</p> });
-    let clients = overview.plaintext_clients.as_ref().map(|clients| tables::plaintext_clients(&name, clients));
+    let expiry = expiry.map(
+        |(source, at)| view! { <p class="soft">{(text.expiry)(source, &at.format_utc())}</p> },
+    );
+    let clients = overview
+        .plaintext_clients
+        .as_ref()
+        .map(|clients| tables::plaintext_clients(&name, clients));
     let users = tables::users(&name, &overview.security);
     erased(view! {
         {heading}
         <form class="stack gap" method="get" action=routes::action(&name, ACTION).to_string()>
-            <input type="hidden" name="review" value="yes"/>
+            <input type="hidden" name="review" value="yes" />
             {original_field(&original)}
             <Panel id="encryption" title=text.encryption>
-                <div class="body stack"><div class="g3">{encryption}</div>{expiry}</div>
+                <div class="body stack">
+                    <div class="g3">{encryption}</div>
+                    {expiry}
+                </div>
             </Panel>
             <Panel id="authentication" title=text.authentication>
                 <div class="body g3">{authentication}</div>
             </Panel>
             <div class="row">
                 <button class="btn primary">{plan_text.review}</button>
-                <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{plan_text.cancel}</a>
+                <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>
+                    {plan_text.cancel}
+                </a>
             </div>
         </form>
         {clients}

@@ -1,4 +1,5 @@
-//! The page that changes the ZooKeeper version: the choice of version, then the plan. Nothing changes until the user submits the form.
+//! The page that changes the ZooKeeper version: the choice of version, then the plan. Nothing
+//! changes until the user submits the form.
 
 mod choice;
 
@@ -27,11 +28,11 @@ pub fn Upgrade() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<UpgradeQuery>();
     let body = move || match query.get().version.trim() {
-        "" => Either::Right(view! { <VersionChoice/> }),
-        version => Either::Left(view! { <UpgradePlan version=version.to_owned()/> }),
+        "" => Either::Right(view! { <VersionChoice /> }),
+        version => Either::Left(view! { <UpgradePlan version=version.to_owned() /> }),
     };
     view! {
-        <PageTitle text=move || format!("{} {}", messages().shell.upgrade, name.get().name)/>
+        <PageTitle text=move || format!("{} {}", messages().shell.upgrade, name.get().name) />
         {reactive(body)}
     }
 }
@@ -40,9 +41,16 @@ pub fn Upgrade() -> impl IntoView {
 fn UpgradePlan(version: String) -> impl IntoView {
     let name = use_ensemble_name();
     let target = version.clone();
-    let plan = server_fns::page_resource(move || name.get(), move |name| server_fns::plan_upgrade(name, target.clone()));
+    let plan = server_fns::page_resource(
+        move || name.get(),
+        move |name| server_fns::plan_upgrade(name, target.clone()),
+    );
     let parts = move |plan: &Plan| {
-        let plan_form = PlanForm::new(plan, routes::upgrade(&plan.ensemble, &version), vec![("version", version.clone())]);
+        let plan_form = PlanForm::new(
+            plan,
+            routes::upgrade(&plan.ensemble, &version),
+            vec![("version", version.clone())],
+        );
         (plan_form, None)
     };
     plan_page(plan, parts)

@@ -21,18 +21,30 @@ pub(super) fn filters(state: &ListState, rules: &[(Rule, usize)]) -> AnyView {
     let text = &messages().alerts;
     let query = &state.query;
     let is_fleet = query.ensemble.is_empty();
-    let (action, hidden) = form_target(&state.href(&routes::clear_field(&state.query.first_page(), |query| &mut query.q)));
+    let (action, hidden) = form_target(
+        &state.href(&routes::clear_field(&state.query.first_page(), |query| &mut query.q)),
+    );
     let search = is_fleet.then(|| {
         view! {
             <label class="find">
-                <Icon name=IconName::Search/>
-                <input class="in" type="search" name="q" aria-label=text.search placeholder=text.search value=query.q.clone()/>
+                <Icon name=IconName::Search />
+                <input
+                    class="in"
+                    type="search"
+                    name="q"
+                    aria-label=text.search
+                    placeholder=text.search
+                    value=query.q.clone()
+                />
             </label>
         }
     });
-    let severities = [Severity::Critical, Severity::Warning].map(|severity| (severity.key(), (text.severity)(severity), None));
-    let states: Vec<FacetChoice> = STATES.into_iter().zip(text.states).map(|(key, label)| (key, label, None)).collect();
-    let rules: Vec<FacetChoice> = rules.iter().map(|(rule, count)| (rule.key(), (text.rule)(*rule), Some(*count))).collect();
+    let severities = [Severity::Critical, Severity::Warning]
+        .map(|severity| (severity.key(), (text.severity)(severity), None));
+    let states: Vec<FacetChoice> =
+        STATES.into_iter().zip(text.states).map(|(key, label)| (key, label, None)).collect();
+    let rules: Vec<FacetChoice> =
+        rules.iter().map(|(rule, count)| (rule.key(), (text.rule)(*rule), Some(*count))).collect();
     let facets = vec![
         facet(state, text.facets[0], |query| &mut query.severity, &severities),
         facet(state, text.facets[1], |query| &mut query.state, &states),
@@ -40,17 +52,29 @@ pub(super) fn filters(state: &ListState, rules: &[(Rule, usize)]) -> AnyView {
     ];
     let clear = query.is_filtered().then(|| {
         let AlertQuery { ensemble, scope, group, .. } = query.clone();
-        let href = state.href(&AlertQuery { ensemble, scope, group, ..AlertQuery::default() }).to_string();
+        let href =
+            state.href(&AlertQuery { ensemble, scope, group, ..AlertQuery::default() }).to_string();
         // A full load also clears text that was typed but not submitted.
-        view! { <a class="btn plain s" rel="external" href=href>{text.clear_filters}</a> }
+        view! {
+            <a class="btn plain s" rel="external" href=href>
+                {text.clear_filters}
+            </a>
+        }
     });
     let groupings = [("", text.by_rule), (BY_ENSEMBLE, text.by_ensemble)].map(|(key, label)| {
         let href = url_with(state, |query| &mut query.group, key);
-        view! { <a class="btn s" href=href aria-current=(query.group == key).then_some("true")>{label}</a> }
+        view! {
+            <a class="btn s" href=href aria-current=(query.group == key).then_some("true")>
+                {label}
+            </a>
+        }
     });
     erased(view! {
         <form class="row" role="search" aria-label=text.title method="get" action=action>
-            {hidden}{search}{facets}{clear}
+            {hidden}
+            {search}
+            {facets}
+            {clear}
             {is_fleet.then(|| view! { <span class="join end">{groupings}</span> })}
         </form>
     })
@@ -62,18 +86,32 @@ fn url_with(state: &ListState, field: QueryField, value: &str) -> String {
     state.href(&query).to_string()
 }
 
-fn facet(state: &ListState, name: &'static str, field: QueryField, choices: &[FacetChoice]) -> AnyView {
+fn facet(
+    state: &ListState,
+    name: &'static str,
+    field: QueryField,
+    choices: &[FacetChoice],
+) -> AnyView {
     let text = &messages().fleet.facet;
     let selected = field(&mut state.query.clone()).clone();
-    let label = choices.iter().find(|choice| choice.0 == selected).map_or(selected.as_str(), |choice| choice.1);
+    let label = choices
+        .iter()
+        .find(|choice| choice.0 == selected)
+        .map_or(selected.as_str(), |choice| choice.1);
     let link = |(value, label, count): FacetChoice| {
         view! {
-            <a href=url_with(state, field, value) aria-current=(value == selected).then_some("true")>
+            <a
+                href=url_with(state, field, value)
+                aria-current=(value == selected).then_some("true")
+            >
                 <span>{label}</span>
                 <span class="end dim">{count.map(|count| count.to_string())}</span>
             </a>
         }
     };
-    let links = std::iter::once(("", text.any, None)).chain(choices.iter().copied()).map(link).collect_view();
+    let links = std::iter::once(("", text.any, None))
+        .chain(choices.iter().copied())
+        .map(link)
+        .collect_view();
     erased(facet_menu(name, (!selected.is_empty()).then_some(label), links))
 }

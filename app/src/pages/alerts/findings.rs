@@ -1,4 +1,5 @@
-//! The findings in the list of problems, grouped by kind. A finding that must stay can be accepted until a given date.
+//! The findings in the list of problems, grouped by kind. A finding that must stay can be accepted
+//! until a given date.
 
 use leptos::prelude::*;
 use menagerie_model::{EnsembleName, Timestamp, ensemble::finding::acceptance::Acceptance};
@@ -19,20 +20,38 @@ pub fn finding_group(group: FindingGroup, now: Timestamp) -> Option<AnyView> {
     let first = group.rows.first()?.finding.clone();
     let kind = first.kind();
     let advice = text.advice_for(&first, &group.rows.first()?.remedies);
-    let is_shared = group.rows.iter().all(|item| text.advice_for(&item.finding, &item.remedies) == advice);
+    let is_shared =
+        group.rows.iter().all(|item| text.advice_for(&item.finding, &item.remedies) == advice);
     let advice = if is_shared { advice } else { String::new() };
-    let listed = group.rows.iter().map(|item| &item.ensemble).collect::<std::collections::BTreeSet<_>>().len() as u64;
+    let listed = group
+        .rows
+        .iter()
+        .map(|item| &item.ensemble)
+        .collect::<std::collections::BTreeSet<_>>()
+        .len() as u64;
     let unlisted = u64::from(group.ensembles).saturating_sub(listed);
-    let acceptable: Vec<_> = group.rows.iter().filter(|item| item.can_accept).map(|item| item.ensemble.clone()).collect();
+    let acceptable: Vec<_> = group
+        .rows
+        .iter()
+        .filter(|item| item.can_accept)
+        .map(|item| item.ensemble.clone())
+        .collect();
     let runbook = Runbook::for_finding(&first);
-    let shares_runbook = group.rows.iter().all(|item| Runbook::for_finding(&item.finding) == runbook);
-    let rows = group.rows.into_iter().map(|item| finding_row(item, &advice, shares_runbook, now)).collect_view();
+    let shares_runbook =
+        group.rows.iter().all(|item| Runbook::for_finding(&item.finding) == runbook);
+    let rows = group
+        .rows
+        .into_iter()
+        .map(|item| finding_row(item, &advice, shares_runbook, now))
+        .collect_view();
     let advice = (!advice.is_empty()).then(|| view! { <p class="soft">{advice}</p> });
     let shape = finding_shape(&first);
     Some(erased(view! {
         <div class="alert-group finding-group">
             <h3 class="row">
-                <span data-s=shape.key()><Mark shape/></span>
+                <span data-s=shape.key()>
+                    <Mark shape />
+                </span>
                 <strong id=kind>{(text.fleet.kind)(kind)}</strong>
                 <span class="dim">{(text.fleet.count)(group.ensembles.into())}</span>
                 {shares_runbook.then(|| runbook_link(runbook))}
@@ -40,15 +59,21 @@ pub fn finding_group(group: FindingGroup, now: Timestamp) -> Option<AnyView> {
             {advice}
             <ul class="others">{rows}</ul>
             {(unlisted > 0).then(|| view! { <p class="dim">{(text.fleet.and_more)(unlisted)}</p> })}
-            {(!acceptable.is_empty()).then(|| view! { <Accept kind ensembles=acceptable/> })}
+            {(!acceptable.is_empty()).then(|| view! { <Accept kind ensembles=acceptable /> })}
         </div>
     }))
 }
 
-fn finding_row(item: FindingRow, group_advice: &str, shares_runbook: bool, now: Timestamp) -> impl IntoView + use<> {
+fn finding_row(
+    item: FindingRow,
+    group_advice: &str,
+    shares_runbook: bool,
+    now: Timestamp,
+) -> impl IntoView + use<> {
     let text = &messages().finding;
     let advice = text.advice_for(&item.finding, &item.remedies);
-    let specific_advice = (advice != group_advice).then(|| format!("{}{advice}", punctuation().space.unwrap_or_default()));
+    let specific_advice = (advice != group_advice)
+        .then(|| format!("{}{advice}", punctuation().space.unwrap_or_default()));
     let runbook = (!shares_runbook).then(|| runbook_link(Runbook::for_finding(&item.finding)));
     view! {
         <li>
@@ -71,18 +96,42 @@ fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
     let reason = use_form_error().with_untracked(|form_error| form_error.reason.clone());
     let checkboxes = ensembles.into_iter().map(|name| {
         let name = name.to_string();
-        view! { <label class="check"><input type="checkbox" name="on" value=name.clone() checked=true/><span>{name}</span></label> }
+        view! {
+            <label class="check">
+                <input type="checkbox" name="on" value=name.clone() checked=true />
+                <span>{name}</span>
+            </label>
+        }
     });
     view! {
         <details class="accept">
             <summary class="btn s">{text.accept}</summary>
             <form method="post" action=routes::accept_findings().to_string() class="stack tight">
                 <p class="hint">{text.accept_detail}</p>
-                <input type="hidden" name="kind" value=kind/>
-                <fieldset class="stack tight"><legend>{text.ensembles}</legend>{checkboxes.collect_view()}</fieldset>
-                <label class="stack tight">{text.reason}<input class="in" name="reason" value=reason required="" maxlength="500"/></label>
-                <label class="stack tight">{text.days}<input class="in" type="number" name="days" value="90" min="1" max="365" required=""/></label>
-                <div class="row"><button class="btn primary">{text.accept}</button></div>
+                <input type="hidden" name="kind" value=kind />
+                <fieldset class="stack tight">
+                    <legend>{text.ensembles}</legend>
+                    {checkboxes.collect_view()}
+                </fieldset>
+                <label class="stack tight">
+                    {text.reason}
+                    <input class="in" name="reason" value=reason required="" maxlength="500" />
+                </label>
+                <label class="stack tight">
+                    {text.days}
+                    <input
+                        class="in"
+                        type="number"
+                        name="days"
+                        value="90"
+                        min="1"
+                        max="365"
+                        required=""
+                    />
+                </label>
+                <div class="row">
+                    <button class="btn primary">{text.accept}</button>
+                </div>
             </form>
         </details>
     }
@@ -93,8 +142,15 @@ fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
 pub fn AcceptedFindings(rows: Vec<(Acceptance, bool)>) -> impl IntoView {
     let text = &messages().finding.fleet;
     (!rows.is_empty()).then(|| {
-        let rows = rows.into_iter().map(|(acceptance, can_reopen)| acceptance_row(acceptance, can_reopen)).collect_view();
-        view! { <Panel id="accepted" title=text.accepted note=text.accepted_note><ul class="others">{rows}</ul></Panel> }
+        let rows = rows
+            .into_iter()
+            .map(|(acceptance, can_reopen)| acceptance_row(acceptance, can_reopen))
+            .collect_view();
+        view! {
+            <Panel id="accepted" title=text.accepted note=text.accepted_note>
+                <ul class="others">{rows}</ul>
+            </Panel>
+        }
     })
 }
 
@@ -107,16 +163,20 @@ fn acceptance_row(acceptance: Acceptance, can_reopen: bool) -> impl IntoView {
         let label = format!("{} {title} {name}", text.reopen);
         view! {
             <form method="post" action=routes::reopen_finding().to_string()>
-                <input type="hidden" name="kind" value=acceptance.kind/>
-                <input type="hidden" name="on" value=name.clone()/>
-                <button class="btn s" aria-label=label>{text.reopen}</button>
+                <input type="hidden" name="kind" value=acceptance.kind />
+                <input type="hidden" name="on" value=name.clone() />
+                <button class="btn s" aria-label=label>
+                    {text.reopen}
+                </button>
             </form>
         }
     });
     view! {
         <li>
             <div>
-                <a href=routes::ensemble(&acceptance.ensemble).to_string()><strong>{name.clone()}</strong></a>
+                <a href=routes::ensemble(&acceptance.ensemble).to_string()>
+                    <strong>{name.clone()}</strong>
+                </a>
                 " "
                 {title}
                 <p class="soft">{description}</p>

@@ -22,7 +22,11 @@ use crate::{
 };
 
 /// Renders one page of a list. `page_field` selects the parameter that holds its number.
-pub(super) fn alert_list(state: &ListState, list: &AlertList, page_field: fn(&mut AlertQuery) -> &mut String) -> AnyView {
+pub(super) fn alert_list(
+    state: &ListState,
+    list: &AlertList,
+    page_field: fn(&mut AlertQuery) -> &mut String,
+) -> AnyView {
     let url = |page: usize| {
         let mut query = state.query.clone();
         *page_field(&mut query) = page.to_string();
@@ -31,9 +35,17 @@ pub(super) fn alert_list(state: &ListState, list: &AlertList, page_field: fn(&mu
     let pages = list.total.div_ceil(AlertList::PAGE_SIZE);
     let previous = (list.page > 1).then(|| url(list.page - 1));
     let next = (list.page < pages).then(|| url(list.page + 1));
-    let pager = (pages > 1).then(|| view! { <Pager summary=format!("{} / {pages}", list.page) previous next/> });
-    let groups = list.groups.iter().filter_map(|group| alert_group(state, group, list.grouping)).collect_view();
-    erased(view! { <div>{groups}</div>{pager} })
+    let pager = (pages > 1)
+        .then(|| view! { <Pager summary=format!("{} / {pages}", list.page) previous next /> });
+    let groups = list
+        .groups
+        .iter()
+        .filter_map(|group| alert_group(state, group, list.grouping))
+        .collect_view();
+    erased(view! {
+        <div>{groups}</div>
+        {pager}
+    })
 }
 
 fn alert_group(state: &ListState, group: &AlertGroup, grouping: Grouping) -> Option<AnyView> {
@@ -47,24 +59,36 @@ fn alert_group(state: &ListState, group: &AlertGroup, grouping: Grouping) -> Opt
             let from = group.rows.iter().map(|(row, _)| row.alert.since).min()?;
             let to = first.alert.resolved_at.unwrap_or(window.now);
             let href = state.axis.url(&window.around(from, to));
-            erased(
-                view! { <a href=href title=text.timeline.zoom_to_incident>{zoned_time(window, from)} " – " {zoned_time(window, to)}</a> },
-            )
+            erased(view! {
+                <a href=href title=text.timeline.zoom_to_incident>
+                    {zoned_time(window, from)}
+                    " – "
+                    {zoned_time(window, to)}
+                </a>
+            })
         }
     };
     // One rule can have several causes, each with its own advice.
     let mut causes: Vec<Cause<'_>> = Vec::new();
     for (row, myid) in &group.rows {
         let (fact, advice) = explain(&row.alert, *myid, window.now);
-        let advice = (grouping == Grouping::Rule && row.alert.resolved_at.is_none()).then_some(advice);
+        let advice =
+            (grouping == Grouping::Rule && row.alert.resolved_at.is_none()).then_some(advice);
         match causes.iter_mut().find(|cause| cause.advice == advice) {
             Some(cause) => cause.rows.push((row, *myid, fact)),
             None => causes.push(Cause { advice, rows: vec![(row, *myid, fact)] }),
         }
     }
     let causes = causes.into_iter().map(|cause| cause.render(state, grouping)).collect_view();
-    let count = (group.total > 1).then(|| view! { <span class="dim">{(text.alerts.alert_count)(group.total as u64)}</span> });
-    Some(erased(view! { <div class="alert-group"><h3 class="row">{title}{count}</h3>{causes}</div> }))
+    let count = (group.total > 1).then(
+        || view! { <span class="dim">{(text.alerts.alert_count)(group.total as u64)}</span> },
+    );
+    Some(erased(view! {
+        <div class="alert-group">
+            <h3 class="row">{title}{count}</h3>
+            {causes}
+        </div>
+    }))
 }
 
 /// The alerts of a group that have the same advice, each with its member and its fact.
@@ -75,12 +99,25 @@ struct Cause<'a> {
 
 impl Cause<'_> {
     fn render(self, state: &ListState, grouping: Grouping) -> AnyView {
-        let is_shared = self.rows.len() > 1 && self.rows.windows(2).all(|pair| pair[0].2 == pair[1].2);
-        let fact = self.rows.first().map(|row| row.2.clone()).filter(|fact| is_shared && !fact.is_empty());
-        let advice = self.advice.map(|advice| punctuation().join(&[messages().finding.advice_label, &advice]));
-        let sentences = fact.into_iter().chain(advice).map(|sentence| view! { <p class="soft">{sentence}</p> }).collect_view();
-        let rows = self.rows.into_iter().map(|(row, myid, fact)| alert_row(state, row, grouping, myid, (!is_shared).then_some(fact)));
-        erased(view! { {sentences}<ul class="others">{rows.collect_view()}</ul> })
+        let is_shared =
+            self.rows.len() > 1 && self.rows.windows(2).all(|pair| pair[0].2 == pair[1].2);
+        let fact =
+            self.rows.first().map(|row| row.2.clone()).filter(|fact| is_shared && !fact.is_empty());
+        let advice = self
+            .advice
+            .map(|advice| punctuation().join(&[messages().finding.advice_label, &advice]));
+        let sentences = fact
+            .into_iter()
+            .chain(advice)
+            .map(|sentence| view! { <p class="soft">{sentence}</p> })
+            .collect_view();
+        let rows = self.rows.into_iter().map(|(row, myid, fact)| {
+            alert_row(state, row, grouping, myid, (!is_shared).then_some(fact))
+        });
+        erased(view! {
+            {sentences}
+            <ul class="others">{rows.collect_view()}</ul>
+        })
     }
 }
 

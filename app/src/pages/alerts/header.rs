@@ -1,4 +1,5 @@
-//! The header that the problems and the rules share: tabs, and a warning if no notifications would be sent.
+//! The header that the problems and the rules share: tabs, and a warning if no notifications would
+//! be sent.
 
 use leptos::prelude::*;
 use menagerie_model::alerts::Rule;
@@ -21,15 +22,31 @@ pub fn ProblemsHeader(tab: Tab, frame: AlertsFrame, scope: String) -> impl IntoV
     let text = &messages().alerts;
     let url = |tab: Tab, scope: &str| match tab {
         Tab::Open => routes::problems(scope).to_string(),
-        Tab::Rules => routes::alert_rules(&ThresholdForm { scope: scope.into(), ..ThresholdForm::default() }).to_string(),
+        Tab::Rules => {
+            routes::alert_rules(&ThresholdForm { scope: scope.into(), ..ThresholdForm::default() })
+                .to_string()
+        }
     };
-    let tabs = [(Tab::Open, text.open_problems), (Tab::Rules, text.rules)]
-        .map(|(other, label)| view! { <a href=url(other, &scope) aria-current=(other == tab).then_some("page")>{label}</a> });
+    let tabs = [(Tab::Open, text.open_problems), (Tab::Rules, text.rules)].map(|(other, label)| {
+        view! {
+            <a href=url(other, &scope) aria-current=(other == tab).then_some("page")>
+                {label}
+            </a>
+        }
+    });
     let unfiltered_url = url(tab, "");
-    let filter = (!scope.is_empty() && scope != "*")
-        .then(|| view! { <p class="row"><strong>{scope}</strong><a href=unfiltered_url>{text.show_all}</a></p> });
+    let filter = (!scope.is_empty() && scope != "*").then(|| {
+        view! {
+            <p class="row">
+                <strong>{scope}</strong>
+                <a href=unfiltered_url>{text.show_all}</a>
+            </p>
+        }
+    });
     view! {
-        <nav class="tabs" aria-label=text.sections>{tabs}</nav>
+        <nav class="tabs" aria-label=text.sections>
+            {tabs}
+        </nav>
         {filter}
         {delivery_warning(&frame, true)}
     }
@@ -38,14 +55,30 @@ pub fn ProblemsHeader(tab: Tab, frame: AlertsFrame, scope: String) -> impl IntoV
 /// Renders a warning if no notifications would be sent.
 pub(super) fn delivery_warning(frame: &AlertsFrame, links_to_receivers: bool) -> AnyView {
     let text = &messages().alerts;
-    let note = if frame.is_enabled { (!frame.has_receivers).then_some(text.no_receivers) } else { Some(text.disabled) };
+    let note = if frame.is_enabled {
+        (!frame.has_receivers).then_some(text.no_receivers)
+    } else {
+        Some(text.disabled)
+    };
     let has_link = links_to_receivers && frame.is_enabled && frame.can_see_receivers;
     let label = messages().receivers.add;
-    let action = move || has_link.then(|| view! { <a class="btn s" href=routes::receivers().to_string()>{label}</a> });
-    note.map(|[title, detail]| view! { <Note shape=Shape::Stopped title detail action/> }).into_any()
+    let action = move || {
+        has_link.then(|| {
+            view! {
+                <a class="btn s" href=routes::receivers().to_string()>
+                    {label}
+                </a>
+            }
+        })
+    };
+    note.map(|[title, detail]| view! { <Note shape=Shape::Stopped title detail action /> })
+        .into_any()
 }
 
 /// Returns every rule as a choice.
 pub fn rule_choices() -> impl Iterator<Item = Choice> {
-    Rule::ALL.into_iter().map(|rule| Choice { value: rule.key().into(), label: (messages().alerts.rule)(rule).into() })
+    Rule::ALL.into_iter().map(|rule| Choice {
+        value: rule.key().into(),
+        label: (messages().alerts.rule)(rule).into(),
+    })
 }

@@ -35,11 +35,17 @@ pub fn AlertRules() -> impl IntoView {
     let list = use_query::<ListQuery>();
     subscribe_layout();
     view! {
-        <PageTitle text=text.rules/>
+        <PageTitle text=text.rules />
         <div class="view objects-page alerts-page rules-page">
-            <header class="row"><h1>{messages().shell.problems}</h1></header>
-            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <Loaded resource=page now=|page: &RulesPage| Some(page.frame.now) view=move |page| view! { <Body page list form/> }/>
+            <header class="row">
+                <h1>{messages().shell.problems}</h1>
+            </header>
+            {reactive(move || view! { <FormErrorNote error=form_error.get() /> })}
+            <Loaded
+                resource=page
+                now=|page: &RulesPage| Some(page.frame.now)
+                view=move |page| view! { <Body page list form /> }
+            />
         </div>
     }
 }
@@ -49,7 +55,9 @@ fn Body(page: RulesPage, list: Memo<ListQuery>, form: Memo<ThresholdForm>) -> im
     let text = &messages().alerts;
     let labels = &messages().alert_rules;
     let scope = form.get_untracked().scope;
-    let count = |is_counted: fn(&RuleRow) -> bool| page.rules.iter().filter(|row| is_counted(row)).count().to_string();
+    let count = |is_counted: fn(&RuleRow) -> bool| {
+        page.rules.iter().filter(|row| is_counted(row)).count().to_string()
+    };
     let totals = figures(vec![
         (text.rules, count(|_| true)),
         (text.firing, count(|row| row.firing > 0)),
@@ -57,18 +65,32 @@ fn Body(page: RulesPage, list: Memo<ListQuery>, form: Memo<ThresholdForm>) -> im
         (labels.off, count(|row| row.effective.is_off)),
     ]);
     let overrides: Vec<_> = page.thresholds.iter().cloned().map(threshold_row).collect();
-    let overrides = (!overrides.is_empty()).then(
-        || view! { <Panel id="thresholds" title=text.thresholds note=text.thresholds_note><ul class="others">{overrides}</ul></Panel> },
-    );
-    let tabs = view! { <ProblemsHeader tab=Tab::Rules frame=page.frame.clone() scope=scope.clone()/> };
+    let overrides = (!overrides.is_empty()).then(|| {
+        view! {
+            <Panel id="thresholds" title=text.thresholds note=text.thresholds_note>
+                <ul class="others">{overrides}</ul>
+            </Panel>
+        }
+    });
+    let tabs =
+        view! { <ProblemsHeader tab=Tab::Rules frame=page.frame.clone() scope=scope.clone() /> };
     let filter = list_filter(rules_url(&scope), list, labels.filter);
     let table = reactive(move || rule_table(&page, &form.get(), &list.get()));
     view! {
         {tabs}
         <form class="row scope" method="get" action=rules_url("").to_string()>
             <label for="shown-scope">{labels.in_effect}</label>
-            <input class="in" id="shown-scope" name="scope" value=scope placeholder="*" list="known-scopes" autocomplete="off" spellcheck="false"/>
-            <KnownNames id="known-scopes" kind=NameKind::Scope/>
+            <input
+                class="in"
+                id="shown-scope"
+                name="scope"
+                value=scope
+                placeholder="*"
+                list="known-scopes"
+                autocomplete="off"
+                spellcheck="false"
+            />
+            <KnownNames id="known-scopes" kind=NameKind::Scope />
             <button class="btn">{labels.show}</button>
         </form>
         {totals}
@@ -125,34 +147,81 @@ fn rule_table(page: &RulesPage, form: &ThresholdForm, list: &ListQuery) -> AnyVi
     let text = &messages().alerts;
     let [rule, severity, fires, now] = text.columns;
     let mut matching: Vec<_> = page.rules.iter().filter(|row| is_match(row, list)).collect();
-    matching.sort_by_key(|row| page.rules.iter().position(|first| group_title(first.rule) == group_title(row.rule)));
+    matching.sort_by_key(|row| {
+        page.rules.iter().position(|first| group_title(first.rule) == group_title(row.rule))
+    });
     let (shown, pager) = paginate(&matching, &rules_url(&form.scope), list);
     let edited = if page.frame.scopes.is_empty() { None } else { Rule::from_key(&form.rule) };
-    let editor = || threshold_form(page.frame.scopes.clone(), form.clone(), list.append_to(&rules_url(&form.scope)));
+    let editor = || {
+        threshold_form(
+            page.frame.scopes.clone(),
+            form.clone(),
+            list.append_to(&rules_url(&form.scope)),
+        )
+    };
     let groups = shown.chunk_by(|a, b| group_title(a.rule) == group_title(b.rule)).map(|group| {
         let rows = group.iter().map(|row| {
-            let editor_row = (edited == Some(row.rule)).then(|| view! { <tr class="sel"><td colspan="4">{editor()}</td></tr> });
-            (rule_row(row, page.has_values, edit_url(page, row, &form.scope).map(|url| list.append_to(&url))), editor_row)
+            let editor_row = (edited == Some(row.rule)).then(|| {
+                view! {
+                    <tr class="sel">
+                        <td colspan="4">{editor()}</td>
+                    </tr>
+                }
+            });
+            (
+                rule_row(
+                    row,
+                    page.has_values,
+                    edit_url(page, row, &form.scope).map(|url| list.append_to(&url)),
+                ),
+                editor_row,
+            )
         });
         let rows: Vec<_> = rows.collect();
-        erased(view! { <tbody><tr class="group"><th scope="rowgroup" colspan="4">{group_title(group[0].rule)}</th></tr>{rows}</tbody> })
+        erased(view! {
+            <tbody>
+                <tr class="group">
+                    <th scope="rowgroup" colspan="4">
+                        {group_title(group[0].rule)}
+                    </th>
+                </tr>
+                {rows}
+            </tbody>
+        })
     });
     let groups: Vec<_> = groups.collect();
     // A rejected form may have a scope that its rule doesn't apply to.
     let unlisted = edited.filter(|edited| shown.iter().all(|row| row.rule != *edited));
-    let unlisted = unlisted.map(|edited| view! { <div class="body"><h2>{(text.rule)(edited)}</h2>{editor()}</div> });
+    let unlisted = unlisted.map(|edited| {
+        view! {
+            <div class="body">
+                <h2>{(text.rule)(edited)}</h2>
+                {editor()}
+            </div>
+        }
+    });
     erased(view! {
         {unlisted}
         <table class="tbl">
             <caption class="vh">{text.rules}</caption>
-            <thead><tr><th scope="col">{rule}</th><th scope="col" class="opt">{severity}</th><th scope="col">{fires}</th><th scope="col">{now}</th></tr></thead>
+            <thead>
+                <tr>
+                    <th scope="col">{rule}</th>
+                    <th scope="col" class="opt">
+                        {severity}
+                    </th>
+                    <th scope="col">{fires}</th>
+                    <th scope="col">{now}</th>
+                </tr>
+            </thead>
             {groups}
         </table>
         {pager}
     })
 }
 
-/// Links to the form with the rule's current settings, so that changing one doesn't reset the others. `None` if the user can't change any.
+/// Links to the form with the rule's current settings, so that changing one doesn't reset the
+/// others. `None` if the user can't change any.
 fn edit_url(page: &RulesPage, row: &RuleRow, scope: &str) -> Option<routes::Href> {
     let widest = page.frame.scopes.first()?;
     let scope = if scope.is_empty() { widest.as_str() } else { scope };
@@ -165,16 +234,21 @@ fn rule_row(row: &RuleRow, has_values: bool, edit_url: Option<String>) -> AnyVie
     let &RuleRow { rule, effective, value, is_source_missing, firing } = row;
     let description = messages().alert_condition(rule, effective);
     let condition = match edit_url {
-        Some(href) => {
-            erased(view! { <a class="btn s" href=href title=text.change data-noscroll="">{description}<Icon name=IconName::Edit/></a> })
-        }
+        Some(href) => erased(view! {
+            <a class="btn s" href=href title=text.change data-noscroll="">
+                {description}
+                <Icon name=IconName::Edit />
+            </a>
+        }),
         None => erased(description),
     };
     let state = state_label(row).map(|label| view! { <span class="tag">{label}</span> });
     let value = match (rule.gauge(), value) {
         (Some(gauge), Some(value)) => (text.amount)(gauge.unit(), value).into_any(),
-        _ if is_source_missing => view! { <span class="dim">{text.needs_prometheus}</span> }.into_any(),
-        (Some(_), None) if has_values => view! { <Dash/> }.into_any(),
+        _ if is_source_missing => {
+            view! { <span class="dim">{text.needs_prometheus}</span> }.into_any()
+        }
+        (Some(_), None) if has_values => view! { <Dash /> }.into_any(),
         _ => ().into_any(),
     };
     let shape = if rule.severity() == Severity::Critical { Shape::Down } else { Shape::Warn };
@@ -182,23 +256,55 @@ fn rule_row(row: &RuleRow, has_values: bool, edit_url: Option<String>) -> AnyVie
     let label = if has_values { text.firing.into() } else { format!("{} {firing}", text.firing) };
     erased(view! {
         <tr>
-            <th scope="row"><a rel="external" href=runbook title=messages().shell.runbook>{(text.rule)(rule)}</a></th>
+            <th scope="row">
+                <a rel="external" href=runbook title=messages().shell.runbook>
+                    {(text.rule)(rule)}
+                </a>
+            </th>
             <td class="opt soft">{(text.severity)(rule.severity())}</td>
-            <td><span class="row">{condition}{state}</span></td>
-            <td><span class="row">{(firing > 0).then(|| view! { <Badge shape label/> })}{value}</span></td>
+            <td>
+                <span class="row">{condition}{state}</span>
+            </td>
+            <td>
+                <span class="row">
+                    {(firing > 0).then(|| view! { <Badge shape label /> })}{value}
+                </span>
+            </td>
         </tr>
     })
 }
 
 fn threshold_row(ThresholdRow { threshold, can_remove }: ThresholdRow) -> impl IntoView {
     let text = &messages().alerts;
-    let title = format!("{} · {} {}", (text.rule)(threshold.rule), (messages().access.scope)(&threshold.scope), threshold.labels)
-        .trim_end()
-        .to_owned();
+    let title = format!(
+        "{} · {} {}",
+        (text.rule)(threshold.rule),
+        (messages().access.scope)(&threshold.scope),
+        threshold.labels
+    )
+    .trim_end()
+    .to_owned();
     let remove = can_remove.then(|| {
-        view! { <form method="post" action=routes::remove_threshold(&threshold.id).to_string()><button class="btn s" aria-label=format!("{}: {title}", text.remove)>{text.remove}</button></form> }
+        view! {
+            <form method="post" action=routes::remove_threshold(&threshold.id).to_string()>
+                <button class="btn s" aria-label=format!("{}: {title}", text.remove)>
+                    {text.remove}
+                </button>
+            </form>
+        }
     });
-    view! { <li><div><strong>{title}</strong><p class="soft">{messages().alert_condition(threshold.rule, threshold.settings)} " · " {threshold.by}</p></div>{remove}</li> }
+    view! {
+        <li>
+            <div>
+                <strong>{title}</strong>
+                <p class="soft">
+                    {messages().alert_condition(threshold.rule, threshold.settings)} " · "
+                    {threshold.by}
+                </p>
+            </div>
+            {remove}
+        </li>
+    }
 }
 
 fn threshold_form(scopes: Vec<String>, form: ThresholdForm, cancel_url: String) -> AnyView {
@@ -207,23 +313,47 @@ fn threshold_form(scopes: Vec<String>, form: ThresholdForm, cancel_url: String) 
     let label = messages().problem.field;
     let edited = Rule::from_key(&rule);
     let limit = edited.and_then(Rule::limit).map(|default| {
-        view! { <Field name="limit" label=label(FieldName::Limit) value=limit placeholder=default.to_string() hint=text.limit_hint/> }
+        view! {
+            <Field
+                name="limit"
+                label=label(FieldName::Limit)
+                value=limit
+                placeholder=default.to_string()
+                hint=text.limit_hint
+            />
+        }
     });
     let labels = edited
         .is_some_and(Rule::is_ensemble_rule)
-        .then(|| view! { <Field name="labels" label=label(FieldName::Labels) value=labels hint=text.labels_hint/> });
+        .then(|| view! { <Field name="labels" label=label(FieldName::Labels) value=labels hint=text.labels_hint /> });
     erased(view! {
         <form method="post" action=rules_url("").to_string() class="fields">
-            <input type="hidden" id="rule" name="rule" value=rule/>
+            <input type="hidden" id="rule" name="rule" value=rule />
             {original_field(&use_original())}
             {limit}
-            <Field name="seconds" label=label(FieldName::Seconds) value=seconds hint=text.seconds_hint/>
-            <Field name="scope" label=label(FieldName::Scope) value=scope hint=text.scope_hint list=scopes/>
+            <Field
+                name="seconds"
+                label=label(FieldName::Seconds)
+                value=seconds
+                hint=text.seconds_hint
+            />
+            <Field
+                name="scope"
+                label=label(FieldName::Scope)
+                value=scope
+                hint=text.scope_hint
+                list=scopes
+            />
             {labels}
             <div class="row">
                 <button class="btn primary">{text.set}</button>
-                <a class="btn plain" href=cancel_url data-key="Escape" data-noscroll="">{messages().plan.cancel}</a>
-                <label class="check"><input type="checkbox" name="off" value="yes" checked=off/><span>{text.turn_off}</span></label>
+                <a class="btn plain" href=cancel_url data-key="Escape" data-noscroll="">
+                    {messages().plan.cancel}
+                </a>
+                <label class="check">
+                    <input type="checkbox" name="off" value="yes" checked=off />
+                    <span>{text.turn_off}</span>
+                </label>
             </div>
         </form>
     })

@@ -1,4 +1,5 @@
-//! Filters by user, ensemble, action, result and time. The form uses GET, so every result has a URL.
+//! Filters by user, ensemble, action, result and time. The form uses GET, so every result has a
+//! URL.
 
 use leptos::prelude::*;
 use leptos_router::components::Form;
@@ -21,36 +22,91 @@ pub fn Filters(query: AuditQuery) -> impl IntoView {
     let is_framed = use_frame().is_some();
     let clear_url = list_url(&AuditQuery::default()).to_string();
     view! {
-        <Form method="GET" action=list_url(&AuditQuery::default()).to_string() attr:class="filters" attr:role="search">
+        <Form
+            method="GET"
+            action=list_url(&AuditQuery::default()).to_string()
+            attr:class="filters"
+            attr:role="search"
+        >
             <label class="find">
-                <Icon name=IconName::Search/>
+                <Icon name=IconName::Search />
                 <span class="vh">{text.user}</span>
-                <input class="in" type="search" name="actor" list="known-users" placeholder=text.user value=query.actor/>
+                <input
+                    class="in"
+                    type="search"
+                    name="actor"
+                    list="known-users"
+                    placeholder=text.user
+                    value=query.actor
+                />
             </label>
-            <label hidden=is_framed><span class="vh">{text.ensemble}</span><input class="in s" name="ensemble" list="known-ensembles" placeholder=text.ensemble value=query.ensemble/></label>
-            <FilterSelect name="action" label=text.action selected=query.action options=actions.to_vec()/>
-            <FilterSelect name="result" label=text.result selected=query.result options=results.to_vec()/>
-            <TimeInput name="since" label=text.since value=to_datetime_local(&query.since, "00:00")/>
-            <TimeInput name="until" label=text.until value=to_datetime_local(&query.until, "23:59")/>
+            <label hidden=is_framed>
+                <span class="vh">{text.ensemble}</span>
+                <input
+                    class="in s"
+                    name="ensemble"
+                    list="known-ensembles"
+                    placeholder=text.ensemble
+                    value=query.ensemble
+                />
+            </label>
+            <FilterSelect
+                name="action"
+                label=text.action
+                selected=query.action
+                options=actions.to_vec()
+            />
+            <FilterSelect
+                name="result"
+                label=text.result
+                selected=query.result
+                options=results.to_vec()
+            />
+            <TimeInput
+                name="since"
+                label=text.since
+                value=to_datetime_local(&query.since, "00:00")
+            />
+            <TimeInput
+                name="until"
+                label=text.until
+                value=to_datetime_local(&query.until, "23:59")
+            />
             <button class="btn s">{text.apply}</button>
-            <a class="btn plain s" href=clear_url>{text.clear}</a>
-            <KnownNames id="known-users" kind=NameKind::User/>
-            <KnownNames id="known-ensembles" kind=NameKind::Ensemble/>
+            <a class="btn plain s" href=clear_url>
+                {text.clear}
+            </a>
+            <KnownNames id="known-users" kind=NameKind::User />
+            <KnownNames id="known-ensembles" kind=NameKind::Ensemble />
         </Form>
     }
 }
 
 #[component]
-fn FilterSelect(name: &'static str, label: &'static str, selected: String, options: Vec<(&'static str, &'static str)>) -> impl IntoView {
+fn FilterSelect(
+    name: &'static str,
+    label: &'static str,
+    selected: String,
+    options: Vec<(&'static str, &'static str)>,
+) -> impl IntoView {
     let any = [label, messages().audit.filter.any].join(punctuation().colon);
     let options = options
         .into_iter()
-        .map(|(value, option_label)| view! { <option value=value selected=value == selected>{option_label}</option> })
+        .map(|(value, option_label)| {
+            view! {
+                <option value=value selected=value == selected>
+                    {option_label}
+                </option>
+            }
+        })
         .collect_view();
     view! {
         <label>
             <span class="vh">{label}</span>
-            <select class="in s" name=name><option value="">{any}</option>{options}</select>
+            <select class="in s" name=name>
+                <option value="">{any}</option>
+                {options}
+            </select>
         </label>
     }
 }
@@ -61,12 +117,13 @@ fn TimeInput(name: &'static str, label: &'static str, value: String) -> impl Int
     view! {
         <label class="when" title=messages().audit.filter.time_hint>
             <span>{label}</span>
-            <input class="in s" type="datetime-local" name=name value=value/>
+            <input class="in s" type="datetime-local" name=name value=value />
         </label>
     }
 }
 
-/// Converts a time from the URL to a `datetime-local` value: to the minute, without a zone. A plain date gets `default_time`.
+/// Converts a time from the URL to a `datetime-local` value: to the minute, without a zone. A plain
+/// date gets `default_time`.
 fn to_datetime_local(input: &str, default_time: &str) -> String {
     let input = input.trim();
     match input.len() {
@@ -81,7 +138,8 @@ mod tests {
 
     #[test]
     fn url_time_converts_to_datetime_local() {
-        let values = ["", "2026-11-23", "2026-11-23T14:00", "2026-11-23T14:00:17Z"].map(|input| to_datetime_local(input, "23:59"));
+        let values = ["", "2026-11-23", "2026-11-23T14:00", "2026-11-23T14:00:17Z"]
+            .map(|input| to_datetime_local(input, "23:59"));
         assert_eq!(values, ["", "2026-11-23T23:59", "2026-11-23T14:00", "2026-11-23T14:00"]);
     }
 }

@@ -1,4 +1,5 @@
-//! The answers at the top of the page: is the ensemble protected, to which times can it go back, and when was that proven.
+//! The answers at the top of the page: is the ensemble protected, to which times can it go back,
+//! and when was that proven.
 
 use leptos::prelude::*;
 use menagerie_model::backups::mode::BackupMode;
@@ -13,8 +14,19 @@ use crate::{
 
 pub fn answers(page: &BackupsPage) -> AnyView {
     let [protected, times, proven] = messages().protection.questions;
-    let answers = [(protected, protection(page)), (times, restorable_times(page)), (proven, last_proof(page))];
-    let answers = answers.map(|(question, answer)| view! { <section class="panel"><h3>{question}</h3>{answer}</section> });
+    let answers = [
+        (protected, protection(page)),
+        (times, restorable_times(page)),
+        (proven, last_proof(page)),
+    ];
+    let answers = answers.map(|(question, answer)| {
+        view! {
+            <section class="panel">
+                <h3>{question}</h3>
+                {answer}
+            </section>
+        }
+    });
     erased(view! { <div class="answers">{answers.into_iter().collect_view()}</div> })
 }
 
@@ -29,18 +41,32 @@ fn protection(page: &BackupsPage) -> AnyView {
     };
     let [answer, detail] = (text.protection)(protection);
     let newest = page.newest_own_backup().map(|at| {
-        view! { <p class="soft">{messages().backups.newest}" · "<Ago at now=page.read_at/></p> }
+        view! { <p class="soft">{messages().backups.newest}" · "<Ago at now=page.read_at /></p> }
     });
     let why = page.coverage.as_ref().map(text.coverage).unwrap_or_default();
     let detail = punctuation().join(&[detail, &why]);
-    erased(view! { <p class="answer" data-s=shape.key()><Mark shape/>{answer}</p>{newest}<p class="soft">{detail}</p>{next_step(page)} })
+    erased(view! {
+        <p class="answer" data-s=shape.key()>
+            <Mark shape />
+            {answer}
+        </p>
+        {newest}
+        <p class="soft">{detail}</p>
+        {next_step(page)}
+    })
 }
 
 /// Returns the button that does the most for the ensemble's protection.
 fn next_step(page: &BackupsPage) -> Option<AnyView> {
     let text = &messages().protection;
     let coverage = page.coverage.as_ref()?;
-    let help = |target, label: &'static str| erased(view! { <a class="btn" href=routes::help_page(target).to_string()>{label}</a> });
+    let help = |target, label: &'static str| {
+        erased(view! {
+            <a class="btn" href=routes::help_page(target).to_string()>
+                {label}
+            </a>
+        })
+    };
     if !coverage.has_storage {
         return Some(help("backups/portable.md#storage", text.set_up_storage));
     }
@@ -55,15 +81,25 @@ fn next_step(page: &BackupsPage) -> Option<AnyView> {
     }
     Some(match page.schedule {
         Some(_) => erased(view! {
-            <form method="post" action=routes::backups(&page.ensemble).to_string()><button class="btn">{messages().backups.back_up}</button></form>
+            <form method="post" action=routes::backups(&page.ensemble).to_string()>
+                <button class="btn">{messages().backups.back_up}</button>
+            </form>
         }),
         None if coverage.is_fixed => help("backups/overview.md", text.turn_on),
         None => {
-            let mode = if coverage.may_read_files == Some(true) { BackupMode::Continuous } else { BackupMode::Scheduled };
+            let mode = if coverage.may_read_files == Some(true) {
+                BackupMode::Continuous
+            } else {
+                BackupMode::Scheduled
+            };
             let action = routes::backup_mode(&page.ensemble).to_string();
-            erased(
-                view! { <form method="post" action=action><button class="btn primary" name="mode" value=mode.key()>{text.turn_on}</button></form> },
-            )
+            erased(view! {
+                <form method="post" action=action>
+                    <button class="btn primary" name="mode" value=mode.key()>
+                        {text.turn_on}
+                    </button>
+                </form>
+            })
         }
     })
 }
@@ -71,7 +107,9 @@ fn next_step(page: &BackupsPage) -> Option<AnyView> {
 fn restorable_times(page: &BackupsPage) -> AnyView {
     let text = &messages().protection;
     let times = page.backup_times();
-    let Some((newest, oldest)) = times.first().zip(times.last()) else { return erased(view! { <p class="answer">{text.no_times}</p> }) };
+    let Some((newest, oldest)) = times.first().zip(times.last()) else {
+        return erased(view! { <p class="answer">{text.no_times}</p> });
+    };
     let ranges = &page.exact.ranges;
     let answer = if ranges.is_empty() { text.only_backups } else { text.any_second };
     let lines = [
@@ -79,22 +117,54 @@ fn restorable_times(page: &BackupsPage) -> AnyView {
         (ranges.len() > 1).then(|| (text.earlier_periods)(ranges.len() as u64 - 1)),
         Some((text.backups)(times.len() as u64, *oldest, *newest)),
     ];
-    let lines = lines.into_iter().flatten().map(|line| view! { <p class="soft">{line}</p> }).collect_view();
+    let lines =
+        lines.into_iter().flatten().map(|line| view! { <p class="soft">{line}</p> }).collect_view();
     let href = routes::choose_restore(&page.ensemble, &RestoreChoice::latest()).to_string();
-    let restore = page.can_restore.then(|| view! { <a class="btn primary" href=href>{text.open_restore}</a> });
-    erased(view! { <p class="answer">{answer}</p>{lines}{restore} })
+    let restore = page.can_restore.then(|| {
+        view! {
+            <a class="btn primary" href=href>
+                {text.open_restore}
+            </a>
+        }
+    });
+    erased(view! {
+        <p class="answer">{answer}</p>
+        {lines}
+        {restore}
+    })
 }
 
 fn last_proof(page: &BackupsPage) -> AnyView {
     let text = &messages().protection;
     let answer = match page.last_proven() {
-        Some(at) => erased(view! { <p class="answer"><Ago at now=page.read_at/></p><p class="soft">{text.proven}</p> }),
-        None => erased(view! { <p class="answer">{text.never_proven[0]}</p><p class="soft">{text.never_proven[1]}</p> }),
+        Some(at) => erased(view! {
+            <p class="answer">
+                <Ago at now=page.read_at />
+            </p>
+            <p class="soft">{text.proven}</p>
+        }),
+        None => erased(view! {
+            <p class="answer">{text.never_proven[0]}</p>
+            <p class="soft">{text.never_proven[1]}</p>
+        }),
     };
     let link = match page.exact.is_on {
         _ if !page.can_manage || page.newest_own_backup().is_none() => None,
         true => Some(("#rehearse".to_owned(), messages().rehearsal.form_title)),
-        false => Some((routes::choose_restore(&page.ensemble, &RestoreChoice::latest()).to_string(), text.how_to_prove)),
+        false => Some((
+            routes::choose_restore(&page.ensemble, &RestoreChoice::latest()).to_string(),
+            text.how_to_prove,
+        )),
     };
-    erased(view! { {answer}{link.map(|(href, label)| view! { <a class="btn" href=href>{label}</a> })} })
+    erased(view! {
+        {answer}
+        {link
+            .map(|(href, label)| {
+                view! {
+                    <a class="btn" href=href>
+                        {label}
+                    </a>
+                }
+            })}
+    })
 }

@@ -25,9 +25,17 @@ pub fn BackupList(page: BackupsPage) -> impl IntoView {
     let content = reactive(move || {
         let (shown, pager) = paginate(&page.backups, &routes::backups(&page.ensemble), &list.get());
         let rows: Vec<_> = shown.iter().map(|backup| backup_row(&page, backup)).collect();
-        view! { <ul>{rows}</ul>{pager} }
+        view! {
+            <ul>{rows}</ul>
+            {pager}
+        }
     });
-    view! { <Panel id="kept" title=text.stored>{content}</Panel> }.into_any()
+    view! {
+        <Panel id="kept" title=text.stored>
+            {content}
+        </Panel>
+    }
+    .into_any()
 }
 
 fn backup_row(page: &BackupsPage, backup: &Backup) -> AnyView {
@@ -38,19 +46,24 @@ fn backup_row(page: &BackupsPage, backup: &Backup) -> AnyView {
     let actions = (page.can_restore && backup.state == BackupState::Done).then(|| {
         view! {
             <span class="row">
-                {restore_link(page, at)}
-                <a class="btn s" rel="external" download="" href=file>{text.download}</a>
+                {restore_link(page, at)} <a class="btn s" rel="external" download="" href=file>
+                    {text.download}
+                </a>
             </span>
         }
     });
-    let retention_note = backup.precedes_drop.then(|| view! { <p class="soft">{messages().backups.precedes_drop}</p> });
-    let summary = backup.state.failure_reason().map_or_else(|| (text.backup_text)(backup), str::to_owned);
+    let retention_note = backup
+        .precedes_drop
+        .then(|| view! { <p class="soft">{messages().backups.precedes_drop}</p> });
+    let summary =
+        backup.state.failure_reason().map_or_else(|| (text.backup_text)(backup), str::to_owned);
     view! {
         <li>
-            {state_badge(&backup.state, backup.is_complete())}
-            <div><p>{at.format_utc()}<span class="dim">" · "<Ago at now/></span></p><p class="soft">{summary}</p>{retention_note}</div>
-            {actions}
-            {progress_bar(&backup.state, None)}
+            {state_badge(&backup.state, backup.is_complete())} <div>
+                <p>{at.format_utc()}<span class="dim">" · "<Ago at now /></span></p>
+                <p class="soft">{summary}</p>
+                {retention_note}
+            </div> {actions} {progress_bar(&backup.state, None)}
         </li>
     }
     .into_any()
@@ -59,31 +72,60 @@ fn backup_row(page: &BackupsPage, backup: &Backup) -> AnyView {
 /// The restores. Renders nothing if there are none.
 #[component]
 pub fn Restores(page: BackupsPage) -> impl IntoView {
-    let rows: Vec<AnyView> = page.restores.iter().map(|(restore, address)| restore_row(&page, restore, address.clone())).collect();
-    (!rows.is_empty()).then(|| view! { <Panel id="restores" title=messages().backups.restores><ul>{rows}</ul></Panel> })
+    let rows: Vec<AnyView> = page
+        .restores
+        .iter()
+        .map(|(restore, address)| restore_row(&page, restore, address.clone()))
+        .collect();
+    (!rows.is_empty()).then(|| {
+        view! {
+            <Panel id="restores" title=messages().backups.restores>
+                <ul>{rows}</ul>
+            </Panel>
+        }
+    })
 }
 
 fn restore_row(page: &BackupsPage, restore: &Restore, address: Option<String>) -> AnyView {
     let text = &messages().backups;
-    let compare =
-        routes::compare_znodes(&page.ensemble, &CompareQuery { with: restore.into.to_string(), ..CompareQuery::default() }).to_string();
+    let compare = routes::compare_znodes(
+        &page.ensemble,
+        &CompareQuery { with: restore.into.to_string(), ..CompareQuery::default() },
+    )
+    .to_string();
     let is_done = restore.state == BackupState::Done;
-    let switch_hint = if restore.is_identical() && restore.into != page.ensemble { address } else { None };
     let switch_hint =
-        switch_hint.map(|address| view! { <p class="soft">{text.switch_hint}{punctuation().space}<span class="mono">{address}</span></p> });
-    let compare = (is_done && restore.into != page.ensemble).then(|| view! { <a class="btn s" href=compare>{text.compare}</a> });
+        if restore.is_identical() && restore.into != page.ensemble { address } else { None };
+    let switch_hint = switch_hint.map(|address| {
+        view! {
+            <p class="soft">
+                {text.switch_hint}{punctuation().space}<span class="mono">{address}</span>
+            </p>
+        }
+    });
+    let compare = (is_done && restore.into != page.ensemble).then(|| {
+        view! {
+            <a class="btn s" href=compare>
+                {text.compare}
+            </a>
+        }
+    });
     view! {
         <li>
-            {state_badge(&restore.state, restore.is_identical())}
-            <div>
-                <p><a href=routes::ensemble(&restore.into).to_string()>{restore.into.to_string()}</a><span class="dim">" · "<Ago at=restore.at now=page.read_at/></span></p>
+            {state_badge(&restore.state, restore.is_identical())} <div>
+                <p>
+                    <a href=routes::ensemble(&restore.into)
+                        .to_string()>{restore.into.to_string()}</a>
+                    <span class="dim">" · "<Ago at=restore.at now=page.read_at /></span>
+                </p>
                 <p>{(text.result)(restore)}</p>
-                <p class="soft">{(text.restore_summary)(&restore.backup_at.format_utc(), &restore.actor)}</p>
+                <p class="soft">
+                    {(text.restore_summary)(&restore.backup_at.format_utc(), &restore.actor)}
+                </p>
                 {is_done.then(|| gap_notes(restore))}
                 {switch_hint}
                 {compare}
-            </div>
-            {progress_bar(&restore.state, restored_percent(page, restore))}
+            </div> {progress_bar(&restore.state, restored_percent(page, restore))}
         </li>
     }
     .into_any()
@@ -101,7 +143,8 @@ fn restored_percent(page: &BackupsPage, restore: &Restore) -> Option<u64> {
 pub fn progress_bar(state: &BackupState, percent: Option<u64>) -> Option<AnyView> {
     let label = (messages().backups.state)(state);
     let value = percent.map(|percent| percent.to_string());
-    (*state == BackupState::Running).then(|| view! { <progress max="100" value=value aria-label=label></progress> }.into_any())
+    (*state == BackupState::Running)
+        .then(|| view! { <progress max="100" value=value aria-label=label></progress> }.into_any())
 }
 
 fn gap_notes(restore: &Restore) -> AnyView {
@@ -112,10 +155,23 @@ fn gap_notes(restore: &Restore) -> AnyView {
         (gaps.substituted > 0).then(|| (text.substituted)(gaps.substituted)),
         (!gaps.has_counters).then(|| text.no_counters.to_owned()),
     ];
-    let sentences = sentences.into_iter().flatten().map(|sentence| view! { <p>{sentence}</p> }).collect_view();
-    let ledgers =
-        restore.has_ledgers.then(|| view! { <Note shape=Shape::Warn title=text.bookkeeper_warning[0] detail=text.bookkeeper_warning[1]/> });
-    view! { {sentences}{counters_behind(&gaps.parents_behind, gaps.counters_behind)}{ledgers} }.into_any()
+    let sentences =
+        sentences.into_iter().flatten().map(|sentence| view! { <p>{sentence}</p> }).collect_view();
+    let ledgers = restore.has_ledgers.then(|| {
+        view! {
+            <Note
+                shape=Shape::Warn
+                title=text.bookkeeper_warning[0]
+                detail=text.bookkeeper_warning[1]
+            />
+        }
+    });
+    view! {
+        {sentences}
+        {counters_behind(&gaps.parents_behind, gaps.counters_behind)}
+        {ledgers}
+    }
+    .into_any()
 }
 
 pub fn state_badge(state: &BackupState, is_complete: bool) -> AnyView {
@@ -127,5 +183,5 @@ pub fn state_badge(state: &BackupState, is_complete: bool) -> AnyView {
     };
     let text = &messages().backups;
     let label = if shape == Shape::Warn { text.incomplete } else { (text.state)(state) };
-    view! { <Badge shape label/> }.into_any()
+    view! { <Badge shape label /> }.into_any()
 }

@@ -25,10 +25,17 @@ use crate::{
 pub fn rehearsal_panel(page: &BackupsPage) -> AnyView {
     let text = &messages().rehearsal;
     let all = &page.rehearsals.all;
-    let shown = all.iter().position(|rehearsal| rehearsal.proof.is_some()).map_or(all.len(), |proven| proven + 1);
+    let shown = all
+        .iter()
+        .position(|rehearsal| rehearsal.proof.is_some())
+        .map_or(all.len(), |proven| proven + 1);
     let rows: Vec<AnyView> = all[..shown].iter().map(|rehearsal| row(page, rehearsal)).collect();
     let none = page.rehearsals.last_proven().is_none().then_some(text.none_yet);
-    let schedule = page.rehearsals.schedule.as_ref().map_or_else(|| text.no_schedule.to_owned(), text.schedule);
+    let schedule = page
+        .rehearsals
+        .schedule
+        .as_ref()
+        .map_or_else(|| text.no_schedule.to_owned(), text.schedule);
     erased(view! {
         <Panel id="rehearsals" title=text.title note=text.hint>
             <ul>{rows}</ul>
@@ -40,33 +47,51 @@ pub fn rehearsal_panel(page: &BackupsPage) -> AnyView {
 fn row(page: &BackupsPage, rehearsal: &Rehearsal) -> AnyView {
     let text = &messages().rehearsal;
     let badge = match rehearsal.proof {
-        Some(_) => erased(view! { <Badge shape=Shape::Ok label=text.proven/> }),
-        None if rehearsal.has_failed() => state_badge(&BackupState::Failed { reason: String::new() }, true),
+        Some(_) => erased(view! { <Badge shape=Shape::Ok label=text.proven /> }),
+        None if rehearsal.has_failed() => {
+            state_badge(&BackupState::Failed { reason: String::new() }, true)
+        }
         None => state_badge(&BackupState::Running, true),
     };
-    let is_stuck = rehearsal.has_leftovers || rehearsal.delay.is_some() && (rehearsal.proof.is_some() || rehearsal.has_failed());
+    let is_stuck = rehearsal.has_leftovers
+        || rehearsal.delay.is_some() && (rehearsal.proof.is_some() || rehearsal.has_failed());
     let notes = [
-        rehearsal.proof.map(|proof| (text.proof)(proof.point, &(messages().time.duration)(proof.duration_ms / 1000 * 1000))),
+        rehearsal.proof.map(|proof| {
+            (text.proof)(proof.point, &(messages().time.duration)(proof.duration_ms / 1000 * 1000))
+        }),
         rehearsal.has_failed().then(|| text.failed.to_owned()),
         rehearsal.failure.as_ref().map(messages().request.cause),
         (text.stage)(rehearsal.stage).map(str::to_owned),
         rehearsal.delay.as_ref().map(messages().request.cause),
         is_stuck.then(|| (text.leftovers)(&rehearsal.target.to_string())),
     ];
-    let notes = notes.into_iter().flatten().map(|note| view! { <p class="soft">{note}</p> }).collect_view();
+    let notes =
+        notes.into_iter().flatten().map(|note| view! { <p class="soft">{note}</p> }).collect_view();
     let operation = rehearsal.operation.as_ref().map(|id| routes::operation(id).to_string());
     let at = rehearsal.began_at;
     erased(view! {
         <li>
-            {badge}
-            <div><p>{at.format_utc()}<span class="dim">" · "<Ago at now=page.read_at/></span></p>{notes}</div>
-            {operation.map(|href| view! { <a class="btn s" href=href>{text.details}</a> })}
+            {badge} <div>
+                <p>{at.format_utc()}<span class="dim">" · "<Ago at now=page.read_at /></span></p>
+                {notes}
+            </div>
+            {operation
+                .map(|href| {
+                    view! {
+                        <a class="btn s" href=href>
+                            {text.details}
+                        </a>
+                    }
+                })}
         </li>
     })
 }
 
 #[component]
-pub fn RehearsalFormPanel(name: EnsembleName, schedule: Option<RehearsalSchedule>) -> impl IntoView {
+pub fn RehearsalFormPanel(
+    name: EnsembleName,
+    schedule: Option<RehearsalSchedule>,
+) -> impl IntoView {
     let text = &messages().rehearsal;
     let label = messages().problem.field;
     let form_error = use_form_error().get_untracked();
@@ -75,21 +100,36 @@ pub fn RehearsalFormPanel(name: EnsembleName, schedule: Option<RehearsalSchedule
     let is_rejected = entered != RehearsalForm::default();
     let original = kept_original_field(is_rejected, Original::of(&current));
     let RehearsalForm { every_days, namespace } = if is_rejected { entered } else { current };
-    let [interval_error, namespace_error] = [FormField::EveryDays, FormField::Namespace].map(|field| {
-        let (_, error) = form_error.invalid_field().filter(|(invalid, _)| *invalid == field)?;
-        Some((messages().problem.field_error)(field, &error))
-    });
+    let [interval_error, namespace_error] =
+        [FormField::EveryDays, FormField::Namespace].map(|field| {
+            let (_, error) = form_error.invalid_field().filter(|(invalid, _)| *invalid == field)?;
+            Some((messages().problem.field_error)(field, &error))
+        });
     let save = routes::rehearsal_schedule(&name).to_string();
     let start = routes::rehearse(&name).to_string();
     view! {
         <Panel id="rehearse" title=text.form_title>
             <form class="body stack tight" method="post" action=save>
                 {original}
-                <Field name="namespace" label=label(FormField::Namespace) value=namespace hint=text.namespace_hint error=namespace_error/>
-                <Field name="every_days" label=label(FormField::EveryDays) value=every_days hint=text.interval_hint error=interval_error/>
+                <Field
+                    name="namespace"
+                    label=label(FormField::Namespace)
+                    value=namespace
+                    hint=text.namespace_hint
+                    error=namespace_error
+                />
+                <Field
+                    name="every_days"
+                    label=label(FormField::EveryDays)
+                    value=every_days
+                    hint=text.interval_hint
+                    error=interval_error
+                />
                 <div class="row">
                     <button class="btn">{text.save}</button>
-                    <button class="btn" formaction=start>{text.start}</button>
+                    <button class="btn" formaction=start>
+                        {text.start}
+                    </button>
                 </div>
             </form>
         </Panel>

@@ -1,4 +1,5 @@
-//! The form for an ensemble's backup schedule. A change that removes stored backups comes back with a box to confirm that.
+//! The form for an ensemble's backup schedule. A change that removes stored backups comes back with
+//! a box to confirm that.
 
 use leptos::prelude::*;
 use menagerie_model::{EnsembleName, backups::BackupBlocker, form_field::Field as FormField};
@@ -36,8 +37,8 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
     let use_earlier = settings.earlier.map(|earlier| {
         view! {
             <form class="row" method="post" action=action.clone()>
-                <input type="hidden" name="every_hours" value=earlier.every_hours.to_string()/>
-                <input type="hidden" name="keep" value=earlier.keep.to_string()/>
+                <input type="hidden" name="every_hours" value=earlier.every_hours.to_string() />
+                <input type="hidden" name="keep" value=earlier.keep.to_string() />
                 <button class="btn primary">{text.use_earlier}</button>
             </form>
         }
@@ -45,9 +46,11 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
     let reset = settings.custom.or(settings.earlier).is_some().then(|| {
         view! {
             <form class="stack tight" method="post" action=action.clone()>
-                <input type="hidden" name="reset" value="yes"/>
+                <input type="hidden" name="reset" value="yes" />
                 {if is_reset { deleted.map(confirm_deletion) } else { None }}
-                <div class="row"><button class="btn">{text.use_default}</button></div>
+                <div class="row">
+                    <button class="btn">{text.use_default}</button>
+                </div>
             </form>
         }
     });
@@ -59,16 +62,30 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
     view! {
         <Panel id="schedule" title=text.schedule_title note=origin>
             <div class="body stack tight">
-                {use_earlier}
-                <form class="stack tight" method="post" action=action>
+                {use_earlier} <form class="stack tight" method="post" action=action>
                     {original}
-                    <Field name="every_hours" label=(messages().problem.field)(FormField::EveryHours) value=every_hours hint=text.interval_hint error=interval_error/>
-                    <Field name="keep" label=(messages().problem.field)(FormField::Keep) value=keep hint=text.keep_hint error=keep_error/>
+                    <Field
+                        name="every_hours"
+                        label=(messages().problem.field)(FormField::EveryHours)
+                        value=every_hours
+                        hint=text.interval_hint
+                        error=interval_error
+                    />
+                    <Field
+                        name="keep"
+                        label=(messages().problem.field)(FormField::Keep)
+                        value=keep
+                        hint=text.keep_hint
+                        error=keep_error
+                    />
                     {if is_reset { None } else { deleted.map(confirm_deletion) }}
-                    <div class="row"><button class="btn">{text.save_schedule}</button></div>
+                    <div class="row">
+                        <button class="btn">{text.save_schedule}</button>
+                    </div>
                 </form>
-                <p class="soft">{(text.file_schedule)(settings.default.every_hours, settings.default.keep)}</p>
-                {reset}
+                <p class="soft">
+                    {(text.file_schedule)(settings.default.every_hours, settings.default.keep)}
+                </p> {reset}
             </div>
         </Panel>
     }
@@ -76,5 +93,10 @@ pub fn SchedulePanel(name: EnsembleName, settings: ScheduleSettings) -> impl Int
 
 fn confirm_deletion(count: u32) -> impl IntoView {
     let label = (messages().backups.confirm_deletion)(count);
-    view! { <label class="check"><input type="checkbox" name="delete_backups" value=count.to_string()/><span>{label}</span></label> }
+    view! {
+        <label class="check">
+            <input type="checkbox" name="delete_backups" value=count.to_string() />
+            <span>{label}</span>
+        </label>
+    }
 }

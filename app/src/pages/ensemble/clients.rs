@@ -29,15 +29,18 @@ pub fn Clients() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<LoadQuery>();
     // `Live` follows the query, so that the filter keeps the focus.
-    let load = server_fns::page_resource(move || name.get(), move |name| server_fns::get_client_load(name, query.get_untracked(), false));
+    let load = server_fns::page_resource(
+        move || name.get(),
+        move |name| server_fns::get_client_load(name, query.get_untracked(), false),
+    );
     let list = use_query::<ListQuery>();
     subscribe_layout();
-    let body = move |load: ClientLoad| view! { <Body load query list name=name.get_untracked()/> };
+    let body = move |load: ClientLoad| view! { <Body load query list name=name.get_untracked() /> };
     view! {
-        <PageTitle text=text.title/>
+        <PageTitle text=text.title />
         <div class="view clients-page">
             <h2 class="page-title">{text.title}</h2>
-            <Loaded resource=load now=|load: &ClientLoad| Some(load.at) view=body/>
+            <Loaded resource=load now=|load: &ClientLoad| Some(load.at) view=body />
         </div>
     }
 }
@@ -77,7 +80,12 @@ impl Live {
         self.is_loading.set(true);
         let name = self.name.get_value();
         spawn_local(async move {
-            let result = server_fns::get_client_load(name, LoadQuery { count_watches: String::new(), ..query.clone() }, true).await;
+            let result = server_fns::get_client_load(
+                name,
+                LoadQuery { count_watches: String::new(), ..query.clone() },
+                true,
+            )
+            .await;
             // Otherwise the page is gone, or a newer request is under way.
             if self.query.try_get_untracked() == Some(query) {
                 self.is_loading.try_set(false);
@@ -91,47 +99,83 @@ impl Live {
 
     /// Renders a part of the page anew at each refresh.
     fn show(self, render: fn(&EnsembleName, &LoadQuery, &ClientLoad) -> AnyView) -> impl IntoView {
-        reactive(move || self.load.with(|load| render(&self.name.get_value(), &self.query.get_untracked(), load)))
+        reactive(move || {
+            self.load.with(|load| render(&self.name.get_value(), &self.query.get_untracked(), load))
+        })
     }
 }
 
 #[component]
-fn Body(load: ClientLoad, query: Memo<LoadQuery>, list: Memo<ListQuery>, name: EnsembleName) -> impl IntoView {
+fn Body(
+    load: ClientLoad,
+    query: Memo<LoadQuery>,
+    list: Memo<ListQuery>,
+    name: EnsembleName,
+) -> impl IntoView {
     let text = &messages().clients;
     let filter = list_filter(routes::clients(&name), list, text.filter);
     let writes = name.has_pods().then(|| routes::writes(&name, &Default::default()).to_string());
-    let writes = move || writes.clone().map(|href| view! { <a class="btn s" href=href>{messages().writes.open}</a> });
+    let writes = move || {
+        writes.clone().map(|href| {
+            view! {
+                <a class="btn s" href=href>
+                    {messages().writes.open}
+                </a>
+            }
+        })
+    };
     // Members count by top-level path, which tenants share.
     let has_paths = !name.is_tenant();
     let live = Live::start(name, query, load);
     let has_scripts = RwSignal::new(false);
     Effect::new(move |_| has_scripts.set(true));
     erased(view! {
-        {reactive(move || live.has_failed.get().then(|| view! { <Note shape=Shape::Warn title=text.stale detail=""/> }))}
+        {reactive(move || {
+            live.has_failed
+                .get()
+                .then(|| view! { <Note shape=Shape::Warn title=text.stale detail="" /> })
+        })}
         {live.show(notes)}
         {live.show(totals)}
         <section class="panel">
-            {filter}
-            {live.show(clients)}
-            <footer class="row">
+            {filter} {live.show(clients)} <footer class="row">
                 <span>{text.figures_note}</span>
-                <span class="end">{live.show(|_, _, load| erased(view! { <Ago at=load.at now=load.at/> }))}</span>
-                <a class="btn s" rel="external" href="" hidden=move || has_scripts.get()>{messages().backups.refresh}</a>
-                <button class="btn s" type="button" hidden=move || !has_scripts.get() aria-pressed=move || live.is_paused.get().to_string()
-                    on:click=move |_| live.is_paused.update(|is_paused| *is_paused = !*is_paused)>{text.pause}</button>
+                <span class="end">
+                    {live.show(|_, _, load| erased(view! { <Ago at=load.at now=load.at /> }))}
+                </span>
+                <a class="btn s" rel="external" href="" hidden=move || has_scripts.get()>
+                    {messages().backups.refresh}
+                </a>
+                <button
+                    class="btn s"
+                    type="button"
+                    hidden=move || !has_scripts.get()
+                    aria-pressed=move || live.is_paused.get().to_string()
+                    on:click=move |_| live.is_paused.update(|is_paused| *is_paused = !*is_paused)
+                >
+                    {text.pause}
+                </button>
             </footer>
         </section>
-        {has_paths.then(|| view! { <Panel id="busiest-paths" title=text.paths end=writes>{live.show(paths)}</Panel> })}
+        {has_paths
+            .then(|| {
+                view! {
+                    <Panel id="busiest-paths" title=text.paths end=writes>
+                        {live.show(paths)}
+                    </Panel>
+                }
+            })}
     })
 }
 
 fn notes(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView {
     let text = &messages().clients;
     let watches = &load.watches;
-    let warning = |title: String| view! { <Note shape=Shape::Warn title detail=""/> };
-    let unreachable = (!load.unreachable.is_empty()).then(|| warning((text.unlisted)(&load.unreachable)));
-    let unlisted =
-        (!watches.unlisted.is_empty() && load.unreachable.is_empty()).then(|| warning((text.watches_unlisted)(&watches.unlisted)));
+    let warning = |title: String| view! { <Note shape=Shape::Warn title detail="" /> };
+    let unreachable =
+        (!load.unreachable.is_empty()).then(|| warning((text.unlisted)(&load.unreachable)));
+    let unlisted = (!watches.unlisted.is_empty() && load.unreachable.is_empty())
+        .then(|| warning((text.watches_unlisted)(&watches.unlisted)));
     let crowded = (!watches.crowded.is_empty()).then(|| {
         let members: Vec<String> = watches.crowded.iter().map(|(pod, _)| pod.clone()).collect();
         let title = (text.crowded)(&members, watches.crowded.iter().map(|(_, count)| count).sum());
@@ -140,12 +184,30 @@ fn notes(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView {
             None if watches.can_count => text.crowded_advice.to_owned(),
             None => text.crowded_forbidden.to_owned(),
         };
-        let href = routes::clients_with(name, &LoadQuery { count_watches: load.at.ms().to_string(), ..query.clone() }).to_string();
-        let button = (watches.can_count && watches.counted.is_none())
-            .then(|| view! { <div class="row"><a class="btn s" rel="external nofollow" href=href>{text.count_watches}</a></div> });
-        view! { <Note shape=Shape::Warn title detail/>{button} }
+        let href = routes::clients_with(
+            name,
+            &LoadQuery { count_watches: load.at.ms().to_string(), ..query.clone() },
+        )
+        .to_string();
+        let button = (watches.can_count && watches.counted.is_none()).then(|| {
+            view! {
+                <div class="row">
+                    <a class="btn s" rel="external nofollow" href=href>
+                        {text.count_watches}
+                    </a>
+                </div>
+            }
+        });
+        view! {
+            <Note shape=Shape::Warn title detail />
+            {button}
+        }
     });
-    erased(view! { {unreachable}{unlisted}{crowded} })
+    erased(view! {
+        {unreachable}
+        {unlisted}
+        {crowded}
+    })
 }
 
 fn totals(_: &EnsembleName, _: &LoadQuery, load: &ClientLoad) -> AnyView {
@@ -168,14 +230,23 @@ fn clients(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView
     }
     if !query.q.trim().is_empty() {
         let href = routes::clients(name).to_string();
-        return erased(
-            view! { <p class="more" role="status">{messages().lists.no_match}<a href=href>{messages().fleet.clear_filter}</a></p> },
-        );
+        return erased(view! {
+            <p class="more" role="status">
+                {messages().lists.no_match}
+                <a href=href>{messages().fleet.clear_filter}</a>
+            </p>
+        });
     }
     // A member that didn't answer may have clients.
     let connect = routes::connect(name, &Default::default()).to_string();
     erased(load.unreachable.is_empty().then(|| {
-        view! { <Empty icon=IconName::User title=text.none detail=text.none_detail><a class="btn s" href=connect>{text.how_to_connect}</a></Empty> }
+        view! {
+            <Empty icon=IconName::User title=text.none detail=text.none_detail>
+                <a class="btn s" href=connect>
+                    {text.how_to_connect}
+                </a>
+            </Empty>
+        }
     }))
 }
 
@@ -183,14 +254,20 @@ fn paths(name: &EnsembleName, _: &LoadQuery, load: &ClientLoad) -> AnyView {
     let text = &messages().clients;
     let paths = match &load.paths {
         None => return erased(view! { <p class="body soft">{text.paths_unknown}</p> }),
-        Some(paths) if paths.is_empty() => return erased(view! { <p class="body soft">{text.paths_idle}</p> }),
+        Some(paths) if paths.is_empty() => {
+            return erased(view! { <p class="body soft">{text.paths_idle}</p> });
+        }
         Some(paths) => paths,
     };
     let row = |load: &PathLoad| {
         let href = routes::znode(name, load.path.as_str()).to_string();
         view! {
             <tr>
-                <th scope="row"><a class="mono" href=href>{escape_invisible(load.path.as_str())}</a></th>
+                <th scope="row">
+                    <a class="mono" href=href>
+                        {escape_invisible(load.path.as_str())}
+                    </a>
+                </th>
                 <td class="n">{rate(load.reads)}</td>
                 <td class="n">{rate(load.writes)}</td>
                 <td class="n">{format!("{}/s", bytes(load.written_bytes.round() as u64))}</td>

@@ -1,4 +1,5 @@
-//! The logs of an ensemble's members, newest first. The browser holds only one page of entries, however long the logs are.
+//! The logs of an ensemble's members, newest first. The browser holds only one page of entries,
+//! however long the logs are.
 
 use std::{sync::Arc, time::Duration};
 
@@ -15,7 +16,9 @@ use menagerie_view::{
 
 use crate::{
     adaptations::reactive,
-    components::{LogLine, PageTitle, TimeAxis, TimeBar, TimeInput, TimeStrip, form_target, zoned_time},
+    components::{
+        LogLine, PageTitle, TimeAxis, TimeBar, TimeInput, TimeStrip, form_target, zoned_time,
+    },
     i18n::messages,
     server_fns,
     state::{use_ensemble_name, use_interval, use_query},
@@ -37,10 +40,14 @@ pub fn Logs() -> impl IntoView {
         |(name, query, time)| server_fns::get_logs_in_range(name, query, time),
     );
     view! {
-        <PageTitle text=text.title/>
+        <PageTitle text=text.title />
         <div class="view logs-page">
             <h2 class="vh">{text.title}</h2>
-            <Loaded resource=logs now=|logs: &LogsInRange| Some(logs.window.now) view=move |logs| view! { <Body logs query=query.get_untracked()/> }/>
+            <Loaded
+                resource=logs
+                now=|logs: &LogsInRange| Some(logs.window.now)
+                view=move |logs| view! { <Body logs query=query.get_untracked() /> }
+            />
         </div>
     }
 }
@@ -54,25 +61,47 @@ fn Body(logs: LogsInRange, query: LogQuery) -> impl IntoView {
     let is_newest = query.before.is_empty();
     let query = LogQuery { since: String::new(), before: String::new(), ..query };
     let window = Arc::new(window);
-    let axis = TimeAxis { window: window.clone(), page: routes::logs(&name, &query), input: TimeInput::default() };
-    let bar = view! { <TimeBar axis=axis.clone()/> };
-    let filters = view! { <Filters name=name.clone() members query=query.clone() window=window.clone()/> };
+    let axis = TimeAxis {
+        window: window.clone(),
+        page: routes::logs(&name, &query),
+        input: TimeInput::default(),
+    };
+    let bar = view! { <TimeBar axis=axis.clone() /> };
+    let filters =
+        view! { <Filters name=name.clone() members query=query.clone() window=window.clone() /> };
     let page = RwSignal::new(page);
-    let follow = (is_newest && window.is_live()).then(|| view! { <Follow page query=query.clone() input=axis.input.clone()/> });
-    let newest = (!is_newest).then(|| view! { <a class="btn s" href=axis.url(&window.query)>{text.newest}</a> });
-    let wider = (window.span_ms() < MAX_SPAN_MS).then(|| (axis.url(&window.preset("1y")), text.widen));
+    let follow = (is_newest && window.is_live())
+        .then(|| view! { <Follow page query=query.clone() input=axis.input.clone() /> });
+    let newest = (!is_newest).then(|| {
+        view! {
+            <a class="btn s" href=axis.url(&window.query)>
+                {text.newest}
+            </a>
+        }
+    });
+    let wider =
+        (window.span_ms() < MAX_SPAN_MS).then(|| (axis.url(&window.preset("1y")), text.widen));
     let time = window.query.clone();
     let more = reactive(move || {
-        let older = page.with(LogPage::next_cursor).map(|before| routes::logs(&name, &LogQuery { before, ..query.clone() }).during(&time));
+        let older = page
+            .with(LogPage::next_cursor)
+            .map(|before| routes::logs(&name, &LogQuery { before, ..query.clone() }).during(&time));
         let link = older.map(|href| (href.to_string(), text.older)).or_else(|| wider.clone());
-        link.map(|(href, label)| view! { <p class="more"><a class="btn s" href=href>{label}</a></p> })
+        link.map(|(href, label)| {
+            view! {
+                <p class="more">
+                    <a class="btn s" href=href>
+                        {label}
+                    </a>
+                </p>
+            }
+        })
     });
-    let read_error =
-        |(pod, reason): &(String, String)| view! { <Note shape=Shape::Warn title=(text.unreadable)(pod) detail=reason.clone()/> };
+    let read_error = |(pod, reason): &(String, String)| view! { <Note shape=Shape::Warn title=(text.unreadable)(pod) detail=reason.clone() /> };
     let key = |entry: &LogEntry| (entry.at_ns, entry.myid, entry.text.len(), entry.previous);
     let line = move |entry: LogEntry| {
         let time = zoned_time(&window, entry.at());
-        view! { <LogLine entry now time/> }
+        view! { <LogLine entry now time /> }
     };
     view! {
         {bar}
@@ -80,9 +109,23 @@ fn Body(logs: LogsInRange, query: LogQuery) -> impl IntoView {
         {filters}
         {reactive(move || page.with(|page| page.unread.iter().map(read_error).collect_view()))}
         <section class="panel">
-            <header><span class="dim">{text.order}</span><span class="row end">{follow}{newest}</span></header>
-            <ol class="log"><For each=move || page.with(|page| page.entries.clone()) key children=line/></ol>
-            {reactive(move || page.with(|page| page.entries.is_empty()).then(|| view! { <Empty icon=IconName::Search title=text.none detail=text.none_detail>{clear_filters()}</Empty> }))}
+            <header>
+                <span class="dim">{text.order}</span>
+                <span class="row end">{follow}{newest}</span>
+            </header>
+            <ol class="log">
+                <For each=move || page.with(|page| page.entries.clone()) key children=line />
+            </ol>
+            {reactive(move || {
+                page.with(|page| page.entries.is_empty())
+                    .then(|| {
+                        view! {
+                            <Empty icon=IconName::Search title=text.none detail=text.none_detail>
+                                {clear_filters()}
+                            </Empty>
+                        }
+                    })
+            })}
             {more}
         </section>
     }
@@ -103,7 +146,7 @@ fn strip(axis: &TimeAxis, page: &LogPage) -> AnyView {
         (class, entry.at(), entry.at())
     };
     let periods: Vec<_> = page.entries.iter().map(period).collect();
-    view! { <TimeStrip axis label=messages().logs.listed periods/> }.into_any()
+    view! { <TimeStrip axis label=messages().logs.listed periods /> }.into_any()
 }
 
 /// A toggle that polls for new entries while it is on. It is hidden without scripts.
@@ -115,11 +158,14 @@ fn Follow(page: RwSignal<LogPage>, query: LogQuery, input: TimeInput) -> impl In
     let has_failed = RwSignal::new(false);
     Effect::new(move |_| is_on.set(Some(true)));
     use_interval(POLL_INTERVAL, move || {
-        if is_on.get_untracked() != Some(true) || is_polling.get_untracked() || input.is_dragging() {
+        if is_on.get_untracked() != Some(true) || is_polling.get_untracked() || input.is_dragging()
+        {
             return;
         }
         is_polling.set(true);
-        let (name, since) = page.with_untracked(|page| (page.ensemble.clone(), page.read_at.plus_ms(-OVERLAP_MS).rfc3339()));
+        let (name, since) = page.with_untracked(|page| {
+            (page.ensemble.clone(), page.read_at.plus_ms(-OVERLAP_MS).rfc3339())
+        });
         let query = LogQuery { since, ..query.clone() };
         spawn_local(async move {
             let newer = server_fns::get_logs(name, query).await;
@@ -133,30 +179,79 @@ fn Follow(page: RwSignal<LogPage>, query: LogQuery, input: TimeInput) -> impl In
     let pressed = move || (is_on.get() == Some(true)).to_string();
     let toggle = move |_| is_on.update(|is_on| *is_on = is_on.map(|was_on| !was_on));
     view! {
-        <span class="soft" role="status">{move || has_failed.get().then_some(text.stalled)}</span>
-        <button class="btn s" hidden=move || is_on.get().is_none() aria-pressed=pressed on:click=toggle>{text.follow}</button>
+        <span class="soft" role="status">
+            {move || has_failed.get().then_some(text.stalled)}
+        </span>
+        <button
+            class="btn s"
+            hidden=move || is_on.get().is_none()
+            aria-pressed=pressed
+            on:click=toggle
+        >
+            {text.follow}
+        </button>
     }
 }
 
 #[component]
-fn Filters(name: EnsembleName, members: Vec<(String, MyId)>, query: LogQuery, window: Arc<TimeWindow>) -> impl IntoView {
+fn Filters(
+    name: EnsembleName,
+    members: Vec<(String, MyId)>,
+    query: LogQuery,
+    window: Arc<TimeWindow>,
+) -> impl IntoView {
     let text = &messages().logs;
     let option = |value: &str, label: &str, selected: &str| {
-        view! { <option value=value.to_owned() selected={value == selected}>{label.to_owned()}</option> }
+        view! {
+            <option value=value.to_owned() selected={value == selected}>
+                {label.to_owned()}
+            </option>
+        }
     };
-    let pods = members.iter().map(|(pod, myid)| option(pod, &(messages().timeline.about_member)(*myid, pod), &query.pod)).collect_view();
-    let levels = LogLevel::ALL.iter().zip(text.levels).map(|(level, label)| option(level.key(), label, &query.level)).collect_view();
+    let pods = members
+        .iter()
+        .map(|(pod, myid)| option(pod, &(messages().timeline.about_member)(*myid, pod), &query.pod))
+        .collect_view();
+    let levels = LogLevel::ALL
+        .iter()
+        .zip(text.levels)
+        .map(|(level, label)| option(level.key(), label, &query.level))
+        .collect_view();
     let download_url = routes::logs_file(&name, &query.within(&window)).to_string();
     let (action, hidden) = form_target(&routes::logs_in(&name, &window.query));
     view! {
         <form class="row" role="search" aria-label=text.title method="get" action=action>
-            <input class="in" type="search" name="text" value=query.text aria-label=text.search placeholder=text.search autocomplete="off" spellcheck="false"/>
-            <select class="in" name="pod" aria-label=text.member><option value="">{text.all_members}</option>{pods}</select>
-            <select class="in" name="level" aria-label=text.level>{levels}</select>
-            <label class="check"><input type="checkbox" name="probes" value="true" checked={query.probes == "true"}/>{text.probes}</label>
+            <input
+                class="in"
+                type="search"
+                name="text"
+                value=query.text
+                aria-label=text.search
+                placeholder=text.search
+                autocomplete="off"
+                spellcheck="false"
+            />
+            <select class="in" name="pod" aria-label=text.member>
+                <option value="">{text.all_members}</option>
+                {pods}
+            </select>
+            <select class="in" name="level" aria-label=text.level>
+                {levels}
+            </select>
+            <label class="check">
+                <input
+                    type="checkbox"
+                    name="probes"
+                    value="true"
+                    checked={query.probes == "true"}
+                />
+                {text.probes}
+            </label>
             {hidden}
             <button class="btn primary">{text.submit}</button>
-            <a class="btn" rel="external" download="" href=download_url>{text.download}</a>
+            <a class="btn" rel="external" download="" href=download_url>
+                {text.download}
+            </a>
         </form>
     }
 }

@@ -1,4 +1,5 @@
-//! The full manifest of one of an ensemble's objects, with tabs for the others. It is read-only, because changes go through a plan.
+//! The full manifest of one of an ensemble's objects, with tabs for the others. It is read-only,
+//! because changes go through a plan.
 
 use leptos::prelude::*;
 use menagerie_model::kubernetes::object::{ObjectRef, Presence};
@@ -17,13 +18,19 @@ use crate::{
 pub fn Manifest() -> impl IntoView {
     let name = use_ensemble_name();
     let query = use_query::<ManifestQuery>();
-    let page: server_fns::PageResource<ManifestPage> =
-        server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_manifest(name, query));
+    let page: server_fns::PageResource<ManifestPage> = server_fns::page_resource(
+        move || (name.get(), query.get()),
+        |(name, query)| server_fns::get_manifest(name, query),
+    );
     let title = move || query.with(|query| format!("{} {}", query.kind, query.object));
     view! {
-        <PageTitle text=title/>
+        <PageTitle text=title />
         <div class="view stack manifest-page">
-            <Loaded resource=page now=|page: &ManifestPage| Some(page.read_at) view=|page| view! { <Body page/> }/>
+            <Loaded
+                resource=page
+                now=|page: &ManifestPage| Some(page.read_at)
+                view=|page| view! { <Body page /> }
+            />
         </div>
     }
 }
@@ -32,14 +39,19 @@ pub fn Manifest() -> impl IntoView {
 fn Body(page: ManifestPage) -> impl IntoView {
     let text = &messages().manifest;
     let tabs = page.objects.iter().map(|object| tab(&page, object)).collect_view();
-    let monitoring = (page.object.kind == "Middleware" && !page.monitoring.is_empty()).then(|| monitoring(&page));
+    let monitoring = (page.object.kind == "Middleware" && !page.monitoring.is_empty())
+        .then(|| monitoring(&page));
     let title = format!("{} {}", page.object.kind, page.object.name);
     view! {
-        <nav class="tabs" aria-label=text.objects>{tabs}</nav>
+        <nav class="tabs" aria-label=text.objects>
+            {tabs}
+        </nav>
         {monitoring}
         <Panel id="manifest" title note=(text.read_at)(page.read_at, &page.resource_version)>
             <p class="dim">{text.redaction_note}</p>
-            <pre class="code" tabindex="0" role="region" aria-label=text.yaml>{page.yaml}</pre>
+            <pre class="code" tabindex="0" role="region" aria-label=text.yaml>
+                {page.yaml}
+            </pre>
         </Panel>
     }
 }
@@ -49,15 +61,39 @@ fn monitoring(page: &ManifestPage) -> impl IntoView + use<> {
     let row = |(object, presence): &(ObjectRef, Presence)| {
         let href = routes::manifest(&page.ensemble, &query_of(object)).to_string();
         let label = (text.open_label)(&object.kind, &object.name);
-        let link = (*presence == Presence::Present).then(|| view! { <a href=href aria-label=label>{text.open}</a> });
-        view! { <p><strong>{object.kind.clone()}</strong> " " <span class="soft">{(text.presence)(*presence)}</span> " " {link}</p> }
+        let link = (*presence == Presence::Present).then(|| {
+            view! {
+                <a href=href aria-label=label>
+                    {text.open}
+                </a>
+            }
+        });
+        view! {
+            <p>
+                <strong>{object.kind.clone()}</strong>
+                " "
+                <span class="soft">{(text.presence)(*presence)}</span>
+                " "
+                {link}
+            </p>
+        }
     };
     let rows = page.monitoring.iter().map(row).collect_view();
-    view! { <Panel id="monitoring" title=text.monitoring><div class="body stack">{rows}</div></Panel> }
+    view! {
+        <Panel id="monitoring" title=text.monitoring>
+            <div class="body stack">{rows}</div>
+        </Panel>
+    }
 }
 
 fn tab(page: &ManifestPage, object: &ObjectRef) -> impl IntoView + use<> {
     let current = (*object == page.object).then_some("page");
     let href = routes::manifest(&page.ensemble, &query_of(object)).to_string();
-    view! { <a href=href aria-current=current>{object.kind.clone()} " " <span class="mono dim">{object.name.clone()}</span></a> }
+    view! {
+        <a href=href aria-current=current>
+            {object.kind.clone()}
+            " "
+            <span class="mono dim">{object.name.clone()}</span>
+        </a>
+    }
 }

@@ -1,14 +1,20 @@
-//! An ensemble's settings, pod template, volumes and security, each with the button that changes it.
+//! An ensemble's settings, pod template, volumes and security, each with the button that changes
+//! it.
 
 use leptos::prelude::*;
 use menagerie_model::{
-    actions::{ActionKind, expand_volumes::ClaimState, pod_template::PodValueFormat, security::SecurityField},
+    actions::{
+        ActionKind, expand_volumes::ClaimState, pod_template::PodValueFormat,
+        security::SecurityField,
+    },
     ensemble::security::Enforcement,
     error::AppError,
 };
 use menagerie_routes as routes;
 use menagerie_view::{
-    actions::{pod_template::CurrentPodField, security::SecurityOverview, settings::CurrentSetting},
+    actions::{
+        pod_template::CurrentPodField, security::SecurityOverview, settings::CurrentSetting,
+    },
     ensemble::settings::SettingsPage,
 };
 
@@ -27,19 +33,33 @@ pub fn EnsembleSettings() -> impl IntoView {
     let name = use_ensemble_name();
     let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble_settings);
     view! {
-        <PageTitle text=title/>
+        <PageTitle text=title />
         <div class="view settings-page">
-            <Loaded resource=page now=|page: &SettingsPage| Some(page.now) view=|page| body(&page)/>
+            <Loaded
+                resource=page
+                now=|page: &SettingsPage| Some(page.now)
+                view=|page| body(&page)
+            />
         </div>
     }
 }
 
 fn body(page: &SettingsPage) -> AnyView {
     let text = &messages().settings;
-    let settings = part(&page.settings, |settings| if settings.is_empty() { reported(page) } else { configured(settings) });
-    let pod_template = part(&page.pod_template, |fields| if fields.is_empty() { unmanaged(page) } else { pod_template(fields) });
-    let volumes = if page.claims.is_empty() { erased(view! { <p class="soft">{text.no_claims}</p> }) } else { volumes(&page.claims) };
-    let security = part(&page.security, |overview| overview.as_ref().map_or_else(|| unmanaged(page), security));
+    let settings = part(&page.settings, |settings| {
+        if settings.is_empty() { reported(page) } else { configured(settings) }
+    });
+    let pod_template = part(&page.pod_template, |fields| {
+        if fields.is_empty() { unmanaged(page) } else { pod_template(fields) }
+    });
+    let volumes = if page.claims.is_empty() {
+        erased(view! { <p class="soft">{text.no_claims}</p> })
+    } else {
+        volumes(&page.claims)
+    };
+    let security = part(&page.security, |overview| {
+        overview.as_ref().map_or_else(|| unmanaged(page), security)
+    });
     erased(view! {
         <div class="parts">
             <div class="stack gap">
@@ -48,8 +68,13 @@ fn body(page: &SettingsPage) -> AnyView {
                 {page.can_share.then(|| sharing(page))}
             </div>
             <div class="stack gap">
-                {section(page, "pod-template", messages().pod_template.title, ActionKind::PodTemplate, pod_template)}
-                {section(page, "volumes", text.volumes, ActionKind::ExpandVolumes, volumes)}
+                {section(
+                    page,
+                    "pod-template",
+                    messages().pod_template.title,
+                    ActionKind::PodTemplate,
+                    pod_template,
+                )} {section(page, "volumes", text.volumes, ActionKind::ExpandVolumes, volumes)}
             </div>
         </div>
     })
@@ -58,21 +83,50 @@ fn body(page: &SettingsPage) -> AnyView {
 fn sharing(page: &SettingsPage) -> AnyView {
     let text = &messages().tenants;
     let href = routes::tenants::sharing(&page.name, &Default::default()).to_string();
-    let end = move || view! { <a class="btn s" href=href.clone()><Icon name=IconName::Edit/>{text.open_sharing}</a> };
-    erased(view! { <Panel id="sharing" title=text.sharing end><p class="body soft">{text.sharing_intro}</p></Panel> })
+    let end = move || {
+        view! {
+            <a class="btn s" href=href.clone()>
+                <Icon name=IconName::Edit />
+                {text.open_sharing}
+            </a>
+        }
+    };
+    erased(view! {
+        <Panel id="sharing" title=text.sharing end>
+            <p class="body soft">{text.sharing_intro}</p>
+        </Panel>
+    })
 }
 
 /// A blocked button still leads to its page, which gives the reason and the way forward.
-fn section(page: &SettingsPage, id: &'static str, title: &'static str, action: ActionKind, content: AnyView) -> AnyView {
+fn section(
+    page: &SettingsPage,
+    id: &'static str,
+    title: &'static str,
+    action: ActionKind,
+    content: AnyView,
+) -> AnyView {
     let button = page.buttons.iter().find(|button| button.action == action);
-    let reason = button.and_then(|button| button.blocker.as_ref()).map(|blocker| language().select(&blocker.reasons).clone());
+    let reason = button
+        .and_then(|button| button.blocker.as_ref())
+        .map(|blocker| language().select(&blocker.reasons).clone());
     let icon = if button.is_some() && reason.is_none() { IconName::Edit } else { IconName::Lock };
     let href = routes::action(&page.name, action).to_string();
     let change = messages().settings.change;
     let label = format!("{change}{}{title}", punctuation().colon);
-    let end =
-        move || view! { <a class="btn s" href=href.clone() title=reason.clone() aria-label=label.clone()><Icon name=icon/>{change}</a> };
-    erased(view! { <Panel id title end><div class="body stack tight">{content}</div></Panel> })
+    let end = move || {
+        view! {
+            <a class="btn s" href=href.clone() title=reason.clone() aria-label=label.clone()>
+                <Icon name=icon />
+                {change}
+            </a>
+        }
+    };
+    erased(view! {
+        <Panel id title end>
+            <div class="body stack tight">{content}</div>
+        </Panel>
+    })
 }
 
 fn part<T>(part: &Result<T, AppError>, render: impl FnOnce(&T) -> AnyView) -> AnyView {
@@ -80,35 +134,55 @@ fn part<T>(part: &Result<T, AppError>, render: impl FnOnce(&T) -> AnyView) -> An
         Ok(value) => render(value),
         Err(error) => {
             let description = (messages().problem.describe)(error);
-            erased(view! { <p role="status">{punctuation().join(&[description.message, description.advice])}</p> })
+            erased(
+                view! { <p role="status">{punctuation().join(&[description.message, description.advice])}</p> },
+            )
         }
     }
 }
 
 fn list(rows: impl IntoIterator<Item = (String, AnyView)>) -> AnyView {
-    let rows = rows.into_iter().map(|(key, value)| view! { <dt>{key}</dt><dd>{value}</dd> }).collect_view();
+    let rows = rows
+        .into_iter()
+        .map(|(key, value)| {
+            view! {
+                <dt>{key}</dt>
+                <dd>{value}</dd>
+            }
+        })
+        .collect_view();
     erased(view! { <dl class="kv">{rows}</dl> })
 }
 
 fn configured(settings: &[CurrentSetting]) -> AnyView {
     let value = |setting: &CurrentSetting| match (&setting.value, &setting.default) {
         (Some(value), _) => erased(value.clone()),
-        (None, Some(default)) if !default.is_empty() => erased(view! { <span class="dim">{(messages().settings.default)(default)}</span> }),
+        (None, Some(default)) if !default.is_empty() => {
+            erased(view! { <span class="dim">{(messages().settings.default)(default)}</span> })
+        }
         (None, _) => erased(Dash()),
     };
     list(settings.iter().map(|setting| (setting.key.key().to_owned(), value(setting))))
 }
 
 fn reported(page: &SettingsPage) -> AnyView {
-    let values = |values: &[u32]| erased(values.iter().map(u32::to_string).collect::<Vec<_>>().join(" / "));
-    let note = (!page.reported.is_empty()).then(|| view! { <p class="soft">{messages().settings.reported}</p> });
-    erased((note, list(page.reported.iter().map(|(key, all)| (key.clone(), values(all)))), unmanaged(page)))
+    let values =
+        |values: &[u32]| erased(values.iter().map(u32::to_string).collect::<Vec<_>>().join(" / "));
+    let note = (!page.reported.is_empty())
+        .then(|| view! { <p class="soft">{messages().settings.reported}</p> });
+    erased((
+        note,
+        list(page.reported.iter().map(|(key, all)| (key.clone(), values(all)))),
+        unmanaged(page),
+    ))
 }
 
 fn unmanaged(page: &SettingsPage) -> AnyView {
     let text = &messages().settings;
     let href = routes::manifest(&page.name, &Default::default()).to_string();
-    erased(view! { <p class="soft">{text.unmanaged}{punctuation().space}<a href=href>{text.open_yaml}</a></p> })
+    erased(
+        view! { <p class="soft">{text.unmanaged}{punctuation().space}<a href=href>{text.open_yaml}</a></p> },
+    )
 }
 
 fn pod_template(fields: &[CurrentPodField]) -> AnyView {
@@ -130,17 +204,35 @@ fn volumes(claims: &[ClaimState]) -> AnyView {
             Some(capacity) if claim.is_growing() => (text.growing)(capacity, &claim.requested),
             Some(capacity) => capacity.clone(),
         };
-        erased(view! { {size}<span class="dim">{claim.storage_class.as_ref().map(|class| format!(" · {class}"))}</span> })
+        erased(view! {
+            {size}
+            <span class="dim">
+                {claim.storage_class.as_ref().map(|class| format!(" · {class}"))}
+            </span>
+        })
     };
     list(claims.iter().map(|claim| (claim.name.clone(), describe(claim))))
 }
 
 fn security(overview: &SecurityOverview) -> AnyView {
     let text = &messages().security;
-    let unfinished = overview.is_unfinished.then(|| view! { <p><strong>{text.unfinished}</strong></p> });
+    let unfinished = overview.is_unfinished.then(|| {
+        view! {
+            <p>
+                <strong>{text.unfinished}</strong>
+            </p>
+        }
+    });
     if let Some(login) = &overview.platform {
-        let summary = punctuation().join(&[(text.platform_user)(&login.user).as_str(), (text.platform_login)(login.is_accepted)]);
-        return erased((unfinished, view! { <p>{summary}</p> }, login.is_default.then(|| view! { <p>{text.default_password}</p> })));
+        let summary = punctuation().join(&[
+            (text.platform_user)(&login.user).as_str(),
+            (text.platform_login)(login.is_accepted),
+        ]);
+        return erased((
+            unfinished,
+            view! { <p>{summary}</p> },
+            login.is_default.then(|| view! { <p>{text.default_password}</p> }),
+        ));
     }
     let security = &overview.security;
     let source = security.certificate_source();
@@ -151,11 +243,13 @@ fn security(overview: &SecurityOverview) -> AnyView {
         (SecurityField::MemberSasl, flag(security.member_sasl != Enforcement::Off)),
         (SecurityField::RequireSasl, flag(security.requires_sasl)),
     ];
-    let rows = choices.map(|(field, value)| ((text.label)(field).to_owned(), erased((text.choice)(field, value))));
+    let rows = choices.map(|(field, value)| {
+        ((text.label)(field).to_owned(), erased((text.choice)(field, value)))
+    });
     let users: Vec<&str> = security.users.keys().map(String::as_str).collect();
     let users = if users.is_empty() { erased(text.no_own_users) } else { erased(users.join(", ")) };
-    let expiry = source
-        .zip(overview.certificate_expires_at)
-        .map(|(source, at)| view! { <p class="soft">{(text.expiry)(source, &at.format_utc())}</p> });
+    let expiry = source.zip(overview.certificate_expires_at).map(
+        |(source, at)| view! { <p class="soft">{(text.expiry)(source, &at.format_utc())}</p> },
+    );
     erased((unfinished, list(rows.into_iter().chain([(text.users.to_owned(), users)])), expiry))
 }

@@ -1,4 +1,5 @@
-//! The writes of a period by path, client and kind. Each path leads to the same tables for its subtree.
+//! The writes of a period by path, client and kind. Each path leads to the same tables for its
+//! subtree.
 
 use std::time::Duration;
 
@@ -29,30 +30,47 @@ pub fn Writes() -> impl IntoView {
     let text = &messages().writes;
     let name = use_ensemble_name();
     let query = use_query::<WritesQuery>();
-    let page = server_fns::page_resource(move || (name.get(), query.get()), |(name, query)| server_fns::get_writes(name, query));
+    let page = server_fns::page_resource(
+        move || (name.get(), query.get()),
+        |(name, query)| server_fns::get_writes(name, query),
+    );
     subscribe_layout();
     // Outside the loaded part, so that it stays when a time or a path is refused.
     let form = reactive(move || {
         let WritesQuery { path, from, to } = query.get();
         view! {
-            <form class="panel" method="get" action=routes::writes(&name.get(), &WritesQuery::default()).to_string()>
+            <form
+                class="panel"
+                method="get"
+                action=routes::writes(&name.get(), &WritesQuery::default()).to_string()
+            >
                 <div class="body stack tight">
                     <div class="pair">
-                        <Field name="path" label=messages().exact_backups.path value=ZnodePath::or_root(&path).to_owned()/>
-                        <Field name="from" label=text.from value=from hint=text.from_hint/>
-                        <Field name="to" label=text.to value=to hint=text.to_hint/>
+                        <Field
+                            name="path"
+                            label=messages().exact_backups.path
+                            value=ZnodePath::or_root(&path).to_owned()
+                        />
+                        <Field name="from" label=text.from value=from hint=text.from_hint />
+                        <Field name="to" label=text.to value=to hint=text.to_hint />
                     </div>
-                    <div class="row"><button class="btn primary">{messages().exact_backups.show}</button></div>
+                    <div class="row">
+                        <button class="btn primary">{messages().exact_backups.show}</button>
+                    </div>
                 </div>
             </form>
         }
     });
     view! {
-        <PageTitle text=text.title/>
+        <PageTitle text=text.title />
         <div class="view writes-page">
             <h2 class="page-title">{text.title}</h2>
             {form}
-            <Loaded resource=page now=|page: &WritesPage| Some(page.now) view=|page| view! { <Body page/> }/>
+            <Loaded
+                resource=page
+                now=|page: &WritesPage| Some(page.now)
+                view=|page| view! { <Body page /> }
+            />
         </div>
     }
 }
@@ -63,7 +81,9 @@ fn Body(page: WritesPage) -> impl IntoView {
     let page = RwSignal::new(page);
     let is_loading = RwSignal::new(false);
     use_interval(POLL_INTERVAL, move || {
-        let request = page.with_untracked(|page| page.read_until.map(|_| (page.ensemble.clone(), page.query_for(page.path.as_str()))));
+        let request = page.with_untracked(|page| {
+            page.read_until.map(|_| (page.ensemble.clone(), page.query_for(page.path.as_str())))
+        });
         if let Some((name, query)) = request
             && !is_loading.get_untracked()
         {
@@ -88,12 +108,22 @@ fn body(page: &WritesPage) -> AnyView {
     let total = page.total();
     let tables = if total.writes > 0 {
         let [writes, written] = text.columns;
-        let totals = figures(vec![(writes, thousands(total.writes)), (written, bytes(total.bytes))]);
-        erased(view! { {totals}{paths(page)}{writers(page)}{kinds(page)} })
+        let totals =
+            figures(vec![(writes, thousands(total.writes)), (written, bytes(total.bytes))]);
+        erased(view! {
+            {totals}
+            {paths(page)}
+            {writers(page)}
+            {kinds(page)}
+        })
     } else {
-        erased(page.read_until.is_none().then(
-            || view! { <Empty icon=IconName::Search title=text.none detail=text.none_detail>{help_step("monitoring/clients.md")}</Empty> },
-        ))
+        erased(page.read_until.is_none().then(|| {
+            view! {
+                <Empty icon=IconName::Search title=text.none detail=text.none_detail>
+                    {help_step("monitoring/clients.md")}
+                </Empty>
+            }
+        }))
     };
     erased(view! { <div class="stack">{heading(page)}{notes(page)}{tables}</div> })
 }
@@ -102,12 +132,21 @@ fn heading(page: &WritesPage) -> AnyView {
     let to_link = |path: ZnodePath| {
         let label = if path.depth() == 0 { "/".to_owned() } else { escape_invisible(path.name()) };
         let is_current = path == page.path;
-        view! { <a class="btn s mono" href=link(page, path.as_str()) aria-current=is_current.then_some("page")>{label}</a> }
+        view! {
+            <a
+                class="btn s mono"
+                href=link(page, path.as_str())
+                aria-current=is_current.then_some("page")
+            >
+                {label}
+            </a>
+        }
     };
     let links: Vec<_> = page.path.ancestry().into_iter().map(to_link).collect();
     erased(view! {
         <nav class="row" aria-label=messages().exact_backups.path>
-            {links}<span class="dim end">{(messages().writes.period)(page.from, page.to)}</span>
+            {links}
+            <span class="dim end">{(messages().writes.period)(page.from, page.to)}</span>
         </nav>
     })
 }
@@ -119,14 +158,26 @@ fn notes(page: &WritesPage) -> AnyView {
         view! {
             <div class="row">
                 <span id="reading">{(text.reading)(at)}</span>
-                <a class="btn s end" rel="external" href=link(page, page.path.as_str())>{messages().backups.refresh}</a>
+                <a class="btn s end" rel="external" href=link(page, page.path.as_str())>
+                    {messages().backups.refresh}
+                </a>
             </div>
-            <progress aria-labelledby="reading" max=(page.to.ms() - page.from.ms()).to_string() value=done></progress>
+            <progress
+                aria-labelledby="reading"
+                max=(page.to.ms() - page.from.ms()).to_string()
+                value=done
+            ></progress>
         }
     });
-    let gaps = page.gaps.iter().map(|gap| view! { <Note shape=Shape::Warn title=(text.gap)(gap) detail=(text.gap_advice)(gap)/> });
-    let cut = page.is_cut.then(|| view! { <Note shape=Shape::Warn title=text.cut detail=text.cut_advice/> });
-    erased(view! { {reading}{gaps.collect::<Vec<_>>()}{cut} })
+    let gaps = page.gaps.iter().map(|gap| view! { <Note shape=Shape::Warn title=(text.gap)(gap) detail=(text.gap_advice)(gap) /> });
+    let cut = page
+        .is_cut
+        .then(|| view! { <Note shape=Shape::Warn title=text.cut detail=text.cut_advice /> });
+    erased(view! {
+        {reading}
+        {gaps.collect::<Vec<_>>()}
+        {cut}
+    })
 }
 
 fn paths(page: &WritesPage) -> Option<AnyView> {
@@ -135,31 +186,63 @@ fn paths(page: &WritesPage) -> Option<AnyView> {
         return Some(erased(view! { <p class="soft">{text.hidden}</p> }));
     }
     let rows = page.children.iter().map(|child| {
-        let example = child.example.as_deref().map(|name| view! { <span class="why">{(text.example)(&escape_invisible(name))}</span> });
-        let name = view! { <a class="mono" href=link(page, &child.path)>{escape_invisible(&child.path)}</a>{example} };
+        let example = child.example.as_deref().map(
+            |name| view! { <span class="why">{(text.example)(&escape_invisible(name))}</span> },
+        );
+        let name = view! {
+            <a class="mono" href=link(page, &child.path)>
+                {escape_invisible(&child.path)}
+            </a>
+            {example}
+        };
         (erased(name), child.count)
     });
     let failed = page.kinds[WriteKind::Failed as usize];
-    let rows = rows.chain([(erased(text.other_paths), page.other_paths() - failed), (erased(text.failed), failed)]).collect();
+    let rows = rows
+        .chain([
+            (erased(text.other_paths), page.other_paths() - failed),
+            (erased(text.failed), failed),
+        ])
+        .collect();
     (!page.children.is_empty()).then(|| table("by-path", text.tables[0], rows, page))
 }
 
 fn writers(page: &WritesPage) -> AnyView {
     let text = &messages().writes;
-    let rows = page
-        .writers
-        .iter()
-        .map(|writer| (erased(view! { {(text.source)(&writer.source)}<span class="why">{(text.sessions)(writer)}</span> }), writer.count));
-    table("by-client", text.tables[1], rows.chain([(erased(text.other_writers), page.other_writers())]).collect(), page)
+    let rows = page.writers.iter().map(|writer| {
+        (
+            erased(view! {
+                {(text.source)(&writer.source)}
+                <span class="why">{(text.sessions)(writer)}</span>
+            }),
+            writer.count,
+        )
+    });
+    table(
+        "by-client",
+        text.tables[1],
+        rows.chain([(erased(text.other_writers), page.other_writers())]).collect(),
+        page,
+    )
 }
 
 fn kinds(page: &WritesPage) -> AnyView {
     let text = &messages().writes;
-    table("by-kind", text.tables[2], WriteKind::ALL.into_iter().map(|kind| erased((text.kind)(kind))).zip(page.kinds).collect(), page)
+    table(
+        "by-kind",
+        text.tables[2],
+        WriteKind::ALL.into_iter().map(|kind| erased((text.kind)(kind))).zip(page.kinds).collect(),
+        page,
+    )
 }
 
 /// Leaves out the rows without writes.
-fn table(id: &'static str, [title, first]: [&'static str; 2], rows: Vec<(AnyView, WriteCount)>, page: &WritesPage) -> AnyView {
+fn table(
+    id: &'static str,
+    [title, first]: [&'static str; 2],
+    rows: Vec<(AnyView, WriteCount)>,
+    page: &WritesPage,
+) -> AnyView {
     let total = page.total();
     let to_row = |(heading, count): (AnyView, WriteCount)| {
         view! {
@@ -173,7 +256,11 @@ fn table(id: &'static str, [title, first]: [&'static str; 2], rows: Vec<(AnyView
     let rows: Vec<_> = rows.into_iter().filter(|(_, count)| count.writes > 0).map(to_row).collect();
     let [writes, written] = messages().writes.columns;
     let table = frame(title, &[first, writes, written], erased(rows));
-    erased(view! { <Panel id title>{table}</Panel> })
+    erased(view! {
+        <Panel id title>
+            {table}
+        </Panel>
+    })
 }
 
 fn share(part: u64, whole: u64) -> AnyView {

@@ -1,4 +1,5 @@
-//! The first page of the settings: their sections, and the backup storage and versions of the configuration file.
+//! The first page of the settings: their sections, and the backup storage and versions of the
+//! configuration file.
 
 use leptos::prelude::*;
 use menagerie_model::actions::create::VersionOffer;
@@ -20,10 +21,12 @@ pub fn Installation() -> impl IntoView {
     let page = server_fns::page_resource(|| (), |()| server_fns::get_installation());
     subscribe_layout();
     view! {
-        <PageTitle text=title/>
+        <PageTitle text=title />
         <div class="view settings-page">
-            <header class="row"><h1>{title}</h1></header>
-            <Loaded resource=page now=|_: &InstallationPage| None view=body/>
+            <header class="row">
+                <h1>{title}</h1>
+            </header>
+            <Loaded resource=page now=|_: &InstallationPage| None view=body />
         </div>
     }
 }
@@ -38,7 +41,9 @@ fn body(page: InstallationPage) -> AnyView {
         }
     };
     erased(view! {
-        <nav class="pick" aria-label=messages().shell.settings>{page.sections.into_iter().map(card).collect_view()}</nav>
+        <nav class="pick" aria-label=messages().shell.settings>
+            {page.sections.into_iter().map(card).collect_view()}
+        </nav>
         {checklist(page.checklist)}
         {page.backups.map(backups)}
         {page.versions.map(versions)}
@@ -49,7 +54,10 @@ fn backups(BackupSettings { has_storage, values }: BackupSettings) -> AnyView {
     let text = &messages().installation;
     let row = |(key, value): (String, String)| {
         let value = if value.is_empty() { erased(Dash()) } else { erased(value) };
-        view! { <dt class="mono">{key}</dt><dd class="mono">{value}</dd> }
+        view! {
+            <dt class="mono">{key}</dt>
+            <dd class="mono">{value}</dd>
+        }
     };
     let content = if has_storage {
         erased(view! { <dl class="kv">{values.into_iter().map(row).collect_view()}</dl> })
@@ -67,16 +75,35 @@ fn backups(BackupSettings { has_storage, values }: BackupSettings) -> AnyView {
 fn versions(versions: Vec<VersionOffer>) -> AnyView {
     let text = &messages().installation;
     let row = |VersionOffer { version, image, driver }| {
-        view! { <tr><th scope="row" class="mono">{version}</th><td>{(messages().health.driver)(driver)}</td><td class="mono">{image}</td></tr> }
+        view! {
+            <tr>
+                <th scope="row" class="mono">
+                    {version}
+                </th>
+                <td>{(messages().health.driver)(driver)}</td>
+                <td class="mono">{image}</td>
+            </tr>
+        }
     };
-    let headings = ["version", "driver", "image"].map(|key| view! { <th scope="col" class="mono">{key}</th> });
+    let headings = ["version", "driver", "image"].map(|key| {
+        view! {
+            <th scope="col" class="mono">
+                {key}
+            </th>
+        }
+    });
     let content = if versions.is_empty() {
         erased(view! { <p class="body">{messages().upgrade.none}</p> })
     } else {
         let rows = versions.into_iter().map(row).collect_view();
         erased(view! {
             <div class="scroll" tabindex="0" role="group" aria-labelledby="versions">
-                <table class="tbl"><thead><tr>{headings}</tr></thead><tbody>{rows}</tbody></table>
+                <table class="tbl">
+                    <thead>
+                        <tr>{headings}</tr>
+                    </thead>
+                    <tbody>{rows}</tbody>
+                </table>
             </div>
         })
     };
@@ -88,7 +115,14 @@ fn versions(versions: Vec<VersionOffer>) -> AnyView {
     })
 }
 
-/// The link causes a full load, because the router would look for its anchor before the page has arrived.
+/// The link causes a full load, because the router would look for its anchor before the page has
+/// arrived.
 fn manual_link(target: &str, label: &'static str) -> AnyView {
-    erased(view! { <p class="more"><a rel="external" href=routes::help_page(target).to_string()>{label}</a></p> })
+    erased(view! {
+        <p class="more">
+            <a rel="external" href=routes::help_page(target).to_string()>
+                {label}
+            </a>
+        </p>
+    })
 }

@@ -37,10 +37,11 @@ pub fn Fleet() -> impl IntoView {
     let query = use_query::<FleetQuery>();
     let page = server_fns::page_resource(move || query.get(), server_fns::list_fleet);
     let refetch = Callback::new(move |()| page.refetch());
-    let view = move |page: Shared<FleetPage>| view! { <Body page query=query.get_untracked() refetch/> };
+    let view =
+        move |page: Shared<FleetPage>| view! { <Body page query=query.get_untracked() refetch /> };
     view! {
-        <PageTitle text=messages().fleet.title/>
-        <Loaded resource=page now=page_time view/>
+        <PageTitle text=messages().fleet.title />
+        <Loaded resource=page now=page_time view />
     }
 }
 
@@ -64,37 +65,47 @@ fn Body(
     let live = use_live();
     let summary = Memo::new(move |_| {
         let summary = latest.get();
-        if live.lost_since().is_some() { Summary { tally: summary.tally.into_unknown(), ..summary } } else { summary }
+        if live.lost_since().is_some() {
+            Summary { tally: summary.tally.into_unknown(), ..summary }
+        } else {
+            summary
+        }
     });
     let forbidden = reactive(move || {
         summary
             .get()
             .clusters
             .into_iter()
-            .map(|cluster| view! { <Forbidden cluster=cluster.name missing=cluster.forbidden/> })
+            .map(|cluster| view! { <Forbidden cluster=cluster.name missing=cluster.forbidden /> })
             .collect_view()
     });
     let has_rows = !page.rows.is_empty();
     let can_create = page.can_create;
-    let empty = page.rows.is_empty().then(|| view! { <EmptyFleet page=(*page).clone() query=query.clone()/> });
+    let empty = page
+        .rows
+        .is_empty()
+        .then(|| view! { <EmptyFleet page=(*page).clone() query=query.clone() /> });
     let is_selectable = page.can_change && page.rows.len() > 1;
-    let table = has_rows.then(|| view! { <Table state=state.clone() query=query.clone() page=page.page is_selectable refetch/> });
+    let table = has_rows.then(|| view! { <Table state=state.clone() query=query.clone() page=page.page is_selectable refetch /> });
     view! {
         <div class="view fleet-page">
-        <Alarm state=state.clone() refetch/>
-        <Header summary can_create/>
-        {forbidden}
-        <Tiles summary query=query.clone()/>
-        <section class="panel" aria-labelledby="list">
-            <h2 class="vh" id="list">{text.list}</h2>
-            <Filters facets=page.facets.clone() clusters=page.clusters.clone() query/>
-            {table}
-            {empty}
-        </section>
-        <div class="row dim small">
-            {has_rows.then(QuorumLegend)}
-            <a class="end" href=routes::objects().to_string()>{messages().shell.objects}</a>
-        </div>
+            <Alarm state=state.clone() refetch />
+            <Header summary can_create />
+            {forbidden}
+            <Tiles summary query=query.clone() />
+            <section class="panel" aria-labelledby="list">
+                <h2 class="vh" id="list">
+                    {text.list}
+                </h2>
+                <Filters facets=page.facets.clone() clusters=page.clusters.clone() query />
+                {table}
+                {empty}
+            </section>
+            <div class="row dim small">
+                {has_rows.then(QuorumLegend)} <a class="end" href=routes::objects().to_string()>
+                    {messages().shell.objects}
+                </a>
+            </div>
         </div>
     }
 }
@@ -118,19 +129,40 @@ fn Alarm(state: PageState, refetch: Callback<()>) -> impl IntoView {
             let lines = rows.iter().rev().take(MAX_LISTED).map(|row| {
                 view! {
                     <li class="row">
-                        <Badge shape=Shape::for_health(row.health, row.maintenance) label=messages().health.status_label(row.health, row.maintenance)/>
-                        <a href=routes::ensemble(&row.name).to_string()>{row.name.namespace.clone()} "/" {row.name.name.clone()}</a>
-                        <span class="dim"><Age at=row.since now=loaded_at/></span>
+                        <Badge
+                            shape=Shape::for_health(row.health, row.maintenance)
+                            label=messages().health.status_label(row.health, row.maintenance)
+                        />
+                        <a href=routes::ensemble(&row.name)
+                            .to_string()>
+                            {row.name.namespace.clone()} "/" {row.name.name.clone()}
+                        </a>
+                        <span class="dim">
+                            <Age at=row.since now=loaded_at />
+                        </span>
                     </li>
                 }
             });
             view! {
                 <section class="alarm float" aria-label=text.new_problems>
                     <ul class="plain">{lines.collect_view()}</ul>
-                    {(others > 0).then(|| view! { <span class="soft">{(text.more_problems)(others as u64)}</span> })}
+                    {(others > 0)
+                        .then(|| {
+                            view! {
+                                <span class="soft">{(text.more_problems)(others as u64)}</span>
+                            }
+                        })}
                     <span class="row end">
-                        <button type="button" class="btn s" on:click=move |_| refetch.run(())>{text.re_sort}</button>
-                        <button type="button" class="btn plain s" on:click=move |_| worsened.set(Vec::new())>{messages().shell.close}</button>
+                        <button type="button" class="btn s" on:click=move |_| refetch.run(())>
+                            {text.re_sort}
+                        </button>
+                        <button
+                            type="button"
+                            class="btn plain s"
+                            on:click=move |_| worsened.set(Vec::new())
+                        >
+                            {messages().shell.close}
+                        </button>
                     </span>
                 </section>
             }
@@ -146,21 +178,36 @@ fn Header(summary: Memo<Summary>, can_create: bool) -> impl IntoView {
     let reading = reactive(move || (text.reading)(&summary.get().clusters).unwrap_or_default());
     let outages = Memo::new(move |_| {
         summary.with(|fleet| {
-            let outages = fleet.clusters.iter().filter_map(|cluster| (text.unreachable)(cluster, clock.now(fleet.now)));
+            let outages = fleet
+                .clusters
+                .iter()
+                .filter_map(|cluster| (text.unreachable)(cluster, clock.now(fleet.now)));
             punctuation().join(&outages.collect::<Vec<_>>())
         })
     });
-    let unknown = reactive(move || summary.get().operations_unknown.then(|| view! { {punctuation().space} {text.operations_unknown} }));
+    let unknown = reactive(move || {
+        summary.get().operations_unknown.then(|| {
+            view! {
+                {punctuation().space}
+                {text.operations_unknown}
+            }
+        })
+    });
     view! {
         <header class="stack tight">
             <div class="row">
                 <h1>{reactive(move || (text.headline)(&summary.get().tally))}</h1>
                 <span class="row end">
-                    <a class="btn" href=routes::what_if(&WhatIfQuery::default()).to_string()><Icon name=IconName::Bolt/>{messages().what_if.title}</a>
+                    <a class="btn" href=routes::what_if(&WhatIfQuery::default()).to_string()>
+                        <Icon name=IconName::Bolt />
+                        {messages().what_if.title}
+                    </a>
                     {can_create.then(create_button)}
                 </span>
             </div>
-            <p class="soft">{reading} {punctuation().space} {reactive(move || outages.get())} {unknown}</p>
+            <p class="soft">
+                {reading} {punctuation().space} {reactive(move || outages.get())} {unknown}
+            </p>
         </header>
     }
 }
@@ -168,7 +215,7 @@ fn Header(summary: Memo<Summary>, can_create: bool) -> impl IntoView {
 fn create_button() -> impl IntoView {
     view! {
         <a class="btn primary" href=routes::create(&CreateForm::default()).to_string()>
-            <Icon name=IconName::Plus/>
+            <Icon name=IconName::Plus />
             {messages().shell.create}
         </a>
     }

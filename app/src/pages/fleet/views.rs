@@ -24,17 +24,24 @@ pub fn Views() -> impl IntoView {
     let viewer = server_fns::page_resource(|| (), |()| server_fns::get_viewer());
     subscribe_layout();
     view! {
-        <PageTitle text=text.title/>
+        <PageTitle text=text.title />
         <div class="view objects-page">
-            <header class="row"><h1>{text.title}</h1></header>
-            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <SaveForm query=query.get_untracked()/>
-            <Loaded resource=viewer now=|_: &Viewer| None view=|viewer| view! { <List views=viewer.views/> }/>
+            <header class="row">
+                <h1>{text.title}</h1>
+            </header>
+            {reactive(move || view! { <FormErrorNote error=form_error.get() /> })}
+            <SaveForm query=query.get_untracked() />
+            <Loaded
+                resource=viewer
+                now=|_: &Viewer| None
+                view=|viewer| view! { <List views=viewer.views /> }
+            />
         </div>
     }
 }
 
-/// The form that saves a view. Renders nothing without filters, because the unfiltered fleet is always one click away.
+/// The form that saves a view. Renders nothing without filters, because the unfiltered fleet is
+/// always one click away.
 #[component]
 fn SaveForm(query: FleetQuery) -> impl IntoView {
     let text = &messages().fleet.views;
@@ -43,10 +50,15 @@ fn SaveForm(query: FleetQuery) -> impl IntoView {
         view! {
             <Panel id="save" title=text.save note=query_string.clone()>
                 <form method="post" action=routes::views().to_string() class="body stack">
-                    <input type="hidden" name="query" value=query_string/>
-                    <Field name="view" label=text.name value=""/>
-                    <label class="check"><input type="checkbox" name="shared" value="yes"/><span>{text.shared}</span></label>
-                    <div class="row"><button class="btn primary">{text.save}</button></div>
+                    <input type="hidden" name="query" value=query_string />
+                    <Field name="view" label=text.name value="" />
+                    <label class="check">
+                        <input type="checkbox" name="shared" value="yes" />
+                        <span>{text.shared}</span>
+                    </label>
+                    <div class="row">
+                        <button class="btn primary">{text.save}</button>
+                    </div>
                 </form>
             </Panel>
         }
@@ -58,20 +70,38 @@ fn List(views: Vec<SavedView>) -> impl IntoView {
     let text = &messages().fleet.views;
     let empty = views.is_empty().then(|| view! { <p class="body soft">{text.none}</p> });
     let rows = views.into_iter().map(row).collect_view();
-    view! { <Panel id="views" title=text.saved>{empty}<ul class="others">{rows}</ul></Panel> }
+    view! {
+        <Panel id="views" title=text.saved>
+            {empty}
+            <ul class="others">{rows}</ul>
+        </Panel>
+    }
 }
 
 fn row(view: SavedView) -> impl IntoView {
     let text = &messages().fleet.views;
     let label = format!("{} {}", text.remove, view.name);
     let remove = view.removable.then(|| {
-        view! { <form method="post" action=routes::remove_view(&view.id).to_string()><button class="btn s" aria-label=label>{text.remove}</button></form> }
+        view! {
+            <form method="post" action=routes::remove_view(&view.id).to_string()>
+                <button class="btn s" aria-label=label>
+                    {text.remove}
+                </button>
+            </form>
+        }
     });
-    let shared = view.is_shared.then(|| view! { " " <span class="tag">{text.shared_badge}</span> });
+    let shared = view.is_shared.then(|| {
+        view! {
+            " "
+            <span class="tag">{text.shared_badge}</span>
+        }
+    });
     view! {
         <li>
             <div>
-                <a href=routes::fleet(&view.query).to_string()><strong>{view.name.clone()}</strong></a>
+                <a href=routes::fleet(&view.query).to_string()>
+                    <strong>{view.name.clone()}</strong>
+                </a>
                 {shared}
                 <p class="soft mono">{routes::fleet_query_string(&view.query)}</p>
             </div>

@@ -1,10 +1,12 @@
-//! The what-if page: which ensembles would lose fault tolerance, quorum or data if a node, a zone or some pods failed.
+//! The what-if page: which ensembles would lose fault tolerance, quorum or data if a node, a zone
+//! or some pods failed.
 
 use leptos::prelude::*;
 use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
 use menagerie_view::fleet::what_if::{
-    AffectedEnsemble, FailureDomain, Loss, WhatIfPage, WhatIfQuery, split_names, with_names, without_name,
+    AffectedEnsemble, FailureDomain, Loss, WhatIfPage, WhatIfQuery, split_names, with_names,
+    without_name,
 };
 use serde::Deserialize;
 
@@ -37,10 +39,17 @@ pub fn WhatIf() -> impl IntoView {
     let list = use_query::<ListQuery>();
     subscribe_layout();
     view! {
-        <PageTitle text=text.title/>
+        <PageTitle text=text.title />
         <div class="view objects-page what-if-page">
-            <header class="row"><h1>{text.title}</h1><span class="dim">{text.note}</span></header>
-            <Loaded resource=page now=|_: &WhatIfPage| None view=move |page| view! { <Body page list query=query.get_untracked()/> }/>
+            <header class="row">
+                <h1>{text.title}</h1>
+                <span class="dim">{text.note}</span>
+            </header>
+            <Loaded
+                resource=page
+                now=|_: &WhatIfPage| None
+                view=move |page| view! { <Body page list query=query.get_untracked() /> }
+            />
         </div>
     }
 }
@@ -50,13 +59,16 @@ fn Body(page: WhatIfPage, list: Memo<ListQuery>, query: WhatIfQuery) -> impl Int
     let text = &messages().what_if;
     let WhatIfPage { affected, unmatched, domains, pods } = page;
     let warning = (!unmatched.is_empty())
-        .then(|| view! { <Note shape=Shape::Warn title=(text.unmatched)(&unmatched) detail=text.unmatched_advice/> });
+        .then(|| view! { <Note shape=Shape::Warn title=(text.unmatched)(&unmatched) detail=text.unmatched_advice /> });
     let selection = scenario(&query, pods);
     let filter = list_filter(routes::what_if(&query), list, text.filter);
     let rows = reactive(move || domain_list(&domains, &query, &list.get()));
     view! {
         <div class="halves">
-            <Panel id="domains" title=text.domains note=text.domains_note>{filter}{rows}</Panel>
+            <Panel id="domains" title=text.domains note=text.domains_note>
+                {filter}
+                {rows}
+            </Panel>
             <div class="stack">{selection}{warning}{affected.map(outcome)}</div>
         </div>
     }
@@ -68,17 +80,22 @@ fn scenario(query: &WhatIfQuery, pods: Vec<String>) -> AnyView {
     let mut selection = chips(query, text.zone, |query| &mut query.zones);
     selection.extend(chips(query, text.node, |query| &mut query.nodes));
     selection.extend(chips(query, text.pod, |query| &mut query.pods));
-    selection.extend(
-        (!query.cluster.is_empty()).then(|| chip(text.only_in, &query.cluster, &routes::clear_field(query, |query| &mut query.cluster))),
-    );
+    selection.extend((!query.cluster.is_empty()).then(|| {
+        chip(text.only_in, &query.cluster, &routes::clear_field(query, |query| &mut query.cluster))
+    }));
     let empty_url = routes::what_if(&WhatIfQuery::default()).to_string();
     let end = if query.is_empty() {
         erased(view! { <span class="soft">{text.nothing_selected}</span> })
     } else {
-        erased(view! { <a class="btn plain s" href=empty_url>{messages().fleet.clear}</a> })
+        erased(view! {
+            <a class="btn plain s" href=empty_url>
+                {messages().fleet.clear}
+            </a>
+        })
     };
     let (action, params) = form_target(&routes::what_if(query));
-    let options: Vec<_> = pods.into_iter().map(|pod| view! { <option value=pod></option> }).collect();
+    let options: Vec<_> =
+        pods.into_iter().map(|pod| view! { <option value=pod></option> }).collect();
     erased(view! {
         <Panel id="scenario" title=text.scenario>
             <form class="body stack" method="get" action=action>
@@ -86,7 +103,15 @@ fn scenario(query: &WhatIfQuery, pods: Vec<String>) -> AnyView {
                 {params}
                 <div class="row">
                     <label for="pods">{text.pods}</label>
-                    <input class="in" id="pods" name="pod" list="known-pods" required="" autocomplete="off" spellcheck="false"/>
+                    <input
+                        class="in"
+                        id="pods"
+                        name="pod"
+                        list="known-pods"
+                        required=""
+                        autocomplete="off"
+                        spellcheck="false"
+                    />
                     <datalist id="known-pods">{options}</datalist>
                     <button class="btn">{text.show}</button>
                 </div>
@@ -95,7 +120,11 @@ fn scenario(query: &WhatIfQuery, pods: Vec<String>) -> AnyView {
     })
 }
 
-fn chips(query: &WhatIfQuery, kind: &str, field: fn(&mut WhatIfQuery) -> &mut String) -> Vec<AnyView> {
+fn chips(
+    query: &WhatIfQuery,
+    kind: &str,
+    field: fn(&mut WhatIfQuery) -> &mut String,
+) -> Vec<AnyView> {
     let mut remaining = query.clone();
     let names = field(&mut remaining).clone();
     let to_chip = |name: &str| {
@@ -109,21 +138,28 @@ fn chip(kind: &str, name: &str, remaining: &WhatIfQuery) -> AnyView {
     let title = format!("{kind} {name}");
     let label = format!("{}: {title}", messages().what_if.remove);
     let href = routes::what_if(remaining).to_string();
-    erased(
-        view! { <a class="chip on" href=href aria-label=label data-noscroll=""><span class="cut">{title}</span><Icon name=IconName::Cross/></a> },
-    )
+    erased(view! {
+        <a class="chip on" href=href aria-label=label data-noscroll="">
+            <span class="cut">{title}</span>
+            <Icon name=IconName::Cross />
+        </a>
+    })
 }
 
 fn outcome(ensembles: Vec<AffectedEnsemble>) -> AnyView {
     let text = &messages().what_if;
-    let totals =
-        ensembles.chunk_by(|a, b| a.loss == b.loss).map(|group| badge(group[0].loss, (text.impact)(group[0].loss, group.len() as u32)));
+    let totals = ensembles
+        .chunk_by(|a, b| a.loss == b.loss)
+        .map(|group| badge(group[0].loss, (text.impact)(group[0].loss, group.len() as u32)));
     let totals: Vec<_> = totals.collect();
     let empty = ensembles.is_empty().then_some(text.unaffected);
     let rows: Vec<_> = ensembles.into_iter().map(affected_row).collect();
     erased(view! {
         <Panel id="affected" title=text.affected note=text.assumptions>
-            <div class="body stack tight totals" role="status">{totals}{empty}</div>
+            <div class="body stack tight totals" role="status">
+                {totals}
+                {empty}
+            </div>
             <ul class="others">{rows}</ul>
         </Panel>
     })
@@ -133,10 +169,15 @@ fn affected_row(affected: AffectedEnsemble) -> impl IntoView {
     view! {
         <li>
             <div>
-                <div class="row">{badge(affected.loss, (messages().what_if.loss)(affected.loss).into())}<a href=routes::ensemble(&affected.ensemble).to_string()><strong>{affected.ensemble.to_string()}</strong></a></div>
+                <div class="row">
+                    {badge(affected.loss, (messages().what_if.loss)(affected.loss).into())}
+                    <a href=routes::ensemble(&affected.ensemble).to_string()>
+                        <strong>{affected.ensemble.to_string()}</strong>
+                    </a>
+                </div>
                 <p class="soft">{affected.pods.join(", ")}</p>
             </div>
-            <QuorumBarView bar=affected.after/>
+            <QuorumBarView bar=affected.after />
         </li>
     }
 }
@@ -145,10 +186,14 @@ fn domain_list(domains: &[FailureDomain], query: &WhatIfQuery, list: &ListQuery)
     if domains.is_empty() {
         return erased(view! { <p class="body soft">{messages().what_if.no_domains}</p> });
     }
-    let matching: Vec<_> = domains.iter().filter(|domain| list.matches(&[&domain.name, &location(domain)])).collect();
+    let matching: Vec<_> =
+        domains.iter().filter(|domain| list.matches(&[&domain.name, &location(domain)])).collect();
     let (shown, pager) = paginate(&matching, &routes::what_if(query), list);
     let rows: Vec<_> = shown.iter().map(|domain| domain_row(domain, query, list)).collect();
-    erased(view! { <ul class="domains">{rows}</ul>{pager} })
+    erased(view! {
+        <ul class="domains">{rows}</ul>
+        {pager}
+    })
 }
 
 fn location(domain: &FailureDomain) -> String {
@@ -164,13 +209,23 @@ fn domain_row(domain: &FailureDomain, query: &WhatIfQuery, list: &ListQuery) -> 
     erased(view! {
         <li>
             <a class="go" href=href aria-current=is_selected.then_some("true") data-noscroll="">
-                <Icon name=IconName::Check/>
+                <Icon name=IconName::Check />
                 <span class="row">
                     <span class="vh">{verb}</span>
                     <strong>{domain.name.clone()}</strong>
                     <span class="soft">{location(domain)}</span>
-                    {domain.is_cordoned.then(|| view! { <span class="tag" data-s="warn">{text.cordoned}</span> })}
-                    <span class="end">{badge(domain.worst, (text.impact)(domain.worst, domain.ensembles))}</span>
+                    {domain
+                        .is_cordoned
+                        .then(|| {
+                            view! {
+                                <span class="tag" data-s="warn">
+                                    {text.cordoned}
+                                </span>
+                            }
+                        })}
+                    <span class="end">
+                        {badge(domain.worst, (text.impact)(domain.worst, domain.ensembles))}
+                    </span>
                 </span>
             </a>
         </li>
@@ -184,5 +239,5 @@ fn badge(loss: Loss, label: String) -> impl IntoView {
         Loss::Margin => Shape::Risk,
         Loss::Nothing => Shape::Ok,
     };
-    view! { <Badge shape label/> }
+    view! { <Badge shape label /> }
 }

@@ -21,21 +21,42 @@ pub fn render_stage(status: &MoveStatus) -> AnyView {
         MoveStage::Cancelled => Shape::Unknown,
     };
     let href = routes::ensemble(&state.target).to_string();
-    let action = ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{messages().moves.target}</a> });
-    let failure = state.failure.as_ref().map(|cause| view! { <Note shape=Shape::Down title=(messages().request.cause)(cause) detail=""/> });
-    erased(view! { <Note shape title detail action/>{failure} })
+    let action = ViewFn::from(move || {
+        view! {
+            <a class="btn s" href=href.clone()>
+                {messages().moves.target}
+            </a>
+        }
+    });
+    let failure = state.failure.as_ref().map(|cause| view! { <Note shape=Shape::Down title=(messages().request.cause)(cause) detail="" /> });
+    erased(view! {
+        <Note shape title detail action />
+        {failure}
+    })
 }
 
 pub fn render_steps(status: &MoveStatus) -> AnyView {
     let text = &messages().moves;
-    let steps = [render_rehearsal(status), render_stop(status), render_copy(status), render_switch(status)];
-    let steps = ["move-rehearse", "move-stop", "move-copy", "move-switch"].into_iter().zip(text.steps).zip(steps);
-    let steps = steps.map(|((id, title), step)| view! { <Panel id title><div class="body stack tight">{step}</div></Panel> });
+    let steps =
+        [render_rehearsal(status), render_stop(status), render_copy(status), render_switch(status)];
+    let steps = ["move-rehearse", "move-stop", "move-copy", "move-switch"]
+        .into_iter()
+        .zip(text.steps)
+        .zip(steps);
+    let steps = steps.map(|((id, title), step)| {
+        view! {
+            <Panel id title>
+                <div class="body stack tight">{step}</div>
+            </Panel>
+        }
+    });
     let refresh = routes::moves::page(&status.state.source, &Default::default()).to_string();
     erased(view! {
         {steps.collect_view()}
         <div class="row">
-            <a class="btn" rel="external" href=refresh>{messages().backups.refresh}</a>
+            <a class="btn" rel="external" href=refresh>
+                {messages().backups.refresh}
+            </a>
             {render_control(&status.state, MoveControl::Cancel)}
             <span class="soft">{text.cancel_hint}</span>
         </div>
@@ -55,8 +76,12 @@ fn render_rehearsal(status: &MoveStatus) -> AnyView {
 }
 
 fn render_stop(status: &MoveStatus) -> AnyView {
-    let connected = if status.state.stage == MoveStage::Waiting { render_connected(status) } else { None };
-    erased(view! { <p class="soft">{messages().moves.stop_hint}</p>{connected} })
+    let connected =
+        if status.state.stage == MoveStage::Waiting { render_connected(status) } else { None };
+    erased(view! {
+        <p class="soft">{messages().moves.stop_hint}</p>
+        {connected}
+    })
 }
 
 fn render_connected(status: &MoveStatus) -> Option<AnyView> {
@@ -66,7 +91,8 @@ fn render_connected(status: &MoveStatus) -> Option<AnyView> {
 fn render_copy(status: &MoveStatus) -> AnyView {
     let text = &messages().moves;
     let state = &status.state;
-    let hint = if state.stage == MoveStage::Switching { text.copy_again_hint } else { text.copy_hint };
+    let hint =
+        if state.stage == MoveStage::Switching { text.copy_again_hint } else { text.copy_hint };
     erased(view! {
         {state.copy.map(|copy| render_result(copy, text.copied))}
         <p class="soft">{hint}</p>
@@ -85,22 +111,45 @@ fn render_switch(status: &MoveStatus) -> AnyView {
     let connect_string = status.connect_string.clone().map(|connect_string| {
         view! {
             <h3>{text.connect_string}</h3>
-            <p class="row"><code>{connect_string.clone()}</code><CopyButton text=connect_string/></p>
+            <p class="row">
+                <code>{connect_string.clone()}</code>
+                <CopyButton text=connect_string />
+            </p>
             <p class="soft">{text.connect_string_hint}</p>
         }
     });
-    let seen = (!state.clients.is_empty()).then(|| view! { <h3>{text.must_restart}</h3><p class="mono">{state.clients.join(", ")}</p> });
-    erased((hint, connect_string, seen, render_connected(status), render_control(state, MoveControl::Finish)))
+    let seen = (!state.clients.is_empty()).then(|| {
+        view! {
+            <h3>{text.must_restart}</h3>
+            <p class="mono">{state.clients.join(", ")}</p>
+        }
+    });
+    erased((
+        hint,
+        connect_string,
+        seen,
+        render_connected(status),
+        render_control(state, MoveControl::Finish),
+    ))
 }
 
 fn render_result(copy: TimedCopy, describe: fn(u64, &str) -> String) -> AnyView {
     let duration = (messages().time.duration)(copy.duration_ms.next_multiple_of(1_000));
-    erased(view! { <p>{describe(copy.znodes, &duration)}<span class="dim">" · "{copy.ended_at.format_utc()}</span></p> })
+    erased(view! {
+        <p>
+            {describe(copy.znodes, &duration)}
+            <span class="dim">" · "{copy.ended_at.format_utc()}</span>
+        </p>
+    })
 }
 
 fn render_progress(status: &MoveStatus) -> AnyView {
     let text = &messages().moves;
-    let restore = status.state.operation.as_ref().map(|id| view! { <a href=routes::operation(id).to_string()>{text.restore}</a> });
+    let restore = status
+        .state
+        .operation
+        .as_ref()
+        .map(|id| view! { <a href=routes::operation(id).to_string()>{text.restore}</a> });
     erased(view! { <p>{(text.progress)(status.progress)}{punctuation().space}{restore}</p> })
 }
 
@@ -115,5 +164,11 @@ fn render_control(state: &Move, control: MoveControl) -> Option<AnyView> {
         MoveControl::Cancel => ((text.control)(control), false),
     };
     let action = routes::moves::control(&state.source, control).to_string();
-    Some(erased(view! { <form method="post" action=action><button class="btn" class:primary=is_next>{label}</button></form> }))
+    Some(erased(view! {
+        <form method="post" action=action>
+            <button class="btn" class:primary=is_next>
+                {label}
+            </button>
+        </form>
+    }))
 }

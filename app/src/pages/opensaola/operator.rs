@@ -1,4 +1,5 @@
-//! The confirmation page for a change to an operator: its effect, the planned writes, and the fields that would be lost.
+//! The confirmation page for a change to an operator: its effect, the planned writes, and the
+//! fields that would be lost.
 
 mod plan;
 
@@ -32,18 +33,23 @@ pub fn Operator() -> impl IntoView {
     let plan = server_fns::page_resource(move || query.get(), server_fns::plan_operator);
     let form_error = use_form_error();
     view! {
-        <PageTitle text=move || query.with(title)/>
+        <PageTitle text=move || query.with(title) />
         <div class="view">
-            <header class="row"><h1>{move || query.with(title)}</h1></header>
-            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <Loaded resource=plan now=|_: &OperatorPlan| None view=|plan| view! { <Body plan/> }/>
+            <header class="row">
+                <h1>{move || query.with(title)}</h1>
+            </header>
+            {reactive(move || view! { <FormErrorNote error=form_error.get() /> })}
+            <Loaded resource=plan now=|_: &OperatorPlan| None view=|plan| view! { <Body plan /> } />
         </div>
     }
 }
 
 fn title(query: &OperatorQuery) -> String {
     let action = OperatorAction::from_key(&query.action);
-    action.map_or_else(|| messages().shell.not_found.to_owned(), |action| (messages().operator.action_title)(action, &query.name))
+    action.map_or_else(
+        || messages().shell.not_found.to_owned(),
+        |action| (messages().operator.action_title)(action, &query.name),
+    )
 }
 
 #[component]
@@ -51,9 +57,15 @@ fn Body(plan: OperatorPlan) -> impl IntoView {
     let text = &messages().publish.action;
     let is_blocked = plan.blocker.is_some();
     let confirm = if is_blocked {
-        Either::Left(view! { <p class="body"><a class="btn" data-key="Escape" href=routes::packages().to_string()>{text.back}</a></p> })
+        Either::Left(view! {
+            <p class="body">
+                <a class="btn" data-key="Escape" href=routes::packages().to_string()>
+                    {text.back}
+                </a>
+            </p>
+        })
     } else {
-        Either::Right(view! { <ConfirmForm plan=plan.clone()/> })
+        Either::Right(view! { <ConfirmForm plan=plan.clone() /> })
     };
     view! { <OperatorPlanView plan>{confirm}</OperatorPlanView> }
 }
@@ -61,26 +73,39 @@ fn Body(plan: OperatorPlan) -> impl IntoView {
 #[component]
 fn ConfirmForm(plan: OperatorPlan) -> impl IntoView {
     let text = messages();
-    let action = routes::operator(&plan.cluster, &plan.namespace, &plan.name, plan.action).to_string();
+    let action =
+        routes::operator(&plan.cluster, &plan.namespace, &plan.name, plan.action).to_string();
     let is_removal = plan.action == OperatorAction::Remove;
     let name_field = is_removal.then(|| {
         view! {
             <div class="field">
                 <label for="typed">{(text.operator.confirm_name)(&plan.name)}</label>
-                <input class="in mono" id="typed" name="typed" required="" autocomplete="off" spellcheck="false" aria-describedby="typed-note"/>
-                <p class="hint" id="typed-note">{text.operator.confirm_name_hint}</p>
+                <input
+                    class="in mono"
+                    id="typed"
+                    name="typed"
+                    required=""
+                    autocomplete="off"
+                    spellcheck="false"
+                    aria-describedby="typed-note"
+                />
+                <p class="hint" id="typed-note">
+                    {text.operator.confirm_name_hint}
+                </p>
             </div>
         }
     });
     let class = if is_removal { "btn danger" } else { "btn primary" };
     view! {
         <form class="body stack tight" method="post" action=action>
-            <input type="hidden" name="seen" value=plan.observed_version/>
-            <ReasonField/>
+            <input type="hidden" name="seen" value=plan.observed_version />
+            <ReasonField />
             {name_field}
             <div class="row">
                 <button class=class>{(text.operator.action_label)(plan.action)}</button>
-                <a class="btn plain" data-key="Escape" href=routes::packages().to_string()>{text.publish.action.back}</a>
+                <a class="btn plain" data-key="Escape" href=routes::packages().to_string()>
+                    {text.publish.action.back}
+                </a>
             </div>
         </form>
     }

@@ -35,12 +35,15 @@ pub fn Packages() -> impl IntoView {
     let form_error = use_form_error();
     subscribe_layout();
     view! {
-        <PageTitle text=text.title/>
+        <PageTitle text=text.title />
         <div class="view packages-page">
-            <header class="row"><h1>{text.title}</h1><span class="dim">{text.note}</span></header>
-            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <OutcomeNote/>
-            <Loaded resource=page now=|_: &PackagesPage| None view=|page| view! { <Body page/> }/>
+            <header class="row">
+                <h1>{text.title}</h1>
+                <span class="dim">{text.note}</span>
+            </header>
+            {reactive(move || view! { <FormErrorNote error=form_error.get() /> })}
+            <OutcomeNote />
+            <Loaded resource=page now=|_: &PackagesPage| None view=|page| view! { <Body page /> } />
         </div>
     }
 }
@@ -54,15 +57,29 @@ fn OutcomeNote() -> impl IntoView {
         let is_operator = !operator.is_empty();
         match (done.as_str(), waiting.as_str()) {
             ("", "") => None,
-            ("", _) if is_operator => {
-                Some(view! { <Note shape=Shape::Warn title=(text.operator.waiting)(&operator) detail=text.operator.waiting_advice/> })
-            }
-            ("", _) => Some(
-                view! { <Note shape=Shape::Warn title=(text.publish.action.waiting)(&package) detail=text.publish.action.waiting_advice/> },
-            ),
+            ("", _) if is_operator => Some(view! {
+                <Note
+                    shape=Shape::Warn
+                    title=(text.operator.waiting)(&operator)
+                    detail=text.operator.waiting_advice
+                />
+            }),
+            ("", _) => Some(view! {
+                <Note
+                    shape=Shape::Warn
+                    title=(text.publish.action.waiting)(&package)
+                    detail=text.publish.action.waiting_advice
+                />
+            }),
             (done, _) => {
-                let title = if is_operator { (text.operator.done)(done, &operator) } else { (text.publish.action.done)(done, &package) };
-                Some(view! { <Note shape=Shape::Ok title detail=text.publish.action.done_detail/> })
+                let title = if is_operator {
+                    (text.operator.done)(done, &operator)
+                } else {
+                    (text.publish.action.done)(done, &package)
+                };
+                Some(
+                    view! { <Note shape=Shape::Ok title detail=text.publish.action.done_detail /> },
+                )
             }
         }
     })
@@ -71,10 +88,19 @@ fn OutcomeNote() -> impl IntoView {
 #[component]
 fn Body(page: PackagesPage) -> impl IntoView {
     let text = &messages().package;
-    let with_platform = page.clusters.into_iter().filter(|cluster| cluster.missing != Some(MissingPrerequisite::Platform));
-    let clusters: Vec<_> = with_platform.map(|cluster| view! { <Cluster cluster/> }).collect();
+    let with_platform = page
+        .clusters
+        .into_iter()
+        .filter(|cluster| cluster.missing != Some(MissingPrerequisite::Platform));
+    let clusters: Vec<_> = with_platform.map(|cluster| view! { <Cluster cluster /> }).collect();
     if clusters.is_empty() {
-        let empty = view! { <section class="panel"><Empty icon=IconName::Folder title=text.no_platform detail=text.no_platform_detail>{help_step("ensembles/opensaola.md")}</Empty></section> };
+        let empty = view! {
+            <section class="panel">
+                <Empty icon=IconName::Folder title=text.no_platform detail=text.no_platform_detail>
+                    {help_step("ensembles/opensaola.md")}
+                </Empty>
+            </section>
+        };
         return Either::Left(empty);
     }
     Either::Right(clusters.collect_view())

@@ -1,5 +1,5 @@
-//! The operation page: what it is waiting for, its steps with their evidence, and who requested it and why. It updates live or, without
-//! scripts, reloads while the operation is open.
+//! The operation page: what it is waiting for, its steps with their evidence, and who requested it
+//! and why. It updates live or, without scripts, reloads while the operation is open.
 
 mod details;
 mod header;
@@ -35,7 +35,13 @@ const RELOAD: &str = r#"<meta http-equiv="refresh" content="5">"#;
 pub fn Operation() -> impl IntoView {
     let id = use_operation_id();
     let page = server_fns::page_resource(move || id.get(), server_fns::get_operation);
-    view! { <Loaded resource=page now=|page: &OperationPage| Some(page.now) view=|page| view! { <Body page/> }/> }
+    view! {
+        <Loaded
+            resource=page
+            now=|page: &OperationPage| Some(page.now)
+            view=|page| view! { <Body page /> }
+        />
+    }
 }
 
 #[component]
@@ -44,7 +50,12 @@ fn Body(page: OperationPage) -> impl IntoView {
     let announcer = use_announcer();
     let form_error = use_form_error().get_untracked();
     let row = page.operation.row.clone();
-    let title = format!("{} {}/{}", (messages().operation.action)(&row), row.ensemble.namespace, row.ensemble.name);
+    let title = format!(
+        "{} {}/{}",
+        (messages().operation.action)(&row),
+        row.ensemble.namespace,
+        row.ensemble.name
+    );
     let is_open = row.state.is_open();
     let latest = RwSignal::new(page);
     subscribe(routes::operation_events(&row.id), move |update: LiveUpdate<OperationPage>| {
@@ -57,22 +68,19 @@ fn Body(page: OperationPage) -> impl IntoView {
             latest.set(*page);
         }
     });
-    let state: PageState =
-        Signal::from(Memo::new(move |_| live.lost_since().map_or_else(|| latest.get(), |since| latest.get().unknown_since(since))));
+    let state: PageState = Signal::from(Memo::new(move |_| {
+        live.lost_since().map_or_else(|| latest.get(), |since| latest.get().unknown_since(since))
+    }));
     let frame = Signal::derive(move || state.with(|page| page.frame.as_deref().cloned()));
     view! {
-        <PageTitle text=title/>
-        <OperationFrame name=row.ensemble page=frame/>
+        <PageTitle text=title />
+        <OperationFrame name=row.ensemble page=frame />
         <div class="view operation-page">
-            {is_open.then(|| view! { <noscript inner_html=RELOAD></noscript> })}
-            <Header state/>
-            <FormErrorNote error=form_error/>
-            <Verdict state/>
-            <Created state/>
-            <AwaitedValues state/>
-            <div class="cols">
-                <Steps state/>
-                <Details state/>
+            {is_open.then(|| view! { <noscript inner_html=RELOAD></noscript> })} <Header state />
+            <FormErrorNote error=form_error /> <Verdict state /> <Created state />
+            <AwaitedValues state /> <div class="cols">
+                <Steps state />
+                <Details state />
             </div>
         </div>
     }
@@ -84,8 +92,13 @@ fn AwaitedValues(state: PageState) -> impl IntoView {
     let values = memo(move || {
         state.with(|page| {
             let operation = &page.operation;
-            let wait = operation.steps.iter().find(|record| record.step.deployed_replicas().is_some())?;
-            if operation.row.state.is_open() && wait.state != StepState::Done { operation.plan.values_to_deploy() } else { None }
+            let wait =
+                operation.steps.iter().find(|record| record.step.deployed_replicas().is_some())?;
+            if operation.row.state.is_open() && wait.state != StepState::Done {
+                operation.plan.values_to_deploy()
+            } else {
+                None
+            }
         })
     });
     reactive(move || values().map(values_to_deploy))
@@ -97,16 +110,20 @@ fn Created(state: PageState) -> impl IntoView {
     let is_created = memo(move || {
         state.with(|page| {
             let row = &page.operation.row;
-            row.action == ActionKind::Create && row.state == OperationState::Succeeded && page.frame.is_some()
+            row.action == ActionKind::Create
+                && row.state == OperationState::Succeeded
+                && page.frame.is_some()
         })
     });
     reactive(move || {
-        let page = is_created().then(|| state.with_untracked(|page| page.frame.clone())).flatten()?;
-        Some(view! { <Connect state=Signal::stored(*page)/> })
+        let page =
+            is_created().then(|| state.with_untracked(|page| page.frame.clone())).flatten()?;
+        Some(view! { <Connect state=Signal::stored(*page) /> })
     })
 }
 
-/// The operation's verdict: what it is waiting for or where it stopped, the effect on the quorum, and the members' current state.
+/// The operation's verdict: what it is waiting for or where it stopped, the effect on the quorum,
+/// and the members' current state.
 #[component]
 fn Verdict(state: PageState) -> impl IntoView {
     let text = &messages().operation;
@@ -128,31 +145,68 @@ fn Verdict(state: PageState) -> impl IntoView {
             let explanation = move || {
                 let quorum = quorum
                     .clone()
-                    .map(|quorum| view! { <p class="next"><strong>{text.quorum}</strong> {punctuation().space} {quorum}</p> });
+                    .map(|quorum| view! {
+                        <p class="next">
+                            <strong>{text.quorum}</strong>
+                            {punctuation().space}
+                            {quorum}
+                        </p>
+                    });
                 let stall_note = stall_note.clone().map(|stall_note| view! { <p class="next">{stall_note}</p> });
                 let faults = faults.clone().map(|(faults, href)| view! { <p class="next">{faults}<a href=href>{text.to_remedies}</a></p> });
-                let remedy = remedy.clone().map(|(href, label)| view! { <p class="next"><a class="btn primary" href=href>{label}</a></p> });
-                view! { <p>{detail.clone()}</p>{faults}{stall_note}{quorum}{remedy} }
+                let remedy = remedy.clone().map(|(href, label)| view! {
+                    <p class="next">
+                        <a class="btn primary" href=href>
+                            {label}
+                        </a>
+                    </p>
+                });
+                view! {
+                    <p>{detail.clone()}</p>
+                    {faults}
+                    {stall_note}
+                    {quorum}
+                    {remedy}
+                }
             };
             let footer = move || {
-                let member_list = members.clone().map(|members| view! { <MemberCards members now/> });
-                view! { <progress max=steps.clone() value=done.clone() aria-label=text.progress></progress>{member_list} }
+                let member_list = members.clone().map(|members| view! { <MemberCards members now /> });
+                view! {
+                    <progress
+                        max=steps.clone()
+                        value=done.clone()
+                        aria-label=text.progress
+                    ></progress>
+                    {member_list}
+                }
             };
             let spin = operation.row.state == OperationState::Running;
-            view! { <VerdictPanel shape=Shape::from(operation.row.state) spin headline=(text.headline)(operation) bar explanation footer/> }
+            view! {
+                <VerdictPanel
+                    shape=Shape::from(operation.row.state)
+                    spin
+                    headline=(text.headline)(operation)
+                    bar
+                    explanation
+                    footer
+                />
+            }
         })
     })
 }
 
-/// Describes the known reasons why members don't serve, while the operation may be waiting for them.
+/// Describes the known reasons why members don't serve, while the operation may be waiting for
+/// them.
 fn faults(page: &OperationPage) -> Option<String> {
     let text = &messages().finding;
     if !page.operation.row.state.is_open() {
         return None;
     }
     let status = page.status.as_ref()?;
-    let causes: Vec<&Finding> = status.findings.iter().filter(|finding| finding.is_root_cause()).collect();
-    (!causes.is_empty()).then(|| text.join_facts(&causes, page.now) + punctuation().space.unwrap_or_default())
+    let causes: Vec<&Finding> =
+        status.findings.iter().filter(|finding| finding.is_root_cause()).collect();
+    (!causes.is_empty())
+        .then(|| text.join_facts(&causes, page.now) + punctuation().space.unwrap_or_default())
 }
 
 /// Returns the operator problem that keeps a running operation waiting, if there is one.

@@ -1,4 +1,5 @@
-//! The list of operations, newest first, filtered by the URL. Open operations update live, but rows keep their positions.
+//! The list of operations, newest first, filtered by the URL. Open operations update live, but rows
+//! keep their positions.
 
 use std::sync::Arc;
 
@@ -19,7 +20,8 @@ use crate::{
     ui::{Ago, Elapsed, Empty, IconName, Loaded, Pager, clear_filters, help_step},
 };
 
-/// The list's reactive state, with one signal per row. New rows are only counted until the user refreshes.
+/// The list's reactive state, with one signal per row. New rows are only counted until the user
+/// refreshes.
 #[derive(Clone)]
 pub struct PageState {
     /// Rows in the order in which they were first shown.
@@ -30,18 +32,29 @@ pub struct PageState {
 
 impl PageState {
     fn new(page: &OperationsPage) -> Self {
-        Self { rows: Arc::new(page.rows.iter().cloned().map(RwSignal::new).collect()), changes: RwSignal::new(0) }
+        Self {
+            rows: Arc::new(page.rows.iter().cloned().map(RwSignal::new).collect()),
+            changes: RwSignal::new(0),
+        }
     }
 
-    /// Applies an update from the event stream. A row that no longer matches the filter keeps its last state and counts as a change.
+    /// Applies an update from the event stream. A row that no longer matches the filter keeps its
+    /// last state and counts as a change.
     fn apply(&self, update: LiveUpdate<OperationsPage>) {
         let LiveUpdate::Page(page) = update else { return };
-        let is_listed =
-            |existing: &RwSignal<OperationRow>| existing.with_untracked(|existing| page.rows.iter().any(|row| row.id == existing.id));
+        let is_listed = |existing: &RwSignal<OperationRow>| {
+            existing.with_untracked(|existing| page.rows.iter().any(|row| row.id == existing.id))
+        };
         let mut changes = self.rows.iter().filter(|existing| !is_listed(existing)).count() as u32;
         for row in page.rows.clone() {
-            match self.rows.iter().find(|existing| existing.with_untracked(|existing| existing.id == row.id)) {
-                Some(existing) if existing.with_untracked(|existing| *existing != row) => existing.set(row),
+            match self
+                .rows
+                .iter()
+                .find(|existing| existing.with_untracked(|existing| existing.id == row.id))
+            {
+                Some(existing) if existing.with_untracked(|existing| *existing != row) => {
+                    existing.set(row)
+                }
                 Some(_) => {}
                 None => changes += 1,
             }
@@ -54,23 +67,32 @@ impl PageState {
 pub fn Operations() -> impl IntoView {
     let frame = use_frame();
     view! {
-        {reactive(move || changes_header(frame.and_then(|frame| frame.name.try_get()).as_ref(), ChangeKind::Operations))}
-        <OperationList/>
+        {reactive(move || changes_header(
+            frame.and_then(|frame| frame.name.try_get()).as_ref(),
+            ChangeKind::Operations,
+        ))}
+        <OperationList />
     }
 }
 
 /// Links to this list, without leaving an ensemble's frame.
 fn list_url(query: &OperationQuery) -> String {
     let name = use_frame().and_then(|frame| frame.name.try_get_untracked());
-    name.map_or_else(|| routes::operations(query), |name| routes::ensemble_operations(&name, query)).to_string()
+    name.map_or_else(|| routes::operations(query), |name| routes::ensemble_operations(&name, query))
+        .to_string()
 }
 
 /// Reads the list again whenever the frame's stream reports a change of the ensemble's operations.
 fn follow_frame(frame: Frame, query: OperationQuery, state: PageState) {
-    let recent = Memo::new(move |_| frame.latest.with(|page| page.as_ref().map(|page| page.operations.clone())));
+    let recent = Memo::new(move |_| {
+        frame.latest.with(|page| page.as_ref().map(|page| page.operations.clone()))
+    });
     Effect::new(move |_| {
         let Some(seen) = recent.get() else { return };
-        let page = server_fns::list_operations(OperationQuery { ensemble: untrack(|| frame.filter()), ..query.clone() });
+        let page = server_fns::list_operations(OperationQuery {
+            ensemble: untrack(|| frame.filter()),
+            ..query.clone()
+        });
         let state = state.clone();
         spawn_local(async move {
             // The list may be gone by now, or a newer read under way.
@@ -88,12 +110,21 @@ fn OperationList() -> impl IntoView {
     let text = &messages().operation;
     let query = use_query::<OperationQuery>();
     let frame = use_frame();
-    let scoped = move || frame.map_or_else(|| query.get(), |frame| OperationQuery { ensemble: frame.filter(), ..query.get() });
+    let scoped = move || {
+        frame.map_or_else(
+            || query.get(),
+            |frame| OperationQuery { ensemble: frame.filter(), ..query.get() },
+        )
+    };
     let page = server_fns::page_resource(scoped, server_fns::list_operations);
     let refetch = Callback::new(move |()| page.refetch());
     view! {
-        <PageTitle text=text.title/>
-        <Loaded resource=page now=|page: &OperationsPage| Some(page.now) view=move |page| view! { <Body page query=query.get_untracked() refetch/> }/>
+        <PageTitle text=text.title />
+        <Loaded
+            resource=page
+            now=|page: &OperationsPage| Some(page.now)
+            view=move |page| view! { <Body page query=query.get_untracked() refetch /> }
+        />
     }
 }
 
@@ -108,16 +139,25 @@ fn Body(page: OperationsPage, query: OperationQuery, refetch: Callback<()>) -> i
     }
     let table = if page.rows.is_empty() {
         let is_filtered = query != OperationQuery::default();
-        let (title, detail) = if is_filtered { (text.no_match, text.no_match_detail) } else { (text.empty, text.empty_detail) };
+        let (title, detail) = if is_filtered {
+            (text.no_match, text.no_match_detail)
+        } else {
+            (text.empty, text.empty_detail)
+        };
         let link = if is_filtered { clear_filters() } else { help_step("ensembles/plans.md") };
-        let refresh = view! { <RefreshLink state=state.clone() query=query.clone() refetch/> };
-        Either::Left(view! { <Empty icon=IconName::Ops title detail>{link}{refresh}</Empty> })
+        let refresh = view! { <RefreshLink state=state.clone() query=query.clone() refetch /> };
+        Either::Left(view! {
+            <Empty icon=IconName::Ops title detail>
+                {link}
+                {refresh}
+            </Empty>
+        })
     } else {
-        Either::Right(view! { <Table page state query=query.clone() refetch/> })
+        Either::Right(view! { <Table page state query=query.clone() refetch /> })
     };
     view! {
         <section class="panel" aria-label=text.title>
-            <StateFilter query/>
+            <StateFilter query />
             {table}
         </section>
     }
@@ -127,8 +167,13 @@ fn Body(page: OperationsPage, query: OperationQuery, refetch: Callback<()>) -> i
 fn StateFilter(query: OperationQuery) -> impl IntoView {
     let text = &messages().operation;
     let chip = |label: &'static str, state: &str| {
-        let href = list_url(&OperationQuery { state: state.into(), page: String::new(), ..query.clone() });
-        view! { <a class="chip" href=href aria-current=(query.state == state).then_some("true")>{label}</a> }
+        let href =
+            list_url(&OperationQuery { state: state.into(), page: String::new(), ..query.clone() });
+        view! {
+            <a class="chip" href=href aria-current=(query.state == state).then_some("true")>
+                {label}
+            </a>
+        }
     };
     let states = OperationState::ALL.map(|state| chip((text.state)(state), state.key()));
     view! {
@@ -143,25 +188,36 @@ fn StateFilter(query: OperationQuery) -> impl IntoView {
 const PAGE_SIZE: u32 = 50;
 
 #[component]
-fn Table(page: OperationsPage, state: PageState, query: OperationQuery, refetch: Callback<()>) -> impl IntoView {
+fn Table(
+    page: OperationsPage,
+    state: PageState,
+    query: OperationQuery,
+    refetch: Callback<()>,
+) -> impl IntoView {
     let text = &messages().operation;
     let rows = page.rows.len() as u32;
     let now = page.now;
     let offset = page.page.saturating_sub(1) * PAGE_SIZE;
-    let page_url = |page: u32| list_url(&OperationQuery { page: page.to_string(), ..query.clone() });
+    let page_url =
+        |page: u32| list_url(&OperationQuery { page: page.to_string(), ..query.clone() });
     let previous = (page.page > 1).then(|| page_url(page.page - 1));
     let next = (offset + rows < page.matched).then(|| page_url(page.page + 1));
-    let lines = state.rows.iter().map(|row| view! { <Row row=*row now/> }).collect_view();
-    let middle = move || view! { <RefreshLink state=state.clone() query=query.clone() refetch/> };
+    let lines = state.rows.iter().map(|row| view! { <Row row=*row now /> }).collect_view();
+    let middle = move || view! { <RefreshLink state=state.clone() query=query.clone() refetch /> };
     view! {
         <div class="scroll" tabindex="0" role="group" aria-label=text.caption>
             <table class="tbl">
                 <caption class="vh">{text.caption}</caption>
-                <Columns/>
+                <Columns />
                 <tbody>{lines}</tbody>
             </table>
         </div>
-        <Pager summary=(text.range)((offset + 1).into(), (offset + rows).into(), page.matched.into()) previous next middle/>
+        <Pager
+            summary=(text.range)((offset + 1).into(), (offset + rows).into(), page.matched.into())
+            previous
+            next
+            middle
+        />
     }
 }
 
@@ -175,7 +231,13 @@ fn RefreshLink(state: PageState, query: OperationQuery, refetch: Callback<()>) -
     };
     move || {
         let n = state.changes.try_get().unwrap_or_default();
-        (n > 0).then(|| view! { <a href=href.clone() on:click=refresh>{(messages().operation.show_changes)(n.into())}</a> })
+        (n > 0).then(|| {
+            view! {
+                <a href=href.clone() on:click=refresh>
+                    {(messages().operation.show_changes)(n.into())}
+                </a>
+            }
+        })
     }
 }
 
@@ -187,20 +249,35 @@ fn Row(row: RwSignal<OperationRow>, now: Timestamp) -> impl IntoView {
 
 fn cells(row: OperationRow, now: Timestamp) -> impl IntoView {
     let duration = match row.ended_at {
-        Some(end) => Either::Left((messages().time.duration)((end.ms() - row.requested_at.ms()).max(0) as u64)),
-        None => Either::Right(view! { <Elapsed from=row.requested_at now/> }),
+        Some(end) => Either::Left((messages().time.duration)(
+            (end.ms() - row.requested_at.ms()).max(0) as u64,
+        )),
+        None => Either::Right(view! { <Elapsed from=row.requested_at now /> }),
     };
     let name = row.ensemble.clone();
     let href = routes::ensemble(&name).to_string();
     view! {
         <tr>
-            <td><OperationBadge state=row.state/></td>
-            <th scope="row"><a class="go" href=routes::operation(&row.id).to_string()>{(messages().operation.action)(&row)}</a></th>
-            <td><a href=href><span class="dim">{name.namespace} "/"</span>{name.name}</a></td>
+            <td>
+                <OperationBadge state=row.state />
+            </td>
+            <th scope="row">
+                <a class="go" href=routes::operation(&row.id).to_string()>
+                    {(messages().operation.action)(&row)}
+                </a>
+            </th>
+            <td>
+                <a href=href>
+                    <span class="dim">{name.namespace} "/"</span>
+                    {name.name}
+                </a>
+            </td>
             <td class="opt soft">{name.cluster}</td>
             <td class="n">{(messages().fleet.progress)(&row)}</td>
             <td class="opt soft">{row.requested_by}</td>
-            <td class="n opt soft"><Ago at=row.requested_at now/></td>
+            <td class="n opt soft">
+                <Ago at=row.requested_at now />
+            </td>
             <td class="n opt soft">{duration}</td>
         </tr>
     }
@@ -215,11 +292,21 @@ fn Columns() -> impl IntoView {
                 <th scope="col">{columns.state}</th>
                 <th scope="col">{columns.action}</th>
                 <th scope="col">{columns.ensemble}</th>
-                <th scope="col" class="opt">{columns.cluster}</th>
-                <th scope="col" class="n">{columns.steps}</th>
-                <th scope="col" class="opt">{columns.requested_by}</th>
-                <th scope="col" class="n opt">{columns.requested_at}</th>
-                <th scope="col" class="n opt">{columns.duration}</th>
+                <th scope="col" class="opt">
+                    {columns.cluster}
+                </th>
+                <th scope="col" class="n">
+                    {columns.steps}
+                </th>
+                <th scope="col" class="opt">
+                    {columns.requested_by}
+                </th>
+                <th scope="col" class="n opt">
+                    {columns.requested_at}
+                </th>
+                <th scope="col" class="n opt">
+                    {columns.duration}
+                </th>
             </tr>
         </thead>
     }

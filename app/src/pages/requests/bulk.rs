@@ -34,14 +34,14 @@ pub fn Bulk() -> impl IntoView {
         match page {
             BulkPage::Form { ensembles, versions, error } => {
                 query.form.ensembles = ensembles;
-                erased(view! { <ChangeForm query versions error/> })
+                erased(view! { <ChangeForm query versions error /> })
             }
             BulkPage::Plan(plan) => erased(review(plan, query, form_error.get_untracked())),
         }
     };
     view! {
-        <PageTitle text=messages().bulk.title/>
-        <Loaded resource=page now=|_| None view=render/>
+        <PageTitle text=messages().bulk.title />
+        <Loaded resource=page now=|_| None view=render />
     }
 }
 
@@ -55,13 +55,18 @@ fn review(plan: BulkPlan, query: BulkQuery, form_error: FormError) -> impl IntoV
         <div class="view plan-page">
             <header class="row">
                 <h1>{text.title}</h1>
-                <a class="btn end" data-key="Escape" href=form_url>{text.change_form}</a>
+                <a class="btn end" data-key="Escape" href=form_url>
+                    {text.change_form}
+                </a>
             </header>
-            <FormErrorNote error=form_error/>
+            <FormErrorNote error=form_error />
             {summary}
             <div class="cols">
-                <BulkPlanView plan/>
-                <aside class="stack"><PolicyChecks decision/> {confirm}</aside>
+                <BulkPlanView plan />
+                <aside class="stack">
+                    <PolicyChecks decision />
+                    {confirm}
+                </aside>
             </div>
         </div>
     }
@@ -70,13 +75,22 @@ fn review(plan: BulkPlan, query: BulkQuery, form_error: FormError) -> impl IntoV
 fn summary(plan: &BulkPlan, query: &BulkQuery) -> AnyView {
     let text = &messages().bulk;
     let (verdict, title, detail) = match plan.blocker().map(InvalidField::from) {
-        Some(InvalidField { field, error }) => {
-            (PlanVerdict::Blocked, (text.verdict)(PlanVerdict::Blocked).to_owned(), (messages().problem.field_error)(field, &error))
-        }
+        Some(InvalidField { field, error }) => (
+            PlanVerdict::Blocked,
+            (text.verdict)(PlanVerdict::Blocked).to_owned(),
+            (messages().problem.field_error)(field, &error),
+        ),
         None => {
             let has_warnings = plan.plans().any(|plan| plan.verdict == PlanVerdict::Warned);
-            let detail = punctuation().join(&[(text.order)(plan.concurrency), (text.estimate)(u64::from(plan.estimate_s()) * 1000)]);
-            (if has_warnings { PlanVerdict::Warned } else { PlanVerdict::Allowed }, change_title(plan), detail)
+            let detail = punctuation().join(&[
+                (text.order)(plan.concurrency),
+                (text.estimate)(u64::from(plan.estimate_s()) * 1000),
+            ]);
+            (
+                if has_warnings { PlanVerdict::Warned } else { PlanVerdict::Allowed },
+                change_title(plan),
+                detail,
+            )
         }
     };
     let shape = Shape::from(verdict);
@@ -84,10 +98,20 @@ fn summary(plan: &BulkPlan, query: &BulkQuery) -> AnyView {
     erased(view! {
         <section class="panel sum" data-s=shape.key() aria-labelledby="sum">
             <div>
-                <h2 id="sum"><Mark shape/>{title}</h2>
+                <h2 id="sum">
+                    <Mark shape />
+                    {title}
+                </h2>
                 <p class="soft">{detail}</p>
             </div>
-            {leave_out.map(|href| view! { <a class="btn" href=href>{text.leave_out_blocked}</a> })}
+            {leave_out
+                .map(|href| {
+                    view! {
+                        <a class="btn" href=href>
+                            {text.leave_out_blocked}
+                        </a>
+                    }
+                })}
         </section>
     })
 }
@@ -95,7 +119,12 @@ fn summary(plan: &BulkPlan, query: &BulkQuery) -> AnyView {
 /// Returns the query for the ensembles that aren't blocked, if there are some of each.
 fn without_blocked(plan: &BulkPlan, query: &BulkQuery) -> Option<BulkQuery> {
     let mut query = query.clone();
-    query.form.ensembles = plan.items.iter().filter(|(_, item)| item.blocker().is_none()).map(|(name, _)| name.to_string()).collect();
+    query.form.ensembles = plan
+        .items
+        .iter()
+        .filter(|(_, item)| item.blocker().is_none())
+        .map(|(name, _)| name.to_string())
+        .collect();
     (1..plan.items.len()).contains(&query.form.ensembles.len()).then_some(query)
 }
 
@@ -107,15 +136,23 @@ fn confirm(plan: &BulkPlan, query: &BulkQuery) -> AnyView {
     let decision = plan.policy();
     let label = submit_label(decision.as_ref(), change_title(plan));
     let fields = query.pairs().into_iter().chain([("fingerprint", plan.fingerprint.clone())]);
-    let hidden = fields.map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
+    let hidden = fields
+        .map(|(name, value)| view! { <input type="hidden" name=name value=value /> })
+        .collect_view();
     erased(view! {
-        <form class="panel ask" method="post" action=routes::bulk_of(&[]).to_string() aria-labelledby="ask">
-            <header><h2 id="ask">{messages().plan.confirm}</h2></header>
+        <form
+            class="panel ask"
+            method="post"
+            action=routes::bulk_of(&[]).to_string()
+            aria-labelledby="ask"
+        >
+            <header>
+                <h2 id="ask">{messages().plan.confirm}</h2>
+            </header>
             <div class="body stack">
-                {hidden}
-                <ReasonField/>
-                <SubmitFields decision/>
-                <div class="row"><button class="btn primary">{label}</button></div>
+                {hidden} <ReasonField /> <SubmitFields decision /> <div class="row">
+                    <button class="btn primary">{label}</button>
+                </div>
             </div>
         </form>
     })

@@ -27,20 +27,32 @@ pub fn Changes() -> impl IntoView {
     let frame = use_frame();
     let ensemble = move || frame?.name.try_get();
     let query = use_query::<ChangesQuery>();
-    let page = server_fns::page_resource(move || (ensemble(), query.get()), |(name, query)| server_fns::list_changes(name, query));
+    let page = server_fns::page_resource(
+        move || (ensemble(), query.get()),
+        |(name, query)| server_fns::list_changes(name, query),
+    );
     subscribe_layout();
     use_interval(POLL_INTERVAL, move || {
         // Rows must not move under the pointer or lose the focus.
-        if !matches!(document().query_selector(".changes-page :is(tr:hover, :focus-visible)"), Ok(Some(_))) {
+        if !matches!(
+            document().query_selector(".changes-page :is(tr:hover, :focus-visible)"),
+            Ok(Some(_))
+        ) {
             page.refetch();
         }
     });
-    let body = move |page: ChangesPage| body(page, untrack(ensemble).as_ref(), query.with_untracked(|query| query.before.is_empty()));
+    let body = move |page: ChangesPage| {
+        body(
+            page,
+            untrack(ensemble).as_ref(),
+            query.with_untracked(|query| query.before.is_empty()),
+        )
+    };
     view! {
-        <PageTitle text=messages().shell.changes/>
+        <PageTitle text=messages().shell.changes />
         {reactive(move || changes_header(ensemble().as_ref(), ChangeKind::All))}
         <section class="panel changes-page" aria-label=messages().shell.changes>
-            <Loaded resource=page now=|page: &ChangesPage| Some(page.now) view=body/>
+            <Loaded resource=page now=|page: &ChangesPage| Some(page.now) view=body />
         </section>
     }
 }
@@ -55,14 +67,32 @@ fn body(page: ChangesPage, ensemble: Option<&EnsembleName>, is_newest: bool) -> 
             Some(_) => help_step("ensembles/plans.md"),
             None => next_step(&routes::fleet(&Default::default()), messages().shell.to_fleet),
         };
-        return erased(view! { <Empty icon=IconName::Ops title detail>{link}</Empty> });
+        return erased(view! {
+            <Empty icon=IconName::Ops title detail>
+                {link}
+            </Empty>
+        });
     }
     let has_waiting = !waiting.is_empty();
-    let inbox = routes::requests(&RequestQuery { scope: ensemble.map(ToString::to_string).unwrap_or_default(), ..RequestQuery::default() })
-        .to_string();
-    let inbox = has_more_waiting.then(|| view! { " · " <a href=inbox>{text.whole_inbox}</a> });
-    let waiting = group(has_waiting.then(|| erased((messages().shell.waiting, inbox))), waiting, ensemble.is_none(), now);
-    let others = group(has_waiting.then(|| erased(text.other_changes)), others, ensemble.is_none(), now);
+    let inbox = routes::requests(&RequestQuery {
+        scope: ensemble.map(ToString::to_string).unwrap_or_default(),
+        ..RequestQuery::default()
+    })
+    .to_string();
+    let inbox = has_more_waiting.then(|| {
+        view! {
+            " · "
+            <a href=inbox>{text.whole_inbox}</a>
+        }
+    });
+    let waiting = group(
+        has_waiting.then(|| erased((messages().shell.waiting, inbox))),
+        waiting,
+        ensemble.is_none(),
+        now,
+    );
+    let others =
+        group(has_waiting.then(|| erased(text.other_changes)), others, ensemble.is_none(), now);
     let url = |before: String| routes::changes(ensemble, &ChangesQuery { before }).to_string();
     let newest = (!is_newest).then(|| url(String::new()));
     let middle = move || newest.clone().map(|href| view! { <a href=href>{text.newest}</a> });
@@ -76,22 +106,42 @@ fn body(page: ChangesPage, ensemble: Option<&EnsembleName>, is_newest: bool) -> 
                         <th scope="col">{text.status}</th>
                         <th scope="col">{text.change}</th>
                         {scope}
-                        <th scope="col" class="n opt">{messages().operation.column.steps}</th>
-                        <th scope="col" class="opt">{text.requested_by}</th>
-                        <th scope="col" class="n opt">{text.requested_at}</th>
+                        <th scope="col" class="n opt">
+                            {messages().operation.column.steps}
+                        </th>
+                        <th scope="col" class="opt">
+                            {text.requested_by}
+                        </th>
+                        <th scope="col" class="n opt">
+                            {text.requested_at}
+                        </th>
                     </tr>
                 </thead>
                 {waiting}
                 {others}
             </table>
         </div>
-        <Pager summary=(text.change_count)(count) previous=None next middle/>
+        <Pager summary=(text.change_count)(count) previous=None next middle />
     })
 }
 
-fn group(title: Option<AnyView>, changes: Vec<Change>, has_scope: bool, now: Timestamp) -> Option<AnyView> {
-    let title = title.map(|title| view! { <tr class="group"><th scope="rowgroup" colspan="6">{title}</th></tr> });
-    let rows: Vec<_> = changes.into_iter().map(|change| Row::from(change).render(has_scope, now)).collect();
+fn group(
+    title: Option<AnyView>,
+    changes: Vec<Change>,
+    has_scope: bool,
+    now: Timestamp,
+) -> Option<AnyView> {
+    let title = title.map(|title| {
+        view! {
+            <tr class="group">
+                <th scope="rowgroup" colspan="6">
+                    {title}
+                </th>
+            </tr>
+        }
+    });
+    let rows: Vec<_> =
+        changes.into_iter().map(|change| Row::from(change).render(has_scope, now)).collect();
     (!rows.is_empty()).then(|| erased(view! { <tbody>{title}{rows}</tbody> }))
 }
 
@@ -113,7 +163,7 @@ impl From<Change> for Row {
             Change::Request(request) => {
                 let (shape, label) = request_state(&request);
                 Self {
-                    state: erased(view! { <Badge shape label/> }),
+                    state: erased(view! { <Badge shape label /> }),
                     href: routes::request(&request.id).to_string(),
                     title: (text.request.subject)(&request.subject),
                     scope: (text.request.target)(&request),
@@ -123,7 +173,7 @@ impl From<Change> for Row {
                 }
             }
             Change::Operation(row) => Self {
-                state: erased(view! { <OperationBadge state=row.state/> }),
+                state: erased(view! { <OperationBadge state=row.state /> }),
                 href: routes::operation(&row.id).to_string(),
                 title: (text.operation.action)(&row),
                 scope: row.ensemble.to_string(),
@@ -141,11 +191,17 @@ impl Row {
         erased(view! {
             <tr>
                 <td>{state}</td>
-                <th scope="row"><a class="go" href=href>{title}</a></th>
+                <th scope="row">
+                    <a class="go" href=href>
+                        {title}
+                    </a>
+                </th>
                 {has_scope.then(|| view! { <td>{scope}</td> })}
                 <td class="n opt soft">{progress}</td>
                 <td class="opt soft">{requested_by}</td>
-                <td class="n opt soft"><Ago at=requested_at now/></td>
+                <td class="n opt soft">
+                    <Ago at=requested_at now />
+                </td>
             </tr>
         })
     }

@@ -27,26 +27,41 @@ pub fn NewTenant() -> impl IntoView {
     subscribe_layout();
     provide_submit_input();
     view! {
-        <PageTitle text=title/>
+        <PageTitle text=title />
         <div class="view create-page tenant-page">
             <h1>{title}</h1>
             {create_kinds(true, "")}
-            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <Loaded resource=page now=|page: &NewTenantPage| Some(page.now) view=move |page| render_body(&page, &form.get_untracked())/>
+            {reactive(move || view! { <FormErrorNote error=form_error.get() /> })}
+            <Loaded
+                resource=page
+                now=|page: &NewTenantPage| Some(page.now)
+                view=move |page| render_body(&page, &form.get_untracked())
+            />
         </div>
     }
 }
 
 fn render_body(page: &NewTenantPage, form: &NewTenantForm) -> AnyView {
     if let Some(Ok(plan)) = &page.plan {
-        return render_plan(plan, &routes::tenants::new(form), &routes::tenants::new(&NewTenantForm { review: false, ..form.clone() }));
+        return render_plan(
+            plan,
+            &routes::tenants::new(form),
+            &routes::tenants::new(&NewTenantForm { review: false, ..form.clone() }),
+        );
     }
     let chosen = page.offers.iter().find(|offer| offer.host.to_string() == form.shared_ensemble);
-    let for_namespace = || page.offers.iter().find(|offer| offer.namespaces.contains(&form.namespace));
+    let for_namespace =
+        || page.offers.iter().find(|offer| offer.namespaces.contains(&form.namespace));
     let Some(offer) = chosen.or_else(for_namespace).or(page.offers.first()) else {
         let [title, detail] = messages().tenants.no_offer;
         let help = next_step(&routes::help_page("teams/tenants.md"), messages().shell.help);
-        return erased(view! { <section class="panel"><Empty icon=IconName::Fleet title detail>{help}</Empty></section> });
+        return erased(view! {
+            <section class="panel">
+                <Empty icon=IconName::Fleet title detail>
+                    {help}
+                </Empty>
+            </section>
+        });
     };
     erased((render_refusal(page.plan.as_ref()), render_form(page, form, offer)))
 }
@@ -54,9 +69,11 @@ fn render_body(page: &NewTenantPage, form: &NewTenantForm) -> AnyView {
 fn render_form(page: &NewTenantPage, form: &NewTenantForm, offer: &Offer) -> AnyView {
     let text = &messages().tenants;
     let rejected = Rejected::by_plan(page.plan.as_ref());
-    let to_choice = |offer: &Offer| Choice { value: offer.host.to_string(), label: offer.host.to_string() };
+    let to_choice =
+        |offer: &Offer| Choice { value: offer.host.to_string(), label: offer.host.to_string() };
     let hosts: Vec<Choice> = page.offers.iter().map(to_choice).collect();
-    let mut namespaces: Vec<String> = page.offers.iter().flat_map(|offer| offer.namespaces.clone()).collect();
+    let mut namespaces: Vec<String> =
+        page.offers.iter().flat_map(|offer| offer.namespaces.clone()).collect();
     namespaces.sort();
     namespaces.dedup();
     let namespace = match namespaces.as_slice() {
@@ -65,35 +82,71 @@ fn render_form(page: &NewTenantPage, form: &NewTenantForm, offer: &Offer) -> Any
     };
     // The hints stay when the user chooses another ensemble, so they must hold for all.
     let (default, max) = (offer.default_quota, offer.max_quota);
-    let hints = if page.offers.iter().all(|other| (other.default_quota, other.max_quota) == (default, max)) {
-        [
-            (text.default_hint)(&default.znodes.to_string(), &max.znodes.to_string()),
-            (text.default_hint)(&format_bytes(default.bytes), &format_bytes(max.bytes)),
-        ]
-    } else {
-        [text.defaults_vary; 2].map(str::to_owned)
-    };
+    let hints =
+        if page.offers.iter().all(|other| (other.default_quota, other.max_quota) == (default, max))
+        {
+            [
+                (text.default_hint)(&default.znodes.to_string(), &max.znodes.to_string()),
+                (text.default_hint)(&format_bytes(default.bytes), &format_bytes(max.bytes)),
+            ]
+        } else {
+            [text.defaults_vary; 2].map(str::to_owned)
+        };
     let [znodes_hint, bytes_hint] = hints;
     let path = page.offers.iter().any(|offer| offer.can_choose_path).then(|| {
-        view! { <Field name="path" label=text.path value=form.path.clone() hint=text.path_hint error=rejected.message(FieldName::Path)/> }
+        view! {
+            <Field
+                name="path"
+                label=text.path
+                value=form.path.clone()
+                hint=text.path_hint
+                error=rejected.message(FieldName::Path)
+            />
+        }
     });
     let host = TenantField::SharedEnsemble;
     erased(view! {
         <p class="soft">{text.intro}</p>
-        <form class="panel" method="get" action=routes::tenants::new(&NewTenantForm::default()).to_string() aria-label=text.new_tenant>
+        <form
+            class="panel"
+            method="get"
+            action=routes::tenants::new(&NewTenantForm::default()).to_string()
+            aria-label=text.new_tenant
+        >
             <div class="body stack tight">
-                <input type="hidden" name="review" value="yes"/>
-                <Field name=host.key() label=(text.field)(host) value=offer.host.to_string() choices=hosts error=rejected.message(FieldName::Tenant(host))/>
+                <input type="hidden" name="review" value="yes" />
+                <Field
+                    name=host.key()
+                    label=(text.field)(host)
+                    value=offer.host.to_string()
+                    choices=hosts
+                    error=rejected.message(FieldName::Tenant(host))
+                />
                 <div class="pair">
-                    <Field name="namespace" label=text.namespace value=namespace hint=text.namespace_hint list=namespaces error=rejected.message(FieldName::Namespace)/>
-                    <Field name="name" label=text.name value=form.name.clone() hint=text.name_hint error=rejected.message(FieldName::Name)/>
+                    <Field
+                        name="namespace"
+                        label=text.namespace
+                        value=namespace
+                        hint=text.namespace_hint
+                        list=namespaces
+                        error=rejected.message(FieldName::Namespace)
+                    />
+                    <Field
+                        name="name"
+                        label=text.name
+                        value=form.name.clone()
+                        hint=text.name_hint
+                        error=rejected.message(FieldName::Name)
+                    />
                 </div>
                 <div class="pair">
                     {rejected.render_field(TenantField::Znodes, &form.znodes, znodes_hint)}
                     {rejected.render_field(TenantField::Bytes, &form.bytes, bytes_hint)}
                 </div>
                 {path}
-                <div class="row"><button class="btn primary">{messages().create.review}</button></div>
+                <div class="row">
+                    <button class="btn primary">{messages().create.review}</button>
+                </div>
             </div>
         </form>
     })

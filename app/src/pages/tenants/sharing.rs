@@ -29,16 +29,20 @@ pub fn Sharing() -> impl IntoView {
     subscribe_layout();
     let body = move |page: SharingPage| {
         let error = form_error.get_untracked();
-        let entered = if error.problem.is_empty() { SharingForm::new(page.sharing.as_ref()) } else { form.get_untracked() };
+        let entered = if error.problem.is_empty() {
+            SharingForm::new(page.sharing.as_ref())
+        } else {
+            form.get_untracked()
+        };
         render_body(&page, &entered, &Rejected(error.invalid_field()))
     };
     view! {
-        <PageTitle text=text.sharing/>
+        <PageTitle text=text.sharing />
         <div class="view tenant-page">
             <h2 class="page-title">{text.sharing}</h2>
             <p class="soft">{text.sharing_intro}</p>
-            {reactive(move || view! { <FormErrorNote error=form_error.get()/> })}
-            <Loaded resource=page now=|page: &SharingPage| Some(page.now) view=body/>
+            {reactive(move || view! { <FormErrorNote error=form_error.get() /> })}
+            <Loaded resource=page now=|page: &SharingPage| Some(page.now) view=body />
         </div>
     }
 }
@@ -51,15 +55,28 @@ fn render_body(page: &SharingPage, form: &SharingForm, rejected: &Rejected) -> A
 
 fn render_logins(page: &SharingPage) -> AnyView {
     let text = &messages().tenants;
-    let (missing, stale) = page.refill.as_ref().map_or((0, 0), |refill| (refill.add_users.len(), refill.remove_users.len()));
+    let (missing, stale) = page
+        .refill
+        .as_ref()
+        .map_or((0, 0), |refill| (refill.add_users.len(), refill.remove_users.len()));
     let [title, detail] = (text.logins)(page.ready_logins.into(), missing as u64, stale as u64);
-    let Some(refill) = &page.refill else { return erased(view! { <Note shape=Shape::Ok title detail/> }) };
+    let Some(refill) = &page.refill else {
+        return erased(view! { <Note shape=Shape::Ok title detail /> });
+    };
     let isolates = refill.requires_sasl.is_some();
-    let [title, detail] = if isolates { text.not_isolated.map(str::to_owned) } else { [title, detail] };
-    let shape = if page.ready_logins == 0 || stale > 0 || isolates { Shape::Warn } else { Shape::Ok };
+    let [title, detail] =
+        if isolates { text.not_isolated.map(str::to_owned) } else { [title, detail] };
+    let shape =
+        if page.ready_logins == 0 || stale > 0 || isolates { Shape::Warn } else { Shape::Ok };
     let href = review_link(&page.host, refill);
-    let action = ViewFn::from(move || view! { <a class="btn s" href=href.clone()>{text.refill}</a> });
-    erased(view! { <Note shape title detail action/> })
+    let action = ViewFn::from(move || {
+        view! {
+            <a class="btn s" href=href.clone()>
+                {text.refill}
+            </a>
+        }
+    });
+    erased(view! { <Note shape title detail action /> })
 }
 
 fn render_tenants(page: &SharingPage) -> AnyView {
@@ -77,8 +94,12 @@ fn render_tenants(page: &SharingPage) -> AnyView {
                         <tr>
                             <th scope="col">{labels.title}</th>
                             <th scope="col">{messages().addresses.health}</th>
-                            <th scope="col" class="opt">{text.existing}</th>
-                            <th scope="col" class="opt">{labels.quota}</th>
+                            <th scope="col" class="opt">
+                                {text.existing}
+                            </th>
+                            <th scope="col" class="opt">
+                                {labels.quota}
+                            </th>
                             <th scope="col">{text.password}</th>
                         </tr>
                     </thead>
@@ -87,9 +108,23 @@ fn render_tenants(page: &SharingPage) -> AnyView {
             </div>
         })
     };
-    let create = routes::tenants::new(&NewTenantForm { shared_ensemble: page.host.to_string(), ..NewTenantForm::default() }).to_string();
-    let end = move || view! { <a class="btn s" href=create.clone()>{text.create}</a> };
-    erased(view! { <Panel id="tenants" title=text.tenants end>{content}</Panel> })
+    let create = routes::tenants::new(&NewTenantForm {
+        shared_ensemble: page.host.to_string(),
+        ..NewTenantForm::default()
+    })
+    .to_string();
+    let end = move || {
+        view! {
+            <a class="btn s" href=create.clone()>
+                {text.create}
+            </a>
+        }
+    };
+    erased(view! {
+        <Panel id="tenants" title=text.tenants end>
+            {content}
+        </Panel>
+    })
 }
 
 fn render_row(row: &TenantRow) -> AnyView {
@@ -97,8 +132,16 @@ fn render_row(row: &TenantRow) -> AnyView {
     let name = &row.tenant.name;
     erased(view! {
         <tr>
-            <th scope="row"><a href=routes::ensemble(name).to_string()>{format!("{}/{}", name.namespace, name.name)}</a></th>
-            <td><Badge shape=Shape::for_health(row.health, None) label=messages().health.status_label(row.health, None)/></td>
+            <th scope="row">
+                <a href=routes::ensemble(name)
+                    .to_string()>{format!("{}/{}", name.namespace, name.name)}</a>
+            </th>
+            <td>
+                <Badge
+                    shape=Shape::for_health(row.health, None)
+                    label=messages().health.status_label(row.health, None)
+                />
+            </td>
             <td class="opt soft">{row.used.map(text.quota)}</td>
             <td class="opt soft">{(text.quota)(row.tenant.quota)}</td>
             <td>{render_rotation_link(row, "btn s")}</td>
@@ -109,17 +152,23 @@ fn render_row(row: &TenantRow) -> AnyView {
 pub(super) fn render_rotation_link(row: &TenantRow, class: &'static str) -> AnyView {
     let label = (messages().tenants.rotation_step)(row.is_rotating);
     let href = review_link(&row.tenant.host, &row.rotation_step());
-    erased(view! { <a class=class href=href aria-label=format!("{label}: {}", row.tenant.name)>{label}</a> })
+    erased(view! {
+        <a class=class href=href aria-label=format!("{label}: {}", row.tenant.name)>
+            {label}
+        </a>
+    })
 }
 
 fn review_link(host: &EnsembleName, change: &SecurityChange) -> String {
-    routes::security(host, &SecurityForm { review: true, ..SecurityForm::from_change(change) }).to_string()
+    routes::security(host, &SecurityForm { review: true, ..SecurityForm::from_change(change) })
+        .to_string()
 }
 
 fn render_terms(page: &SharingPage, form: &SharingForm, rejected: &Rejected) -> AnyView {
     let text = &messages().tenants;
     // The URL has the original values only after a rejection.
-    let original = kept_original_field(true, Original::of(&SharingForm::new(page.sharing.as_ref())));
+    let original =
+        kept_original_field(true, Original::of(&SharingForm::new(page.sharing.as_ref())));
     let fields = view! {
         {original}
         {rejected.render_field(TenantField::Teams, &form.teams, text.teams_hint)}
@@ -137,7 +186,12 @@ fn render_terms(page: &SharingPage, form: &SharingForm, rejected: &Rejected) -> 
     let label = (text.save)(page.sharing.is_none());
     erased(view! {
         <Panel id="terms" title=text.terms>
-            <form class="body stack tight" method="post" action=action>{fields}<div class="row"><button class="btn primary">{label}</button></div></form>
+            <form class="body stack tight" method="post" action=action>
+                {fields}
+                <div class="row">
+                    <button class="btn primary">{label}</button>
+                </div>
+            </form>
         </Panel>
     })
 }

@@ -1,4 +1,5 @@
-//! A chart for each metric that the members report, with a line for each member and one for the previous day.
+//! A chart for each metric that the members report, with a line for each member and one for the
+//! previous day.
 
 use leptos::{prelude::*, web_sys::Event};
 use menagerie_i18n::{time::Span, timeline::quantity};
@@ -29,22 +30,36 @@ pub(super) fn Charts(timeline: PageState) -> impl IntoView {
     let page = &timeline.page;
     let charts = Metric::charted().filter_map(|metric| chart(&timeline, metric)).collect_view();
     let by_path = [Metric::Reads, Metric::Writes].into_iter().zip(text.path_charts);
-    let by_path: Vec<AnyView> = by_path.filter_map(|(metric, name)| path_chart(&timeline, metric, name)).collect();
+    let by_path: Vec<AnyView> =
+        by_path.filter_map(|(metric, name)| path_chart(&timeline, metric, name)).collect();
     let has_metric = |metric| page.series.lines_for(metric).next().is_some();
-    let mntr_hint = (has_metric(Metric::Znodes) && !has_metric(Metric::Latency)).then_some(text.needs_mntr);
+    let mntr_hint =
+        (has_metric(Metric::Znodes) && !has_metric(Metric::Latency)).then_some(text.needs_mntr);
     let mut members: Vec<MyId> = page.series.lines.iter().map(|line| line.myid).collect();
     members.sort_unstable();
     members.dedup();
-    let markers = MARKERS.into_iter().filter(|(marker, _)| page.marked.iter().any(|(_, event)| event.marker() == Some(*marker)));
+    let markers = MARKERS
+        .into_iter()
+        .filter(|(marker, _)| page.marked.iter().any(|(_, event)| event.marker() == Some(*marker)));
     view! {
         <div class="charts">{charts}</div>
         <p class="more">
-            {members.into_iter().map(|myid| view! { <MemberName myid/> }).collect_view()}
+            {members.into_iter().map(|myid| view! { <MemberName myid /> }).collect_view()}
             {(!page.yesterday.is_empty()).then(|| legend_item(YESTERDAY, text.yesterday))}
             {(!page.operations.is_empty()).then(|| legend_item(BAND, text.operation))}
-            {markers.map(|(marker, class)| legend_item(class, text.markers[marker as usize])).collect_view()}
-            <span>{(text.peaks)(&(messages().time.span)(Span::from_secs(page.series.step_ms / 1_000)))} {punctuation().space} {mntr_hint}</span>
-            {page.marked_since.map(|since| view! { <span>{(text.marked_since)(&page.window.format(since))}</span> })}
+            {markers
+                .map(|(marker, class)| legend_item(class, text.markers[marker as usize]))
+                .collect_view()}
+            <span>
+                {(text
+                    .peaks)(&(messages().time.span)(Span::from_secs(page.series.step_ms / 1_000)))}
+                {punctuation().space} {mntr_hint}
+            </span>
+            {page
+                .marked_since
+                .map(|since| {
+                    view! { <span>{(text.marked_since)(&page.window.format(since))}</span> }
+                })}
         </p>
         {(!by_path.is_empty()).then(|| view! { <div class="charts">{by_path}</div> })}
     }
@@ -53,11 +68,19 @@ pub(super) fn Charts(timeline: PageState) -> impl IntoView {
 fn chart(timeline: &PageState, metric: Metric) -> Option<AnyView> {
     let text = &messages().timeline;
     let page = &timeline.page;
-    let line = |line: &Line| ChartLine { class: member_class(line.myid), label: (text.member)(line.myid), values: line.values.clone() };
+    let line = |line: &Line| ChartLine {
+        class: member_class(line.myid),
+        label: (text.member)(line.myid),
+        values: line.values.clone(),
+    };
     let mut lines: Vec<ChartLine> = page.series.lines_for(metric).map(line).collect();
     let peak = lines.iter().filter_map(ChartLine::peak).max()?;
     let yesterday = page.yesterday.iter().find(|(other, _)| *other == metric);
-    lines.extend(yesterday.map(|(_, values)| ChartLine { class: YESTERDAY, label: text.yesterday.to_owned(), values: values.clone() }));
+    lines.extend(yesterday.map(|(_, values)| ChartLine {
+        class: YESTERDAY,
+        label: text.yesterday.to_owned(),
+        values: values.clone(),
+    }));
     Some(figure(timeline, text.metric(metric), metric, peak, lines, None))
 }
 
@@ -68,10 +91,18 @@ fn path_chart(timeline: &PageState, metric: Metric, name: &'static str) -> Optio
         label: escape_invisible(&path.path),
         values: path.series.peaks(metric),
     };
-    let lines: Vec<ChartLine> = (1..).zip(&timeline.page.paths).map(line).filter(|line| line.peak() > Some(0)).collect();
+    let lines: Vec<ChartLine> =
+        (1..).zip(&timeline.page.paths).map(line).filter(|line| line.peak() > Some(0)).collect();
     let peak = lines.iter().filter_map(ChartLine::peak).max()?;
     let legend = lines.iter().map(|line| line.row(metric, line.peak())).collect_view();
-    Some(figure(timeline, name, metric, peak, lines, Some(erased(view! { <ul class="values">{legend}</ul> }))))
+    Some(figure(
+        timeline,
+        name,
+        metric,
+        peak,
+        lines,
+        Some(erased(view! { <ul class="values">{legend}</ul> })),
+    ))
 }
 
 struct ChartLine {
@@ -89,13 +120,30 @@ impl ChartLine {
     fn row(&self, metric: Metric, value: Option<u32>) -> AnyView {
         let value = value.map_or_else(|| "–".to_owned(), |value| quantity(metric, value));
         let class = format!("member-name {}", self.class);
-        erased(view! { <li><span class=class title=self.label.clone()>{self.label.clone()}</span><strong>{value}</strong></li> })
+        erased(view! {
+            <li>
+                <span class=class title=self.label.clone()>
+                    {self.label.clone()}
+                </span>
+                <strong>{value}</strong>
+            </li>
+        })
     }
 }
 
-fn figure(timeline: &PageState, name: &'static str, metric: Metric, peak: u32, lines: Vec<ChartLine>, legend: Option<AnyView>) -> AnyView {
+fn figure(
+    timeline: &PageState,
+    name: &'static str,
+    metric: Metric,
+    peak: u32,
+    lines: Vec<ChartLine>,
+    legend: Option<AnyView>,
+) -> AnyView {
     let max = axis_max(lines.iter().filter_map(ChartLine::peak).fold(peak, u32::max));
-    let paths = lines.iter().map(|line| (format!("series {}", line.class), step_path(&line.values, max))).collect();
+    let paths = lines
+        .iter()
+        .map(|line| (format!("series {}", line.class), step_path(&line.values, max)))
+        .collect();
     let ticks = [max, max / 2, 0].map(|value| view! { <span>{quantity(metric, value)}</span> });
     let state = timeline.clone();
     let tooltip = reactive(move || tooltip(&state, metric, &lines));
@@ -108,7 +156,9 @@ fn figure(timeline: &PageState, name: &'static str, metric: Metric, peak: u32, l
                 {enlarge_switch(timeline, name)}
             </figcaption>
             <div class="graph">
-                <div class="ticks-y" aria-hidden="true">{ticks}</div>
+                <div class="ticks-y" aria-hidden="true">
+                    {ticks}
+                </div>
                 <div class="area">{timeline.plot(name.into(), paths)}{tooltip}</div>
                 {time_labels(&timeline.page.window, 2)}
             </div>
@@ -117,15 +167,23 @@ fn figure(timeline: &PageState, name: &'static str, metric: Metric, peak: u32, l
     })
 }
 
-/// Renders the values at the cursor, which all charts share. It keeps to the side that the cursor isn't on.
+/// Renders the values at the cursor, which all charts share. It keeps to the side that the cursor
+/// isn't on.
 fn tooltip(timeline: &PageState, metric: Metric, lines: &[ChartLine]) -> Option<AnyView> {
     let page = &timeline.page;
     let point = timeline.axis.input.cursor.get()?;
-    let rows = lines.iter().map(|line| line.row(metric, line.values.get(point).copied().flatten())).collect_view();
-    let class = if point * 2 < page.series.points { "float chart-tip at-end" } else { "float chart-tip" };
-    Some(erased(
-        view! { <div class=class><span class="dim">{page.window.format(page.series.at(point))}</span><ul class="values">{rows}</ul></div> },
-    ))
+    let rows = lines
+        .iter()
+        .map(|line| line.row(metric, line.values.get(point).copied().flatten()))
+        .collect_view();
+    let class =
+        if point * 2 < page.series.points { "float chart-tip at-end" } else { "float chart-tip" };
+    Some(erased(view! {
+        <div class=class>
+            <span class="dim">{page.window.format(page.series.at(point))}</span>
+            <ul class="values">{rows}</ul>
+        </div>
+    }))
 }
 
 /// The style sheet enlarges the chart whose box is checked, so that works without scripts.
@@ -141,8 +199,13 @@ fn enlarge_switch(timeline: &PageState, name: &'static str) -> AnyView {
     };
     erased(view! {
         <label class="enlarge btn plain icon s" title=label>
-            <input type="checkbox" checked=is_enlarged aria-label=format!("{label}{}{name}", punctuation().colon) on:change=toggle/>
-            <Icon name=IconName::Enlarge/>
+            <input
+                type="checkbox"
+                checked=is_enlarged
+                aria-label=format!("{label}{}{name}", punctuation().colon)
+                on:change=toggle
+            />
+            <Icon name=IconName::Enlarge />
         </label>
     })
 }

@@ -1,4 +1,5 @@
-//! Spaces out the explorer's refreshes while they are slow or fail, so that open pages add little to an overloaded ensemble.
+//! Spaces out the explorer's refreshes while they are slow or fail, so that open pages add little
+//! to an overloaded ensemble.
 
 const MAX_SKIPPED_TICKS: u32 = 7;
 
@@ -14,7 +15,11 @@ impl Backoff {
     /// Counts a tick of the timer, and returns whether a refresh is due.
     pub fn tick(&mut self) -> bool {
         let is_due = !self.is_running && self.ticks_to_skip == 0;
-        self.ticks_to_skip = if self.is_running { self.ticks_to_skip + 2 } else { self.ticks_to_skip.saturating_sub(1) };
+        self.ticks_to_skip = if self.is_running {
+            self.ticks_to_skip + 2
+        } else {
+            self.ticks_to_skip.saturating_sub(1)
+        };
         is_due
     }
 
@@ -41,7 +46,15 @@ mod tests {
     #[test]
     fn slow_and_failed_refreshes_delay_the_next() {
         let mut backoff = Backoff::default();
-        let refreshes = [(0, true, 1), (0, true, 3), (0, true, 7), (0, true, 7), (0, false, 0), (1, false, 2), (9, false, 7)];
+        let refreshes = [
+            (0, true, 1),
+            (0, true, 3),
+            (0, true, 7),
+            (0, true, 7),
+            (0, false, 0),
+            (1, false, 2),
+            (9, false, 7),
+        ];
         for (ticks, has_failed, skipped) in refreshes {
             backoff.start();
             assert!((0..ticks).all(|_| !backoff.tick()));

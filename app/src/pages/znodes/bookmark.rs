@@ -1,6 +1,10 @@
-//! Posts the form of the bookmarks in the background, because loading the page again would close the tree's branches.
+//! Posts the form of the bookmarks in the background, because loading the page again would close
+//! the tree's branches.
 
-use leptos::{ev::SubmitEvent, prelude::*, server_fn::request::browser::Request, task::spawn_local, web_sys::js_sys::encode_uri_component};
+use leptos::{
+    ev::SubmitEvent, prelude::*, server_fn::request::browser::Request, task::spawn_local,
+    web_sys::js_sys::encode_uri_component,
+};
 use menagerie_model::znodes::ZnodePath;
 
 use super::{dom::closest, explorer::Explorer};
@@ -10,7 +14,10 @@ pub fn submit_handler(explorer: Explorer) -> impl Fn(SubmitEvent) {
     let has_failed = StoredValue::new(false);
     move |event: SubmitEvent| {
         let url = closest(&event, "form.bookmarks").and_then(|form| form.get_attribute("action"));
-        let (Some(url), Some(button), false) = (url, event.submitter(), has_failed.get_value()) else { return };
+        let (Some(url), Some(button), false) = (url, event.submitter(), has_failed.get_value())
+        else {
+            return;
+        };
         event.prevent_default();
         // The button is about to be removed.
         explorer.tree.focus();
@@ -37,7 +44,12 @@ pub fn submit_handler(explorer: Explorer) -> impl Fn(SubmitEvent) {
 }
 
 async fn post(url: &str, field: &str, path: &ZnodePath) -> bool {
-    let body = format!("background=yes&{field}={}", String::from(encode_uri_component(path.as_str())));
-    let Ok(request) = Request::post(url).header("content-type", "application/x-www-form-urlencoded").body(body) else { return false };
+    let body =
+        format!("background=yes&{field}={}", String::from(encode_uri_component(path.as_str())));
+    let Ok(request) =
+        Request::post(url).header("content-type", "application/x-www-form-urlencoded").body(body)
+    else {
+        return false;
+    };
     request.send().await.is_ok_and(|response| response.status() == 204)
 }

@@ -1,5 +1,5 @@
-//! The form that changes a znode, with its current content, the affected subtree and any concurrent edit. A rejected change shows the same
-//! page with the input preserved.
+//! The form that changes a znode, with its current content, the affected subtree and any concurrent
+//! edit. A rejected change shows the same page with the input preserved.
 
 mod clear;
 pub(super) mod fields;
@@ -42,19 +42,35 @@ pub fn ZnodeChange() -> impl IntoView {
     let page = server_fns::page_resource(
         move || (name.get(), action.get(), form.get()),
         // The line endings follow from the data, not from the URL.
-        |(name, action, form)| server_fns::get_znode_change(name, action, ZnodeForm { line_endings: String::new(), ..form }),
+        |(name, action, form)| {
+            server_fns::get_znode_change(
+                name,
+                action,
+                ZnodeForm { line_endings: String::new(), ..form },
+            )
+        },
     );
     let title = move || {
         let action = action.with(|action| ZnodeAction::from_key(action));
-        let title_for =
-            |action| form.with(|form| (messages().znode_change.title)(action, &escape_invisible(ZnodePath::or_root(&form.path))));
+        let title_for = |action| {
+            form.with(|form| {
+                (messages().znode_change.title)(
+                    action,
+                    &escape_invisible(ZnodePath::or_root(&form.path)),
+                )
+            })
+        };
         action.map_or_else(|| messages().shell.not_found.to_owned(), title_for)
     };
     view! {
-        <PageTitle text=title/>
+        <PageTitle text=title />
         <div class="view znode-change">
             <h2 class="page-title">{title}</h2>
-            <Loaded resource=page now=|(page, _): &PageAndError| Some(page.read_at) view=|(page, rejection)| view! { <Body page rejection/> }/>
+            <Loaded
+                resource=page
+                now=|(page, _): &PageAndError| Some(page.read_at)
+                view=|(page, rejection)| view! { <Body page rejection /> }
+            />
         </div>
     }
 }
@@ -75,35 +91,49 @@ fn Body(page: ZnodeChangePage, rejection: Option<AppError>) -> impl IntoView {
     let error_note = if page.conflict.is_none() {
         rejection.map(|rejection| {
             let message = (messages().problem.describe)(&rejection);
-            view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
+            view! { <Note shape=Shape::Down title=message.message detail=message.advice /> }
         })
     } else {
         None
     };
-    let conflict = page.conflict.clone().map(|conflict| view! { <ConflictPanel conflict page=page.clone()/> });
-    let undoable = (page.no_undo.is_none() && !page.locks_out).then(|| view! { <span class="dim">{text.undoable}</span> });
-    let submit_url = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
+    let conflict = page
+        .conflict
+        .clone()
+        .map(|conflict| view! { <ConflictPanel conflict page=page.clone() /> });
+    let undoable = (page.no_undo.is_none() && !page.locks_out)
+        .then(|| view! { <span class="dim">{text.undoable}</span> });
+    let submit_url =
+        routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
     let cancel_url = routes::znode(&page.ensemble, page.path.as_str()).to_string();
     let head = view! {
         {error_note}
-        <PolicyChecks decision=page.policy.clone()/>
+        <PolicyChecks decision=page.policy.clone() />
         {conflict}
         {warnings(&page)}
         {subtree_panel(&page)}
     };
     if page.action == ZnodeAction::Clear {
-        return erased(view! { {head}<ClearForm page invalid/> });
+        return erased(view! {
+            {head}
+            <ClearForm page invalid />
+        });
     }
     erased(view! {
         {head}
-        <form class="panel" method="post" enctype="multipart/form-data" action=submit_url aria-label=(text.title)(page.action, page.path.as_str())>
+        <form
+            class="panel"
+            method="post"
+            enctype="multipart/form-data"
+            action=submit_url
+            aria-label=(text.title)(page.action, page.path.as_str())
+        >
             <div class="body stack">
-                <Fields page=page.clone() invalid/>
+                <Fields page=page.clone() invalid />
                 {policy_fields(&page)}
                 <div class="row">
-                    {submit_button(&page)}
-                    <a class="btn plain" data-key="Escape" href=cancel_url>{text.cancel}</a>
-                    {undoable}
+                    {submit_button(&page)} <a class="btn plain" data-key="Escape" href=cancel_url>
+                        {text.cancel}
+                    </a> {undoable}
                 </div>
             </div>
         </form>
@@ -115,63 +145,93 @@ pub(crate) fn warnings(page: &ZnodeChangePage) -> AnyView {
     let text = &messages().znode_change;
     let owner_warning = page.owner.map(|owner| {
         let ephemerals = page.subtree.as_ref().map_or(0, |subtree| subtree.ephemeral);
-        let [title, detail] =
-            if ephemerals > 0 { (text.ephemeral_warning)(ephemerals) } else { (text.owner_warning)(owner).map(str::to_owned) };
-        view! { <Note shape=Shape::Warn title detail/> }
+        let [title, detail] = if ephemerals > 0 {
+            (text.ephemeral_warning)(ephemerals)
+        } else {
+            (text.owner_warning)(owner).map(str::to_owned)
+        };
+        view! { <Note shape=Shape::Warn title detail /> }
     });
     let no_undo = page.no_undo.map(|reason| {
         let [title, detail] = (text.no_undo)(reason);
-        view! { <Note shape=Shape::Warn title detail/> }
+        view! { <Note shape=Shape::Warn title detail /> }
     });
     let subtree_refusal = page.subtree_refusal.as_deref().map(|error| {
         let detail = (messages().problem.describe)(error).message;
-        view! { <Note shape=Shape::Warn title=text.subtree_refused detail/> }
+        view! { <Note shape=Shape::Warn title=text.subtree_refused detail /> }
     });
-    erased(view! { {owner_warning}{subtree_refusal}{no_undo}{counters_behind(&page.counters_behind, page.counters_behind.len() as u64)} })
+    erased(view! {
+        {owner_warning}
+        {subtree_refusal}
+        {no_undo}
+        {counters_behind(&page.counters_behind, page.counters_behind.len() as u64)}
+    })
 }
 
 pub(crate) fn subtree_panel(page: &ZnodeChangePage) -> Option<AnyView> {
     let action = page.action;
-    page.subtree.clone().map(|subtree| erased(view! { <SubtreePanel subtree action/> }))
+    page.subtree.clone().map(|subtree| erased(view! { <SubtreePanel subtree action /> }))
 }
 
 pub(crate) fn policy_fields(page: &ZnodeChangePage) -> Option<AnyView> {
     let form = &page.form;
-    let entered =
-        routes::SubmitForm { start_at: form.start_at.clone(), start_zone: form.start_zone.clone(), emergency: form.emergency.clone() };
-    page.policy.clone().map(|decision| erased(view! { <SubmitFields decision=Some(decision) entered/> }))
+    let entered = routes::SubmitForm {
+        start_at: form.start_at.clone(),
+        start_zone: form.start_zone.clone(),
+        emergency: form.emergency.clone(),
+    };
+    page.policy
+        .clone()
+        .map(|decision| erased(view! { <SubmitFields decision=Some(decision) entered /> }))
 }
 
 pub(crate) fn submit_button(page: &ZnodeChangePage) -> AnyView {
     let is_destructive = page.action == ZnodeAction::Delete;
     let label = submit_label(page.policy.as_ref(), (messages().znode_change.submit)(page.action));
-    erased(view! { <button class="btn primary" class:danger=is_destructive disabled=is_forbidden(page)>{label}</button> })
+    erased(view! {
+        <button class="btn primary" class:danger=is_destructive disabled=is_forbidden(page)>
+            {label}
+        </button>
+    })
 }
 
-/// Returns whether a policy refuses the change. While Postgres is away it doesn't, so that the input can be submitted again.
+/// Returns whether a policy refuses the change. While Postgres is away it doesn't, so that the
+/// input can be submitted again.
 fn is_forbidden(page: &ZnodeChangePage) -> bool {
-    page.policy.as_ref().is_some_and(|decision| decision.blocker().is_some() && !decision.is_unavailable())
+    page.policy
+        .as_ref()
+        .is_some_and(|decision| decision.blocker().is_some() && !decision.is_unavailable())
 }
 
-/// An edit conflict: what the other writer changed, what saving would change now, and a merge of both if there is one.
+/// An edit conflict: what the other writer changed, what saving would change now, and a merge of
+/// both if there is one.
 #[component]
 fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
     let text = &messages().znode_change;
     let [heading, detail] = (text.conflict)(conflict.version);
-    let their_diff = if conflict.theirs.is_empty() { vec![DiffLine::Same(text.base_unknown.into())] } else { conflict.theirs };
+    let their_diff = if conflict.theirs.is_empty() {
+        vec![DiffLine::Same(text.base_unknown.into())]
+    } else {
+        conflict.theirs
+    };
     let diff = |title: &'static str, lines: Vec<DiffLine>| {
         view! {
             <figure>
                 <figcaption class="soft">{title}</figcaption>
-                <div class="diff" tabindex="0" role="region" aria-label=title>{lines.into_iter().map(diff_line).collect_view()}</div>
+                <div class="diff" tabindex="0" role="region" aria-label=title>
+                    {lines.into_iter().map(diff_line).collect_view()}
+                </div>
             </figure>
         }
     };
-    let action = routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
+    let action =
+        routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
     let form = page.form;
     let merge = conflict.merged.map(|merged| {
-        // The merged data is submitted unchanged. The server checks that merged JSON is valid, as it does for any other input.
-        let format = if form.format() == InputFormat::Json { InputFormat::Json } else { InputFormat::Text };
+        // The merged data is submitted unchanged. The server checks that merged JSON is valid, as
+        // it does for any other input.
+        let format =
+            if form.format() == InputFormat::Json { InputFormat::Json } else { InputFormat::Text };
         let hidden = [
             ("path", form.path.clone()),
             ("data", merged),
@@ -186,14 +246,28 @@ fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
             ("start_zone", form.start_zone.clone()),
             ("emergency", form.emergency.clone()),
         ];
-        let hidden = hidden.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
-        view! { <form method="post" enctype="multipart/form-data" action=action>{hidden}<button class="btn primary">{text.merge}</button></form> }
+        let hidden = hidden
+            .into_iter()
+            .map(|(name, value)| view! { <input type="hidden" name=name value=value /> })
+            .collect_view();
+        view! {
+            <form method="post" enctype="multipart/form-data" action=action>
+                {hidden}
+                <button class="btn primary">{text.merge}</button>
+            </form>
+        }
     });
     let discard_url = routes::znode(&page.ensemble, &form.path).to_string();
     view! {
-        <Note shape=Shape::Warn title=heading detail/>
-        <div class="two">{diff(text.their_change, their_diff)}{diff(text.your_change, conflict.ours)}</div>
-        <div class="row">{merge}<a class="btn" href=discard_url>{text.discard}</a></div>
+        <Note shape=Shape::Warn title=heading detail />
+        <div class="two">
+            {diff(text.their_change, their_diff)}{diff(text.your_change, conflict.ours)}
+        </div>
+        <div class="row">
+            {merge}<a class="btn" href=discard_url>
+                {text.discard}
+            </a>
+        </div>
     }
 }
 
@@ -204,13 +278,18 @@ fn SubtreePanel(subtree: SubtreeSummary, action: ZnodeAction) -> impl IntoView {
     let more = subtree.count.saturating_sub(subtree.first.len() as u64);
     let skipped = (action == ZnodeAction::Copy && subtree.ephemeral > 0)
         .then(|| view! { <p class="body soft">{(text.skips_ephemeral)(subtree.ephemeral)}</p> });
-    let paths = subtree.first.iter().map(|path| view! { <li>{escape_invisible(path.as_str())}</li> }).collect_view();
+    let paths = subtree
+        .first
+        .iter()
+        .map(|path| view! { <li>{escape_invisible(path.as_str())}</li> })
+        .collect_view();
     view! {
         <Panel id="below" title=text.subtree note=(text.subtree_summary)(&subtree)>
             <div class="body paths" tabindex="0" role="region" aria-label=text.subtree>
                 <ul class="mono">
                     {paths}
-                    {(more > 0).then(|| view! { <li class="soft">{(text.subtree_more)(more)}</li> })}
+                    {(more > 0)
+                        .then(|| view! { <li class="soft">{(text.subtree_more)(more)}</li> })}
                 </ul>
             </div>
             {skipped}

@@ -15,7 +15,8 @@ pub fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
 
-/// Sets a length through the CSS object model, because the Content-Security-Policy forbids `style` attributes.
+/// Sets a length through the CSS object model, because the Content-Security-Policy forbids `style`
+/// attributes.
 pub fn set_px(element: &HtmlElement, property: &str, px: i64) {
     // Only computed styles are read-only.
     let _ = HtmlElement::style(element).set_property(property, &format!("{px}px"));
@@ -34,8 +35,8 @@ pub fn focus_in_place(element: &HtmlElement) {
     let _ = element;
 }
 
-/// Keeps the focus on a link through the next render. Leptos sets all attributes of an erased view anew, and Chromium blurs a link
-/// that loses its `href`.
+/// Keeps the focus on a link through the next render. Leptos sets all attributes of an erased view
+/// anew, and Chromium blurs a link that loses its `href`.
 pub fn keep_link_focused() {
     let Some(link) = find(".zn a:focus") else { return };
     request_animation_frame(move || {

@@ -1,6 +1,7 @@
 //! Changes znodes without leaving the explorer: an editor in place, dialogs, and a toast with Undo.
 //!
-//! They post the forms of [`super::znode_change`] in the background. Only this file and [`draft`] load with the page.
+//! They post the forms of [`super::znode_change`] in the background. Only this file and [`draft`]
+//! load with the page.
 
 mod acl_rows;
 mod code_mirror;
@@ -13,7 +14,10 @@ mod selection;
 mod stale;
 mod toast;
 
-use leptos::{prelude::*, task::spawn_local, wasm_bindgen::JsCast, wasm_split::SplitLoaderError, web_sys::HtmlElement};
+use leptos::{
+    prelude::*, task::spawn_local, wasm_bindgen::JsCast, wasm_split::SplitLoaderError,
+    web_sys::HtmlElement,
+};
 use menagerie_model::{EnsembleName, znodes::ZnodePath};
 use menagerie_view::znodes::change::action::ZnodeAction;
 
@@ -51,12 +55,14 @@ enum Command {
 impl Editing {
     /// Creates the handle, and provides it as a context.
     pub fn provide(name: Signal<EnsembleName>, on_change: Callback<Changed>) -> Self {
-        let editing = Self { name, on_change, dialog: RwSignal::new(None), toast: RwSignal::new(None) };
+        let editing =
+            Self { name, on_change, dialog: RwSignal::new(None), toast: RwSignal::new(None) };
         provide_context(editing);
         editing
     }
 
-    /// Opens the editor for a write, and a dialog for any other action. Only a deletion takes several paths.
+    /// Opens the editor for a write, and a dialog for any other action. Only a deletion takes
+    /// several paths.
     pub fn open(self, action: ZnodeAction, paths: Vec<ZnodePath>) {
         self.run(Command::Open(action, paths));
     }
@@ -76,7 +82,7 @@ impl Editing {
             let text = &messages().shell;
             match znode_editing().await {
                 Ok(run) => run(self, name, command),
-                Err(_) => self.show_toast(move || view! { <Note shape=Shape::Down title=text.not_loaded detail=text.not_loaded_detail/> }),
+                Err(_) => self.show_toast(move || view! { <Note shape=Shape::Down title=text.not_loaded detail=text.not_loaded_detail /> }),
             }
         });
     }
@@ -107,16 +113,21 @@ fn dispatch(editing: Editing, name: EnsembleName, command: Command) {
         Command::Open(action, paths) => match (action, paths.first().cloned()) {
             (_, None) => {}
             (ZnodeAction::Write, Some(path)) => spawn_local(editor::open(editing, name, path)),
-            (ZnodeAction::Delete, _) => {
-                dialog::open(editing, dialog::Subject { name, action, paths: selection::roots(&paths), draft: None })
-            }
-            (_, Some(path)) => dialog::open(editing, dialog::Subject { name, action, paths: vec![path], draft: None }),
+            (ZnodeAction::Delete, _) => dialog::open(
+                editing,
+                dialog::Subject { name, action, paths: selection::roots(&paths), draft: None },
+            ),
+            (_, Some(path)) => dialog::open(
+                editing,
+                dialog::Subject { name, action, paths: vec![path], draft: None },
+            ),
         },
         Command::Undo(number) => spawn_local(toast::undo(editing, name, vec![number])),
     }
 }
 
-/// The open dialog and the toast. The toast stays until it is dismissed or replaced, so Undo has no time limit.
+/// The open dialog and the toast. The toast stays until it is dismissed or replaced, so Undo has no
+/// time limit.
 #[component]
 pub fn EditingOverlays() -> impl IntoView {
     let editing = expect_context::<Editing>();
@@ -124,19 +135,27 @@ pub fn EditingOverlays() -> impl IntoView {
         view! {
             <div class="float toast">
                 <div class="stack tight">{remounted(content)}</div>
-                <button type="button" class="btn plain icon s" aria-label=messages().znode_change.dismiss on:click=move |_| editing.toast.set(None)>
-                    <Icon name=IconName::Cross/>
+                <button
+                    type="button"
+                    class="btn plain icon s"
+                    aria-label=messages().znode_change.dismiss
+                    on:click=move |_| editing.toast.set(None)
+                >
+                    <Icon name=IconName::Cross />
                 </button>
             </div>
         }
     };
     view! {
         {reactive(move || editing.dialog.get().map(remounted))}
-        <div class="znode-toast" aria-live="polite">{reactive(move || editing.toast.get().map(toast))}</div>
+        <div class="znode-toast" aria-live="polite">
+            {reactive(move || editing.toast.get().map(toast))}
+        </div>
     }
 }
 
-/// Gives a view new elements. Leptos would otherwise reuse those of the view before it, with their input.
+/// Gives a view new elements. Leptos would otherwise reuse those of the view before it, with their
+/// input.
 fn remounted(view: impl Into<ViewFn>) -> AnyView {
     let view: ViewFn = view.into();
     erased(reactive(move || untrack(|| view.run())))

@@ -48,10 +48,13 @@ impl Failure {
         let path = page.path.clone();
         match &page.detail {
             ZnodeDetail::Found(_) | ZnodeDetail::Unchanged => None,
-            ZnodeDetail::Missing(ancestor) => Some(Self { error: AppError::NoZnode { path }, ancestor: ancestor.clone() }),
-            ZnodeDetail::Denied => {
-                Some(Self { error: AppError::ZnodeDenied { path, permission: AclPermission::Read }, ancestor: page.path.parent() })
+            ZnodeDetail::Missing(ancestor) => {
+                Some(Self { error: AppError::NoZnode { path }, ancestor: ancestor.clone() })
             }
+            ZnodeDetail::Denied => Some(Self {
+                error: AppError::ZnodeDenied { path, permission: AclPermission::Read },
+                ancestor: page.path.parent(),
+            }),
         }
     }
 }
@@ -87,9 +90,18 @@ pub struct Explorer {
 }
 
 impl Explorer {
-    pub fn new(name: EnsembleName, page: &ExplorerPage, url_query: Memo<ZnodeQuery>, editing: Editing) -> Self {
+    pub fn new(
+        name: EnsembleName,
+        page: &ExplorerPage,
+        url_query: Memo<ZnodeQuery>,
+        editing: Editing,
+    ) -> Self {
         let name = StoredValue::new(name);
-        let znode = if let ZnodeDetail::Found(znode) = &page.detail { Some(ZnodePage::clone(znode)) } else { None };
+        let znode = if let ZnodeDetail::Found(znode) = &page.detail {
+            Some(ZnodePage::clone(znode))
+        } else {
+            None
+        };
         let navigate = use_navigate();
         let explorer = Self {
             name,
@@ -104,7 +116,10 @@ impl Explorer {
             is_loading: RwSignal::new(false),
             url_query,
             navigate: Callback::new(move |(url, replace): (String, bool)| {
-                navigate(&url, NavigateOptions { replace, scroll: false, ..NavigateOptions::default() });
+                navigate(
+                    &url,
+                    NavigateOptions { replace, scroll: false, ..NavigateOptions::default() },
+                );
             }),
             reads: StoredValue::new(Reads::default()),
         };
@@ -139,7 +154,8 @@ impl Explorer {
 
     /// Selects a znode. Returns false if the URL already names it.
     pub fn select(self, path: &ZnodePath) -> bool {
-        let is_other = self.url_query.with_untracked(|query| ZnodePath::or_root(&query.path) != path.as_str());
+        let is_other =
+            self.url_query.with_untracked(|query| ZnodePath::or_root(&query.path) != path.as_str());
         if is_other {
             self.navigate.run((self.url_of(path), false));
         }
@@ -161,19 +177,31 @@ impl Explorer {
         let requested = ZnodePath::parse(ZnodePath::or_root(&query.path)).ok();
         let has_change = self.reads.with_value(|reads| reads.has_change);
         // A deletion selects the parent, which must not cost the user their place in a long branch.
-        let stays = has_change && requested.as_ref().is_some_and(|path| self.tree.set_current_in_place(path));
-        let has_tree = stays || (requested.as_ref().is_some_and(|path| self.tree.set_current(path)) && !has_change);
+        let stays = has_change
+            && requested.as_ref().is_some_and(|path| self.tree.set_current_in_place(path));
+        let has_tree = stays
+            || (requested.as_ref().is_some_and(|path| self.tree.set_current(path)) && !has_change);
         self.reads.update_value(|reads| reads.generation += 1);
         let generation = self.generation();
         self.is_loading.set(true);
         spawn_local(async move {
-            let result = server_fns::get_znode(name, query.clone(), ExplorerOptions { has_tree, ..ExplorerOptions::default() }).await;
+            let result = server_fns::get_znode(
+                name,
+                query.clone(),
+                ExplorerOptions { has_tree, ..ExplorerOptions::default() },
+            )
+            .await;
             if self.generation() != generation {
                 return;
             }
             self.reads.update_value(|reads| reads.has_change = false);
             self.is_loading.set(false);
-            let path = result.as_ref().map(|page| page.path.clone()).ok().or_else(|| requested.clone()).unwrap_or_else(ZnodePath::root);
+            let path = result
+                .as_ref()
+                .map(|page| page.path.clone())
+                .ok()
+                .or_else(|| requested.clone())
+                .unwrap_or_else(ZnodePath::root);
             let is_other = path != self.path.get_untracked();
             if is_other {
                 // The link that has the focus is about to be removed.
@@ -213,14 +241,22 @@ impl Explorer {
         }
         self.reads.update_value(|reads| reads.backoff.start());
         let generation = self.generation();
-        let is_outdated = self.reads.with_value(|reads| reads.has_held_changes) && !is_undo_in_use();
-        let shown = self.znode.with_untracked(|znode| znode.as_ref().map(|znode| revision(&znode.stat)));
+        let is_outdated =
+            self.reads.with_value(|reads| reads.has_held_changes) && !is_undo_in_use();
+        let shown =
+            self.znode.with_untracked(|znode| znode.as_ref().map(|znode| revision(&znode.stat)));
         let revision = if is_outdated { String::new() } else { shown.unwrap_or_default() };
-        let options = ExplorerOptions { has_tree: true, is_refresh: self.table.with_untracked(Option::is_some), revision };
-        let request = server_fns::get_znode(self.name.get_value(), self.query.get_untracked(), options);
+        let options = ExplorerOptions {
+            has_tree: true,
+            is_refresh: self.table.with_untracked(Option::is_some),
+            revision,
+        };
+        let request =
+            server_fns::get_znode(self.name.get_value(), self.query.get_untracked(), options);
         spawn_local(async move {
             let result = request.await;
-            let has_failed = result.as_ref().is_err_and(|error| matches!(error.status(), 429 | 500..));
+            let has_failed =
+                result.as_ref().is_err_and(|error| matches!(error.status(), 429 | 500..));
             self.reads.try_update_value(|reads| reads.backoff.finish(has_failed));
             if self.generation() == generation {
                 self.show(result.map(|page| self.hold_changes(page)));
@@ -228,7 +264,8 @@ impl Explorer {
         });
     }
 
-    /// Keeps the list of past changes while it is in use. Undo doesn't ask, so its button must not pass to another change.
+    /// Keeps the list of past changes while it is in use. Undo doesn't ask, so its button must not
+    /// pass to another change.
     fn hold_changes(self, mut page: ExplorerPage) -> ExplorerPage {
         if let ZnodeDetail::Found(znode) = &mut page.detail {
             let is_held = is_undo_in_use();
@@ -275,7 +312,9 @@ fn is_undo_in_use() -> bool {
 /// Leaves out a level that holds only the children with the table's prefix.
 fn unfiltered_levels(page: &ExplorerPage) -> &[ChildrenPage] {
     match page.levels.split_last() {
-        Some((last, ancestors)) if last.path == page.path && !page.query.prefix.is_empty() => ancestors,
+        Some((last, ancestors)) if last.path == page.path && !page.query.prefix.is_empty() => {
+            ancestors
+        }
         _ => &page.levels,
     }
 }

@@ -10,14 +10,21 @@ use crate::{
     ui::{Icon, IconName},
 };
 
-/// The number of characters at the end of a long name that are never truncated, because they may be a sequence number.
+/// The number of characters at the end of a long name that are never truncated, because they may be
+/// a sequence number.
 const TAIL_LEN: usize = 10;
 /// Names up to this length aren't split.
 const MAX_UNSPLIT_LEN: usize = 28;
 /// Deeper levels get the same indentation as this one.
 pub const MAX_INDENT: usize = 12;
 
-pub fn label(path: &ZnodePath, children: Option<i32>, ephemeral: bool, open: bool, is_changed: bool) -> AnyView {
+pub fn label(
+    path: &ZnodePath,
+    children: Option<i32>,
+    ephemeral: bool,
+    open: bool,
+    is_changed: bool,
+) -> AnyView {
     let depth = path.depth();
     let icon = match (ephemeral, children) {
         (true, _) => IconName::Bolt,
@@ -26,15 +33,16 @@ pub fn label(path: &ZnodePath, children: Option<i32>, ephemeral: bool, open: boo
     };
     let chevron = (children != Some(0) && !ephemeral).then(|| {
         let icon = if open { IconName::Down } else { IconName::Right };
-        view! { <Icon name=icon/> }
+        view! { <Icon name=icon /> }
     });
     let label = if depth == 0 { "/".to_owned() } else { escape_invisible(path.name()) };
     let (head, tail) = split_name(&label);
     let count = children.filter(|n| *n > 0).map(|n| thousands(n.unsigned_abs().into()));
-    let kind = ephemeral.then(|| view! { <span class="vh">" " {messages().znodes.ephemeral}</span> });
+    let kind =
+        ephemeral.then(|| view! { <span class="vh">" " {messages().znodes.ephemeral}</span> });
     erased(view! {
         <span class="ch">{chevron}</span>
-        <Icon name=icon/>
+        <Icon name=icon />
         <span class="cut">{head}</span>
         {tail.map(|tail| view! { <span class="tail">{tail}</span> })}
         {kind}
@@ -60,7 +68,10 @@ mod tests {
     #[test]
     fn long_names_keep_their_tail() {
         let (head, tail) = split_name("_c_0b7f2c41-90d2-4b1e-lock-0003127630");
-        assert_eq!((head.as_str(), tail.as_deref()), ("_c_0b7f2c41-90d2-4b1e-lock-", Some("0003127630")));
+        assert_eq!(
+            (head.as_str(), tail.as_deref()),
+            ("_c_0b7f2c41-90d2-4b1e-lock-", Some("0003127630"))
+        );
         assert_eq!(split_name("ids"), ("ids".into(), None));
     }
 }

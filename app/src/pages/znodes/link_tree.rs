@@ -1,4 +1,5 @@
-//! The tree without scripts, and until they have loaded: links, expanded along the selected path, with one page of children per level.
+//! The tree without scripts, and until they have loaded: links, expanded along the selected path,
+//! with one page of children per level.
 
 mod level;
 
@@ -25,12 +26,13 @@ pub fn LinkTree(name: EnsembleName, page: ExplorerPage) -> impl IntoView {
     let lines = flatten_tree(&page, &prefix).into_iter().map(|line| match line {
         Line::Node { depth, path, children, ephemeral, open } => {
             let current = path == page.path;
-            view! { <Entry name=name.clone() depth path children ephemeral open current/> }.into_any()
+            view! { <Entry name=name.clone() depth path children ephemeral open current /> }
+                .into_any()
         }
         Line::Pager { depth, level } => {
             let level = page.levels[level].clone();
             let prefix = if level.path == page.path { prefix.clone() } else { String::new() };
-            view! { <ChildPager name=name.clone() depth level prefix/> }.into_any()
+            view! { <ChildPager name=name.clone() depth level prefix /> }.into_any()
         }
     });
     view! { <ul class="rows">{lines.collect_view()}</ul> }
@@ -39,7 +41,13 @@ pub fn LinkTree(name: EnsembleName, page: ExplorerPage) -> impl IntoView {
 fn flatten_tree(page: &ExplorerPage, prefix: &str) -> Vec<Line> {
     let mut lines = Vec::new();
     let total = page.levels.first().map(|level| level.total as i32);
-    lines.push(Line::Node { depth: 0, path: ZnodePath::root(), children: total, ephemeral: false, open: true });
+    lines.push(Line::Node {
+        depth: 0,
+        path: ZnodePath::root(),
+        children: total,
+        ephemeral: false,
+        open: true,
+    });
     push_level(page, prefix, 0, &mut lines);
     lines
 }
@@ -47,11 +55,22 @@ fn flatten_tree(page: &ExplorerPage, prefix: &str) -> Vec<Line> {
 fn push_level(page: &ExplorerPage, prefix: &str, level: usize, lines: &mut Vec<Line>) {
     let Some(parent) = page.levels.get(level) else { return };
     let expanded = page.levels.get(level + 1).map(|next| &next.path);
-    let is_on_page = |path: &ZnodePath| parent.children.iter().any(|child| parent.path.child(&child.name) == *path);
+    let is_on_page = |path: &ZnodePath| {
+        parent.children.iter().any(|child| parent.path.child(&child.name) == *path)
+    };
     // Show the expanded child even if it is on another page of a long list.
     if let Some(next) = page.levels.get(level + 1).filter(|next| !is_on_page(&next.path)) {
-        let ephemeral = matches!(&page.detail, ZnodeDetail::Found(znode) if znode.path == next.path && znode.stat.is_ephemeral());
-        lines.push(Line::Node { depth: level + 1, path: next.path.clone(), children: Some(next.total as i32), ephemeral, open: true });
+        let ephemeral = matches!(
+            &page.detail,
+            ZnodeDetail::Found(znode) if znode.path == next.path && znode.stat.is_ephemeral()
+        );
+        lines.push(Line::Node {
+            depth: level + 1,
+            path: next.path.clone(),
+            children: Some(next.total as i32),
+            ephemeral,
+            open: true,
+        });
         push_level(page, prefix, level + 1, lines);
     }
     for child in &parent.children {

@@ -1,4 +1,5 @@
-//! The panels around the selected znode's data: stat, quota, queue, owner, ACL, bookmarks and past changes.
+//! The panels around the selected znode's data: stat, quota, queue, owner, ACL, bookmarks and past
+//! changes.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::thousands;
@@ -25,18 +26,32 @@ use crate::{
 pub fn StatPanel(stat: Stat, now: Timestamp) -> impl IntoView {
     let text = &messages().znodes;
     // The root and ZooKeeper's built-in znodes have no creation time.
-    let created = if stat.ctime.ms() == 0 { Either::Left(view! { <Dash/> }) } else { Either::Right(view! { <Ago at=stat.ctime now/> }) };
-    let changed = if (text.was_changed)(&stat) { Either::Left(view! { <Ago at=stat.mtime now/> }) } else { Either::Right(text.never) };
+    let created = if stat.ctime.ms() == 0 {
+        Either::Left(view! { <Dash /> })
+    } else {
+        Either::Right(view! { <Ago at=stat.ctime now /> })
+    };
+    let changed = if (text.was_changed)(&stat) {
+        Either::Left(view! { <Ago at=stat.mtime now /> })
+    } else {
+        Either::Right(text.never)
+    };
     view! {
         <Panel id="stat" title=text.stat>
             <div class="body">
                 <dl class="kv stat">
                     <dt>"czxid"</dt>
-                    <dd><ZxidText zxid=stat.czxid/></dd>
+                    <dd>
+                        <ZxidText zxid=stat.czxid />
+                    </dd>
                     <dt>"mzxid"</dt>
-                    <dd><ZxidText zxid=stat.mzxid/></dd>
+                    <dd>
+                        <ZxidText zxid=stat.mzxid />
+                    </dd>
                     <dt>"pzxid"</dt>
-                    <dd><ZxidText zxid=stat.pzxid/></dd>
+                    <dd>
+                        <ZxidText zxid=stat.pzxid />
+                    </dd>
                     <dt>{text.created}</dt>
                     <dd>{created}</dd>
                     <dt>{text.changed}</dt>
@@ -63,24 +78,55 @@ pub fn StatPanel(stat: Stat, now: Timestamp) -> impl IntoView {
 #[component]
 pub fn QuotaPanel(name: EnsembleName, path: ZnodePath, quota: Quota) -> impl IntoView {
     let text = &messages().znodes;
-    let row = |label: &'static str, used: Option<u64>, [soft, hard]: [QuotaLimit; 2], format_value: fn(u64) -> String| {
+    let row = |label: &'static str,
+               used: Option<u64>,
+               [soft, hard]: [QuotaLimit; 2],
+               format_value: fn(u64) -> String| {
         let used = used?;
         let [soft, hard] = [soft, hard].map(|limit| quota.limits.get(&limit).copied());
         let is_exceeded = soft.into_iter().chain(hard).any(|limit| used > limit);
         Some(view! {
             <dt>{label}</dt>
-            <dd>{is_exceeded.then(|| view! { <Mark shape=Shape::Warn/> " " })}{(text.quota_used)(format_value(used), soft.map(format_value), hard.map(format_value))}</dd>
+            <dd>
+                {is_exceeded
+                    .then(|| {
+                        view! {
+                            <Mark shape=Shape::Warn />
+                            " "
+                        }
+                    })}
+                {(text
+                    .quota_used)(
+                    format_value(used),
+                    soft.map(format_value),
+                    hard.map(format_value),
+                )}
+            </dd>
         })
     };
-    let znodes = row(text.quota_znodes, quota.znodes, [QuotaLimit::Znodes, QuotaLimit::HardZnodes], thousands);
-    let bytes = row(text.quota_bytes, quota.bytes, [QuotaLimit::Bytes, QuotaLimit::HardBytes], text.bytes);
+    let znodes = row(
+        text.quota_znodes,
+        quota.znodes,
+        [QuotaLimit::Znodes, QuotaLimit::HardZnodes],
+        thousands,
+    );
+    let bytes =
+        row(text.quota_bytes, quota.bytes, [QuotaLimit::Bytes, QuotaLimit::HardBytes], text.bytes);
     let ancestor_link = (quota.path != path).then(|| {
         let href = routes::znode(&name, quota.path.as_str()).to_string();
-        view! { <p class="more"><a href=href data-noscroll="">{(text.quota_path)(quota.path.as_str())}</a></p> }
+        view! {
+            <p class="more">
+                <a href=href data-noscroll="">
+                    {(text.quota_path)(quota.path.as_str())}
+                </a>
+            </p>
+        }
     });
     view! {
         <Panel id="quota" title=text.quota>
-            <div class="body"><dl class="kv stat">{znodes}{bytes}</dl></div>
+            <div class="body">
+                <dl class="kv stat">{znodes}{bytes}</dl>
+            </div>
             {ancestor_link}
         </Panel>
     }
@@ -104,8 +150,10 @@ pub fn QueuePanel(name: EnsembleName, queue: Queue, now: Timestamp) -> impl Into
                 <div>
                     <strong>{if index == 0 { first } else { text.waiting }}</strong>
                     " "
-                    <a class="mono" href=href data-noscroll="">{client}</a>
-                    <p class="soft">{text.joined}" "<Ago at=entry.since now/></p>
+                    <a class="mono" href=href data-noscroll="">
+                        {client}
+                    </a>
+                    <p class="soft">{text.joined}" "<Ago at=entry.since now /></p>
                 </div>
             </li>
         }
@@ -118,33 +166,56 @@ pub fn QueuePanel(name: EnsembleName, queue: Queue, now: Timestamp) -> impl Into
     }
 }
 
-/// The owner of an ephemeral znode: its session, client and pod, and the znodes that would disappear with that session. Renders nothing
-/// for a persistent znode.
+/// The owner of an ephemeral znode: its session, client and pod, and the znodes that would
+/// disappear with that session. Renders nothing for a persistent znode.
 #[component]
 pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
     let text = &messages().znodes;
     let client_text = &messages().clients;
     let session = page.stat.ephemeral_owner?;
     let row = |label: &'static str, value: String, note: Option<String>| {
-        view! { <li><span class="dim">{label}</span><b class="mono">{value}</b><span class="soft">{note}</span></li> }
+        view! {
+            <li>
+                <span class="dim">{label}</span>
+                <b class="mono">{value}</b>
+                <span class="soft">{note}</span>
+            </li>
+        }
     };
     let (rows, footer) = match page.ephemeral_owner {
         SessionOwner::Unknown => (vec![row(text.session, session, None)], None),
         SessionOwner::Unlisted { is_disconnected, last_seen } => {
             let mut rows = vec![row(text.session, session.clone(), None)];
             let seen = last_seen.map(|client| (client_text.known_client)(&session, Some(&client)));
-            rows.extend(seen.map(|client| row(client_text.client, client, Some(client_text.last_seen.to_owned()))));
+            rows.extend(seen.map(|client| {
+                row(client_text.client, client, Some(client_text.last_seen.to_owned()))
+            }));
             (rows, is_disconnected.then(|| client_text.disconnected.to_owned()))
         }
         SessionOwner::Client { client, znodes } => {
             let mut rows = vec![
                 row(text.session, session, Some((client_text.session_timeout)(client.timeout_ms))),
-                row(client_text.client, client.address.clone(), Some((client_text.connected_to)(&client.member))),
+                row(
+                    client_text.client,
+                    client.address.clone(),
+                    Some((client_text.connected_to)(&client.member)),
+                ),
             ];
-            rows.extend(client.user.as_deref().map(|user| row(client_text.user, escape_invisible(user), None)));
+            rows.extend(
+                client
+                    .user
+                    .as_deref()
+                    .map(|user| row(client_text.user, escape_invisible(user), None)),
+            );
             if let Some(pod) = &client.pod {
-                rows.push(row(client_text.pod, format!("{}/{}", pod.namespace, pod.name), pod.node.as_deref().map(client_text.on_node)));
-                rows.extend(pod.workload.clone().map(|workload| row(client_text.workload, workload, None)));
+                rows.push(row(
+                    client_text.pod,
+                    format!("{}/{}", pod.namespace, pod.name),
+                    pod.node.as_deref().map(client_text.on_node),
+                ));
+                rows.extend(
+                    pod.workload.clone().map(|workload| row(client_text.workload, workload, None)),
+                );
             }
             (rows, Some((client_text.expiry_note)(znodes, client.timeout_ms)))
         }
@@ -162,39 +233,70 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
 pub fn AclTable(acl: Option<Vec<Acl>>, version: i32, skipped: bool) -> impl IntoView {
     let text = &messages().znodes;
     let [title, detail] = text.acl_skipped;
-    let warning = skipped.then(|| view! { <div class="body"><Note shape=Shape::Warn title detail/></div> });
+    let warning = skipped.then(|| {
+        view! {
+            <div class="body">
+                <Note shape=Shape::Warn title detail />
+            </div>
+        }
+    });
     let body = match acl {
         None => Either::Left(view! { <p class="body soft">{text.acl_denied}</p> }),
         Some(entries) => {
             let headings = text
                 .permissions
                 .iter()
-                .map(|(letter, label)| view! { <th scope="col"><abbr title=*label>{*letter}</abbr></th> })
+                .map(|(letter, label)| {
+                    view! {
+                        <th scope="col">
+                            <abbr title=*label>{*letter}</abbr>
+                        </th>
+                    }
+                })
                 .collect_view();
             let rows = entries.into_iter().map(acl_row).collect_view();
             Either::Right(view! {
                 <div class="scroll">
                     <table class="tbl acl">
                         <caption class="vh">{(text.acl_caption)(version)}</caption>
-                        <thead><tr><th scope="col">{text.identity}</th>{headings}</tr></thead>
+                        <thead>
+                            <tr>
+                                <th scope="col">{text.identity}</th>
+                                {headings}
+                            </tr>
+                        </thead>
                         <tbody>{rows}</tbody>
                     </table>
                 </div>
             })
         }
     };
-    view! { <Panel id="acl" title=text.acl>{warning}{body}</Panel> }
+    view! {
+        <Panel id="acl" title=text.acl>
+            {warning}
+            {body}
+        </Panel>
+    }
 }
 
 fn acl_row(entry: Acl) -> impl IntoView {
     let text = &messages().znodes;
-    let cells = [entry.read, entry.write, entry.create, entry.delete, entry.admin].map(|is_granted| {
-        let (class, mark, label) = if is_granted { ("", "●", text.yes) } else { ("dim", "–", text.no) };
-        view! { <td class=class><span aria-hidden="true">{mark}</span><span class="vh">{label}</span></td> }
-    });
+    let cells =
+        [entry.read, entry.write, entry.create, entry.delete, entry.admin].map(|is_granted| {
+            let (class, mark, label) =
+                if is_granted { ("", "●", text.yes) } else { ("dim", "–", text.no) };
+            view! {
+                <td class=class>
+                    <span aria-hidden="true">{mark}</span>
+                    <span class="vh">{label}</span>
+                </td>
+            }
+        });
     view! {
         <tr>
-            <th scope="row" class="mono">{format!("{}:{}", entry.scheme, entry.id)}</th>
+            <th scope="row" class="mono">
+                {format!("{}:{}", entry.scheme, entry.id)}
+            </th>
             {cells.into_iter().collect_view()}
         </tr>
     }
@@ -204,20 +306,45 @@ fn acl_row(entry: Acl) -> impl IntoView {
 #[component]
 pub fn Bookmarks(name: EnsembleName, current: ZnodePath, paths: Vec<ZnodePath>) -> impl IntoView {
     let text = &messages().znodes;
-    let add = (current.depth() > 0 && !paths.contains(&current))
-        .then(|| view! { <button class="btn s"><Icon name=IconName::Plus/>{text.bookmark}</button> });
+    let add = (current.depth() > 0 && !paths.contains(&current)).then(|| {
+        view! {
+            <button class="btn s">
+                <Icon name=IconName::Plus />
+                {text.bookmark}
+            </button>
+        }
+    });
     let links = paths.iter().map(|path| {
         let label = escape_invisible(path.as_str());
         view! {
             <span class="join">
-                <a class="btn s mono" href=routes::znode(&name, path.as_str()).to_string() data-noscroll="" title=label.clone()><span class="cut">{label.clone()}</span></a>
-                <button class="btn s" name="remove" value=path.to_string() aria-label=(text.unbookmark)(&label)><Icon name=IconName::Cross/></button>
+                <a
+                    class="btn s mono"
+                    href=routes::znode(&name, path.as_str()).to_string()
+                    data-noscroll=""
+                    title=label.clone()
+                >
+                    <span class="cut">{label.clone()}</span>
+                </a>
+                <button
+                    class="btn s"
+                    name="remove"
+                    value=path.to_string()
+                    aria-label=(text.unbookmark)(&label)
+                >
+                    <Icon name=IconName::Cross />
+                </button>
             </span>
         }
     });
     view! {
-        <form class="row bookmarks" method="post" action=routes::bookmark_znode(&name).to_string() aria-label=text.bookmarks>
-            <input type="hidden" name="path" value=current.to_string()/>
+        <form
+            class="row bookmarks"
+            method="post"
+            action=routes::bookmark_znode(&name).to_string()
+            aria-label=text.bookmarks
+        >
+            <input type="hidden" name="path" value=current.to_string() />
             {links.collect_view()}
             {add}
         </form>
@@ -226,21 +353,33 @@ pub fn Bookmarks(name: EnsembleName, current: ZnodePath, paths: Vec<ZnodePath>) 
 
 /// Past changes, with a button for each one that can be undone. Renders nothing if there are none.
 #[component]
-pub fn Changes(name: EnsembleName, changes: Vec<ZnodeChangeRecord>, now: Timestamp) -> impl IntoView {
+pub fn Changes(
+    name: EnsembleName,
+    changes: Vec<ZnodeChangeRecord>,
+    now: Timestamp,
+) -> impl IntoView {
     let text = &messages().znode_change;
     let row = move |change: ZnodeChangeRecord| {
         let href = routes::znode(&name, change.path.as_str()).to_string();
         let undo = change.undoable.then(|| {
             let action = routes::undo_znode_change(&name, change.number).to_string();
-            view! { <form method="post" action=action data-undo=change.number.to_string()><button class="btn s">{text.undo}</button></form> }
+            view! {
+                <form method="post" action=action data-undo=change.number.to_string()>
+                    <button class="btn s">{text.undo}</button>
+                </form>
+            }
         });
         view! {
             <li>
                 <div>
                     <strong>{(text.change_label)(change.action, change.result)}</strong>
                     " "
-                    <a class="mono" href=href data-noscroll="">{escape_invisible(change.path.as_str())}</a>
-                    <p class="soft">{(text.by)(&change.actor)}{punctuation().comma}<Ago at=change.at now/></p>
+                    <a class="mono" href=href data-noscroll="">
+                        {escape_invisible(change.path.as_str())}
+                    </a>
+                    <p class="soft">
+                        {(text.by)(&change.actor)}{punctuation().comma}<Ago at=change.at now />
+                    </p>
                 </div>
                 {undo}
                 {change.undone.then(|| view! { <span class="tag">{text.undone}</span> })}

@@ -1,7 +1,8 @@
-//! The interactive tree. It exists only in the browser, and renders only the rows around the viewport.
+//! The interactive tree. It exists only in the browser, and renders only the rows around the
+//! viewport.
 //!
-//! The focus stays on the tree itself, which names the cursor's row with `aria-activedescendant`. So it survives rows that scroll away
-//! or are deleted.
+//! The focus stays on the tree itself, which names the cursor's row with `aria-activedescendant`.
+//! So it survives rows that scroll away or are deleted.
 
 mod controls;
 mod menu;
@@ -60,10 +61,12 @@ pub fn Tree(explorer: Explorer) -> impl IntoView {
     });
     let ids = move || rows.with(|rows| rows.iter().map(|row| row.id.clone()).collect::<Vec<_>>());
     let row = move |id: String| {
-        let row = Memo::new(move |_| rows.with(|rows| rows.iter().find(|row| row.id == id).cloned()));
+        let row =
+            Memo::new(move |_| rows.with(|rows| rows.iter().find(|row| row.id == id).cloned()));
         reactive(move || row.try_get().flatten().map(|row| row_view(explorer, row)))
     };
-    let active = move || rows.with(|rows| rows.iter().find(|row| row.has_cursor).map(|row| row.id.clone()));
+    let active =
+        move || rows.with(|rows| rows.iter().find(|row| row.has_cursor).map(|row| row.id.clone()));
     let is_displaced = Memo::new(move |_| tree.cursor.with(|cursor| cursor.is_displaced));
     let status = reactive(move || match tree.marked.with(Vec::len) {
         _ if tree.is_stalled.get() => text.stalled.to_owned(),
@@ -72,8 +75,11 @@ pub fn Tree(explorer: Explorer) -> impl IntoView {
         0 => String::new(),
         count => (text.selected)(count as u64),
     });
-    // Leaving the page takes the focus from an open menu, which runs this once more after the signal is disposed.
-    let menu = reactive(move || controls.menu.try_get().flatten().map(|content| view! { <ContextMenu controls content/> }));
+    // Leaving the page takes the focus from an open menu, which runs this once more after the
+    // signal is disposed.
+    let menu = reactive(move || {
+        controls.menu.try_get().flatten().map(|content| view! { <ContextMenu controls content /> })
+    });
     let keep_focus = move |event: MouseEvent| {
         if closest(&event, "a").is_some() {
             event.prevent_default();
@@ -81,18 +87,40 @@ pub fn Tree(explorer: Explorer) -> impl IntoView {
         }
     };
     view! {
-        <div class="rows" role="tree" tabindex="0" aria-label=text.title aria-multiselectable="true" aria-activedescendant=active node_ref=tree.scroller
+        <div
+            class="rows"
+            role="tree"
+            tabindex="0"
+            aria-label=text.title
+            aria-multiselectable="true"
+            aria-activedescendant=active
+            node_ref=tree.scroller
             on:scroll=move |_| tree.follow_scroll()
             on:keydown=move |event| controls.on_key(&event)
             on:mousedown=keep_focus
             on:click=move |event| controls.on_click(&event)
-            on:contextmenu=move |event| controls.on_context_menu(&event)>
-            <div role="none" node_ref=tree.content><For each=ids key=String::clone children=row/></div>
+            on:contextmenu=move |event| controls.on_context_menu(&event)
+        >
+            <div role="none" node_ref=tree.content>
+                <For each=ids key=String::clone children=row />
+            </div>
         </div>
         <div class="row tools">
-            <span class="soft" aria-live="polite">{status}</span>
-            <button class="btn plain s" on:click=move |_| controls.collapse_all()>{text.collapse_all}</button>
-            <button class="btn plain icon s" aria-haspopup="menu" aria-label=text.menu title=text.menu on:click=move |_| controls.open_menu(None)><Icon name=IconName::Menu/></button>
+            <span class="soft" aria-live="polite">
+                {status}
+            </span>
+            <button class="btn plain s" on:click=move |_| controls.collapse_all()>
+                {text.collapse_all}
+            </button>
+            <button
+                class="btn plain icon s"
+                aria-haspopup="menu"
+                aria-label=text.menu
+                title=text.menu
+                on:click=move |_| controls.open_menu(None)
+            >
+                <Icon name=IconName::Menu />
+            </button>
         </div>
         {menu}
     }
@@ -109,20 +137,42 @@ fn rendered_rows(tree: TreeState) -> Vec<Row> {
         let mut hasher = DefaultHasher::new();
         path.as_ref().ok_or((&line.parent, line.index)).hash(&mut hasher);
         let is_current = path.as_ref() == Some(&current);
-        let is_selected = if marked.is_empty() { is_current } else { path.is_some_and(|path| marked.contains(&path)) };
-        Row { id: format!("row-{}", hasher.finish()), line, has_cursor: number == cursor, is_current, is_selected }
+        let is_selected = if marked.is_empty() {
+            is_current
+        } else {
+            path.is_some_and(|path| marked.contains(&path))
+        };
+        Row {
+            id: format!("row-{}", hasher.finish()),
+            line,
+            has_cursor: number == cursor,
+            is_current,
+            is_selected,
+        }
     };
     range.zip(lines).map(row).collect()
 }
 
-fn row_view(explorer: Explorer, Row { id, line, has_cursor, is_current, is_selected }: Row) -> AnyView {
+fn row_view(
+    explorer: Explorer,
+    Row { id, line, has_cursor, is_current, is_selected }: Row,
+) -> AnyView {
     let text = &messages().znodes;
     let depth = line.parent.as_ref().map_or(0, |parent| parent.depth() + 1);
     let node = line.node();
     let note = if line.content == Content::Pending { text.loading } else { text.unlisted };
     let content = match node {
-        Some(node) => label(&node.path, node.children, node.is_ephemeral, node.is_open, node.is_changed && !is_current),
-        None => erased(view! { <span class="ch"></span><span class="cut dim">{note}</span> }),
+        Some(node) => label(
+            &node.path,
+            node.children,
+            node.is_ephemeral,
+            node.is_open,
+            node.is_changed && !is_current,
+        ),
+        None => erased(view! {
+            <span class="ch"></span>
+            <span class="cut dim">{note}</span>
+        }),
     };
     let href = node.map(|node| explorer.url_of(&node.path));
     let path = node.map(|node| node.path.to_string());
@@ -133,9 +183,22 @@ fn row_view(explorer: Explorer, Row { id, line, has_cursor, is_current, is_selec
     let position = (line.index + 1).to_string();
     let class = if has_cursor { "cursor" } else { "" };
     erased(view! {
-        <a {..level} id=id class=class role="treeitem" tabindex="-1" href=href title=title data-path=path data-d=depth.min(MAX_INDENT).to_string()
-            aria-posinset=position aria-setsize=line.siblings.to_string()
-            aria-expanded=expanded aria-selected=is_selected.to_string() aria-current=is_current.then_some("page")>
+        <a
+            {..level}
+            id=id
+            class=class
+            role="treeitem"
+            tabindex="-1"
+            href=href
+            title=title
+            data-path=path
+            data-d=depth.min(MAX_INDENT).to_string()
+            aria-posinset=position
+            aria-setsize=line.siblings.to_string()
+            aria-expanded=expanded
+            aria-selected=is_selected.to_string()
+            aria-current=is_current.then_some("page")
+        >
             {content}
         </a>
     })

@@ -4,7 +4,9 @@ use std::cell::Cell;
 
 use leptos::{ev, prelude::*};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlDetailsElement, HtmlDialogElement, HtmlElement, KeyboardEvent, MouseEvent};
+use web_sys::{
+    Element, HtmlDetailsElement, HtmlDialogElement, HtmlElement, KeyboardEvent, MouseEvent,
+};
 
 /// The local storage key of the setting that disables shortcuts.
 const STORAGE_KEY: &str = "keys";
@@ -20,22 +22,34 @@ pub fn listen() {
             handle_escape(&event);
             return;
         }
-        if event.key() == "k" && (event.ctrl_key() || event.meta_key()) && click("[data-go='search']") {
+        if event.key() == "k"
+            && (event.ctrl_key() || event.meta_key())
+            && click("[data-go='search']")
+        {
             event.prevent_default();
             return;
         }
-        if is_typing(&event) || event.ctrl_key() || event.meta_key() || event.alt_key() || are_shortcuts_off() {
+        if is_typing(&event)
+            || event.ctrl_key()
+            || event.meta_key()
+            || event.alt_key()
+            || are_shortcuts_off()
+        {
             return;
         }
         let after_g = was_g.replace(event.key() == "g");
         let is_handled = match (after_g, event.key().as_str()) {
-            (true, key @ ("f" | "i" | "o" | "a" | "s" | "h")) => click(&format!("[data-go='{key}']")),
+            (true, key @ ("f" | "i" | "o" | "a" | "s" | "h")) => {
+                click(&format!("[data-go='{key}']"))
+            }
             (false, "j") => focus_row(1),
             (false, "k") => focus_row(-1),
             (false, "/") => focus("main [type=search]"),
             (false, "t") => focus("main [role=tree]"),
             (false, "?") => show_shortcuts(),
-            (false, key @ ("r" | "s" | "u" | "b" | "e" | "p" | "c")) => click(&format!("main [data-key='{key}']")),
+            (false, key @ ("r" | "s" | "u" | "b" | "e" | "p" | "c")) => {
+                click(&format!("main [data-key='{key}']"))
+            }
             _ => false,
         };
         if is_handled {
@@ -49,7 +63,8 @@ pub fn listen() {
     });
 }
 
-/// Focuses the new page after a navigation, so that screen readers announce it and Tab starts there.
+/// Focuses the new page after a navigation, so that screen readers announce it and Tab starts
+/// there.
 pub fn focus_page() {
     // The page has rendered by the next frame.
     request_animation_frame(|| {
@@ -59,7 +74,8 @@ pub fn focus_page() {
     });
 }
 
-/// Focuses a lazily loaded page once it has loaded. Leaves the focus alone on the initial, server-rendered page.
+/// Focuses a lazily loaded page once it has loaded. Leaves the focus alone on the initial,
+/// server-rendered page.
 pub fn focus_lazy_page() {
     if find("html[data-hydrated]").is_some() {
         focus_page();
@@ -68,20 +84,30 @@ pub fn focus_lazy_page() {
 
 /// Closes the open menu on a click outside it or on one of its links.
 fn close_menu_on_click(event: &MouseEvent) {
-    let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return };
-    let Some(menu) = find(OPEN_MENU).and_then(|menu| menu.dyn_into::<HtmlDetailsElement>().ok()) else { return };
+    let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
+        return;
+    };
+    let Some(menu) = find(OPEN_MENU).and_then(|menu| menu.dyn_into::<HtmlDetailsElement>().ok())
+    else {
+        return;
+    };
     let on_link = target.closest("a").ok().flatten().is_some();
     if on_link || !menu.contains(Some(&target)) {
         menu.set_open(false);
     }
 }
 
-/// Closes the open menu, or else leaves the focused field, or else cancels the plan. The browser closes dialogs itself.
+/// Closes the open menu, or else leaves the focused field, or else cancels the plan. The browser
+/// closes dialogs itself.
 fn handle_escape(event: &KeyboardEvent) {
     let menu = find(OPEN_MENU).and_then(|menu| menu.dyn_into::<HtmlDetailsElement>().ok());
     if let Some(menu) = menu {
         menu.set_open(false);
-        let summary = menu.query_selector("summary").ok().flatten().and_then(|e| e.dyn_into::<HtmlElement>().ok());
+        let summary = menu
+            .query_selector("summary")
+            .ok()
+            .flatten()
+            .and_then(|e| e.dyn_into::<HtmlElement>().ok());
         // If focusing fails, the focus stays where the menu was.
         let _ = summary.map(|summary| summary.focus());
     } else if is_typing(event) {
@@ -94,14 +120,19 @@ fn handle_escape(event: &KeyboardEvent) {
 
 /// Returns whether shortcuts are disabled in this browser.
 pub fn are_shortcuts_off() -> bool {
-    storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten()).as_deref() == Some("off")
+    storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten()).as_deref()
+        == Some("off")
 }
 
 /// Disables or enables shortcuts in this browser.
 pub fn set_shortcuts_off(off: bool) {
     if let Some(storage) = storage() {
         // If storage fails, the setting is lost. There is nowhere to report that.
-        let _ = if off { storage.set_item(STORAGE_KEY, "off") } else { storage.remove_item(STORAGE_KEY) };
+        let _ = if off {
+            storage.set_item(STORAGE_KEY, "off")
+        } else {
+            storage.remove_item(STORAGE_KEY)
+        };
     }
 }
 
@@ -111,7 +142,9 @@ fn storage() -> Option<web_sys::Storage> {
 
 fn is_typing(event: &KeyboardEvent) -> bool {
     let target = event.target().and_then(|t| t.dyn_into::<HtmlElement>().ok());
-    target.is_some_and(|t| matches!(t.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT") || t.is_content_editable())
+    target.is_some_and(|t| {
+        matches!(t.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT") || t.is_content_editable()
+    })
 }
 
 fn find(selector: &str) -> Option<HtmlElement> {
@@ -137,9 +170,14 @@ fn show_shortcuts() -> bool {
 /// Focuses the next or previous row.
 fn focus_row(offset: i32) -> bool {
     let Ok(rows) = document().query_selector_all("main .go") else { return false };
-    let rows: Vec<Element> = (0..rows.length()).filter_map(|i| rows.get(i)?.dyn_into().ok()).collect();
+    let rows: Vec<Element> =
+        (0..rows.length()).filter_map(|i| rows.get(i)?.dyn_into().ok()).collect();
     let active = document().active_element();
     let index = rows.iter().position(|row| active.as_ref() == Some(row)).map(|index| index as i32);
-    let next = index.map_or(if offset > 0 { 0 } else { rows.len() as i32 - 1 }, |index| (index + offset).clamp(0, rows.len() as i32 - 1));
-    rows.get(next as usize).and_then(|row| row.dyn_ref::<HtmlElement>()).is_some_and(|row| row.focus().is_ok())
+    let next = index.map_or(if offset > 0 { 0 } else { rows.len() as i32 - 1 }, |index| {
+        (index + offset).clamp(0, rows.len() as i32 - 1)
+    });
+    rows.get(next as usize)
+        .and_then(|row| row.dyn_ref::<HtmlElement>())
+        .is_some_and(|row| row.focus().is_ok())
 }

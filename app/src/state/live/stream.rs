@@ -1,5 +1,6 @@
-//! A wrapper around the browser's `EventSource`. That reconnects by itself after a broken connection, but gives up after an error response
-//! (an expired session, a replica being replaced), so this module reopens it.
+//! A wrapper around the browser's `EventSource`. That reconnects by itself after a broken
+//! connection, but gives up after an error response (an expired session, a replica being replaced),
+//! so this module reopens it.
 
 use std::{cell::RefCell, rc::Rc, time::Duration};
 
@@ -33,12 +34,19 @@ struct Stream {
 }
 
 /// Opens a stream that closes when the current reactive owner is disposed.
-pub fn open<P: DeserializeOwned>(url: String, live: Live, clock: Clock, on_update: impl Fn(LiveUpdate<P>) + 'static) {
+pub fn open<P: DeserializeOwned>(
+    url: String,
+    live: Live,
+    clock: Clock,
+    on_update: impl Fn(LiveUpdate<P>) + 'static,
+) {
     let slot: Rc<RefCell<Option<Stream>>> = Rc::default();
     let shared = slot.clone();
     let on_message = Closure::new(move |message: MessageEvent| {
         let parse = |text: String| json::from_str::<LiveEvent<P>>(&text).ok();
-        let Some(LiveEvent { now, update }) = message.data().as_string().and_then(parse) else { return };
+        let Some(LiveEvent { now, update }) = message.data().as_string().and_then(parse) else {
+            return;
+        };
         clock.sync(now);
         if let Some(stream) = shared.borrow_mut().as_mut() {
             stream.received_ms = Date::now();
@@ -53,7 +61,14 @@ pub fn open<P: DeserializeOwned>(url: String, live: Live, clock: Clock, on_updat
             update => on_update(update),
         }
     });
-    let mut stream = Stream { url, source: None, on_message, received_ms: Date::now(), opened_ms: 0.0, last_event_at: clock.server_time() };
+    let mut stream = Stream {
+        url,
+        source: None,
+        on_message,
+        received_ms: Date::now(),
+        opened_ms: 0.0,
+        last_event_at: clock.server_time(),
+    };
     stream.connect();
     *slot.borrow_mut() = Some(stream);
     let watched = slot.clone();

@@ -53,7 +53,8 @@ pub struct UsersPage {
     pub new_secret: Option<OneTimeSecret>,
     /// The scopes that the form offers.
     pub scopes: Vec<String>,
-    /// Whether the viewer is a global administrator, who may add, disable and enable accounts and end their sessions.
+    /// Whether the viewer is a global administrator, who may add, disable and enable accounts and
+    /// end their sessions.
     pub can_manage: bool,
     /// The server's time when the page was built.
     pub now: Timestamp,

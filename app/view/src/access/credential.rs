@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CredentialRow {
     pub credential: Credential,
-    /// Ensembles in its scope that appeared after it was added. It isn't used for them until that is confirmed.
+    /// Ensembles in its scope that appeared after it was added. It isn't used for them until that
+    /// is confirmed.
     pub unconfirmed: Vec<EnsembleName>,
 }
 

@@ -32,6 +32,10 @@ pub struct EmailForm {
 
 impl EmailSettings {
     pub fn to_form(&self) -> EmailForm {
-        EmailForm { address: self.typed.clone(), wanted: self.is_wanted, language: self.language.clone() }
+        EmailForm {
+            address: self.typed.clone(),
+            wanted: self.is_wanted,
+            language: self.language.clone(),
+        }
     }
 }

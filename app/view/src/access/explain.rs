@@ -31,9 +31,11 @@ pub struct AccessExplanation {
 }
 
 impl AccessExplanation {
-    /// Returns a request for a role that would grant the verb. It asks for `admin` only if no other role does.
+    /// Returns a request for a role that would grant the verb. It asks for `admin` only if no other
+    /// role does.
     pub fn role_request(&self) -> RoleForm {
-        let role = self.roles.iter().copied().find(|role| *role != Role::Admin).unwrap_or(Role::Admin);
+        let role =
+            self.roles.iter().copied().find(|role| *role != Role::Admin).unwrap_or(Role::Admin);
         RoleForm { role: role.key().into(), scope: self.scope.to_string(), ..RoleForm::default() }
     }
 }

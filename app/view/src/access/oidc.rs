@@ -44,7 +44,8 @@ pub struct OidcPage {
     pub provider: Option<Provider>,
     /// The rules within the viewer's scope, sorted by group.
     pub rules: Vec<GroupRule>,
-    /// At most 50, most recent first. Empty for a scoped administrator, because claims are personal data.
+    /// At most 50, most recent first. Empty for a scoped administrator, because claims are personal
+    /// data.
     #[serde(rename = "people")]
     pub users: Vec<OidcUser>,
     /// The total number of matching users.

@@ -18,7 +18,8 @@ pub struct RoleForm {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RolesPage {
     pub rows: Vec<BindingRow>,
-    /// The names of the others who can act as this account, because they set its password or issued one of its tokens.
+    /// The names of the others who can act as this account, because they set its password or issued
+    /// one of its tokens.
     pub controllers: Vec<String>,
     /// The scopes that the form offers.
     pub scopes: Vec<String>,

@@ -20,10 +20,12 @@ use super::{
     security::form::SecurityForm,
 };
 
-/// The value of `network_policy` for an explicit request. The form's default, `yes`, applies only if the driver supports it.
+/// The value of `network_policy` for an explicit request. The form's default, `yes`, applies only
+/// if the driver supports it.
 pub const REQUIRED: &str = "required";
 
-/// The raw form input, preserved so that a validation error loses nothing. It is sent in the URL, so it must contain no secrets.
+/// The raw form input, preserved so that a validation error loses nothing. It is sent in the URL,
+/// so it must contain no secrets.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct CreateForm {
@@ -182,7 +184,10 @@ impl CreateForm {
             (PodKey::ServiceAccount, &self.service_account),
             (PodKey::ReadOnlyRoot, &self.read_only_root),
         ];
-        let inputs = fields.into_iter().map(|(key, value)| PodFieldInput { key, value: value.clone() }).collect();
+        let inputs = fields
+            .into_iter()
+            .map(|(key, value)| PodFieldInput { key, value: value.clone() })
+            .collect();
         PodForm { inputs, ..PodForm::default() }
     }
 

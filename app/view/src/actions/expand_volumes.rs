@@ -32,7 +32,8 @@ impl ExpandForm {
     }
 
     pub fn to_intent(&self) -> Result<Intent, InvalidField> {
-        let (storage, _) = check_quantity(&self.storage, MIN_STORAGE).map_err(|error| InvalidField { field: Field::Storage, error })?;
+        let (storage, _) = check_quantity(&self.storage, MIN_STORAGE)
+            .map_err(|error| InvalidField { field: Field::Storage, error })?;
         Ok(Intent::ExpandVolumes { volume: self.volume, storage })
     }
 }
@@ -58,8 +59,15 @@ mod tests {
 
     #[test]
     fn size_must_be_a_quantity_with_a_plausible_unit() {
-        let check = |storage| ExpandForm::for_review(VolumePurpose::Log, storage).to_intent().map_err(|invalid| invalid.error);
-        assert_eq!(check(" 1.5Ti "), Ok(Intent::ExpandVolumes { volume: VolumePurpose::Log, storage: "1.5Ti".into() }));
+        let check = |storage| {
+            ExpandForm::for_review(VolumePurpose::Log, storage)
+                .to_intent()
+                .map_err(|invalid| invalid.error)
+        };
+        assert_eq!(
+            check(" 1.5Ti "),
+            Ok(Intent::ExpandVolumes { volume: VolumePurpose::Log, storage: "1.5Ti".into() })
+        );
         assert_eq!(check(""), Err(FieldError::Missing));
         assert_eq!(check("20 GB"), Err(FieldError::NotAQuantity { value: "20 GB".into() }));
         for storage in ["20", "500m"] {

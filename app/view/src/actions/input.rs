@@ -18,7 +18,8 @@ use super::{
 
 macro_rules! inputs {
     ($($action:ident($Form:ty),)*) => {
-        /// The input of one action. The service authorizes it before it validates it, and audits a refusal.
+        /// The input of one action. The service authorizes it before it validates it, and audits a
+        /// refusal.
         #[derive(Clone, Debug)]
         pub enum ActionInput {
             /// Input that has nothing to validate.
@@ -71,7 +72,8 @@ pub struct RestartForm {
 }
 
 impl RestartForm {
-    /// Returns the method. An unknown one is a restart by Menagerie, which the fingerprint of another method's plan won't match.
+    /// Returns the method. An unknown one is a restart by Menagerie, which the fingerprint of
+    /// another method's plan won't match.
     pub fn method(&self) -> RestartBy {
         RestartBy::from_key(&self.by).unwrap_or_default()
     }
@@ -99,8 +101,14 @@ pub struct ScaleForm {
 
 impl ScaleForm {
     pub fn to_intent(&self) -> Result<Intent, InvalidField> {
-        let to = SizeError::check(&self.to).map_err(|error| InvalidField { field: Field::Members, error: FieldError::Members(error) })?;
-        let not_offered = |_| InvalidField { field: Field::Observers, error: FieldError::NotOffered { value: self.observers.clone() } };
+        let to = SizeError::check(&self.to).map_err(|error| InvalidField {
+            field: Field::Members,
+            error: FieldError::Members(error),
+        })?;
+        let not_offered = |_| InvalidField {
+            field: Field::Observers,
+            error: FieldError::NotOffered { value: self.observers.clone() },
+        };
         Ok(Intent::scale(to, parse_observers(&self.observers).map_err(not_offered)?))
     }
 }
@@ -112,7 +120,10 @@ pub fn parse_member(input: &str) -> Result<MyId, InvalidField> {
         let error = FieldError::OutOfBounds { min: 0, max: MyId::MAX };
         return input.parse().map_err(|_| InvalidField { field: Field::Member, error });
     }
-    Err(InvalidField { field: Field::Member, error: FieldError::NotANumber { value: input.to_owned() } })
+    Err(InvalidField {
+        field: Field::Member,
+        error: FieldError::NotANumber { value: input.to_owned() },
+    })
 }
 
 #[cfg(test)]
@@ -121,8 +132,11 @@ mod tests {
 
     #[test]
     fn invalid_member_is_neither_member_zero_nor_all_members() {
-        let member =
-            |member: &str| RestartForm { member: member.into(), ..RestartForm::default() }.member().map_err(|invalid| invalid.error);
+        let member = |member: &str| {
+            RestartForm { member: member.into(), ..RestartForm::default() }
+                .member()
+                .map_err(|invalid| invalid.error)
+        };
         assert_eq!([member(""), member(" 2 "), member("0")], [Ok(None), Ok(Some(2)), Ok(Some(0))]);
         assert_eq!(member("two"), Err(FieldError::NotANumber { value: "two".into() }));
         assert_eq!(member(" "), Err(FieldError::NotANumber { value: String::new() }));

@@ -1,12 +1,16 @@
 //! Data of the pages on which a user enters a change.
 //!
-//! A form page contains the input and its errors. It also contains the plan once the input is valid and the user has requested a review.
+//! A form page contains the input and its errors. It also contains the plan once the input is valid
+//! and the user has requested a review.
 
 use std::num::ParseIntError;
 
 use menagerie_model::{
     EnsembleName, Timestamp,
-    actions::{create::Preset, pod_template::PodObject, remedy::Remedy, restart::RestartMethod, upgrade::UpgradeChoice},
+    actions::{
+        create::Preset, pod_template::PodObject, remedy::Remedy, restart::RestartMethod,
+        upgrade::UpgradeChoice,
+    },
     ensemble::driver::DriverKind,
     form_field::InvalidField,
     plan::{GuardFact, Plan},
@@ -43,7 +47,8 @@ pub struct CreatePage {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ConfigurePage {
     pub ensemble: EnsembleName,
-    /// The object that stores the settings, for display: `ConfigMap orders-start`. `None` if Menagerie can't change them.
+    /// The object that stores the settings, for display: `ConfigMap orders-start`. `None` if
+    /// Menagerie can't change them.
     pub object: Option<String>,
     /// The current values.
     pub settings: Vec<CurrentSetting>,
@@ -53,7 +58,8 @@ pub struct ConfigurePage {
     pub errors: Vec<InvalidField>,
     /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
-    /// The guard that blocks every change, shown in place of the form. A review has its plan instead.
+    /// The guard that blocks every change, shown in place of the form. A review has its plan
+    /// instead.
     #[serde(default)]
     pub blocked_by: Option<GuardFact>,
     /// When the settings were read.
@@ -76,7 +82,8 @@ pub struct PodTemplatePage {
     pub errors: Vec<InvalidField>,
     /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
-    /// The guard that blocks every change, shown in place of the form. A review has its plan instead.
+    /// The guard that blocks every change, shown in place of the form. A review has its plan
+    /// instead.
     #[serde(default)]
     pub blocked_by: Option<GuardFact>,
     /// When the template was read.

@@ -3,7 +3,9 @@
 pub mod form;
 pub mod value;
 
-use menagerie_model::actions::pod_template::{PodKey, PodTemplateSource, PodValues, ReadOnlyReason};
+use menagerie_model::actions::pod_template::{
+    PodKey, PodTemplateSource, PodValues, ReadOnlyReason,
+};
 use serde::{Deserialize, Serialize};
 
 /// A pod template field and its current value.
@@ -26,14 +28,23 @@ pub struct CurrentVolume {
 }
 
 impl CurrentPodField {
-    /// Returns the fields of `source` in form order. `read_only` lists the fields that are read-only for this particular ensemble.
-    pub fn all(source: PodTemplateSource, values: &PodValues, read_only: &[(PodKey, ReadOnlyReason)]) -> Vec<CurrentPodField> {
+    /// Returns the fields of `source` in form order. `read_only` lists the fields that are
+    /// read-only for this particular ensemble.
+    pub fn all(
+        source: PodTemplateSource,
+        values: &PodValues,
+        read_only: &[(PodKey, ReadOnlyReason)],
+    ) -> Vec<CurrentPodField> {
         let field = |key: PodKey| CurrentPodField {
             key,
             value: values.get(&key).cloned(),
             read_only_reason: source.read_only_reason(key, read_only),
         };
-        PodKey::ALL.into_iter().filter(|key| source.path(*key) != Err(ReadOnlyReason::NotOpenSaola)).map(field).collect()
+        PodKey::ALL
+            .into_iter()
+            .filter(|key| source.path(*key) != Err(ReadOnlyReason::NotOpenSaola))
+            .map(field)
+            .collect()
     }
 }
 

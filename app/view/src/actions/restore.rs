@@ -14,11 +14,14 @@ use super::input::parse_member;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct RestorePointForm {
-    /// The ensemble that was backed up, as `cluster/namespace/name`. Empty for the one that is restored.
+    /// The ensemble that was backed up, as `cluster/namespace/name`. Empty for the one that is
+    /// restored.
     pub source: String,
-    /// A backup's time, one that the shipped logs cover, or the zxid of the last transaction to keep.
+    /// A backup's time, one that the shipped logs cover, or the zxid of the last transaction to
+    /// keep.
     pub time: String,
-    /// For a zxid that several ensembles of that name have had: the time of any backup of the one that is meant.
+    /// For a zxid that several ensembles of that name have had: the time of any backup of the one
+    /// that is meant.
     pub backup: String,
     /// Whether the plan is asked for.
     #[serde(with = "checkbox::any_value")]
@@ -28,7 +31,8 @@ pub struct RestorePointForm {
 impl RestorePointForm {
     /// Takes the fields of [`Intent::Restore`](crate::plan::Intent::Restore).
     pub fn for_review(source: &EnsembleName, at: Timestamp, zxid: Option<Zxid>) -> Self {
-        let (time, backup) = zxid.map_or_else(|| (at.rfc3339(), String::new()), |zxid| (zxid.to_string(), at.rfc3339()));
+        let (time, backup) = zxid
+            .map_or_else(|| (at.rfc3339(), String::new()), |zxid| (zxid.to_string(), at.rfc3339()));
         Self { source: source.to_string(), time, backup, review: true }
     }
 }

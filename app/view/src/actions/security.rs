@@ -33,7 +33,8 @@ pub struct SecurityOverview {
     pub is_unfinished: bool,
     /// `None` without TLS, or if the certificate can't be read.
     pub certificate_expires_at: Option<Timestamp>,
-    /// The sessions on the plaintext port. `None` unless it is open beside the TLS port, and the viewer may list clients.
+    /// The sessions on the plaintext port. `None` unless it is open beside the TLS port, and the
+    /// viewer may list clients.
     pub plaintext_clients: Option<Clients>,
     /// `None` unless OpenSaola runs the ensemble.
     #[serde(default)]

@@ -2,7 +2,9 @@
 
 pub mod form;
 
-use menagerie_model::actions::settings::{SettingEffect, SettingKey, SettingValues, SettingsSource};
+use menagerie_model::actions::settings::{
+    SettingEffect, SettingKey, SettingValues, SettingsSource,
+};
 use serde::{Deserialize, Serialize};
 
 /// A setting and its current value in an ensemble.
@@ -26,7 +28,11 @@ impl CurrentSetting {
             value: values.get(&key).cloned(),
             default: source.default(key).map(str::to_owned),
             bounds: source.bounds(key),
-            effect: if source.field(key).is_some() { SettingEffect::Restart } else { SettingEffect::Ignored },
+            effect: if source.field(key).is_some() {
+                SettingEffect::Restart
+            } else {
+                SettingEffect::Ignored
+            },
         };
         SettingKey::ALL.into_iter().filter(|key| source.supports(*key)).map(current).collect()
     }

@@ -2,7 +2,10 @@
 
 use std::{cmp::Reverse, collections::HashMap};
 
-use menagerie_model::{EnsembleName, Health, MyId, Timestamp, access::Scope, alerts::Severity, ensemble::finding::Finding};
+use menagerie_model::{
+    EnsembleName, Health, MyId, Timestamp, access::Scope, alerts::Severity,
+    ensemble::finding::Finding,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::alerts::page::AlertRow;
@@ -12,7 +15,8 @@ pub const STATES: [&str; 3] = ["open", "acknowledged", "muted"];
 /// The value of [`AlertQuery::group`] that groups by ensemble instead of by rule.
 pub const BY_ENSEMBLE: &str = "ensemble";
 
-/// The URL parameters of the alerts page, apart from its time range. An empty field filters nothing out.
+/// The URL parameters of the alerts page, apart from its time range. An empty field filters nothing
+/// out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct AlertQuery {
@@ -55,13 +59,23 @@ impl AlertQuery {
             (None, Some(_)) => acknowledged,
             (None, None) => open,
         };
-        self.matches_values(&alert.scope.to_string(), alert.rule.severity(), state, alert.rule.key())
+        self.matches_values(
+            &alert.scope.to_string(),
+            alert.rule.severity(),
+            state,
+            alert.rule.key(),
+        )
     }
 
-    /// Like [`Self::matches`] for a finding without an alert. It has no rule, and can't have been acknowledged.
+    /// Like [`Self::matches`] for a finding without an alert. It has no rule, and can't have been
+    /// acknowledged.
     pub fn matches_finding(&self, name: &EnsembleName, finding: &Finding) -> bool {
         let [open, ..] = STATES;
-        let severity = if finding.severity() <= Health::AtRisk { Severity::Critical } else { Severity::Warning };
+        let severity = if finding.severity() <= Health::AtRisk {
+            Severity::Critical
+        } else {
+            Severity::Warning
+        };
         self.matches_values(&name.to_string(), severity, open, "")
     }
 
@@ -103,8 +117,14 @@ pub struct AlertList {
 impl AlertList {
     pub const PAGE_SIZE: usize = 100;
 
-    /// Groups rows in the order of each group's first, and returns the page that is nearest to `page`.
-    pub fn new(rows: Vec<AlertRow>, grouping: Grouping, page: &str, member: impl Fn(&AlertRow) -> Option<MyId>) -> Self {
+    /// Groups rows in the order of each group's first, and returns the page that is nearest to
+    /// `page`.
+    pub fn new(
+        rows: Vec<AlertRow>,
+        grouping: Grouping,
+        page: &str,
+        member: impl Fn(&AlertRow) -> Option<MyId>,
+    ) -> Self {
         let total = rows.len();
         let page = page.parse::<usize>().unwrap_or(1).min(total.div_ceil(Self::PAGE_SIZE)).max(1);
         let shown = (page - 1) * Self::PAGE_SIZE..page * Self::PAGE_SIZE;
@@ -145,7 +165,9 @@ fn group_by_overlap(mut rows: Vec<AlertRow>) -> Vec<Vec<AlertRow>> {
     let mut groups: Vec<Vec<AlertRow>> = Vec::new();
     for row in rows {
         match groups.last_mut() {
-            Some(group) if group.iter().any(|later| later.alert.since <= end(&row)) => group.push(row),
+            Some(group) if group.iter().any(|later| later.alert.since <= end(&row)) => {
+                group.push(row)
+            }
             _ => groups.push(vec![row]),
         }
     }
@@ -176,22 +198,32 @@ mod tests {
     }
 
     fn sizes(rows: &[AlertRow], grouping: Grouping, page: &str) -> Vec<(usize, usize)> {
-        AlertList::new(rows.to_vec(), grouping, page, |_| None).groups.iter().map(|group| (group.rows.len(), group.total)).collect()
+        AlertList::new(rows.to_vec(), grouping, page, |_| None)
+            .groups
+            .iter()
+            .map(|group| (group.rows.len(), group.total))
+            .collect()
     }
 
     #[test]
     fn groups_continue_across_pages() {
-        let rows: Vec<_> = (0..1_020).map(|index| row(if index % 2 == 0 { Rule::AtRisk } else { Rule::Heap }, index, index)).collect();
-        for (page, expected) in
-            [("x", vec![(100, 510)]), ("0", vec![(100, 510)]), ("6", vec![(10, 510), (90, 510)]), ("99", vec![(20, 510)])]
-        {
+        let rows: Vec<_> = (0..1_020)
+            .map(|index| row(if index % 2 == 0 { Rule::AtRisk } else { Rule::Heap }, index, index))
+            .collect();
+        for (page, expected) in [
+            ("x", vec![(100, 510)]),
+            ("0", vec![(100, 510)]),
+            ("6", vec![(10, 510), (90, 510)]),
+            ("99", vec![(20, 510)]),
+        ] {
             assert_eq!(sizes(&rows, Grouping::Rule, page), expected, "{page}");
         }
     }
 
     #[test]
     fn overlapping_alerts_form_one_incident() {
-        let rows = [(1, 2), (10, 50), (12, 13), (40, 60)].map(|(since, until)| row(Rule::Heap, since, until));
+        let rows = [(1, 2), (10, 50), (12, 13), (40, 60)]
+            .map(|(since, until)| row(Rule::Heap, since, until));
         assert_eq!(sizes(&rows, Grouping::Incident, ""), [(3, 3), (1, 1)]);
     }
 
@@ -203,6 +235,15 @@ mod tests {
             AlertQuery { q, severity, state, kind, ..AlertQuery::default() }.matches(&row)
         };
         assert!(matches([" ORDERS/", "critical", "open", "no_quorum"]));
-        assert_eq!([["beta", "", "", ""], ["", "warning", "", ""], ["", "", "muted", ""], ["", "", "", "heap"]].map(matches), [false; 4]);
+        assert_eq!(
+            [
+                ["beta", "", "", ""],
+                ["", "warning", "", ""],
+                ["", "", "muted", ""],
+                ["", "", "", "heap"]
+            ]
+            .map(matches),
+            [false; 4]
+        );
     }
 }

@@ -89,11 +89,15 @@ pub struct RulesPage {
 }
 
 impl RulesPage {
-    /// Returns the form with a rule's settings in `scope`: those of the scope's own threshold, or else those in effect.
+    /// Returns the form with a rule's settings in `scope`: those of the scope's own threshold, or
+    /// else those in effect.
     pub fn threshold_form(&self, row: &RuleRow, scope: &str) -> ThresholdForm {
         let mut thresholds = self.thresholds.iter().map(|row| &row.threshold);
-        let own =
-            thresholds.find(|threshold| threshold.rule == row.rule && threshold.labels.is_empty() && threshold.scope.to_string() == scope);
+        let own = thresholds.find(|threshold| {
+            threshold.rule == row.rule
+                && threshold.labels.is_empty()
+                && threshold.scope.to_string() == scope
+        });
         let settings = own.map_or(row.effective, |threshold| threshold.settings);
         ThresholdForm {
             scope: scope.into(),

@@ -46,7 +46,10 @@ impl HostForm {
     pub fn without_secrets(&self) -> Self {
         let rest = self.host.split_once("://").map_or(self.host.as_str(), |(_, rest)| rest);
         let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
-        Self { host: authority.rsplit('@').next().unwrap_or_default().into(), internal: self.internal }
+        Self {
+            host: authority.rsplit('@').next().unwrap_or_default().into(),
+            internal: self.internal,
+        }
     }
 }
 
@@ -57,7 +60,10 @@ mod tests {
 
     #[test]
     fn pasted_url_loses_its_secrets() {
-        let form = HostForm { host: "https://mei:pw@hooks.example:8443/key?token=a".into(), internal: false };
+        let form = HostForm {
+            host: "https://mei:pw@hooks.example:8443/key?token=a".into(),
+            internal: false,
+        };
         assert_eq!(form.without_secrets().host, "hooks.example:8443");
     }
 }

@@ -54,7 +54,12 @@ impl BackupsPage {
     pub fn is_busy(&self) -> bool {
         let restores = self.restores.iter().map(|(restore, _)| &restore.state);
         let exact = self.exact.backups.iter().map(|backup| &backup.state);
-        self.backups.iter().map(|backup| &backup.state).chain(exact).chain(restores).any(|state| *state == BackupState::Running)
+        self.backups
+            .iter()
+            .map(|backup| &backup.state)
+            .chain(exact)
+            .chain(restores)
+            .any(|state| *state == BackupState::Running)
     }
 }
 
@@ -67,7 +72,8 @@ pub struct BackupSummary {
     pub failed: Option<Backup>,
     /// Whether the viewer can download the file.
     pub can_download: bool,
-    /// Whether an earlier ensemble of this name had its own schedule, and none has been chosen for this one.
+    /// Whether an earlier ensemble of this name had its own schedule, and none has been chosen for
+    /// this one.
     #[serde(default)]
     pub needs_schedule: bool,
 }

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_model::{EnsembleName, Timestamp, Zxid, backups::past::ChangeSeries, ensemble::client::KnownClient, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Timestamp, Zxid, backups::past::ChangeSeries, ensemble::client::KnownClient,
+    znodes::ZnodePath,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{checkbox, znodes::compare::Difference};
@@ -25,7 +28,8 @@ impl PastQuery {
     }
 }
 
-/// How a live subtree differs from its past, in data and not in ACLs. Ephemeral znodes are left out.
+/// How a live subtree differs from its past, in data and not in ACLs. Ephemeral znodes are left
+/// out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PastComparison {
     pub same: u64,
@@ -68,7 +72,8 @@ pub struct PastPage {
     pub series: Vec<ChangeSeries>,
     /// The time of the backup that was read.
     pub backup_at: Timestamp,
-    /// If the latest time was asked for and logs are shipped, the seconds until the next segment is due.
+    /// If the latest time was asked for and logs are shipped, the seconds until the next segment is
+    /// due.
     pub next_segment_s: Option<u32>,
     /// Whether the viewer can download the subtree, and compare it.
     pub can_export: bool,
@@ -88,7 +93,8 @@ pub struct PastWrite {
     /// `None` if the znode didn't exist.
     pub before: Option<PastVersion>,
     pub after: Option<PastVersion>,
-    /// If the write is a deletion that the viewer can undo, the last transaction at which the subtree was whole.
+    /// If the write is a deletion that the viewer can undo, the last transaction at which the
+    /// subtree was whole.
     #[serde(default)]
     pub whole_at: Option<Zxid>,
 }
@@ -116,6 +122,7 @@ pub enum PastData {
         hex: String,
         bytes: u64,
     },
-    /// It is below `znodes.secret`, an ACL keeps it from the viewer, or its znode has been deleted since.
+    /// It is below `znodes.secret`, an ACL keeps it from the viewer, or its znode has been deleted
+    /// since.
     Hidden,
 }

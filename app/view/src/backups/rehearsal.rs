@@ -1,4 +1,5 @@
-//! The form that schedules rehearsals, and the form from which their temporary ensembles are created.
+//! The form that schedules rehearsals, and the form from which their temporary ensembles are
+//! created.
 
 use menagerie_model::{
     EnsembleName, EnsembleStatus,
@@ -49,7 +50,9 @@ pub struct RehearsalForm {
 impl RehearsalForm {
     pub fn new(name: &EnsembleName, schedule: Option<RehearsalSchedule>) -> Self {
         match schedule {
-            Some(schedule) => Self { every_days: schedule.every_days.to_string(), namespace: schedule.namespace },
+            Some(schedule) => {
+                Self { every_days: schedule.every_days.to_string(), namespace: schedule.namespace }
+            }
             None => Self { every_days: String::new(), namespace: name.namespace.clone() },
         }
     }
@@ -68,12 +71,14 @@ pub fn create_form(
 ) -> CreateForm {
     let defaults = CreateForm::default();
     let znodes = backup.map(|backup| backup.znodes).max(source.znodes).unwrap_or(0);
-    let data_bytes = source.data_size.or(backup.map(|backup| backup.bytes * COMPRESSION_RATIO)).unwrap_or(0);
+    let data_bytes =
+        source.data_size.or(backup.map(|backup| backup.bytes * COMPRESSION_RATIO)).unwrap_or(0);
     let tree_mib = (data_bytes + znodes * HEAP_BYTES_PER_ZNODE) >> 20;
     let heap_mib = MIN_HEAP_MIB + tree_mib * 3 / 2;
     // The source's volume shows how much room its logs take.
     let volume = source.members.iter().find_map(|member| member.volume.as_ref());
-    let volume_mib = volume.and_then(|volume| Quantity::parse(volume.size.as_deref()?)).map_or(0, Quantity::mib);
+    let volume_mib =
+        volume.and_then(|volume| Quantity::parse(volume.size.as_deref()?)).map_or(0, Quantity::mib);
     let class = volume.and_then(|volume| volume.storage_class.clone());
     let has_default_class = cluster.storage_classes.iter().any(|class| class.default);
     let is_enough = |cpu: &&str| Quantity::parse(cpu).is_some_and(|cpu| cpu >= MIN_CPU.1);
@@ -82,7 +87,9 @@ pub fn create_form(
         namespace: target.namespace.clone(),
         name: target.name.clone(),
         members: "1".into(),
-        version: choose_version(source.version.as_deref().unwrap_or_default(), versions).unwrap_or_default().into(),
+        version: choose_version(source.version.as_deref().unwrap_or_default(), versions)
+            .unwrap_or_default()
+            .into(),
         cpu: cpu.filter(is_enough).map_or(defaults.cpu.clone(), str::to_owned),
         memory: format!("{}Mi", heap_mib * 4 / 3 + MIN_HEAP_MIB),
         heap_mb: heap_mib.to_string(),
@@ -99,8 +106,13 @@ pub fn create_form(
 
 /// Prefers the source's own version, then its release line, then the newest.
 fn choose_version<'a>(source: &str, versions: &'a [VersionOffer]) -> Option<&'a str> {
-    let offered = versions.iter().filter(|offer| offer.driver == DriverKind::StatefulSet).map(|offer| offer.version.as_str());
-    offered.min_by_key(|version| (*version != source, !version.split('.').take(2).eq(source.split('.').take(2))))
+    let offered = versions
+        .iter()
+        .filter(|offer| offer.driver == DriverKind::StatefulSet)
+        .map(|offer| offer.version.as_str());
+    offered.min_by_key(|version| {
+        (*version != source, !version.split('.').take(2).eq(source.split('.').take(2)))
+    })
 }
 
 #[cfg(test)]
@@ -109,10 +121,17 @@ mod tests {
 
     #[test]
     fn version_is_the_closest_offered() {
-        let offer = |version: &str, driver| VersionOffer { version: version.into(), image: String::new(), driver };
-        let own = ["3.9.4", "3.8.6", "3.8.4"].map(|version| offer(version, DriverKind::StatefulSet));
+        let offer = |version: &str, driver| VersionOffer {
+            version: version.into(),
+            image: String::new(),
+            driver,
+        };
+        let own =
+            ["3.9.4", "3.8.6", "3.8.4"].map(|version| offer(version, DriverKind::StatefulSet));
         let versions = [&[offer("3.7.2", DriverKind::Pravega)], &own[..]].concat();
-        for (source, expected) in [("3.8.4", "3.8.4"), ("3.8.1", "3.8.6"), ("3.7.2", "3.9.4"), ("", "3.9.4")] {
+        for (source, expected) in
+            [("3.8.4", "3.8.4"), ("3.8.1", "3.8.6"), ("3.7.2", "3.9.4"), ("", "3.9.4")]
+        {
             assert_eq!(choose_version(source, &versions), Some(expected), "{source}");
         }
     }

@@ -21,7 +21,8 @@ pub struct BringBackQuery {
     /// Whether ACLs kept branches out of that backup. It only adds a warning.
     #[serde(with = "checkbox::any_value")]
     pub partial: bool,
-    /// The ensemble that was backed up, as `cluster/namespace/name`. Empty for the one that gets the znodes.
+    /// The ensemble that was backed up, as `cluster/namespace/name`. Empty for the one that gets
+    /// the znodes.
     pub from: String,
     /// Whether to overwrite znodes that have other data now.
     #[serde(with = "checkbox::any_value")]
@@ -47,7 +48,8 @@ pub struct RestoreChoice {
     #[serde(with = "checkbox::any_value")]
     pub one_path: bool,
     pub path: String,
-    /// The ensemble that gets the data, as `cluster/namespace/name`. Empty for the one that was backed up.
+    /// The ensemble that gets the data, as `cluster/namespace/name`. Empty for the one that was
+    /// backed up.
     pub target: String,
 }
 

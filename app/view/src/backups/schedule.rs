@@ -11,14 +11,18 @@ pub struct ScheduleSettings {
     pub default: BackupSchedule,
     /// Set for this ensemble. A later ensemble of the same name doesn't inherit it.
     pub custom: Option<BackupSchedule>,
-    /// Set for an earlier ensemble of this name. Present until a schedule, or the default, is chosen for this one.
+    /// Set for an earlier ensemble of this name. Present until a schedule, or the default, is
+    /// chosen for this one.
     pub earlier: Option<BackupSchedule>,
 }
 
 impl ScheduleSettings {
-    /// Returns the schedule in force. An earlier ensemble may have been this team's or another's, so its schedule and the default both count.
+    /// Returns the schedule in force. An earlier ensemble may have been this team's or another's,
+    /// so its schedule and the default both count.
     pub fn effective(self) -> BackupSchedule {
-        self.custom.unwrap_or_else(|| self.earlier.map_or(self.default, |earlier| earlier.covering(self.default)))
+        self.custom.unwrap_or_else(|| {
+            self.earlier.map_or(self.default, |earlier| earlier.covering(self.default))
+        })
     }
 }
 
@@ -43,7 +47,11 @@ pub struct ScheduleForm {
 
 impl ScheduleForm {
     pub fn new(schedule: BackupSchedule) -> Self {
-        Self { every_hours: schedule.every_hours.to_string(), keep: schedule.keep.to_string(), reset: false }
+        Self {
+            every_hours: schedule.every_hours.to_string(),
+            keep: schedule.keep.to_string(),
+            reset: false,
+        }
     }
 
     pub fn reset() -> Self {
@@ -58,9 +66,18 @@ mod tests {
     #[test]
     fn recreated_ensemble_meets_earlier_and_default_schedule() {
         let schedule = |(every_hours, keep)| BackupSchedule { every_hours, keep };
-        for (earlier, expected) in [((24, 90), (24, 90)), ((48, 1), (24, 14)), ((6, 4), (6, 56)), ((36, 11), (24, 17)), ((1, 24), (1, 336))]
-        {
-            let settings = ScheduleSettings { default: schedule((24, 14)), custom: None, earlier: Some(schedule(earlier)) };
+        for (earlier, expected) in [
+            ((24, 90), (24, 90)),
+            ((48, 1), (24, 14)),
+            ((6, 4), (6, 56)),
+            ((36, 11), (24, 17)),
+            ((1, 24), (1, 336)),
+        ] {
+            let settings = ScheduleSettings {
+                default: schedule((24, 14)),
+                custom: None,
+                earlier: Some(schedule(earlier)),
+            };
             assert_eq!(settings.effective(), schedule(expected), "{earlier:?}");
         }
     }

@@ -13,7 +13,8 @@ pub struct EarlierBackups {
     pub newest: Timestamp,
     /// Whether another ensemble has the name now.
     pub is_recreated: bool,
-    /// Whether Menagerie can't see the place where the ensemble would run, so that its deletion isn't proven.
+    /// Whether Menagerie can't see the place where the ensemble would run, so that its deletion
+    /// isn't proven.
     pub may_still_run: bool,
 }
 

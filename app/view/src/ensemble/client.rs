@@ -18,10 +18,12 @@ pub struct ClientSession {
     pub since: Option<Timestamp>,
     /// Number of requests on this connection.
     pub requests: u64,
-    /// Requests per second between the last two readings, pings included. `None` without an earlier reading of its member.
+    /// Requests per second between the last two readings, pings included. `None` without an earlier
+    /// reading of its member.
     #[serde(default)]
     pub rate: Option<f64>,
-    /// Writes per second in the last minute whose logs are shipped. `None` without those, or if the viewer may not read every znode.
+    /// Writes per second in the last minute whose logs are shipped. `None` without those, or if the
+    /// viewer may not read every znode.
     #[serde(default)]
     pub write_rate: Option<f64>,
     /// How often the session has moved to another connection while the list was being read.
@@ -37,14 +39,17 @@ pub struct ClientSession {
     pub outstanding: u64,
     /// Average response time.
     pub latency_ms: f64,
-    /// Number of data watches on znodes that the viewer can see. `None` if the member doesn't report watches or has too many to list.
+    /// Number of data watches on znodes that the viewer can see. `None` if the member doesn't
+    /// report watches or has too many to list.
     pub watches: Option<u64>,
-    /// The number of its ephemeral znodes that the viewer can see. `None` if they couldn't be counted.
+    /// The number of its ephemeral znodes that the viewer can see. `None` if they couldn't be
+    /// counted.
     #[serde(default)]
     pub ephemerals: Option<u64>,
     /// The first of those znodes.
     pub znodes: Vec<ZnodePath>,
-    /// The pod with the client's address. `None` if there is none, as with a proxy or the host network.
+    /// The pod with the client's address. `None` if there is none, as with a proxy or the host
+    /// network.
     pub pod: Option<ClientPod>,
     /// Whether it is connected to a separate TLS port. `None` if the member doesn't report that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -54,7 +59,9 @@ pub struct ClientSession {
 impl ClientSession {
     /// Returns the address without its port.
     pub fn host(&self) -> &str {
-        self.address.rsplit_once(':').map_or(self.address.as_str(), |(host, _)| host.trim_matches(['[', ']']))
+        self.address
+            .rsplit_once(':')
+            .map_or(self.address.as_str(), |(host, _)| host.trim_matches(['[', ']']))
     }
 }
 

@@ -12,7 +12,8 @@ pub struct LoadQuery {
     pub q: String,
     /// The [`Workload::key`] whose pods and sessions are listed, or [`Self::ALL`].
     pub open: String,
-    /// Has members list their watches however many they have. It is the time at which that was offered, in milliseconds.
+    /// Has members list their watches however many they have. It is the time at which that was
+    /// offered, in milliseconds.
     pub count_watches: String,
 }
 

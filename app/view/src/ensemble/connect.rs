@@ -38,33 +38,62 @@ pub struct OwnTls {
 }
 
 impl ClientAccess {
-    /// Returns the connect string to recommend. A Service outlives scaling, but others' certificates usually name the members.
+    /// Returns the connect string to recommend. A Service outlives scaling, but others'
+    /// certificates usually name the members.
     pub fn connect_string(&self) -> Option<&str> {
         let service = self.service.as_deref();
         let members = self.members.as_deref();
-        if self.requires_tls && self.own_tls.is_none() { members.or(service) } else { service.or(members) }
+        if self.requires_tls && self.own_tls.is_none() {
+            members.or(service)
+        } else {
+            service.or(members)
+        }
     }
 }
 
-/// Builds a connect string from the hosts of a server list. Returns `None` unless all are DNS names that other pods can resolve.
+/// Builds a connect string from the hosts of a server list. Returns `None` unless all are DNS names
+/// that other pods can resolve.
 ///
-/// The list comes from the ensemble, and the result is pasted into shells, so no other character may pass.
+/// The list comes from the ensemble, and the result is pasted into shells, so no other character
+/// may pass.
 pub fn member_connect_string(hosts: &[String], namespace: &str, port: u16) -> Option<String> {
     let address = |host: &String| {
         let is_name = host.starts_with(|first: char| first.is_ascii_alphabetic())
             && host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-.".contains(&byte))
             && host != "localhost";
-        // A short name is `service`, `service.namespace` or `pod.service`, where the pod's name ends in its ordinal.
-        let is_pod = |label: &str| label.rsplit_once('-').is_some_and(|(_, ordinal)| ordinal.parse::<u16>().is_ok());
-        let is_relative = host.split_once('.').is_none_or(|(first, rest)| is_pod(first) && !rest.contains('.'));
-        is_name.then(|| if is_relative { format!("{host}.{namespace}.svc:{port}") } else { format!("{host}:{port}") })
+        // A short name is `service`, `service.namespace` or `pod.service`, where the pod's name
+        // ends in its ordinal.
+        let is_pod = |label: &str| {
+            label.rsplit_once('-').is_some_and(|(_, ordinal)| ordinal.parse::<u16>().is_ok())
+        };
+        let is_relative =
+            host.split_once('.').is_none_or(|(first, rest)| is_pod(first) && !rest.contains('.'));
+        is_name.then(|| {
+            if is_relative {
+                format!("{host}.{namespace}.svc:{port}")
+            } else {
+                format!("{host}:{port}")
+            }
+        })
     };
     let addresses: Vec<String> = hosts.iter().map(address).collect::<Option<_>>()?;
     (!addresses.is_empty()).then(|| addresses.join(","))
 }
 
 /// How a client proves its identity with a password.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Authentication {
     #[default]
@@ -91,8 +120,8 @@ impl Authentication {
 #[derive(Clone, Copy, Debug)]
 pub struct Snippet {
     pub name: &'static str,
-    /// A line that starts with `[condition]` is only for that transport or authentication. `mtls` is TLS with a client
-    /// certificate.
+    /// A line that starts with `[condition]` is only for that transport or authentication. `mtls`
+    /// is TLS with a client certificate.
     template: &'static str,
 }
 
@@ -112,13 +141,23 @@ impl Snippet {
         let mut is_supported = authentication == Authentication::Anonymous;
         let mut lines = Vec::new();
         for line in self.template.lines() {
-            let (condition, code) = line.strip_prefix('[').and_then(|rest| rest.split_once(']')).unwrap_or((transport, line));
+            let (condition, code) = line
+                .strip_prefix('[')
+                .and_then(|rest| rest.split_once(']'))
+                .unwrap_or((transport, line));
             is_supported |= condition == authentication.key();
-            if condition == transport || condition == authentication.key() || condition == "mtls" && has_client_certificate {
+            if condition == transport
+                || condition == authentication.key()
+                || condition == "mtls" && has_client_certificate
+            {
                 lines.push(code);
             }
         }
-        is_supported.then(|| lines.join("\n").replace("{hosts}", access.connect_string().unwrap_or(FORWARDED_ADDRESS)))
+        is_supported.then(|| {
+            lines
+                .join("\n")
+                .replace("{hosts}", access.connect_string().unwrap_or(FORWARDED_ADDRESS))
+        })
     }
 }
 
@@ -147,7 +186,11 @@ mod tests {
             ("localhost", None),
             ("zk$(id)", None),
         ] {
-            assert_eq!(member_connect_string(&[host.into()], "shop", 2181).as_deref(), expected, "{host}");
+            assert_eq!(
+                member_connect_string(&[host.into()], "shop", 2181).as_deref(),
+                expected,
+                "{host}"
+            );
         }
         assert_eq!(member_connect_string(&[], "shop", 2181), None);
     }
@@ -164,12 +207,20 @@ mod tests {
             for snippet in Snippet::ALL {
                 for authentication in Authentication::ALL {
                     let code = snippet.code(&access, authentication);
-                    let unsupported = [("Go", Authentication::Sasl), ("Kafka", Authentication::Digest)];
-                    assert_eq!(code.is_none(), unsupported.contains(&(snippet.name, authentication)));
+                    let unsupported =
+                        [("Go", Authentication::Sasl), ("Kafka", Authentication::Digest)];
+                    assert_eq!(
+                        code.is_none(),
+                        unsupported.contains(&(snippet.name, authentication))
+                    );
                     let Some(code) = code else { continue };
                     assert!(code.contains(address) && !code.contains("\n["), "{code}");
                     assert_eq!(code.contains("ca.pem"), requires_tls, "{code}");
-                    assert_eq!(code.contains("PASSWORD"), authentication != Authentication::Anonymous, "{code}");
+                    assert_eq!(
+                        code.contains("PASSWORD"),
+                        authentication != Authentication::Anonymous,
+                        "{code}"
+                    );
                 }
             }
         }

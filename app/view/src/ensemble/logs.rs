@@ -24,7 +24,8 @@ pub struct LogQuery {
 }
 
 impl LogQuery {
-    /// Returns these filters for a whole window. A live one has no end, because a node's clock may be ahead.
+    /// Returns these filters for a whole window. A live one has no end, because a node's clock may
+    /// be ahead.
     #[must_use]
     pub fn within(&self, window: &TimeWindow) -> Self {
         let before = if window.is_live() { String::new() } else { window.to.rfc3339() };
@@ -59,7 +60,8 @@ impl LogPage {
         self.entries = entries;
     }
 
-    /// Merges a newer page into this one. If any log was unreadable, `read_at` doesn't advance, so that its entries are requested again.
+    /// Merges a newer page into this one. If any log was unreadable, `read_at` doesn't advance, so
+    /// that its entries are requested again.
     pub fn merge(&mut self, newer: Self) {
         self.add(newer.entries);
         self.has_older |= newer.has_older;
@@ -75,7 +77,11 @@ impl LogPage {
             return None;
         }
         let last = self.entries.last()?;
-        Some(format!("{}.{:09}Z", last.at().rfc3339().trim_end_matches('Z'), last.at_ns % 1_000_000_000))
+        Some(format!(
+            "{}.{:09}Z",
+            last.at().rfc3339().trim_end_matches('Z'),
+            last.at_ns % 1_000_000_000
+        ))
     }
 }
 

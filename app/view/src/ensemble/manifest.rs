@@ -10,7 +10,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ManifestQuery {
-    /// `Middleware`, `ZookeeperCluster`, `StatefulSet`, `Pod`, `ServiceMonitor` or `PrometheusRule`.
+    /// `Middleware`, `ZookeeperCluster`, `StatefulSet`, `Pod`, `ServiceMonitor` or
+    /// `PrometheusRule`.
     pub kind: String,
     /// The object's name.
     pub object: String,
@@ -27,7 +28,8 @@ pub struct Manifest {
     pub resource_version: String,
     pub yaml: String,
     pub read_at: Timestamp,
-    /// The objects that OpenSaola's package creates for Prometheus. Those that are present are also in `objects`.
+    /// The objects that OpenSaola's package creates for Prometheus. Those that are present are also
+    /// in `objects`.
     #[serde(default)]
     pub monitoring: Vec<(ObjectRef, Presence)>,
 }

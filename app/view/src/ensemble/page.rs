@@ -26,7 +26,8 @@ pub struct ActionAvailability {
 }
 
 impl ActionAvailability {
-    /// Returns whether to list the action at all. A running ensemble can't be started, and a stopped one can only be started or deleted.
+    /// Returns whether to list the action at all. A running ensemble can't be started, and a
+    /// stopped one can only be started or deleted.
     pub const fn is_offered(&self) -> bool {
         !matches!(self.blocked_by, Some(GuardFact::IsStopped { .. }))
     }
@@ -60,7 +61,8 @@ pub struct ActionButton {
 
 /// The reason that an action is unavailable.
 ///
-/// The server puts it into words, so that the overview downloads neither the parser nor the sentences of every [`GuardFact`].
+/// The server puts it into words, so that the overview downloads neither the parser nor the
+/// sentences of every [`GuardFact`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Blocker {
     pub kind: BlockerKind,
@@ -89,10 +91,12 @@ impl From<&GuardFact> for BlockerKind {
 }
 
 impl Blocker {
-    /// Returns whether one sentence covers both. Only a temporary blocker's sentence includes its reason.
+    /// Returns whether one sentence covers both. Only a temporary blocker's sentence includes its
+    /// reason.
     fn reads_like(&self, other: &Self) -> bool {
         match (self.kind, other.kind) {
-            (BlockerKind::Unsupported, BlockerKind::Unsupported) | (BlockerKind::NotGranted(_), BlockerKind::NotGranted(_)) => true,
+            (BlockerKind::Unsupported, BlockerKind::Unsupported)
+            | (BlockerKind::NotGranted(_), BlockerKind::NotGranted(_)) => true,
             _ => self == other,
         }
     }
@@ -156,15 +160,20 @@ impl EnsemblePage {
     /// Returns the findings that are neither expected nor accepted, worst first.
     pub fn open_findings(&self) -> impl Iterator<Item = (&Finding, &Diagnosis)> {
         let all = self.status.findings.iter().zip(&self.diagnoses);
-        all.filter(move |(finding, _)| !self.status.is_expected(finding) && !self.is_accepted(finding))
+        all.filter(move |(finding, _)| {
+            !self.status.is_expected(finding) && !self.is_accepted(finding)
+        })
     }
 
     /// Returns the open finding to fix first. A cause goes before its symptoms.
     pub fn leading_finding(&self) -> Option<(&Finding, &Diagnosis)> {
-        self.open_findings().min_by_key(|(finding, _)| (!matches!(finding, Finding::VotersScaledAway { .. }), !finding.is_root_cause()))
+        self.open_findings().min_by_key(|(finding, _)| {
+            (!matches!(finding, Finding::VotersScaledAway { .. }), !finding.is_root_cause())
+        })
     }
 
-    /// Returns the finding that explains the verdict. A healthy ensemble has none, and neither has one that is being changed.
+    /// Returns the finding that explains the verdict. A healthy ensemble has none, and neither has
+    /// one that is being changed.
     pub fn cause(&self) -> Option<(&Finding, &Diagnosis)> {
         if self.status.health == Health::Healthy || self.status.maintenance.is_some() {
             return None;
@@ -183,7 +192,10 @@ impl EnsemblePage {
         let mut groups: Vec<(&Blocker, Vec<ActionKind>)> = Vec::new();
         for is_temporary in [false, true] {
             for ActionButton { action, blocker } in &self.buttons {
-                let Some(blocker) = blocker.as_ref().filter(|blocker| (blocker.kind == BlockerKind::Temporary) == is_temporary) else {
+                let Some(blocker) = blocker
+                    .as_ref()
+                    .filter(|blocker| (blocker.kind == BlockerKind::Temporary) == is_temporary)
+                else {
                     continue;
                 };
                 match groups.iter_mut().find(|(existing, _)| existing.reads_like(blocker)) {
@@ -195,14 +207,17 @@ impl EnsemblePage {
         groups
     }
 
-    /// Returns whether the ensemble is of a kind that can be adopted. The plan says what blocks that.
+    /// Returns whether the ensemble is of a kind that can be adopted. The plan says what blocks
+    /// that.
     pub fn can_be_adopted(&self) -> bool {
         self.buttons.iter().any(|button| button.action == ActionKind::Adopt)
     }
 
     /// Returns whether nothing is known to block an adoption.
     pub fn can_be_adopted_now(&self) -> bool {
-        self.buttons.iter().any(|button| button.action == ActionKind::Adopt && button.blocker.is_none())
+        self.buttons
+            .iter()
+            .any(|button| button.action == ActionKind::Adopt && button.blocker.is_none())
     }
 
     /// Returns the permissions that the viewer lacks for the listed actions.
@@ -213,7 +228,8 @@ impl EnsemblePage {
         })
     }
 
-    /// Marks the status as unknown, because no update has arrived since `since`. The objects stay as they were.
+    /// Marks the status as unknown, because no update has arrived since `since`. The objects stay
+    /// as they were.
     pub fn unknown_since(self, since: Timestamp) -> Self {
         Self { status: self.status.unknown_since(since), ..self }
     }

@@ -8,11 +8,17 @@ use menagerie_model::{
 use serde::{Deserialize, Serialize};
 
 use super::page::ActionButton;
-use crate::actions::{pod_template::CurrentPodField, security::SecurityOverview, settings::CurrentSetting};
+use crate::actions::{
+    pod_template::CurrentPodField, security::SecurityOverview, settings::CurrentSetting,
+};
 
 /// The actions whose buttons are on this page, and not in the ensemble's header.
-pub const SETTINGS_ACTIONS: [ActionKind; 4] =
-    [ActionKind::Configure, ActionKind::PodTemplate, ActionKind::ExpandVolumes, ActionKind::Security];
+pub const SETTINGS_ACTIONS: [ActionKind; 4] = [
+    ActionKind::Configure,
+    ActionKind::PodTemplate,
+    ActionKind::ExpandVolumes,
+    ActionKind::Security,
+];
 
 /// Each part is read on its own, so one that fails leaves the others.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -30,7 +30,8 @@ pub struct WritesPage {
     /// While the logs are being read, the time that the figures have reached.
     pub read_until: Option<Timestamp>,
     pub gaps: Vec<LogGap>,
-    /// Whether small paths or sessions were dropped, so that any figure but those of the root may be too low.
+    /// Whether small paths or sessions were dropped, so that any figure but those of the root may
+    /// be too low.
     pub is_cut: bool,
     /// In the order of [`WriteKind::ALL`].
     pub kinds: [WriteCount; WriteKind::ALL.len()],

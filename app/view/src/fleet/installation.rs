@@ -1,4 +1,5 @@
-//! The settings of the installation: their sections, the checklist of a new one, and values from the configuration file.
+//! The settings of the installation: their sections, the checklist of a new one, and values from
+//! the configuration file.
 
 use menagerie_model::actions::create::VersionOffer;
 use serde::{Deserialize, Serialize};

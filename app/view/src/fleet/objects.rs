@@ -40,7 +40,8 @@ pub struct RetainedRow {
 pub struct HiddenRow {
     pub name: EnsembleName,
     pub image: Option<String>,
-    /// Whether a user marked it as not being an ensemble. Otherwise its pod didn't respond as a ZooKeeper server.
+    /// Whether a user marked it as not being an ensemble. Otherwise its pod didn't respond as a
+    /// ZooKeeper server.
     pub is_labelled: bool,
     pub can_show: bool,
 }

@@ -89,8 +89,10 @@ impl SearchHit {
     pub const fn needs_opensaola(&self) -> bool {
         matches!(
             self,
-            Self::Page { page: GlobalPage::Packages | GlobalPage::Publish | GlobalPage::NewOperator, .. }
-                | Self::Subpage { page: Subpage::Package, .. }
+            Self::Page {
+                page: GlobalPage::Packages | GlobalPage::Publish | GlobalPage::NewOperator,
+                ..
+            } | Self::Subpage { page: Subpage::Package, .. }
         )
     }
 
@@ -98,15 +100,28 @@ impl SearchHit {
     pub fn is_permitted(&self, rights: &Rights) -> bool {
         match self {
             Self::Action { ensemble, .. } if !ensemble.has_pods() => false,
-            Self::Subpage { ensemble, page } if !ensemble.has_pods() && page.needs_kubernetes() => false,
-            Self::Subpage { ensemble, page: Subpage::Move | Subpage::History } if ensemble.is_tenant() => false,
-            Self::Subpage { ensemble, page: Subpage::TenantSettings } if !ensemble.is_tenant() => false,
+            Self::Subpage { ensemble, page } if !ensemble.has_pods() && page.needs_kubernetes() => {
+                false
+            }
+            Self::Subpage { ensemble, page: Subpage::Move | Subpage::History }
+                if ensemble.is_tenant() =>
+            {
+                false
+            }
+            Self::Subpage { ensemble, page: Subpage::TenantSettings } if !ensemble.is_tenant() => {
+                false
+            }
             Self::Action { ensemble, action } => rights.may(action.descriptor().verb, ensemble),
             Self::Page { page, cluster } => page.is_permitted(rights, cluster),
             Self::Subpage { ensemble, page } => rights.may(page.verb(), ensemble),
-            Self::Znode { ensemble, path, action } => rights.may_at(action.map_or(Verb::ZnodeRead, ZnodeAction::verb), ensemble, path),
+            Self::Znode { ensemble, path, action } => {
+                rights.may_at(action.map_or(Verb::ZnodeRead, ZnodeAction::verb), ensemble, path)
+            }
             Self::User { .. } => rights.may_somewhere(Verb::Admin),
-            Self::Ensemble { .. } | Self::Member { .. } | Self::Node { .. } | Self::Operation { .. } => true,
+            Self::Ensemble { .. }
+            | Self::Member { .. }
+            | Self::Node { .. }
+            | Self::Operation { .. } => true,
         }
     }
 }
@@ -156,9 +171,13 @@ impl GlobalPage {
 
     fn is_permitted(self, rights: &Rights, cluster: &str) -> bool {
         match self {
-            Self::Publish | Self::NewOperator => rights.may_within(Verb::Package, &Scope::Cluster(cluster.into())),
+            Self::Publish | Self::NewOperator => {
+                rights.may_within(Verb::Package, &Scope::Cluster(cluster.into()))
+            }
             Self::Clusters | Self::Addresses => rights.may_everywhere(Verb::Admin),
-            Self::Users | Self::Oidc | Self::Credentials | Self::Onboarding | Self::NewPolicy => rights.may_somewhere(Verb::Admin),
+            Self::Users | Self::Oidc | Self::Credentials | Self::Onboarding | Self::NewPolicy => {
+                rights.may_somewhere(Verb::Admin)
+            }
             Self::Audit => rights.may_somewhere(Verb::AuditRead),
             Self::Receivers => rights.may_somewhere(Verb::Configure),
             Self::Create | Self::NewTenant => rights.may_somewhere(Verb::Create),
@@ -200,7 +219,16 @@ impl Subpage {
     pub const ALL: &[Self] = Self::VARIANTS;
 
     const fn needs_kubernetes(self) -> bool {
-        matches!(self, Self::Logs | Self::Writes | Self::Operations | Self::Settings | Self::Sharing | Self::Manifest | Self::Package)
+        matches!(
+            self,
+            Self::Logs
+                | Self::Writes
+                | Self::Operations
+                | Self::Settings
+                | Self::Sharing
+                | Self::Manifest
+                | Self::Package
+        )
     }
 
     const fn verb(self) -> Verb {
@@ -214,7 +242,13 @@ impl Subpage {
             | Self::Settings
             | Self::TenantSettings
             | Self::Manifest => Verb::View,
-            Self::Znodes | Self::History | Self::Clients | Self::Writes | Self::Usage | Self::Find | Self::Compare => Verb::ZnodeRead,
+            Self::Znodes
+            | Self::History
+            | Self::Clients
+            | Self::Writes
+            | Self::Usage
+            | Self::Find
+            | Self::Compare => Verb::ZnodeRead,
             Self::Logs => Verb::LogRead,
             Self::Audit => Verb::AuditRead,
             Self::Import => Verb::ZnodeWrite,

@@ -27,26 +27,35 @@ pub fn without_name(list: &str, name: &str) -> String {
 
 /// Returns the list with each of `names` once.
 pub fn with_names(list: &str, names: &str) -> String {
-    split_names(names)
-        .fold(list.to_owned(), |list, name| format!("{},{name}", without_name(&list, name)).trim_start_matches(',').to_owned())
+    split_names(names).fold(list.to_owned(), |list, name| {
+        format!("{},{name}", without_name(&list, name)).trim_start_matches(',').to_owned()
+    })
 }
 
 impl WhatIfQuery {
     /// Returns whether nothing is selected.
     pub fn is_empty(&self) -> bool {
-        [&self.nodes, &self.zones, &self.pods].into_iter().all(|list| split_names(list).next().is_none())
+        [&self.nodes, &self.zones, &self.pods]
+            .into_iter()
+            .all(|list| split_names(list).next().is_none())
     }
 
     pub fn includes(&self, domain: &FailureDomain) -> bool {
         let list = if domain.is_zone { &self.zones } else { &self.nodes };
-        (self.cluster.is_empty() || self.cluster == domain.cluster) && split_names(list).any(|name| name == domain.name)
+        (self.cluster.is_empty() || self.cluster == domain.cluster)
+            && split_names(list).any(|name| name == domain.name)
     }
 
-    /// Adds a domain, or removes it if it is included. With domains of two clusters, each name counts in every cluster.
+    /// Adds a domain, or removes it if it is included. With domains of two clusters, each name
+    /// counts in every cluster.
     pub fn toggled(&self, domain: &FailureDomain) -> Self {
         let mut next = self.clone();
         let list = if domain.is_zone { &mut next.zones } else { &mut next.nodes };
-        *list = if self.includes(domain) { without_name(list, &domain.name) } else { with_names(list, &domain.name) };
+        *list = if self.includes(domain) {
+            without_name(list, &domain.name)
+        } else {
+            with_names(list, &domain.name)
+        };
         if self.is_empty() {
             next.cluster.clone_from(&domain.cluster);
         } else if next.is_empty() || self.cluster != domain.cluster {
@@ -116,7 +125,14 @@ mod tests {
     use super::*;
 
     fn node(cluster: &str, name: &str) -> FailureDomain {
-        FailureDomain { cluster: cluster.into(), name: name.into(), is_zone: false, is_cordoned: false, worst: Loss::Margin, ensembles: 1 }
+        FailureDomain {
+            cluster: cluster.into(),
+            name: name.into(),
+            is_zone: false,
+            is_cordoned: false,
+            worst: Loss::Margin,
+            ensembles: 1,
+        }
     }
 
     #[test]

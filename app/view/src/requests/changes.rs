@@ -30,7 +30,8 @@ impl Change {
 /// One page of changes. Each list is newest first.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ChangesPage {
-    /// The requests that the viewer can decide, and the paused changes that they can continue. Only the first page has them.
+    /// The requests that the viewer can decide, and the paused changes that they can continue. Only
+    /// the first page has them.
     pub waiting: Vec<Change>,
     /// Whether more requests wait than are listed.
     pub has_more_waiting: bool,

@@ -14,7 +14,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct DirectPreview {
     pub change: DirectChange,
-    /// The writes of a change to znodes, in order. Only deletions and ACL changes of large subtrees are left out.
+    /// The writes of a change to znodes, in order. Only deletions and ACL changes of large subtrees
+    /// are left out.
     pub writes: Vec<WritePreview>,
     /// The number of writes that were left out.
     pub omitted: u64,
@@ -30,7 +31,15 @@ pub struct DirectPreview {
 impl DirectPreview {
     /// Returns the preview of a change that has no further details.
     pub const fn new(change: DirectChange) -> Self {
-        Self { change, writes: Vec::new(), omitted: 0, counters: 0, no_undo: None, backup_znodes: None, substitute_acl: Vec::new() }
+        Self {
+            change,
+            writes: Vec::new(),
+            omitted: 0,
+            counters: 0,
+            no_undo: None,
+            backup_znodes: None,
+            substitute_acl: Vec::new(),
+        }
     }
 }
 

@@ -16,7 +16,8 @@ use crate::requests::direct_change::DirectPreview;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct RequestQuery {
-    /// The key of a [`RequestView`]. Empty for the inbox if it has requests, and otherwise the open ones.
+    /// The key of a [`RequestView`]. Empty for the inbox if it has requests, and otherwise the open
+    /// ones.
     pub view: String,
     /// The key of a state; empty for all.
     pub state: String,
@@ -27,7 +28,18 @@ pub struct RequestQuery {
 }
 
 /// A selection of the requests that the viewer may see.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RequestView {
@@ -69,7 +81,8 @@ pub struct RequestsPage {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RequestPage {
     pub request: ChangeRequest,
-    /// The effect that the change would have now. `None` for a role, and once the request has stopped waiting.
+    /// The effect that the change would have now. `None` for a role, and once the request has
+    /// stopped waiting.
     pub preview: Option<Preview>,
     /// The warnings of the fresh plan that haven't been accepted yet.
     pub new_warnings: Vec<GuardFact>,

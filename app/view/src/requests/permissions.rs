@@ -30,16 +30,20 @@ pub struct RequestAbilities {
 }
 
 impl Caller {
-    /// Returns whether the caller may know of the request. A requester who has lost sight of an ensemble loses sight of its requests.
+    /// Returns whether the caller may know of the request. A requester who has lost sight of an
+    /// ensemble loses sight of its requests.
     pub fn may_view(&self, request: &ChangeRequest) -> bool {
         match (&request.subject, request.subject.ensemble()) {
-            (Subject::Role(role), _) if self.is_requester => is_within_limit(&self.rights, &role.scope),
+            (Subject::Role(role), _) if self.is_requester => {
+                is_within_limit(&self.rights, &role.scope)
+            }
             (_, Some(name)) if self.is_requester => self.rights.may(Verb::View, name),
             (subject, _) => subject.is_granted(&self.rights, subject.view_verb()),
         }
     }
 
-    /// Checks an action: first visibility, then the role, then the state, then the rule of two people.
+    /// Checks an action: first visibility, then the role, then the state, then the rule of two
+    /// people.
     pub fn check(&self, action: RequestAction, request: &ChangeRequest) -> Result<(), AppError> {
         if !self.may_view(request) {
             return Err(AppError::NoRequest { id: request.id.0.clone() });
@@ -48,11 +52,16 @@ impl Caller {
             return Err(AppError::NotRequester);
         }
         let missing = match action {
-            RequestAction::Withdraw | RequestAction::Override if self.is_requester => match &request.subject {
-                Subject::Role(role) => (!may_request_role(&self.rights, &role.scope)).then_some(Verb::Admin),
-                subject => subject.missing_verb(&self.rights),
-            },
-            _ => Some(request.subject.approve_verb()).filter(|verb| !request.subject.is_granted(&self.rights, *verb)),
+            RequestAction::Withdraw | RequestAction::Override if self.is_requester => {
+                match &request.subject {
+                    Subject::Role(role) => {
+                        (!may_request_role(&self.rights, &role.scope)).then_some(Verb::Admin)
+                    }
+                    subject => subject.missing_verb(&self.rights),
+                }
+            }
+            _ => Some(request.subject.approve_verb())
+                .filter(|verb| !request.subject.is_granted(&self.rights, *verb)),
         };
         if let Some(verb) = missing {
             return Err(AppError::Forbidden { verb });
@@ -61,19 +70,26 @@ impl Caller {
             return Err(AppError::WrongRequestState { state: request.state });
         }
         match self.approval_refusal() {
-            Some(refusal) if action == RequestAction::Approve => Err(AppError::ApprovalRefused { refusal }),
+            Some(refusal) if action == RequestAction::Approve => {
+                Err(AppError::ApprovalRefused { refusal })
+            }
             _ => Ok(()),
         }
     }
 
     pub fn abilities(&self, request: &ChangeRequest) -> RequestAbilities {
         // Requesters withdraw their own requests.
-        let offered = RequestAction::ALL.into_iter().filter(|action| !(self.is_requester && *action == RequestAction::Decline));
+        let offered = RequestAction::ALL
+            .into_iter()
+            .filter(|action| !(self.is_requester && *action == RequestAction::Decline));
         let refusal = match self.check(RequestAction::Approve, request) {
             Err(AppError::ApprovalRefused { refusal }) => Some(refusal),
             _ => None,
         };
-        RequestAbilities { actions: offered.filter(|action| self.check(*action, request).is_ok()).collect(), refusal }
+        RequestAbilities {
+            actions: offered.filter(|action| self.check(*action, request).is_ok()).collect(),
+            refusal,
+        }
     }
 
     const fn approval_refusal(&self) -> Option<ApprovalRefusal> {
@@ -91,21 +107,27 @@ impl Caller {
 
 /// Returns whether a caller may file or withdraw the account's requests for roles in a scope.
 ///
-/// A session may. A token must reach the scope, and doesn't speak for the account if it was narrowed there. It has only one role, so of
-/// unrelated roles, such as operator and editor, either is enough.
+/// A session may. A token must reach the scope, and doesn't speak for the account if it was
+/// narrowed there. It has only one role, so of unrelated roles, such as operator and editor, either
+/// is enough.
 pub fn may_request_role(rights: &Rights, scope: &Scope) -> bool {
     let Some(limit) = rights.limit() else { return true };
-    let in_scope = |binding: &Binding| Some(Binding { role: binding.role, scope: binding.scope.intersect(scope)? });
+    let in_scope = |binding: &Binding| {
+        Some(Binding { role: binding.role, scope: binding.scope.intersect(scope)? })
+    };
     let held: Vec<Binding> = rights.bindings().iter().filter_map(in_scope).collect();
-    let has_highest_role =
-        held.iter().any(|binding| binding.role == limit.role) && !held.iter().any(|binding| outranks(binding.role, limit.role));
-    is_within_limit(rights, scope) && (has_highest_role || held.iter().all(|binding| rights.includes(binding)))
+    let has_highest_role = held.iter().any(|binding| binding.role == limit.role)
+        && !held.iter().any(|binding| outranks(binding.role, limit.role));
+    is_within_limit(rights, scope)
+        && (has_highest_role || held.iter().all(|binding| rights.includes(binding)))
 }
 
-/// Returns whether `role` grants all that `other` does and more, or makes changes while `other` only reads.
+/// Returns whether `role` grants all that `other` does and more, or makes changes while `other`
+/// only reads.
 fn outranks(role: Role, other: Role) -> bool {
     let is_read_only = |role: Role| matches!(role, Role::Viewer | Role::Auditor);
-    let grants_more = role != other && Verb::ALL.into_iter().all(|verb| role.may(verb) || !other.may(verb));
+    let grants_more =
+        role != other && Verb::ALL.into_iter().all(|verb| role.may(verb) || !other.may(verb));
     grants_more || (is_read_only(other) && !is_read_only(role))
 }
 
@@ -114,7 +136,18 @@ fn is_within_limit(rights: &Rights, scope: &Scope) -> bool {
 }
 
 /// An action on an open request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RequestAction {

@@ -1,4 +1,5 @@
-//! Onboarding a team: the roles of its users and groups in a scope, together with that scope's first policy.
+//! Onboarding a team: the roles of its users and groups in a scope, together with that scope's
+//! first policy.
 
 use menagerie_model::{
     access::{Role, Scope, Verb},
@@ -25,7 +26,8 @@ pub const MAX_GRANTS: usize = 50;
 pub const CREATE_ACCOUNTS: &str = "create_accounts";
 /// The roles that most teams need. The form collapses the fields of the others.
 pub const COMMON_ROLES: [Role; 3] = [Role::Operator, Role::Approver, Role::Editor];
-pub const OTHER_ROLES: [Role; Role::ALL.len() - COMMON_ROLES.len()] = [Role::Viewer, Role::Admin, Role::Auditor];
+pub const OTHER_ROLES: [Role; Role::ALL.len() - COMMON_ROLES.len()] =
+    [Role::Viewer, Role::Admin, Role::Auditor];
 
 const GROUP_PREFIX: &str = "group:";
 const MAX_ACCOUNT_CHARS: u16 = 100;
@@ -48,16 +50,25 @@ impl NewTeam {
             errors.push(PolicyField::Team.invalid(FieldError::Missing));
         }
         if self.grants.is_empty() {
-            errors.push(InvalidField { field: Field::Grantees(Role::Operator), error: OnboardingError::NoGrants.into() });
+            errors.push(InvalidField {
+                field: Field::Grantees(Role::Operator),
+                error: OnboardingError::NoGrants.into(),
+            });
         }
-        errors.extend(self.grants.get(MAX_GRANTS).map(|grant| grant.invalid(OnboardingError::TooManyGrants)));
-        errors.extend(self.grants.iter().find_map(|grant| Some(grant.invalid(grant.grantee.error()?))));
+        errors.extend(
+            self.grants.get(MAX_GRANTS).map(|grant| grant.invalid(OnboardingError::TooManyGrants)),
+        );
+        errors.extend(
+            self.grants.iter().find_map(|grant| Some(grant.invalid(grant.grantee.error()?))),
+        );
         errors
     }
 
     /// Returns whether the policy asks for approvals that none of the granted roles can give.
     pub fn lacks_approver(&self) -> bool {
-        let needs_approval = PolicyAction::ALL.into_iter().any(|action| self.policy.rule(action) == Rule::NeedsApproval);
+        let needs_approval = PolicyAction::ALL
+            .into_iter()
+            .any(|action| self.policy.rule(action) == Rule::NeedsApproval);
         needs_approval && !self.grants.iter().any(|grant| grant.role.may(Verb::Approve))
     }
 }
@@ -87,7 +98,9 @@ impl Grantee {
     pub fn parse(text: &str) -> Self {
         let text = text.trim();
         match text.split_at_checked(GROUP_PREFIX.len()) {
-            Some((prefix, name)) if prefix.eq_ignore_ascii_case(GROUP_PREFIX) => Self::Group(name.trim().to_owned()),
+            Some((prefix, name)) if prefix.eq_ignore_ascii_case(GROUP_PREFIX) => {
+                Self::Group(name.trim().to_owned())
+            }
             _ => Self::Account(text.to_owned()),
         }
     }
@@ -107,10 +120,16 @@ impl Grantee {
 }
 
 impl PolicyForm {
-    /// Returns the form for a new team. It suggests that presets are free, and that whatever ends the service needs a second person.
+    /// Returns the form for a new team. It suggests that presets are free, and that whatever ends
+    /// the service needs a second person.
     pub fn for_new_team(scope: &str) -> Self {
-        let rules = [PolicyAction::CustomSize, PolicyAction::Stop, PolicyAction::Delete].map(|action| (action, Rule::NeedsApproval));
-        let policy = Policy { presets: Preset::ALL.into(), rules: rules.into(), ..Policy::new(Scope::Everything) };
+        let rules = [PolicyAction::CustomSize, PolicyAction::Stop, PolicyAction::Delete]
+            .map(|action| (action, Rule::NeedsApproval));
+        let policy = Policy {
+            presets: Preset::ALL.into(),
+            rules: rules.into(),
+            ..Policy::new(Scope::Everything)
+        };
         let mut form = Self::new(&policy, StoredPolicy::ABSENT);
         form.set(Field::Scope.key(), scope);
         form
@@ -118,8 +137,14 @@ impl PolicyForm {
 
     /// Reads the team. Each role has a field with one grantee on each line.
     pub fn team(&self, policy: Policy) -> NewTeam {
-        let grants = |role: Role| self.lines(role.key()).map(move |line| Grant { grantee: Grantee::parse(line), role });
-        NewTeam { policy, grants: Role::ALL.into_iter().flat_map(grants).collect(), create_accounts: self.is_checked(CREATE_ACCOUNTS) }
+        let grants = |role: Role| {
+            self.lines(role.key()).map(move |line| Grant { grantee: Grantee::parse(line), role })
+        };
+        NewTeam {
+            policy,
+            grants: Role::ALL.into_iter().flat_map(grants).collect(),
+            create_accounts: self.is_checked(CREATE_ACCOUNTS),
+        }
     }
 }
 
@@ -181,7 +206,11 @@ mod tests {
         let grantees: Vec<_> = grants.into_iter().map(|grant| grant.grantee).collect();
         assert_eq!(
             grantees,
-            [Grantee::Account("Lin, Mei".into()), Grantee::Group("cn=ops,dc=example".into()), Grantee::Account("a林梅".into())]
+            [
+                Grantee::Account("Lin, Mei".into()),
+                Grantee::Group("cn=ops,dc=example".into()),
+                Grantee::Account("a林梅".into())
+            ]
         );
     }
 
@@ -194,12 +223,19 @@ mod tests {
             ("x".repeat(101), FieldError::TooLong { limit: 100 }),
             ("x\n".repeat(MAX_GRANTS + 1), OnboardingError::TooManyGrants.into()),
         ] {
-            assert_eq!(team(Role::Operator, &grantees).errors(), [InvalidField { field: Field::Grantees(Role::Operator), error }]);
+            assert_eq!(
+                team(Role::Operator, &grantees).errors(),
+                [InvalidField { field: Field::Grantees(Role::Operator), error }]
+            );
         }
     }
 
     #[test]
     fn suggested_policy_needs_approver_or_admin() {
-        assert_eq!([Role::Operator, Role::Approver, Role::Admin].map(|role| team(role, "mei").lacks_approver()), [true, false, false]);
+        assert_eq!(
+            [Role::Operator, Role::Approver, Role::Admin]
+                .map(|role| team(role, "mei").lacks_approver()),
+            [true, false, false]
+        );
     }
 }

@@ -6,7 +6,10 @@ use menagerie_model::{
     kubernetes::quantity::Quantity,
     self_service::{
         capacity::Resource,
-        policy::{MAX_ENTRIES, Policy, PolicyError, PolicyField, allow_list::is_pattern, defaults::parse, validate::excerpt},
+        policy::{
+            MAX_ENTRIES, Policy, PolicyError, PolicyField, allow_list::is_pattern, defaults::parse,
+            validate::excerpt,
+        },
     },
 };
 
@@ -18,13 +21,19 @@ pub fn parse_amount(resource: Resource, input: &str) -> Result<u64, FieldError> 
     let not_a_quantity = || FieldError::NotAQuantity { value: input.to_owned() };
     let milli = || Quantity::parse(input).map(Quantity::milli).ok_or_else(not_a_quantity);
     match resource {
-        Resource::Ensembles | Resource::Members => input.parse().map_err(|_| FieldError::NotANumber { value: input.to_owned() }),
-        Resource::Cpu => Some(milli()?).filter(|milli| *milli <= MAX_AMOUNT).map(|milli| milli as u64).ok_or_else(not_a_quantity),
+        Resource::Ensembles | Resource::Members => {
+            input.parse().map_err(|_| FieldError::NotANumber { value: input.to_owned() })
+        }
+        Resource::Cpu => Some(milli()?)
+            .filter(|milli| *milli <= MAX_AMOUNT)
+            .map(|milli| milli as u64)
+            .ok_or_else(not_a_quantity),
         // `512m` is half a byte, and a common slip for `512Mi`.
         Resource::Memory | Resource::Storage if input.ends_with('m') => Err(not_a_quantity()),
-        Resource::Memory | Resource::Storage => {
-            Some(milli()?.div_ceil(1000)).filter(|bytes| *bytes <= MAX_AMOUNT).map(|bytes| bytes as u64).ok_or_else(not_a_quantity)
-        }
+        Resource::Memory | Resource::Storage => Some(milli()?.div_ceil(1000))
+            .filter(|bytes| *bytes <= MAX_AMOUNT)
+            .map(|bytes| bytes as u64)
+            .ok_or_else(not_a_quantity),
     }
 }
 
@@ -34,7 +43,9 @@ const MAX_AMOUNT: u128 = 10_u128.pow(18) - 1;
 /// Returns why this line of `pod_defaults` is invalid, if it is.
 pub(crate) fn default_error(policy: &Policy, line: &str) -> Option<FieldError> {
     match parse(line) {
-        Some((key, value)) if policy.pod_default(key) == Some(value) => check_value(key, PodTemplateSource::StatefulSet, value).err(),
+        Some((key, value)) if policy.pod_default(key) == Some(value) => {
+            check_value(key, PodTemplateSource::StatefulSet, value).err()
+        }
         _ => Some(PolicyError::NotADefault { value: excerpt(line) }.into()),
     }
 }
@@ -45,8 +56,13 @@ const MAX_ENTRY_CHARS: u16 = 200;
 
 /// Returns the first error of each field of a normalised policy.
 pub fn policy_errors(policy: &Policy) -> Vec<InvalidField> {
-    let scope = policy.scope.path().map(|_| InvalidField { field: Field::Scope, error: FieldError::PathNotAllowed });
-    let fields = PolicyField::ALL.into_iter().filter_map(|field| Some(field.invalid(field_error(policy, field)?)));
+    let scope = policy
+        .scope
+        .path()
+        .map(|_| InvalidField { field: Field::Scope, error: FieldError::PathNotAllowed });
+    let fields = PolicyField::ALL
+        .into_iter()
+        .filter_map(|field| Some(field.invalid(field_error(policy, field)?)));
     scope.into_iter().chain(fields).collect()
 }
 
@@ -56,7 +72,11 @@ fn field_error(policy: &Policy, field: PolicyField) -> Option<FieldError> {
         return Some(PolicyError::TooManyEntries.into());
     }
     let error = entries.iter().find_map(|entry| entry_error(field, entry));
-    if field == PolicyField::PodDefaults { error.or_else(|| entries.iter().find_map(|line| default_error(policy, line))) } else { error }
+    if field == PolicyField::PodDefaults {
+        error.or_else(|| entries.iter().find_map(|line| default_error(policy, line)))
+    } else {
+        error
+    }
 }
 
 fn entry_error(field: PolicyField, entry: &str) -> Option<FieldError> {
@@ -80,7 +100,9 @@ fn entry_error(field: PolicyField, entry: &str) -> Option<FieldError> {
 fn is_version(text: &str) -> bool {
     let (numbers, suffix) = text.split_once('-').unwrap_or((text, ""));
     let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-    numbers.split('.').all(is_number) && !text.ends_with('-') && suffix.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c))
+    numbers.split('.').all(is_number)
+        && !text.ends_with('-')
+        && suffix.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c))
 }
 
 #[cfg(test)]
@@ -92,9 +114,12 @@ mod tests {
 
     #[test]
     fn parse_rejects_invalid_amounts() {
-        for (resource, input) in
-            [(Resource::Members, "1.5"), (Resource::Cpu, "-1"), (Resource::Memory, "512m"), (Resource::Storage, "99Ei")]
-        {
+        for (resource, input) in [
+            (Resource::Members, "1.5"),
+            (Resource::Cpu, "-1"),
+            (Resource::Memory, "512m"),
+            (Resource::Storage, "99Ei"),
+        ] {
             assert!(parse_amount(resource, input).is_err(), "{input}");
         }
     }
@@ -124,7 +149,10 @@ mod tests {
             labels: Some(strings(&["example.com/*", "team"])),
             ..PodAllowLists::default()
         };
-        assert_eq!(policy_errors(&Policy { pods: lists, ..Policy::new("alpha/orders".parse().unwrap()) }), []);
+        assert_eq!(
+            policy_errors(&Policy { pods: lists, ..Policy::new("alpha/orders".parse().unwrap()) }),
+            []
+        );
     }
 
     #[test]
@@ -133,7 +161,10 @@ mod tests {
             team: "x".repeat(81),
             contact: "a\0b".into(),
             versions: strings(&["3.9", "3.x"]),
-            pods: PodAllowLists { tolerations: Some(strings(&["pool=a:NoSchedule"])), ..PodAllowLists::default() },
+            pods: PodAllowLists {
+                tolerations: Some(strings(&["pool=a:NoSchedule"])),
+                ..PodAllowLists::default()
+            },
             windows: vec!["Mon 09:00-10:00".parse().unwrap(); 51],
             ..Policy::new("alpha:/config".parse().unwrap())
         };
@@ -143,7 +174,8 @@ mod tests {
             PolicyField::Team.invalid(FieldError::TooLong { limit: 80 }),
             PolicyField::Contact.invalid(PolicyError::ControlCharacter),
             PolicyField::Versions.invalid(PolicyError::NotAVersion { value: "3.x".into() }),
-            PolicyField::Tolerations.invalid(PolicyError::NotAPattern { value: "pool=a:NoSchedule".into() }),
+            PolicyField::Tolerations
+                .invalid(PolicyError::NotAPattern { value: "pool=a:NoSchedule".into() }),
             PolicyField::Windows.invalid(PolicyError::TooManyEntries),
         ];
         assert_eq!(errors[1..], expected);

@@ -16,7 +16,9 @@ use menagerie_model::{
     form_field::{Field, FieldError, InvalidField},
     self_service::{
         capacity::Resource,
-        policy::{PodAllowLists, Policy, PolicyAction, PolicyField, Rule, StoredPolicy, validate::excerpt},
+        policy::{
+            PodAllowLists, Policy, PolicyAction, PolicyField, Rule, StoredPolicy, validate::excerpt,
+        },
     },
 };
 use serde::{Deserialize, Serialize};
@@ -31,7 +33,8 @@ pub use page::{FormState, PoliciesPage, PoliciesQuery, PolicyEditorPage, PolicyP
 /// An allow-list without entries. An empty field can't say that, because it allows everything.
 const NOTHING: &str = "-";
 
-/// A form's input by field name. Each preset is a checkbox, and each action a choice of rule, named by its key.
+/// A form's input by field name. Each preset is a checkbox, and each action a choice of rule, named
+/// by its key.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct PolicyForm(BTreeMap<String, String>);
@@ -67,19 +70,24 @@ impl PolicyForm {
         form
     }
 
-    /// Returns the form of a stored policy, or a blank one, which knows the values that it begins with.
+    /// Returns the form of a stored policy, or a blank one, which knows the values that it begins
+    /// with.
     pub fn open(stored: Option<&StoredPolicy>) -> Self {
-        let mut form = stored.map_or_else(Self::default, |stored| Self::new(&stored.policy, stored.revision));
+        let mut form =
+            stored.map_or_else(Self::default, |stored| Self::new(&stored.policy, stored.revision));
         // A choice is never sent empty.
         for action in PolicyAction::ALL {
-            form.0.entry(action.key().to_owned()).or_insert_with(|| Rule::default().key().to_owned());
+            form.0
+                .entry(action.key().to_owned())
+                .or_insert_with(|| Rule::default().key().to_owned());
         }
         let original = Original::of(&form);
         form.set(Original::FIELD, original.as_str());
         form
     }
 
-    /// Applies the user's edits to a policy that was saved after this form was opened. The revision stays, so that a review follows.
+    /// Applies the user's edits to a policy that was saved after this form was opened. The revision
+    /// stays, so that a review follows.
     pub fn rebase(&mut self, current: &Self) {
         let original = Original::from_field(self.get(Original::FIELD));
         if original.is_unknown() {
@@ -122,9 +130,12 @@ impl PolicyForm {
         self.get(name).lines().map(str::trim).filter(|line| !line.is_empty())
     }
 
-    /// Returns the input that a review passes on in hidden fields. The review has its own buttons and reason field.
+    /// Returns the input that a review passes on in hidden fields. The review has its own buttons
+    /// and reason field.
     pub fn reviewed_fields(&self) -> impl Iterator<Item = (&String, &String)> {
-        self.0.iter().filter(|(name, text)| !text.is_empty() && !["step", Field::Reason.key()].contains(&name.as_str()))
+        self.0.iter().filter(|(name, text)| {
+            !text.is_empty() && !["step", Field::Reason.key()].contains(&name.as_str())
+        })
     }
 
     pub fn scope(&self) -> &str {
@@ -156,16 +167,21 @@ impl PolicyForm {
         }
     }
 
-    /// Reads the policy of `scope`. Malformed fields are left unset and reported, so that the others can still be validated.
+    /// Reads the policy of `scope`. Malformed fields are left unset and reported, so that the
+    /// others can still be validated.
     pub fn parse(&self, scope: Scope) -> (Policy, Vec<InvalidField>) {
         let text = |field: PolicyField| self.get(field.key());
         let lines = |field: PolicyField| self.lines(field.key());
-        let versions = text(PolicyField::Versions).split(|c: char| c.is_whitespace() || [',', '，'].contains(&c));
+        let versions = text(PolicyField::Versions)
+            .split(|c: char| c.is_whitespace() || [',', '，'].contains(&c));
         let mut errors = Vec::new();
         let mut policy = Policy {
             team: text(PolicyField::Team).to_owned(),
             contact: text(PolicyField::Contact).to_owned(),
-            presets: Preset::ALL.into_iter().filter(|preset| self.is_checked(preset.key())).collect(),
+            presets: Preset::ALL
+                .into_iter()
+                .filter(|preset| self.is_checked(preset.key()))
+                .collect(),
             versions: versions.filter(|version| !version.is_empty()).map(str::to_owned).collect(),
             pods: PodAllowLists {
                 tolerations: self.allow_list(PolicyField::Tolerations),
@@ -178,10 +194,22 @@ impl PolicyForm {
             pod_defaults: lines(PolicyField::PodDefaults).map(str::to_owned).collect(),
             rules: or_report(self.rules(), &mut errors),
             time_zone: text(PolicyField::TimeZone).to_owned(),
-            windows: or_report(parse_entries(PolicyField::Windows, lines(PolicyField::Windows)), &mut errors),
-            freezes: or_report(parse_entries(PolicyField::Freezes, lines(PolicyField::Freezes)), &mut errors),
-            backups: or_report(parse_choice(PolicyField::Backups, text(PolicyField::Backups)), &mut errors),
-            znode_reasons: or_report(parse_choice(PolicyField::ZnodeReasons, text(PolicyField::ZnodeReasons)), &mut errors),
+            windows: or_report(
+                parse_entries(PolicyField::Windows, lines(PolicyField::Windows)),
+                &mut errors,
+            ),
+            freezes: or_report(
+                parse_entries(PolicyField::Freezes, lines(PolicyField::Freezes)),
+                &mut errors,
+            ),
+            backups: or_report(
+                parse_choice(PolicyField::Backups, text(PolicyField::Backups)),
+                &mut errors,
+            ),
+            znode_reasons: or_report(
+                parse_choice(PolicyField::ZnodeReasons, text(PolicyField::ZnodeReasons)),
+                &mut errors,
+            ),
             ..Policy::new(scope)
         };
         for resource in Resource::ALL {
@@ -200,8 +228,12 @@ impl PolicyForm {
     }
 
     fn rules(&self) -> Result<BTreeMap<PolicyAction, Rule>, InvalidField> {
-        let choices = PolicyAction::ALL.into_iter().map(|action| (action.key(), self.get(action.key())));
-        choices.filter(|(_, rule)| !rule.is_empty()).map(|(action, rule)| parse_rule(action, rule)).collect()
+        let choices =
+            PolicyAction::ALL.into_iter().map(|action| (action.key(), self.get(action.key())));
+        choices
+            .filter(|(_, rule)| !rule.is_empty())
+            .map(|(action, rule)| parse_rule(action, rule))
+            .collect()
     }
 }
 
@@ -223,29 +255,49 @@ pub const fn ceiling_field(resource: Resource) -> PolicyField {
 }
 
 pub fn parse_ceiling(resource: Resource, input: Option<&str>) -> Result<Option<u64>, InvalidField> {
-    input.map(|input| parse_amount(resource, input)).transpose().map_err(|error| ceiling_field(resource).invalid(error))
+    input
+        .map(|input| parse_amount(resource, input))
+        .transpose()
+        .map_err(|error| ceiling_field(resource).invalid(error))
 }
 
 /// Parses windows or freezes, and fails with the first malformed one.
-pub fn parse_entries<T>(field: PolicyField, entries: impl IntoIterator<Item: AsRef<str>>) -> Result<Vec<T>, InvalidField>
+pub fn parse_entries<T>(
+    field: PolicyField,
+    entries: impl IntoIterator<Item: AsRef<str>>,
+) -> Result<Vec<T>, InvalidField>
 where
     T: std::str::FromStr<Err: Into<FieldError>>,
 {
-    entries.into_iter().map(|entry| T::from_str(entry.as_ref()).map_err(|error| field.invalid(error))).collect()
+    entries
+        .into_iter()
+        .map(|entry| T::from_str(entry.as_ref()).map_err(|error| field.invalid(error)))
+        .collect()
 }
 
 /// Parses a field that has one of a few keys, or is empty.
-pub fn parse_choice<T: std::str::FromStr>(field: PolicyField, key: &str) -> Result<Option<T>, InvalidField> {
+pub fn parse_choice<T: std::str::FromStr>(
+    field: PolicyField,
+    key: &str,
+) -> Result<Option<T>, InvalidField> {
     match key.trim() {
         "" => Ok(None),
-        key => key.parse().map(Some).map_err(|_| field.invalid(FieldError::NotOffered { value: excerpt(key) })),
+        key => key
+            .parse()
+            .map(Some)
+            .map_err(|_| field.invalid(FieldError::NotOffered { value: excerpt(key) })),
     }
 }
 
 /// Parses the keys of an action and its rule.
 pub fn parse_rule(action: &str, rule: &str) -> Result<(PolicyAction, Rule), InvalidField> {
-    let not_offered = |value: &str| PolicyField::Rules.invalid(FieldError::NotOffered { value: value.to_owned() });
-    Ok((PolicyAction::from_key(action).ok_or_else(|| not_offered(action))?, Rule::from_key(rule).ok_or_else(|| not_offered(rule))?))
+    let not_offered = |value: &str| {
+        PolicyField::Rules.invalid(FieldError::NotOffered { value: value.to_owned() })
+    };
+    Ok((
+        PolicyAction::from_key(action).ok_or_else(|| not_offered(action))?,
+        Rule::from_key(rule).ok_or_else(|| not_offered(rule))?,
+    ))
 }
 
 /// Parses the scope of a policy, which has no znode path.

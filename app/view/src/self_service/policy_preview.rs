@@ -28,7 +28,8 @@ pub struct PolicyPreview {
     /// Those that run a version that isn't listed. They keep running it.
     pub unlisted_versions: Sample<EnsembleName>,
     pub over_ceiling: Vec<OverCeiling>,
-    /// Whether all clusters of the scope are reachable. If not, ensembles and their use are the last known ones.
+    /// Whether all clusters of the scope are reachable. If not, ensembles and their use are the
+    /// last known ones.
     pub is_current: bool,
     /// The open requests that the policy would refuse, delay or send to an approver.
     pub requests: Sample<AffectedRequest>,
@@ -39,7 +40,9 @@ pub struct PolicyPreview {
 impl PolicyPreview {
     /// Returns whether the same policy is stored already.
     pub const fn is_unchanged(&self) -> bool {
-        self.revision != menagerie_model::self_service::policy::StoredPolicy::ABSENT && self.fields.is_empty() && self.rules.is_empty()
+        self.revision != menagerie_model::self_service::policy::StoredPolicy::ABSENT
+            && self.fields.is_empty()
+            && self.rules.is_empty()
     }
 }
 
@@ -88,7 +91,11 @@ pub struct FieldChange {
 impl FieldChange {
     pub fn between(before: &Policy, after: &Policy) -> Vec<Self> {
         let fields = PolicyField::ALL.into_iter().filter(|field| *field != PolicyField::Rules);
-        let changes = fields.map(|field| Self { field, before: before.entries(field), after: after.entries(field) });
+        let changes = fields.map(|field| Self {
+            field,
+            before: before.entries(field),
+            after: after.entries(field),
+        });
         changes.filter(|change| change.before != change.after).collect()
     }
 }
@@ -111,7 +118,11 @@ impl RuleChange {
             after: after.rule(action),
             effective: Rule::strictest(wider.iter().chain([after]), action),
         };
-        PolicyAction::ALL.into_iter().map(compare).filter(|change| change.before != change.after).collect()
+        PolicyAction::ALL
+            .into_iter()
+            .map(compare)
+            .filter(|change| change.before != change.after)
+            .collect()
     }
 }
 
@@ -137,13 +148,28 @@ mod tests {
     use super::*;
 
     fn policy(rules: &[(PolicyAction, Rule)]) -> Policy {
-        Policy { rules: rules.iter().copied().collect(), ..Policy::new("alpha/orders".parse().unwrap()) }
+        Policy {
+            rules: rules.iter().copied().collect(),
+            ..Policy::new("alpha/orders".parse().unwrap())
+        }
     }
 
     #[test]
     fn rule_change_shows_stricter_wider_policy() {
         let action = PolicyAction::Delete;
-        let changes = RuleChange::between(&policy(&[(action, Rule::Forbidden)]), &policy(&[]), &[policy(&[(action, Rule::NeedsApproval)])]);
-        assert_eq!(changes, [RuleChange { action, before: Rule::Forbidden, after: Rule::Free, effective: Rule::NeedsApproval }]);
+        let changes = RuleChange::between(
+            &policy(&[(action, Rule::Forbidden)]),
+            &policy(&[]),
+            &[policy(&[(action, Rule::NeedsApproval)])],
+        );
+        assert_eq!(
+            changes,
+            [RuleChange {
+                action,
+                before: Rule::Forbidden,
+                after: Rule::Free,
+                effective: Rule::NeedsApproval
+            }]
+        );
     }
 }

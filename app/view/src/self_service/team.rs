@@ -80,7 +80,11 @@ impl<T> Paged<T> {
     pub fn new(all: Vec<T>, page: &str) -> Self {
         let total = all.len();
         let page = page.parse::<usize>().unwrap_or(1).min(total.div_ceil(PAGE_SIZE)).max(1);
-        Self { rows: all.into_iter().skip((page - 1) * PAGE_SIZE).take(PAGE_SIZE).collect(), page, total }
+        Self {
+            rows: all.into_iter().skip((page - 1) * PAGE_SIZE).take(PAGE_SIZE).collect(),
+            page,
+            total,
+        }
     }
 }
 
@@ -110,11 +114,20 @@ mod tests {
 
     #[test]
     fn page_number_falls_back_to_nearest_page() {
-        for (total, input, page, rows) in
-            [(0, "3", 1, 0), (50, "2", 1, 50), (51, "2", 2, 1), (51, "9", 2, 1), (51, "0", 1, 50), (51, "x", 1, 50)]
-        {
+        for (total, input, page, rows) in [
+            (0, "3", 1, 0),
+            (50, "2", 1, 50),
+            (51, "2", 2, 1),
+            (51, "9", 2, 1),
+            (51, "0", 1, 50),
+            (51, "x", 1, 50),
+        ] {
             let paged = Paged::new(vec![(); total], input);
-            assert_eq!((paged.page, paged.rows.len()), (page, rows), "page {input} of {total} rows");
+            assert_eq!(
+                (paged.page, paged.rows.len()),
+                (page, rows),
+                "page {input} of {total} rows"
+            );
         }
     }
 }

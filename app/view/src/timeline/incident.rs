@@ -1,4 +1,5 @@
-//! Groups the timeline's entries by incident: a period in which the ensemble wasn't healthy, or was being changed.
+//! Groups the timeline's entries by incident: a period in which the ensemble wasn't healthy, or was
+//! being changed.
 
 use std::collections::HashSet;
 
@@ -32,9 +33,21 @@ pub struct Incident {
 
 impl Incident {
     /// Returns the incident that this state starts, if any.
-    pub fn open(began: Option<Timestamp>, health: Health, maintenance: Option<Maintenance>) -> Option<Self> {
-        let is_normal = matches!(health, Health::Healthy | Health::Stopped) && maintenance.is_none();
-        (!is_normal).then_some(Self { began, ended: None, health, maintenance, worst_ms: 0, is_operation: false })
+    pub fn open(
+        began: Option<Timestamp>,
+        health: Health,
+        maintenance: Option<Maintenance>,
+    ) -> Option<Self> {
+        let is_normal =
+            matches!(health, Health::Healthy | Health::Stopped) && maintenance.is_none();
+        (!is_normal).then_some(Self {
+            began,
+            ended: None,
+            health,
+            maintenance,
+            worst_ms: 0,
+            is_operation: false,
+        })
     }
 
     const fn rank(&self) -> (bool, u8) {
@@ -43,7 +56,9 @@ impl Incident {
 
     /// Takes in the change from one state to the next. Each is the incident that it would start.
     fn observe(&mut self, before: Option<Self>, after: Option<Self>, at: Timestamp) {
-        if let Some(since) = before.filter(|before| before.rank() == self.rank()).and_then(|before| before.began) {
+        if let Some(since) =
+            before.filter(|before| before.rank() == self.rank()).and_then(|before| before.began)
+        {
             self.worst_ms += at.ms().abs_diff(since.ms());
         }
         if let Some(after) = after.filter(|after| after.rank() < self.rank()) {
@@ -54,7 +69,8 @@ impl Incident {
         }
     }
 
-    /// Returns whether an entry at this time still belongs to it. Once it has ended, a trigger starts something new.
+    /// Returns whether an entry at this time still belongs to it. Once it has ended, a trigger
+    /// starts something new.
     fn includes(&self, at: Timestamp, is_triggered: bool) -> bool {
         let tail_ms = if self.is_operation { RECORDING_MS } else { TAIL_MS };
         self.ended.is_none_or(|ended| at <= ended || at <= ended.plus_ms(tail_ms) && !is_triggered)
@@ -69,9 +85,11 @@ pub struct EntryGroup {
     pub entries: Vec<Entry>,
 }
 
-/// Groups entries, which are and stay newest first. `ongoing` is the incident that was open before the oldest.
+/// Groups entries, which are and stay newest first. `ongoing` is the incident that was open before
+/// the oldest.
 pub fn group_by_incident(entries: Vec<Entry>, ongoing: Option<Incident>) -> Vec<EntryGroup> {
-    let triggers: HashSet<Timestamp> = entries.iter().filter(|(_, event)| is_trigger(event)).map(|(at, _)| *at).collect();
+    let triggers: HashSet<Timestamp> =
+        entries.iter().filter(|(_, event)| is_trigger(event)).map(|(at, _)| *at).collect();
     let mut groups = vec![EntryGroup { incident: ongoing, entries: Vec::new() }];
     let mut state = ongoing;
     // The start and the end of the latest operation.
@@ -79,7 +97,9 @@ pub fn group_by_incident(entries: Vec<Entry>, ongoing: Option<Incident>) -> Vec<
     for entry in entries.into_iter().rev() {
         let (at, before) = (entry.0, state);
         match &entry.1 {
-            Event::Health { health, maintenance } => state = Incident::open(Some(at), *health, *maintenance),
+            Event::Health { health, maintenance } => {
+                state = Incident::open(Some(at), *health, *maintenance)
+            }
             Event::Operation(row) => operation = Some((at, row.ended_at)),
             _ => {}
         }
@@ -95,12 +115,20 @@ pub fn group_by_incident(entries: Vec<Entry>, ongoing: Option<Incident>) -> Vec<
         // Maintenance that outlasts its operation is only the delay of the record.
         let running = operation.filter(|(_, ended)| ended.is_none_or(|ended| at <= ended));
         let incident = match (state, running) {
-            (Some(state), Some((began, ended))) => Some(Incident { began: Some(began), ended, is_operation: true, ..state }),
-            (state, _) => state.filter(|state| state.maintenance.is_none() || state.began == Some(at)),
+            (Some(state), Some((began, ended))) => {
+                Some(Incident { began: Some(began), ended, is_operation: true, ..state })
+            }
+            (state, _) => {
+                state.filter(|state| state.maintenance.is_none() || state.began == Some(at))
+            }
         };
-        let from = incident.and_then(|incident| if incident.is_operation { incident.began } else { Some(at.plus_ms(-LEAD_MS)) });
+        let from = incident.and_then(|incident| {
+            if incident.is_operation { incident.began } else { Some(at.plus_ms(-LEAD_MS)) }
+        });
         let leads_up = |group: &mut EntryGroup| {
-            group.incident.is_none() && from.is_some_and(|from| group.entries.iter().all(|(earlier, _)| *earlier >= from))
+            group.incident.is_none()
+                && from
+                    .is_some_and(|from| group.entries.iter().all(|(earlier, _)| *earlier >= from))
         };
         let mut entries = vec![entry];
         while let Some(group) = groups.pop_if(leads_up) {
@@ -127,26 +155,49 @@ const fn is_trigger(event: &Event) -> bool {
     )
 }
 
-/// Returns the entry that heads an incident: its operation, the first cause with evidence, the last trigger before its start, or else
-/// its first symptom. Entries are newest first.
+/// Returns the entry that heads an incident: its operation, the first cause with evidence, the last
+/// trigger before its start, or else its first symptom. Entries are newest first.
 pub fn headline<'a>(incident: &Incident, entries: &'a [Entry]) -> Option<&'a Entry> {
     let began = incident.began?;
-    let first = |predicate: &dyn Fn(&Event) -> bool| entries.iter().rev().find(|(_, event)| predicate(event));
+    let first = |predicate: &dyn Fn(&Event) -> bool| {
+        entries.iter().rev().find(|(_, event)| predicate(event))
+    };
     let is_operation = |event: &Event| matches!(event, Event::Operation(_));
     let is_start = |(at, event): &&Entry| {
         let is_restart = matches!(event, Event::Member { event: MemberEvent::Restarted(_), .. });
-        *at <= began.plus_ms(RECORDING_MS) && (is_restart || is_trigger(event) && !is_operation(event))
+        *at <= began.plus_ms(RECORDING_MS)
+            && (is_restart || is_trigger(event) && !is_operation(event))
     };
     first(&|event| incident.is_operation && is_operation(event))
-        .or_else(|| first(&|event| matches!(event, Event::Found(finding) if finding.is_root_cause())))
+        .or_else(|| {
+            first(&|event| {
+                matches!(
+                    event,
+                    Event::Found(finding) if finding.is_root_cause()
+                )
+            })
+        })
         .or_else(|| entries.iter().find(is_start))
-        .or_else(|| first(&|event| matches!(event, Event::Found(finding) if finding.severity() != Health::Healthy)))
+        .or_else(|| {
+            first(&|event| {
+                matches!(
+                    event,
+                    Event::Found(finding) if finding.severity() != Health::Healthy
+                )
+            })
+        })
 }
 
-/// Cuts the list to about `max_groups` and `max_entries`, on a whole second. Returns the cursor for the rest, if there is any.
-pub fn truncate_groups(groups: &mut Vec<EntryGroup>, max_groups: usize, max_entries: usize) -> Option<Timestamp> {
+/// Cuts the list to about `max_groups` and `max_entries`, on a whole second. Returns the cursor for
+/// the rest, if there is any.
+pub fn truncate_groups(
+    groups: &mut Vec<EntryGroup>,
+    max_groups: usize,
+    max_entries: usize,
+) -> Option<Timestamp> {
     let times = || groups.iter().flat_map(|group| &group.entries).map(|(at, _)| *at);
-    let end_of_group = groups.get(max_groups - 1).and_then(|group| group.entries.last()).map(|(at, _)| *at);
+    let end_of_group =
+        groups.get(max_groups - 1).and_then(|group| group.entries.last()).map(|(at, _)| *at);
     let cursor = end_of_group.max(times().nth(max_entries - 1))?.floor_to_second();
     let has_older = times().any(|at| at < cursor);
     groups.retain_mut(|group| {
@@ -200,7 +251,10 @@ mod tests {
     }
 
     fn seconds(groups: &[EntryGroup]) -> Vec<Vec<i64>> {
-        groups.iter().map(|group| group.entries.iter().map(|(at, _)| at.ms() / 1_000).collect()).collect()
+        groups
+            .iter()
+            .map(|group| group.entries.iter().map(|(at, _)| at.ms() / 1_000).collect())
+            .collect()
     }
 
     #[test]
@@ -218,7 +272,10 @@ mod tests {
             other(100),
         ];
         let groups = group_by_incident(entries, None);
-        assert_eq!(seconds(&groups), [vec![2_000], vec![950, 900, 530, 520, 510, 500, 498, 490], vec![100]]);
+        assert_eq!(
+            seconds(&groups),
+            [vec![2_000], vec![950, 900, 530, 520, 510, 500, 498, 490], vec![100]]
+        );
         let incident = Incident {
             began: Some(at(500)),
             ended: Some(at(900)),
@@ -227,28 +284,48 @@ mod tests {
             worst_ms: 10_000,
             is_operation: false,
         };
-        assert_eq!(groups.iter().map(|group| group.incident).collect::<Vec<_>>(), [None, Some(incident), None]);
+        assert_eq!(
+            groups.iter().map(|group| group.incident).collect::<Vec<_>>(),
+            [None, Some(incident), None]
+        );
     }
 
     #[test]
     fn incidents_can_cross_both_ends_of_the_range() {
         let entries = vec![health(900, Health::AtRisk), health(500, Health::Healthy), other(1)];
         let groups = group_by_incident(entries, Incident::open(None, Health::Degraded, None));
-        let periods: Vec<_> = groups.iter().map(|group| group.incident.map(|incident| (incident.began, incident.ended))).collect();
+        let periods: Vec<_> = groups
+            .iter()
+            .map(|group| group.incident.map(|incident| (incident.began, incident.ended)))
+            .collect();
         assert_eq!(periods, [Some((Some(at(900)), None)), Some((None, Some(at(500))))]);
     }
 
     #[test]
     fn deletion_after_an_operation_has_its_own_row_and_length() {
-        let planned = (at(200), Event::Health { health: Health::AtRisk, maintenance: Some(Maintenance::Changing) });
-        let outage = [health(480, Health::Healthy), health(462, Health::AtRisk), health(460, Health::NoQuorum), deletion(460)];
+        let planned = (
+            at(200),
+            Event::Health { health: Health::AtRisk, maintenance: Some(Maintenance::Changing) },
+        );
+        let outage = [
+            health(480, Health::Healthy),
+            health(462, Health::AtRisk),
+            health(460, Health::NoQuorum),
+            deletion(460),
+        ];
         let change = [health(380, Health::Healthy), planned, deletion(200), operation(100, 400)];
         let groups = group_by_incident([outage, change].concat(), None);
         let rows: Vec<_> = groups.iter().map(|group| (group.incident.unwrap(), group)).collect();
         let [(outage, later), (change, earlier)] = rows[..] else { panic!("{groups:?}") };
-        assert_eq!((change.began, change.ended, change.health), (Some(at(100)), Some(at(400)), Health::AtRisk));
+        assert_eq!(
+            (change.began, change.ended, change.health),
+            (Some(at(100)), Some(at(400)), Health::AtRisk)
+        );
         assert_eq!(headline(&change, &earlier.entries), Some(&operation(100, 400)));
-        assert_eq!((outage.began, outage.ended, outage.health, outage.worst_ms), (Some(at(460)), Some(at(480)), Health::NoQuorum, 2_000));
+        assert_eq!(
+            (outage.began, outage.ended, outage.health, outage.worst_ms),
+            (Some(at(460)), Some(at(480)), Health::NoQuorum, 2_000)
+        );
         assert_eq!(headline(&outage, &later.entries), Some(&deletion(460)));
     }
 
@@ -257,15 +334,26 @@ mod tests {
         let found = |second, finding: Finding| (at(second), Event::Found(finding));
         let fault = Finding::Faulty { members: vec![3], fault: ServerFault::HeapExhausted };
         let incident = Incident::open(Some(at(10)), Health::NoQuorum, None).unwrap();
-        let entries = [found(40, fault), deletion(30), found(10, Finding::NoLeader), other(9), operation(1, 2)];
+        let entries = [
+            found(40, fault),
+            deletion(30),
+            found(10, Finding::NoLeader),
+            other(9),
+            operation(1, 2),
+        ];
         for (skipped, second) in [(0, Some(40)), (1, Some(10)), (3, None)] {
-            assert_eq!(headline(&incident, &entries[skipped..]).map(|entry| entry.0), second.map(at));
+            assert_eq!(
+                headline(&incident, &entries[skipped..]).map(|entry| entry.0),
+                second.map(at)
+            );
         }
     }
 
     #[test]
     fn truncation_never_splits_a_second() {
-        for (max_groups, max_entries, cursor, kept) in [(2, 9, Some(at(8)), 3), (9, 2, Some(at(8)), 3), (4, 9, None, 4), (9, 9, None, 4)] {
+        for (max_groups, max_entries, cursor, kept) in
+            [(2, 9, Some(at(8)), 3), (9, 2, Some(at(8)), 3), (4, 9, None, 4), (9, 9, None, 4)]
+        {
             let mut groups = group_by_incident([9, 8, 8, 7].map(other).into(), None);
             assert_eq!(truncate_groups(&mut groups, max_groups, max_entries), cursor);
             assert_eq!(groups.len(), kept);

@@ -1,6 +1,7 @@
 //! The time range and time zone that the timeline, the logs and the alerts share.
 //!
-//! The server resolves a [`TimeQuery`] into a [`TimeWindow`]. That lists the zone's offsets, so the browser needs no zone database.
+//! The server resolves a [`TimeQuery`] into a [`TimeWindow`]. That lists the zone's offsets, so the
+//! browser needs no zone database.
 
 use menagerie_model::{
     Timestamp,
@@ -104,9 +105,14 @@ impl TimeWindow {
         self.between(from.plus_ms(-margin), to.plus_ms(margin))
     }
 
-    /// Returns the query that selects a point in time. A fixed range is kept only if it contains that time.
+    /// Returns the query that selects a point in time. A fixed range is kept only if it contains
+    /// that time.
     pub fn select(&self, at: Timestamp) -> TimeQuery {
-        let range = if self.series().span().contains(&at) { self.query.clone() } else { self.preset(&self.query.range) };
+        let range = if self.series().span().contains(&at) {
+            self.query.clone()
+        } else {
+            self.preset(&self.query.range)
+        };
         TimeQuery { at: at.rfc3339(), ..range }
     }
 
@@ -118,17 +124,27 @@ impl TimeWindow {
 
     /// Returns the query for the next shorter preset span, if there is one.
     pub fn zoomed_in(&self) -> Option<TimeQuery> {
-        RANGES.into_iter().rfind(|(_, span)| *span < self.chosen_span_ms()).map(|range| self.resized(range))
+        RANGES
+            .into_iter()
+            .rfind(|(_, span)| *span < self.chosen_span_ms())
+            .map(|range| self.resized(range))
     }
 
     /// Returns the query for the next longer preset span, if there is one.
     pub fn zoomed_out(&self) -> Option<TimeQuery> {
-        RANGES.into_iter().find(|(_, span)| *span > self.chosen_span_ms()).map(|range| self.resized(range))
+        RANGES
+            .into_iter()
+            .find(|(_, span)| *span > self.chosen_span_ms())
+            .map(|range| self.resized(range))
     }
 
-    /// Returns the span of the preset, which is longer than the window if that starts with the data.
+    /// Returns the span of the preset, which is longer than the window if that starts with the
+    /// data.
     fn chosen_span_ms(&self) -> i64 {
-        RANGES.into_iter().find(|(key, _)| *key == self.query.range).map_or(self.span_ms(), |(_, span)| span)
+        RANGES
+            .into_iter()
+            .find(|(key, _)| *key == self.query.range)
+            .map_or(self.span_ms(), |(_, span)| span)
     }
 
     /// Keeps the present, the selected time or else the middle in view.
@@ -151,15 +167,19 @@ impl TimeWindow {
     }
 
     fn format_relative_to(&self, at: Timestamp, reference: Timestamp) -> String {
-        let is_same_day = self.zone.wall_time(at).floor(DAY) == self.zone.wall_time(reference).floor(DAY);
-        self.format_part(at, if is_same_day { 11..19 } else { 0..19 }) + &self.offset_suffix(at, at, at)
+        let is_same_day =
+            self.zone.wall_time(at).floor(DAY) == self.zone.wall_time(reference).floor(DAY);
+        self.format_part(at, if is_same_day { 11..19 } else { 0..19 })
+            + &self.offset_suffix(at, at, at)
     }
 
     /// Formats a label of the time axis, as precisely as the span needs.
     pub fn format_tick(&self, at: Timestamp) -> String {
         match self.span_ms() {
             ..HOUR => self.format_part(at, 11..19),
-            HOUR..=DAY => self.format_part(at, 11..16) + &self.offset_suffix(at, self.from, self.to),
+            HOUR..=DAY => {
+                self.format_part(at, 11..16) + &self.offset_suffix(at, self.from, self.to)
+            }
             span if span <= 7 * DAY => self.format_part(at, 5..16),
             _ => self.format_part(at, 0..10),
         }
@@ -169,9 +189,11 @@ impl TimeWindow {
         self.zone.format(at).get(part).unwrap_or_default().into()
     }
 
-    /// Names the offset if the clocks change in or near a period, because times then repeat or jump.
+    /// Names the offset if the clocks change in or near a period, because times then repeat or
+    /// jump.
     fn offset_suffix(&self, at: Timestamp, from: Timestamp, to: Timestamp) -> String {
-        let is_steady = self.zone.seconds(from.plus_ms(-2 * HOUR)) == self.zone.seconds(to.plus_ms(2 * HOUR));
+        let is_steady =
+            self.zone.seconds(from.plus_ms(-2 * HOUR)) == self.zone.seconds(to.plus_ms(2 * HOUR));
         if is_steady { String::new() } else { format!(" UTC{}", self.zone.format_offset(at)) }
     }
 }

@@ -19,7 +19,8 @@ use menagerie_model::{
 
 use self::{action::ZnodeAction, clear::ClearFilter};
 
-/// A requested change. A recursive one carries the number of znodes that the user saw in the subtree.
+/// A requested change. A recursive one carries the number of znodes that the user saw in the
+/// subtree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ZnodeChange {
     /// Creates a znode.
@@ -31,7 +32,8 @@ pub enum ZnodeChange {
         /// `None` copies the parent's ACL.
         acl: Option<Vec<Acl>>,
         mode: ZnodeMode,
-        /// The znode is deleted after this long without children or changes. Only for persistent znodes.
+        /// The znode is deleted after this long without children or changes. Only for persistent
+        /// znodes.
         ttl_s: Option<u32>,
     },
     /// Replaces the data.
@@ -116,7 +118,9 @@ impl ZnodeChange {
     /// Returns each verb that the user needs, with the path on which it is needed.
     pub fn required_verbs(&self) -> Vec<(Verb, &ZnodePath)> {
         let target = match self {
-            ZnodeChange::Copy { to, .. } | ZnodeChange::Move { to, .. } => Some((Verb::ZnodeWrite, to)),
+            ZnodeChange::Copy { to, .. } | ZnodeChange::Move { to, .. } => {
+                Some((Verb::ZnodeWrite, to))
+            }
             _ => None,
         };
         std::iter::once((self.action().verb(), self.path())).chain(target).collect()

@@ -1,6 +1,8 @@
 //! A paginated comparison of two subtrees.
 
-use menagerie_model::{EnsembleName, Timestamp, self_service::policy::PolicyDecision, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Timestamp, self_service::policy::PolicyDecision, znodes::ZnodePath,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::znodes::reason::ReasonPrompt;

@@ -1,4 +1,5 @@
-//! The znode explorer's data: the selected znode, the table of its children, and windows of the tree's branches.
+//! The znode explorer's data: the selected znode, the table of its children, and windows of the
+//! tree's branches.
 
 use menagerie_model::{
     Timestamp,
@@ -12,7 +13,8 @@ use super::{ChildrenPage, ZnodeQuery, page::ZnodePage};
 
 /// The number of rows on one page of the table of children.
 pub const TABLE_PAGE_SIZE: u32 = 50;
-/// The size of the first window in a branch that doesn't fit into one. It covers the rows that a tree renders.
+/// The size of the first window in a branch that doesn't fit into one. It covers the rows that a
+/// tree renders.
 pub const FIRST_WINDOW_ROWS: u32 = 100;
 /// The number of branches that one request reads. Further ones are ignored.
 pub const MAX_WINDOWS: usize = 16;
@@ -67,7 +69,8 @@ pub enum ZnodeDetail {
 pub struct WindowQuery {
     /// The parent.
     pub path: String,
-    /// The child's name, which needn't exist. Unlike an index, it keeps its meaning while siblings come and go.
+    /// The child's name, which needn't exist. Unlike an index, it keeps its meaning while siblings
+    /// come and go.
     pub name: String,
     /// The child's index, used if `name` is empty.
     pub index: u32,
@@ -88,7 +91,8 @@ pub struct ChildTable {
 pub enum TableState {
     /// In the requested order, which refreshes keep current.
     Live,
-    /// In the requested order as of this time. There are too many children to sort them at each refresh.
+    /// In the requested order as of this time. There are too many children to sort them at each
+    /// refresh.
     SortedAt(Timestamp),
     /// In the order of names, because not all stats could be read in time.
     Unsorted,
@@ -129,7 +133,9 @@ impl ChildOrder {
     /// Falls back to the order of names, because users can edit any URL.
     pub fn from_key(key: &str) -> Self {
         let column = key.strip_prefix('-').unwrap_or(key).parse();
-        column.map(|column| Self { column, is_descending: key.starts_with('-') }).unwrap_or_default()
+        column
+            .map(|column| Self { column, is_descending: key.starts_with('-') })
+            .unwrap_or_default()
     }
 
     pub fn key(self) -> String {
@@ -138,6 +144,13 @@ impl ChildOrder {
 
     /// Returns the order after a click on a column's heading. Figures start with the largest.
     pub fn toggled(self, column: ChildColumn) -> Self {
-        Self { column, is_descending: if column == self.column { !self.is_descending } else { column != ChildColumn::Name } }
+        Self {
+            column,
+            is_descending: if column == self.column {
+                !self.is_descending
+            } else {
+                column != ChildColumn::Name
+            },
+        }
     }
 }

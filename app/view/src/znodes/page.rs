@@ -18,7 +18,10 @@ use crate::{
     ensemble::client::ClientSession,
     znodes::{
         ChildrenPage, DataView,
-        change::{action::ZnodeAction, clear::ClearPreview, conflict::Conflict, form::ZnodeForm, summary::SubtreeSummary},
+        change::{
+            action::ZnodeAction, clear::ClearPreview, conflict::Conflict, form::ZnodeForm,
+            summary::SubtreeSummary,
+        },
     },
 };
 
@@ -28,8 +31,8 @@ pub struct ZnodePage {
     pub ensemble: EnsembleName,
     /// The selected znode.
     pub path: ZnodePath,
-    /// A page of children for each znode from the root to the selected one. The selected znode has the requested page, and each ancestor
-    /// has the page that contains the next path segment.
+    /// A page of children for each znode from the root to the selected one. The selected znode has
+    /// the requested page, and each ancestor has the page that contains the next path segment.
     pub levels: Vec<ChildrenPage>,
     pub stat: Stat,
     /// `None` without the READ permission.
@@ -42,7 +45,8 @@ pub struct ZnodePage {
     /// The actions that the viewer's roles allow.
     #[serde(rename = "deeds")]
     pub actions: Vec<ZnodeAction>,
-    /// The latest changes made through Menagerie in this subtree. `None` if the database is unavailable.
+    /// The latest changes made through Menagerie in this subtree. `None` if the database is
+    /// unavailable.
     pub changes: Option<Vec<ZnodeChangeRecord>>,
     #[serde(rename = "held")]
     pub ephemeral_owner: SessionOwner,
@@ -106,7 +110,8 @@ pub struct QueueEntry {
     /// The owning session.
     pub session: String,
     pub client: Option<KnownClient>,
-    /// Whether neither the members' lists nor the records have the session. It is false if they couldn't be read.
+    /// Whether neither the members' lists nor the records have the session. It is false if they
+    /// couldn't be read.
     #[serde(default)]
     pub is_unseen: bool,
 }

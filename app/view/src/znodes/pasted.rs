@@ -1,18 +1,24 @@
-//! Extracts a znode path from pasted text: a connect string, a command line, a log line or a link to a znode page.
+//! Extracts a znode path from pasted text: a connect string, a command line, a log line or a link
+//! to a znode page.
 
 use menagerie_model::znodes::ZnodePath;
 use percent_encoding::percent_decode_str;
 
 const QUOTES: [char; 7] = ['"', '\'', '`', '“', '”', '‘', '’'];
 
-/// Returns the path that `text` contains, if any. Text that is already a valid path is never changed.
+/// Returns the path that `text` contains, if any. Text that is already a valid path is never
+/// changed.
 pub fn extract_path(text: &str) -> Option<ZnodePath> {
-    let parse = |text: &str| ZnodePath::parse(text).or_else(|_| ZnodePath::parse(text.trim_end_matches('/'))).ok();
+    let parse = |text: &str| {
+        ZnodePath::parse(text).or_else(|_| ZnodePath::parse(text.trim_end_matches('/'))).ok()
+    };
     let trimmed = text.trim().trim_matches(QUOTES);
     if trimmed.starts_with('/') {
         return parse(text).or_else(|| parse(trimmed));
     }
-    if let Some((_, query)) = trimmed.split_once("/znodes").and_then(|(_, rest)| rest.split_once('?')) {
+    if let Some((_, query)) =
+        trimmed.split_once("/znodes").and_then(|(_, rest)| rest.split_once('?'))
+    {
         let value = query.split(['&', '#']).find_map(|pair| pair.strip_prefix("path="))?;
         return parse(&percent_decode_str(&value.replace('+', " ")).decode_utf8().ok()?);
     }
@@ -22,11 +28,13 @@ pub fn extract_path(text: &str) -> Option<ZnodePath> {
 
 fn path_in_word(word: &str) -> Option<&str> {
     let word = word.trim_matches(QUOTES).trim_end_matches([',', ';', '.', ')', ']']);
-    let hosts = ["zk://", "zookeeper://"].iter().find_map(|scheme| Some(word.split_once(scheme)?.1));
+    let hosts =
+        ["zk://", "zookeeper://"].iter().find_map(|scheme| Some(word.split_once(scheme)?.1));
     let word = hosts.unwrap_or(word);
     let (prefix, path) = word.split_at(word.find('/')?);
     let has_port = prefix.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
-    (hosts.is_some() || has_port || prefix.is_empty() || prefix.ends_with(['=', ':', '(', '['])).then_some(path)
+    (hosts.is_some() || has_port || prefix.is_empty() || prefix.ends_with(['=', ':', '(', '[']))
+        .then_some(path)
 }
 
 #[cfg(test)]
@@ -46,14 +54,25 @@ mod tests {
             "Error Path:/kafka/ids Error:KeeperErrorCode",
             "https://tools.example/ensembles/a/b/c/znodes?form=hex&path=%2Fkafka%2Fids#main",
         ] {
-            assert_eq!(extract_path(text).map(String::from).as_deref(), Some("/kafka/ids"), "{text}");
+            assert_eq!(
+                extract_path(text).map(String::from).as_deref(),
+                Some("/kafka/ids"),
+                "{text}"
+            );
         }
         assert_eq!(extract_path("get '/a b'").unwrap().as_str(), "/a b");
     }
 
     #[test]
     fn other_text_has_no_path() {
-        for text in ["orders", "application/json", "http://solr:8983/solr", "PLAINTEXT://kafka:9092", "/a//b", ""] {
+        for text in [
+            "orders",
+            "application/json",
+            "http://solr:8983/solr",
+            "PLAINTEXT://kafka:9092",
+            "/a//b",
+            "",
+        ] {
             assert_eq!(extract_path(text), None, "{text}");
         }
     }
@@ -68,7 +87,10 @@ mod tests {
                 seed /= parts.len();
             }
             let extracted = extract_path(&text);
-            assert!(ZnodePath::parse(&text).ok().is_none_or(|path| extracted == Some(path)), "{text}");
+            assert!(
+                ZnodePath::parse(&text).ok().is_none_or(|path| extracted == Some(path)),
+                "{text}"
+            );
         }
     }
 }

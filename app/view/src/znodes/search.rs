@@ -1,4 +1,5 @@
-//! A paginated search of a subtree. Each page has the cursor for the next, so the search stops when the client stops requesting pages.
+//! A paginated search of a subtree. Each page has the cursor for the next, so the search stops when
+//! the client stops requesting pages.
 
 use menagerie_model::{EnsembleName, Timestamp, znodes::ZnodePath};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,5 @@
-//! Responses of simulated members. The long ones were recorded from real servers, and only a few values are substituted.
+//! Responses of simulated members. The long ones were recorded from real servers, and only a few
+//! values are substituted.
 
 use std::{collections::HashMap, time::Instant};
 
@@ -18,7 +19,8 @@ const LAG: u64 = 5_000;
 
 pub struct Responses {
     started: Instant,
-    /// The responses to `mntr` and `monitor`, keyed by whether the member is the leader and by ensemble size.
+    /// The responses to `mntr` and `monitor`, keyed by whether the member is the leader and by
+    /// ensemble size.
     metrics: HashMap<(bool, u8), (String, String)>,
 }
 
@@ -33,9 +35,15 @@ struct Counters {
 
 impl Responses {
     pub fn new() -> Self {
-        let kinds = Ensemble::all().take(3).flat_map(|ensemble| [(true, ensemble.size()), (false, ensemble.size())]);
-        let build_metrics = |(is_leader, size)| (mntr(is_leader, size), monitor(&mntr(is_leader, size)));
-        Self { started: Instant::now(), metrics: kinds.map(|kind| (kind, build_metrics(kind))).collect() }
+        let kinds = Ensemble::all()
+            .take(3)
+            .flat_map(|ensemble| [(true, ensemble.size()), (false, ensemble.size())]);
+        let build_metrics =
+            |(is_leader, size)| (mntr(is_leader, size), monitor(&mntr(is_leader, size)));
+        Self {
+            started: Instant::now(),
+            metrics: kinds.map(|kind| (kind, build_metrics(kind))).collect(),
+        }
     }
 
     /// Returns the response to a four-letter command.
@@ -44,9 +52,10 @@ impl Responses {
         match command {
             _ if member.role() == Role::NotServing => NOT_SERVING.into(),
             b"srvr" => format!(
-                "Zookeeper version: {version}-7246445ec281f3dbf53dc54e970c914f39713903, built on 2025-08-19 19:53 UTC\n\
-                 Latency min/avg/max: 0/0.8574/206\nReceived: 422924\nSent: 438112\nConnections: {connections}\nOutstanding: 0\n\
-                 Zxid: {zxid:#x}\nMode: {mode}\nNode count: {znodes}\n"
+                "Zookeeper version: {version}-7246445ec281f3dbf53dc54e970c914f39713903, built on \
+                 2025-08-19 19:53 UTC\nLatency min/avg/max: 0/0.8574/206\nReceived: 422924\nSent: \
+                 438112\nConnections: {connections}\nOutstanding: 0\nZxid: {zxid:#x}\nMode: \
+                 {mode}\nNode count: {znodes}\n"
             ),
             b"mntr" => self.metrics(member).0.clone(),
             b"conf" => recorded!("3.8.0-leader.conf.txt").into(),
@@ -58,7 +67,9 @@ impl Responses {
     pub fn admin(&self, member: Member, command: &str) -> String {
         let Counters { version, mode, zxid, connections, znodes } = self.counters(member);
         match command {
-            _ if member.role() == Role::NotServing => recorded!("not-serving.server_stats.json").into(),
+            _ if member.role() == Role::NotServing => {
+                recorded!("not-serving.server_stats.json").into()
+            }
             "server_stats" => recorded!("3.9.4-follower.server_stats.json")
                 .replace("3.9.4", version)
                 .replace("follower", mode)
@@ -68,11 +79,20 @@ impl Responses {
             "monitor" => self.metrics(member).1.clone(),
             "configuration" => recorded!("3.8.0-leader.configuration.json").into(),
             "voting_view" => {
-                let server = |id| format!(r#""{id}" : {{ "server_addresses" : [ "zk-{id}:2888" ], "learner_type" : "participant" }}"#);
+                let server = |id| {
+                    format!(
+                        r#""{id}" : {{ "server_addresses" : [ "zk-{id}:2888" ], "learner_type" : "participant" }}"#
+                    )
+                };
                 let servers: Vec<String> = (1..=member.ensemble.size()).map(server).collect();
-                format!(r#"{{ "current_config" : {{ {} }}, "command" : "voting_view", "error" : null }}"#, servers.join(", "))
+                format!(
+                    r#"{{ "current_config" : {{ {} }}, "command" : "voting_view", "error" : null }}"#,
+                    servers.join(", ")
+                )
             }
-            _ => format!(r#"{{ "command" : "{command}", "error" : "Unknown command: {command}" }}"#),
+            _ => {
+                format!(r#"{{ "command" : "{command}", "error" : "Unknown command: {command}" }}"#)
+            }
         }
     }
 
@@ -86,7 +106,8 @@ impl Responses {
         Counters {
             version: member.ensemble.version(),
             mode: if member.role() == Role::Leader { "leader" } else { "follower" },
-            zxid: (3 << 32) + 100_000 + seconds * TRANSACTIONS_PER_S - if member.role() == Role::Lagging { LAG } else { 0 },
+            zxid: (3 << 32) + 100_000 + seconds * TRANSACTIONS_PER_S
+                - if member.role() == Role::Lagging { LAG } else { 0 },
             connections: 4 + (number + u64::from(member.ordinal) + seconds / 7) % 5,
             znodes: 1_000 + number * 37,
         }
@@ -109,7 +130,11 @@ pub fn config(ensemble: Ensemble) -> String {
 }
 
 fn mntr(is_leader: bool, size: u8) -> String {
-    let text = if is_leader { recorded!("3.8.0-leader.mntr.txt") } else { recorded!("3.8.0-follower.mntr.txt") };
+    let text = if is_leader {
+        recorded!("3.8.0-leader.mntr.txt")
+    } else {
+        recorded!("3.8.0-follower.mntr.txt")
+    };
     text.replace("zk_quorum_size\t3", &format!("zk_quorum_size\t{size}"))
         .replace("zk_synced_followers\t2", &format!("zk_synced_followers\t{}", size - 1))
 }
@@ -121,5 +146,8 @@ fn monitor(mntr: &str) -> String {
         Ok(number) if number.is_finite() => format!("  {key:?} : {value},\n"),
         _ => format!("  {key:?} : {value:?},\n"),
     };
-    format!("{{\n{}  \"command\" : \"monitor\",\n  \"error\" : null\n}}", pairs.map(line).collect::<String>())
+    format!(
+        "{{\n{}  \"command\" : \"monitor\",\n  \"error\" : null\n}}",
+        pairs.map(line).collect::<String>()
+    )
 }

@@ -22,7 +22,9 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     let empty = idle::sample(&server).await?;
     api.send_json(Method::POST, "/allowed-addresses", &json!({"pattern": "127.64.0.0/13"})).await?;
     for ensemble in Ensemble::by_address() {
-        let members: Vec<String> = (0..ensemble.size()).map(|ordinal| format!("{}.{ordinal}:{CLIENT_PORT}", ensemble.network())).collect();
+        let members: Vec<String> = (0..ensemble.size())
+            .map(|ordinal| format!("{}.{ordinal}:{CLIENT_PORT}", ensemble.network()))
+            .collect();
         let body = json!({"connectString": members.join(","), "adminPort": ADMIN_PORT});
         api.send_json(Method::PUT, &path(ensemble), &body).await?;
     }
@@ -38,7 +40,9 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     let server = Server::start(arguments, server::UNIFORM_POLLING)?;
     startup::wait_for_health(api).await?;
     let in_kubernetes = idle::sample(&server).await?;
-    for (index, (resource, unit)) in [("CPU", "% of a core"), ("memory", "MB")].into_iter().enumerate() {
+    for (index, (resource, unit)) in
+        [("CPU", "% of a core"), ("memory", "MB")].into_iter().enumerate()
+    {
         let added = |used: [f64; 2], members: f64| (used[index] - empty[index]) / members * 1_000.0;
         report.add_value(&format!("{resource} at rest without ensembles"), empty[index], unit);
         report.add_cost(

@@ -1,4 +1,5 @@
-//! Measures exact backups beside a plain copy of the same files, their reader beside ZooKeeper's own tool, and a rehearsed restore.
+//! Measures exact backups beside a plain copy of the same files, their reader beside ZooKeeper's
+//! own tool, and a rehearsed restore.
 
 use std::{
     fs::File,
@@ -51,7 +52,8 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
         run(kubectl(arguments).args(["delete", "pod", "zk-0"])).await?;
         let client = connect(arguments).await?;
         let server = Server::start(arguments, &environment)?;
-        wait_for(api, ENSEMBLE, |ensemble| ensemble["znodes"].as_u64() >= Some(znodes as u64)).await?;
+        wait_for(api, ENSEMBLE, |ensemble| ensemble["znodes"].as_u64() >= Some(znodes as u64))
+            .await?;
         sleep(SETTLE).await;
         if arguments.selects(Suite::Backups) {
             let file = measure_backups(&server, arguments, api, &client, znodes, report).await?;
@@ -73,7 +75,8 @@ pub(super) async fn create_server(arguments: &Arguments) -> BenchResult {
     run(kubectl(arguments).args(["apply", "-f"]).arg(manifest)).await.map(drop)
 }
 
-/// Alternates between a backup and a plain copy, while a client writes. Returns the last backup's file.
+/// Alternates between a backup and a plain copy, while a client writes. Returns the last backup's
+/// file.
 async fn measure_backups(
     server: &Server,
     arguments: &Arguments,
@@ -90,7 +93,8 @@ async fn measure_backups(
     process::reset_peak(server.pid())?;
     let mut at = String::new();
     for _ in 0..ROUNDS {
-        let (backup, ms) = while_writing(client, during_backup, back_up(arguments, api, znodes)).await?;
+        let (backup, ms) =
+            while_writing(client, during_backup, back_up(arguments, api, znodes)).await?;
         at = backup;
         backup_ms.push(ms);
         let mut copied = while_writing(client, during_copy, copy(arguments)).await;
@@ -114,22 +118,53 @@ async fn measure_backups(
     );
     report.add_limit("growth of memory meanwhile", growth_mb, 64.0, "MB");
     let p99_ms = percentile(during_backup, 99)?;
-    report.add_times("p99 of a client's writes meanwhile, against at rest", p99_ms, percentile(at_rest, 99)?);
-    report.add_times("the same, against during the plain copy", p99_ms, percentile(during_copy, 99)?);
-    Ok(arguments.config.with_file_name("backups").join(format!("bench/backups/zk/exact/{}.tar.gz", at.replace([':', '-'], ""))))
+    report.add_times(
+        "p99 of a client's writes meanwhile, against at rest",
+        p99_ms,
+        percentile(at_rest, 99)?,
+    );
+    report.add_times(
+        "the same, against during the plain copy",
+        p99_ms,
+        percentile(during_copy, 99)?,
+    );
+    Ok(arguments
+        .config
+        .with_file_name("backups")
+        .join(format!("bench/backups/zk/exact/{}.tar.gz", at.replace([':', '-'], ""))))
 }
 
-async fn measure_reader(arguments: &Arguments, file: &Path, znodes: usize, report: &mut Report) -> BenchResult {
+async fn measure_reader(
+    arguments: &Arguments,
+    file: &Path,
+    znodes: usize,
+    report: &mut Report,
+) -> BenchResult {
     let folder = arguments.config.with_file_name("unpacked");
     drop(std::fs::remove_dir_all(&folder));
     let started = Instant::now();
-    run(Command::new(&arguments.panel).args(["backups", "unpack", "--keep-epoch"]).arg(file).arg(&folder)).await?;
+    run(Command::new(&arguments.panel)
+        .args(["backups", "unpack", "--keep-epoch"])
+        .arg(file)
+        .arg(&folder))
+    .await?;
     let unpack_ms = elapsed_ms(started);
     let mut files = std::fs::read_dir(folder.join("version-2"))?.flatten();
-    let snapshot = files.find(|entry| entry.file_name().to_string_lossy().starts_with("snapshot.")).ok_or("no snapshot was unpacked")?;
+    let snapshot = files
+        .find(|entry| entry.file_name().to_string_lossy().starts_with("snapshot."))
+        .ok_or("no snapshot was unpacked")?;
     let started = Instant::now();
-    let tool = ["-Xmx3g", "-cp", &arguments.classpath, "org.apache.zookeeper.server.SnapshotFormatter"];
-    if !Command::new("java").args(tool).arg(snapshot.path()).stdout(Stdio::null()).stderr(Stdio::null()).status().await?.success() {
+    let tool =
+        ["-Xmx3g", "-cp", &arguments.classpath, "org.apache.zookeeper.server.SnapshotFormatter"];
+    if !Command::new("java")
+        .args(tool)
+        .arg(snapshot.path())
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .status()
+        .await?
+        .success()
+    {
         return Err("SnapshotFormatter has failed".into());
     }
     report.add_time_limit(
@@ -143,7 +178,12 @@ async fn measure_reader(arguments: &Arguments, file: &Path, znodes: usize, repor
     Ok(std::fs::remove_dir_all(&folder)?)
 }
 
-async fn measure_rehearsal(server: &Server, api: &ApiClient, znodes: usize, report: &mut Report) -> BenchResult {
+async fn measure_rehearsal(
+    server: &Server,
+    api: &ApiClient,
+    znodes: usize,
+    report: &mut Report,
+) -> BenchResult {
     let path = format!("{ENSEMBLE}/rehearsals");
     // The allocator returns what the backup has freed.
     sleep(SETTLE).await;
@@ -152,14 +192,29 @@ async fn measure_rehearsal(server: &Server, api: &ApiClient, znodes: usize, repo
     api.send_json(Method::POST, &path, &json!({})).await?;
     let listed = wait_for(api, &path, |listed| listed["items"][0]["stage"] == "ended").await?;
     let rehearsal = &listed["items"][0];
-    let ms = rehearsal["durationMs"].as_f64().ok_or_else(|| format!("the restore wasn't proven: {rehearsal}"))?;
-    report.add_value(&format!("restore of {znodes} znodes into one member, with its waits"), ms / 1_000.0, "s");
-    report.add_value("growth of memory meanwhile", process::peak_mb(server.pid())? - resident_mb, "MB");
+    let ms = rehearsal["durationMs"]
+        .as_f64()
+        .ok_or_else(|| format!("the restore wasn't proven: {rehearsal}"))?;
+    report.add_value(
+        &format!("restore of {znodes} znodes into one member, with its waits"),
+        ms / 1_000.0,
+        "s",
+    );
+    report.add_value(
+        "growth of memory meanwhile",
+        process::peak_mb(server.pid())? - resident_mb,
+        "MB",
+    );
     let id = rehearsal["operation"].as_str().ok_or("the rehearsal names no operation")?;
-    let operation: Value = api.get_with_token(&format!("/api/v1/operations/{id}")).await?.json().await?;
+    let operation: Value =
+        api.get_with_token(&format!("/api/v1/operations/{id}")).await?.json().await?;
     for step in operation["progress"].as_array().ok_or("the operation has no steps")? {
         let duration = parse_time(&step["endedAt"])? - parse_time(&step["startedAt"])?;
-        report.add_value(&format!("  {}", step["says"].as_str().unwrap_or_default()), duration.as_seconds_f64(), "s");
+        report.add_value(
+            &format!("  {}", step["says"].as_str().unwrap_or_default()),
+            duration.as_seconds_f64(),
+            "s",
+        );
     }
     Ok(())
 }
@@ -170,7 +225,8 @@ fn parse_time(value: &Value) -> BenchResult<OffsetDateTime> {
 
 /// Returns the backup's time once it is verified.
 ///
-/// It follows the server's log until then. Polling the API as often would take a part of the cores that the plain copy keeps.
+/// It follows the server's log until then. Polling the API as often would take a part of the cores
+/// that the plain copy keeps.
 async fn back_up(arguments: &Arguments, api: &ApiClient, znodes: usize) -> BenchResult<String> {
     let path = format!("{ENSEMBLE}/exact-backups");
     let mut log = File::open(arguments.config.with_file_name("panel.log"))?;
@@ -184,7 +240,10 @@ async fn back_up(arguments: &Arguments, api: &ApiClient, znodes: usize) -> Bench
     }
     let listed = wait_for(api, &path, |listed| listed["items"][0]["state"] != "running").await?;
     let backup = &listed["items"][0];
-    if backup["at"] != started["at"] || backup["matchesDigest"] != true || backup["znodes"].as_u64() < Some(znodes as u64) {
+    if backup["at"] != started["at"]
+        || backup["matchesDigest"] != true
+        || backup["znodes"].as_u64() < Some(znodes as u64)
+    {
         return Err(format!("the backup isn't whole: {backup}").into());
     }
     Ok(backup["at"].as_str().unwrap_or_default().to_owned())
@@ -194,11 +253,16 @@ async fn back_up(arguments: &Arguments, api: &ApiClient, znodes: usize) -> Bench
 async fn copy(arguments: &Arguments) -> BenchResult {
     let script = r#"set -o pipefail; "$1" --kubeconfig "$2" exec -n backups zk-0 -- sh -c "$3" | gzip -2 >"$4""#;
     let mut command = Command::new("bash");
-    command.args(["-c", script, "bash"]).arg(&arguments.kubectl).arg(&arguments.kubeconfig).arg(PRINT_FILES);
+    command
+        .args(["-c", script, "bash"])
+        .arg(&arguments.kubectl)
+        .arg(&arguments.kubeconfig)
+        .arg(PRINT_FILES);
     run(command.arg(arguments.config.with_file_name("copy.gz"))).await.map(drop)
 }
 
-/// Runs `work` beside one write after another, and records their latencies. Also returns how long `work` took.
+/// Runs `work` beside one write after another, and records their latencies. Also returns how long
+/// `work` took.
 pub(super) async fn while_writing<T>(
     client: &Client,
     latencies: &mut Vec<f64>,
@@ -221,7 +285,8 @@ pub(super) async fn while_writing<T>(
     }
 }
 
-/// Adds parents with a batch of children each, until the tree has `znodes`. Their data is JSON with random checksums.
+/// Adds parents with a batch of children each, until the tree has `znodes`. Their data is JSON with
+/// random checksums.
 async fn fill(client: &Client, znodes: usize) -> BenchResult {
     client.mkdir("/tables", &PERSISTENT).await?;
     for table in client.list_children("/tables").await?.len()..znodes / BATCH_SIZE {
@@ -230,7 +295,11 @@ async fn fill(client: &Client, znodes: usize) -> BenchResult {
         writer.add_create(&parent, b"", &PERSISTENT)?;
         for part in 1..BATCH_SIZE {
             let data = json!({"state": "active", "rows": rand::random::<u32>(), "checksum": hex::encode(rand::random::<[u8; 16]>()), "replicas": ["a", "b"]});
-            writer.add_create(&format!("{parent}/part-{part:04}"), data.to_string().as_bytes(), &PERSISTENT)?;
+            writer.add_create(
+                &format!("{parent}/part-{part:04}"),
+                data.to_string().as_bytes(),
+                &PERSISTENT,
+            )?;
         }
         commit(writer).await?;
     }
@@ -238,21 +307,30 @@ async fn fill(client: &Client, znodes: usize) -> BenchResult {
 }
 
 pub(super) async fn address(arguments: &Arguments) -> BenchResult<String> {
-    run(kubectl(arguments).args(["get", "service", "zk", "-o", "jsonpath={.spec.clusterIP}:2181"])).await
+    run(kubectl(arguments).args(["get", "service", "zk", "-o", "jsonpath={.spec.clusterIP}:2181"]))
+        .await
 }
 
 pub(super) async fn connect(arguments: &Arguments) -> BenchResult<Client> {
     let address = address(arguments).await?;
     let started = Instant::now();
     loop {
-        match Client::connector().with_session_timeout(Duration::from_secs(30)).connect(&address).await {
+        match Client::connector()
+            .with_session_timeout(Duration::from_secs(30))
+            .connect(&address)
+            .await
+        {
             Err(_) if started.elapsed() < START_TIMEOUT => sleep(Duration::from_secs(1)).await,
             result => return Ok(result?),
         }
     }
 }
 
-pub(super) async fn wait_for(api: &ApiClient, path: &str, is_reached: impl Fn(&Value) -> bool) -> BenchResult<Value> {
+pub(super) async fn wait_for(
+    api: &ApiClient,
+    path: &str,
+    is_reached: impl Fn(&Value) -> bool,
+) -> BenchResult<Value> {
     let started = Instant::now();
     while started.elapsed() < 3 * START_TIMEOUT {
         if let Ok(response) = api.get_with_cookie(&format!("/api/v1{path}")).await
@@ -274,7 +352,11 @@ pub(super) fn kubectl(arguments: &Arguments) -> Command {
 
 pub(super) async fn run(command: &mut Command) -> BenchResult<String> {
     let output = command.output().await?;
-    if output.status.success() { Ok(String::from_utf8(output.stdout)?) } else { Err(String::from_utf8_lossy(&output.stderr).into()) }
+    if output.status.success() {
+        Ok(String::from_utf8(output.stdout)?)
+    } else {
+        Err(String::from_utf8_lossy(&output.stderr).into())
+    }
 }
 
 pub(super) fn elapsed_ms(started: Instant) -> f64 {

@@ -1,4 +1,5 @@
-//! Measures what watching an ensemble's clients costs them, and the analysis of its writes beside ZooKeeper's `TxnLogToolkit`.
+//! Measures what watching an ensemble's clients costs them, and the analysis of its writes beside
+//! ZooKeeper's `TxnLogToolkit`.
 
 use std::time::{Duration, Instant};
 
@@ -10,17 +11,22 @@ use zookeeper_client::{Client, OneshotWatcher};
 
 use super::{
     Arguments, Suite,
-    backups::{ENSEMBLE, SETTLE, address, connect, create_server, elapsed_ms, kubectl, run, wait_for, while_writing},
+    backups::{
+        ENSEMBLE, SETTLE, address, connect, create_server, elapsed_ms, kubectl, run, wait_for,
+        while_writing,
+    },
     process,
     report::{Report, percentile},
     server::{self, ApiClient, Server},
 };
 use crate::{BenchResult, size::size, znodes::PERSISTENT};
 
-/// One log, so that the toolkit's JVM starts once. Its speed isn't the subject, so the server needn't wait for its disk.
-const JVM_FLAGS: &str = "JDK_JAVA_OPTIONS=-Xms3g -Dzookeeper.snapCount=100000000 -Dzookeeper.forceSync=no";
-const TOOLKIT: &str =
-    "JDK_JAVA_OPTIONS= java -cp '/apache-zookeeper-3.9.7-bin/lib/*' org.apache.zookeeper.server.persistence.TxnLogToolkit";
+/// One log, so that the toolkit's JVM starts once. Its speed isn't the subject, so the server
+/// needn't wait for its disk.
+const JVM_FLAGS: &str =
+    "JDK_JAVA_OPTIONS=-Xms3g -Dzookeeper.snapCount=100000000 -Dzookeeper.forceSync=no";
+const TOOLKIT: &str = "JDK_JAVA_OPTIONS= java -cp '/apache-zookeeper-3.9.7-bin/lib/*' \
+    org.apache.zookeeper.server.persistence.TxnLogToolkit";
 const WATCHES_PER_SESSION: usize = 200;
 /// As on the page.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
@@ -29,7 +35,14 @@ const REQUESTS_UNDER_WAY: usize = 1_000;
 
 pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
     create_server(arguments).await?;
-    run(kubectl(arguments).args(["set", "env", "statefulset/zk", "ZOO_MAX_CLIENT_CNXNS=0", JVM_FLAGS])).await?;
+    run(kubectl(arguments).args([
+        "set",
+        "env",
+        "statefulset/zk",
+        "ZOO_MAX_CLIENT_CNXNS=0",
+        JVM_FLAGS,
+    ]))
+    .await?;
     // A pod that never became ready wouldn't be replaced.
     run(kubectl(arguments).args(["delete", "pod", "zk-0", "--ignore-not-found"])).await?;
     run(kubectl(arguments).args(["rollout", "status", "statefulset/zk", "--timeout=300s"])).await?;
@@ -46,14 +59,25 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     run(kubectl(arguments).args(["delete", "namespace", "backups"])).await.map(drop)
 }
 
-async fn measure_analysis(server: &Server, arguments: &Arguments, api: &ApiClient, client: &Client, report: &mut Report) -> BenchResult {
+async fn measure_analysis(
+    server: &Server,
+    arguments: &Arguments,
+    api: &ApiClient,
+    client: &Client,
+    report: &mut Report,
+) -> BenchResult {
     let transactions = size().analysed_transactions;
     let began = Instant::now();
     client.mkdir("/queue", &PERSISTENT).await?;
     let items = stream::iter(0..transactions / 2).map(|item| {
         let path = format!("/queue/item-{item:010}");
         // Both are sent at once, and answered in order.
-        async move { tokio::try_join!(client.create(&path, br#"{"order":4711,"state":"placed"}"#, &PERSISTENT), client.delete(&path, None)) }
+        async move {
+            tokio::try_join!(
+                client.create(&path, br#"{"order":4711,"state":"placed"}"#, &PERSISTENT),
+                client.delete(&path, None)
+            )
+        }
     });
     items.buffered(REQUESTS_UNDER_WAY / 2).try_for_each(async |_| Ok(())).await?;
     sleep(SETTLE).await;
@@ -67,7 +91,11 @@ async fn measure_analysis(server: &Server, arguments: &Arguments, api: &ApiClien
         if writes["readUntil"].is_null() {
             break writes;
         }
-        period = format!("from={}&to={}", writes["from"].as_str().unwrap_or_default(), writes["to"].as_str().unwrap_or_default());
+        period = format!(
+            "from={}&to={}",
+            writes["from"].as_str().unwrap_or_default(),
+            writes["to"].as_str().unwrap_or_default()
+        );
     };
     let analysis_ms = elapsed_ms(started);
     if writes["children"][0]["count"]["writes"] != transactions {
@@ -76,7 +104,8 @@ async fn measure_analysis(server: &Server, arguments: &Arguments, api: &ApiClien
     let growth_mb = process::peak_mb(server.pid())? - resident_mb;
 
     let started = Instant::now();
-    let script = format!("for log in /datalog/version-2/log.*; do {TOOLKIT} $log >/dev/null || exit; done");
+    let script =
+        format!("for log in /datalog/version-2/log.*; do {TOOLKIT} $log >/dev/null || exit; done");
     run(kubectl(arguments).args(["exec", "zk-0", "--", "sh", "-c", &script])).await?;
     report.add_time_limit(
         &format!("analysis of {transactions} transactions, against TxnLogToolkit"),
@@ -88,8 +117,14 @@ async fn measure_analysis(server: &Server, arguments: &Arguments, api: &ApiClien
     Ok(())
 }
 
-/// Alternates between an open list of clients and none, while a client writes. Then has the watches counted by session.
-async fn measure_watching(arguments: &Arguments, api: &ApiClient, client: &Client, report: &mut Report) -> BenchResult {
+/// Alternates between an open list of clients and none, while a client writes. Then has the watches
+/// counted by session.
+async fn measure_watching(
+    arguments: &Arguments,
+    api: &ApiClient,
+    client: &Client,
+    report: &mut Report,
+) -> BenchResult {
     let sessions = size().sessions;
     let _watchers = open_sessions(arguments, client).await?;
     // The survey records the new sessions.
@@ -109,31 +144,52 @@ async fn measure_watching(arguments: &Arguments, api: &ApiClient, client: &Clien
         while_writing(client, &mut while_open, watch).await?;
         while_writing(client, &mut at_rest, sleep(size().idle).map(Ok)).await?;
     }
-    let label = format!("p99 of a client's writes with Clients open and {sessions} sessions, against at rest");
+    let label = format!(
+        "p99 of a client's writes with Clients open and {sessions} sessions, against at rest"
+    );
     report.add_times(&label, percentile(&mut while_open, 99)?, percentile(&mut at_rest, 99)?);
 
-    let (load, ms) = while_writing(client, &mut while_counting, get(api, "clients/load?countWatches=true")).await?;
+    let (load, ms) =
+        while_writing(client, &mut while_counting, get(api, "clients/load?countWatches=true"))
+            .await?;
     let watches = sessions * WATCHES_PER_SESSION;
     if load["total"]["watches"] != watches {
         return Err(format!("the count lacks watches: {}", load["total"]).into());
     }
     report.add_value(&format!("counting {watches} watches by session"), ms, "ms");
-    report.add_times("the longest write meanwhile, against at rest", percentile(&mut while_counting, 100)?, percentile(&mut at_rest, 100)?);
+    report.add_times(
+        "the longest write meanwhile, against at rest",
+        percentile(&mut while_counting, 100)?,
+        percentile(&mut at_rest, 100)?,
+    );
     Ok(())
 }
 
-async fn open_sessions(arguments: &Arguments, client: &Client) -> BenchResult<Vec<(Client, Vec<OneshotWatcher>)>> {
+async fn open_sessions(
+    arguments: &Arguments,
+    client: &Client,
+) -> BenchResult<Vec<(Client, Vec<OneshotWatcher>)>> {
     let file_limit = getrlimit(Resource::Nofile);
     setrlimit(Resource::Nofile, Rlimit { current: file_limit.maximum, ..file_limit })?;
-    let paths: Vec<String> = (0..WATCHES_PER_SESSION).map(|instance| format!("/services/instance-{instance:03}")).collect();
+    let paths: Vec<String> = (0..WATCHES_PER_SESSION)
+        .map(|instance| format!("/services/instance-{instance:03}"))
+        .collect();
     try_join_all(paths.iter().map(|path| client.mkdir(path, &PERSISTENT))).await?;
     let address = address(arguments).await?;
     let open = async |_| -> BenchResult<_> {
-        let client = Client::connector().with_session_timeout(Duration::from_secs(40)).connect(&address).await?;
-        let watched = try_join_all(paths.iter().map(|path| client.check_and_watch_stat(path))).await?;
+        let client = Client::connector()
+            .with_session_timeout(Duration::from_secs(40))
+            .connect(&address)
+            .await?;
+        let watched =
+            try_join_all(paths.iter().map(|path| client.check_and_watch_stat(path))).await?;
         Ok((client, watched.into_iter().map(|(_, watcher)| watcher).collect()))
     };
-    stream::iter(0..size().sessions).map(open).buffered(REQUESTS_UNDER_WAY / WATCHES_PER_SESSION).try_collect().await
+    stream::iter(0..size().sessions)
+        .map(open)
+        .buffered(REQUESTS_UNDER_WAY / WATCHES_PER_SESSION)
+        .try_collect()
+        .await
 }
 
 async fn get(api: &ApiClient, path: &str) -> BenchResult<Value> {

@@ -6,7 +6,12 @@ use super::{process, report::Report, server::Server};
 use crate::{BenchResult, size::size};
 
 /// Measures CPU and memory. `targets` are a percentage of a core and megabytes.
-pub async fn measure(server: &Server, label: &str, targets: Option<[f64; 2]>, report: &mut Report) -> BenchResult {
+pub async fn measure(
+    server: &Server,
+    label: &str,
+    targets: Option<[f64; 2]>,
+    report: &mut Report,
+) -> BenchResult {
     let [percent, megabytes] = sample(server).await?;
     let results = [("CPU", percent, "% of a core"), ("memory", megabytes, "MB")];
     for (index, (resource, value, unit)) in results.into_iter().enumerate() {
@@ -26,5 +31,8 @@ pub async fn sample(server: &Server) -> BenchResult<[f64; 2]> {
     let started = Instant::now();
     tokio::time::sleep(size().idle).await;
     let used = process::cpu_time(server.pid())?.saturating_sub(used);
-    Ok([used.as_secs_f64() / started.elapsed().as_secs_f64() * 100.0, process::resident_mb(server.pid())?])
+    Ok([
+        used.as_secs_f64() / started.elapsed().as_secs_f64() * 100.0,
+        process::resident_mb(server.pid())?,
+    ])
 }

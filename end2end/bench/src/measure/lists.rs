@@ -1,7 +1,8 @@
 //! Measures the list API and the fleet page under load, with 100 rows each.
 //!
-//! The baselines are a handler that writes the same bytes from memory, and listing the StatefulSets from the API server for each request.
-//! Rounds alternate between Menagerie and the handler, so that noise on the machine affects both alike.
+//! The baselines are a handler that writes the same bytes from memory, and listing the StatefulSets
+//! from the API server for each request. Rounds alternate between Menagerie and the handler, so
+//! that noise on the machine affects both alike.
 
 use std::path::Path;
 
@@ -34,18 +35,43 @@ const LIST: &str = "/api/v1/ensembles";
 const PAGE: &str = "/";
 
 /// Measures the throughput of both lists and the peak memory use.
-pub async fn measure(server: &Server, arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult {
+pub async fn measure(
+    server: &Server,
+    arguments: &Arguments,
+    api: &ApiClient,
+    report: &mut Report,
+) -> BenchResult {
     let loads = async {
-        let list = compare(&api.url, LIST, &format!("authorization: Bearer {}", api.token), api.get_with_token(LIST).await?).await?;
-        let page = compare(&api.url, PAGE, &format!("cookie: {}", api.cookie), api.get_with_cookie(PAGE).await?).await?;
+        let list = compare(
+            &api.url,
+            LIST,
+            &format!("authorization: Bearer {}", api.token),
+            api.get_with_token(LIST).await?,
+        )
+        .await?;
+        let page = compare(
+            &api.url,
+            PAGE,
+            &format!("cookie: {}", api.cookie),
+            api.get_with_cookie(PAGE).await?,
+        )
+        .await?;
         Ok((list, page))
     };
     let ((list, page), peak) = process::with_peak_memory(server.pid(), loads).await?;
     let sets = load::run(&api_server_target(&arguments.kubeconfig)?, 2 * size().load_s).await?;
     report.add_rates("list API, 100 rows, against the same bytes from memory", list, None);
     report.add_rates("fleet page, 100 rows, against the same bytes from memory", page, None);
-    report.add_rates("list API, against listing the StatefulSets for each request", Comparison { baseline: sets, ..list }, Some(100.0));
-    report.add_rates("fleet page, against listing the StatefulSets for each request", Comparison { baseline: sets, ..page }, Some(100.0));
+    report.add_rates(
+        "list API, against listing the StatefulSets for each request",
+        Comparison { baseline: sets, ..list },
+        Some(100.0),
+    );
+    report.add_rates(
+        "fleet page, against listing the StatefulSets for each request",
+        Comparison { baseline: sets, ..page },
+        Some(100.0),
+    );
     report.add_limit("peak memory under that load", peak, 128.0, "MB");
     Ok(())
 }
@@ -57,9 +83,16 @@ pub struct Comparison {
     pub baseline: LoadStats,
 }
 
-/// Alternates between Menagerie and a handler that serves the same bytes, and returns the median of each.
-async fn compare(server: &str, path: &str, header: &str, response: Response) -> BenchResult<Comparison> {
-    let content_type = response.headers().get(CONTENT_TYPE).cloned().ok_or("the response has no content type")?;
+/// Alternates between Menagerie and a handler that serves the same bytes, and returns the median of
+/// each.
+async fn compare(
+    server: &str,
+    path: &str,
+    header: &str,
+    response: Response,
+) -> BenchResult<Comparison> {
+    let content_type =
+        response.headers().get(CONTENT_TYPE).cloned().ok_or("the response has no content type")?;
     let bytes = response.bytes().await?;
     let text = String::from_utf8_lossy(&bytes);
     let listed = Ensemble::all().filter(|ensemble| text.contains(&ensemble.name())).count();
@@ -82,14 +115,27 @@ async fn compare(server: &str, path: &str, header: &str, response: Response) -> 
 
 fn api_server_target(kubeconfig: &Path) -> BenchResult<Target> {
     let config = Kubeconfig::read_from(kubeconfig)?;
-    let server = config.clusters.first().and_then(|entry| entry.cluster.as_ref()?.server.clone()).ok_or("no server in the kubeconfig")?;
-    let user = config.auth_infos.first().and_then(|entry| entry.auth_info.as_ref()).ok_or("no user in the kubeconfig")?;
+    let server = config
+        .clusters
+        .first()
+        .and_then(|entry| entry.cluster.as_ref()?.server.clone())
+        .ok_or("no server in the kubeconfig")?;
+    let user = config
+        .auth_infos
+        .first()
+        .and_then(|entry| entry.auth_info.as_ref())
+        .ok_or("no user in the kubeconfig")?;
     let token = user.token.as_ref().ok_or("no token in the kubeconfig")?;
     let header = format!("authorization: Bearer {}", token.expose_secret());
-    Ok(Target { url: format!("{server}/apis/apps/v1/statefulsets"), headers: vec![header], connections: CONNECTIONS_TO_API_SERVER })
+    Ok(Target {
+        url: format!("{server}/apis/apps/v1/statefulsets"),
+        headers: vec![header],
+        connections: CONNECTIONS_TO_API_SERVER,
+    })
 }
 
-/// Serves `body` until the runtime shuts down, and returns the URL. This is the upper bound for serving a response on this machine.
+/// Serves `body` until the runtime shuts down, and returns the URL. This is the upper bound for
+/// serving a response on this machine.
 async fn serve_from_memory(body: Bytes, content_type: HeaderValue) -> BenchResult<String> {
     let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
     let url = format!("http://{}/", listener.local_addr()?);
@@ -98,6 +144,8 @@ async fn serve_from_memory(body: Bytes, content_type: HeaderValue) -> BenchResul
         let content_type = content_type.clone();
         async move { ([(CONTENT_TYPE, content_type)], body).into_response() }
     };
-    tokio::spawn(async move { axum::serve(listener, Router::new().route("/", get(handler))).await });
+    tokio::spawn(
+        async move { axum::serve(listener, Router::new().route("/", get(handler))).await },
+    );
     Ok(url)
 }

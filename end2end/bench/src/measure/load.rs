@@ -31,7 +31,8 @@ pub async fn run(target: &Target, seconds: u16) -> BenchResult<LoadStats> {
     if text.contains("Non-2xx") || text.contains("Socket errors") {
         return Err(BoxError::from(format!("wrk reported errors at {}:\n{text}", target.url)));
     }
-    parse_output(&text).ok_or_else(|| BoxError::from(format!("could not parse wrk's output:\n{text}")))
+    parse_output(&text)
+        .ok_or_else(|| BoxError::from(format!("could not parse wrk's output:\n{text}")))
 }
 
 /// Returns the run with the median request rate.
@@ -41,9 +42,14 @@ pub fn median(mut runs: Vec<LoadStats>) -> BenchResult<LoadStats> {
 }
 
 fn parse_output(text: &str) -> Option<LoadStats> {
-    let after = |label: &str| text.lines().find_map(|line| line.trim().strip_prefix(label)).map(str::trim);
+    let after =
+        |label: &str| text.lines().find_map(|line| line.trim().strip_prefix(label)).map(str::trim);
     let per_second = after("Requests/sec:")?.parse().ok().filter(|rate| *rate > 0.0)?;
-    Some(LoadStats { per_second, p50_ms: parse_ms(after("50%")?)?, p99_ms: parse_ms(after("99%")?)? })
+    Some(LoadStats {
+        per_second,
+        p50_ms: parse_ms(after("50%")?)?,
+        p99_ms: parse_ms(after("99%")?)?,
+    })
 }
 
 /// Parses a duration such as `635.00us`, `2.91ms` or `1.20s` into milliseconds.
@@ -65,7 +71,9 @@ mod tests {
 
     #[test]
     fn wrk_output_is_parsed() {
-        let text = "Running 5s test @ http://127.0.0.1/\n  Latency Distribution\n     50%  635.00us\n     75%  1.01ms\n     90%  1.20ms\n     99%    2.91ms\n  123456 requests in 5.00s, 1.2GB read\nRequests/sec:  24691.35\nTransfer/sec:    240.00MB\n";
+        let text = "Running 5s test @ http://127.0.0.1/\n  Latency Distribution\n     50%  \
+            635.00us\n     75%  1.01ms\n     90%  1.20ms\n     99%    2.91ms\n  123456 requests in \
+            5.00s, 1.2GB read\nRequests/sec:  24691.35\nTransfer/sec:    240.00MB\n";
         let load = parse_output(text).unwrap();
         assert_eq!((load.per_second, load.p50_ms, load.p99_ms), (24_691.35, 0.635, 2.91));
         assert_eq!(parse_ms("1.20s"), Some(1_200.0));

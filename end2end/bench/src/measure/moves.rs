@@ -1,4 +1,5 @@
-//! Measures the copy of a move with counters beside kazoo's transactions, and the length of its stop.
+//! Measures the copy of a move with counters beside kazoo's transactions, and the length of its
+//! stop.
 
 use std::time::{Duration, Instant};
 
@@ -31,7 +32,9 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     backups::create_server(arguments).await?;
     let source = backups::connect(arguments).await?;
     let znodes = size().backed_up_znodes[0];
-    let create = async |address: &str, parent: &str| run_kazoo(arguments, address, &["create", parent, &znodes.to_string()]).await;
+    let create = async |address: &str, parent: &str| {
+        run_kazoo(arguments, address, &["create", parent, &znodes.to_string()]).await
+    };
     create(&backups::address(arguments).await?, "/moved").await?;
     let server = Server::start_within(arguments, own_ensemble::NAMESPACE, api).await?;
     let target = own_ensemble::create(arguments, api, 1).await?;
@@ -39,14 +42,25 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     let resident_mb = process::resident_mb(server.pid())?;
     process::reset_peak(server.pid())?;
     let moves = format!("{ENSEMBLE}/moves");
-    api.send_json(Method::POST, &moves, &json!({"into": own_ensemble::NAME, "withCounters": true, "reason": "a benchmark"})).await?;
+    api.send_json(
+        Method::POST,
+        &moves,
+        &json!({"into": own_ensemble::NAME, "withCounters": true, "reason": "a benchmark"}),
+    )
+    .await?;
     let started = Instant::now();
     timeout(COPY_TIMEOUT, wait_for_znodes(&target, znodes)).await??;
     let copy_ms = elapsed_ms(started);
     let rehearsed_ms = wait_for_copy(api, &moves, "rehearsal", znodes).await?;
     let rehearsal_ms = elapsed_ms(started);
     for index in 0..CHANGED_ZNODES {
-        source.set_data(&format!("/moved/item-{:06}", index * znodes / CHANGED_ZNODES), b"changed", None).await?;
+        source
+            .set_data(
+                &format!("/moved/item-{:06}", index * znodes / CHANGED_ZNODES),
+                b"changed",
+                None,
+            )
+            .await?;
     }
     api.send_json(Method::POST, &format!("{moves}/copy"), &json!({})).await?;
     let stop_ms = wait_for_copy(api, &moves, "copy", znodes).await?;
@@ -66,14 +80,19 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     own_ensemble::remove(arguments).await
 }
 
-/// Waits until a server has that many znodes and their parent. It asks with `srvr`, because a session would stop the move.
+/// Waits until a server has that many znodes and their parent. It asks with `srvr`, because a
+/// session would stop the move.
 async fn wait_for_znodes(address: &str, znodes: usize) -> BenchResult {
     loop {
         let mut stream = TcpStream::connect(address).await?;
         stream.write_all(b"srvr").await?;
         let mut response = String::new();
         stream.read_to_string(&mut response).await?;
-        if response.lines().find_map(|line| line.strip_prefix("Node count: ")?.parse::<usize>().ok()) > Some(znodes + BUILT_IN_ZNODES) {
+        if response
+            .lines()
+            .find_map(|line| line.strip_prefix("Node count: ")?.parse::<usize>().ok())
+            > Some(znodes + BUILT_IN_ZNODES)
+        {
             return Ok(());
         }
         sleep(POLL_INTERVAL).await;
@@ -82,7 +101,8 @@ async fn wait_for_znodes(address: &str, znodes: usize) -> BenchResult {
 
 /// Returns the milliseconds that the move reports for its `rehearsal` or its `copy`.
 async fn wait_for_copy(api: &ApiClient, moves: &str, key: &str, znodes: usize) -> BenchResult<f64> {
-    let has_ended = |listed: &Value| [key, "failure"].iter().any(|key| !listed["items"][0][key].is_null());
+    let has_ended =
+        |listed: &Value| [key, "failure"].iter().any(|key| !listed["items"][0][key].is_null());
     let listed = wait_for(api, moves, has_ended).await?;
     let copy = &listed["items"][0][key];
     match copy["durationMs"].as_f64() {

@@ -14,7 +14,10 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 pub fn cpu_time(pid: u32) -> BenchResult<Duration> {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat"))?;
     // The second field is a name that may contain spaces, so splitting starts at the third.
-    let fields: Vec<&str> = stat.rsplit_once(')').map(|(_, rest)| rest.split_whitespace().collect()).unwrap_or_default();
+    let fields: Vec<&str> = stat
+        .rsplit_once(')')
+        .map(|(_, rest)| rest.split_whitespace().collect())
+        .unwrap_or_default();
     let ticks = |field: usize| fields.get(field - 3).and_then(|text| text.parse::<u32>().ok());
     let (user, system) = ticks(14).zip(ticks(15)).ok_or("no such process")?;
     Ok(TICK * (user + system))
@@ -43,7 +46,10 @@ fn status_mb(pid: u32, key: &str) -> BenchResult<f64> {
 }
 
 /// Runs `work` and also returns the process's peak resident memory during that time, in MB.
-pub async fn with_peak_memory<T>(pid: u32, work: impl Future<Output = BenchResult<T>>) -> BenchResult<(T, f64)> {
+pub async fn with_peak_memory<T>(
+    pid: u32,
+    work: impl Future<Output = BenchResult<T>>,
+) -> BenchResult<(T, f64)> {
     let mut work = pin!(work);
     let mut peak = 0.0;
     loop {

@@ -32,8 +32,12 @@ impl Report {
     /// Adds a request rate and its baseline. `target` is the minimum ratio, if there is one.
     pub fn add_rates(&mut self, label: &str, results: Comparison, target: Option<f64>) {
         let ratio = results.server.per_second / results.baseline.per_second;
-        let describe =
-            |load: super::load::LoadStats| format!("{:.0}/s, p50 {:.2} ms, p99 {:.2} ms", load.per_second, load.p50_ms, load.p99_ms);
+        let describe = |load: super::load::LoadStats| {
+            format!(
+                "{:.0}/s, p50 {:.2} ms, p99 {:.2} ms",
+                load.per_second, load.p50_ms, load.p99_ms
+            )
+        };
         self.add_row([
             label,
             &describe(results.server),
@@ -46,20 +50,41 @@ impl Report {
 
     /// Adds a duration and its baseline.
     pub fn add_times(&mut self, label: &str, ms: f64, baseline_ms: f64) {
-        self.add_row([label, &format!("{ms:.1} ms"), &format!("{baseline_ms:.1} ms"), &format!("{:.2}", ms / baseline_ms), "", ""]);
+        self.add_row([
+            label,
+            &format!("{ms:.1} ms"),
+            &format!("{baseline_ms:.1} ms"),
+            &format!("{:.2}", ms / baseline_ms),
+            "",
+            "",
+        ]);
     }
 
     /// Adds a duration and its baseline. `target` is the maximum ratio.
     pub fn add_time_limit(&mut self, label: &str, ms: f64, baseline_ms: f64, target: f64) {
         let ratio = ms / baseline_ms;
         let [time, baseline] = [ms, baseline_ms].map(|ms| format!("{:.2} s", ms / 1_000.0));
-        self.add_row([label, &time, &baseline, &format!("{ratio:.2}"), &format!("at most {target}"), yes_no(ratio <= target)]);
+        self.add_row([
+            label,
+            &time,
+            &baseline,
+            &format!("{ratio:.2}"),
+            &format!("at most {target}"),
+            yes_no(ratio <= target),
+        ]);
     }
 
     /// Adds a cost and its baseline, which it should not exceed.
     pub fn add_cost(&mut self, label: &str, value: f64, baseline: f64, unit: &str) {
         let [cost, other] = [value, baseline].map(|value| format!("{value:.1} {unit}"));
-        self.add_row([label, &cost, &other, &format!("{:.2}", value / baseline), "at most 1", yes_no(value <= baseline)]);
+        self.add_row([
+            label,
+            &cost,
+            &other,
+            &format!("{:.2}", value / baseline),
+            "at most 1",
+            yes_no(value <= baseline),
+        ]);
     }
 
     fn add_row(&mut self, cells: [&str; 6]) {
@@ -75,7 +100,9 @@ fn yes_no(is_met: bool) -> &'static str {
 impl Display for Report {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let rows = || std::iter::once(HEADER.map(str::to_owned)).chain(self.0.iter().cloned());
-        let width = |column: usize| rows().map(|cells| cells[column].chars().count()).max().unwrap_or_default();
+        let width = |column: usize| {
+            rows().map(|cells| cells[column].chars().count()).max().unwrap_or_default()
+        };
         let widths: [usize; 6] = std::array::from_fn(width);
         for (i, cells) in rows().enumerate() {
             for (cell, width) in cells.iter().zip(widths) {
@@ -110,7 +137,10 @@ mod tests {
     #[test]
     fn percentiles_select_measured_values() {
         let mut values: Vec<f64> = (1..=200).rev().map(f64::from).collect();
-        assert_eq!((median(&mut values).unwrap(), percentile(&mut values, 99).unwrap()), (101.0, 199.0));
+        assert_eq!(
+            (median(&mut values).unwrap(), percentile(&mut values, 99).unwrap()),
+            (101.0, 199.0)
+        );
         assert!(median(&mut []).is_err());
     }
 }

@@ -1,4 +1,5 @@
-//! Measures the time from process start until the API lists every ensemble, and until it knows the health of each.
+//! Measures the time from process start until the API lists every ensemble, and until it knows the
+//! health of each.
 
 use std::time::Duration;
 
@@ -16,15 +17,26 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const MAX_POLLS: usize = 3_000;
 const ROUNDS: usize = 3;
 
-/// Starts the server as a new installation would, then restarts it several times. Returns the last instance, still running.
+/// Starts the server as a new installation would, then restarts it several times. Returns the last
+/// instance, still running.
 ///
-/// The fleet's members use unusual ports, so a new installation must probe each ensemble before it lists it.
-pub async fn measure(server: Server, arguments: &Arguments, api: &ApiClient, report: &mut Report) -> BenchResult<Server> {
+/// The fleet's members use unusual ports, so a new installation must probe each ensemble before it
+/// lists it.
+pub async fn measure(
+    server: Server,
+    arguments: &Arguments,
+    api: &ApiClient,
+    report: &mut Report,
+) -> BenchResult<Server> {
     drop(server);
     psql(&arguments.database, "delete from confirmed_workload")?;
     let mut server = Server::start(arguments, server::SLOW_POLLING)?;
     wait_for_total(api, "", |total| total >= u64::from(size().ensembles)).await?;
-    report.add_value("first start, which probes every ensemble, until all are listed", server.started.elapsed().as_secs_f64(), "s");
+    report.add_value(
+        "first start, which probes every ensemble, until all are listed",
+        server.started.elapsed().as_secs_f64(),
+        "s",
+    );
     wait_until_saved(&arguments.database).await?;
 
     let mut listed_s = Vec::new();
@@ -37,14 +49,26 @@ pub async fn measure(server: Server, arguments: &Arguments, api: &ApiClient, rep
         wait_for_health(api).await?;
         health_known_s.push(server.started.elapsed().as_secs_f64());
     }
-    report.add_limit("start to the first response with every ensemble", median(&mut listed_s)?, 1.5, "s");
-    report.add_limit("start until the health of every ensemble is known", median(&mut health_known_s)?, 3.0, "s");
+    report.add_limit(
+        "start to the first response with every ensemble",
+        median(&mut listed_s)?,
+        1.5,
+        "s",
+    );
+    report.add_limit(
+        "start until the health of every ensemble is known",
+        median(&mut health_known_s)?,
+        3.0,
+        "s",
+    );
     Ok(server)
 }
 
 async fn wait_until_saved(database: &str) -> BenchResult {
     for _ in 0..MAX_POLLS {
-        if psql(database, "select count(*) from confirmed_workload")?.trim().parse::<u16>()? >= size().ensembles {
+        if psql(database, "select count(*) from confirmed_workload")?.trim().parse::<u16>()?
+            >= size().ensembles
+        {
             return Ok(());
         }
         tokio::time::sleep(POLL_INTERVAL).await;
@@ -59,7 +83,11 @@ pub async fn wait_for_health(api: &ApiClient) -> BenchResult {
 }
 
 /// Waits until the number of ensembles that match `filter` meets `condition`.
-pub async fn wait_for_total(api: &ApiClient, filter: &str, condition: impl Fn(u64) -> bool) -> BenchResult {
+pub async fn wait_for_total(
+    api: &ApiClient,
+    filter: &str,
+    condition: impl Fn(u64) -> bool,
+) -> BenchResult {
     for _ in 0..MAX_POLLS {
         if fetch_total(api, filter).await.is_ok_and(&condition) {
             return Ok(());
@@ -70,6 +98,7 @@ pub async fn wait_for_total(api: &ApiClient, filter: &str, condition: impl Fn(u6
 }
 
 async fn fetch_total(api: &ApiClient, filter: &str) -> BenchResult<u64> {
-    let page: Value = api.get_with_token(&format!("/api/v1/ensembles?limit=1{filter}")).await?.json().await?;
+    let page: Value =
+        api.get_with_token(&format!("/api/v1/ensembles?limit=1{filter}")).await?.json().await?;
     page["total"].as_u64().ok_or_else(|| BoxError::from("the list has no total"))
 }

@@ -21,16 +21,24 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
     own_ensemble::create(arguments, api, 3).await?;
     let count = size().tenants;
     let sharing = format!("/ensembles/{NAME}/sharing");
-    let shared = api.send_json(Method::PUT, &sharing, &json!({"teams": [NAMESPACE], "spareLogins": count})).await?;
+    let shared = api
+        .send_json(Method::PUT, &sharing, &json!({"teams": [NAMESPACE], "spareLogins": count}))
+        .await?;
     let refill = json!({"addUsers": shared["addUsers"], "reason": "a benchmark"});
     own_ensemble::operate(api, &format!("/ensembles/{NAME}/security"), &refill).await?;
     wait_for(api, &format!("/ensembles/{NAME}"), |ensemble| ensemble["health"] == "serves").await?;
 
     let mut times_s = Vec::new();
     // Tenants outlive their ensemble, and the database outlives a run.
-    let names: Vec<String> = (0..count).map(|index| format!("run{}-{index}", std::process::id())).collect();
+    let names: Vec<String> =
+        (0..count).map(|index| format!("run{}-{index}", std::process::id())).collect();
     for name in &names {
-        let body = json!({"sharedEnsemble": NAME, "namespace": NAMESPACE, "name": name, "reason": "a benchmark"});
+        let body = json!({
+            "sharedEnsemble": NAME,
+            "namespace": NAMESPACE,
+            "name": name,
+            "reason": "a benchmark",
+        });
         let started = Instant::now();
         let created = api.send_json(Method::POST, "/tenants", &body).await?;
         times_s.push(elapsed_ms(started) / 1_000.0);
@@ -38,7 +46,12 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
             return Err(format!("the tenant isn't ready: {created}").into());
         }
     }
-    report.add_limit(&format!("creation of a tenant, the median of {count}"), median(&mut times_s)?, 2.0, "s");
+    report.add_limit(
+        &format!("creation of a tenant, the median of {count}"),
+        median(&mut times_s)?,
+        2.0,
+        "s",
+    );
     report.add_limit("the slowest", percentile(&mut times_s, 100)?, 2.0, "s");
     idle::measure(&server, &format!("{count} tenants and their ensemble"), None, report).await?;
     for name in &names {

@@ -1,4 +1,5 @@
-//! Measures the first page of a znode with many children, with and without the names cached, and the explorer's clicks.
+//! Measures the first page of a znode with many children, with and without the names cached, and
+//! the explorer's clicks.
 //!
 //! The baseline is a client that only lists the names.
 
@@ -48,44 +49,95 @@ pub async fn measure(arguments: &Arguments, api: &ApiClient, report: &mut Report
             cached_ms.push(timed(fetch_page(api, parent)).await?);
         }
         let list_ms = median(&mut list_ms)?;
-        report.add_times(&format!("first page of {count} znodes, against the names alone"), median(&mut cold_ms)?, list_ms);
+        report.add_times(
+            &format!("first page of {count} znodes, against the names alone"),
+            median(&mut cold_ms)?,
+            list_ms,
+        );
         report.add_times("the same, names cached", median(&mut cached_ms)?, list_ms);
-        measure_requests(api, report, &format!("{count} children, names cached"), &vec![parent.clone(); ROUNDS], "item-000000").await?;
+        measure_requests(
+            api,
+            report,
+            &format!("{count} children, names cached"),
+            &vec![parent.clone(); ROUNDS],
+            "item-000000",
+        )
+        .await?;
         measure_clicks(arguments, report, *count, &format!("{parent}/item-000000")).await?;
-        let sorted = format!("/ui/get_znode?{NAME_QUERY}&options[has_tree]=true&query[sort]=size&query[path]={parent}");
-        report.add_times("sorting them by size, against the names alone", timed(fetch_with_child(api, &sorted, SORTED)).await?, list_ms);
+        let sorted = format!(
+            "/ui/get_znode?{NAME_QUERY}&options[has_tree]=true&query[sort]=size&query[path]={parent}"
+        );
+        report.add_times(
+            "sorting them by size, against the names alone",
+            timed(fetch_with_child(api, &sorted, SORTED)).await?,
+            list_ms,
+        );
     }
     // Each round takes another branch, so that opening it has to list its names.
     let [branches, twigs, _] = size().tree;
-    let paths: Vec<String> = (0..branches.min(ROUNDS)).map(|branch| format!("{TREE}/branch-{branch:03}")).collect();
+    let paths: Vec<String> =
+        (0..branches.min(ROUNDS)).map(|branch| format!("{TREE}/branch-{branch:03}")).collect();
     measure_requests(api, report, &format!("{twigs} children"), &paths, "twig-00").await?;
     measure_clicks(arguments, report, twigs, &format!("{TREE}/branch-000/twig-00")).await
 }
 
-/// Times clicks in a browser on the parent of `child`, which has `count` children, and on `child` itself.
-async fn measure_clicks(arguments: &Arguments, report: &mut Report, count: usize, child: &str) -> BenchResult {
+/// Times clicks in a browser on the parent of `child`, which has `count` children, and on `child`
+/// itself.
+async fn measure_clicks(
+    arguments: &Arguments,
+    report: &mut Report,
+    count: usize,
+    child: &str,
+) -> BenchResult {
     let mut node = Command::new("node");
-    node.args([CLICKS_SCRIPT, &arguments.url]).arg(&arguments.password_file).args([&format!("{ENSEMBLE}/znodes"), child]);
+    node.args([CLICKS_SCRIPT, &arguments.url])
+        .arg(&arguments.password_file)
+        .args([&format!("{ENSEMBLE}/znodes"), child]);
     let output = node.stderr(Stdio::inherit()).output().await?;
-    let clicks: Clicks = serde_json::from_slice(&output.stdout).map_err(|_| format!("the browser could not click on {child}"))?;
-    report.add_limit(&format!("in a browser: opening a branch with {count} children"), clicks.open_ms, CLICK_TARGET_MS, "ms");
+    let clicks: Clicks = serde_json::from_slice(&output.stdout)
+        .map_err(|_| format!("the browser could not click on {child}"))?;
+    report.add_limit(
+        &format!("in a browser: opening a branch with {count} children"),
+        clicks.open_ms,
+        CLICK_TARGET_MS,
+        "ms",
+    );
     report.add_limit("in a browser: selecting that znode", clicks.parent_ms, CLICK_TARGET_MS, "ms");
-    report.add_limit("in a browser: selecting one of its children", clicks.child_ms, CLICK_TARGET_MS, "ms");
+    report.add_limit(
+        "in a browser: selecting one of its children",
+        clicks.child_ms,
+        CLICK_TARGET_MS,
+        "ms",
+    );
     Ok(())
 }
 
-/// Times the one request that the explorer sends for a click on a row's arrow, and for one on its name. Rendering isn't included.
-async fn measure_requests(api: &ApiClient, report: &mut Report, label: &str, paths: &[String], child: &str) -> BenchResult {
+/// Times the one request that the explorer sends for a click on a row's arrow, and for one on its
+/// name. Rendering isn't included.
+async fn measure_requests(
+    api: &ApiClient,
+    report: &mut Report,
+    label: &str,
+    paths: &[String],
+    child: &str,
+) -> BenchResult {
     let clicks = [
         ("opening a branch", format!("/ui/list_znode_branches?{NAME_QUERY}&windows[0][path]=")),
-        ("selecting a znode", format!("/ui/get_znode?{NAME_QUERY}&options[has_tree]=true&query[path]=")),
+        (
+            "selecting a znode",
+            format!("/ui/get_znode?{NAME_QUERY}&options[has_tree]=true&query[path]="),
+        ),
     ];
     for (click, url) in clicks {
         let mut times_ms = Vec::new();
         for path in paths {
             times_ms.push(timed(fetch_with_child(api, &format!("{url}{path}"), child)).await?);
         }
-        report.add_value(&format!("the request for {click} with {label}"), median(&mut times_ms)?, "ms");
+        report.add_value(
+            &format!("the request for {click} with {label}"),
+            median(&mut times_ms)?,
+            "ms",
+        );
     }
     Ok(())
 }

@@ -56,7 +56,11 @@ impl Ledger {
     }
 
     pub fn forget_from(&self, first: u32) {
-        self.0.lock().acknowledged.values_mut().for_each(|numbers| numbers.retain(|number| *number < first));
+        self.0
+            .lock()
+            .acknowledged
+            .values_mut()
+            .for_each(|numbers| numbers.retain(|number| *number < first));
     }
 
     pub fn accepted(&self) -> u64 {
@@ -70,7 +74,8 @@ impl Ledger {
     /// Returns the longest stall that overlaps this interval.
     pub fn longest_stall(&self, from: Timestamp, to: Timestamp) -> Duration {
         let inner = self.0.lock();
-        let overlapping = inner.stalls.iter().filter(|(started, ended)| *started < to && *ended > from);
+        let overlapping =
+            inner.stalls.iter().filter(|(started, ended)| *started < to && *ended > from);
         overlapping.map(|(started, ended)| ended.since(*started)).max().unwrap_or_default()
     }
 }
@@ -88,7 +93,10 @@ mod tests {
         }
         assert_eq!((ledger.accepted(), ledger.acknowledged()[&0].len()), (5, 5));
         assert_eq!(ledger.longest_stall(Timestamp(0), Timestamp(1_050)), Duration::ZERO);
-        assert_eq!(ledger.longest_stall(Timestamp(2_000), Timestamp(3_000)), Duration::from_secs(3));
+        assert_eq!(
+            ledger.longest_stall(Timestamp(2_000), Timestamp(3_000)),
+            Duration::from_secs(3)
+        );
         assert_eq!(ledger.longest_stall(Timestamp(0), Timestamp(10_000)), Duration::from_secs(5));
     }
 }

@@ -8,7 +8,9 @@ use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::{choose_victim, wait_until_steady};
-use crate::{ChaosResult, harness::Harness, monitor::PodState, node::signal_pod, rng::Rng, runner::Kind};
+use crate::{
+    ChaosResult, harness::Harness, monitor::PodState, node::signal_pod, rng::Rng, runner::Kind,
+};
 
 #[derive(Clone, Copy, Debug)]
 pub enum Fault {
@@ -54,7 +56,10 @@ pub async fn inject(harness: &Harness, rng: &mut Rng) -> ChaosResult {
     harness.stats.record_fault(&format!("member {fault:?}"));
     harness.log.record(ensemble, format!("FAULT {fault:?}: {name}, {duration:.1?}"));
     match fault {
-        Fault::Deleted => harness.node.kubectl(&format!("delete pod -n {namespace} {name} --wait=false")).map(drop)?,
+        Fault::Deleted => harness
+            .node
+            .kubectl(&format!("delete pod -n {namespace} {name} --wait=false"))
+            .map(drop)?,
         Fault::Frozen => {
             signal_pod(uid, "-STOP")?;
             sleep(duration).await;
@@ -76,7 +81,10 @@ pub async fn inject(harness: &Harness, rng: &mut Rng) -> ChaosResult {
         }
         Fault::Drained => drain(harness, &namespace, &members).await?,
         Fault::ScaledByHand => scale(harness, &namespace, ensemble, members.len()).await?,
-        Fault::RestartedByHand => harness.node.kubectl(&format!("rollout restart -n {namespace} statefulset/zk")).map(drop)?,
+        Fault::RestartedByHand => harness
+            .node
+            .kubectl(&format!("rollout restart -n {namespace} statefulset/zk"))
+            .map(drop)?,
         Fault::VolumeLost => lose_volume(harness, &namespace, ensemble, name)?,
     }
     harness.log.record(ensemble, format!("FAULT {fault:?} is over"));
@@ -85,16 +93,27 @@ pub async fn inject(harness: &Harness, rng: &mut Rng) -> ChaosResult {
 
 /// Evicts the pods one at a time.
 ///
-/// Disruption budgets count Ready pods, which may not be serving. So, like a careful administrator, this also waits for the members.
-async fn drain(harness: &Harness, namespace: &str, members: &[(String, String, String, PodState)]) -> ChaosResult {
+/// Disruption budgets count Ready pods, which may not be serving. So, like a careful administrator,
+/// this also waits for the members.
+async fn drain(
+    harness: &Harness,
+    namespace: &str,
+    members: &[(String, String, String, PodState)],
+) -> ChaosResult {
     for (name, ..) in members {
         if !wait_until_steady(harness, namespace, STEADY_TIMEOUT).await {
             return Ok(());
         }
-        let eviction = json!({ "apiVersion": "policy/v1", "kind": "Eviction", "metadata": { "name": name, "namespace": namespace } });
+        let eviction = json!({
+            "apiVersion": "policy/v1",
+            "kind": "Eviction",
+            "metadata": { "name": name, "namespace": namespace },
+        });
         let path = format!("create --raw /api/v1/namespaces/{namespace}/pods/{name}/eviction -f -");
         if let Err(error) = harness.node.kubectl_with_input(&path, &eviction.to_string()) {
-            harness.log.record(harness.activity(namespace).ensemble, format!("eviction refused: {error}"));
+            harness
+                .log
+                .record(harness.activity(namespace).ensemble, format!("eviction refused: {error}"));
         }
         sleep(Duration::from_secs(1)).await;
     }
@@ -103,7 +122,9 @@ async fn drain(harness: &Harness, namespace: &str, members: &[(String, String, S
 
 /// Scales the StatefulSet down by one. Scales it back up if it is one that Menagerie can't scale.
 async fn scale(harness: &Harness, namespace: &str, ensemble: &str, members: usize) -> ChaosResult {
-    let scale_to = |members: usize| harness.node.kubectl(&format!("scale -n {namespace} statefulset/zk --replicas={members}"));
+    let scale_to = |members: usize| {
+        harness.node.kubectl(&format!("scale -n {namespace} statefulset/zk --replicas={members}"))
+    };
     scale_to(members - 1)?;
     if is_kind(ensemble, Kind::Others) || is_kind(ensemble, Kind::Helm) {
         sleep(Duration::from_secs(10)).await;
@@ -134,6 +155,9 @@ mod tests {
 
     #[test]
     fn numbered_label_keeps_its_kind() {
-        assert_eq!(["own", "own2", "own10", "others2"].map(|label| is_kind(label, Kind::Own)), [true, true, true, false]);
+        assert_eq!(
+            ["own", "own2", "own10", "others2"].map(|label| is_kind(label, Kind::Own)),
+            [true, true, true, false]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Faults of Menagerie and its dependencies: killed or frozen replicas, cut, stalled or slow connections, and unavailable operators.
+//! Faults of Menagerie and its dependencies: killed or frozen replicas, cut, stalled or slow
+//! connections, and unavailable operators.
 
 use std::{fs, process::Command, time::Duration};
 
@@ -49,7 +50,11 @@ pub async fn inject(harness: &Harness, rng: &mut Rng) -> ChaosResult {
     let replica = &harness.replicas[target];
     let duration = rng.seconds(2.0, 12.0);
     for replica in harness.replicas.iter().filter(|replica| replica.has_exited()) {
-        harness.log.violation(ALL, 0, format!("replica {} exited unexpectedly: see its log", replica.name));
+        harness.log.violation(
+            ALL,
+            0,
+            format!("replica {} exited unexpectedly: see its log", replica.name),
+        );
         replica.start()?;
     }
     harness.stats.record_fault(&format!("{fault:?}"));
@@ -83,8 +88,18 @@ pub async fn inject(harness: &Harness, rng: &mut Rng) -> ChaosResult {
         }
         Fault::Api(mode) => disrupt(&[&replica.api], mode, duration).await,
         Fault::Postgres(mode) => disrupt(&[&replica.postgres], mode, duration).await,
-        Fault::NoApi => disrupt(&harness.replicas.each_ref().map(|replica| &replica.api), Mode::Cut, duration).await,
-        Fault::NoPostgres => disrupt(&harness.replicas.each_ref().map(|replica| &replica.postgres), Mode::Cut, duration).await,
+        Fault::NoApi => {
+            disrupt(&harness.replicas.each_ref().map(|replica| &replica.api), Mode::Cut, duration)
+                .await
+        }
+        Fault::NoPostgres => {
+            disrupt(
+                &harness.replicas.each_ref().map(|replica| &replica.postgres),
+                Mode::Cut,
+                duration,
+            )
+            .await
+        }
         Fault::NoOperator => {
             let scale = "scale -n zookeeper-operator deployment/zookeeper-operator --replicas";
             harness.node.kubectl(&format!("{scale}=0"))?;

@@ -5,7 +5,8 @@ use std::time::Duration;
 use crate::{clock::Timestamp, monitor::Timeline};
 
 const CONFIG_READ_INTERVAL: Duration = Duration::from_millis(1_200);
-/// The time within which a recovered member is observed. Members are polled twice a second, with a one-second timeout.
+/// The time within which a recovered member is observed. Members are polled twice a second, with a
+/// one-second timeout.
 pub const OBSERVATION_DELAY: Duration = Duration::from_millis(1_700);
 
 #[derive(Debug, PartialEq, Eq)]
@@ -21,14 +22,23 @@ pub fn check(timeline: &Timeline, namespace: &str, pod: &str, at: Timestamp) -> 
     let before = at.minus(Duration::from_millis(1));
     let voters = timeline.voters(namespace, before);
     // Removing a non-voter, a member that isn't serving or the only voter costs the others nothing.
-    if voters.len() < 2 || !voters.iter().any(|voter| voter == pod) || !timeline.was_serving(namespace, pod, before) {
+    if voters.len() < 2
+        || !voters.iter().any(|voter| voter == pod)
+        || !timeline.was_serving(namespace, pod, before)
+    {
         return Removal::Safe;
     }
-    // The voters are read once a second. A member missing from the next list had already lost its vote.
+    // The voters are read once a second. A member missing from the next list had already lost its
+    // vote.
     let next_voters = timeline.voters(namespace, at.plus(CONFIG_READ_INTERVAL));
     let others = voters.iter().filter(|voter| *voter != pod && next_voters.contains(voter));
-    // Menagerie may have polled more recently than this test, so a member that is serving at the next poll counts as recovered.
-    let is_down = |voter: &String| [before, at.plus(OBSERVATION_DELAY)].into_iter().all(|at| !timeline.was_serving(namespace, voter, at));
+    // Menagerie may have polled more recently than this test, so a member that is serving at the
+    // next poll counts as recovered.
+    let is_down = |voter: &String| {
+        [before, at.plus(OBSERVATION_DELAY)]
+            .into_iter()
+            .all(|at| !timeline.was_serving(namespace, voter, at))
+    };
     let down: Vec<&str> = others.filter(|voter| is_down(voter)).map(String::as_str).collect();
     if down.is_empty() {
         return Removal::Safe;
@@ -37,9 +47,14 @@ pub fn check(timeline: &Timeline, namespace: &str, pod: &str, at: Timestamp) -> 
         return Removal::Race;
     }
     let remaining = voters.len() - 1 - down.len();
-    let quorum = if 2 * remaining > voters.len() { "the others still held a quorum" } else { "the others held no quorum" };
+    let quorum = if 2 * remaining > voters.len() {
+        "the others still held a quorum"
+    } else {
+        "the others held no quorum"
+    };
     Removal::Unsafe(format!(
-        "{pod} was removed at {at} while {} was missing: {remaining} of {} voters were left, {quorum}",
+        "{pod} was removed at {at} while {} was missing: {remaining} of {} voters were left, \
+         {quorum}",
         down.join(" and "),
         voters.len()
     ))
@@ -75,8 +90,13 @@ mod tests {
         let mut timeline = three_voters();
         timeline.record_pod(at(10), (NAMESPACE, "zk-1"), "b", "10.0.0.1", true);
         assert_eq!(check(&timeline, NAMESPACE, "zk-0", at(11)), Removal::Race);
-        let Removal::Unsafe(message) = check(&timeline, NAMESPACE, "zk-0", at(13)) else { panic!("two of three are gone") };
-        assert!(message.contains("while zk-1 was missing") && message.contains("no quorum"), "{message}");
+        let Removal::Unsafe(message) = check(&timeline, NAMESPACE, "zk-0", at(13)) else {
+            panic!("two of three are gone")
+        };
+        assert!(
+            message.contains("while zk-1 was missing") && message.contains("no quorum"),
+            "{message}"
+        );
     }
 
     #[test]

@@ -44,23 +44,31 @@ impl ApiWrite {
         self.resource == "pods" && self.verb == "delete" || self.resource == "pods/eviction"
     }
 
-    /// Parses a log line. Returns `None` unless it changed something in one of this test's namespaces.
+    /// Parses a log line. Returns `None` unless it changed something in one of this test's
+    /// namespaces.
     fn parse(line: &str) -> Option<Self> {
-        let dry_run = ["dryRun=All", r#""dryRun":["All"]"#].iter().any(|dry_run| line.contains(dry_run));
+        let dry_run =
+            ["dryRun=All", r#""dryRun":["All"]"#].iter().any(|dry_run| line.contains(dry_run));
         if dry_run || !line.contains(NAMESPACE_PREFIX) {
             return None;
         }
         let event: Value = serde_json::from_str(line).ok()?;
-        let text = |path: &str| event.pointer(path).and_then(Value::as_str).unwrap_or_default().to_owned();
+        let text =
+            |path: &str| event.pointer(path).and_then(Value::as_str).unwrap_or_default().to_owned();
         let verb = text("/verb");
         let code = event.pointer("/responseStatus/code").and_then(Value::as_u64)?;
         let resource = text("/objectRef/resource");
         let subresource = text("/objectRef/subresource");
-        let is_write = matches!(verb.as_str(), "create" | "update" | "patch" | "delete" | "deletecollection");
+        let is_write =
+            matches!(verb.as_str(), "create" | "update" | "patch" | "delete" | "deletecollection");
         // Connecting to a member through the API server is also logged as `create`.
         let is_connection = matches!(subresource.as_str(), "portforward" | "exec" | "log");
         let namespace = text("/objectRef/namespace");
-        if !is_write || is_connection || !(200..300).contains(&code) || !namespace.starts_with(NAMESPACE_PREFIX) {
+        if !is_write
+            || is_connection
+            || !(200..300).contains(&code)
+            || !namespace.starts_with(NAMESPACE_PREFIX)
+        {
             return None;
         }
         let actor = match text("/user/username").as_str() {
@@ -68,7 +76,8 @@ impl ApiWrite {
             "admin" => Actor::User,
             other => Actor::Controller(other.rsplit(':').next().unwrap_or_default().to_owned()),
         };
-        let resource = if subresource.is_empty() { resource } else { format!("{resource}/{subresource}") };
+        let resource =
+            if subresource.is_empty() { resource } else { format!("{resource}/{subresource}") };
         Some(Self {
             at: Timestamp::parse(&text("/requestReceivedTimestamp"))?,
             actor,
@@ -105,7 +114,8 @@ pub async fn follow(log: PathBuf, sender: UnboundedSender<ApiWrite>) {
 }
 
 fn is_rotated(file: &File, log: &Path) -> bool {
-    let inode = |metadata: std::io::Result<fs::Metadata>| metadata.map(|metadata| metadata.ino()).ok();
+    let inode =
+        |metadata: std::io::Result<fs::Metadata>| metadata.map(|metadata| metadata.ino()).ok();
     fs::exists(log).unwrap_or_default() && inode(file.metadata()) != inode(fs::metadata(log))
 }
 
@@ -119,7 +129,10 @@ mod tests {
     #[test]
     fn parse_keeps_only_applied_writes() {
         let write = ApiWrite::parse(DELETED).unwrap();
-        assert_eq!((&write.actor, write.name.as_str(), write.at.to_string().as_str()), (&Actor::Menagerie, "zk-1", "14:02:17.123"));
+        assert_eq!(
+            (&write.actor, write.name.as_str(), write.at.to_string().as_str()),
+            (&Actor::Menagerie, "zk-1", "14:02:17.123")
+        );
         assert!(write.removes_pod());
         for (from, to) in [
             (":200", ":409"),
@@ -135,7 +148,9 @@ mod tests {
     #[test]
     fn eviction_is_a_write_but_port_forward_is_not() {
         let with_subresource = |name: &str| {
-            DELETED.replace("\"delete\"", "\"create\"").replace("\"apiVersion\"", &format!("\"subresource\":\"{name}\",\"apiVersion\""))
+            DELETED
+                .replace("\"delete\"", "\"create\"")
+                .replace("\"apiVersion\"", &format!("\"subresource\":\"{name}\",\"apiVersion\""))
         };
         assert!(ApiWrite::parse(&with_subresource("eviction")).unwrap().removes_pod());
         assert_eq!(ApiWrite::parse(&with_subresource("portforward")), None);

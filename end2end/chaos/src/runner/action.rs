@@ -12,7 +12,8 @@ pub enum Action {
     Scale(u16),
     /// Sets the number of observers.
     Observers(u16),
-    /// Sets `maxClientCnxns`. OpenSaola's package lacks it, and gets `autopurge.snapRetainCount` instead.
+    /// Sets `maxClientCnxns`. OpenSaola's package lacks it, and gets `autopurge.snapRetainCount`
+    /// instead.
     Configure(u16),
     /// Turns the Prometheus provider on or off.
     Metrics(bool),
@@ -32,7 +33,8 @@ pub enum Action {
     RotatePassword,
     /// Ends the super-user's older password.
     RetirePassword,
-    /// Replaces the member with this `myid`: a lost one as a remedy, and otherwise one whose data the test has made to differ.
+    /// Replaces the member with this `myid`: a lost one as a remedy, and otherwise one whose data
+    /// the test has made to differ.
     Replace(usize),
     /// Restores the ensemble in place, to a second shortly before.
     Restore,
@@ -59,7 +61,9 @@ impl Action {
             Self::Repair => "repair",
             Self::Adopt => "adopt",
             Self::UndoAdoption => "undo-adoption",
-            Self::Security(_) | Self::AddUser | Self::RotatePassword | Self::RetirePassword => "security",
+            Self::Security(_) | Self::AddUser | Self::RotatePassword | Self::RetirePassword => {
+                "security"
+            }
             Self::Replace(_) => "replace",
             Self::Restore => "restore",
             Self::Recover => "recover",
@@ -69,7 +73,8 @@ impl Action {
         }
     }
 
-    /// Returns the name in the statistics and for `--actions`. It tells apart the actions that share a path.
+    /// Returns the name in the statistics and for `--actions`. It tells apart the actions that
+    /// share a path.
     pub const fn label(self) -> &'static str {
         match self {
             Self::Observers(_) => "observers",
@@ -85,7 +90,8 @@ impl Action {
     pub const fn max_rounds(self) -> usize {
         match self {
             Self::Adopt => 2,
-            // For the hold and the switch, and once more if a pod has started with an outdated ConfigMap.
+            // For the hold and the switch, and once more if a pod has started with an outdated
+            // ConfigMap.
             Self::Restore | Self::Recover => 3,
             // Three, and one that completes an interrupted round.
             Self::Security(_) | Self::AddUser | Self::RotatePassword | Self::RetirePassword => 4,
@@ -95,14 +101,26 @@ impl Action {
 
     pub fn path(self, runner: &Runner) -> String {
         let ensemble = runner.path();
-        if self == Self::Create { "/ensembles".into() } else { format!("{ensemble}/{}", self.name()) }
+        if self == Self::Create {
+            "/ensembles".into()
+        } else {
+            format!("{ensemble}/{}", self.name())
+        }
     }
 
     pub fn body(self, runner: &Runner) -> Value {
         match self {
             Self::Create => json!({
-                "driver": runner.kind.driver(), "cluster": CLUSTER, "namespace": runner.namespace, "name": "zk", "members": 3,
-                "version": runner.kind.initial_version(), "cpu": "20m", "memory": "384Mi", "heapMb": 96, "storage": "100Mi",
+                "driver": runner.kind.driver(),
+                "cluster": CLUSTER,
+                "namespace": runner.namespace,
+                "name": "zk",
+                "members": 3,
+                "version": runner.kind.initial_version(),
+                "cpu": "20m",
+                "memory": "384Mi",
+                "heapMb": 96,
+                "storage": "100Mi",
             }),
             Self::Restart(by) => json!({ "by": by }),
             Self::Scale(members) => json!({ "members": members, "observers": runner.observers }),
@@ -110,17 +128,32 @@ impl Action {
             Self::Configure(count) if runner.kind == Kind::Saola => {
                 json!({ "settings": { "autopurge.snapRetainCount": count.to_string() } })
             }
-            Self::Configure(connections) => json!({ "settings": { "maxClientCnxns": connections.to_string() } }),
-            Self::Metrics(is_on) => json!({ "settings": { "metricsProvider.className": if is_on { "prometheus" } else { "default" } } }),
+            Self::Configure(connections) => {
+                json!({ "settings": { "maxClientCnxns": connections.to_string() } })
+            }
+            Self::Metrics(is_on) => {
+                json!({
+                    "settings": {
+                        "metricsProvider.className": if is_on { "prometheus" } else { "default" },
+                    },
+                })
+            }
             Self::Heap(mb) => json!({ "fields": { "heapMb": mb.to_string() } }),
             Self::ExpandVolumes(mib) => json!({ "storage": format!("{mib}Mi") }),
             Self::Upgrade(version) => json!({ "version": version }),
-            Self::Security(is_on) => json!({ "tls": if is_on { "menagerie" } else { "off" }, "memberSasl": is_on }),
+            Self::Security(is_on) => {
+                json!({ "tls": if is_on { "menagerie" } else { "off" }, "memberSasl": is_on })
+            }
             Self::AddUser => json!({ "addUsers": [format!("app{}", runner.number)] }),
             Self::RotatePassword => json!({ "rotate": ["super"] }),
             Self::RetirePassword => json!({ "retire": ["super"] }),
             Self::Restore => json!({ "time": runner.restore_time.rfc3339() }),
-            Self::Repair | Self::Adopt | Self::UndoAdoption | Self::Stop | Self::Start | Self::Recover => json!({}),
+            Self::Repair
+            | Self::Adopt
+            | Self::UndoAdoption
+            | Self::Stop
+            | Self::Start
+            | Self::Recover => json!({}),
             Self::Replace(member) => json!({ "member": member }),
             Self::Delete { volumes } => json!({ "volumes": volumes }),
         }

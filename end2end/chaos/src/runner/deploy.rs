@@ -3,14 +3,15 @@
 use super::{Action, Kind, Runner};
 use crate::ChaosResult;
 
-const HELM_PATCH: &str =
-    r#"{"metadata":{"annotations":{"meta.helm.sh/release-name":"zk"}},"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}"#;
+const HELM_PATCH: &str = r#"{"metadata":{"annotations":{"meta.helm.sh/release-name":"zk"}},"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}"#;
 
 impl Runner {
     pub fn apply_manifest(&mut self) -> ChaosResult {
         self.harness.node.kubectl_with_input("apply -f -", &self.manifest())?;
         if self.kind == Kind::Helm {
-            self.harness.node.kubectl(&format!("patch -n {} statefulset/zk -p {HELM_PATCH}", self.namespace))?;
+            self.harness
+                .node
+                .kubectl(&format!("patch -n {} statefulset/zk -p {HELM_PATCH}", self.namespace))?;
         }
         self.exists = true;
         Ok(())
@@ -21,10 +22,15 @@ impl Runner {
         let node = &self.harness.node;
         match (self.kind, action) {
             (Kind::Helm, Action::Upgrade(version)) => node
-                .kubectl(&format!("set image -n {} statefulset/zk zookeeper=docker.io/local/zookeeper:{version}", self.namespace))
+                .kubectl(&format!(
+                    "set image -n {} statefulset/zk zookeeper=docker.io/local/zookeeper:{version}",
+                    self.namespace
+                ))
                 .map(drop),
             (Kind::Helm, Action::Configure(connections)) => {
-                let manifest = self.manifest().replace("maxClientCnxns=0", &format!("maxClientCnxns={connections}"));
+                let manifest = self
+                    .manifest()
+                    .replace("maxClientCnxns=0", &format!("maxClientCnxns={connections}"));
                 let config_map = manifest.split("\n---\n").next().unwrap_or_default();
                 node.kubectl_with_input("apply -f -", config_map).map(drop)
             }
@@ -34,6 +40,8 @@ impl Runner {
 
     fn manifest(&self) -> String {
         let image = format!("zookeeper:{}", self.kind.initial_version());
-        include_str!("../../others.yaml").replace("NAMESPACE", &self.namespace).replace("zookeeper:3.9.7", &image)
+        include_str!("../../others.yaml")
+            .replace("NAMESPACE", &self.namespace)
+            .replace("zookeeper:3.9.7", &image)
     }
 }

@@ -19,7 +19,8 @@ pub struct Divergence {
 }
 
 impl Runner {
-    /// Alters a value in the log of the member that `action` replaces, and restarts it. Returns `None` for other actions.
+    /// Alters a value in the log of the member that `action` replaces, and restarts it. Returns
+    /// `None` for other actions.
     pub async fn prepare_divergence(&self, action: Action) -> ChaosResult<Option<Divergence>> {
         let Action::Replace(myid) = action else { return Ok(None) };
         let _quiet = self.harness.fault_gate.pause_faults().await;
@@ -28,18 +29,30 @@ impl Runner {
         }
         let path = format!("/diverged-{}", self.number);
         let pod = format!("zk-{}", myid - 1);
-        self.connect_to(&pod).await?.create(&path, ORIGINAL.as_bytes(), &CreateMode::Persistent.with_acls(Acls::anyone_all())).await?;
-        // BusyBox's grep prints no offsets. The value is a string of its own, because binary lengths surround it.
+        self.connect_to(&pod)
+            .await?
+            .create(
+                &path,
+                ORIGINAL.as_bytes(),
+                &CreateMode::Persistent.with_acls(Acls::anyone_all()),
+            )
+            .await?;
+        // BusyBox's grep prints no offsets. The value is a string of its own, because binary
+        // lengths surround it.
         let script = format!(
             "sleep 1
              log=$(ls -t $(find /data -path '*/version-2/log.*') | head -n 1)
              offset=$(head -c 16000000 \"$log\" | strings -t d | awk '$2 == \"{ORIGINAL}\" {{ print $1 }}' | tail -n 1)
              [ -z \"$offset\" ] || printf {ALTERED} | dd of=\"$log\" bs=1 seek=\"$offset\" conv=notrunc"
         );
-        self.harness.node.kubectl_with_input(&format!("exec -i -n {} {pod} -- sh", self.namespace), &script)?;
+        self.harness
+            .node
+            .kubectl_with_input(&format!("exec -i -n {} {pod} -- sh", self.namespace), &script)?;
         self.harness.node.kubectl(&format!("delete pod -n {} {pod}", self.namespace))?;
         // A snapshot or a full sync may have made the altered transaction irrelevant.
-        if !self.wait_until_healthy(TIMEOUT).await || self.read_on(&pod, &path).await? != ALTERED.as_bytes() {
+        if !self.wait_until_healthy(TIMEOUT).await
+            || self.read_on(&pod, &path).await? != ALTERED.as_bytes()
+        {
             self.harness.stats.record_fault("member Diverged, without effect");
             return Ok(None);
         }
@@ -68,17 +81,30 @@ impl Runner {
             }
             sleep(Duration::from_secs(2)).await;
         }
-        self.harness.log.violation(self.label, self.number, format!("member {diverged} has diverged, and can't be replaced"));
+        self.harness.log.violation(
+            self.label,
+            self.number,
+            format!("member {diverged} has diverged, and can't be replaced"),
+        );
     }
 
     async fn may_replace(&self, myid: usize) -> bool {
         let action = Action::Replace(myid);
-        let plan = self.harness.rest.post(&format!("{}?dryRun=true", action.path(self)), &action.body(self), "").await;
+        let plan = self
+            .harness
+            .rest
+            .post(&format!("{}?dryRun=true", action.path(self)), &action.body(self), "")
+            .await;
         plan.is_ok_and(|plan| plan["verdict"] != "blocked")
     }
 
-    /// Checks that every member has the original value. If the replacement didn't succeed, the ensemble is discarded.
-    pub async fn finish_divergence(&mut self, divergence: &Divergence, is_replaced: bool) -> ChaosResult {
+    /// Checks that every member has the original value. If the replacement didn't succeed, the
+    /// ensemble is discarded.
+    pub async fn finish_divergence(
+        &mut self,
+        divergence: &Divergence,
+        is_replaced: bool,
+    ) -> ChaosResult {
         let harness = self.harness.clone();
         let _quiet = harness.fault_gate.pause_faults().await;
         if !is_replaced || !self.wait_until_healthy(TIMEOUT).await {
@@ -87,7 +113,11 @@ impl Runner {
         }
         for (pod, ..) in harness.monitor.with(|timeline| timeline.current_pods(&self.namespace)) {
             if self.read_on(&pod, &divergence.path).await? != ORIGINAL.as_bytes() {
-                harness.log.violation(self.label, self.number, format!("{pod} has diverged data after the replacement"));
+                harness.log.violation(
+                    self.label,
+                    self.number,
+                    format!("{pod} has diverged data after the replacement"),
+                );
             }
         }
         Ok(())
@@ -99,7 +129,8 @@ impl Runner {
 
     async fn connect_to(&self, pod: &str) -> ChaosResult<Client> {
         let pods = self.harness.monitor.with(|timeline| timeline.current_pods(&self.namespace));
-        let (_, _, ip, _) = pods.into_iter().find(|(name, ..)| name == pod).ok_or("the pod is gone")?;
+        let (_, _, ip, _) =
+            pods.into_iter().find(|(name, ..)| name == pod).ok_or("the pod is gone")?;
         Ok(Client::connector().with_fail_eagerly().connect(&format!("{ip}:2181")).await?)
     }
 }

@@ -53,10 +53,13 @@ impl Kind {
         }
     }
 
-    /// Picks a random action. Occasionally picks one that the driver doesn't support, which must be blocked.
+    /// Picks a random action. Occasionally picks one that the driver doesn't support, which must be
+    /// blocked.
     pub fn random_action(self, runner: &Runner, rng: &mut Rng) -> Action {
-        let size =
-            rng.choose_weighted(&[(2, 1), (5, 3), (3, 5)].map(|(weight, size)| (if size == runner.size { 0 } else { weight }, size)));
+        let size = rng.choose_weighted(
+            &[(2, 1), (5, 3), (3, 5)]
+                .map(|(weight, size)| (if size == runner.size { 0 } else { weight }, size)),
+        );
         let is_own = self == Self::Own;
         let is_pravega = self == Self::Pravega;
         let is_saola = self == Self::Saola;
@@ -74,15 +77,24 @@ impl Kind {
             (if is_own { 3 } else { 1 }, Action::Metrics(rng.percent(60))),
             (3, Action::Heap(96 + 4 * rng.below(5) as u16)),
             (if is_own { 6 } else { 2 }, Action::ExpandVolumes(101 + rng.below(10_000) as u16)),
-            (if is_external { 1 } else { 4 }, Action::Upgrade(if runner.version == newer { older } else { newer })),
+            (
+                if is_external { 1 } else { 4 },
+                Action::Upgrade(if runner.version == newer { older } else { newer }),
+            ),
             (weight_if(is_own || is_pravega, 3), Action::Upgrade(UNPULLABLE_VERSION)),
             (1, Action::Repair),
             (weight_if(is_external, 12), Action::Adopt),
-            (weight_if(is_external && runner.last_action == Some(Action::Adopt), 20), Action::UndoAdoption),
+            (
+                weight_if(is_external && runner.last_action == Some(Action::Adopt), 20),
+                Action::UndoAdoption,
+            ),
             (if is_own { 6 } else { 1 }, Action::Security(rng.percent(60))),
             (if is_own { 2 } else { 1 }, Action::AddUser),
             (if is_own { 3 } else { 1 }, Action::RotatePassword),
-            (if runner.last_action == Some(Action::RotatePassword) { 20 } else { 1 }, Action::RetirePassword),
+            (
+                if runner.last_action == Some(Action::RotatePassword) { 20 } else { 1 },
+                Action::RetirePassword,
+            ),
             (if is_own { 3 } else { 1 }, Action::Stop),
             (if is_own { 5 } else { 1 }, Action::Restore),
             (weight_if(is_own, 3), Action::Recover),
@@ -90,8 +102,11 @@ impl Kind {
             (weight_if(is_own, 3), Action::Replace(1 + rng.below(usize::from(runner.size)))),
         ];
         let selected = &runner.harness.args.actions;
-        let is_selected = |action: Action| selected.is_empty() || selected.iter().any(|label| label == action.label());
-        let actions = actions.map(|(weight, action)| (weight_if(is_selected(action), weight), action));
+        let is_selected = |action: Action| {
+            selected.is_empty() || selected.iter().any(|label| label == action.label())
+        };
+        let actions =
+            actions.map(|(weight, action)| (weight_if(is_selected(action), weight), action));
         rng.choose_weighted(&actions).unwrap_or(Action::Restart("panel"))
     }
 }

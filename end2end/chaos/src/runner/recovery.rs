@@ -1,4 +1,5 @@
-//! Recovers an ensemble from any state, using only Menagerie's actions. Like a user, it first tries to undo the last change.
+//! Recovers an ensemble from any state, using only Menagerie's actions. Like a user, it first tries
+//! to undo the last change.
 
 use std::time::Duration;
 
@@ -12,21 +13,26 @@ const TIMEOUT: Duration = Duration::from_secs(90);
 const MAX_ATTEMPTS: u8 = 5;
 
 impl Runner {
-    /// Tries remedies in turn and returns whether the ensemble recovered. The caller must pause faults.
+    /// Tries remedies in turn and returns whether the ensemble recovered. The caller must pause
+    /// faults.
     pub async fn recover(&mut self) -> ChaosResult<bool> {
         let harness = self.harness.clone();
         let label = self.label;
         let mut tried = Vec::new();
         while tried.len() < usize::from(MAX_ATTEMPTS) {
-            let has_quorum = harness.monitor.with(|timeline| timeline.has_quorum(&self.namespace, Timestamp::now()));
+            let has_quorum = harness
+                .monitor
+                .with(|timeline| timeline.has_quorum(&self.namespace, Timestamp::now()));
             let Some((action, id)) = self.start_remedy(&tried).await? else {
                 let state = harness
                     .monitor
                     .with(|timeline| timeline.current_pods(&self.namespace))
                     .into_iter()
                     .map(|(name, _, _, state)| format!("{name} {state:?}"));
-                let message =
-                    format!("no action can recover the ensemble ({}); already tried: {tried:?}", state.collect::<Vec<_>>().join(", "));
+                let message = format!(
+                    "no action can recover the ensemble ({}); already tried: {tried:?}",
+                    state.collect::<Vec<_>>().join(", ")
+                );
                 if has_quorum || self.awaits_recovery {
                     harness.log.violation(label, self.number, message);
                 } else {
@@ -42,11 +48,16 @@ impl Runner {
                 return Ok(true);
             }
         }
-        harness.log.violation(label, self.number, format!("the available actions did not recover the ensemble: {tried:?}"));
+        harness.log.violation(
+            label,
+            self.number,
+            format!("the available actions did not recover the ensemble: {tried:?}"),
+        );
         Ok(false)
     }
 
-    /// Starts the first untried remedy that isn't blocked. Returns `None` if all stay blocked until the timeout.
+    /// Starts the first untried remedy that isn't blocked. Returns `None` if all stay blocked until
+    /// the timeout.
     async fn start_remedy(&mut self, tried: &[Action]) -> ChaosResult<Option<(Action, String)>> {
         let deadline = Instant::now() + TIMEOUT;
         loop {
@@ -58,7 +69,10 @@ impl Runner {
                 }
             }
             if Instant::now() > deadline {
-                self.harness.log.record(self.label, format!("all remedies are blocked:\n      {}", blocked.join("\n      ")));
+                self.harness.log.record(
+                    self.label,
+                    format!("all remedies are blocked:\n      {}", blocked.join("\n      ")),
+                );
                 return Ok(None);
             }
             sleep(Duration::from_secs(4)).await;
@@ -68,17 +82,30 @@ impl Runner {
     /// Returns the actions that a user would try, in order.
     fn remedies(&self) -> Vec<Action> {
         let members = self.harness.monitor.with(|timeline| timeline.current_pods(&self.namespace));
-        let lost =
-            members.iter().filter(|(.., state)| *state != PodState::Serving).filter_map(|(name, ..)| name.rsplit('-').next()?.parse().ok());
+        let lost = members
+            .iter()
+            .filter(|(.., state)| *state != PodState::Serving)
+            .filter_map(|(name, ..)| name.rsplit('-').next()?.parse().ok());
         let undo = match self.last_action {
             Some(Action::Upgrade(_)) => Some(Action::Upgrade(self.version)),
             Some(Action::Configure(_)) => Some(Action::Configure(self.connections)),
             Some(Action::Heap(_)) => Some(Action::Heap(self.heap_mb)),
             _ => None,
         };
-        let first =
-            [Some(Action::Repair), Some(Action::UndoAdoption), undo, Some(Action::Scale(self.size)), Some(Action::Restart("panel"))];
-        let last = [Action::Scale(if self.size == 3 { 5 } else { 3 }), Action::Start, Action::Recover];
-        first.into_iter().flatten().chain(lost.map(|ordinal: usize| Action::Replace(ordinal + 1))).chain(last).collect()
+        let first = [
+            Some(Action::Repair),
+            Some(Action::UndoAdoption),
+            undo,
+            Some(Action::Scale(self.size)),
+            Some(Action::Restart("panel")),
+        ];
+        let last =
+            [Action::Scale(if self.size == 3 { 5 } else { 3 }), Action::Start, Action::Recover];
+        first
+            .into_iter()
+            .flatten()
+            .chain(lost.map(|ordinal: usize| Action::Replace(ordinal + 1)))
+            .chain(last)
+            .collect()
     }
 }

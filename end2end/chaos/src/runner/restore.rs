@@ -1,4 +1,5 @@
-//! Sets the scene for restores and recoveries, and tells which acknowledged writes they may and must undo.
+//! Sets the scene for restores and recoveries, and tells which acknowledged writes they may and
+//! must undo.
 
 use std::{ops::Range, time::Duration};
 
@@ -21,7 +22,8 @@ pub struct PendingRestore {
 }
 
 impl Runner {
-    /// Picks a second, and waits until the shipped logs cover it. For a recovery, then destroys a majority of the volumes.
+    /// Picks a second, and waits until the shipped logs cover it. For a recovery, then destroys a
+    /// majority of the volumes.
     pub async fn prepare_restore(&mut self, action: Action) -> ChaosResult<Option<PendingRestore>> {
         if !matches!(action, Action::Restore | Action::Recover) {
             return Ok(None);
@@ -45,15 +47,27 @@ impl Runner {
             return Ok(None);
         }
         let undone = first_undone..self.clients.as_ref().map_or(0, |clients| clients.position());
-        Ok(Some(PendingRestore { first_doubtful, undone, earlier_switch: self.last_switch().await }))
+        Ok(Some(PendingRestore {
+            first_doubtful,
+            undone,
+            earlier_switch: self.last_switch().await,
+        }))
     }
 
-    /// Returns `false` if the period of shipped logs has begun after `restore_time`, or at the deadline.
+    /// Returns `false` if the period of shipped logs has begun after `restore_time`, or at the
+    /// deadline.
     async fn wait_until_covered(&self, deadline: Instant) -> bool {
         while Instant::now() < deadline {
-            let ranges = self.harness.rest.get(&format!("{}/restore-ranges", self.path())).await.unwrap_or_default();
+            let ranges = self
+                .harness
+                .rest
+                .get(&format!("{}/restore-ranges", self.path()))
+                .await
+                .unwrap_or_default();
             let time = |key: &str| Timestamp::parse(ranges["items"][0][key].as_str()?);
-            if let Some((from, _)) = time("from").zip(time("until")).filter(|(_, until)| *until >= self.restore_time) {
+            if let Some((from, _)) =
+                time("from").zip(time("until")).filter(|(_, until)| *until >= self.restore_time)
+            {
                 return from <= self.restore_time;
             }
             sleep(POLL_INTERVAL).await;
@@ -68,13 +82,25 @@ impl Runner {
         let voters = harness.monitor.with(|timeline| timeline.voters(namespace, Timestamp::now()));
         let pods = &voters[..voters.len().min(voters.len() / 2 + 1)];
         let claims: Vec<String> = pods.iter().map(|pod| format!("data-{pod}")).collect();
-        harness.log.record(self.label, format!("DISASTER: the volumes of {} are destroyed", pods.join(", ")));
-        harness.node.kubectl(&format!("delete pvc -n {namespace} {} --wait=false", claims.join(" ")))?;
-        harness.node.kubectl(&format!("delete pod -n {namespace} {} --wait=false", pods.join(" ")))?;
+        harness.log.record(
+            self.label,
+            format!("DISASTER: the volumes of {} are destroyed", pods.join(", ")),
+        );
+        harness
+            .node
+            .kubectl(&format!("delete pvc -n {namespace} {} --wait=false", claims.join(" ")))?;
+        harness
+            .node
+            .kubectl(&format!("delete pod -n {namespace} {} --wait=false", pods.join(" ")))?;
         let deadline = Instant::now() + QUORUM_TIMEOUT;
         let plan = format!("{}/recover?dryRun=true", self.path());
-        let is_possible =
-            async || harness.rest.post(&plan, &serde_json::json!({}), "").await.is_ok_and(|plan| plan["verdict"] != "blocked");
+        let is_possible = async || {
+            harness
+                .rest
+                .post(&plan, &serde_json::json!({}), "")
+                .await
+                .is_ok_and(|plan| plan["verdict"] != "blocked")
+        };
         while !is_possible().await && Instant::now() < deadline {
             sleep(POLL_INTERVAL).await;
         }
@@ -82,7 +108,8 @@ impl Runner {
         Ok(())
     }
 
-    /// Returns the writes that must be gone. The ConfigMap tells whether the members have switched, whatever the operation says.
+    /// Returns the writes that must be gone. The ConfigMap tells whether the members have switched,
+    /// whatever the operation says.
     pub async fn finish_restore(&self, restore: &PendingRestore) -> Range<u32> {
         if self.last_switch().await == restore.earlier_switch {
             return 0..0;
@@ -99,15 +126,23 @@ impl Runner {
         let count = undone.len();
         match clients.missing_writes(undone).await {
             Ok(missing) if missing.len() == count => {}
-            Ok(missing) => {
-                self.harness.log.violation(self.label, self.number, format!("a restore has kept {} later writes", count - missing.len()))
-            }
-            Err(error) => self.harness.log.print(self.label, format!("could not verify the undone writes: {error}")),
+            Ok(missing) => self.harness.log.violation(
+                self.label,
+                self.number,
+                format!("a restore has kept {} later writes", count - missing.len()),
+            ),
+            Err(error) => self
+                .harness
+                .log
+                .print(self.label, format!("could not verify the undone writes: {error}")),
         }
     }
 
     async fn last_switch(&self) -> String {
-        let command = format!("get configmap -n {} zk-start --ignore-not-found -o jsonpath={{.data.restored}}", self.namespace);
+        let command = format!(
+            "get configmap -n {} zk-start --ignore-not-found -o jsonpath={{.data.restored}}",
+            self.namespace
+        );
         loop {
             // The API server may be down for a fault.
             if let Ok(id) = self.harness.node.kubectl(&command) {

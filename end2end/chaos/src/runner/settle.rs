@@ -1,4 +1,5 @@
-//! Checks after each operation: all members recover, no acknowledged write is lost, and volumes are kept or deleted as requested.
+//! Checks after each operation: all members recover, no acknowledged write is lost, and volumes are
+//! kept or deleted as requested.
 
 use std::time::Duration;
 
@@ -51,20 +52,32 @@ impl Runner {
     async fn check_deletion(&mut self, volumes: bool) -> ChaosResult {
         self.exists = false;
         self.stop_clients();
-        self.harness.monitor.with(|timeline| timeline.record_voters(Timestamp::now(), &self.namespace, Vec::new()));
-        self.harness.monitor.with(|timeline| timeline.record_observers(&self.namespace, Vec::new()));
+        self.harness
+            .monitor
+            .with(|timeline| timeline.record_voters(Timestamp::now(), &self.namespace, Vec::new()));
+        self.harness
+            .monitor
+            .with(|timeline| timeline.record_observers(&self.namespace, Vec::new()));
         self.observers = 0;
         let mut remaining = 0;
         for _ in 0..10 {
-            remaining = self.harness.node.kubectl(&format!("get pvc -n {} -o name", self.namespace))?.lines().count();
+            remaining = self
+                .harness
+                .node
+                .kubectl(&format!("get pvc -n {} -o name", self.namespace))?
+                .lines()
+                .count();
             if !volumes || remaining == 0 {
                 break;
             }
             sleep(Duration::from_secs(1)).await;
         }
         if volumes && remaining > 0 || !volumes && remaining < usize::from(self.size) {
-            let message =
-                format!("the volumes should {}, and {remaining} of {} remain", if volumes { "be deleted" } else { "be kept" }, self.size);
+            let message = format!(
+                "the volumes should {}, and {remaining} of {} remain",
+                if volumes { "be deleted" } else { "be kept" },
+                self.size
+            );
             self.harness.log.violation(self.label, self.number, message);
         }
         // If nothing is left, the next ensemble reuses the name.
@@ -84,7 +97,11 @@ impl Runner {
             }
         }
         if self.clients.is_none() {
-            self.clients = Some(Clients::start(self.address()?, self.namespace.clone(), self.harness.monitor.clone()));
+            self.clients = Some(Clients::start(
+                self.address()?,
+                self.namespace.clone(),
+                self.harness.monitor.clone(),
+            ));
         }
         self.verify_writes().await
     }
@@ -92,7 +109,9 @@ impl Runner {
     pub async fn wait_until_healthy(&self, timeout: Duration) -> bool {
         let deadline = Instant::now() + timeout;
         while Instant::now() < deadline {
-            if self.harness.is_healthy(&self.namespace) || self.clients.is_none() && self.are_all_serving() {
+            if self.harness.is_healthy(&self.namespace)
+                || self.clients.is_none() && self.are_all_serving()
+            {
                 return true;
             }
             sleep(Duration::from_millis(300)).await;
@@ -100,10 +119,12 @@ impl Runner {
         false
     }
 
-    /// Returns whether all expected pods are serving. Used until a client session has read the list of voters.
+    /// Returns whether all expected pods are serving. Used until a client session has read the list
+    /// of voters.
     fn are_all_serving(&self) -> bool {
         let pods = self.harness.monitor.with(|timeline| timeline.current_pods(&self.namespace));
-        pods.len() == usize::from(self.size + self.observers) && pods.iter().all(|(.., state)| *state == crate::monitor::PodState::Serving)
+        pods.len() == usize::from(self.size + self.observers)
+            && pods.iter().all(|(.., state)| *state == crate::monitor::PodState::Serving)
     }
 
     async fn verify_writes(&mut self) -> ChaosResult {
@@ -114,33 +135,57 @@ impl Runner {
                 Ok(lost) if lost.is_empty() => return Ok(()),
                 Ok(lost) => {
                     let examples = lost.iter().take(5).cloned().collect::<Vec<_>>().join(", ");
-                    let message = format!("{} acknowledged writes are gone: {examples} …", lost.len());
+                    let message =
+                        format!("{} acknowledged writes are gone: {examples} …", lost.len());
                     if !self.expects_data_loss {
                         self.harness.log.violation(self.label, self.number, message);
                         return Ok(());
                     }
                     // The members' data has diverged, so the ensemble is discarded.
-                    self.harness.log.print(self.label, format!("{message} The plans warned that this ZooKeeper release loses writes"));
+                    self.harness.log.print(
+                        self.label,
+                        format!(
+                            "{message} The plans warned that this ZooKeeper release loses writes"
+                        ),
+                    );
                     self.harness.stats.record_known_loss(lost.len());
                     return self.discard();
                 }
-                Err(error) => self.harness.log.record(self.label, format!("could not verify the writes yet: {error}")),
+                Err(error) => self
+                    .harness
+                    .log
+                    .record(self.label, format!("could not verify the writes yet: {error}")),
             }
             sleep(Duration::from_secs(2)).await;
         }
-        let has_quorum = self.harness.monitor.with(|timeline| timeline.has_quorum(&self.namespace, Timestamp::now()));
-        self.harness.log.print(self.label, format!("could not verify the writes; quorum: {has_quorum}"));
+        let has_quorum = self
+            .harness
+            .monitor
+            .with(|timeline| timeline.has_quorum(&self.namespace, Timestamp::now()));
+        self.harness
+            .log
+            .print(self.label, format!("could not verify the writes; quorum: {has_quorum}"));
         Ok(())
     }
 
     /// Returns the `HOST:PORT` at which clients on this machine reach the ensemble.
     fn address(&self) -> ChaosResult<String> {
-        let services: Value = serde_json::from_str(&self.harness.node.kubectl(&format!("get services -n {} -o json", self.namespace))?)?;
-        let client_address = services["items"].as_array().into_iter().flatten().find_map(|service| {
-            let spec = &service["spec"];
-            let has_client_port = spec["ports"].as_array().into_iter().flatten().any(|port| port["port"] == 2_181);
-            spec["clusterIP"].as_str().filter(|ip| has_client_port && *ip != "None").map(|ip| format!("{ip}:2181"))
-        });
+        let services: Value = serde_json::from_str(
+            &self.harness.node.kubectl(&format!("get services -n {} -o json", self.namespace))?,
+        )?;
+        let client_address =
+            services["items"].as_array().into_iter().flatten().find_map(|service| {
+                let spec = &service["spec"];
+                let has_client_port = spec["ports"]
+                    .as_array()
+                    .into_iter()
+                    .flatten()
+                    .any(|port| port["port"] == 2_181);
+                spec["clusterIP"]
+                    .as_str()
+                    .filter(|ip| has_client_port && *ip != "None")
+                    .map(|ip| format!("{ip}:2181"))
+            });
         Ok(client_address.ok_or("no Service exposes the client port")?)
     }
 }

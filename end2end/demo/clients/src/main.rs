@@ -1,4 +1,5 @@
-//! Clients for the demo's ensembles: real sessions that fill each tree once, own ephemeral znodes, write at a low rate and reconnect.
+//! Clients for the demo's ensembles: real sessions that fill each tree once, own ephemeral znodes,
+//! write at a low rate and reconnect.
 //!
 //! Each `Kind` of workload implements `Worker`. This crate must not depend on Menagerie's crates.
 
@@ -14,7 +15,8 @@ use crate::workload::Kind;
 /// Live clients for the demo.
 #[derive(Debug, Parser)]
 struct Arguments {
-    /// `KIND=HOST:PORT`: a kind of client and the ensemble that it uses. Kinds: kafka, solr, payments, hbase, inventory.
+    /// `KIND=HOST:PORT`: a kind of client and the ensemble that it uses. Kinds: kafka, solr,
+    /// payments, hbase, inventory.
     #[arg(required = true, value_parser = parse_ensemble)]
     ensembles: Vec<(Kind, String)>,
 }
@@ -22,10 +24,16 @@ struct Arguments {
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
     let ensembles = Arguments::parse().ensembles;
-    join_all(ensembles.iter().map(|(kind, address)| session::retry(address, || workload::fill(*kind, address)))).await;
+    join_all(
+        ensembles
+            .iter()
+            .map(|(kind, address)| session::retry(address, || workload::fill(*kind, address))),
+    )
+    .await;
     // The script that starts the clients waits for this line.
     println!("all trees are filled");
-    let sessions: Vec<_> = ensembles.iter().flat_map(|(kind, address)| workload::sessions(*kind, address)).collect();
+    let sessions: Vec<_> =
+        ensembles.iter().flat_map(|(kind, address)| workload::sessions(*kind, address)).collect();
     // Sessions run forever. If one does end, exit.
     select_all(sessions).await;
 }

@@ -1,4 +1,5 @@
-//! The lifecycle of a client, independent of its workload: connect, work, and reconnect after losing the session.
+//! The lifecycle of a client, independent of its workload: connect, work, and reconnect after
+//! losing the session.
 
 use std::time::Duration;
 
@@ -28,7 +29,8 @@ where
 
 /// Runs a worker forever: `begin` at the start of each session, then `tick` once per `interval`.
 ///
-/// The client library recovers lost connections. A lost session is replaced by a new one, which recreates its ephemeral znodes.
+/// The client library recovers lost connections. A lost session is replaced by a new one, which
+/// recreates its ephemeral znodes.
 pub async fn run_worker<W: Worker>(address: String, worker: W, interval: Duration) {
     loop {
         if let Err(error) = run_session(&address, &worker, interval).await {
@@ -53,7 +55,8 @@ async fn run_session(address: &str, worker: &impl Worker, interval: Duration) ->
         sleep(interval).await;
         match worker.tick(&client, number).await {
             Err(error) if client.state().is_terminated() => return Err(error),
-            // Other errors are transient: the client is switching members, or another session won a race.
+            // Other errors are transient: the client is switching members, or another session won a
+            // race.
             Err(_) | Ok(()) => {}
         }
     }

@@ -27,7 +27,12 @@ pub async fn ensure_all(client: &Client, znodes: &[(&str, &str)]) -> Result<(), 
 }
 
 /// Creates children of `parent` in batches until there are `count`.
-pub async fn ensure_children(client: &Client, parent: &str, count: usize, child: impl Fn(usize) -> (String, String)) -> Result<(), Error> {
+pub async fn ensure_children(
+    client: &Client,
+    parent: &str,
+    count: usize,
+    child: impl Fn(usize) -> (String, String),
+) -> Result<(), Error> {
     client.mkdir(parent, &PERSISTENT).await?;
     let (_, stat) = client.get_children(parent).await?;
     // Batches are atomic, so the missing children start at a batch boundary.
@@ -40,7 +45,10 @@ pub async fn ensure_children(client: &Client, parent: &str, count: usize, child:
         }
         match batch.commit().await {
             Ok(_) => {}
-            Err(MultiWriteError::RequestFailed { source } | MultiWriteError::OperationFailed { source, .. }) => return Err(source),
+            Err(
+                MultiWriteError::RequestFailed { source }
+                | MultiWriteError::OperationFailed { source, .. },
+            ) => return Err(source),
         }
     }
     Ok(())
@@ -50,7 +58,9 @@ pub async fn ensure_children(client: &Client, parent: &str, count: usize, child:
 pub async fn create_ephemeral(client: &Client, path: &str, data: &str) -> Result<(), Error> {
     match client.create(path, data.as_bytes(), &EPHEMERAL).await {
         Err(Error::NodeExists) => match client.delete(path, None).await {
-            Ok(()) | Err(Error::NoNode) => client.create(path, data.as_bytes(), &EPHEMERAL).await.map(drop),
+            Ok(()) | Err(Error::NoNode) => {
+                client.create(path, data.as_bytes(), &EPHEMERAL).await.map(drop)
+            }
             Err(error) => Err(error),
         },
         result => result.map(drop),

@@ -25,7 +25,8 @@ pub fn operator(operator: &DynamicObject, baseline: &Value) -> Result<Rendered, 
     deep_merge(&mut globe, operator.data.pointer("/spec/globe").unwrap_or(&json!({})));
     deep_merge(&mut globe, &json!({"Name": name, "Namespace": namespace}));
 
-    // Overrides are merged before templates are executed, so a container is matched by its unrendered name.
+    // Overrides are merged before templates are executed, so a container is matched by its
+    // unrendered name.
     let mut deployment = baseline["spec"]["deployment"].clone();
     deep_merge(&mut deployment, operator.data.pointer("/spec/deployment").unwrap_or(&json!({})));
     let mut deployment = template::render(&deployment, &json!({"Globe": globe}))?;
@@ -35,23 +36,55 @@ pub fn operator(operator: &DynamicObject, baseline: &Value) -> Result<Rendered, 
     let account = format!("{name}-zookeeper-operator");
     deep_merge(
         &mut deployment,
-        &json!({"apiVersion": "apps/v1", "kind": "Deployment",
-        "metadata": {"name": name, "namespace": namespace, "labels": labels, "ownerReferences": owners}}),
+        &json!({
+            "apiVersion": "apps/v1",
+            "kind": "Deployment",
+            "metadata": {
+                "name": name,
+                "namespace": namespace,
+                "labels": labels,
+                "ownerReferences": owners,
+            },
+        }),
     );
 
     let group = "rbac.authorization.k8s.io";
     let rbac = [
-        json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": account, "namespace": namespace, "labels": labels}}),
-        json!({"apiVersion": format!("{group}/v1"), "kind": "ClusterRole", "metadata": {"name": account, "labels": labels}, "rules": baseline["spec"]["permissions"]}),
-        json!({"apiVersion": format!("{group}/v1"), "kind": "ClusterRoleBinding", "metadata": {"name": account, "labels": labels},
+        json!({
+            "apiVersion": "v1",
+            "kind": "ServiceAccount",
+            "metadata": {"name": account, "namespace": namespace, "labels": labels},
+        }),
+        json!({
+            "apiVersion": format!("{group}/v1"),
+            "kind": "ClusterRole",
+            "metadata": {"name": account, "labels": labels},
+            "rules": baseline["spec"]["permissions"],
+        }),
+        json!({
+            "apiVersion": format!("{group}/v1"),
+            "kind": "ClusterRoleBinding",
+            "metadata": {"name": account, "labels": labels},
             "roleRef": {"apiGroup": group, "kind": "ClusterRole", "name": account},
-            "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": namespace}]}),
+            "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": namespace}],
+        }),
     ];
     let mut dashboard_labels = labels.clone();
-    deep_merge(&mut dashboard_labels, &json!({"grafana_dashboard": "1", "middleware.cn/app": name}));
-    let dashboard = json!({"apiVersion": "v1", "kind": "ConfigMap",
-        "metadata": {"name": format!("{name}-dashboard"), "namespace": namespace, "labels": dashboard_labels, "ownerReferences": owners,
-            "annotations": {"middleware.cn/configurations": "zookeeper-operator-dashboard"}},
-        "data": {"zookeeper.json": "{\"title\": \"zookeeper\", \"panels\": []}"}});
+    deep_merge(
+        &mut dashboard_labels,
+        &json!({"grafana_dashboard": "1", "middleware.cn/app": name}),
+    );
+    let dashboard = json!({
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {
+            "name": format!("{name}-dashboard"),
+            "namespace": namespace,
+            "labels": dashboard_labels,
+            "ownerReferences": owners,
+            "annotations": {"middleware.cn/configurations": "zookeeper-operator-dashboard"},
+        },
+        "data": {"zookeeper.json": "{\"title\": \"zookeeper\", \"panels\": []}"},
+    });
     Ok(Rendered { rbac, dashboard, deployment })
 }

@@ -33,10 +33,16 @@ impl Expression {
     fn parse(tokens: &[&str]) -> Result<Self, String> {
         match tokens {
             [] => Err("missing value for command".into()),
-            ["eq", operands @ ..] => Ok(Self::Equal(operands.iter().map(|token| Self::parse(&[*token])).collect::<Result<_, _>>()?)),
-            [path] if path.starts_with('.') => {
-                Ok(Self::Path(path.split('.').skip(1).filter(|part| !part.is_empty()).map(str::to_owned).collect()))
-            }
+            ["eq", operands @ ..] => Ok(Self::Equal(
+                operands.iter().map(|token| Self::parse(&[*token])).collect::<Result<_, _>>()?,
+            )),
+            [path] if path.starts_with('.') => Ok(Self::Path(
+                path.split('.')
+                    .skip(1)
+                    .filter(|part| !part.is_empty())
+                    .map(str::to_owned)
+                    .collect(),
+            )),
             [text] if text.starts_with('"') => Ok(Self::Text(text.trim_matches('"').to_owned())),
             [function, ..] => Err(format!("function {function:?} not defined")),
         }
@@ -44,11 +50,20 @@ impl Expression {
 
     fn evaluate(&self, data: &Value) -> Value {
         match self {
-            Self::Path(parts) => parts.iter().try_fold(data, |value, part| value.get(part)).cloned().unwrap_or_default(),
+            Self::Path(parts) => parts
+                .iter()
+                .try_fold(data, |value, part| value.get(part))
+                .cloned()
+                .unwrap_or_default(),
             Self::Text(text) => Value::from(text.as_str()),
             Self::Equal(operands) => {
-                let values: Vec<Value> = operands.iter().map(|operand| operand.evaluate(data)).collect();
-                Value::from(values.first().is_some_and(|first| values.iter().skip(1).any(|other| other == first)))
+                let values: Vec<Value> =
+                    operands.iter().map(|operand| operand.evaluate(data)).collect();
+                Value::from(
+                    values
+                        .first()
+                        .is_some_and(|first| values.iter().skip(1).any(|other| other == first)),
+                )
             }
         }
     }

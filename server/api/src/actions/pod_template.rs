@@ -17,10 +17,16 @@ pub(super) fn to_form(body: &ChangePodTemplate) -> Result<PodForm> {
             FieldValue::Number(number) => number.to_string(),
             FieldValue::Text(text) => text.clone(),
             FieldValue::List(lines) => lines.join("\n"),
-            FieldValue::Pairs(pairs) => pairs.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("\n"),
+            FieldValue::Pairs(pairs) => pairs
+                .iter()
+                .map(|(key, value)| format!("{key}={value}"))
+                .collect::<Vec<_>>()
+                .join("\n"),
             FieldValue::Nothing => String::new(),
         };
-        PodKey::from_key(name).map(|key| PodFieldInput { key, value }).ok_or_else(|| unknown_field(name))
+        PodKey::from_key(name)
+            .map(|key| PodFieldInput { key, value })
+            .ok_or_else(|| unknown_field(name))
     };
     let inputs: Result<Vec<PodFieldInput>> = body.fields.iter().map(to_input).collect();
     Ok(PodForm { inputs: inputs?, review: true, ..PodForm::default() })
@@ -33,8 +39,17 @@ fn unknown_field(name: &str) -> Error {
 }
 
 /// Returns the current pod template, read directly from Kubernetes.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/pod-template", tag = "ensembles", operation_id = "getPodTemplate",
-    params(EnsemblePath), responses((status = 200, body = PodTemplate)))]
-pub(crate) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<PodTemplate>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/pod-template",
+    tag = "ensembles",
+    operation_id = "getPodTemplate",
+    params(EnsemblePath),
+    responses((status = 200, body = PodTemplate))
+)]
+pub(crate) async fn get(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+) -> Result<Json<PodTemplate>, ApiError> {
     Ok(Json(services.actions().read_pod_template(&cx, &name).await?.into()))
 }

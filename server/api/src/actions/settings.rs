@@ -21,7 +21,9 @@ pub(crate) fn to_inputs(settings: &BTreeMap<String, SettingValue>) -> Result<Vec
             SettingValue::Text(text) => text.clone(),
             SettingValue::Default => String::new(),
         };
-        SettingKey::from_key(name).map(|key| SettingInput { key, value }).ok_or_else(|| unknown_setting(name))
+        SettingKey::from_key(name)
+            .map(|key| SettingInput { key, value })
+            .ok_or_else(|| unknown_setting(name))
     };
     settings.iter().map(to_input).collect()
 }
@@ -37,8 +39,17 @@ fn unknown_setting(name: &str) -> Error {
 }
 
 /// Returns the current settings with their defaults and bounds, read directly from Kubernetes.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/settings", tag = "ensembles", operation_id = "getSettings",
-    params(EnsemblePath), responses((status = 200, body = Settings)))]
-pub(crate) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Settings>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/settings",
+    tag = "ensembles",
+    operation_id = "getSettings",
+    params(EnsemblePath),
+    responses((status = 200, body = Settings))
+)]
+pub(crate) async fn get(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+) -> Result<Json<Settings>, ApiError> {
     Ok(Json(services.actions().get_settings(&cx, &name).await?.into()))
 }

@@ -1,4 +1,5 @@
-//! Exports the audit log as CSV or JSON Lines. Events are streamed in batches, so memory use doesn't grow with the log.
+//! Exports the audit log as CSV or JSON Lines. Events are streamed in batches, so memory use
+//! doesn't grow with the log.
 
 use axum::{
     body::Body,
@@ -15,23 +16,40 @@ use super::{Filters, parse_filters};
 use crate::{caller::Caller, extract::ApiQuery, problem::ApiError};
 
 /// The column names, after a byte order mark that tells spreadsheets the text is UTF-8.
-const CSV_HEADER: &str =
-    "\u{feff}number,at,endedAt,actor,token,action,ensemble,result,reason,refusal,origin,requestId,operation,before,after,hash\r\n";
+const CSV_HEADER: &str = "\u{feff}number,at,endedAt,actor,token,action,ensemble,result,reason,refusal,origin,requestId,operation,before,after,hash\r\n";
 
 /// Exports all matching events as CSV, newest first.
 ///
-/// The file starts with a byte order mark, which spreadsheets need. Values that a spreadsheet would treat as a formula are prefixed with an
-/// apostrophe.
-#[utoipa::path(get, path = "/audit/export.csv", tag = "audit", operation_id = "exportAudit", params(Filters),
-    responses((status = 200, content_type = "text/csv", body = String)))]
-pub(crate) async fn export_csv(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Response, ApiError> {
+/// The file starts with a byte order mark, which spreadsheets need. Values that a spreadsheet would
+/// treat as a formula are prefixed with an apostrophe.
+#[utoipa::path(
+    get,
+    path = "/audit/export.csv",
+    tag = "audit",
+    operation_id = "exportAudit",
+    params(Filters),
+    responses((status = 200, content_type = "text/csv", body = String))
+)]
+pub(crate) async fn export_csv(
+    Caller(services, cx): Caller,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Response, ApiError> {
     stream_export(services, cx, parse_filters(&filters)?, &CSV).await
 }
 
 /// Exports all matching events as JSON Lines, newest first, in the format of `listAudit`.
-#[utoipa::path(get, path = "/audit/export.jsonl", tag = "audit", operation_id = "exportAuditLines", params(Filters),
-    responses((status = 200, content_type = "text/plain", body = String)))]
-pub(crate) async fn export_json_lines(Caller(services, cx): Caller, ApiQuery(filters): ApiQuery<Filters>) -> Result<Response, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/audit/export.jsonl",
+    tag = "audit",
+    operation_id = "exportAuditLines",
+    params(Filters),
+    responses((status = 200, content_type = "text/plain", body = String))
+)]
+pub(crate) async fn export_json_lines(
+    Caller(services, cx): Caller,
+    ApiQuery(filters): ApiQuery<Filters>,
+) -> Result<Response, ApiError> {
     stream_export(services, cx, parse_filters(&filters)?, &JSON_LINES).await
 }
 
@@ -62,7 +80,8 @@ async fn stream_export(
     mut query: AuditQuery,
     format: &'static Format,
 ) -> Result<Response, ApiError> {
-    // Read the first batch before sending anything, so that a failure can still become an error response.
+    // Read the first batch before sending anything, so that a failure can still become an error
+    // response.
     let (events, mut next) = services.audit().export_audit(&cx, &query).await?;
     let chunks = async_stream::stream! {
         let format_batch = |events: Vec<_>| events.into_iter().map(|event| (format.format_line)(&AuditEvent::from(event))).collect::<String>();
@@ -74,9 +93,14 @@ async fn stream_export(
                     next = next_before;
                     yield Ok(format_batch(events));
                 }
-                // Abort the connection, so that the client can't mistake a truncated file for a complete one.
+                // Abort the connection, so that the client can't mistake a truncated file for a
+                // complete one.
                 Err(error) => {
-                    error!(request.id = cx.request_id, error = error.chain(), "could not finish an audit export");
+                    error!(
+                        request.id = cx.request_id,
+                        error = error.chain(),
+                        "could not finish an audit export"
+                    );
                     yield Err(error);
                     break;
                 }
@@ -112,11 +136,15 @@ fn to_csv_row(event: &AuditEvent) -> String {
         event.after.as_deref(),
         Some(&event.hash),
     ];
-    let cells: String = fields.into_iter().map(|text| format!(",{}", escape_cell(text.unwrap_or_default()))).collect();
+    let cells: String = fields
+        .into_iter()
+        .map(|text| format!(",{}", escape_cell(text.unwrap_or_default())))
+        .collect();
     format!("{}{cells}\r\n", event.number)
 }
 
-/// Quotes a value as in RFC 4180. Prefixes formulas with an apostrophe, because spreadsheets evaluate them even inside quotes.
+/// Quotes a value as in RFC 4180. Prefixes formulas with an apostrophe, because spreadsheets
+/// evaluate them even inside quotes.
 pub(crate) fn escape_cell(text: &str) -> String {
     let prefix = if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { "'" } else { "" };
     if prefix.is_empty() && !text.contains([',', '"', '\n', '\r']) {
@@ -132,8 +160,18 @@ mod tests {
 
     #[test]
     fn csv_cell_escapes_separators_and_formulas() {
-        let escaped = ["mei", "CHG-1, again", "said \"no\"", "two\nlines", "=cmd|' /C calc'!A0", "-1+1", ""].map(escape_cell);
-        let expected = ["mei", "\"CHG-1, again\"", "\"said \"\"no\"\"\"", "\"two\nlines\"", "\"'=cmd|' /C calc'!A0\"", "\"'-1+1\"", ""];
+        let escaped =
+            ["mei", "CHG-1, again", "said \"no\"", "two\nlines", "=cmd|' /C calc'!A0", "-1+1", ""]
+                .map(escape_cell);
+        let expected = [
+            "mei",
+            "\"CHG-1, again\"",
+            "\"said \"\"no\"\"\"",
+            "\"two\nlines\"",
+            "\"'=cmd|' /C calc'!A0\"",
+            "\"'-1+1\"",
+            "",
+        ];
         assert_eq!(escaped, expected);
     }
 }

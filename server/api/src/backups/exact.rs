@@ -47,15 +47,30 @@ impl From<PastParams> for PastQuery {
 }
 
 /// Lists an ensemble's exact backups, newest first.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backups", tag = "znodes", operation_id = "listExactBackups", params(EnsemblePath),
-    responses((status = 200, body = Page<ExactBackup>)))]
-pub(crate) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<ExactBackup>>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/exact-backups",
+    tag = "znodes",
+    operation_id = "listExactBackups",
+    params(EnsemblePath),
+    responses((status = 200, body = Page<ExactBackup>))
+)]
+pub(crate) async fn list(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+) -> Result<Json<Page<ExactBackup>>, ApiError> {
     Ok(single_page(services.backups().get_exact_backups(&cx, &name).await?.backups))
 }
 
 /// Starts an exact backup. Poll `listExactBackups` for the result.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backups", tag = "znodes", operation_id = "createExactBackup", params(EnsemblePath),
-    responses((status = 201, body = ExactBackup)))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/exact-backups",
+    tag = "znodes",
+    operation_id = "createExactBackup",
+    params(EnsemblePath),
+    responses((status = 201, body = ExactBackup))
+)]
 pub(crate) async fn create(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -66,8 +81,14 @@ pub(crate) async fn create(
 /// Downloads an exact backup as it is stored: a gzipped tar archive, which may be encrypted.
 ///
 /// Only for administrators of the ensemble, because it contains every znode regardless of ACLs.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup", tag = "znodes", operation_id = "getExactBackup", params(EnsemblePath, ExactBackupParams),
-    responses((status = 200, content_type = "application/octet-stream", body = String)))]
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup",
+    tag = "znodes",
+    operation_id = "getExactBackup",
+    params(EnsemblePath, ExactBackupParams),
+    responses((status = 200, content_type = "application/octet-stream", body = String))
+)]
 pub(crate) async fn get(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -77,8 +98,14 @@ pub(crate) async fn get(
 }
 
 /// Lists the periods that shipped transaction logs cover, newest first.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/restore-ranges", tag = "znodes", operation_id = "listRestoreRanges", params(EnsemblePath),
-    responses((status = 200, body = Page<RestoreRange>)))]
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/restore-ranges",
+    tag = "znodes",
+    operation_id = "listRestoreRanges",
+    params(EnsemblePath),
+    responses((status = 200, body = Page<RestoreRange>))
+)]
 pub(crate) async fn list_ranges(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -86,9 +113,16 @@ pub(crate) async fn list_ranges(
     Ok(single_page(services.backups().get_exact_backups(&cx, &name).await?.ranges))
 }
 
-/// Exports a subtree as it was, in the format of `exportZnodes`. Only for administrators of the ensemble.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/export", tag = "znodes", operation_id = "exportPastZnodes", params(EnsemblePath, PastParams),
-    responses((status = 200, content_type = "application/octet-stream", body = String)))]
+/// Exports a subtree as it was, in the format of `exportZnodes`. Only for administrators of the
+/// ensemble.
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/export",
+    tag = "znodes",
+    operation_id = "exportPastZnodes",
+    params(EnsemblePath, PastParams),
+    responses((status = 200, content_type = "application/octet-stream", body = String))
+)]
 pub(crate) async fn export(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -97,9 +131,16 @@ pub(crate) async fn export(
     Ok(attachment(services.backups().export_past_znodes(&cx, &name, &params.into()).await?))
 }
 
-/// Reads a znode as it was, with the writes of any client before then. It reads a whole backup and its logs, so it can take a while.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/znode", tag = "znodes", operation_id = "getPastZnode", params(EnsemblePath, PastParams),
-    responses((status = 200, body = PastZnode)))]
+/// Reads a znode as it was, with the writes of any client before then. It reads a whole backup and
+/// its logs, so it can take a while.
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/znode",
+    tag = "znodes",
+    operation_id = "getPastZnode",
+    params(EnsemblePath, PastParams),
+    responses((status = 200, body = PastZnode))
+)]
 pub(crate) async fn get_past_znode(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -108,9 +149,16 @@ pub(crate) async fn get_past_znode(
     Ok(Json(services.backups().get_past_znode(&cx, &name, &params.into()).await?.into()))
 }
 
-/// Compares a subtree as it was with the live one. Only for administrators of the ensemble. It reads both, so it can take a while.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/compare", tag = "znodes", operation_id = "comparePastZnodes", params(EnsemblePath, PastParams),
-    responses((status = 200, body = PastComparison)))]
+/// Compares a subtree as it was with the live one. Only for administrators of the ensemble. It
+/// reads both, so it can take a while.
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/compare",
+    tag = "znodes",
+    operation_id = "comparePastZnodes",
+    params(EnsemblePath, PastParams),
+    responses((status = 200, body = PastComparison))
+)]
 pub(crate) async fn compare(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,

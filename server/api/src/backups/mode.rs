@@ -27,15 +27,32 @@ pub struct ModeParams {
 }
 
 /// Returns which backups an ensemble gets, and why.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backup-mode", tag = "znodes", operation_id = "getBackupMode",
-    params(EnsemblePath), responses((status = 200, body = BackupMode)))]
-pub(crate) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<BackupMode>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/backup-mode",
+    tag = "znodes",
+    operation_id = "getBackupMode",
+    params(EnsemblePath),
+    responses((status = 200, body = BackupMode))
+)]
+pub(crate) async fn get(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+) -> Result<Json<BackupMode>, ApiError> {
     Ok(Json(services.backups().get_backup_coverage(&cx, &name).await?.into()))
 }
 
-/// Turns an ensemble's backups and shipped logs on or off. Stored backups stay. Repeating the request changes nothing.
-#[utoipa::path(put, path = "/ensembles/{cluster}/{namespace}/{name}/backup-mode", tag = "znodes", operation_id = "setBackupMode",
-    params(EnsemblePath, ModeParams), request_body = BackupMode, responses((status = 200, body = BackupMode)))]
+/// Turns an ensemble's backups and shipped logs on or off. Stored backups stay. Repeating the
+/// request changes nothing.
+#[utoipa::path(
+    put,
+    path = "/ensembles/{cluster}/{namespace}/{name}/backup-mode",
+    tag = "znodes",
+    operation_id = "setBackupMode",
+    params(EnsemblePath, ModeParams),
+    request_body = BackupMode,
+    responses((status = 200, body = BackupMode))
+)]
 pub(crate) async fn set(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,

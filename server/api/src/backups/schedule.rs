@@ -41,16 +41,32 @@ pub struct ScheduleParams {
 }
 
 /// Returns the backup schedule in force.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule", tag = "znodes", operation_id = "getBackupSchedule",
-    params(EnsemblePath), responses((status = 200, body = BackupSchedule)))]
-pub(crate) async fn get(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> ScheduleResponse {
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule",
+    tag = "znodes",
+    operation_id = "getBackupSchedule",
+    params(EnsemblePath),
+    responses((status = 200, body = BackupSchedule))
+)]
+pub(crate) async fn get(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+) -> ScheduleResponse {
     let settings = services.backups().get_backup_schedule(&cx, &name).await?;
     Ok(Json(SchedulePlan { settings, deletes: Vec::new() }.into()))
 }
 
 /// Sets an ensemble's own backup schedule. Repeating the request changes nothing.
-#[utoipa::path(put, path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule", tag = "znodes", operation_id = "setBackupSchedule",
-    params(EnsemblePath, ScheduleParams), request_body = BackupSchedule, responses((status = 200, body = BackupSchedule)))]
+#[utoipa::path(
+    put,
+    path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule",
+    tag = "znodes",
+    operation_id = "setBackupSchedule",
+    params(EnsemblePath, ScheduleParams),
+    request_body = BackupSchedule,
+    responses((status = 200, body = BackupSchedule))
+)]
 pub(crate) async fn set(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -61,8 +77,14 @@ pub(crate) async fn set(
 }
 
 /// Returns an ensemble to the backup schedule of the configuration file.
-#[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule", tag = "znodes", operation_id = "resetBackupSchedule",
-    params(EnsemblePath, ScheduleParams), responses((status = 200, body = BackupSchedule)))]
+#[utoipa::path(
+    delete,
+    path = "/ensembles/{cluster}/{namespace}/{name}/backup-schedule",
+    tag = "znodes",
+    operation_id = "resetBackupSchedule",
+    params(EnsemblePath, ScheduleParams),
+    responses((status = 200, body = BackupSchedule))
+)]
 pub(crate) async fn reset(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -83,7 +105,10 @@ async fn change(
     } else if params.dry_run {
         services.backups().plan_backup_schedule(cx, name, form).await?
     } else {
-        services.backups().save_backup_schedule(cx, name, form, params.delete_backups, &params.reason).await?
+        services
+            .backups()
+            .save_backup_schedule(cx, name, form, params.delete_backups, &params.reason)
+            .await?
     };
     Ok(Json(plan.into()))
 }

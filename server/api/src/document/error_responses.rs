@@ -1,4 +1,5 @@
-//! The error responses that operations refer to, each with a description and an example of every problem kind.
+//! The error responses that operations refer to, each with a description and an example of every
+//! problem kind.
 
 use menagerie_model::{
     EnsembleName, OperationId, Permission,
@@ -42,10 +43,14 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     let is_post = *method == HttpMethod::Post;
     let is_put = *method == HttpMethod::Put;
     let is_delete = *method == HttpMethod::Delete;
-    let is_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"].iter().any(|part| path.contains(part));
+    let is_access = ["/people", "/tokens", "/bindings", "/group-rules", "/credentials", "/me"]
+        .iter()
+        .any(|part| path.contains(part));
     let is_operator = path.contains("/clusters/{cluster}/operators");
     let is_backup =
-        ["/backup", "/backups", "/backup-mode", "/backup-schedule", "/restores", "/snapshot"].iter().any(|suffix| path.ends_with(suffix))
+        ["/backup", "/backups", "/backup-mode", "/backup-schedule", "/restores", "/snapshot"]
+            .iter()
+            .any(|suffix| path.ends_with(suffix))
             || path.contains("/moves")
             || path.contains("/exact-backup")
             || path.contains("/earlier-backups/")
@@ -61,13 +66,22 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
     match name {
         "Invalid" | "Changed" | "NoPackage" if path.contains("/cluster-connections/") => true,
         "Invalid" | "Changed" | "NoEnsemble" if path.contains("/addresses/") => true,
-        "Invalid" | "Changed" | "NoGrant" if path.ends_with("/allowed-addresses") && (is_post || is_delete) => true,
+        "Invalid" | "Changed" | "NoGrant"
+            if path.ends_with("/allowed-addresses") && (is_post || is_delete) =>
+        {
+            true
+        }
         "TenantConflict" => is_tenant && (is_post || path.ends_with("/sharing")),
         "Conflict" if is_tenant => false,
         "OutsideKubernetes" => reads_object,
         "Meaningless" | "Unknown" | "TooFast" | "Broken" | "Away" => true,
         "NoEnsemble" if path.ends_with("/bulk-changes") => true,
-        "NoZnode" | "BadPath" if path.ends_with("/exact-backup/export") || path.ends_with("/exact-backup/compare") => true,
+        "NoZnode" | "BadPath"
+            if path.ends_with("/exact-backup/export")
+                || path.ends_with("/exact-backup/compare") =>
+        {
+            true
+        }
         "NoRequest" => is_request,
         "DecisionForbidden" | "RequestConflict" => is_request && is_post,
         "Forbidden" | "Conflict" if is_request && is_post => false,
@@ -75,7 +89,9 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
         "Conflict" if path.ends_with("/policies") => true,
         "Changed" if is_post && path.ends_with("/teams") => true,
         "Invalid" if is_put && path.ends_with("/me/email") => true,
-        "Invalid" | "Changed" if (is_put || is_delete) && path.contains("/alert-receivers/") => true,
+        "Invalid" | "Changed" if (is_put || is_delete) && path.contains("/alert-receivers/") => {
+            true
+        }
         "Changed" if is_delete && path.contains("/alert-hosts/") => true,
         "NoObject" => reads_object || is_object,
         "Unreadable" => reads_object,
@@ -85,12 +101,28 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
         "RefusedForPackage" => is_package || is_update,
         "PackageConflict" => (is_package && !is_operator) || is_update,
         "NoArchive" | "ArchiveTooLarge" | "Unclean" => is_archive,
-        "NoEnsemble" => path.contains("{namespace}") && !is_operator && !is_object && !path.contains("/znode") && !reads_object,
+        "NoEnsemble" => {
+            path.contains("{namespace}")
+                && !is_operator
+                && !is_object
+                && !path.contains("/znode")
+                && !reads_object
+        }
         "NoZnode" | "BadPath" | "Denied" => path.contains("/znode"),
         "NoOperation" => path.contains("/operations/{id}"),
-        "NoGrant" => (is_access && (path.contains("{id}") || is_post)) || (path.contains("/alert") && path.contains("{id}")),
+        "NoGrant" => {
+            (is_access && (path.contains("{id}") || is_post))
+                || (path.contains("/alert") && path.contains("{id}"))
+        }
         "BackupConflict" => is_backup,
-        "Conflict" => is_post && !is_backup && !is_access && !is_package && !is_update && !path.contains("/znode"),
+        "Conflict" => {
+            is_post
+                && !is_backup
+                && !is_access
+                && !is_package
+                && !is_update
+                && !path.contains("/znode")
+        }
         "ZnodeConflict" => is_post && path.contains("/znode"),
         "LastAdministrator" => is_access && (is_post || is_delete),
         "Changed" => has_if_match,
@@ -101,9 +133,18 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
 
 /// Adds the problems of a change that a policy refuses or holds back.
 fn with_policy(mut kinds: Vec<AppError>) -> Vec<AppError> {
-    let forbidden = PolicyCheck::refusal(Scope::Everything, PolicyFact::Action { action: PolicyAction::ZnodeWrite }).into_error();
+    let forbidden = PolicyCheck::refusal(
+        Scope::Everything,
+        PolicyFact::Action { action: PolicyAction::ZnodeWrite },
+    )
+    .into_error();
     let too_many = AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT };
-    kinds.extend([forbidden, AppError::ApprovalRequired, AppError::OutsideWindow { until: None }, too_many]);
+    kinds.extend([
+        forbidden,
+        AppError::ApprovalRequired,
+        AppError::OutsideWindow { until: None },
+        too_many,
+    ]);
     kinds
 }
 
@@ -111,19 +152,28 @@ pub(super) fn all() -> Vec<ErrorResponse> {
     let ensemble = || EnsembleName::new("alpha", "orders", "zk-orders");
     let operation = || OperationId("0199c0de-0000-7000-8000-000000000001".into());
     let missing = |field| AppError::Invalid { field, error: FieldError::Missing };
-    let response = |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
+    let response =
+        |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
     let mut responses = vec![
         response(
             "Meaningless",
             400,
             "A parameter, the body or a cursor is invalid; `field` names it.",
             vec![
-                AppError::BadParameter { name: "health".into(), reason: "`fine` is not an allowed value.".into() },
+                AppError::BadParameter {
+                    name: "health".into(),
+                    reason: "`fine` is not an allowed value.".into(),
+                },
                 AppError::BadCursor,
                 AppError::BadRequest,
             ],
         ),
-        response("Unknown", 401, "The token is missing, unknown, expired or revoked.", vec![AppError::SignedOut, AppError::TokenRefused]),
+        response(
+            "Unknown",
+            401,
+            "The token is missing, unknown, expired or revoked.",
+            vec![AppError::SignedOut, AppError::TokenRefused],
+        ),
         response(
             "Forbidden",
             403,
@@ -140,24 +190,35 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "NoObject",
             404,
             "The ensemble or the object does not exist or is not visible to the caller.",
-            vec![AppError::NoEnsemble { name: ensemble() }, AppError::NoObject { object: "Pod zk-orders-7".into() }],
+            vec![
+                AppError::NoEnsemble { name: ensemble() },
+                AppError::NoObject { object: "Pod zk-orders-7".into() },
+            ],
         ),
         response(
             "Unreadable",
             403,
-            "The caller's roles do not permit this, or Menagerie lacks permission to read the Kubernetes object.",
-            vec![AppError::Forbidden { verb: Verb::View }, AppError::ServerForbidden { permission: Permission::new("get", "", "pods") }],
+            "The caller's roles do not permit this, or Menagerie lacks permission to read the \
+             Kubernetes object.",
+            vec![
+                AppError::Forbidden { verb: Verb::View },
+                AppError::ServerForbidden { permission: Permission::new("get", "", "pods") },
+            ],
         ),
         response(
             "NoZnode",
             404,
             "The ensemble or the znode does not exist or is not visible to the caller.",
-            vec![AppError::NoEnsemble { name: ensemble() }, AppError::NoZnode { path: ZnodePath::root() }],
+            vec![
+                AppError::NoEnsemble { name: ensemble() },
+                AppError::NoZnode { path: ZnodePath::root() },
+            ],
         ),
         response(
             "Denied",
             403,
-            "The caller's roles or the znode's ACL do not permit this, or the ensemble rejects the credentials.",
+            "The caller's roles or the znode's ACL do not permit this, or the ensemble rejects the \
+             credentials.",
             vec![
                 AppError::Forbidden { verb: Verb::ZnodeRead },
                 AppError::ZnodeDenied { path: ZnodePath::root(), permission: AclPermission::Read },
@@ -190,14 +251,25 @@ pub(super) fn all() -> Vec<ErrorResponse> {
         response(
             "RequestConflict",
             409,
-            "The request is in another state, its plan has new warnings, or a policy blocks it; see `kind`.",
-            vec![AppError::WrongRequestState { state: RequestState::Withdrawn }, AppError::InvalidState, AppError::PlanOutdated],
+            "The request is in another state, its plan has new warnings, or a policy blocks it; \
+             see `kind`.",
+            vec![
+                AppError::WrongRequestState { state: RequestState::Withdrawn },
+                AppError::InvalidState,
+                AppError::PlanOutdated,
+            ],
         ),
-        response("NoGrant", 404, "The resource does not exist.", vec![AppError::NoAccount, AppError::NoSuchGrant, AppError::NoPolicy]),
+        response(
+            "NoGrant",
+            404,
+            "The resource does not exist.",
+            vec![AppError::NoAccount, AppError::NoSuchGrant, AppError::NoPolicy],
+        ),
         response(
             "Conflict",
             409,
-            "The ensemble is busy, or the plan is blocked, outdated or must wait; see `kind`. `operation` names any conflicting operation.",
+            "The ensemble is busy, or the plan is blocked, outdated or must wait; see `kind`. \
+             `operation` names any conflicting operation.",
             vec![
                 AppError::Busy { operation: operation() },
                 AppError::ApprovalRequired,
@@ -209,12 +281,21 @@ pub(super) fn all() -> Vec<ErrorResponse> {
                 AppError::NotInKubernetes,
             ],
         ),
-        response("OutsideKubernetes", 409, "The ensemble is known only by its address.", vec![AppError::NotInKubernetes]),
+        response(
+            "OutsideKubernetes",
+            409,
+            "The ensemble is known only by its address.",
+            vec![AppError::NotInKubernetes],
+        ),
         response(
             "ZnodeConflict",
             409,
-            "The znode has changed, or the change is not possible. Nothing was written, unless the detail says otherwise.",
-            with_policy(vec![AppError::ZnodeBlocked { path: ZnodePath::root(), blocker: ZnodeBlocker::Changed { version: 4 } }]),
+            "The znode has changed, or the change is not possible. Nothing was written, unless the \
+             detail says otherwise.",
+            with_policy(vec![AppError::ZnodeBlocked {
+                path: ZnodePath::root(),
+                blocker: ZnodeBlocker::Changed { version: 4 },
+            }]),
         ),
         response(
             "BackupConflict",
@@ -242,14 +323,16 @@ pub(super) fn all() -> Vec<ErrorResponse> {
         response(
             "TooLarge",
             413,
-            "The body exceeds 64 KiB. Znode requests may have 3 MB, or 12 MiB if they hold at most 10,000 values.",
+            "The body exceeds 64 KiB. Znode requests may have 3 MB, or 12 MiB if they hold at most \
+             10,000 values.",
             vec![AppError::TooLarge],
         ),
         response("NoJson", 415, "The body is not JSON.", vec![AppError::NoJson]),
         response(
             "Invalid",
             422,
-            "A field is invalid (`field` names it), or the Idempotency-Key was used for another request.",
+            "A field is invalid (`field` names it), or the Idempotency-Key was used for another \
+             request.",
             vec![missing(Field::Reason), AppError::WrongPassword, AppError::KeyReused],
         ),
         response(
@@ -261,19 +344,25 @@ pub(super) fn all() -> Vec<ErrorResponse> {
         response(
             "TooFast",
             429,
-            "The rate limit was exceeded, or too many streams are open; `Retry-After` says how long to wait.",
+            "The rate limit was exceeded, or too many streams are open; `Retry-After` says how \
+             long to wait.",
             vec![AppError::RateLimited { wait_s: 1 }, AppError::TooManyStreams { max: 256 }],
         ),
         response(
             "Broken",
             500,
-            "An internal error. Search the server log for `requestId`. With `not_recorded`, the change was made.",
-            vec![AppError::Internal { request_id: "0199c0de0000700080000000000000a1".into() }, AppError::NotRecorded],
+            "An internal error. Search the server log for `requestId`. With `not_recorded`, the \
+             change was made.",
+            vec![
+                AppError::Internal { request_id: "0199c0de0000700080000000000000a1".into() },
+                AppError::NotRecorded,
+            ],
         ),
         response(
             "Away",
             503,
-            "Postgres, a cluster or an ensemble is unreachable, or Menagerie is still starting. Nothing was changed.",
+            "Postgres, a cluster or an ensemble is unreachable, or Menagerie is still starting. \
+             Nothing was changed.",
             vec![
                 AppError::Starting,
                 AppError::CannotRecord,
@@ -296,7 +385,9 @@ impl ErrorResponse {
             .schema(Some(Ref::from_schema_name(Problem::name())))
             .examples_from_iter(self.kinds.iter().map(example))
             .build();
-        let builder = ResponseBuilder::new().description(self.description).content("application/problem+json", content);
+        let builder = ResponseBuilder::new()
+            .description(self.description)
+            .content("application/problem+json", content);
         match self.status {
             401 => builder.header("WWW-Authenticate", header(Type::String, "`Bearer`.")).build(),
             429 => builder.header("Retry-After", header(Type::Integer, "Seconds to wait.")).build(),
@@ -307,36 +398,50 @@ impl ErrorResponse {
 
 /// Describes a response header.
 pub(super) fn header(kind: Type, description: &str) -> Header {
-    HeaderBuilder::new().schema(Some(ObjectBuilder::new().schema_type(kind).build())).description(Some(description)).build()
+    HeaderBuilder::new()
+        .schema(Some(ObjectBuilder::new().schema_type(kind).build()))
+        .description(Some(description))
+        .build()
 }
 
 /// Returns the error responses of changes to packages and operators.
 fn package_responses() -> Vec<ErrorResponse> {
     let error = || PackageError { file: "metadata.yaml".into(), kind: PackageErrorKind::Missing };
-    let response = |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
+    let response =
+        |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
     vec![
         response(
             "RefusedForPackage",
             403,
-            "The caller's roles do not permit this on the whole cluster, or Menagerie lacks the permission in Kubernetes.",
+            "The caller's roles do not permit this on the whole cluster, or Menagerie lacks the \
+             permission in Kubernetes.",
             vec![
                 AppError::Forbidden { verb: Verb::Package },
-                AppError::KubernetesRefused { message: "Secret zookeeper-1.3.1-1.0.1: secrets is forbidden".into() },
+                AppError::KubernetesRefused {
+                    message: "Secret zookeeper-1.3.1-1.0.1: secrets is forbidden".into(),
+                },
             ],
         ),
         response(
             "NoPackage",
             404,
             "The cluster or the package does not exist.",
-            vec![AppError::NoCluster { cluster: "gamma".into() }, AppError::NoPackage { package: "zookeeper-1.3.1-9.9.9".into() }],
+            vec![
+                AppError::NoCluster { cluster: "gamma".into() },
+                AppError::NoPackage { package: "zookeeper-1.3.1-9.9.9".into() },
+            ],
         ),
         response(
             "PackageConflict",
             409,
             "The package is still in use, OpenSaola reported an error, or the plan is outdated.",
             with_policy(vec![
-                AppError::PackageBlocked { blocker: PackageBlocker::Used { by: vec!["orders/zk-orders".into()] } },
-                AppError::PlatformRefused { message: "parse baselines/cluster.yaml: did not find expected key".into() },
+                AppError::PackageBlocked {
+                    blocker: PackageBlocker::Used { by: vec!["orders/zk-orders".into()] },
+                },
+                AppError::PlatformRefused {
+                    message: "parse baselines/cluster.yaml: did not find expected key".into(),
+                },
                 AppError::PlanOutdated,
             ]),
         ),
@@ -352,19 +457,33 @@ fn package_responses() -> Vec<ErrorResponse> {
         response(
             "OperatorConflict",
             409,
-            "Other resources depend on what would be overwritten or removed, OpenSaola reported an error, or the plan is outdated.",
+            "Other resources depend on what would be overwritten or removed, OpenSaola reported an \
+             error, or the plan is outdated.",
             vec![
-                AppError::OperatorBlocked { blocker: OperatorBlocker::SameName { other: "middleware-operator/zk-operator".into() } },
-                AppError::PlatformRefused { message: "get baseline error: secrets \"zookeeper-1.3.1-1.0.0\" not found".into() },
+                AppError::OperatorBlocked {
+                    blocker: OperatorBlocker::SameName {
+                        other: "middleware-operator/zk-operator".into(),
+                    },
+                },
+                AppError::PlatformRefused {
+                    message: "get baseline error: secrets \"zookeeper-1.3.1-1.0.0\" not found"
+                        .into(),
+                },
                 AppError::PlanOutdated,
             ],
         ),
         response("ArchiveTooLarge", 413, "The archive exceeds 4 MiB.", vec![AppError::TooLarge]),
-        response("NoArchive", 415, "The body is not `application/octet-stream`.", vec![AppError::NoArchive]),
+        response(
+            "NoArchive",
+            415,
+            "The body is not `application/octet-stream`.",
+            vec![AppError::NoArchive],
+        ),
         response(
             "Unclean",
             422,
-            "The package failed validation (`dryRun=true` lists the errors), or a field is invalid (`field` names it).",
+            "The package failed validation (`dryRun=true` lists the errors), or a field is invalid \
+             (`field` names it).",
             vec![
                 AppError::InvalidPackage { errors: vec![error()] },
                 AppError::Invalid { field: Field::Reason, error: FieldError::Missing },

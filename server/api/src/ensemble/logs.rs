@@ -43,8 +43,14 @@ impl From<LogParams> for LogQuery {
 /// Returns the newest 200 matching log entries, merged by time, with secrets masked.
 ///
 /// Includes each container's log from before its last restart.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs", tag = "ensembles", operation_id = "getLogs", params(EnsemblePath, LogParams),
-    responses((status = 200, body = Logs)))]
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/logs",
+    tag = "ensembles",
+    operation_id = "getLogs",
+    params(EnsemblePath, LogParams),
+    responses((status = 200, body = Logs))
+)]
 pub(crate) async fn get(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -53,9 +59,16 @@ pub(crate) async fn get(
     Ok(Json(services.ensembles().read_logs(&cx, &name, &params.into()).await?.into()))
 }
 
-/// Exports all matching log entries as a text file, oldest first, from the last 100,000 lines of each container.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/logs/export", tag = "ensembles", operation_id = "exportLogs", params(EnsemblePath, LogParams),
-    responses((status = 200, content_type = "application/octet-stream", body = String)))]
+/// Exports all matching log entries as a text file, oldest first, from the last 100,000 lines of
+/// each container.
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/logs/export",
+    tag = "ensembles",
+    operation_id = "exportLogs",
+    params(EnsemblePath, LogParams),
+    responses((status = 200, content_type = "application/octet-stream", body = String))
+)]
 pub(crate) async fn export(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,

@@ -27,9 +27,16 @@ pub struct ManifestParams {
     object: String,
 }
 
-/// Returns the live manifest of one of an ensemble's objects. Passwords and environment variable values are replaced with `(set)`.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/manifest", tag = "ensembles", operation_id = "getManifest",
-    params(EnsemblePath, ManifestParams), responses((status = 200, body = Manifest)))]
+/// Returns the live manifest of one of an ensemble's objects. Passwords and environment variable
+/// values are replaced with `(set)`.
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/manifest",
+    tag = "ensembles",
+    operation_id = "getManifest",
+    params(EnsemblePath, ManifestParams),
+    responses((status = 200, body = Manifest))
+)]
 pub(crate) async fn get(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,

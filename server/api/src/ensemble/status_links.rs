@@ -17,7 +17,15 @@ use crate::{
 
 /// A link to a status page that needs no sign-in.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "name": "checkout team", "by": "mei", "until": "2027-03-25T09:00:00Z", "secret": null}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000007",
+        "name": "checkout team",
+        "by": "mei",
+        "until": "2027-03-25T09:00:00Z",
+        "secret": null
+    })
+)]
 pub struct StatusLink {
     id: String,
     name: String,
@@ -46,28 +54,56 @@ pub struct NewStatusLink {
 }
 
 /// Lists the unexpired links to an ensemble's status page.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "listStatusLinks", params(EnsemblePath),
-    responses((status = 200, body = Page<StatusLink>)))]
-pub(crate) async fn list(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath) -> Result<Json<Page<StatusLink>>, ApiError> {
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/status-links",
+    tag = "ensembles",
+    operation_id = "listStatusLinks",
+    params(EnsemblePath),
+    responses((status = 200, body = Page<StatusLink>))
+)]
+pub(crate) async fn list(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+) -> Result<Json<Page<StatusLink>>, ApiError> {
     Ok(single_page(services.ensembles().list_status_links(&cx, &name).await?))
 }
 
 /// Creates a public link that shows the ensemble's availability, now and over the last 30 days.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/status-links", tag = "ensembles", operation_id = "createStatusLink", params(EnsemblePath), request_body = NewStatusLink,
-    responses((status = 201, body = StatusLink)))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/status-links",
+    tag = "ensembles",
+    operation_id = "createStatusLink",
+    params(EnsemblePath),
+    request_body = NewStatusLink,
+    responses((status = 201, body = StatusLink))
+)]
 pub(crate) async fn create(
     Caller(services, cx): Caller,
     EnsemblePath(ensemble): EnsemblePath,
     ApiJson(body): ApiJson<NewStatusLink>,
 ) -> Result<(StatusCode, Json<StatusLink>), ApiError> {
-    let (link, url) =
-        services.ensembles().create_status_link(&cx, &ensemble, &StatusLinkForm { name: body.name, days: body.days.to_string() }).await?;
+    let (link, url) = services
+        .ensembles()
+        .create_status_link(
+            &cx,
+            &ensemble,
+            &StatusLinkForm { name: body.name, days: body.days.to_string() },
+        )
+        .await?;
     Ok((StatusCode::CREATED, Json(StatusLink { secret: Some(url.secret), ..link.into() })))
 }
 
 /// Revokes a link.
-#[utoipa::path(delete, path = "/ensembles/{cluster}/{namespace}/{name}/status-links/{id}", tag = "ensembles", operation_id = "revokeStatusLink", params(EnsemblePath, access::IdPath),
-    responses((status = 204, description = "The link was revoked.")))]
+#[utoipa::path(
+    delete,
+    path = "/ensembles/{cluster}/{namespace}/{name}/status-links/{id}",
+    tag = "ensembles",
+    operation_id = "revokeStatusLink",
+    params(EnsemblePath, access::IdPath),
+    responses((status = 204, description = "The link was revoked."))
+)]
 pub(crate) async fn revoke(
     Caller(services, cx): Caller,
     EnsemblePathWith(name, id): EnsemblePathWith<String>,

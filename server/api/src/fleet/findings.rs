@@ -60,28 +60,61 @@ pub struct Accept {
 pub struct Reopen {}
 
 /// Lists the findings of all ensembles by kind, most severe first. Accepted findings are omitted.
-#[utoipa::path(get, path = "/findings", tag = "ensembles", operation_id = "listFindings", responses((status = 200, body = Page<FindingKind>)))]
+#[utoipa::path(
+    get,
+    path = "/findings",
+    tag = "ensembles",
+    operation_id = "listFindings",
+    responses((status = 200, body = Page<FindingKind>))
+)]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Json<Page<FindingKind>> {
     let page = services.fleet().list_findings(&cx);
-    single_page(page.groups.into_iter().filter_map(|group| FindingKind::from_group(group, services.clock.now())).collect())
+    single_page(
+        page.groups
+            .into_iter()
+            .filter_map(|group| FindingKind::from_group(group, services.clock.now()))
+            .collect(),
+    )
 }
 
-/// Accepts an ensemble's finding, which hides it for the given time. Health and metrics are unaffected.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/accept", tag = "ensembles", operation_id = "acceptFinding",
-    params(FindingPath), request_body = Accept, responses((status = 204, description = "The finding was accepted.")))]
+/// Accepts an ensemble's finding, which hides it for the given time. Health and metrics are
+/// unaffected.
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/accept",
+    tag = "ensembles",
+    operation_id = "acceptFinding",
+    params(FindingPath),
+    request_body = Accept,
+    responses((status = 204, description = "The finding was accepted."))
+)]
 pub(crate) async fn accept(
     Caller(services, cx): Caller,
     ApiPath(path): ApiPath<FindingPath>,
     ApiJson(body): ApiJson<Accept>,
 ) -> Result<StatusCode, ApiError> {
     let (name, kind) = path.into_parts();
-    services.fleet().accept_finding(&cx, &name, &AcceptForm { kind, reason: body.reason, days: body.days.to_string() }).await?;
+    services
+        .fleet()
+        .accept_finding(
+            &cx,
+            &name,
+            &AcceptForm { kind, reason: body.reason, days: body.days.to_string() },
+        )
+        .await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Reopens an accepted finding.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/reopen", tag = "ensembles", operation_id = "reopenFinding",
-    params(FindingPath), request_body = Reopen, responses((status = 204, description = "The finding was reopened.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/reopen",
+    tag = "ensembles",
+    operation_id = "reopenFinding",
+    params(FindingPath),
+    request_body = Reopen,
+    responses((status = 204, description = "The finding was reopened."))
+)]
 pub(crate) async fn reopen(
     Caller(services, cx): Caller,
     ApiPath(path): ApiPath<FindingPath>,

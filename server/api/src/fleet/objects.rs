@@ -51,19 +51,45 @@ pub struct ChangeObject {
 }
 
 /// Lists volumes left by deleted ensembles, and unlisted StatefulSets that might run ZooKeeper.
-#[utoipa::path(get, path = "/objects", tag = "clusters", operation_id = "listObjects", responses((status = 200, body = Page<OtherObject>)))]
+#[utoipa::path(
+    get,
+    path = "/objects",
+    tag = "clusters",
+    operation_id = "listObjects",
+    responses((status = 200, body = Page<OtherObject>))
+)]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Json<Page<OtherObject>> {
     let page = services.fleet().list_objects(&cx).await;
-    single_page(page.retained.into_iter().map(OtherObject::from).chain(page.hidden.into_iter().map(OtherObject::from)).collect())
+    single_page(
+        page.retained
+            .into_iter()
+            .map(OtherObject::from)
+            .chain(page.hidden.into_iter().map(OtherObject::from))
+            .collect(),
+    )
 }
 
 /// Removes, shows or hides an object.
 ///
-/// `remove` deletes the volumes left by an ensemble, including their data. `show` lists a StatefulSet as an ensemble and `hide` unlists it,
-/// both through its `menagerie.dev/zookeeper` label.
-#[utoipa::path(post, path = "/objects/{cluster}/{namespace}/{name}/{deed}", tag = "clusters", operation_id = "changeObject", params(ObjectActionPath, ChangeParams),
-    request_body = ChangeObject, responses((status = 200, body = ObjectChange, description = "The result, or the plan with `dryRun=true`."),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+/// `remove` deletes the volumes left by an ensemble, including their data. `show` lists a
+/// StatefulSet as an ensemble and `hide` unlists it, both through its `menagerie.dev/zookeeper`
+/// label.
+#[utoipa::path(
+    post,
+    path = "/objects/{cluster}/{namespace}/{name}/{deed}",
+    tag = "clusters",
+    operation_id = "changeObject",
+    params(ObjectActionPath, ChangeParams),
+    request_body = ChangeObject,
+    responses(
+        (
+            status = 200,
+            body = ObjectChange,
+            description = "The result, or the plan with `dryRun=true`."
+        ),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn change(
     Caller(services, cx): Caller,
     ApiPath(path): ApiPath<ObjectActionPath>,
@@ -71,11 +97,16 @@ pub(crate) async fn change(
     ApiJson(body): ApiJson<ChangeObject>,
 ) -> Result<Response, ApiError> {
     let cx = params.apply(cx)?;
-    let unknown_action = || Error::new(AppError::NoPage, format!("unknown object action `{}`", path.deed));
+    let unknown_action =
+        || Error::new(AppError::NoPage, format!("unknown object action `{}`", path.deed));
     let action = ObjectAction::from_key(&path.deed).ok_or_else(unknown_action)?;
     let name = EnsembleName::new(path.cluster, path.namespace, path.name);
     if params.dry_run {
-        return Ok(Json(ObjectChange::from_plan(services.fleet().review_object(&cx, &name, action).await?, false)).into_response());
+        return Ok(Json(ObjectChange::from_plan(
+            services.fleet().review_object(&cx, &name, action).await?,
+            false,
+        ))
+        .into_response());
     }
     let plan = services.fleet().plan_object(&cx, &name, action)?;
     match services.fleet().change_object(&cx, &name, action, &body.reason, None).await? {

@@ -36,7 +36,14 @@ pub struct WhatIf {
 
 /// An ensemble that would lose members.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"ensemble": "alpha/orders/zk-orders", "loses": "margin", "pods": ["zk-orders-0"], "survives": 0}))]
+#[schema(
+    example = json!({
+        "ensemble": "alpha/orders/zk-orders",
+        "loses": "margin",
+        "pods": ["zk-orders-0"],
+        "survives": 0
+    })
+)]
 pub struct Affected {
     /// `cluster/namespace/name`.
     ensemble: String,
@@ -47,9 +54,16 @@ pub struct Affected {
     survives: Option<u16>,
 }
 
-/// Reports which ensembles would lose margin, quorum or data if the given nodes, zones or pods failed together. Changes nothing.
-#[utoipa::path(get, path = "/what-if", tag = "ensembles", operation_id = "whatIf", params(WhatIfParams),
-    responses((status = 200, body = WhatIf)))]
+/// Reports which ensembles would lose margin, quorum or data if the given nodes, zones or pods
+/// failed together. Changes nothing.
+#[utoipa::path(
+    get,
+    path = "/what-if",
+    tag = "ensembles",
+    operation_id = "whatIf",
+    params(WhatIfParams),
+    responses((status = 200, body = WhatIf))
+)]
 pub(crate) async fn get(
     Caller(services, cx): Caller,
     ApiQuery(WhatIfParams { cluster, nodes, zones, pods }): ApiQuery<WhatIfParams>,
@@ -61,5 +75,8 @@ pub(crate) async fn get(
         pods: affected.pods,
         survives: affected.after.fault_tolerance(),
     };
-    Json(WhatIf { affected: page.affected.into_iter().flatten().map(to_wire).collect(), unmatched: page.unmatched })
+    Json(WhatIf {
+        affected: page.affected.into_iter().flatten().map(to_wire).collect(),
+        unmatched: page.unmatched,
+    })
 }

@@ -17,13 +17,30 @@ use crate::{
     requests::respond_requested,
 };
 
-/// Updates an OpenSaola ensemble to the enabled package, or withdraws an update that OpenSaola cannot apply.
+/// Updates an OpenSaola ensemble to the enabled package, or withdraws an update that OpenSaola
+/// cannot apply.
 ///
 /// If the ensemble's objects change, the ZooKeeper operator restarts the members in its own order.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/package", tag = "ensembles", operation_id = "updatePackage",
-    params(EnsemblePath, ChangeParams), request_body = ChangePackage,
-    responses((status = 200, body = PackageUpdate, description = "The result, or the plan with `dryRun=true`."),
-        (status = 202, body = PackageUpdate, description = "The change was written, but OpenSaola has not responded yet.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/package",
+    tag = "ensembles",
+    operation_id = "updatePackage",
+    params(EnsemblePath, ChangeParams),
+    request_body = ChangePackage,
+    responses(
+        (
+            status = 200,
+            body = PackageUpdate,
+            description = "The result, or the plan with `dryRun=true`."
+        ),
+        (
+            status = 202,
+            body = PackageUpdate,
+            description = "The change was written, but OpenSaola has not responded yet."
+        )
+    )
+)]
 pub(crate) async fn update(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -33,17 +50,24 @@ pub(crate) async fn update(
     let cx = params.apply(cx)?;
     let is_withdrawal = body.take_back;
     if params.dry_run {
-        let plan = services.opensaola().review_package_update(&cx, &name, Some(is_withdrawal)).await?;
+        let plan =
+            services.opensaola().review_package_update(&cx, &name, Some(is_withdrawal)).await?;
         return Ok(Json(PackageUpdate::new(plan, "planned")).into_response());
     }
-    // Plan first, because afterwards the plan would describe the next change. Defer any error, so that the update itself records it.
+    // Plan first, because afterwards the plan would describe the next change. Defer any error, so
+    // that the update itself records it.
     let plan = services.opensaola().plan_package_update(&cx, &name, Some(is_withdrawal));
-    let confirmation = UpdateConfirmation { cancel: is_withdrawal, reason: &body.reason, reviewed_version: body.plan.as_deref() };
-    let (status, state) = match services.opensaola().update_package(&cx, &name, confirmation).await? {
-        Submitted::Started(ChangeOutcome::Done) => (StatusCode::OK, "done"),
-        Submitted::Started(ChangeOutcome::Pending) => (StatusCode::ACCEPTED, "waiting"),
-        Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,
+    let confirmation = UpdateConfirmation {
+        cancel: is_withdrawal,
+        reason: &body.reason,
+        reviewed_version: body.plan.as_deref(),
     };
+    let (status, state) =
+        match services.opensaola().update_package(&cx, &name, confirmation).await? {
+            Submitted::Started(ChangeOutcome::Done) => (StatusCode::OK, "done"),
+            Submitted::Started(ChangeOutcome::Pending) => (StatusCode::ACCEPTED, "waiting"),
+            Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,
+        };
     let mut result = plan?;
     if is_withdrawal {
         result.to.clone_from(&result.from);

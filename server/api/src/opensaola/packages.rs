@@ -57,7 +57,8 @@ pub struct PublishParams {
     #[serde(default)]
     #[param(nullable = false, example = "CHG-1050: the newest package")]
     reason: String,
-    /// The package to be replaced, as reported by a dry run. If set, the request fails unless it replaces exactly that package.
+    /// The package to be replaced, as reported by a dry run. If set, the request fails unless it
+    /// replaces exactly that package.
     #[param(nullable = false, example = "zookeeper-1.3.1-1.0.0")]
     replaces: Option<String>,
 }
@@ -65,16 +66,40 @@ pub struct PublishParams {
 /// A binary archive. Generated clients send it as a file.
 #[derive(ToSchema)]
 #[schema(value_type = String, format = Binary)]
-pub struct Archive(#[expect(dead_code, reason = "only for the OpenAPI document; the body is read as a stream")] Vec<u8>);
+pub struct Archive(
+    #[expect(dead_code, reason = "only for the OpenAPI document; the body is read as a stream")]
+    Vec<u8>,
+);
 
 /// Publishes a package: a tar archive of at most 4 MiB, optionally compressed with gzip or zstd.
 ///
-/// The whole archive is validated before it is passed to OpenSaola. The request returns once the package is enabled, or after 30 s.
-#[utoipa::path(post, path = "/clusters/{cluster}/packages", tag = "clusters", operation_id = "publishPackage", params(ClusterPath, PublishParams),
-    request_body(content = inline(Archive), content_type = "application/octet-stream", description = "The archive."),
-    responses((status = 200, body = PackageCheck, description = "The validation result, with `dryRun=true`."),
+/// The whole archive is validated before it is passed to OpenSaola. The request returns once the
+/// package is enabled, or after 30 s.
+#[utoipa::path(
+    post,
+    path = "/clusters/{cluster}/packages",
+    tag = "clusters",
+    operation_id = "publishPackage",
+    params(ClusterPath, PublishParams),
+    request_body(
+        content = inline(Archive),
+        content_type = "application/octet-stream",
+        description = "The archive."
+    ),
+    responses(
+        (
+            status = 200,
+            body = PackageCheck,
+            description = "The validation result, with `dryRun=true`."
+        ),
         (status = 201, body = PackageChange, description = "The package is enabled."),
-        (status = 202, body = PackageChange, description = "The package was written, but OpenSaola has not responded yet.")))]
+        (
+            status = 202,
+            body = PackageChange,
+            description = "The package was written, but OpenSaola has not responded yet."
+        )
+    )
+)]
 pub(crate) async fn publish(
     Caller(services, cx): Caller,
     ApiPath(path): ApiPath<ClusterPath>,
@@ -84,11 +109,17 @@ pub(crate) async fn publish(
     services.opensaola().authorize_publish(&cx, &path.cluster)?;
     let archive = read_bytes(request, MAX_UPLOAD_BYTES).await?;
     if params.dry_run {
-        return Ok(Json(PackageCheck::from(services.opensaola().check_package(&cx, &path.cluster, archive).await?.check)).into_response());
+        return Ok(Json(PackageCheck::from(
+            services.opensaola().check_package(&cx, &path.cluster, archive).await?.check,
+        ))
+        .into_response());
     }
-    let (check, outcome) =
-        services.opensaola().publish_package(&cx, &path.cluster, archive, &params.reason, params.replaces.as_deref()).await?;
-    let response = PackageChange::new(&path.cluster, &check.name, "publish", outcome == ChangeOutcome::Done);
+    let (check, outcome) = services
+        .opensaola()
+        .publish_package(&cx, &path.cluster, archive, &params.reason, params.replaces.as_deref())
+        .await?;
+    let response =
+        PackageChange::new(&path.cluster, &check.name, "publish", outcome == ChangeOutcome::Done);
     Ok((status_code(outcome, StatusCode::CREATED), Json(response)).into_response())
 }
 
@@ -100,25 +131,55 @@ pub(crate) async fn publish(
 /// - `heal` deletes a package that failed to install and enables the previous one.
 ///
 /// A package that is still referenced cannot be disabled or removed.
-#[utoipa::path(post, path = "/clusters/{cluster}/packages/{package}/{deed}", tag = "clusters", operation_id = "changePackage",
-    params(PackageActionPath, DryRunParams), request_body = ConfirmPackage,
-    responses((status = 200, body = PackageChange, description = "The result, or the plan with `dryRun=true`."),
-        (status = 202, body = PackageChange, description = "The change was written, but OpenSaola has not responded yet.")))]
+#[utoipa::path(
+    post,
+    path = "/clusters/{cluster}/packages/{package}/{deed}",
+    tag = "clusters",
+    operation_id = "changePackage",
+    params(PackageActionPath, DryRunParams),
+    request_body = ConfirmPackage,
+    responses(
+        (
+            status = 200,
+            body = PackageChange,
+            description = "The result, or the plan with `dryRun=true`."
+        ),
+        (
+            status = 202,
+            body = PackageChange,
+            description = "The change was written, but OpenSaola has not responded yet."
+        )
+    )
+)]
 pub(crate) async fn change(
     Caller(services, cx): Caller,
     ApiPath(path): ApiPath<PackageActionPath>,
     ApiQuery(params): ApiQuery<DryRunParams>,
     ApiJson(body): ApiJson<ConfirmPackage>,
 ) -> Result<Response, ApiError> {
-    let unknown_action = || Error::new(AppError::NoPage, format!("unknown package action `{}`", path.deed));
+    let unknown_action =
+        || Error::new(AppError::NoPage, format!("unknown package action `{}`", path.deed));
     let action = PackageAction::from_key(&path.deed).ok_or_else(unknown_action)?;
-    let request = opensaola::PackageRequest { cluster: &path.cluster, package: &path.package, action };
+    let request =
+        opensaola::PackageRequest { cluster: &path.cluster, package: &path.package, action };
     if params.dry_run {
-        return Ok(Json(PackageChange::from(services.opensaola().plan_package(&cx, request).await?)).into_response());
+        return Ok(Json(PackageChange::from(
+            services.opensaola().plan_package(&cx, request).await?,
+        ))
+        .into_response());
     }
-    let confirmation = Confirmation { reason: &body.reason, reviewed_version: body.plan.as_deref(), typed_name: None };
+    let confirmation = Confirmation {
+        reason: &body.reason,
+        reviewed_version: body.plan.as_deref(),
+        typed_name: None,
+    };
     let outcome = services.opensaola().change_package(&cx, request, confirmation).await?;
-    let response = PackageChange::new(&path.cluster, &path.package, action.key(), outcome == ChangeOutcome::Done);
+    let response = PackageChange::new(
+        &path.cluster,
+        &path.package,
+        action.key(),
+        outcome == ChangeOutcome::Done,
+    );
     Ok((status_code(outcome, StatusCode::OK), Json(response)).into_response())
 }
 

@@ -1,6 +1,7 @@
 //! Endpoints that change znodes.
 //!
-//! Each change names the expected version, is recorded before it is applied, and can be undone unless the znodes have been modified since.
+//! Each change names the expected version, is recorded before it is applied, and can be undone
+//! unless the znodes have been modified since.
 
 use axum::{
     Json,
@@ -21,8 +22,8 @@ use menagerie_view::{
     znodes::change::{ZnodeChange, action::ZnodeAction, form::ZnodeForm},
 };
 use menagerie_wire::{
-    ChangeRequest, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl, SetZnodeQuota, UndoZnodeChange, WriteZnode,
-    ZnodeChangeResult, ZnodeChangeRow,
+    ChangeRequest, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl,
+    SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeResult, ZnodeChangeRow,
 };
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -51,15 +52,32 @@ pub struct ZnodeParams {
 }
 
 /// Returns a znode's raw data. The `ETag` is the version to send with a change.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/data", tag = "znodes", operation_id = "getZnodeData", params(EnsemblePath, ZnodeParams),
-    responses((status = 200, content_type = "application/octet-stream", body = Vec<u8>, headers(("ETag" = String, description = "The version of the data.")))))]
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/data",
+    tag = "znodes",
+    operation_id = "getZnodeData",
+    params(EnsemblePath, ZnodeParams),
+    responses(
+        (
+            status = 200,
+            content_type = "application/octet-stream",
+            body = Vec<u8>,
+            headers(("ETag" = String, description = "The version of the data."))
+        )
+    )
+)]
 pub(crate) async fn get_data(
     Caller(services, cx): Caller,
     EnsemblePath(ensemble): EnsemblePath,
     ApiQuery(params): ApiQuery<ZnodeParams>,
 ) -> Result<Response, ApiError> {
     let (path, bytes, version) = services.znodes().znode_data(&cx, &ensemble, &params.path).await?;
-    let name: String = path.name().chars().map(|c| if c.is_ascii_alphanumeric() || "-._".contains(c) { c } else { '_' }).collect();
+    let name: String = path
+        .name()
+        .chars()
+        .map(|c| if c.is_ascii_alphanumeric() || "-._".contains(c) { c } else { '_' })
+        .collect();
     let name = if name.is_empty() { "root".to_owned() } else { name };
     let headers = [
         (header::CONTENT_TYPE, "application/octet-stream".to_owned()),
@@ -70,8 +88,14 @@ pub(crate) async fn get_data(
 }
 
 /// Lists the last ten changes made through Menagerie to a znode or its descendants.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/changes", tag = "znodes", operation_id = "listZnodeChanges", params(EnsemblePath, ZnodeParams),
-    responses((status = 200, body = Page<ZnodeChangeRow>)))]
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/changes",
+    tag = "znodes",
+    operation_id = "listZnodeChanges",
+    params(EnsemblePath, ZnodeParams),
+    responses((status = 200, body = Page<ZnodeChangeRow>))
+)]
 pub(crate) async fn list(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -82,9 +106,18 @@ pub(crate) async fn list(
 }
 
 /// Creates a znode.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/create", tag = "znodes", operation_id = "createZnode", params(EnsemblePath, SubmitParams),
-    request_body = CreateZnode, responses((status = 200, body = ZnodeChangeResult),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/create",
+    tag = "znodes",
+    operation_id = "createZnode",
+    params(EnsemblePath, SubmitParams),
+    request_body = CreateZnode,
+    responses(
+        (status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn create(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -92,14 +125,27 @@ pub(crate) async fn create(
     ApiJson(body): ApiJson<CreateZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    let confirmation = Confirmation { reason: &body.reason, allows_lockout: body.allow_lockout, ..Confirmation::default() };
+    let confirmation = Confirmation {
+        reason: &body.reason,
+        allows_lockout: body.allow_lockout,
+        ..Confirmation::default()
+    };
     apply(&services, &cx, &name, convert::parse_create(&body)?, confirmation).await
 }
 
 /// Replaces a znode's data.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/write", tag = "znodes", operation_id = "writeZnode", params(EnsemblePath, SubmitParams),
-    request_body = WriteZnode, responses((status = 200, body = ZnodeChangeResult),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/write",
+    tag = "znodes",
+    operation_id = "writeZnode",
+    params(EnsemblePath, SubmitParams),
+    request_body = WriteZnode,
+    responses(
+        (status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn write(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -112,15 +158,31 @@ pub(crate) async fn write(
         &cx,
         &name,
         convert::parse_write(&body)?,
-        Confirmation { needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)? },
+        Confirmation {
+            needs_undo: body.needs_undo,
+            ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)?
+        },
     )
     .await
 }
 
 /// Replaces a znode's ACL, recursively if `below` is set.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/acl", tag = "znodes", operation_id = "setZnodeAcl", params(EnsemblePath, ChangeParams),
-    request_body = SetZnodeAcl, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/acl",
+    tag = "znodes",
+    operation_id = "setZnodeAcl",
+    params(EnsemblePath, ChangeParams),
+    request_body = SetZnodeAcl,
+    responses(
+        (
+            status = 200,
+            body = ZnodeChangeResult,
+            description = "The result, or a preview with `dryRun=true`."
+        ),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn set_acl(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -130,19 +192,38 @@ pub(crate) async fn set_acl(
     let cx = params.apply(cx)?;
     if params.dry_run {
         let form = ZnodeForm { acl: body.acl.join("\n"), ..path_form(body.path) };
-        let page = services.znodes().plan_znode_change(&cx, &name, ZnodeAction::Acl, form, None).await?;
+        let page =
+            services.znodes().plan_znode_change(&cx, &name, ZnodeAction::Acl, form, None).await?;
         return match page.subtree_refusal {
-            Some(refusal) if body.below.is_some() => Err(Error::new(*refusal, "could not plan the ACL of a subtree").into()),
+            Some(refusal) if body.below.is_some() => {
+                Err(Error::new(*refusal, "could not plan the ACL of a subtree").into())
+            }
             _ => Ok(Json(ZnodeChangeResult::from_plan(page)).into_response()),
         };
     }
-    apply(&services, &cx, &name, convert::parse_acl(&body)?, convert::parse_acl_confirmation(&body)?).await
+    apply(
+        &services,
+        &cx,
+        &name,
+        convert::parse_acl(&body)?,
+        convert::parse_acl_confirmation(&body)?,
+    )
+    .await
 }
 
 /// Sets or removes a subtree's quota.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/quota", tag = "znodes", operation_id = "setZnodeQuota", params(EnsemblePath, SubmitParams),
-    request_body = SetZnodeQuota, responses((status = 200, body = ZnodeChangeResult),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/quota",
+    tag = "znodes",
+    operation_id = "setZnodeQuota",
+    params(EnsemblePath, SubmitParams),
+    request_body = SetZnodeQuota,
+    responses(
+        (status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn set_quota(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -150,13 +231,33 @@ pub(crate) async fn set_quota(
     ApiJson(body): ApiJson<SetZnodeQuota>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    apply(&services, &cx, &name, convert::parse_quota(&body)?, parse_confirmation(&body.reason, &body.confirm, &body.czxid)?).await
+    apply(
+        &services,
+        &cx,
+        &name,
+        convert::parse_quota(&body)?,
+        parse_confirmation(&body.reason, &body.confirm, &body.czxid)?,
+    )
+    .await
 }
 
 /// Copies a subtree, except for ephemeral znodes.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/copy", tag = "znodes", operation_id = "copyZnode", params(EnsemblePath, ChangeParams),
-    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/copy",
+    tag = "znodes",
+    operation_id = "copyZnode",
+    params(EnsemblePath, ChangeParams),
+    request_body = CopyZnode,
+    responses(
+        (
+            status = 200,
+            body = ZnodeChangeResult,
+            description = "The result, or a preview with `dryRun=true`."
+        ),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn copy(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -168,9 +269,22 @@ pub(crate) async fn copy(
 }
 
 /// Moves a subtree. The move is atomic if it fits into one transaction.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/move", tag = "znodes", operation_id = "moveZnode", params(EnsemblePath, ChangeParams),
-    request_body = CopyZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/move",
+    tag = "znodes",
+    operation_id = "moveZnode",
+    params(EnsemblePath, ChangeParams),
+    request_body = CopyZnode,
+    responses(
+        (
+            status = 200,
+            body = ZnodeChangeResult,
+            description = "The result, or a preview with `dryRun=true`."
+        ),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn move_subtree(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -182,9 +296,22 @@ pub(crate) async fn move_subtree(
 }
 
 /// Deletes a znode, recursively if `below` is set.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/delete", tag = "znodes", operation_id = "deleteZnode", params(EnsemblePath, ChangeParams),
-    request_body = DeleteZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview with `dryRun=true`."),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/delete",
+    tag = "znodes",
+    operation_id = "deleteZnode",
+    params(EnsemblePath, ChangeParams),
+    request_body = DeleteZnode,
+    responses(
+        (
+            status = 200,
+            body = ZnodeChangeResult,
+            description = "The result, or a preview with `dryRun=true`."
+        ),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn delete(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -195,15 +322,36 @@ pub(crate) async fn delete(
     if params.dry_run {
         return plan(&services, &cx, &name, ZnodeAction::Delete, path_form(body.path)).await;
     }
-    apply(&services, &cx, &name, convert::parse_delete(&body)?, convert::parse_delete_confirmation(&body)?).await
+    apply(
+        &services,
+        &cx,
+        &name,
+        convert::parse_delete(&body)?,
+        convert::parse_delete_confirmation(&body)?,
+    )
+    .await
 }
 
 /// Recursively deletes a batch of a znode's children, in name order.
 ///
-/// Repeat the request, with `cleared.last` as `after`, until `cleared.remaining` is 0. Each batch applies the filter anew.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/clear", tag = "znodes", operation_id = "clearZnode", params(EnsemblePath, ChangeParams),
-    request_body = ClearZnode, responses((status = 200, body = ZnodeChangeResult, description = "The result, or a preview of all batches with `dryRun=true`."),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+/// Repeat the request, with `cleared.last` as `after`, until `cleared.remaining` is 0. Each batch
+/// applies the filter anew.
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/clear",
+    tag = "znodes",
+    operation_id = "clearZnode",
+    params(EnsemblePath, ChangeParams),
+    request_body = ClearZnode,
+    responses(
+        (
+            status = 200,
+            body = ZnodeChangeResult,
+            description = "The result, or a preview of all batches with `dryRun=true`."
+        ),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn clear(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -219,9 +367,18 @@ pub(crate) async fn clear(
 }
 
 /// Undoes a change from the last 30 days, unless the znodes have been modified since.
-#[utoipa::path(post, path = "/ensembles/{cluster}/{namespace}/{name}/znode/undo", tag = "znodes", operation_id = "undoZnodeChange", params(EnsemblePath, SubmitParams),
-    request_body = UndoZnodeChange, responses((status = 200, body = ZnodeChangeResult),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")))]
+#[utoipa::path(
+    post,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/undo",
+    tag = "znodes",
+    operation_id = "undoZnodeChange",
+    params(EnsemblePath, SubmitParams),
+    request_body = UndoZnodeChange,
+    responses(
+        (status = 200, body = ZnodeChangeResult),
+        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+    )
+)]
 pub(crate) async fn undo(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
@@ -229,7 +386,8 @@ pub(crate) async fn undo(
     ApiJson(body): ApiJson<UndoZnodeChange>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    respond(&services, &cx, services.znodes().undo_znode_change(&cx, &name, body.number).await?).await
+    respond(&services, &cx, services.znodes().undo_znode_change(&cx, &name, body.number).await?)
+        .await
 }
 
 async fn copy_or_move(
@@ -248,7 +406,10 @@ async fn copy_or_move(
         cx,
         name,
         convert::parse_copy(&body, action)?,
-        Confirmation { needs_undo: body.needs_undo, ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)? },
+        Confirmation {
+            needs_undo: body.needs_undo,
+            ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)?
+        },
     )
     .await
 }
@@ -260,17 +421,28 @@ async fn apply(
     change: ZnodeChange,
     confirmation: Confirmation<'_>,
 ) -> ChangeResponse {
-    respond(services, cx, services.znodes().change_znode(cx, name, &change, confirmation).await?).await
+    respond(services, cx, services.znodes().change_znode(cx, name, &change, confirmation).await?)
+        .await
 }
 
-async fn respond(services: &Services, cx: &RequestContext, submitted: Submitted<AppliedChange>) -> ChangeResponse {
+async fn respond(
+    services: &Services,
+    cx: &RequestContext,
+    submitted: Submitted<AppliedChange>,
+) -> ChangeResponse {
     match submitted {
         Submitted::Started(applied) => Ok(Json(describe_change(applied)).into_response()),
         Submitted::Requested(id) => respond_requested(services, cx, &id).await,
     }
 }
 
-async fn plan(services: &Services, cx: &RequestContext, name: &EnsembleName, action: ZnodeAction, form: ZnodeForm) -> ChangeResponse {
+async fn plan(
+    services: &Services,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    action: ZnodeAction,
+    form: ZnodeForm,
+) -> ChangeResponse {
     let page = services.znodes().plan_znode_change(cx, name, action, form, None).await?;
     Ok(Json(ZnodeChangeResult::from_plan(page)).into_response())
 }

@@ -9,19 +9,22 @@ use menagerie_model::{
         change::{MAX_ZNODES, ZnodeInputError},
     },
 };
-use menagerie_service::znodes::{AppliedChange, Confirmation, Counter, ImportSummary, Record, invalid};
+use menagerie_service::znodes::{
+    AppliedChange, Confirmation, Counter, ImportSummary, Record, invalid,
+};
 use menagerie_view::znodes::change::{
     ZnodeChange,
     action::ZnodeAction,
     form::{InputFormat, ZnodeForm},
 };
 use menagerie_wire::{
-    ChildrenCleared, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, SetZnodeQuota, WriteZnode, ZnodeChangeResult,
-    ZnodeCounter, ZnodeRecord, ZnodesImported,
+    ChildrenCleared, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, SetZnodeQuota,
+    WriteZnode, ZnodeChangeResult, ZnodeCounter, ZnodeRecord, ZnodesImported,
 };
 
 pub fn parse_create(body: &CreateZnode) -> Result<ZnodeChange> {
-    let path = ZnodePath::parse_input(&body.path).map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
+    let path = ZnodePath::parse_input(&body.path)
+        .map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
     let form = ZnodeForm {
         path: path.parent().unwrap_or_else(ZnodePath::root).to_string(),
         name: path.name().to_owned(),
@@ -30,20 +33,39 @@ pub fn parse_create(body: &CreateZnode) -> Result<ZnodeChange> {
         acl: body.acl.join("\n"),
         ..ZnodeForm::default()
     };
-    parse_with_data(form, ZnodeAction::Create, decode_data(body.text.as_deref(), body.base64.as_deref())?, body.null)
+    parse_with_data(
+        form,
+        ZnodeAction::Create,
+        decode_data(body.text.as_deref(), body.base64.as_deref())?,
+        body.null,
+    )
 }
 
 pub fn parse_write(body: &WriteZnode) -> Result<ZnodeChange> {
     if body.text.is_none() && body.base64.is_none() && !body.null {
         return Err(invalid((Field::Data, FieldError::Missing)));
     }
-    let form = ZnodeForm { path: body.path.clone(), version: body.version.to_string(), ..ZnodeForm::default() };
-    parse_with_data(form, ZnodeAction::Write, decode_data(body.text.as_deref(), body.base64.as_deref())?, body.null)
+    let form = ZnodeForm {
+        path: body.path.clone(),
+        version: body.version.to_string(),
+        ..ZnodeForm::default()
+    };
+    parse_with_data(
+        form,
+        ZnodeAction::Write,
+        decode_data(body.text.as_deref(), body.base64.as_deref())?,
+        body.null,
+    )
 }
 
 pub fn parse_acl_confirmation(body: &SetZnodeAcl) -> Result<Confirmation<'_>> {
-    let expected =
-        ZnodeForm { czxid: body.czxid.clone(), newest: body.newest.clone(), ..ZnodeForm::default() }.observed().map_err(invalid)?;
+    let expected = ZnodeForm {
+        czxid: body.czxid.clone(),
+        newest: body.newest.clone(),
+        ..ZnodeForm::default()
+    }
+    .observed()
+    .map_err(invalid)?;
     Ok(Confirmation {
         expected,
         allows_lockout: body.allow_lockout,
@@ -53,8 +75,12 @@ pub fn parse_acl_confirmation(body: &SetZnodeAcl) -> Result<Confirmation<'_>> {
 }
 
 pub fn parse_acl(body: &SetZnodeAcl) -> Result<ZnodeChange> {
-    let form =
-        ZnodeForm { path: body.path.clone(), version: body.version.to_string(), acl: body.acl.join("\n"), ..recursive_form(body.below) };
+    let form = ZnodeForm {
+        path: body.path.clone(),
+        version: body.version.to_string(),
+        acl: body.acl.join("\n"),
+        ..recursive_form(body.below)
+    };
     parse_form(&form, ZnodeAction::Acl, None)
 }
 
@@ -73,12 +99,21 @@ pub fn parse_quota(body: &SetZnodeQuota) -> Result<ZnodeChange> {
 }
 
 pub fn parse_copy(body: &CopyZnode, action: ZnodeAction) -> Result<ZnodeChange> {
-    parse_form(&ZnodeForm { path: body.path.clone(), to: body.to.clone(), ..ZnodeForm::default() }, action, None)
+    parse_form(
+        &ZnodeForm { path: body.path.clone(), to: body.to.clone(), ..ZnodeForm::default() },
+        action,
+        None,
+    )
 }
 
 pub fn parse_delete_confirmation(body: &DeleteZnode) -> Result<Confirmation<'_>> {
-    let expected =
-        ZnodeForm { czxid: body.czxid.clone(), newest: body.newest.clone(), ..ZnodeForm::default() }.observed().map_err(invalid)?;
+    let expected = ZnodeForm {
+        czxid: body.czxid.clone(),
+        newest: body.newest.clone(),
+        ..ZnodeForm::default()
+    }
+    .observed()
+    .map_err(invalid)?;
     Ok(Confirmation {
         expected,
         needs_undo: body.needs_undo,
@@ -89,7 +124,11 @@ pub fn parse_delete_confirmation(body: &DeleteZnode) -> Result<Confirmation<'_>>
 
 pub fn parse_delete(body: &DeleteZnode) -> Result<ZnodeChange> {
     let version = body.version.map(|version| version.to_string()).unwrap_or_default();
-    parse_form(&ZnodeForm { path: body.path.clone(), version, ..recursive_form(body.below) }, ZnodeAction::Delete, None)
+    parse_form(
+        &ZnodeForm { path: body.path.clone(), version, ..recursive_form(body.below) },
+        ZnodeAction::Delete,
+        None,
+    )
 }
 
 /// Returns the form of a request whose filter is valid.
@@ -133,18 +172,31 @@ pub fn parse_clear(body: &ClearZnode) -> Result<(ZnodeChange, Confirmation<'_>)>
 }
 
 pub fn parse_znode(body: ZnodeRecord) -> Result<Record> {
-    let path = ZnodePath::parse_input(&body.path).map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
+    let path = ZnodePath::parse_input(&body.path)
+        .map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
     let data = decode_data(body.text.as_deref(), body.base64.as_deref())?;
-    let entries = if body.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { body.acl };
-    let entry = |entry: String| entry.parse::<Acl>().map_err(|_| invalid_field(Field::Acl, ZnodeInputError::bad_acl_entry(&entry)));
+    let entries =
+        if body.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { body.acl };
+    let entry = |entry: String| {
+        entry
+            .parse::<Acl>()
+            .map_err(|_| invalid_field(Field::Acl, ZnodeInputError::bad_acl_entry(&entry)))
+    };
     let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
     // A record that names no data must not empty a znode that exists.
-    let keeps_data = body.keep_data || (body.text.is_none() && body.base64.is_none() && body.null.is_none());
-    Ok(Record { sequence: body.sequence, version: body.version, keeps_data, ..Record::new(path, data, body.null, acl) })
+    let keeps_data =
+        body.keep_data || (body.text.is_none() && body.base64.is_none() && body.null.is_none());
+    Ok(Record {
+        sequence: body.sequence,
+        version: body.version,
+        keeps_data,
+        ..Record::new(path, data, body.null, acl)
+    })
 }
 
 pub fn parse_counter(body: ZnodeCounter) -> Result<Counter> {
-    let parent = ZnodePath::parse_input(&body.path).map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
+    let parent = ZnodePath::parse_input(&body.path)
+        .map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
     Ok(Counter { parent, next: body.sequence })
 }
 
@@ -164,8 +216,15 @@ pub fn describe_change(change: AppliedChange) -> ZnodeChangeResult {
 }
 
 pub fn describe_import(imported: ImportSummary) -> ZnodesImported {
-    let ImportSummary { audit_number: number, created, replaced, unchanged: same, conflicts, first_conflicts: first, counters_behind } =
-        imported;
+    let ImportSummary {
+        audit_number: number,
+        created,
+        replaced,
+        unchanged: same,
+        conflicts,
+        first_conflicts: first,
+        counters_behind,
+    } = imported;
     ZnodesImported {
         number,
         created,
@@ -177,22 +236,41 @@ pub fn describe_import(imported: ImportSummary) -> ZnodesImported {
     }
 }
 
-fn parse_with_data(form: ZnodeForm, action: ZnodeAction, bytes: Vec<u8>, is_null: bool) -> Result<ZnodeChange> {
+fn parse_with_data(
+    form: ZnodeForm,
+    action: ZnodeAction,
+    bytes: Vec<u8>,
+    is_null: bool,
+) -> Result<ZnodeChange> {
     if is_null && bytes.is_empty() {
-        return parse_form(&ZnodeForm { format: InputFormat::Null.key().into(), ..form }, action, None);
+        return parse_form(
+            &ZnodeForm { format: InputFormat::Null.key().into(), ..form },
+            action,
+            None,
+        );
     }
     parse_form(&form, action, Some(bytes))
 }
 
 /// Builds the confirmation from the fields `reason`, `confirm` and `czxid` of a request.
-pub fn parse_confirmation<'a>(reason: &'a str, typed_name: &'a str, czxid: &str) -> Result<Confirmation<'a>> {
-    let expected = ZnodeForm { czxid: czxid.to_owned(), ..ZnodeForm::default() }.observed().map_err(invalid)?;
+pub fn parse_confirmation<'a>(
+    reason: &'a str,
+    typed_name: &'a str,
+    czxid: &str,
+) -> Result<Confirmation<'a>> {
+    let expected = ZnodeForm { czxid: czxid.to_owned(), ..ZnodeForm::default() }
+        .observed()
+        .map_err(invalid)?;
     Ok(Confirmation { reason, typed_name, expected, ..Confirmation::default() })
 }
 
 fn recursive_form(count: Option<u64>) -> ZnodeForm {
     let count = count.map(|count| count.to_string());
-    ZnodeForm { recursive: count.is_some(), count: count.unwrap_or_default(), ..ZnodeForm::default() }
+    ZnodeForm {
+        recursive: count.is_some(),
+        count: count.unwrap_or_default(),
+        ..ZnodeForm::default()
+    }
 }
 
 /// Parses a change through the web form, so that API clients get the same validation.
@@ -203,7 +281,9 @@ fn parse_form(form: &ZnodeForm, action: ZnodeAction, data: Option<Vec<u8>>) -> R
 /// Decodes `base64` if it is given, or else returns the bytes of `text`.
 fn decode_data(text: Option<&str>, base64: Option<&str>) -> Result<Vec<u8>> {
     match base64 {
-        Some(base64) => STANDARD.decode(base64).map_err(|_| invalid_field(Field::Data, ZnodeInputError::Base64)),
+        Some(base64) => {
+            STANDARD.decode(base64).map_err(|_| invalid_field(Field::Data, ZnodeInputError::Base64))
+        }
         None => Ok(text.unwrap_or_default().as_bytes().to_vec()),
     }
 }
@@ -218,8 +298,14 @@ mod tests {
 
     #[test]
     fn exported_record_round_trips() {
-        for data in [b"".to_vec(), b"text\nwith lines".to_vec(), vec![0, 255, 10], "\u{1}ü".into()] {
-            let record = Record::new(ZnodePath::parse("/a b/ü").unwrap(), data, Some(false), vec!["ip:10.0.0.0/8:r".parse().unwrap()]);
+        for data in [b"".to_vec(), b"text\nwith lines".to_vec(), vec![0, 255, 10], "\u{1}ü".into()]
+        {
+            let record = Record::new(
+                ZnodePath::parse("/a b/ü").unwrap(),
+                data,
+                Some(false),
+                vec!["ip:10.0.0.0/8:r".parse().unwrap()],
+            );
             let line = record.to_line();
             assert_eq!(line.lines().count(), 1);
             assert_eq!(parse_znode(serde_json::from_str(&line).unwrap()).unwrap(), record);

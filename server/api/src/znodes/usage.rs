@@ -23,8 +23,14 @@ pub struct UsageParams {
 }
 
 /// Measures the branches below a znode. Levels of more than 4,000 znodes are sampled.
-#[utoipa::path(get, path = "/ensembles/{cluster}/{namespace}/{name}/znode/usage", tag = "znodes", operation_id = "getZnodeUsage", params(EnsemblePath, UsageParams),
-    responses((status = 200, body = ZnodeUsage)))]
+#[utoipa::path(
+    get,
+    path = "/ensembles/{cluster}/{namespace}/{name}/znode/usage",
+    tag = "znodes",
+    operation_id = "getZnodeUsage",
+    params(EnsemblePath, UsageParams),
+    responses((status = 200, body = ZnodeUsage))
+)]
 pub(crate) async fn get(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,

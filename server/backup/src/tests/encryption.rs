@@ -25,7 +25,11 @@ fn any_length_round_trips() {
     for length in [0, 1, CHUNK - 1, CHUNK, CHUNK + 1, 2 * CHUNK] {
         let plain = vec![b'z'; length];
         let file = encrypt(&plain, SECRET);
-        assert!(read(&file, SECRET).unwrap() == plain && !file.windows(8).any(|window| window == b"zzzzzzzz"), "{length}");
+        assert!(
+            read(&file, SECRET).unwrap() == plain
+                && !file.windows(8).any(|window| window == b"zzzzzzzz"),
+            "{length}"
+        );
     }
     assert_ne!(encrypt(b"same", SECRET), encrypt(b"same", SECRET));
 }
@@ -36,7 +40,11 @@ fn whole_chunks_cannot_be_dropped_or_swapped() {
     let (header, rest) = file.split_at(HEADER);
     let chunks: Vec<&[u8]> = rest.chunks(CHUNK + 16).collect();
     for order in [&[0, 1][..], &[0, 2], &[1, 0, 2], &[]] {
-        let changed = [header].into_iter().chain(order.iter().map(|index| chunks[*index])).collect::<Vec<_>>().concat();
+        let changed = [header]
+            .into_iter()
+            .chain(order.iter().map(|index| chunks[*index]))
+            .collect::<Vec<_>>()
+            .concat();
         assert!(read(&changed, SECRET).is_err(), "{order:?}");
     }
 }
@@ -52,5 +60,9 @@ fn earlier_secret_still_decrypts_after_a_rotation() {
 
 #[test]
 fn short_secret_is_refused() {
-    assert!(Keys::parse("hunter2").is_err() && Keys::parse(&format!("{SECRET}\nshort")).is_err() && Keys::parse(" \n").is_err());
+    assert!(
+        Keys::parse("hunter2").is_err()
+            && Keys::parse(&format!("{SECRET}\nshort")).is_err()
+            && Keys::parse(" \n").is_err()
+    );
 }

@@ -29,9 +29,19 @@ fn backup_from_any_snapshot_has_the_tree_and_its_digest() {
             let (file, _) = FakeVolume::recorded(name).back_up(snapshot, last.zxid.0);
             let point = point(&[&file], Until::End);
             let summary = point.summarize().unwrap();
-            assert_eq!((&walk(&point), &unpack(&point)), (tree.znodes(), &tree), "{name} {snapshot}");
-            assert_eq!(summary.matches_digest, (!name.ends_with("without-digests")).then_some(true));
-            assert_eq!((summary.zxid, summary.znodes, summary.contents.has_ttl), (last.zxid, tree.znodes().len() as u64, true));
+            assert_eq!(
+                (&walk(&point), &unpack(&point)),
+                (tree.znodes(), &tree),
+                "{name} {snapshot}"
+            );
+            assert_eq!(
+                summary.matches_digest,
+                (!name.ends_with("without-digests")).then_some(true)
+            );
+            assert_eq!(
+                (summary.zxid, summary.znodes, summary.contents.has_ttl),
+                (last.zxid, tree.znodes().len() as u64, true)
+            );
         }
     }
 }
@@ -40,11 +50,16 @@ fn backup_from_any_snapshot_has_the_tree_and_its_digest() {
 fn ephemeral_znodes_that_the_logs_do_not_list_go_with_their_session() {
     let (last, tree) = history(WITHOUT_EPHEMERAL_LISTS).pop().unwrap();
     for snapshot in 0..4 {
-        let (file, _) = FakeVolume::recorded(WITHOUT_EPHEMERAL_LISTS).back_up(snapshot, last.zxid.0);
+        let (file, _) =
+            FakeVolume::recorded(WITHOUT_EPHEMERAL_LISTS).back_up(snapshot, last.zxid.0);
         let point = point(&[&file], Until::End);
         assert_eq!(unpack(&point), tree, "{snapshot}");
         let summary = point.summarize().unwrap();
-        assert_eq!((summary.matches_digest, summary.znodes), (Some(true), tree.znodes().len() as u64), "{snapshot}");
+        assert_eq!(
+            (summary.matches_digest, summary.znodes),
+            (Some(true), tree.znodes().len() as u64),
+            "{snapshot}"
+        );
     }
 }
 
@@ -86,15 +101,23 @@ fn backup_with_acls(acls: &[StoredAcl]) -> Vec<u8> {
 #[test]
 fn acls_count_against_the_memory_only_where_their_text_is_kept() {
     let entry = StoredAcl::open().entries().next().unwrap();
-    let acl = |index: usize| StoredAcl::from_iter([Acl { id: format!("\u{20bb7}{index:9999}"), ..entry.clone() }]);
+    let acl = |index: usize| {
+        StoredAcl::from_iter([Acl { id: format!("\u{20bb7}{index:9999}"), ..entry.clone() }])
+    };
     let acls: Vec<StoredAcl> = (0..20).map(acl).collect();
     let file = backup_with_acls(&acls);
     let point = point(&[&file], Until::End);
     let within = |max_bytes| {
-        point.with_snapshot(|_, content| Ok(SnapshotReader::<StoredAcl>::with_acls(content, max_bytes, |_| {}).is_ok())).unwrap()
+        point
+            .with_snapshot(|_, content| {
+                Ok(SnapshotReader::<StoredAcl>::with_acls(content, max_bytes, |_| {}).is_ok())
+            })
+            .unwrap()
     };
     assert_eq!([within(100_000), within(300_000)], [false, true]);
-    let checksums_fit = point.with_snapshot(|_, content| Ok(SnapshotReader::<AclChecksum>::with_acls(content, 1_000, |_| {}).is_ok()));
+    let checksums_fit = point.with_snapshot(|_, content| {
+        Ok(SnapshotReader::<AclChecksum>::with_acls(content, 1_000, |_| {}).is_ok())
+    });
     assert!(checksums_fit.unwrap());
     assert_eq!(unpack(&point).znodes()["/7"].acl.as_ref(), Some(&acls[7]));
 }
@@ -102,10 +125,17 @@ fn acls_count_against_the_memory_only_where_their_text_is_kept() {
 #[test]
 fn fingerprint_tells_every_change_of_the_tree() {
     let (backup, segment) = everything_shipped();
-    let fingerprint = |zxid| point(&[&backup, &segment], Until::Zxid(zxid)).summarize().unwrap().fingerprint;
-    let fingerprints: Vec<u64> = HISTORY.iter().map(|(transaction, _)| fingerprint(transaction.zxid)).collect();
+    let fingerprint =
+        |zxid| point(&[&backup, &segment], Until::Zxid(zxid)).summarize().unwrap().fingerprint;
+    let fingerprints: Vec<u64> =
+        HISTORY.iter().map(|(transaction, _)| fingerprint(transaction.zxid)).collect();
     for (states, hashes) in HISTORY.windows(2).zip(fingerprints.windows(2)) {
-        assert_eq!(states[0].1.znodes() == states[1].1.znodes(), hashes[0] == hashes[1], "{:?}", states[1].0);
+        assert_eq!(
+            states[0].1.znodes() == states[1].1.znodes(),
+            hashes[0] == hashes[1],
+            "{:?}",
+            states[1].0
+        );
     }
 }
 
@@ -113,30 +143,54 @@ fn fingerprint_tells_every_change_of_the_tree() {
 fn time_leaves_out_the_writes_from_then_on() {
     let (backup, segment) = everything_shipped();
     let at = HISTORY[150].0.time_ms;
-    let (_, expected) = HISTORY.iter().take_while(|(transaction, _)| transaction.time_ms < at).last().unwrap();
-    assert_eq!(&walk(&point(&[&backup, &segment], Until::Time(Timestamp::from_ms(at)))), expected.znodes());
+    let (_, expected) =
+        HISTORY.iter().take_while(|(transaction, _)| transaction.time_ms < at).last().unwrap();
+    assert_eq!(
+        &walk(&point(&[&backup, &segment], Until::Time(Timestamp::from_ms(at)))),
+        expected.znodes()
+    );
 }
 
 #[test]
 fn point_before_the_backup_or_behind_a_gap_is_refused() {
     let mut volume = FakeVolume::recorded("3.9.4");
     let (backup, _) = volume.back_up(1, 0x90);
-    let (later, _) = volume.ship(&LogPosition { zxid: Zxid(0xa0), at: None, record: None }, 0xb0).unwrap();
-    assert!(matches!(point(&[&backup], Until::Zxid(Zxid(0x80))).summarize(), Err(Error::TooEarly(_))));
-    assert!(matches!(point(&[&backup], Until::Zxid(Zxid(0x91))).summarize(), Err(Error::EndsEarly { .. })));
+    let (later, _) =
+        volume.ship(&LogPosition { zxid: Zxid(0xa0), at: None, record: None }, 0xb0).unwrap();
+    assert!(matches!(
+        point(&[&backup], Until::Zxid(Zxid(0x80))).summarize(),
+        Err(Error::TooEarly(_))
+    ));
+    assert!(matches!(
+        point(&[&backup], Until::Zxid(Zxid(0x91))).summarize(),
+        Err(Error::EndsEarly { .. })
+    ));
     assert!(matches!(point(&[&backup, &later], Until::End).summarize(), Err(Error::Gap { .. })));
     assert!(matches!(point(&[&later], Until::End).summarize(), Err(Error::Format(_))));
-    assert_eq!(point(&[&backup, &later], Until::Zxid(Zxid(0x90))).summarize().unwrap().zxid.0, 0x90);
+    assert_eq!(
+        point(&[&backup, &later], Until::Zxid(Zxid(0x90))).summarize().unwrap().zxid.0,
+        0x90
+    );
 }
 
 #[test]
 fn file_that_was_swapped_is_refused() {
     let (file, _) = FakeVolume::recorded("3.9.4").back_up(1, 0x90);
-    for (uid, ms, is_encrypted, is_accepted) in
-        [("uid", 0, false, true), ("other", 0, false, false), ("uid", 1, false, false), ("uid", 0, true, false)]
-    {
-        let origin = Some(Origin { ensemble_uid: uid.into(), taken_at: Timestamp::from_ms(ms), is_encrypted });
-        assert_eq!(Point { origin, ..point(&[&file], Until::End) }.summarize().is_ok(), is_accepted);
+    for (uid, ms, is_encrypted, is_accepted) in [
+        ("uid", 0, false, true),
+        ("other", 0, false, false),
+        ("uid", 1, false, false),
+        ("uid", 0, true, false),
+    ] {
+        let origin = Some(Origin {
+            ensemble_uid: uid.into(),
+            taken_at: Timestamp::from_ms(ms),
+            is_encrypted,
+        });
+        assert_eq!(
+            Point { origin, ..point(&[&file], Until::End) }.summarize().is_ok(),
+            is_accepted
+        );
     }
 }
 
@@ -149,7 +203,10 @@ fn closing_sessions_removes_only_ephemeral_znodes() {
     let tree = unpack_surveyed(&point, survey, Some(closing));
     point.appended = Some(appended.log);
     let before = HISTORY.last().unwrap().1.znodes();
-    let lasting: Vec<&String> = before.keys().filter(|path| !matches!(before[*path].stat.lifetime, Lifetime::Ephemeral(_))).collect();
+    let lasting: Vec<&String> = before
+        .keys()
+        .filter(|path| !matches!(before[*path].stat.lifetime, Lifetime::Ephemeral(_)))
+        .collect();
     assert!(tree.sessions.is_empty() && lasting.len() < before.len());
     assert_eq!((Vec::from_iter(tree.znodes().keys()), tree.znodes()), (lasting, &walk(&point)));
     assert_eq!(point.summarize().unwrap().zxid.epoch(), 5);
@@ -161,20 +218,40 @@ fn history_has_each_write_with_the_state_before_and_after() {
     let (backup, copied) = volume.back_up(1, 0x70);
     let (segment, _) = volume.ship(&copied.last, HISTORY.len() as u64).unwrap();
     let mut listed = 0;
-    for path in HISTORY.iter().flat_map(|(_, tree)| tree.znodes().keys()).collect::<std::collections::BTreeSet<_>>() {
+    for path in HISTORY
+        .iter()
+        .flat_map(|(_, tree)| tree.znodes().keys())
+        .collect::<std::collections::BTreeSet<_>>()
+    {
         let past = point(&[&backup, &segment], Until::End).read_past(path).unwrap();
         let version = |zxid: u64| {
             let znode = HISTORY[zxid as usize - 1].1.znodes().get(path)?.clone();
-            Some(Version { data: menagerie_datadir::Retained::new(path, znode.data), acl: znode.acl.unwrap() })
+            Some(Version {
+                data: menagerie_datadir::Retained::new(path, znode.data),
+                acl: znode.acl.unwrap(),
+            })
         };
         // Between the writes of a `multi`, there is no tree to compare with.
-        for write in past.writes.iter().filter(|write| HISTORY[write.zxid.0 as usize - 1].0.changes.len() == 1) {
-            assert_eq!((&write.before, &write.after), (&version(write.zxid.0 - 1), &version(write.zxid.0)), "{path}");
+        for write in past
+            .writes
+            .iter()
+            .filter(|write| HISTORY[write.zxid.0 as usize - 1].0.changes.len() == 1)
+        {
+            assert_eq!(
+                (&write.before, &write.after),
+                (&version(write.zxid.0 - 1), &version(write.zxid.0)),
+                "{path}"
+            );
         }
         let sets = HISTORY[0x70..].iter().flat_map(|(transaction, _)| &transaction.changes);
-        let sets = sets.filter(|change| matches!(change, Change::SetData { path: set, .. } if set == path)).count();
+        let sets = sets
+            .filter(|change| matches!(change, Change::SetData { path: set, .. } if set == path))
+            .count();
         assert!(past.writes.len() >= sets || past.has_earlier_writes, "{path}");
-        assert_eq!(past.znode.map(|znode| znode.stat), HISTORY.last().unwrap().1.znodes().get(path).map(|znode| znode.stat));
+        assert_eq!(
+            past.znode.map(|znode| znode.stat),
+            HISTORY.last().unwrap().1.znodes().get(path).map(|znode| znode.stat)
+        );
         listed += past.writes.len();
     }
     assert!(listed > 50, "{listed}");

@@ -4,7 +4,8 @@ use menagerie_datadir::{LogFile, SessionId};
 
 use super::*;
 
-/// Returns a backup of the empty tree, and a segment with these deletions, as session, time and path.
+/// Returns a backup of the empty tree, and a segment with these deletions, as session, time and
+/// path.
 fn ship_deletes(deletes: &[(u64, i64, &str)]) -> (Vec<u8>, Vec<u8>) {
     let mut volume = FakeVolume::recorded("3.9.4");
     let (backup, copied) = volume.back_up(0, 0);
@@ -19,7 +20,8 @@ fn ship_deletes(deletes: &[(u64, i64, &str)]) -> (Vec<u8>, Vec<u8>) {
 
 fn surroundings(deletes: &[(u64, i64, &str)], until: Until) -> Surroundings {
     let (backup, segment) = ship_deletes(deletes);
-    read_surroundings(&point(&[&backup, &segment], until).segments, &Keys::default(), until).unwrap()
+    read_surroundings(&point(&[&backup, &segment], until).segments, &Keys::default(), until)
+        .unwrap()
 }
 
 const RECURSIVE_DELETE: [(u64, i64, &str); 6] = [
@@ -43,7 +45,11 @@ fn point_within_a_recursive_delete_names_the_zxid_before_it() {
         (Until::Zxid(Zxid(6)), None),
     ] {
         let found = surroundings(&RECURSIVE_DELETE, until);
-        assert_eq!((found.divided.map(|series| series.before.0), found.may_begin_earlier), (expected, false), "{until:?}");
+        assert_eq!(
+            (found.divided.map(|series| series.before.0), found.may_begin_earlier),
+            (expected, false),
+            "{until:?}"
+        );
     }
 }
 
@@ -58,21 +64,33 @@ fn backup_within_a_recursive_delete_divides_it() {
     volume.files.insert(log.name, log.bytes);
     let (backup, copied) = volume.back_up(0, 4);
     let (segment, _) = volume.ship(&copied.last, 6).unwrap();
-    let Point { backup, mut segments, until, keys, .. } = point(&[&backup, &segment], Until::Zxid(Zxid(4)));
+    let Point { backup, mut segments, until, keys, .. } =
+        point(&[&backup, &segment], Until::Zxid(Zxid(4)));
     segments.insert(0, backup);
-    assert_eq!(read_surroundings(&segments, &keys, until).unwrap().divided.map(|series| series.before), Some(Zxid(2)));
+    assert_eq!(
+        read_surroundings(&segments, &keys, until).unwrap().divided.map(|series| series.before),
+        Some(Zxid(2))
+    );
 }
 
 #[test]
 fn writes_to_one_znode_are_no_series() {
-    assert_eq!(surroundings(&[(7, 1, "/beat"), (7, 2, "/beat"), (7, 3, "/beat")], Until::Zxid(Zxid(2))).divided, None);
+    assert_eq!(
+        surroundings(&[(7, 1, "/beat"), (7, 2, "/beat"), (7, 3, "/beat")], Until::Zxid(Zxid(2)))
+            .divided,
+        None
+    );
 }
 
 #[test]
 fn clock_that_went_back_is_noticed() {
     let deletes = [(7, 1_000, "/a"), (8, 9_000, "/b"), (9, 2_000, "/c")];
     for (ms, expected) in [(5_000, true), (1_500, false), (9_500, false)] {
-        assert_eq!(surroundings(&deletes, Until::Time(Timestamp::from_ms(ms))).has_earlier_times, expected, "{ms}");
+        assert_eq!(
+            surroundings(&deletes, Until::Time(Timestamp::from_ms(ms))).has_earlier_times,
+            expected,
+            "{ms}"
+        );
     }
 }
 
@@ -81,7 +99,10 @@ fn history_lists_the_series_below_its_path() {
     let (backup, segment) = ship_deletes(&RECURSIVE_DELETE);
     let series = |path| {
         let past = point(&[&backup, &segment], Until::End).read_past(path).unwrap();
-        past.series.into_iter().map(|series| (series.before.0, series.began_at.ms(), series.deletes)).collect::<Vec<_>>()
+        past.series
+            .into_iter()
+            .map(|series| (series.before.0, series.began_at.ms(), series.deletes))
+            .collect::<Vec<_>>()
     };
     assert_eq!(series("/topics"), [(0, 1_000, 1), (2, 5_930, 4)]);
     assert_eq!(series("/topics/orders"), [(2, 5_930, 3)]);

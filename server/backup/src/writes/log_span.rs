@@ -21,11 +21,17 @@ impl LogSpan {
     pub fn find(volume: &mut dyn Volume, from: Timestamp) -> Result<Option<Self>, Error> {
         let files = Files::from(volume.list()?);
         let Some((_, oldest)) = files.logs.first() else { return Ok(None) };
-        let Some(first) = open(volume, oldest)?.and_then(|mut reader| reader.next()) else { return Ok(None) };
+        let Some(first) = open(volume, oldest)?.and_then(|mut reader| reader.next()) else {
+            return Ok(None);
+        };
         let first = first.map_err(|error| Error::in_file(oldest.name(), error))?;
         if first.time_ms >= from.ms() {
             let is_first_ever = first.zxid.epoch() <= 1 && first.zxid.counter() == 1;
-            return Ok(Some(Self { files, first: 0, from: if is_first_ever { from } else { Timestamp::from_ms(first.time_ms) } }));
+            return Ok(Some(Self {
+                files,
+                first: 0,
+                from: if is_first_ever { from } else { Timestamp::from_ms(first.time_ms) },
+            }));
         }
         // Each step costs a request to the member.
         let mut candidates = 0..files.logs.len();
@@ -41,7 +47,8 @@ impl LogSpan {
         Ok(Some(Self { files, first: candidates.start, from }))
     }
 
-    /// Visits the transactions before `to`, among them some before the span. Returns the periods within it that the logs skip.
+    /// Visits the transactions before `to`, among them some before the span. Returns the periods
+    /// within it that the logs skip.
     pub fn read(
         &self,
         volume: &mut dyn Volume,
@@ -74,14 +81,20 @@ impl LogSpan {
         Ok(skipped)
     }
 
-    /// Zxids don't show where an epoch ended. A member that missed its end got a snapshot from the leader instead.
+    /// Zxids don't show where an epoch ended. A member that missed its end got a snapshot from the
+    /// leader instead.
     fn is_complete_between(&self, last: Zxid, next: Zxid) -> bool {
-        next.0 <= last.0 + 1 || follows(last, next) && !has_snapshot_within(&self.files, last, Zxid(next.0 - 1))
+        next.0 <= last.0 + 1
+            || follows(last, next) && !has_snapshot_within(&self.files, last, Zxid(next.0 - 1))
     }
 }
 
-/// Returns `None` for a log whose header isn't written yet. Its padding isn't read, because the next log's zxid shows what is missing.
-fn open<'a>(volume: &'a mut dyn Volume, log: &'a RemoteFile) -> Result<Option<LogReader<RangeReader<'a>>>, Error> {
+/// Returns `None` for a log whose header isn't written yet. Its padding isn't read, because the
+/// next log's zxid shows what is missing.
+fn open<'a>(
+    volume: &'a mut dyn Volume,
+    log: &'a RemoteFile,
+) -> Result<Option<LogReader<RangeReader<'a>>>, Error> {
     match LogReader::new(RangeReader::at(volume, log, 0)) {
         Ok(reader) => Ok(Some(reader.without_end_check())),
         Err(error) if matches!(error.kind, ErrorKind::Truncated) => Ok(None),

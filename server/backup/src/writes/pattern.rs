@@ -11,19 +11,22 @@ pub fn pattern_of(name: &str) -> String {
     let mut separators = "";
     let mut rest = name;
     while !rest.is_empty() {
-        let (word, after) = rest.split_at(rest.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(rest.len()));
+        let (word, after) =
+            rest.split_at(rest.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(rest.len()));
         let follows_id = pattern.ends_with('*');
         match fixed_start(word, follows_id) {
             Some("") if follows_id => {}
             Some(start) => pattern.extend([separators, start, "*"]),
             None => pattern.extend([separators, word]),
         }
-        (separators, rest) = after.split_at(after.find(|c: char| c.is_ascii_alphanumeric()).unwrap_or(after.len()));
+        (separators, rest) =
+            after.split_at(after.find(|c: char| c.is_ascii_alphanumeric()).unwrap_or(after.len()));
     }
     pattern + separators
 }
 
-/// Returns the part of a word before its number, which is empty for an ID. Returns `None` for an ordinary word.
+/// Returns the part of a word before its number, which is empty for an ID. Returns `None` for an
+/// ordinary word.
 fn fixed_start(word: &str, follows_id: bool) -> Option<&str> {
     let is_hex = word.bytes().all(|byte| byte.is_ascii_hexdigit());
     if is_hex && (word.len() >= MIN_HEX_ID_LEN || follows_id && word.len() == UUID_PART_LEN) {

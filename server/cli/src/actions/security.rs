@@ -10,7 +10,8 @@ use crate::Confirm;
 pub struct Security {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// `off`, or the source of the certificate: `menagerie`, `secret/NAME`, `issuer/NAME` or `cluster-issuer/NAME`.
+    /// `off`, or the source of the certificate: `menagerie`, `secret/NAME`, `issuer/NAME` or
+    /// `cluster-issuer/NAME`.
     #[arg(long)]
     pub tls: Option<String>,
     /// Whether the plaintext client port stays open.

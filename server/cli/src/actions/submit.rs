@@ -22,7 +22,11 @@ pub(crate) struct Submitter<'a> {
 impl Submitter<'_> {
     /// Returns the reason and the plan's fingerprint. A dry run ignores both options.
     pub fn confirmation(&self, confirm: &Confirm) -> (String, Option<String>) {
-        if self.is_dry_run { (String::new(), None) } else { (confirm.reason.clone(), confirm.plan.clone()) }
+        if self.is_dry_run {
+            (String::new(), None)
+        } else {
+            (confirm.reason.clone(), confirm.plan.clone())
+        }
     }
 
     pub async fn submit<B: Serialize>(
@@ -33,23 +37,50 @@ impl Submitter<'_> {
         body: impl FnOnce(String, Option<String>) -> B,
     ) -> Result<(), Failure> {
         let (reason, plan) = self.confirmation(confirm);
-        self.post(&ensemble_path(ensemble, &[action])?, &format!("{action} {ensemble}"), &body(reason, plan), confirm).await
+        self.post(
+            &ensemble_path(ensemble, &[action])?,
+            &format!("{action} {ensemble}"),
+            &body(reason, plan),
+            confirm,
+        )
+        .await
     }
 
     pub async fn submit_simple(&self, args: &Simple, action: &str) -> Result<(), Failure> {
-        self.submit(&args.ensemble, action, &args.confirm, |reason, plan| wire::Confirm { reason, plan }).await
+        self.submit(&args.ensemble, action, &args.confirm, |reason, plan| wire::Confirm {
+            reason,
+            plan,
+        })
+        .await
     }
 
-    pub async fn post(&self, path: &[&str], description: &str, body: &impl Serialize, confirm: &Confirm) -> Result<(), Failure> {
+    pub async fn post(
+        &self,
+        path: &[&str],
+        description: &str,
+        body: &impl Serialize,
+        confirm: &Confirm,
+    ) -> Result<(), Failure> {
         if self.is_dry_run {
             let plan: Reply<Plan> = self.client.post(path, &[("dryRun", "true")], body).await?;
             show(self.output, &plan, table::plan)?;
             return match plan.body.verdict.as_str() {
-                "blocked" => Err(Failure::Blocked(format!("blocked by a check: {description} would be rejected"))),
+                "blocked" => Err(Failure::Blocked(format!(
+                    "blocked by a check: {description} would be rejected"
+                ))),
                 _ => Ok(()),
             };
         }
-        let started = requests::submit::<Operation>(self.client, self.output, path, &[], body, &confirm.schedule, confirm.wait).await;
+        let started = requests::submit::<Operation>(
+            self.client,
+            self.output,
+            path,
+            &[],
+            body,
+            &confirm.schedule,
+            confirm.wait,
+        )
+        .await;
         if let Err(Failure::Refused(problem)) = &started
             && problem.kind == "blocked"
             && confirm.plan.is_none()
@@ -64,18 +95,27 @@ impl Submitter<'_> {
         }
     }
 
-    /// Fails with all losses and the option that confirms them, if nothing else keeps the plan from starting.
+    /// Fails with all losses and the option that confirms them, if nothing else keeps the plan from
+    /// starting.
     async fn refuse_losses(&self, path: &[&str], body: &impl Serialize) -> Result<(), Failure> {
         let plan: Plan = self.client.post(path, &[("dryRun", "true")], body).await?;
         if plan.verdict == "blocked" || plan.losses.is_empty() {
             return Ok(());
         }
-        Err(Failure::Blocked(format!("{}\nTo confirm that: --plan {}", describe_losses(&plan), plan.fingerprint)))
+        Err(Failure::Blocked(format!(
+            "{}\nTo confirm that: --plan {}",
+            describe_losses(&plan),
+            plan.fingerprint
+        )))
     }
 }
 
 /// Returns a line for each of the plan's losses.
 pub(crate) fn describe_losses(plan: &Plan) -> String {
-    let lines: Vec<String> = plan.losses.iter().map(|loss| format!("{} {}", loss.fact, loss.note).trim_end().to_owned()).collect();
+    let lines: Vec<String> = plan
+        .losses
+        .iter()
+        .map(|loss| format!("{} {}", loss.fact, loss.note).trim_end().to_owned())
+        .collect();
     lines.join("\n")
 }

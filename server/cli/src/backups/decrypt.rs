@@ -29,7 +29,9 @@ pub fn run(args: &DecryptArgs) -> Result<(), Failure> {
         return Err(Failure::Usage(format!("{} exists already", args.to.display())));
     }
     let keys = read_keys(&args.key_file)?;
-    write_plain(args, &keys).map_err(|error| Failure::Failed(format!("could not decrypt {}: {error}", args.file.display())))?;
+    write_plain(args, &keys).map_err(|error| {
+        Failure::Failed(format!("could not decrypt {}: {error}", args.file.display()))
+    })?;
     print(&format!("Wrote {}", args.to.display()))
 }
 

@@ -41,39 +41,71 @@ pub struct ScheduleArgs {
     off: bool,
 }
 
-pub async fn rehearse(client: &ApiClient, output: Output, args: &RehearseArgs) -> Result<(), Failure> {
+pub async fn rehearse(
+    client: &ApiClient,
+    output: Output,
+    args: &RehearseArgs,
+) -> Result<(), Failure> {
     let endpoint = ensemble_path(&args.ensemble, &["rehearsals"])?;
-    let mut rehearsal: Reply<Rehearsal> = client.post(&endpoint, &[], &Rehearse { namespace: args.namespace.clone() }).await?;
+    let mut rehearsal: Reply<Rehearsal> =
+        client.post(&endpoint, &[], &Rehearse { namespace: args.namespace.clone() }).await?;
     // A removal that waits may do so for days.
-    let is_waited_for = |body: &Rehearsal| body.state == "running" || body.stage != "ended" && body.delay.is_none() && !body.has_leftovers;
+    let is_waited_for = |body: &Rehearsal| {
+        body.state == "running"
+            || body.stage != "ended" && body.delay.is_none() && !body.has_leftovers
+    };
     while is_waited_for(&rehearsal.body) {
-        progress::set(format!("Rehearsing in {}: {}", rehearsal.body.into, note(&rehearsal.body).unwrap_or(&rehearsal.body.stage)));
+        progress::set(format!(
+            "Rehearsing in {}: {}",
+            rehearsal.body.into,
+            note(&rehearsal.body).unwrap_or(&rehearsal.body.stage)
+        ));
         tokio::time::sleep(POLL_INTERVAL).await;
-        let all: Vec<Reply<Rehearsal>> = client.with_retries(async || fetch_all(client, &endpoint, &[]).await).await?;
+        let all: Vec<Reply<Rehearsal>> =
+            client.with_retries(async || fetch_all(client, &endpoint, &[]).await).await?;
         let current = all.into_iter().find(|listed| listed.body.into == rehearsal.body.into);
-        rehearsal = current.ok_or_else(|| Failure::Failed("the rehearsal is no longer listed".into()))?;
+        rehearsal =
+            current.ok_or_else(|| Failure::Failed("the rehearsal is no longer listed".into()))?;
     }
     show(output, &rehearsal, |rehearsal| list(std::slice::from_ref(rehearsal)))?;
     let body = rehearsal.body;
     if body.stage != "ended" || body.has_leftovers {
         progress::note(&format!("warning: {} or its volume hasn't been removed yet", body.into));
     }
-    if body.state == "proven" { Ok(()) } else { Err(Failure::Failed("the restore wasn't proven".into())) }
+    if body.state == "proven" {
+        Ok(())
+    } else {
+        Err(Failure::Failed("the restore wasn't proven".into()))
+    }
 }
 
-pub async fn schedule(client: &ApiClient, output: Output, args: &ScheduleArgs) -> Result<(), Failure> {
+pub async fn schedule(
+    client: &ApiClient,
+    output: Output,
+    args: &ScheduleArgs,
+) -> Result<(), Failure> {
     let endpoint = ensemble_path(&args.ensemble, &["rehearsal-schedule"])?;
     if args.off {
         client.delete(&endpoint, &[]).await?;
     }
     let namespace = args.namespace.clone().unwrap_or_default();
     let schedule = match args.every_days {
-        Some(every_days) => client.put(&endpoint, &[], &SetRehearsalSchedule { every_days, namespace }).await?,
+        Some(every_days) => {
+            client.put(&endpoint, &[], &SetRehearsalSchedule { every_days, namespace }).await?
+        }
         None => client.get(&endpoint, &[]).await?,
     };
     show(output, &schedule, |schedule: &RehearsalSchedule| match schedule {
-        RehearsalSchedule { every_days: Some(days), namespace: Some(namespace), set_by: Some(account), due_at: Some(due_at) } => {
-            format!("every {days} d in namespace {namespace}, with the permissions of {account}\nthe next is due at {due_at}")
+        RehearsalSchedule {
+            every_days: Some(days),
+            namespace: Some(namespace),
+            set_by: Some(account),
+            due_at: Some(due_at),
+        } => {
+            format!(
+                "every {days} d in namespace {namespace}, with the permissions of {account}\nthe \
+                 next is due at {due_at}"
+            )
         }
         _ => "not scheduled".into(),
     })

@@ -32,13 +32,24 @@ pub struct DeleteArgs {
 }
 
 pub async fn delete_earlier(client: &ApiClient, args: &DeleteArgs) -> Result<(), Failure> {
-    let body = DeleteEarlierBackups { count: args.count, assigned: args.assigned, reason: args.reason.clone() };
-    client.post_without_reply(&ensemble_path(&args.ensemble, &["earlier-backups", "delete"])?, &[], &body).await?;
+    let body = DeleteEarlierBackups {
+        count: args.count,
+        assigned: args.assigned,
+        reason: args.reason.clone(),
+    };
+    client
+        .post_without_reply(
+            &ensemble_path(&args.ensemble, &["earlier-backups", "delete"])?,
+            &[],
+            &body,
+        )
+        .await?;
     print(&format!("Deleted the earlier backups of {}: {}", args.ensemble, args.count))
 }
 
 pub fn earlier(items: &[EarlierBackups]) -> String {
-    let mut table = table(&["ENSEMBLE", "BACKUPS", "BYTES", "NEWEST", "RECREATED", "MAY STILL RUN"]);
+    let mut table =
+        table(&["ENSEMBLE", "BACKUPS", "BYTES", "NEWEST", "RECREATED", "MAY STILL RUN"]);
     for item in items {
         table.add_row([
             item.ensemble.clone(),
@@ -52,10 +63,12 @@ pub fn earlier(items: &[EarlierBackups]) -> String {
     table.trim_fmt()
 }
 
-/// Starts a scan and waits for it. If one of that scope is running, as after the start with a new database, waits for that one.
+/// Starts a scan and waits for it. If one of that scope is running, as after the start with a new
+/// database, waits for that one.
 pub async fn scan(client: &ApiClient, output: Output, scope: &str) -> Result<(), Failure> {
     let find = async |scope: &str| {
-        let all: Vec<Reply<StoreScan>> = client.with_retries(async || fetch_all(client, &SCANS, &[]).await).await?;
+        let all: Vec<Reply<StoreScan>> =
+            client.with_retries(async || fetch_all(client, &SCANS, &[]).await).await?;
         Ok::<_, Failure>(all.into_iter().find(|listed| listed.body.scope == scope))
     };
     let mut scan = match find(scope.trim()).await?.filter(|scan| scan.body.state == "running") {
@@ -63,15 +76,26 @@ pub async fn scan(client: &ApiClient, output: Output, scope: &str) -> Result<(),
         None => client.post(&SCANS, &[], &NewStoreScan { scope: scope.into() }).await?,
     };
     while scan.body.state == "running" {
-        progress::set(format!("Scanning: {} backups and {} log segments so far", scan.body.backups, scan.body.segments));
+        progress::set(format!(
+            "Scanning: {} backups and {} log segments so far",
+            scan.body.backups, scan.body.segments
+        ));
         tokio::time::sleep(POLL_INTERVAL).await;
-        scan = find(&scan.body.scope).await?.ok_or_else(|| Failure::Failed("the scan is no longer listed".into()))?;
+        scan = find(&scan.body.scope)
+            .await?
+            .ok_or_else(|| Failure::Failed("the scan is no longer listed".into()))?;
     }
-    show(output, &scan, |scan| format!("Added backups: {}, log segments: {}", scan.backups, scan.segments))?;
+    show(output, &scan, |scan| {
+        format!("Added backups: {}, log segments: {}", scan.backups, scan.segments)
+    })?;
     let StoreScan { skipped, problems, error, .. } = scan.body;
     if let Some(error) = error {
         return Err(Failure::Failed(format!("the scan failed: {error}")));
     }
     let problems: Vec<String> = problems.iter().map(|problem| escape_invisible(problem)).collect();
-    if skipped == 0 { Ok(()) } else { Err(Failure::Failed(format!("skipped files: {skipped}\n{}", problems.join("\n")))) }
+    if skipped == 0 {
+        Ok(())
+    } else {
+        Err(Failure::Failed(format!("skipped files: {skipped}\n{}", problems.join("\n"))))
+    }
 }

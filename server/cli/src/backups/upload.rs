@@ -37,20 +37,38 @@ pub struct UploadArgs {
 /// Returns the backup that the server has begun.
 pub async fn send(client: &ApiClient, args: &UploadArgs) -> Result<Reply<ExactBackup>, Failure> {
     let folder = args.folder.display();
-    let found = DataDir::find(&args.folder).map_err(|error| Failure::Usage(format!("could not read {folder}: {error}")))?;
-    let found = found.ok_or_else(|| Failure::Usage(format!("{folder} has no snapshots or transaction logs of ZooKeeper")))?;
+    let found = DataDir::find(&args.folder)
+        .map_err(|error| Failure::Usage(format!("could not read {folder}: {error}")))?;
+    let found = found.ok_or_else(|| {
+        Failure::Usage(format!("{folder} has no snapshots or transaction logs of ZooKeeper"))
+    })?;
     let [snapshots, logs] = found.files();
     let snapshots = &snapshots[snapshots.len().saturating_sub(MAX_SNAPSHOTS)..];
     // A log is named after its first transaction.
-    let first_log = snapshots.first().and_then(|(start, _)| logs.iter().rposition(|(first, _)| first <= start)).unwrap_or(0);
-    let files: Vec<PathBuf> = snapshots.iter().chain(&logs[first_log..]).map(|(_, path)| path.clone()).collect();
+    let first_log = snapshots
+        .first()
+        .and_then(|(start, _)| logs.iter().rposition(|(first, _)| first <= start))
+        .unwrap_or(0);
+    let files: Vec<PathBuf> =
+        snapshots.iter().chain(&logs[first_log..]).map(|(_, path)| path.clone()).collect();
     for path in &files {
-        File::open(path).await.map_err(|error| Failure::Usage(format!("could not read {}: {error}", path.display())))?;
+        File::open(path).await.map_err(|error| {
+            Failure::Usage(format!("could not read {}: {error}", path.display()))
+        })?;
     }
     let endpoint = ensemble_path(&args.ensemble, &["exact-backups", "upload"])?;
-    // A server that refuses the caller closes the connection, and its answer would be lost while the files are sent.
-    client.get::<serde_json::Value>(&ensemble_path(&args.ensemble, &["exact-backups"])?, &[]).await?;
-    client.upload(&endpoint, &[("withoutLogs", &args.without_logs.to_string())], Body::wrap_stream(archive(files))).await
+    // A server that refuses the caller closes the connection, and its answer would be lost while
+    // the files are sent.
+    client
+        .get::<serde_json::Value>(&ensemble_path(&args.ensemble, &["exact-backups"])?, &[])
+        .await?;
+    client
+        .upload(
+            &endpoint,
+            &[("withoutLogs", &args.without_logs.to_string())],
+            Body::wrap_stream(archive(files)),
+        )
+        .await
 }
 
 fn archive(files: Vec<PathBuf>) -> impl Stream<Item = io::Result<Vec<u8>>> {

@@ -29,14 +29,30 @@ struct StoredCredential {
     unconfirmed: Vec<String>,
 }
 
-pub async fn plan(client: &ApiClient, file: &File, declared: &EnsembleAddress) -> Result<Vec<Difference>> {
-    let after: Address = client.put(&path(declared)?, &[("dryRun", "true")], &to_body(declared)).await?;
+pub async fn plan(
+    client: &ApiClient,
+    file: &File,
+    declared: &EnsembleAddress,
+) -> Result<Vec<Difference>> {
+    let after: Address =
+        client.put(&path(declared)?, &[("dryRun", "true")], &to_body(declared)).await?;
     let stored: Vec<Address> = fetch_all(client, &["addresses"], &[]).await?;
-    let before = stored.iter().find(|stored| stored.ensemble == after.ensemble).map(fields).unwrap_or_default();
-    let changed = before.into_iter().zip(fields(&after)).filter(|((_, before), (_, after))| before != after);
-    let mut differences: Vec<_> = changed.map(|((_, before), (name, after))| Difference::field(name, before, after)).collect();
+    let before = stored
+        .iter()
+        .find(|stored| stored.ensemble == after.ensemble)
+        .map(fields)
+        .unwrap_or_default();
+    let changed =
+        before.into_iter().zip(fields(&after)).filter(|((_, before), (_, after))| before != after);
+    let mut differences: Vec<_> = changed
+        .map(|((_, before), (name, after))| Difference::field(name, before, after))
+        .collect();
     if after.new_tree {
-        differences.push(Difference::field("tree", "", "a new one, without the undo, backups, bookmarks and credentials"));
+        differences.push(Difference::field(
+            "tree",
+            "",
+            "a new one, without the undo, backups, bookmarks and credentials",
+        ));
     }
     for (credential, _) in missing_credentials(client, file, declared).await? {
         differences.push(Difference::field(
@@ -71,19 +87,36 @@ async fn missing_credentials<'a>(
     stored.retain(|stored| stored.scope == declared.name && stored.unconfirmed.is_empty());
     for (index, credential) in declared.credentials.iter().enumerate() {
         let EnsembleCredential { kind, name, used_for, secret_from } = credential;
-        let error = |field: &str, message: String| EntryError::new(format!("credentials[{index}].{field}"), message);
+        let error = |field: &str, message: String| {
+            EntryError::new(format!("credentials[{index}].{field}"), message)
+        };
         let secret_key = match Scheme::from_key(kind) {
             Some(Scheme::Tls) => "certificates",
             Some(Scheme::Digest | Scheme::Sasl) => "password",
             _ => return Err(error("kind", format!("`{kind}` is not digest, sasl or tls"))),
         };
         if Verb::from_key(used_for).is_none() {
-            return Err(error("usedFor", format!("`{used_for}` is not a permission, such as znode_read")));
+            return Err(error(
+                "usedFor",
+                format!("`{used_for}` is not a permission, such as znode_read"),
+            ));
         }
-        if !stored.iter().any(|stored| (&stored.kind, &stored.name, &stored.used_for) == (kind, name, used_for)) {
-            let secret = read_secret(&file.path, secret_from).map_err(|message| error("secretFrom", message))?;
-            missing
-                .push((credential, json!({ "kind": kind, "name": name, "usedFor": used_for, "scope": declared.name, secret_key: secret })));
+        if !stored
+            .iter()
+            .any(|stored| (&stored.kind, &stored.name, &stored.used_for) == (kind, name, used_for))
+        {
+            let secret = read_secret(&file.path, secret_from)
+                .map_err(|message| error("secretFrom", message))?;
+            missing.push((
+                credential,
+                json!({
+                    "kind": kind,
+                    "name": name,
+                    "usedFor": used_for,
+                    "scope": declared.name,
+                    secret_key: secret,
+                }),
+            ));
         }
     }
     Ok(missing)
@@ -91,13 +124,21 @@ async fn missing_credentials<'a>(
 
 fn path(declared: &EnsembleAddress) -> Result<[&str; 3]> {
     if !matches!(declared.name.parse(), Ok(Scope::Ensemble(name)) if name.is_by_address()) {
-        return Err(EntryError::new("name", format!("`{}` is not by_address/GROUP/NAME", declared.name)));
+        return Err(EntryError::new(
+            "name",
+            format!("`{}` is not by_address/GROUP/NAME", declared.name),
+        ));
     }
     Ok(address_path(&declared.name)?)
 }
 
 fn to_body(declared: &EnsembleAddress) -> SaveAddress {
-    SaveAddress { connect_string: declared.connect_string.clone(), tls: declared.tls, admin_port: declared.admin_port, same_tree: None }
+    SaveAddress {
+        connect_string: declared.connect_string.clone(),
+        tls: declared.tls,
+        admin_port: declared.admin_port,
+        same_tree: None,
+    }
 }
 
 fn fields(address: &Address) -> [(&'static str, String); 3] {

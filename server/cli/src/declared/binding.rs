@@ -2,7 +2,9 @@
 
 use menagerie_model::access::{Role, Scope};
 use menagerie_view::self_service::onboarding::Grantee;
-use menagerie_wire::{self as wire, Account, Created, GroupRule, NewBinding, NewGroupRule, declared::Binding};
+use menagerie_wire::{
+    self as wire, Account, Created, GroupRule, NewBinding, NewGroupRule, declared::Binding,
+};
 use serde::Deserialize;
 
 use super::entry::{Difference, EntryError, Outcome, Result};
@@ -28,15 +30,23 @@ pub async fn plan(client: &ApiClient, binding: &Binding) -> Result<Vec<Differenc
     let scope = parse_scope(binding)?;
     let caller: Caller = client.get(&["me"], &[]).await?;
     let administers = |held: &wire::Binding| {
-        let covers = held.scope.parse::<Scope>().is_ok_and(|held| held.path().is_none() && held.contains(&scope));
+        let covers = held
+            .scope
+            .parse::<Scope>()
+            .is_ok_and(|held| held.path().is_none() && held.contains(&scope));
         covers && held.role == Role::Admin.key() && held.expires_at.is_none()
     };
     if !(caller.bindings.iter().any(administers) && caller.limit.iter().all(administers)) {
-        return Err(EntryError::new("scope", format!("granting a role takes a permanent administrator of {scope}")));
+        return Err(EntryError::new(
+            "scope",
+            format!("granting a role takes a permanent administrator of {scope}"),
+        ));
     }
     Ok(vec![match missing {
         Missing::Enforcement { .. } => Difference::field("enforced", false, true),
-        Missing::Binding { .. } | Missing::Rule { .. } => Difference::field("role", "", &binding.role),
+        Missing::Binding { .. } | Missing::Rule { .. } => {
+            Difference::field("role", "", &binding.role)
+        }
     }])
 }
 
@@ -46,10 +56,21 @@ pub async fn apply(client: &ApiClient, binding: &Binding) -> Result<Outcome> {
     let rule_id = match find_missing(client, binding).await? {
         None => return Ok(Outcome::Unchanged),
         Some(Missing::Binding { account_id }) => {
-            client.post::<wire::Binding>(&["people", &account_id, "bindings"], &[], &NewBinding { role, scope, duration: None }).await?;
+            client
+                .post::<wire::Binding>(
+                    &["people", &account_id, "bindings"],
+                    &[],
+                    &NewBinding { role, scope, duration: None },
+                )
+                .await?;
             return Ok(Outcome::Applied);
         }
-        Some(Missing::Rule { group }) => client.post::<Created>(&["group-rules"], &[], &NewGroupRule { group, role, scope }).await?.id,
+        Some(Missing::Rule { group }) => {
+            client
+                .post::<Created>(&["group-rules"], &[], &NewGroupRule { group, role, scope })
+                .await?
+                .id
+        }
         Some(Missing::Enforcement { rule_id }) => rule_id,
     };
     client.post_empty(&["group-rules", &rule_id, "enforce"]).await?;
@@ -59,15 +80,25 @@ pub async fn apply(client: &ApiClient, binding: &Binding) -> Result<Outcome> {
 async fn find_missing(client: &ApiClient, binding: &Binding) -> Result<Option<Missing>> {
     let role = binding.role.as_str();
     if Role::from_key(role).is_none() {
-        return Err(EntryError::new("role", format!("`{role}` is not one of {}", Role::ALL.map(Role::key).join(", "))));
+        return Err(EntryError::new(
+            "role",
+            format!("`{role}` is not one of {}", Role::ALL.map(Role::key).join(", ")),
+        ));
     }
     let scope = parse_scope(binding)?.to_string();
     match (binding.account.as_deref().map(str::trim), binding.group.as_deref().map(str::trim)) {
         (Some(name), None) => {
             let accounts: Vec<Account> = fetch_all(client, &["people"], &[("q", name)]).await?;
-            let account = accounts.into_iter().find(|account| account.name.to_lowercase() == name.to_lowercase());
-            let account = account.ok_or_else(|| EntryError::new("account", format!("there is no account `{name}`")))?;
-            let is_bound = account.bindings.iter().any(|held| is_declarable(held) && held.role == role && held.scope == scope);
+            let account = accounts
+                .into_iter()
+                .find(|account| account.name.to_lowercase() == name.to_lowercase());
+            let account = account.ok_or_else(|| {
+                EntryError::new("account", format!("there is no account `{name}`"))
+            })?;
+            let is_bound = account
+                .bindings
+                .iter()
+                .any(|held| is_declarable(held) && held.role == role && held.scope == scope);
             Ok((!is_bound).then_some(Missing::Binding { account_id: account.id }))
         }
         (None, Some(group)) if Grantee::Group(group.to_owned()).error().is_some() => {
@@ -75,10 +106,17 @@ async fn find_missing(client: &ApiClient, binding: &Binding) -> Result<Option<Mi
         }
         (None, Some(group)) => {
             let rules: Vec<GroupRule> = fetch_all(client, &["group-rules"], &[]).await?;
-            Ok(match rules.into_iter().find(|rule| rule.group == group && rule.role == role && rule.scope == scope) {
-                Some(rule) => (!rule.in_force).then_some(Missing::Enforcement { rule_id: rule.id }),
-                None => Some(Missing::Rule { group: group.to_owned() }),
-            })
+            Ok(
+                match rules
+                    .into_iter()
+                    .find(|rule| rule.group == group && rule.role == role && rule.scope == scope)
+                {
+                    Some(rule) => {
+                        (!rule.in_force).then_some(Missing::Enforcement { rule_id: rule.id })
+                    }
+                    None => Some(Missing::Rule { group: group.to_owned() }),
+                },
+            )
         }
         _ => Err(EntryError::new("", "give either `account` or `group`")),
     }

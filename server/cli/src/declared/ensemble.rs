@@ -1,10 +1,12 @@
-//! Declared ensembles. Each difference becomes an ordinary action, with its plan and, where a policy says so, its request.
+//! Declared ensembles. Each difference becomes an ordinary action, with its plan and, where a
+//! policy says so, its request.
 
 use std::time::{Duration, Instant};
 
 use menagerie_model::{actions::ActionKind, error::AppError};
 use menagerie_wire::{
-    self as wire, ChangeRequest, Operation, OperationRow, Plan, PodTemplate, RequestPreview, Settings,
+    self as wire, ChangeRequest, Operation, OperationRow, Plan, PodTemplate, RequestPreview,
+    Settings,
     declared::{Ensemble, Pods},
 };
 
@@ -47,22 +49,34 @@ pub async fn plan(cx: &Context<'_>, declared: &Ensemble) -> Result<Vec<Differenc
     for step in steps {
         differences.extend(step.differences.iter().cloned());
         if let Some(id) = operation {
-            // The checks say little in the middle of an operation, but the values are still validated.
+            // The checks say little in the middle of an operation, but the values are still
+            // validated.
             dry_run(cx.client, declared, &step).await?;
             differences.push(Difference::note(format!("Operation {id} is in progress.")));
         } else if current.is_some() || step.action == ActionKind::Create {
-            differences.extend(check(cx, declared, &step).await?.notes().into_iter().map(Difference::note));
+            differences.extend(
+                check(cx, declared, &step).await?.notes().into_iter().map(Difference::note),
+            );
         }
     }
     Ok(differences)
 }
 
-/// Fails if fields match only on the surface: a change of theirs ended halfway, or a request is about to change them.
-async fn check_matching_fields(client: &ApiClient, declared: &Ensemble, current: &Current, steps: &[Step]) -> Result<()> {
+/// Fails if fields match only on the surface: a change of theirs ended halfway, or a request is
+/// about to change them.
+async fn check_matching_fields(
+    client: &ApiClient,
+    declared: &Ensemble,
+    current: &Current,
+    steps: &[Step],
+) -> Result<()> {
     if let Some(OperationRow { id, action, state, .. }) = &current.unfinished
         && let Some(field) = matching_field(declared, steps, action)
     {
-        return Err(EntryError::new(field, format!("operation {id} {state} partway: repair or restart the ensemble first")));
+        return Err(EntryError::new(
+            field,
+            format!("operation {id} {state} partway: repair or restart the ensemble first"),
+        ));
     }
     for (request, plan) in open_requests(client, declared).await? {
         if let Some(field) = matching_field(declared, steps, &plan.action) {
@@ -72,7 +86,8 @@ async fn check_matching_fields(client: &ApiClient, declared: &Ensemble, current:
     Ok(())
 }
 
-/// Starts the next step or, with `--wait`, runs them all. No action runs twice, even if the ensemble never comes to match.
+/// Starts the next step or, with `--wait`, runs them all. No action runs twice, even if the
+/// ensemble never comes to match.
 pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
     let mut done = Vec::new();
     let mut replans = 0;
@@ -88,9 +103,14 @@ pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
             continue;
         }
         let steps = steps(declared, current.as_ref())?;
-        let Some(step) = steps.first() else { return Ok(if done.is_empty() { Outcome::Unchanged } else { Outcome::Applied }) };
+        let Some(step) = steps.first() else {
+            return Ok(if done.is_empty() { Outcome::Unchanged } else { Outcome::Applied });
+        };
         let checked = if done.contains(&step.action) {
-            Err(EntryError::new(step.field, format!("the ensemble still differs after the {} operation", step.action.key())))
+            Err(EntryError::new(
+                step.field,
+                format!("the ensemble still differs after the {} operation", step.action.key()),
+            ))
         } else {
             check(cx, declared, step).await
         };
@@ -100,7 +120,9 @@ pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
         }
         match start(cx, declared, step, checked?).await {
             // An earlier entry's operation can change the plan, as by creating the namespace.
-            Err(Failure::Refused(problem)) if problem.kind == AppError::PlanOutdated.key() && replans < MAX_REPLANS => {
+            Err(Failure::Refused(problem))
+                if problem.kind == AppError::PlanOutdated.key() && replans < MAX_REPLANS =>
+            {
                 replans += 1;
                 continue;
             }
@@ -115,7 +137,12 @@ pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
     }
 }
 
-async fn start(cx: &Context<'_>, declared: &Ensemble, step: &Step, checked: Checked) -> std::result::Result<(), Failure> {
+async fn start(
+    cx: &Context<'_>,
+    declared: &Ensemble,
+    step: &Step,
+    checked: Checked,
+) -> std::result::Result<(), Failure> {
     if let Some(request) = checked.request {
         return report(cx.client, cx.output, &request, cx.should_wait).await;
     }
@@ -124,8 +151,20 @@ async fn start(cx: &Context<'_>, declared: &Ensemble, step: &Step, checked: Chec
     body["plan"] = checked.plan.fingerprint.into();
     let must_wait = checked.plan.policy.is_some_and(|policy| policy.opens_at.is_some());
     let schedule = Schedule { at: must_wait.then(|| "window".into()), emergency: None };
-    match submit::<Operation>(cx.client, cx.output, &action_path(declared, step)?, &[], &body, &schedule, cx.should_wait).await? {
-        Some(operation) if cx.should_wait => wait(cx.client, cx.output, &operation.body.row.id).await,
+    match submit::<Operation>(
+        cx.client,
+        cx.output,
+        &action_path(declared, step)?,
+        &[],
+        &body,
+        &schedule,
+        cx.should_wait,
+    )
+    .await?
+    {
+        Some(operation) if cx.should_wait => {
+            wait(cx.client, cx.output, &operation.body.row.id).await
+        }
         Some(operation) => {
             progress::note(&format!("started operation {}", operation.body.row.id));
             Ok(())
@@ -136,21 +175,45 @@ async fn start(cx: &Context<'_>, declared: &Ensemble, step: &Step, checked: Chec
 
 /// Reads what the entry declares. Returns `None` if the ensemble doesn't exist.
 pub async fn observe(client: &ApiClient, declared: &Ensemble) -> Result<Option<Current>> {
-    let path = |rest: &[&'static str]| ensemble_path(&declared.name, rest).map_err(|failure| EntryError { field: "name".into(), failure });
-    let Some(ensemble) = none_if("no_ensemble", client.get::<wire::Ensemble>(&path(&[])?, &[]).await)? else { return Ok(None) };
-    let operation = ensemble.operations.iter().find(|operation| operation.ended_at.is_none()).map(|operation| operation.id.clone());
-    let is_mixed = |finding: &wire::Finding| matches!(finding.kind.as_str(), "rollout" | "restart_needed" | "mixed_versions");
-    let is_settled = matches!(ensemble.health.as_str(), "serves" | "stopped") && !ensemble.findings.iter().any(is_mixed);
-    let unfinished =
-        ensemble.operations.into_iter().next().filter(|last| !is_settled && matches!(last.state.as_str(), "failed" | "aborted"));
-    let mut current =
-        Current { members: ensemble.voters, version: ensemble.version.unwrap_or_default(), operation, unfinished, ..Current::default() };
+    let path = |rest: &[&'static str]| {
+        ensemble_path(&declared.name, rest)
+            .map_err(|failure| EntryError { field: "name".into(), failure })
+    };
+    let Some(ensemble) =
+        none_if("no_ensemble", client.get::<wire::Ensemble>(&path(&[])?, &[]).await)?
+    else {
+        return Ok(None);
+    };
+    let operation = ensemble
+        .operations
+        .iter()
+        .find(|operation| operation.ended_at.is_none())
+        .map(|operation| operation.id.clone());
+    let is_mixed = |finding: &wire::Finding| {
+        matches!(finding.kind.as_str(), "rollout" | "restart_needed" | "mixed_versions")
+    };
+    let is_settled = matches!(ensemble.health.as_str(), "serves" | "stopped")
+        && !ensemble.findings.iter().any(is_mixed);
+    let unfinished = ensemble
+        .operations
+        .into_iter()
+        .next()
+        .filter(|last| !is_settled && matches!(last.state.as_str(), "failed" | "aborted"));
+    let mut current = Current {
+        members: ensemble.voters,
+        version: ensemble.version.unwrap_or_default(),
+        operation,
+        unfinished,
+        ..Current::default()
+    };
     if declared.members.is_some_and(|members| members != current.members) {
-        let members = client.get::<wire::Page<wire::Member>>(&path(&["members"])?, &[]).await?.items;
+        let members =
+            client.get::<wire::Page<wire::Member>>(&path(&["members"])?, &[]).await?.items;
         current.observers = members.iter().filter(|member| !member.votes).count() as u16;
     }
     if declared.pods != Pods::default() {
-        current.pods = to_pods(&client.get::<PodTemplate>(&path(&["pod-template"])?, &[]).await?.items);
+        current.pods =
+            to_pods(&client.get::<PodTemplate>(&path(&["pod-template"])?, &[]).await?.items);
     }
     if !declared.settings.is_empty() {
         current.settings = client.get::<Settings>(&path(&["settings"])?, &[]).await?.items;
@@ -158,11 +221,15 @@ pub async fn observe(client: &ApiClient, declared: &Ensemble) -> Result<Option<C
     Ok(Some(current))
 }
 
-/// Fails if a check blocks the step, if a loss is unconfirmed, or if an open request asks for the same action with other values.
+/// Fails if a check blocks the step, if a loss is unconfirmed, or if an open request asks for the
+/// same action with other values.
 async fn check(cx: &Context<'_>, declared: &Ensemble, step: &Step) -> Result<Checked> {
     let plan = dry_run(cx.client, declared, step).await?;
     if let Some(guard) = plan.guards.iter().find(|guard| guard.outcome == "blocks") {
-        return Err(EntryError::new(step.field, format!("{} {}", guard.fact, guard.note).trim_end()));
+        return Err(EntryError::new(
+            step.field,
+            format!("{} {}", guard.fact, guard.note).trim_end(),
+        ));
     }
     let mut same_change = None;
     for (request, requested) in open_requests(cx.client, declared).await? {
@@ -175,31 +242,56 @@ async fn check(cx: &Context<'_>, declared: &Ensemble, step: &Step) -> Result<Che
     }
     // The requester has confirmed its losses.
     if same_change.is_none() && !plan.losses.is_empty() && !cx.accepts_losses {
-        return Err(EntryError::new(step.field, format!("{} To confirm that: --accept-losses", describe_losses(&plan))));
+        return Err(EntryError::new(
+            step.field,
+            format!("{} To confirm that: --accept-losses", describe_losses(&plan)),
+        ));
     }
     Ok(Checked { plan, request: same_change })
 }
 
 /// Returns the open requests for operations on the ensemble, each with a fresh plan.
-async fn open_requests(client: &ApiClient, declared: &Ensemble) -> Result<Vec<(Reply<ChangeRequest>, Plan)>> {
+async fn open_requests(
+    client: &ApiClient,
+    declared: &Ensemble,
+) -> Result<Vec<(Reply<ChangeRequest>, Plan)>> {
     let mut requests = Vec::new();
-    for request in fetch_all::<Reply<ChangeRequest>>(client, &["requests"], &[("view", "open"), ("scope", &declared.name)]).await? {
-        let preview: RequestPreview = client.get(&["requests", &request.body.id, "preview"], &[]).await?;
+    for request in fetch_all::<Reply<ChangeRequest>>(
+        client,
+        &["requests"],
+        &[("view", "open"), ("scope", &declared.name)],
+    )
+    .await?
+    {
+        let preview: RequestPreview =
+            client.get(&["requests", &request.body.id, "preview"], &[]).await?;
         requests.extend(preview.plan.map(|plan| (request, plan)));
     }
     Ok(requests)
 }
 
 fn conflict(field: &str, request: &ChangeRequest) -> EntryError {
-    EntryError::new(field, format!("the open request {} asks for other values: withdraw or decline it first", request.id))
+    EntryError::new(
+        field,
+        format!(
+            "the open request {} asks for other values: withdraw or decline it first",
+            request.id
+        ),
+    )
 }
 
 async fn dry_run(client: &ApiClient, declared: &Ensemble, step: &Step) -> Result<Plan> {
-    let plan = client.post(&action_path(declared, step)?, &[("dryRun", "true")], &step.body).await.map_err(EntryError::from);
+    let plan = client
+        .post(&action_path(declared, step)?, &[("dryRun", "true")], &step.body)
+        .await
+        .map_err(EntryError::from);
     plan.map_err(|error| EntryError { field: step.field_for(&error.field), ..error })
 }
 
-fn action_path<'a>(declared: &'a Ensemble, step: &Step) -> std::result::Result<Vec<&'a str>, Failure> {
+fn action_path<'a>(
+    declared: &'a Ensemble,
+    step: &Step,
+) -> std::result::Result<Vec<&'a str>, Failure> {
     match step.action {
         ActionKind::Create => Ok(vec!["ensembles"]),
         action => ensemble_path(&declared.name, &[action.descriptor().segment]),
@@ -209,7 +301,8 @@ fn action_path<'a>(declared: &'a Ensemble, step: &Step) -> std::result::Result<V
 impl Checked {
     fn notes(&self) -> Vec<String> {
         let warnings = self.plan.guards.iter().filter(|guard| guard.outcome == "warns");
-        let mut notes: Vec<String> = warnings.map(|guard| format!("Warning: {}", guard.fact)).collect();
+        let mut notes: Vec<String> =
+            warnings.map(|guard| format!("Warning: {}", guard.fact)).collect();
         if let Some(request) = &self.request {
             notes.push(format!("Request {} already asks for this.", request.body.id));
         } else if let Some(policy) = &self.plan.policy {

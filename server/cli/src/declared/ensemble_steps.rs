@@ -6,7 +6,8 @@ use menagerie_model::{
     actions::{
         ActionKind,
         pod_template::{
-            DEFAULT_SERVICE_ACCOUNT, LOG_LEVELS, NodeRule, PROBE_TIMINGS, PodFieldError, PodKey, PodTemplateSource, Toleration, pairs,
+            DEFAULT_SERVICE_ACCOUNT, LOG_LEVELS, NodeRule, PROBE_TIMINGS, PodFieldError, PodKey,
+            PodTemplateSource, Toleration, pairs,
         },
         settings::{SettingError, SettingKey, SettingsSource},
     },
@@ -36,7 +37,8 @@ pub struct Current {
     pub settings: Vec<Setting>,
     /// The ID of its open operation.
     pub operation: Option<String>,
-    /// Its last operation, if that ended early and members are still down or differ from each other.
+    /// Its last operation, if that ended early and members are still down or differ from each
+    /// other.
     pub unfinished: Option<OperationRow>,
 }
 
@@ -49,7 +51,8 @@ pub struct Step {
     pub differences: Vec<Difference>,
 }
 
-/// Returns the steps in order. Scaling is last, so that new members start as declared and need no restart.
+/// Returns the steps in order. Scaling is last, so that new members start as declared and need no
+/// restart.
 pub fn steps(declared: &Ensemble, current: Option<&Current>) -> Result<Vec<Step>> {
     check_pairs(&declared.pods)?;
     let Some(current) = current else { return creation(declared) };
@@ -61,14 +64,21 @@ pub fn steps(declared: &Ensemble, current: Option<&Current>) -> Result<Vec<Step>
             differences: vec![Difference::field(field, before, after)],
         })
     };
-    let upgrade =
-        declared.version.as_ref().and_then(|to| single(ActionKind::Upgrade, "version", current.version.clone(), to.clone(), json!(to)));
-    let scale =
-        declared.members.and_then(|to| single(ActionKind::Scale, "members", current.members.to_string(), to.to_string(), json!(to)));
-    Ok([upgrade, change_pods(&declared.pods, &current.pods), configure(declared, &current.settings)?, scale]
-        .into_iter()
-        .flatten()
-        .collect())
+    let upgrade = declared.version.as_ref().and_then(|to| {
+        single(ActionKind::Upgrade, "version", current.version.clone(), to.clone(), json!(to))
+    });
+    let scale = declared.members.and_then(|to| {
+        single(ActionKind::Scale, "members", current.members.to_string(), to.to_string(), json!(to))
+    });
+    Ok([
+        upgrade,
+        change_pods(&declared.pods, &current.pods),
+        configure(declared, &current.settings)?,
+        scale,
+    ]
+    .into_iter()
+    .flatten()
+    .collect())
 }
 
 /// Returns the field that an action changes, if the entry declares it and no step changes it.
@@ -84,21 +94,34 @@ pub fn matching_field(declared: &Ensemble, steps: &[Step], action: &str) -> Opti
     (is_declared && steps.iter().all(|step| step.action != kind)).then_some(field)
 }
 
-/// Returns the creation, and then the steps for what it can't set. Those can't have a dry run yet, so their values are checked here.
+/// Returns the creation, and then the steps for what it can't set. Those can't have a dry run yet,
+/// so their values are checked here.
 fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
     let Ensemble { pods, on_create, .. } = declared;
     let [cluster, namespace, name] = split_name(&declared.name, "cluster/namespace/name")?;
-    let version =
-        declared.version.clone().ok_or_else(|| EntryError::new("version", "the ensemble doesn't exist, and a new one needs a version"))?;
+    let version = declared.version.clone().ok_or_else(|| {
+        EntryError::new("version", "the ensemble doesn't exist, and a new one needs a version")
+    })?;
     // The dry run of the creation rejects an unknown driver.
-    let driver = on_create.driver.as_deref().and_then(|key| DriverKind::from_key(key.trim())).unwrap_or_default();
+    let driver = on_create
+        .driver
+        .as_deref()
+        .and_then(|key| DriverKind::from_key(key.trim()))
+        .unwrap_or_default();
     check_new_pods(pods, driver)?;
     check_new_settings(declared, driver)?;
-    let members = declared.members.or_else(|| on_create.preset?.sizes()[0].parse().ok()).unwrap_or(DEFAULT_MEMBERS);
-    let mut differences = vec![Difference::field("members", "", members), Difference::field("version", "", &version)];
+    let members = declared
+        .members
+        .or_else(|| on_create.preset?.sizes()[0].parse().ok())
+        .unwrap_or(DEFAULT_MEMBERS);
+    let mut differences =
+        vec![Difference::field("members", "", members), Difference::field("version", "", &version)];
     // A quota may refuse pods without a limit. OpenSaola's always have one.
-    let (initial_limit, later_limit) =
-        if driver == DriverKind::OpenSaola { (None, pods.cpu_limit.clone()) } else { (pods.cpu_limit.clone(), None) };
+    let (initial_limit, later_limit) = if driver == DriverKind::OpenSaola {
+        (None, pods.cpu_limit.clone())
+    } else {
+        (pods.cpu_limit.clone(), None)
+    };
     let later = Pods {
         log_level: pods.log_level.clone(),
         cpu_limit: later_limit,
@@ -110,7 +133,9 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
         ..Pods::default()
     };
     let initial = PodKey::ALL.into_iter().filter(|key| pod_text(&later, *key).is_none());
-    differences.extend(initial.filter_map(|key| Some(Difference::field(format!("pods.{}", key.key()), "", pod_text(pods, key)?))));
+    differences.extend(initial.filter_map(|key| {
+        Some(Difference::field(format!("pods.{}", key.key()), "", pod_text(pods, key)?))
+    }));
     let body = json!(NewEnsemble {
         cluster: cluster.into(),
         namespace: namespace.into(),
@@ -146,19 +171,29 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
         ..NewEnsemble::default()
     });
     let create = Step { action: ActionKind::Create, field: "", body, differences };
-    Ok([Some(create), change_pods(&later, &Pods::default()), configure(declared, &[])?].into_iter().flatten().collect())
+    Ok([Some(create), change_pods(&later, &Pods::default()), configure(declared, &[])?]
+        .into_iter()
+        .flatten()
+        .collect())
 }
 
 fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
-    let Some(source) = PodTemplateSource::for_driver(driver, ScalingMethod::Menagerie) else { return Ok(()) };
+    let Some(source) = PodTemplateSource::for_driver(driver, ScalingMethod::Menagerie) else {
+        return Ok(());
+    };
     for key in PodKey::ALL.into_iter().filter(|key| pod_text(pods, *key).is_some()) {
         let error = match (source.path(key), key) {
             (Err(reason), _) => Some(FieldError::Pod(PodFieldError::Refused { reason })),
-            (_, PodKey::CpuLimit | PodKey::LogCollection | PodKey::LivenessProbe | PodKey::ReadinessProbe | PodKey::ProbeType) => {
-                pod_text(pods, key)
-                    .filter(|text| !text.is_empty() || source.never_removes_keys())
-                    .and_then(|text| check_value(key, source, &text).err())
-            }
+            (
+                _,
+                PodKey::CpuLimit
+                | PodKey::LogCollection
+                | PodKey::LivenessProbe
+                | PodKey::ReadinessProbe
+                | PodKey::ProbeType,
+            ) => pod_text(pods, key)
+                .filter(|text| !text.is_empty() || source.never_removes_keys())
+                .and_then(|text| check_value(key, source, &text).err()),
             _ => None,
         };
         if let Some(error) = error {
@@ -167,7 +202,10 @@ fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
         }
     }
     if pods.log_level.as_deref().is_some_and(|level| !LOG_LEVELS.contains(&level)) {
-        return Err(EntryError::new("pods.logLevel", format!("expected one of {}", LOG_LEVELS.join(", "))));
+        return Err(EntryError::new(
+            "pods.logLevel",
+            format!("expected one of {}", LOG_LEVELS.join(", ")),
+        ));
     }
     Ok(())
 }
@@ -177,10 +215,18 @@ fn check_new_settings(declared: &Ensemble, driver: DriverKind) -> Result<()> {
     for (name, value) in &declared.settings {
         let key = setting_key(name)?;
         let error = match (source.filter(|source| source.field(key).is_some()), value) {
-            (Some(source), Some(value)) if source.default(key) == Some(value.as_str()) && key != SettingKey::Whitelist => None,
-            (Some(source), Some(value)) => key.check(value, source.bounds(key).unwrap_or_default()).err(),
+            (Some(source), Some(value))
+                if source.default(key) == Some(value.as_str()) && key != SettingKey::Whitelist =>
+            {
+                None
+            }
+            (Some(source), Some(value)) => {
+                key.check(value, source.bounds(key).unwrap_or_default()).err()
+            }
             (Some(source), None) => source.default(key).is_none().then_some(SettingError::Required),
-            (None, Some(_)) if source.is_some_and(|source| !source.supports(key)) => Some(SettingError::Unsupported),
+            (None, Some(_)) if source.is_some_and(|source| !source.supports(key)) => {
+                Some(SettingError::Unsupported)
+            }
             (None, Some(value)) => {
                 let fixed = source.and_then(|source| source.default(key));
                 (fixed != Some(value.as_str())).then_some(SettingError::Ignored)
@@ -188,7 +234,8 @@ fn check_new_settings(declared: &Ensemble, driver: DriverKind) -> Result<()> {
             (None, None) => None,
         };
         if let Some(error) = error {
-            let message = (messages().problem.field_error)(Field::Setting(key), &FieldError::Setting(error));
+            let message =
+                (messages().problem.field_error)(Field::Setting(key), &FieldError::Setting(error));
             return Err(EntryError::new(format!("settings.{name}"), message));
         }
     }
@@ -197,9 +244,20 @@ fn check_new_settings(declared: &Ensemble, driver: DriverKind) -> Result<()> {
 
 /// Rejects the pairs that would mean something else as `key=value` lines.
 fn check_pairs(pods: &Pods) -> Result<()> {
-    for (field, map) in [("nodeSelector", &pods.node_selector), ("labels", &pods.labels), ("annotations", &pods.annotations)] {
-        if let Some((key, _)) = map.iter().flatten().find(|(key, value)| key.contains(['=', '\n']) || value.trim().contains('\n')) {
-            return Err(EntryError::new(format!("pods.{field}.{key}"), "expected a key without `=` and a value on one line"));
+    for (field, map) in [
+        ("nodeSelector", &pods.node_selector),
+        ("labels", &pods.labels),
+        ("annotations", &pods.annotations),
+    ] {
+        if let Some((key, _)) = map
+            .iter()
+            .flatten()
+            .find(|(key, value)| key.contains(['=', '\n']) || value.trim().contains('\n'))
+        {
+            return Err(EntryError::new(
+                format!("pods.{field}.{key}"),
+                "expected a key without `=` and a value on one line",
+            ));
         }
     }
     Ok(())
@@ -210,12 +268,19 @@ fn change_pods(declared: &Pods, current: &Pods) -> Option<Step> {
     let mut differences = Vec::new();
     for key in PodKey::ALL {
         let before = pod_text(current, key).unwrap_or_default();
-        if let Some(after) = pod_text(declared, key).filter(|after| !key.is_equivalent(after, &before)) {
+        if let Some(after) =
+            pod_text(declared, key).filter(|after| !key.is_equivalent(after, &before))
+        {
             differences.push(Difference::field(format!("pods.{}", key.key()), before, &after));
             fields.insert(key.key(), after);
         }
     }
-    (!fields.is_empty()).then(|| Step { action: ActionKind::PodTemplate, field: "pods", body: json!({ "fields": fields }), differences })
+    (!fields.is_empty()).then(|| Step {
+        action: ActionKind::PodTemplate,
+        field: "pods",
+        body: json!({ "fields": fields }),
+        differences,
+    })
 }
 
 /// Compares the values in effect, so that spelling out a default restarts nothing.
@@ -226,8 +291,10 @@ fn configure(declared: &Ensemble, current: &[Setting]) -> Result<Option<Step>> {
         let key = setting_key(name)?;
         let setting = current.iter().find(|setting| setting.key == *name);
         let default = setting.and_then(|setting| setting.default.as_deref()).unwrap_or_default();
-        let before = key.normalize(setting.and_then(|setting| setting.value.as_deref()).unwrap_or(default));
-        let after = key.normalize(value.as_deref().filter(|value| !value.is_empty()).unwrap_or(default));
+        let before =
+            key.normalize(setting.and_then(|setting| setting.value.as_deref()).unwrap_or(default));
+        let after =
+            key.normalize(value.as_deref().filter(|value| !value.is_empty()).unwrap_or(default));
         if before != after {
             differences.push(Difference::field(format!("settings.{name}"), before, after));
             settings.insert(name, value);
@@ -243,44 +310,64 @@ fn configure(declared: &Ensemble, current: &[Setting]) -> Result<Option<Step>> {
 
 fn setting_key(name: &str) -> Result<SettingKey> {
     let known = || SettingKey::ALL.map(SettingKey::key).join(", ");
-    SettingKey::from_key(name)
-        .ok_or_else(|| EntryError::new(format!("settings.{name}"), format!("unknown setting, expected one of {}", known())))
+    SettingKey::from_key(name).ok_or_else(|| {
+        EntryError::new(
+            format!("settings.{name}"),
+            format!("unknown setting, expected one of {}", known()),
+        )
+    })
 }
 
 /// Returns a field as the REST API takes it, with lines sorted.
 fn pod_text(pods: &Pods, key: PodKey) -> Option<String> {
     let join = |lines: BTreeSet<String>| Vec::from_iter(lines).join("\n");
-    let pairs = |map: &BTreeMap<String, String>| join(map.iter().map(|(key, value)| format!("{key}={}", value.trim())).collect());
-    let toleration = |line: &String| Toleration::parse(line).map_or_else(|| line.clone(), |toleration| toleration.to_string());
-    let node_rule = |line: &String| NodeRule::parse(line).map_or_else(|| line.clone(), |rule| rule.to_string());
+    let pairs = |map: &BTreeMap<String, String>| {
+        join(map.iter().map(|(key, value)| format!("{key}={}", value.trim())).collect())
+    };
+    let toleration = |line: &String| {
+        Toleration::parse(line).map_or_else(|| line.clone(), |toleration| toleration.to_string())
+    };
+    let node_rule =
+        |line: &String| NodeRule::parse(line).map_or_else(|| line.clone(), |rule| rule.to_string());
     match key {
         PodKey::Cpu => pods.cpu.clone(),
         PodKey::Memory => pods.memory.clone(),
         PodKey::HeapMb => pods.heap_mb.map(|mb| mb.to_string()),
         PodKey::NodeSelector => pods.node_selector.as_ref().map(pairs),
-        PodKey::Tolerations => pods.tolerations.as_ref().map(|lines| join(lines.iter().map(toleration).collect())),
+        PodKey::Tolerations => {
+            pods.tolerations.as_ref().map(|lines| join(lines.iter().map(toleration).collect()))
+        }
         PodKey::AntiAffinity => pods.anti_affinity.clone(),
         PodKey::Labels => pods.labels.as_ref().map(pairs),
         PodKey::Annotations => pods.annotations.as_ref().map(pairs),
         PodKey::LogLevel => pods.log_level.clone(),
         PodKey::LogFormat => pods.log_format.clone(),
-        PodKey::JvmOptions => pods
-            .jvm_options
-            .as_ref()
-            .map(|options| join(options.iter().flat_map(|line| line.split_whitespace()).map(str::to_owned).collect())),
-        PodKey::NodeAffinity => pods.node_affinity.as_ref().map(|lines| join(lines.iter().map(node_rule).collect())),
+        PodKey::JvmOptions => pods.jvm_options.as_ref().map(|options| {
+            join(
+                options
+                    .iter()
+                    .flat_map(|line| line.split_whitespace())
+                    .map(str::to_owned)
+                    .collect(),
+            )
+        }),
+        PodKey::NodeAffinity => {
+            pods.node_affinity.as_ref().map(|lines| join(lines.iter().map(node_rule).collect()))
+        }
         PodKey::ZoneSpread => pods.zone_spread.clone(),
         PodKey::CpuLimit => pods.cpu_limit.clone(),
         PodKey::LogCollection => pods.log_collection.clone(),
         PodKey::LivenessProbe => pods.liveness_probe.as_ref().map(probe_text),
         PodKey::ReadinessProbe => pods.readiness_probe.as_ref().map(probe_text),
-        PodKey::ImagePullSecrets => {
-            pods.image_pull_secrets.as_ref().map(|names| join(names.iter().map(|name| name.trim().to_owned()).collect()))
-        }
+        PodKey::ImagePullSecrets => pods
+            .image_pull_secrets
+            .as_ref()
+            .map(|names| join(names.iter().map(|name| name.trim().to_owned()).collect())),
         PodKey::PriorityClass => pods.priority_class.clone(),
-        PodKey::ServiceAccount => {
-            pods.service_account.clone().map(|name| if name == DEFAULT_SERVICE_ACCOUNT { String::new() } else { name })
-        }
+        PodKey::ServiceAccount => pods
+            .service_account
+            .clone()
+            .map(|name| if name == DEFAULT_SERVICE_ACCOUNT { String::new() } else { name }),
         PodKey::ReadOnlyRoot => pods.read_only_root.clone(),
         PodKey::ProbeType => pods.probe_type.clone(),
     }
@@ -288,17 +375,32 @@ fn pod_text(pods: &Pods, key: PodKey) -> Option<String> {
 
 /// Fills in the defaults as the server does, so that a second run finds no difference.
 fn probe_text(declared: &BTreeMap<String, u32>) -> String {
-    let mut timings = BTreeMap::from(PROBE_TIMINGS.map(|timing| (timing.name.to_owned(), timing.default)));
+    let mut timings =
+        BTreeMap::from(PROBE_TIMINGS.map(|timing| (timing.name.to_owned(), timing.default)));
     timings.extend(declared.clone());
     Vec::from_iter(timings.iter().map(|(name, value)| format!("{name}={value}"))).join("\n")
 }
 
 pub fn to_pods(fields: &[PodField]) -> Pods {
-    let text = |key: PodKey| fields.iter().find(|field| field.key == key.key()).and_then(|field| field.value.clone());
+    let text = |key: PodKey| {
+        fields.iter().find(|field| field.key == key.key()).and_then(|field| field.value.clone())
+    };
     let lines = |key| text(key).map(|text| text.lines().map(str::to_owned).collect());
-    let map = |key| text(key).map(|text| pairs(&text).into_iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect());
+    let map = |key| {
+        text(key).map(|text| {
+            pairs(&text)
+                .into_iter()
+                .map(|(key, value)| (key.to_owned(), value.to_owned()))
+                .collect()
+        })
+    };
     let numbers = |key| {
-        text(key).map(|text| pairs(&text).into_iter().filter_map(|(name, value)| Some((name.to_owned(), value.parse().ok()?))).collect())
+        text(key).map(|text| {
+            pairs(&text)
+                .into_iter()
+                .filter_map(|(name, value)| Some((name.to_owned(), value.parse().ok()?)))
+                .collect()
+        })
     };
     Pods {
         cpu: text(PodKey::Cpu),
@@ -334,7 +436,9 @@ impl Step {
             "cluster" | "namespace" | "name" => "name".into(),
             "heap_mb" => "pods.heapMb".into(),
             "storage_class" => "onCreate.storageClass".into(),
-            "preset" | "driver" | "storage" | "volumes" | "networkPolicy" => format!("onCreate.{name}"),
+            "preset" | "driver" | "storage" | "volumes" | "networkPolicy" => {
+                format!("onCreate.{name}")
+            }
             _ if PodKey::from_key(name).is_some() => format!("pods.{name}"),
             _ if SettingKey::from_key(name).is_some() => format!("settings.{name}"),
             _ => self.field.into(),

@@ -5,7 +5,10 @@ use std::fmt;
 use menagerie_model::access::Scope;
 use menagerie_wire::{
     Policy, PolicyPreview, SavePolicy, StoredPolicy,
-    declared::{Backups, Binding, DeclaredMove, DeclaredSharing, DeclaredTenant, Ensemble, EnsembleAddress, Receiver, Schedule},
+    declared::{
+        Backups, Binding, DeclaredMove, DeclaredSharing, DeclaredTenant, Ensemble, EnsembleAddress,
+        Receiver, Schedule,
+    },
 };
 use serde::Serialize;
 
@@ -28,12 +31,19 @@ impl Context<'_> {
     /// Fails unless the files create this ensemble, which the server doesn't have.
     pub fn require_declared(&self, name: &str) -> Result<()> {
         let declares = |file: &File| {
-            file.content.tenants.iter().any(|entry| full_name(&entry.name).is_ok_and(|tenant| tenant == name))
+            file.content
+                .tenants
+                .iter()
+                .any(|entry| full_name(&entry.name).is_ok_and(|tenant| tenant == name))
                 || file.content.ensembles.iter().any(|entry| entry.name == name)
                 || file.content.addresses.iter().any(|entry| entry.name == name)
         };
         let is_declared = self.files.iter().any(declares);
-        if is_declared { Ok(()) } else { Err(EntryError::new("ensemble", format!("there is no ensemble {name}"))) }
+        if is_declared {
+            Ok(())
+        } else {
+            Err(EntryError::new("ensemble", format!("there is no ensemble {name}")))
+        }
     }
 }
 
@@ -59,7 +69,8 @@ enum Item<'a> {
 }
 
 impl<'a> Entry<'a> {
-    /// Returns the entries in the order in which they are applied: limits before roles, and ensembles before their backups.
+    /// Returns the entries in the order in which they are applied: limits before roles, and
+    /// ensembles before their backups.
     pub fn all(files: &'a [File]) -> Vec<Self> {
         let mut entries = Vec::new();
         let mut add = |list: &str, items: fn(&'a File) -> Vec<Item<'a>>| {
@@ -112,11 +123,17 @@ impl<'a> Entry<'a> {
     pub async fn apply(&self, cx: &Context<'_>, differs: bool) -> Result<Outcome> {
         match self.item {
             // An ensemble can match while the operation of an earlier apply is still running.
-            Item::Ensemble(ensemble) if differs || cx.should_wait => ensemble::apply(cx, ensemble).await,
+            Item::Ensemble(ensemble) if differs || cx.should_wait => {
+                ensemble::apply(cx, ensemble).await
+            }
             Item::Policy(policy) if differs => apply_policy(cx, policy).await,
             Item::Binding(binding) if differs => binding::apply(cx.client, binding).await,
-            Item::Receiver(receiver) if differs => receiver::apply(cx.client, self.file, receiver).await,
-            Item::Address(address) if differs => address::apply(cx.client, self.file, address).await,
+            Item::Receiver(receiver) if differs => {
+                receiver::apply(cx.client, self.file, receiver).await
+            }
+            Item::Address(address) if differs => {
+                address::apply(cx.client, self.file, address).await
+            }
             Item::Sharing(shared) if differs => tenants::apply_sharing(cx, shared).await,
             Item::Tenant(tenant) if differs => tenants::apply(cx, tenant).await,
             Item::Backups(backups) if differs => backups::apply(cx, backups).await,
@@ -130,19 +147,26 @@ impl<'a> Entry<'a> {
 /// Names what the entry declares. Two entries for the same thing have the same name.
 impl fmt::Display for Entry<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let normalize = |scope: &str| scope.parse::<Scope>().map_or_else(|_| scope.to_owned(), String::from);
+        let normalize =
+            |scope: &str| scope.parse::<Scope>().map_or_else(|_| scope.to_owned(), String::from);
         match self.item {
             Item::Policy(policy) => write!(f, "policy {}", normalize(&policy.scope)),
             Item::Binding(Binding { account, group, role, scope }) => {
                 let group = group.as_ref().map(|group| format!("group:{}", group.trim()));
-                let name = group.or_else(|| account.as_ref().map(|account| account.trim().to_lowercase())).unwrap_or_default();
+                let name = group
+                    .or_else(|| account.as_ref().map(|account| account.trim().to_lowercase()))
+                    .unwrap_or_default();
                 write!(f, "binding {name} as {role} of {}", normalize(scope))
             }
             Item::Receiver(receiver) => write!(f, "receiver {}", receiver.name.trim()),
             Item::Ensemble(ensemble) => write!(f, "ensemble {}", ensemble.name),
             Item::Address(address) => write!(f, "address {}", address.name),
             Item::Sharing(shared) => write!(f, "shared {}", shared.ensemble),
-            Item::Tenant(tenant) => write!(f, "tenant {}", full_name(&tenant.name).unwrap_or_else(|_| tenant.name.clone())),
+            Item::Tenant(tenant) => write!(
+                f,
+                "tenant {}",
+                full_name(&tenant.name).unwrap_or_else(|_| tenant.name.clone())
+            ),
             Item::Backups(backups) => write!(f, "backups {}", backups.ensemble),
             Item::Move(declared) => write!(f, "move {}", declared.ensemble),
             Item::Schedule(schedule) => write!(f, "schedule {}", schedule.ensemble),
@@ -151,8 +175,8 @@ impl fmt::Display for Entry<'_> {
 }
 
 async fn plan_policy(cx: &Context<'_>, policy: &Policy) -> Result<Vec<Difference>> {
-    // A team can keep a copy of its policy in its files, although it lacks permission to preview a change. If the read fails, the
-    // policy is new or the preview reports the cause.
+    // A team can keep a copy of its policy in its files, although it lacks permission to preview a
+    // change. If the read fails, the policy is new or the preview reports the cause.
     let stored = cx.client.get::<StoredPolicy>(&["policy"], &[("scope", &policy.scope)]).await;
     if stored.is_ok_and(|stored| stored.policy == *policy) {
         return Ok(Vec::new());
@@ -161,7 +185,10 @@ async fn plan_policy(cx: &Context<'_>, policy: &Policy) -> Result<Vec<Difference
     if preview.unchanged {
         return Ok(Vec::new());
     }
-    let fields = preview.differences.into_iter().map(|change| Difference::field(change.field, change.before, change.after));
+    let fields = preview
+        .differences
+        .into_iter()
+        .map(|change| Difference::field(change.field, change.before, change.after));
     Ok(fields.chain(preview.effects.into_iter().map(Difference::note)).collect())
 }
 
@@ -193,9 +220,13 @@ impl Difference {
 
 impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let one_line = |value: &str| if value.is_empty() { "(none)".to_owned() } else { value.replace('\n', ", ") };
+        let one_line = |value: &str| {
+            if value.is_empty() { "(none)".to_owned() } else { value.replace('\n', ", ") }
+        };
         match self {
-            Self::Field { field, before, after } => write!(f, "{field}: {} -> {}", one_line(before), one_line(after)),
+            Self::Field { field, before, after } => {
+                write!(f, "{field}: {} -> {}", one_line(before), one_line(after))
+            }
             Self::Note { note } => write!(f, "# {note}"),
         }
     }
@@ -239,7 +270,8 @@ impl EntryError {
         Self { field: field.into(), failure: Failure::Blocked(message.into()) }
     }
 
-    /// Returns `false` if the server or the token is the cause, so that every other entry would fail too.
+    /// Returns `false` if the server or the token is the cause, so that every other entry would
+    /// fail too.
     pub fn concerns_entry(&self) -> bool {
         match &self.failure {
             Failure::Refused(problem) => !matches!(problem.status, 401 | 429 | 500..),
@@ -249,7 +281,9 @@ impl EntryError {
 
     pub fn message(&self) -> String {
         match &self.failure {
-            Failure::Refused(problem) => format!("{}. {}", problem.title.trim_end_matches('.'), problem.detail),
+            Failure::Refused(problem) => {
+                format!("{}. {}", problem.title.trim_end_matches('.'), problem.detail)
+            }
             failure => failure.to_string(),
         }
     }
@@ -257,7 +291,8 @@ impl EntryError {
 
 impl From<Failure> for EntryError {
     fn from(failure: Failure) -> Self {
-        let field = if let Failure::Refused(problem) = &failure { problem.field.clone() } else { None };
+        let field =
+            if let Failure::Refused(problem) = &failure { problem.field.clone() } else { None };
         Self { field: field.unwrap_or_default(), failure }
     }
 }

@@ -5,8 +5,12 @@ use std::collections::BTreeMap;
 use clap::{Args, ValueEnum};
 use menagerie_model::{EnsembleName, access::Scope, backups::mode, tenants::is_default_chroot};
 use menagerie_wire::{
-    self as wire, Account, BackupMode, BackupSchedule, EnsembleRow, GroupRule, PodTemplate, ReceiverSettings, Settings, StoredPolicy,
-    declared::{Backups, Binding, Declarations, DeclaredSharing, DeclaredTenant, Ensemble, EnsembleAddress, OnCreate, Receiver, Schedule},
+    self as wire, Account, BackupMode, BackupSchedule, EnsembleRow, GroupRule, PodTemplate,
+    ReceiverSettings, Settings, StoredPolicy,
+    declared::{
+        Backups, Binding, Declarations, DeclaredSharing, DeclaredTenant, Ensemble, EnsembleAddress,
+        OnCreate, Receiver, Schedule,
+    },
 };
 use serde::Deserialize;
 use serde_json::json;
@@ -70,7 +74,9 @@ impl Get {
             if !self.kinds.is_empty() {
                 result?;
             } else if none_if("forbidden", result)?.is_none() {
-                progress::note(&format!("{kind:?} are left out: the token lacks permission to read them."));
+                progress::note(&format!(
+                    "{kind:?} are left out: the token lacks permission to read them."
+                ));
             }
         }
         if file == Declarations::default() {
@@ -85,10 +91,15 @@ impl Get {
 
     async fn policies(&self, client: &ApiClient) -> Result<Vec<wire::Policy>, Failure> {
         let stored: Vec<StoredPolicy> = fetch_all(client, &["policies"], &[]).await?;
-        Ok(stored.into_iter().map(|stored| stored.policy).filter(|policy| self.includes(&policy.scope)).collect())
+        Ok(stored
+            .into_iter()
+            .map(|stored| stored.policy)
+            .filter(|policy| self.includes(&policy.scope))
+            .collect())
     }
 
-    /// Leaves out temporary roles and suspended rules, because applying them would grant more than exists.
+    /// Leaves out temporary roles and suspended rules, because applying them would grant more than
+    /// exists.
     async fn bindings(&self, client: &ApiClient) -> Result<Vec<Binding>, Failure> {
         let mut bindings = Vec::new();
         for account in fetch_all::<Account>(client, &["people"], &[]).await? {
@@ -100,26 +111,42 @@ impl Get {
                 scope: held.scope,
             }));
         }
-        let rules = fetch_all::<GroupRule>(client, &["group-rules"], &[]).await?.into_iter().filter(|rule| rule.in_force);
-        bindings.extend(rules.map(|rule| Binding { account: None, group: Some(rule.group), role: rule.role, scope: rule.scope }));
+        let rules = fetch_all::<GroupRule>(client, &["group-rules"], &[])
+            .await?
+            .into_iter()
+            .filter(|rule| rule.in_force);
+        bindings.extend(rules.map(|rule| Binding {
+            account: None,
+            group: Some(rule.group),
+            role: rule.role,
+            scope: rule.scope,
+        }));
         bindings.retain(|binding| self.includes(&binding.scope));
         Ok(bindings)
     }
 
     async fn receivers(&self, client: &ApiClient) -> Result<Vec<Receiver>, Failure> {
         let receivers: Vec<wire::Receiver> = fetch_all(client, &["alert-receivers"], &[]).await?;
-        Ok(receivers.into_iter().filter_map(to_receiver).filter(|receiver| self.includes(&receiver.scope)).collect())
+        Ok(receivers
+            .into_iter()
+            .filter_map(to_receiver)
+            .filter(|receiver| self.includes(&receiver.scope))
+            .collect())
     }
 
     async fn ensembles(&self, client: &ApiClient) -> Result<Vec<Ensemble>, Failure> {
         let mut ensembles = Vec::new();
-        for (name, row) in
-            self.rows(client).await?.into_iter().filter(|(_, row)| EnsembleName::new(&row.cluster, &row.namespace, &row.name).has_pods())
-        {
-            let mut template: PodTemplate = client.get(&ensemble_path(&name, &["pod-template"])?, &[]).await?;
+        for (name, row) in self.rows(client).await?.into_iter().filter(|(_, row)| {
+            EnsembleName::new(&row.cluster, &row.namespace, &row.name).has_pods()
+        }) {
+            let mut template: PodTemplate =
+                client.get(&ensemble_path(&name, &["pod-template"])?, &[]).await?;
             template.items.retain(|field| field.refused.is_none());
             let settings: Settings = client.get(&ensemble_path(&name, &["settings"])?, &[]).await?;
-            let settings = settings.items.into_iter().filter(|setting| setting.changeable && setting.value.is_some());
+            let settings = settings
+                .items
+                .into_iter()
+                .filter(|setting| setting.changeable && setting.value.is_some());
             ensembles.push(Ensemble {
                 name,
                 members: Some(row.voters),
@@ -140,37 +167,74 @@ impl Get {
     /// Leaves out the credentials, whose secrets can't be read.
     async fn addresses(&self, client: &ApiClient) -> Result<Vec<EnsembleAddress>, Failure> {
         // An older server doesn't have this endpoint.
-        let stored = none_if("no_page", fetch_all::<wire::Address>(client, &["addresses"], &[]).await)?.unwrap_or_default();
-        let declare = |wire::Address { ensemble, connect_string, tls, admin_port, .. }| EnsembleAddress {
-            name: ensemble,
-            connect_string,
-            tls,
-            admin_port,
-            credentials: Vec::new(),
-        };
-        Ok(stored.into_iter().filter(|address| self.includes(&address.ensemble)).map(declare).collect())
+        let stored =
+            none_if("no_page", fetch_all::<wire::Address>(client, &["addresses"], &[]).await)?
+                .unwrap_or_default();
+        let declare =
+            |wire::Address { ensemble, connect_string, tls, admin_port, .. }| EnsembleAddress {
+                name: ensemble,
+                connect_string,
+                tls,
+                admin_port,
+                credentials: Vec::new(),
+            };
+        Ok(stored
+            .into_iter()
+            .filter(|address| self.includes(&address.ensemble))
+            .map(declare)
+            .collect())
     }
 
     async fn shared(&self, client: &ApiClient) -> Result<Vec<DeclaredSharing>, Failure> {
         // An older server doesn't have this endpoint.
-        let offers = none_if("no_page", fetch_all::<wire::SharedEnsemble>(client, &["shared-ensembles"], &[]).await)?.unwrap_or_default();
+        let offers = none_if(
+            "no_page",
+            fetch_all::<wire::SharedEnsemble>(client, &["shared-ensembles"], &[]).await,
+        )?
+        .unwrap_or_default();
         let mut shared = Vec::new();
-        for ensemble in offers.into_iter().map(|offer| offer.ensemble).filter(|ensemble| self.includes(ensemble)) {
+        for ensemble in offers
+            .into_iter()
+            .map(|offer| offer.ensemble)
+            .filter(|ensemble| self.includes(ensemble))
+        {
             // A team can be offered an ensemble that it can't see.
-            let Some(terms) = none_if("no_ensemble", fetch_sharing(client, &ensemble).await)?.and_then(|sharing| sharing.body.terms) else {
+            let Some(terms) = none_if("no_ensemble", fetch_sharing(client, &ensemble).await)?
+                .and_then(|sharing| sharing.body.terms)
+            else {
                 continue;
             };
-            let wire::SharingTerms { teams, default_znodes, default_bytes, max_znodes, max_bytes, spare_logins } = terms;
-            shared.push(DeclaredSharing { ensemble, teams, default_znodes, default_bytes, max_znodes, max_bytes, spare_logins });
+            let wire::SharingTerms {
+                teams,
+                default_znodes,
+                default_bytes,
+                max_znodes,
+                max_bytes,
+                spare_logins,
+            } = terms;
+            shared.push(DeclaredSharing {
+                ensemble,
+                teams,
+                default_znodes,
+                default_bytes,
+                max_znodes,
+                max_bytes,
+                spare_logins,
+            });
         }
         Ok(shared)
     }
 
     async fn tenants(&self, client: &ApiClient) -> Result<Vec<DeclaredTenant>, Failure> {
         // An older server doesn't have this endpoint.
-        let stored = none_if("no_page", fetch_all::<wire::Tenant>(client, &["tenants"], &[]).await)?.unwrap_or_default();
+        let stored =
+            none_if("no_page", fetch_all::<wire::Tenant>(client, &["tenants"], &[]).await)?
+                .unwrap_or_default();
         let declare = |wire::Tenant { ensemble, shared_ensemble, chroot, quota, .. }| {
-            let is_default = matches!(ensemble.parse(), Ok(Scope::Ensemble(name)) if is_default_chroot(&name, &chroot));
+            let is_default = matches!(
+                ensemble.parse(),
+                Ok(Scope::Ensemble(name)) if is_default_chroot(&name, &chroot)
+            );
             DeclaredTenant {
                 name: ensemble,
                 shared_ensemble,
@@ -179,15 +243,25 @@ impl Get {
                 path: (!is_default).then_some(chroot),
             }
         };
-        Ok(stored.into_iter().filter(|tenant| self.includes(&tenant.ensemble)).map(declare).collect())
+        Ok(stored
+            .into_iter()
+            .filter(|tenant| self.includes(&tenant.ensemble))
+            .map(declare)
+            .collect())
     }
 
     async fn backups(&self, client: &ApiClient) -> Result<Vec<Backups>, Failure> {
         let mut backups = Vec::new();
         for (ensemble, _) in self.rows(client).await? {
             // An older server doesn't have this endpoint.
-            let own = none_if("no_page", client.get::<BackupMode>(&ensemble_path(&ensemble, &["backup-mode"])?, &[]).await)?;
-            backups.extend(own.filter(|own| own.mode != mode::BackupMode::INHERITED).map(|own| Backups { ensemble, mode: own.mode }));
+            let own = none_if(
+                "no_page",
+                client.get::<BackupMode>(&ensemble_path(&ensemble, &["backup-mode"])?, &[]).await,
+            )?;
+            backups.extend(
+                own.filter(|own| own.mode != mode::BackupMode::INHERITED)
+                    .map(|own| Backups { ensemble, mode: own.mode }),
+            );
         }
         Ok(backups)
     }
@@ -195,8 +269,11 @@ impl Get {
     async fn schedules(&self, client: &ApiClient) -> Result<Vec<Schedule>, Failure> {
         let mut schedules = Vec::new();
         for (ensemble, _) in self.rows(client).await? {
-            let schedule = client.get::<BackupSchedule>(&ensemble_path(&ensemble, &["backup-schedule"])?, &[]).await;
-            if let Some(BackupSchedule { every_hours, keep, status: Some(status) }) = none_if("backup_blocked", schedule)?
+            let schedule = client
+                .get::<BackupSchedule>(&ensemble_path(&ensemble, &["backup-schedule"])?, &[])
+                .await;
+            if let Some(BackupSchedule { every_hours, keep, status: Some(status) }) =
+                none_if("backup_blocked", schedule)?
                 && status.source == "console"
             {
                 schedules.push(Schedule { ensemble, every_hours, keep });
@@ -209,17 +286,35 @@ impl Get {
     async fn rows(&self, client: &ApiClient) -> Result<BTreeMap<String, EnsembleRow>, Failure> {
         let clusters: Vec<ClusterSync> = fetch_all(client, &["clusters"], &[]).await?;
         let is_in_scope = |name: &str| self.scope.parts()[0].is_none_or(|cluster| cluster == name);
-        if let Some(ClusterSync { name, .. }) = clusters.iter().find(|cluster| !cluster.ready && is_in_scope(&cluster.name)) {
-            return Err(Failure::Failed(format!("the ensembles of cluster {name} aren't known yet: try again, or choose another --scope")));
+        if let Some(ClusterSync { name, .. }) =
+            clusters.iter().find(|cluster| !cluster.ready && is_in_scope(&cluster.name))
+        {
+            return Err(Failure::Failed(format!(
+                "the ensembles of cluster {name} aren't known yet: try again, or choose another \
+                 --scope"
+            )));
         }
         let rows: Vec<EnsembleRow> = fetch_all(client, &["ensembles"], &[]).await?;
-        let named = rows.into_iter().map(|row| (full_name(&row.cluster, &row.namespace, &row.name), row));
+        let named =
+            rows.into_iter().map(|row| (full_name(&row.cluster, &row.namespace, &row.name), row));
         Ok(named.filter(|(name, _)| self.includes(name)).collect())
     }
 }
 
 /// Returns `None` for a receiver from the configuration file.
 fn to_receiver(receiver: wire::Receiver) -> Option<Receiver> {
-    let ReceiverSettings { scope, kind, topics, severity, labels, language, to, .. } = receiver.settings?;
-    Some(Receiver { name: receiver.name, scope, kind, topics, severity, labels, language, to, url_from: None, secret_from: None })
+    let ReceiverSettings { scope, kind, topics, severity, labels, language, to, .. } =
+        receiver.settings?;
+    Some(Receiver {
+        name: receiver.name,
+        scope,
+        kind,
+        topics,
+        severity,
+        labels,
+        language,
+        to,
+        url_from: None,
+        secret_from: None,
+    })
 }

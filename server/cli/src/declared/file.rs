@@ -23,12 +23,29 @@ pub struct File {
 
 impl File {
     pub fn parse(path: &Path, text: &str) -> Result<Self, String> {
-        let mut file = Self { path: path.to_owned(), content: Declarations::default(), outline: Outline::new(text) };
+        let mut file = Self {
+            path: path.to_owned(),
+            content: Declarations::default(),
+            outline: Outline::new(text),
+        };
         // Templates often put numbers in quotes.
         let options = serde_saphyr::options! { coerce_quoted_scalars: true };
-        let documents: Vec<Declarations> = serde_saphyr::from_str_multiple_with_options::<Declarations, _>(text, options)
-            .map_err(|error| file.describe(error.without_snippet()))?;
-        for Declarations { policies, bindings, receivers, ensembles, addresses, backups, schedules, moves, shared, tenants } in documents {
+        let documents: Vec<Declarations> =
+            serde_saphyr::from_str_multiple_with_options::<Declarations, _>(text, options)
+                .map_err(|error| file.describe(error.without_snippet()))?;
+        for Declarations {
+            policies,
+            bindings,
+            receivers,
+            ensembles,
+            addresses,
+            backups,
+            schedules,
+            moves,
+            shared,
+            tenants,
+        } in documents
+        {
             file.content.policies.extend(policies);
             file.content.addresses.extend(addresses);
             file.content.moves.extend(moves);
@@ -51,9 +68,15 @@ impl File {
     /// Describes an error without quoting its line, in case that holds a secret by mistake.
     fn describe(&self, error: &YamlError) -> String {
         let message = match error {
-            YamlError::NullIntoString { .. } => "the value is missing. Put text that starts with `#` in quotes".into(),
-            YamlError::InvalidScalar { ty: "u16" | "u32" | "u64", .. } => "expected a whole number, from 0 to the field's limit".into(),
-            YamlError::Unexpected { expected: "sequence start", .. } => "expected a list, such as `[a, b]`".into(),
+            YamlError::NullIntoString { .. } => {
+                "the value is missing. Put text that starts with `#` in quotes".into()
+            }
+            YamlError::InvalidScalar { ty: "u16" | "u32" | "u64", .. } => {
+                "expected a whole number, from 0 to the field's limit".into()
+            }
+            YamlError::Unexpected { expected: "sequence start", .. } => {
+                "expected a list, such as `[a, b]`".into()
+            }
             YamlError::Unexpected { expected: "mapping start", .. } => {
                 "expected `key: value` pairs, with a plain space after the colon".into()
             }
@@ -62,11 +85,15 @@ impl File {
         let path = self.path.display();
         let Some(location) = error.location() else { return format!("{path}: {message}") };
         let field = self.outline.field_at((location.line(), location.column()));
-        // Only entries have required fields, and the parser reports a missing one at another field of the entry.
+        // Only entries have required fields, and the parser reports a missing one at another field
+        // of the entry.
         if let YamlError::SerdeMissingField { field: missing, .. } = error
             && let Some(entry) = field.and_then(|field| field.split('.').next())
         {
-            return format!("{}: the field is required", self.locate(&format!("{entry}.{missing}")));
+            return format!(
+                "{}: the field is required",
+                self.locate(&format!("{entry}.{missing}"))
+            );
         }
         let field = field.map(|field| format!("{field}: "));
         format!("{path}:{}: {}{message}", location.line(), field.unwrap_or_default())
@@ -79,10 +106,19 @@ pub fn read_all(paths: &[PathBuf]) -> Result<Vec<File>, Failure> {
     let mut errors = Vec::new();
     let mut is_blank = true;
     for path in paths {
-        for path in expand(path).map_err(|error| Failure::Usage(format!("{}: {error}", path.display())))? {
-            let text = if path == Path::new("-") { read_text(progress::stdin()) } else { fs::File::open(&path).and_then(read_text) };
+        for path in
+            expand(path).map_err(|error| Failure::Usage(format!("{}: {error}", path.display())))?
+        {
+            let text = if path == Path::new("-") {
+                read_text(progress::stdin())
+            } else {
+                fs::File::open(&path).and_then(read_text)
+            };
             is_blank &= text.as_ref().is_ok_and(|text| text.trim().is_empty());
-            match text.map_err(|error| format!("{}: {error}", path.display())).and_then(|text| File::parse(&path, &text)) {
+            match text
+                .map_err(|error| format!("{}: {error}", path.display()))
+                .and_then(|text| File::parse(&path, &text))
+            {
                 Ok(file) => files.push(file),
                 Err(error) => errors.push(error),
             }
@@ -92,7 +128,11 @@ pub fn read_all(paths: &[PathBuf]) -> Result<Vec<File>, Failure> {
     if is_blank {
         return Err(Failure::Usage("the input is empty".into()));
     }
-    if errors.is_empty() { Ok(files) } else { Err(Failure::Usage(format!("nothing was changed\n{}", errors.join("\n")))) }
+    if errors.is_empty() {
+        Ok(files)
+    } else {
+        Err(Failure::Usage(format!("nothing was changed\n{}", errors.join("\n"))))
+    }
 }
 
 /// Replaces a directory with its YAML and JSON files. Hidden files and subdirectories are left out.
@@ -104,12 +144,18 @@ fn expand(path: &Path) -> io::Result<Vec<PathBuf>> {
     for entry in fs::read_dir(path)? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().to_lowercase();
-        if !name.starts_with('.') && [".yaml", ".yml", ".json"].iter().any(|extension| name.ends_with(extension)) {
+        if !name.starts_with('.')
+            && [".yaml", ".yml", ".json"].iter().any(|extension| name.ends_with(extension))
+        {
             paths.push(entry.path());
         }
     }
     paths.sort();
-    if paths.is_empty() { Err(io::Error::other("the directory has no .yaml, .yml or .json file")) } else { Ok(paths) }
+    if paths.is_empty() {
+        Err(io::Error::other("the directory has no .yaml, .yml or .json file"))
+    } else {
+        Ok(paths)
+    }
 }
 
 /// Reads UTF-8, or the UTF-16 that a redirection in Windows PowerShell writes.
@@ -125,7 +171,8 @@ pub fn read_text(source: impl Read) -> io::Result<String> {
         [0xef, 0xbb, 0xbf, rest @ ..] | rest => String::from_utf8(rest.to_vec()).ok(),
     };
     // The parser would take a NUL for the end of the file.
-    text.filter(|text| !text.contains('\0')).ok_or_else(|| io::Error::other("the file isn't UTF-8 text: save it as UTF-8"))
+    text.filter(|text| !text.contains('\0'))
+        .ok_or_else(|| io::Error::other("the file isn't UTF-8 text: save it as UTF-8"))
 }
 
 fn decode_utf16(bytes: &[u8], to_unit: fn([u8; 2]) -> u16) -> Option<String> {

@@ -16,14 +16,26 @@ use crate::{
 
 pub async fn plan(cx: &Context<'_>, declared: &DeclaredMove) -> Result<Vec<Difference>> {
     let mut differences = vec![Difference::field("into", "", &declared.into)];
-    let Some(moves) = none_if("no_ensemble", fetch_all::<Move>(cx.client, &path(declared, &["moves"])?, &[]).await)? else {
+    let Some(moves) = none_if(
+        "no_ensemble",
+        fetch_all::<Move>(cx.client, &path(declared, &["moves"])?, &[]).await,
+    )?
+    else {
         cx.require_declared(&declared.ensemble)?;
         return Ok(differences);
     };
-    if moves.iter().any(|newest| newest.into == declared.into && newest.stage != MoveStage::Cancelled.key()) {
+    if moves
+        .iter()
+        .any(|newest| newest.into == declared.into && newest.stage != MoveStage::Cancelled.key())
+    {
         return Ok(Vec::new());
     }
-    match none_if("no_ensemble", cx.client.post::<MovePlan>(&path(declared, &["moves", "check"])?, &[], &to_body(cx, declared)).await)? {
+    match none_if(
+        "no_ensemble",
+        cx.client
+            .post::<MovePlan>(&path(declared, &["moves", "check"])?, &[], &to_body(cx, declared))
+            .await,
+    )? {
         Some(plan) => differences.extend(describe_plan(&plan).into_iter().map(Difference::note)),
         None => cx.require_declared(&declared.into)?,
     }
@@ -33,17 +45,36 @@ pub async fn plan(cx: &Context<'_>, declared: &DeclaredMove) -> Result<Vec<Diffe
 /// Begins the move, or defers it if one of its ensembles is yet to be created.
 pub async fn apply(cx: &Context<'_>, declared: &DeclaredMove) -> Result<Outcome> {
     let path = path(declared, &["moves"])?;
-    match submit::<Move>(cx.client, cx.output, &path, &[], &to_body(cx, declared), &Schedule::default(), cx.should_wait).await {
+    match submit::<Move>(
+        cx.client,
+        cx.output,
+        &path,
+        &[],
+        &to_body(cx, declared),
+        &Schedule::default(),
+        cx.should_wait,
+    )
+    .await
+    {
         Err(Failure::Requested(_)) => Ok(Outcome::Requested),
-        Err(Failure::Refused(problem)) if ["no_ensemble", "ensemble_unreachable"].contains(&problem.kind.as_str()) => Ok(Outcome::Deferred),
+        Err(Failure::Refused(problem))
+            if ["no_ensemble", "ensemble_unreachable"].contains(&problem.kind.as_str()) =>
+        {
+            Ok(Outcome::Deferred)
+        }
         result => Ok(result.map(|_| Outcome::Applied)?),
     }
 }
 
 fn path<'a>(declared: &'a DeclaredMove, tail: &[&'a str]) -> Result<Vec<&'a str>> {
-    ensemble_path(&declared.ensemble, tail).map_err(|failure| EntryError { field: "ensemble".into(), failure })
+    ensemble_path(&declared.ensemble, tail)
+        .map_err(|failure| EntryError { field: "ensemble".into(), failure })
 }
 
 fn to_body(cx: &Context<'_>, declared: &DeclaredMove) -> NewMove {
-    NewMove { into: declared.into.clone(), with_counters: declared.with_counters, reason: cx.reason.to_owned() }
+    NewMove {
+        into: declared.into.clone(),
+        with_counters: declared.with_counters,
+        reason: cx.reason.to_owned(),
+    }
 }

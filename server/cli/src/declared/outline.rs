@@ -1,4 +1,5 @@
-//! Maps between the paths of a YAML file's fields, such as `policies[0].ceilings.cpu`, and their positions.
+//! Maps between the paths of a YAML file's fields, such as `policies[0].ceilings.cpu`, and their
+//! positions.
 
 use std::collections::HashMap;
 
@@ -39,7 +40,9 @@ impl Outline {
             }
             let key = match &event {
                 Event::Scalar { value, .. } => value.chars().take(MAX_KEY_CHARS).collect(),
-                Event::Alias { .. } | Event::SequenceStart { .. } | Event::MappingStart { .. } => String::new(),
+                Event::Alias { .. } | Event::SequenceStart { .. } | Event::MappingStart { .. } => {
+                    String::new()
+                }
                 Event::SequenceEnd { .. } | Event::MappingEnd { .. } => {
                     parents.pop();
                     continue;
@@ -47,7 +50,8 @@ impl Outline {
                 _ => continue,
             };
             let mut record = |path: String| {
-                fields.push(((span.start.line() as u64, span.start.col() as u64 + 1), path.clone()));
+                fields
+                    .push(((span.start.line() as u64, span.start.col() as u64 + 1), path.clone()));
                 path
             };
             let path = match parents.last_mut() {
@@ -59,7 +63,9 @@ impl Outline {
                 }
                 Some(Parent::Map { path, value_path }) => match value_path.take() {
                     Some(path) => path,
-                    None => value_path.insert(record(if path.is_empty() { key } else { format!("{path}.{key}") })).clone(),
+                    None => value_path
+                        .insert(record(if path.is_empty() { key } else { format!("{path}.{key}") }))
+                        .clone(),
                 },
             };
             match event {
@@ -73,8 +79,12 @@ impl Outline {
 
     /// Returns the line of a field or, if the file leaves it out, of its closest parent.
     pub fn line_of(&self, path: &str) -> u64 {
-        let mut ancestors = std::iter::successors(Some(path), |path| path.rfind(['.', '[']).map(|end| &path[..end]));
-        ancestors.find_map(|path| self.0.iter().find(|(_, field)| field == path)).map_or(1, |((line, _), _)| *line)
+        let mut ancestors = std::iter::successors(Some(path), |path| {
+            path.rfind(['.', '[']).map(|end| &path[..end])
+        });
+        ancestors
+            .find_map(|path| self.0.iter().find(|(_, field)| field == path))
+            .map_or(1, |((line, _), _)| *line)
     }
 
     /// Returns the last field that starts at or before a position.

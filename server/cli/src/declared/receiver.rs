@@ -16,20 +16,39 @@ use crate::{Failure, client::ApiClient};
 
 pub async fn plan(client: &ApiClient, file: &File, receiver: &Receiver) -> Result<Vec<Difference>> {
     let body = to_settings(file, receiver)?;
-    let preview: ReceiverPreview = client.post(&["alert-receivers", &receiver.name, "preview"], &[], &body).await.map_err(map_error)?;
+    let preview: ReceiverPreview = client
+        .post(&["alert-receivers", &receiver.name, "preview"], &[], &body)
+        .await
+        .map_err(map_error)?;
     let before = preview.before.map(fields).unwrap_or_default();
-    let changed = before.into_iter().zip(fields(preview.after)).filter(|((_, before), (_, after))| before != after);
-    let mut differences: Vec<_> = changed.map(|((_, before), (name, after))| Difference::field(name, before, after)).collect();
-    differences.extend(preview.new_secrets.then(|| Difference::note("The URL or the secret is new. A new URL drops any stored secret.")));
+    let changed = before
+        .into_iter()
+        .zip(fields(preview.after))
+        .filter(|((_, before), (_, after))| before != after);
+    let mut differences: Vec<_> = changed
+        .map(|((_, before), (name, after))| Difference::field(name, before, after))
+        .collect();
+    differences.extend(preview.new_secrets.then(|| {
+        Difference::note("The URL or the secret is new. A new URL drops any stored secret.")
+    }));
     Ok(differences)
 }
 
 pub async fn apply(client: &ApiClient, file: &File, receiver: &Receiver) -> Result<Outcome> {
-    client.put::<wire::Receiver>(&["alert-receivers", &receiver.name], &[], &to_settings(file, receiver)?).await.map_err(map_error)?;
+    client
+        .put::<wire::Receiver>(
+            &["alert-receivers", &receiver.name],
+            &[],
+            &to_settings(file, receiver)?,
+        )
+        .await
+        .map_err(map_error)?;
     Ok(Outcome::Applied)
 }
 
-fn fields(ReceiverSettings { scope, kind, topics, severity, labels, language, to, .. }: ReceiverSettings) -> [(&'static str, String); 7] {
+fn fields(
+    ReceiverSettings { scope, kind, topics, severity, labels, language, to, .. }: ReceiverSettings,
+) -> [(&'static str, String); 7] {
     [
         ("scope", scope),
         ("kind", kind),
@@ -54,7 +73,11 @@ fn to_settings(file: &File, receiver: &Receiver) -> Result<ReceiverSettings> {
         return Err(EntryError::new("name", "the name is missing"));
     }
     let read = |field: &str, source: Option<&SecretSource>| {
-        source.map(|source| read_secret(&file.path, source).map_err(|message| EntryError::new(field, message))).transpose()
+        source
+            .map(|source| {
+                read_secret(&file.path, source).map_err(|message| EntryError::new(field, message))
+            })
+            .transpose()
     };
     Ok(ReceiverSettings {
         scope: receiver.scope.clone(),
@@ -71,15 +94,26 @@ fn to_settings(file: &File, receiver: &Receiver) -> Result<ReceiverSettings> {
 
 /// Reads a secret. Errors don't quote the reference, in case the secret was pasted in its place.
 #[expect(clippy::disallowed_methods, reason = "secrets must stay out of files and arguments")]
-pub(super) fn read_secret(declared_in: &Path, source: &SecretSource) -> std::result::Result<String, String> {
+pub(super) fn read_secret(
+    declared_in: &Path,
+    source: &SecretSource,
+) -> std::result::Result<String, String> {
     let text = match (&source.env, &source.file) {
-        (Some(name), None) => std::env::var(name).map_err(|_| "the environment variable is not set")?,
+        (Some(name), None) => {
+            std::env::var(name).map_err(|_| "the environment variable is not set")?
+        }
         (None, Some(path)) => {
             let path = declared_in.parent().unwrap_or(declared_in).join(path);
-            fs::File::open(path).and_then(read_text).map_err(|error| format!("could not read the file: {error}"))?
+            fs::File::open(path)
+                .and_then(read_text)
+                .map_err(|error| format!("could not read the file: {error}"))?
         }
         _ => return Err("give either `env` or `file`".into()),
     };
     // The server would take an empty secret to mean that the stored one stays.
-    if text.trim().is_empty() { Err("the secret is empty".into()) } else { Ok(text.trim().to_owned()) }
+    if text.trim().is_empty() {
+        Err("the secret is empty".into())
+    } else {
+        Ok(text.trim().to_owned())
+    }
 }

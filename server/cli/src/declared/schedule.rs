@@ -12,54 +12,89 @@ use crate::{Failure, run::ensemble_path};
 
 pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Difference>> {
     let path = path(schedule)?;
-    let new_fields = || vec![Difference::field("everyHours", "", schedule.every_hours), Difference::field("keep", "", schedule.keep)];
+    let new_fields = || {
+        vec![
+            Difference::field("everyHours", "", schedule.every_hours),
+            Difference::field("keep", "", schedule.keep),
+        ]
+    };
     // The server knows no schedule until an earlier entry has turned on backups.
     let is_turned_on_later = |failure: &Failure| {
-        matches!(failure, Failure::Refused(problem) if problem.kind == "backup_blocked") && backups::are_turned_on(cx, &schedule.ensemble)
+        matches!(failure, Failure::Refused(problem) if problem.kind == "backup_blocked")
+            && backups::are_turned_on(cx, &schedule.ensemble)
     };
     let current = match none_if("no_ensemble", cx.client.get::<BackupSchedule>(&path, &[]).await) {
         Ok(Some(current)) => current,
         Ok(None) => {
             cx.require_declared(&schedule.ensemble)?;
-            match cx.client.put::<BackupSchedule>(&path, &[("dryRun", "true"), ("allowMissing", "true")], &to_body(schedule)).await {
+            match cx
+                .client
+                .put::<BackupSchedule>(
+                    &path,
+                    &[("dryRun", "true"), ("allowMissing", "true")],
+                    &to_body(schedule),
+                )
+                .await
+            {
                 Ok(_) => {}
                 Err(failure) if is_turned_on_later(&failure) => check_ranges(schedule)?,
                 Err(failure) => check_for_older_server(schedule, failure)?,
             }
             return Ok(new_fields());
         }
-        Err(failure) if is_turned_on_later(&failure) => return check_ranges(schedule).map(|()| new_fields()),
+        Err(failure) if is_turned_on_later(&failure) => {
+            return check_ranges(schedule).map(|()| new_fields());
+        }
         Err(failure) => return Err(failure.into()),
     };
-    let fields = [("everyHours", current.every_hours, schedule.every_hours), ("keep", current.keep, schedule.keep)];
+    let fields = [
+        ("everyHours", current.every_hours, schedule.every_hours),
+        ("keep", current.keep, schedule.keep),
+    ];
     let changed = fields.into_iter().filter(|(_, before, after)| before != after);
-    let mut differences: Vec<_> = changed.map(|(field, before, after)| Difference::field(field, before, after)).collect();
-    // Equal values are stored too, or a lower default would later delete backups that the entry says to keep.
+    let mut differences: Vec<_> =
+        changed.map(|(field, before, after)| Difference::field(field, before, after)).collect();
+    // Equal values are stored too, or a lower default would later delete backups that the entry
+    // says to keep.
     if current.status.is_some_and(|status| status.source == "file") {
         differences.push(Difference::note("This replaces the default of the configuration file."));
     }
     if differences.is_empty() {
         return Ok(differences);
     }
-    let planned: BackupSchedule = cx.client.put(&path, &[("dryRun", "true")], &to_body(schedule)).await?;
+    let planned: BackupSchedule =
+        cx.client.put(&path, &[("dryRun", "true")], &to_body(schedule)).await?;
     match planned.status.map_or(0, |status| status.deletes.len()) {
         0 => {}
-        count if cx.may_delete_backups => differences.push(Difference::note(format!("This deletes {count} of the stored backups."))),
-        count => return Err(EntryError::new("keep", format!("this deletes {count} of the stored backups: confirm with --delete-backups"))),
+        count if cx.may_delete_backups => differences
+            .push(Difference::note(format!("This deletes {count} of the stored backups."))),
+        count => {
+            return Err(EntryError::new(
+                "keep",
+                format!(
+                    "this deletes {count} of the stored backups: confirm with --delete-backups"
+                ),
+            ));
+        }
     }
     Ok(differences)
 }
 
 /// Checks the ranges here if the server doesn't know `allowMissing`. Returns any other failure.
 fn check_for_older_server(schedule: &Schedule, failure: Failure) -> Result<()> {
-    if !matches!(&failure, Failure::Refused(problem) if problem.kind == "bad_parameter" && problem.field.as_deref() == Some("query")) {
+    if !matches!(
+        &failure,
+        Failure::Refused(problem) if problem.kind == "bad_parameter" && problem.field.as_deref() == Some("query")
+    ) {
         return Err(failure.into());
     }
     check_ranges(schedule)
 }
 
 fn check_ranges(schedule: &Schedule) -> Result<()> {
-    for (field, value, max) in [("everyHours", schedule.every_hours, MAX_EVERY_HOURS), ("keep", schedule.keep, MAX_KEEP)] {
+    for (field, value, max) in
+        [("everyHours", schedule.every_hours, MAX_EVERY_HOURS), ("keep", schedule.keep, MAX_KEEP)]
+    {
         if !(1..=u32::from(max)).contains(&value) {
             return Err(EntryError::new(field, format!("{value} is not between 1 and {max}")));
         }
@@ -71,12 +106,16 @@ fn check_ranges(schedule: &Schedule) -> Result<()> {
 pub async fn apply(cx: &Context<'_>, schedule: &Schedule) -> Result<Outcome> {
     let max_deleted = if cx.may_delete_backups { u16::MAX } else { 0 }.to_string();
     let query = [("reason", cx.reason), ("deleteBackups", &max_deleted)];
-    let saved = none_if("no_ensemble", cx.client.put::<BackupSchedule>(&path(schedule)?, &query, &to_body(schedule)).await)?;
+    let saved = none_if(
+        "no_ensemble",
+        cx.client.put::<BackupSchedule>(&path(schedule)?, &query, &to_body(schedule)).await,
+    )?;
     Ok(if saved.is_some() { Outcome::Applied } else { Outcome::Deferred })
 }
 
 fn path(schedule: &Schedule) -> Result<Vec<&str>> {
-    ensemble_path(&schedule.ensemble, &["backup-schedule"]).map_err(|failure| EntryError { field: "ensemble".into(), failure })
+    ensemble_path(&schedule.ensemble, &["backup-schedule"])
+        .map_err(|failure| EntryError { field: "ensemble".into(), failure })
 }
 
 const fn to_body(schedule: &Schedule) -> BackupSchedule {
@@ -91,10 +130,17 @@ mod tests {
 
     #[test]
     fn older_server_leaves_the_check_to_the_command() {
-        for (kind, keep, is_accepted) in [("bad_parameter", 7, true), ("bad_parameter", 0, false), ("forbidden", 7, false)] {
+        for (kind, keep, is_accepted) in
+            [("bad_parameter", 7, true), ("bad_parameter", 0, false), ("forbidden", 7, false)]
+        {
             let schedule = Schedule { ensemble: "a/b/c".into(), every_hours: 24, keep };
-            let failure = Failure::Refused(from_value(json!({ "kind": kind, "field": "query" })).unwrap());
-            assert_eq!(check_for_older_server(&schedule, failure).is_ok(), is_accepted, "{kind}, {keep}");
+            let failure =
+                Failure::Refused(from_value(json!({ "kind": kind, "field": "query" })).unwrap());
+            assert_eq!(
+                check_for_older_server(&schedule, failure).is_ok(),
+                is_accepted,
+                "{kind}, {keep}"
+            );
         }
     }
 }

@@ -16,20 +16,32 @@ fn parse(text: &str) -> Result<File, String> {
 
 #[test]
 fn published_schema_is_current() {
-    let published: serde_json::Value = serde_json::from_str(include_str!("../../../../docs/apply.schema.json")).unwrap();
-    assert_eq!(published, Declarations::json_schema(), "run: menagerie schema > docs/apply.schema.json");
+    let published: serde_json::Value =
+        serde_json::from_str(include_str!("../../../../docs/apply.schema.json")).unwrap();
+    assert_eq!(
+        published,
+        Declarations::json_schema(),
+        "run: menagerie schema > docs/apply.schema.json"
+    );
 }
 
 #[test]
 fn unquoted_text_is_read_as_written() {
-    let file = parse("policies:\n- {scope: alpha, team: no, versions: [3.10], ceilings: {cpu: 2}}").unwrap();
-    assert_eq!(json!(file.content.policies), json!([{"scope": "alpha", "team": "no", "versions": ["3.10"], "ceilings": {"cpu": "2"}}]));
+    let file = parse("policies:\n- {scope: alpha, team: no, versions: [3.10], ceilings: {cpu: 2}}")
+        .unwrap();
+    assert_eq!(
+        json!(file.content.policies),
+        json!([{"scope": "alpha", "team": "no", "versions": ["3.10"], "ceilings": {"cpu": "2"}}])
+    );
 }
 
 #[test]
 fn number_may_be_quoted() {
     let file = parse("policies:\n- {scope: alpha, ceilings: {members: '5'}}").unwrap();
-    assert_eq!(json!(file.content.policies), json!([{"scope": "alpha", "ceilings": {"members": 5}}]));
+    assert_eq!(
+        json!(file.content.policies),
+        json!([{"scope": "alpha", "ceilings": {"members": 5}}])
+    );
 }
 
 #[test]
@@ -41,7 +53,9 @@ fn error_names_file_line_and_field() {
         ("scope: beta", "policies[0].scope: "),
         ("windows: Sat 02:00-04:00", "policies[0].windows: expected a list"),
     ] {
-        let error = parse(&format!("policies:\n- scope: alpha\n  {line}\n  team: Checkout\n")).err().unwrap();
+        let error = parse(&format!("policies:\n- scope: alpha\n  {line}\n  team: Checkout\n"))
+            .err()
+            .unwrap();
         assert!(error.starts_with(&format!("team.yaml:3: {expected}")), "{error}");
     }
 }
@@ -56,7 +70,11 @@ fn pasted_secret_is_rejected_without_being_quoted() {
 
 #[test]
 fn lists_continue_across_documents() {
-    let file = parse("policies: [{scope: a}]\n---\n# nothing\n---\npolicies:\n- scope: b\n  ceilings:\n    cpu: 1\n---\n").unwrap();
+    let file = parse(
+        "policies: [{scope: a}]\n---\n# nothing\n---\npolicies:\n- scope: b\n  \
+         ceilings:\n    cpu: 1\n---\n",
+    )
+    .unwrap();
     assert_eq!(file.content.policies.len(), 2);
     assert_eq!(file.locate("policies[1].ceilings.cpu"), "team.yaml:8: policies[1].ceilings.cpu");
     assert_eq!(file.locate("policies[1].team"), "team.yaml:6: policies[1].team");
@@ -65,7 +83,8 @@ fn lists_continue_across_documents() {
 #[test]
 fn byte_order_mark_selects_encoding() {
     let text = "\u{feff}team: 结算\r\n";
-    let utf16 = |to_bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(to_bytes).collect::<Vec<_>>();
+    let utf16 =
+        |to_bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(to_bytes).collect::<Vec<_>>();
     for bytes in [text.as_bytes().to_vec(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
         assert_eq!(read_text(bytes.as_slice()).unwrap(), "team: 结算\r\n");
     }
@@ -91,31 +110,69 @@ fn file_reads_the_same_however_it_was_saved() {
         (plain.replace("contact: mei", "\"contact\": 'mei'"), 4),
         (r#"{"policies":[{"scope":"alpha","team":"\u7ed3\u7b97","contact":"mei"}]}"#.to_owned(), 1),
     ] {
-        let file = parse(&read_text(text.as_bytes()).unwrap()).unwrap_or_else(|error| panic!("{text:?}: {error}"));
+        let file = parse(&read_text(text.as_bytes()).unwrap())
+            .unwrap_or_else(|error| panic!("{text:?}: {error}"));
         assert_eq!(file.content, expected, "{text:?}");
-        assert_eq!(file.locate("policies[0].contact"), format!("team.yaml:{contact_line}: policies[0].contact"), "{text:?}");
+        assert_eq!(
+            file.locate("policies[0].contact"),
+            format!("team.yaml:{contact_line}: policies[0].contact"),
+            "{text:?}"
+        );
     }
 }
 
 #[test]
 fn only_real_differences_become_actions() {
     use ActionKind::{Configure, Create, PodTemplate, Scale, Upgrade};
-    let ensemble = |fields: &str| parse(&format!("ensembles: [{{name: a/b/c, {fields}}}]")).unwrap().content.ensembles.remove(0);
-    let actions = |fields: &str, current| steps(&ensemble(fields), current).unwrap().iter().map(|step| step.action).collect::<Vec<_>>();
-    let setting: Setting =
-        serde_json::from_value(json!({"key": "maxClientCnxns", "default": "60", "unit": "", "changeable": true})).unwrap();
+    let ensemble = |fields: &str| {
+        parse(&format!("ensembles: [{{name: a/b/c, {fields}}}]"))
+            .unwrap()
+            .content
+            .ensembles
+            .remove(0)
+    };
+    let actions = |fields: &str, current| {
+        steps(&ensemble(fields), current)
+            .unwrap()
+            .iter()
+            .map(|step| step.action)
+            .collect::<Vec<_>>()
+    };
+    let setting: Setting = serde_json::from_value(
+        json!({"key": "maxClientCnxns", "default": "60", "unit": "", "changeable": true}),
+    )
+    .unwrap();
     let pods = ensemble("pods: {cpu: 500m, tolerations: [a, b], labels: {team: x}}").pods;
-    let current = Current { members: 3, version: "3.9.4".into(), pods, settings: vec![setting], ..Current::default() };
+    let current = Current {
+        members: 3,
+        version: "3.9.4".into(),
+        pods,
+        settings: vec![setting],
+        ..Current::default()
+    };
     for (fields, expected) in [
         ("members: 3, onCreate: {storage: 1Ti}", &[][..]),
-        ("pods: {cpu: 0.5, tolerations: [b, a], annotations: {}}, settings: {maxClientCnxns: 60}", &[]),
+        (
+            "pods: {cpu: 0.5, tolerations: [b, a], annotations: {}}, settings: {maxClientCnxns: \
+             60}",
+            &[],
+        ),
         ("settings: {maxClientCnxns: null}", &[]),
-        ("members: 5, version: 3.9.5, pods: {labels: {}}, settings: {maxClientCnxns: 9}", &[Upgrade, PodTemplate, Configure, Scale]),
+        (
+            "members: 5, version: 3.9.5, pods: {labels: {}}, settings: {maxClientCnxns: 9}",
+            &[Upgrade, PodTemplate, Configure, Scale],
+        ),
     ] {
         assert_eq!(actions(fields, Some(&current)), expected, "{fields}");
     }
-    assert_eq!(actions("version: 3.9.4, pods: {cpu: 1}, settings: {syncLimit: 7}", None), [Create, Configure]);
-    assert_eq!(steps(&ensemble("version: 3.9.4, settings: {syncLimit: soon}"), None).err().unwrap().field, "settings.syncLimit");
+    assert_eq!(
+        actions("version: 3.9.4, pods: {cpu: 1}, settings: {syncLimit: 7}", None),
+        [Create, Configure]
+    );
+    assert_eq!(
+        steps(&ensemble("version: 3.9.4, settings: {syncLimit: soon}"), None).err().unwrap().field,
+        "settings.syncLimit"
+    );
 }
 
 #[test]
@@ -123,9 +180,17 @@ fn new_ensemble_is_checked_against_its_driver() {
     for (driver, fields, rejected) in [
         ("stateful_set", "pods: {logLevel: WARN}, settings: {autopurge.purgeInterval: 0}", None),
         ("stateful_set", "settings: {syncLimit: null}", Some("settings.syncLimit")),
-        ("pravega", "pods: {heapMb: 96}, settings: {maxClientCnxns: 77, syncLimit: null, skipACL: yes}", None),
+        (
+            "pravega",
+            "pods: {heapMb: 96}, settings: {maxClientCnxns: 77, syncLimit: null, skipACL: yes}",
+            None,
+        ),
         ("pravega", "pods: {logLevel: WARN}", Some("pods.logLevel")),
-        ("pravega", "settings: {autopurge.purgeInterval: 0}", Some("settings.autopurge.purgeInterval")),
+        (
+            "pravega",
+            "settings: {autopurge.purgeInterval: 0}",
+            Some("settings.autopurge.purgeInterval"),
+        ),
         ("stateful_set", "settings: {minSessionTimeout: -1}", None),
         ("pravega", "settings: {enforceQuota: true}", Some("settings.enforceQuota")),
         ("pravega", "settings: {skipACL: no}", Some("settings.skipACL")),
@@ -133,7 +198,10 @@ fn new_ensemble_is_checked_against_its_driver() {
         ("stackable", "pods: {heapMb: 96}", Some("pods.heapMb")),
         ("stackable", "settings: {syncLimit: 7}", Some("settings.syncLimit")),
     ] {
-        let file = parse(&format!("ensembles: [{{name: a/b/c, version: 3.9.4, onCreate: {{driver: {driver}}}, {fields}}}]")).unwrap();
+        let file = parse(&format!(
+            "ensembles: [{{name: a/b/c, version: 3.9.4, onCreate: {{driver: {driver}}}, {fields}}}]"
+        ))
+        .unwrap();
         let field = steps(&file.content.ensembles[0], None).err().map(|error| error.field);
         assert_eq!(field.as_deref(), rejected, "{driver}: {fields}");
     }
@@ -141,14 +209,22 @@ fn new_ensemble_is_checked_against_its_driver() {
 
 #[test]
 fn missing_field_names_its_entry() {
-    assert_eq!(parse("policies:\n- team: a\n  contact: b").err().unwrap(), "team.yaml:2: policies[0].scope: the field is required");
+    assert_eq!(
+        parse("policies:\n- team: a\n  contact: b").err().unwrap(),
+        "team.yaml:2: policies[0].scope: the field is required"
+    );
 }
 
 #[test]
 fn declared_field_without_a_step_must_not_change() {
-    let declared = parse("ensembles: [{name: a/b/c, members: 5, version: 3.9.5}]").unwrap().content.ensembles.remove(0);
+    let declared = parse("ensembles: [{name: a/b/c, members: 5, version: 3.9.5}]")
+        .unwrap()
+        .content
+        .ensembles
+        .remove(0);
     let steps = steps(&declared, Some(&Current { members: 5, ..Current::default() })).unwrap();
-    let fields = ["scale", "upgrade", "configure", "restart"].map(|action| matching_field(&declared, &steps, action));
+    let fields = ["scale", "upgrade", "configure", "restart"]
+        .map(|action| matching_field(&declared, &steps, action));
     assert_eq!(fields, [Some("members"), None, None, None]);
 }
 

@@ -3,7 +3,8 @@
 use std::fmt::Display;
 
 use menagerie_wire::{
-    OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PackageUser, PackageWrite, PlatformOperator, language::messages,
+    OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PackageUser, PackageWrite,
+    PlatformOperator, language::messages,
 };
 
 use crate::{
@@ -27,10 +28,11 @@ pub fn packages(items: &[Package]) -> String {
 }
 
 pub fn package(package: &Package) -> String {
-    let warning = package
-        .threatens
-        .as_ref()
-        .map(|healthy| format!("at its next start, OpenSaola will disable {healthy} in favour of this package: heal it"));
+    let warning = package.threatens.as_ref().map(|healthy| {
+        format!(
+            "at its next start, OpenSaola will disable {healthy} in favour of this package: heal it"
+        )
+    });
     let format_user = |user: &PackageUser| format!("{}/{}", user.namespace, user.name);
     [
         format!("{}/{}: {}", package.cluster, package.name, package.state),
@@ -46,13 +48,20 @@ pub fn check(check: &PackageCheck) -> String {
     let verdict = if check.clean { "can be published" } else { "cannot be published" };
     let previous = check.replaces.as_ref();
     let replaces = lines("replaces ", previous.map(|package| &package.name));
-    let missing = lines("lacks ", previous.filter(|package| !package.lacks.is_empty()).map(|package| package.lacks.join(",")));
+    let missing = lines(
+        "lacks ",
+        previous.filter(|package| !package.lacks.is_empty()).map(|package| package.lacks.join(",")),
+    );
     let mut errors = table(&["FILE", "KIND", "WHAT"]);
     for error in &check.faults {
         errors.add_row([&error.file, &error.kind, &error.detail]);
     }
-    let errors = if check.faults.is_empty() { String::new() } else { format!("\n\n{}", errors.trim_fmt()) };
-    format!("{} {verdict}, {} files, {} bytes{replaces}{missing}{errors}", check.name, check.files, check.bytes)
+    let errors =
+        if check.faults.is_empty() { String::new() } else { format!("\n\n{}", errors.trim_fmt()) };
+    format!(
+        "{} {verdict}, {} files, {} bytes{replaces}{missing}{errors}",
+        check.name, check.files, check.bytes
+    )
 }
 
 pub fn operators(items: &[PlatformOperator]) -> String {
@@ -64,7 +73,15 @@ pub fn operators(items: &[PlatformOperator]) -> String {
             None if item.watches.is_empty() => "*".into(),
             None => item.watches.join(","),
         };
-        table.add_row([&name, &item.package, &item.baseline, &namespaces, &yes_no(item.ready), &item.available, &join_list(&item.deeds)]);
+        table.add_row([
+            &name,
+            &item.package,
+            &item.baseline,
+            &namespaces,
+            &yes_no(item.ready),
+            &item.available,
+            &join_list(&item.deeds),
+        ]);
     }
     table.trim_fmt()
 }
@@ -82,9 +99,17 @@ pub fn package_change(change: &PackageChange) -> String {
 
 pub fn operator_change(change: &OperatorChange) -> String {
     [
-        format!("{} {}: {}", change.deed, full_name(&change.cluster, &change.namespace, &change.name), change.state),
+        format!(
+            "{} {}: {}",
+            change.deed,
+            full_name(&change.cluster, &change.namespace, &change.name),
+            change.state
+        ),
         lines("write   ", &change.writes),
-        lines("keeps   ", change.own.iter().map(|field| format!("{} = {}", field.path, field.value))),
+        lines(
+            "keeps   ",
+            change.own.iter().map(|field| format!("{} = {}", field.path, field.value)),
+        ),
         lines("warning ", &change.warnings),
         lines("blocked ", &change.blocked_by),
         change.plan.as_deref().map(confirm_hint).unwrap_or_default(),
@@ -93,7 +118,13 @@ pub fn operator_change(change: &OperatorChange) -> String {
 }
 
 pub fn update(update: &PackageUpdate) -> String {
-    let head = format!("{} to {}: {}{}", update.from, update.to, update.state, policy_checks(update.policy.as_ref()));
+    let head = format!(
+        "{} to {}: {}{}",
+        update.from,
+        update.to,
+        update.state,
+        policy_checks(update.policy.as_ref())
+    );
     match &update.blocked_by {
         Some(reason) => format!("{head}\nblocked {reason}"),
         None if update.state == "planned" => format!("{head}{}", confirm_hint(&update.plan)),

@@ -35,7 +35,12 @@ pub enum Bulk {
     /// Change settings and restart the members. Ensembles that have the settings are left out.
     Configure {
         /// A zoo.cfg key and its value; `key=` restores the default. Repeat it for more.
-        #[arg(long = "set", value_name = "KEY=VALUE", required = true, value_parser = parse_key_value)]
+        #[arg(
+            long = "set",
+            value_name = "KEY=VALUE",
+            required = true,
+            value_parser = parse_key_value
+        )]
         settings: Vec<(String, Option<String>)>,
         #[command(flatten)]
         selection: Selection,
@@ -94,10 +99,16 @@ impl Selection {
 pub(crate) async fn run(client: &ApiClient, output: Output, command: &Bulk) -> Result<(), Failure> {
     let (selection, body) = match command {
         Bulk::Restart(selection) => (selection, selection.body(ActionKind::Restart)),
-        Bulk::Upgrade { to, selection } => (selection, NewBulkChange { version: Some(to.clone()), ..selection.body(ActionKind::Upgrade) }),
+        Bulk::Upgrade { to, selection } => (
+            selection,
+            NewBulkChange { version: Some(to.clone()), ..selection.body(ActionKind::Upgrade) },
+        ),
         Bulk::Configure { settings, selection } => {
-            let settings =
-                settings.iter().cloned().map(|(key, value)| (key, value.map_or(SettingValue::Default, SettingValue::Text))).collect();
+            let settings = settings
+                .iter()
+                .cloned()
+                .map(|(key, value)| (key, value.map_or(SettingValue::Default, SettingValue::Text)))
+                .collect();
             (selection, NewBulkChange { settings, ..selection.body(ActionKind::Configure) })
         }
         Bulk::Pause { id } => return requests::control(client, output, id, "pause").await,
@@ -108,16 +119,30 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &Bulk) -> R
         return show_plan(client, output, &body).await;
     }
     let Confirm { schedule, wait, .. } = &selection.confirm;
-    requests::submit::<IgnoredAny>(client, output, PATH, &[], &body, schedule, *wait).await.map(drop)
+    requests::submit::<IgnoredAny>(client, output, PATH, &[], &body, schedule, *wait)
+        .await
+        .map(drop)
 }
 
-async fn show_plan(client: &ApiClient, output: Output, body: &NewBulkChange) -> Result<(), Failure> {
+async fn show_plan(
+    client: &ApiClient,
+    output: Output,
+    body: &NewBulkChange,
+) -> Result<(), Failure> {
     let plan: Reply<BulkPlan> = client.post(PATH, &[("dryRun", "true")], body).await?;
     if !plan.body.is_blocked {
-        return show(output, &plan, |plan| format!("{}\n\nTo confirm exactly this: --plan {}", review(plan), plan.fingerprint));
+        return show(output, &plan, |plan| {
+            format!("{}\n\nTo confirm exactly this: --plan {}", review(plan), plan.fingerprint)
+        });
     }
     show(output, &plan, review).or_else(Failure::ignore_closed_output)?;
-    let blocked: Vec<&str> = plan.body.items.iter().filter(|item| item.blocker.is_some()).map(|item| item.ensemble.as_str()).collect();
+    let blocked: Vec<&str> = plan
+        .body
+        .items
+        .iter()
+        .filter(|item| item.blocker.is_some())
+        .map(|item| item.ensemble.as_str())
+        .collect();
     Err(Failure::Blocked(if blocked.is_empty() {
         "no ensemble would change".into()
     } else {
@@ -138,14 +163,29 @@ pub(crate) fn review(plan: &BulkPlan) -> String {
             None => "blocked",
         };
         let steps = table::or_dash(item.plan.as_ref().map(|plan| plan.steps.len()));
-        rows.add_row([name.clone(), verdict.to_owned(), steps, table::yes_no(canary == Some(index))]);
-        lines.extend(item.blocker.as_ref().map(|cause| format!("blocks  {name}: {}", cause.message)));
-        let warnings = item.plan.iter().flat_map(|plan| &plan.guards).filter(|guard| guard.outcome == "warns");
-        lines.extend(warnings.map(|guard| format!("warns   {name}: {} {}", guard.fact, guard.note)));
+        rows.add_row([
+            name.clone(),
+            verdict.to_owned(),
+            steps,
+            table::yes_no(canary == Some(index)),
+        ]);
+        lines.extend(
+            item.blocker.as_ref().map(|cause| format!("blocks  {name}: {}", cause.message)),
+        );
+        let warnings =
+            item.plan.iter().flat_map(|plan| &plan.guards).filter(|guard| guard.outcome == "warns");
+        lines
+            .extend(warnings.map(|guard| format!("warns   {name}: {} {}", guard.fact, guard.note)));
     }
     lines.extend(
-        plan.policy.iter().flat_map(|policy| &policy.checks).map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)),
+        plan.policy
+            .iter()
+            .flat_map(|policy| &policy.checks)
+            .map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)),
     );
-    let head = format!("{}: the canary first, then {} at a time, about {} s", plan.action, plan.concurrency, plan.about_s);
+    let head = format!(
+        "{}: the canary first, then {} at a time, about {} s",
+        plan.action, plan.concurrency, plan.about_s
+    );
     format!("{head}\n\n{}\n\n{}", rows.trim_fmt(), lines.join("\n")).trim_end().to_owned()
 }

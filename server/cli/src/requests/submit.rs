@@ -1,4 +1,5 @@
-//! Submits a change that the server may file as a request, and follows that request into its operation.
+//! Submits a change that the server may file as a request, and follows that request into its
+//! operation.
 
 use std::time::{Duration, Instant};
 
@@ -22,17 +23,20 @@ const MAX_POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// Options for when a change starts.
 #[derive(Args, Debug, Default)]
 pub struct Schedule {
-    /// Start at this RFC 3339 time, such as 2027-01-09T22:00:00+01:00, or in the next maintenance `window`.
+    /// Start at this RFC 3339 time, such as 2027-01-09T22:00:00+01:00, or in the next maintenance
+    /// `window`.
     #[arg(long, value_name = "TIME")]
     pub at: Option<String>,
-    /// Skip maintenance windows and freezes for this reason. The owners are notified, and approval still applies.
+    /// Skip maintenance windows and freezes for this reason. The owners are notified, and approval
+    /// still applies.
     #[arg(long, value_name = "REASON")]
     pub emergency: Option<String>,
 }
 
 /// Posts a change, and returns the response if it started at once.
 ///
-/// Otherwise the change became a request, which is handled by [`report`]. `None` then means that it has been carried out.
+/// Otherwise the change became a request, which is handled by [`report`]. `None` then means that it
+/// has been carried out.
 pub(crate) async fn submit<T: DeserializeOwned>(
     client: &ApiClient,
     output: Output,
@@ -45,13 +49,16 @@ pub(crate) async fn submit<T: DeserializeOwned>(
     let mut query = query.to_vec();
     query.extend(schedule.at.as_deref().map(|at| ("startAt", at)));
     query.extend(schedule.emergency.as_deref().map(|reason| ("emergency", reason)));
-    let response: Value = match client.post(path, &[query.as_slice(), &[("request", "true")]].concat(), body).await {
-        // An older server rejects the parameter before it changes anything.
-        Err(Failure::Refused(problem)) if problem.status == 400 && problem.detail.contains("unknown field `request`") => {
-            client.post(path, &query, body).await?
-        }
-        response => response?,
-    };
+    let response: Value =
+        match client.post(path, &[query.as_slice(), &[("request", "true")]].concat(), body).await {
+            // An older server rejects the parameter before it changes anything.
+            Err(Failure::Refused(problem))
+                if problem.status == 400 && problem.detail.contains("unknown field `request`") =>
+            {
+                client.post(path, &query, body).await?
+            }
+            response => response?,
+        };
     if response["kind"] != "request" {
         return decode(response).map(Some);
     }
@@ -59,23 +66,34 @@ pub(crate) async fn submit<T: DeserializeOwned>(
     Ok(None)
 }
 
-/// Follows a request that was just filed. Without `should_wait`, prints it and fails with [`Failure::Requested`].
-pub(crate) async fn report(client: &ApiClient, output: Output, request: &Reply<ChangeRequest>, should_wait: bool) -> Result<(), Failure> {
+/// Follows a request that was just filed. Without `should_wait`, prints it and fails with
+/// [`Failure::Requested`].
+pub(crate) async fn report(
+    client: &ApiClient,
+    output: Output,
+    request: &Reply<ChangeRequest>,
+    should_wait: bool,
+) -> Result<(), Failure> {
     let id = &request.body.id;
     if should_wait {
         return follow(client, output, id).await;
     }
     show_request(output, request)?;
-    Err(Failure::Requested(format!("{}. Follow it with: menagerie requests wait {id}", table::status(&request.body))))
+    Err(Failure::Requested(format!(
+        "{}. Follow it with: menagerie requests wait {id}",
+        table::status(&request.body)
+    )))
 }
 
-/// Polls a request, and then its operation, under one timeout. Progress goes to stderr, so that stdout has only the result.
+/// Polls a request, and then its operation, under one timeout. Progress goes to stderr, so that
+/// stdout has only the result.
 pub(super) async fn follow(client: &ApiClient, output: Output, id: &str) -> Result<(), Failure> {
     let start = Instant::now();
     let mut last_status = String::new();
     let mut paused_since = None::<Instant>;
     loop {
-        let reply: Reply<ChangeRequest> = client.with_retries(async || client.get(&["requests", id], &[]).await).await?;
+        let reply: Reply<ChangeRequest> =
+            client.with_retries(async || client.get(&["requests", id], &[]).await).await?;
         if let Some(operation) = &reply.body.operation {
             progress::note(&format!("request {id} started operation {operation}"));
             return wait_since(client, output, operation, start).await;
@@ -88,10 +106,14 @@ pub(super) async fn follow(client: &ApiClient, output: Output, id: &str) -> Resu
         let is_paused = reply.body.bulk.as_ref().and_then(table::pause).is_some();
         paused_since = is_paused.then(|| paused_since.unwrap_or_else(Instant::now));
         let stays_paused = paused_since.is_some_and(|since| since.elapsed() >= PAUSE_GRACE);
-        if stays_paused || client.timeouts.completion.is_some_and(|completion| start.elapsed() >= completion) {
+        if stays_paused
+            || client.timeouts.completion.is_some_and(|completion| start.elapsed() >= completion)
+        {
             show_request(output, &reply)?;
             let seconds = start.elapsed().as_secs();
-            return Err(Failure::Unfinished(format!("{status}. Stopped waiting after {seconds} s; the request stays open")));
+            return Err(Failure::Unfinished(format!(
+                "{status}. Stopped waiting after {seconds} s; the request stays open"
+            )));
         }
         progress::set("Waiting. Ctrl C leaves the request open");
         if status != last_status {
@@ -102,7 +124,8 @@ pub(super) async fn follow(client: &ApiClient, output: Output, id: &str) -> Resu
     }
 }
 
-/// Returns how the command ends for a request without an operation, or `None` while that can still change.
+/// Returns how the command ends for a request without an operation, or `None` while that can still
+/// change.
 fn outcome(state: RequestState, status: String) -> Option<Result<(), Failure>> {
     match state {
         RequestState::Pending | RequestState::Approved | RequestState::Started => None,
@@ -113,13 +136,15 @@ fn outcome(state: RequestState, status: String) -> Option<Result<(), Failure>> {
     }
 }
 
-/// Prints a request. A closed pipe is ignored, because it would end the command with success whatever became of the request.
+/// Prints a request. A closed pipe is ignored, because it would end the command with success
+/// whatever became of the request.
 fn show_request(output: Output, request: &Reply<ChangeRequest>) -> Result<(), Failure> {
     show(output, request, table::request).or_else(Failure::ignore_closed_output)
 }
 
 fn decode<T: DeserializeOwned>(response: Value) -> Result<Reply<T>, Failure> {
-    serde_json::from_value(response).map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
+    serde_json::from_value(response)
+        .map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
 }
 
 #[cfg(test)]
@@ -141,7 +166,9 @@ mod tests {
             (RequestState::Expired, Some(5)),
             (RequestState::Outdated, Some(5)),
         ] {
-            let code = outcome(state, String::new()).map(|result| result.err().map_or(ExitCode::SUCCESS, |failure| failure.exit_code()));
+            let code = outcome(state, String::new()).map(|result| {
+                result.err().map_or(ExitCode::SUCCESS, |failure| failure.exit_code())
+            });
             assert_eq!(code, expected.map(ExitCode::from), "{state:?}");
         }
     }

@@ -9,7 +9,10 @@ use menagerie_model::{
     self_service::policy::{self, PolicyField},
 };
 use menagerie_view::self_service::policy_form::{PolicyForm, parse_rule};
-use menagerie_wire::{NewTeam, OnboardedTeam, Policy, PolicyPreview, SavePolicy, StoredPolicy, TeamPreview, language::messages};
+use menagerie_wire::{
+    NewTeam, OnboardedTeam, Policy, PolicyPreview, SavePolicy, StoredPolicy, TeamPreview,
+    language::messages,
+};
 
 use crate::{
     Failure, Output,
@@ -46,7 +49,8 @@ pub enum Policies {
 pub struct PolicyEdit {
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     scope: String,
-    /// Such as `team=Checkout`, `ceilings.memory=36Gi`, `rules.restart=needs_approval` or `windows="Sat 02:00-06:00"`.
+    /// Such as `team=Checkout`, `ceilings.memory=36Gi`, `rules.restart=needs_approval` or
+    /// `windows="Sat 02:00-06:00"`.
     ///
     /// Repeat a field for each entry of its list. An empty value clears a field.
     #[arg(value_name = "FIELD=VALUE", value_parser = parse_pair, required = true)]
@@ -72,7 +76,9 @@ pub struct Onboard {
 }
 
 fn parse_pair(text: &str) -> Result<(String, String), &'static str> {
-    text.split_once('=').map(|(key, value)| (key.to_owned(), value.to_owned())).ok_or("`=` is missing")
+    text.split_once('=')
+        .map(|(key, value)| (key.to_owned(), value.to_owned()))
+        .ok_or("`=` is missing")
 }
 
 fn group_by_key(pairs: &[(String, String)]) -> BTreeMap<String, Vec<String>> {
@@ -86,10 +92,16 @@ fn group_by_key(pairs: &[(String, String)]) -> BTreeMap<String, Vec<String>> {
 impl Policies {
     pub(crate) async fn run(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         match self {
-            Self::List => show_list(output, fetch_all(client, &["policies"], &[]).await?, list_table),
-            Self::Get { scope } => show(output, &client.get(&["policy"], &[("scope", scope)]).await?, policy_table),
+            Self::List => {
+                show_list(output, fetch_all(client, &["policies"], &[]).await?, list_table)
+            }
+            Self::Get { scope } => {
+                show(output, &client.get(&["policy"], &[("scope", scope)]).await?, policy_table)
+            }
             Self::Set(edit) => edit.save(client, output).await,
-            Self::Delete { scope, reason } => client.delete(&["policy"], &[("scope", scope), ("reason", reason)]).await,
+            Self::Delete { scope, reason } => {
+                client.delete(&["policy"], &[("scope", scope), ("reason", reason)]).await
+            }
         }
     }
 }
@@ -103,7 +115,11 @@ impl Onboard {
             reason: self.policy.reason.clone(),
         };
         if self.policy.dry_run {
-            return show(output, &client.post(&["teams", "preview"], &[], &team).await?, team_preview);
+            return show(
+                output,
+                &client.post(&["teams", "preview"], &[], &team).await?,
+                team_preview,
+            );
         }
         show(output, &client.post(&["teams"], &[], &team).await?, onboarded)
     }
@@ -112,11 +128,17 @@ impl Onboard {
 impl PolicyEdit {
     async fn save(&self, client: &ApiClient, output: Output) -> Result<(), Failure> {
         let query = [("scope", self.scope.as_str())];
-        let stored: Option<StoredPolicy> = none_if("no_policy", client.get(&["policy"], &query).await)?;
-        let revision = stored.as_ref().map_or(policy::StoredPolicy::ABSENT, |stored| stored.revision);
+        let stored: Option<StoredPolicy> =
+            none_if("no_policy", client.get(&["policy"], &query).await)?;
+        let revision =
+            stored.as_ref().map_or(policy::StoredPolicy::ABSENT, |stored| stored.revision);
         let policy = self.apply_to(stored.map(|stored| stored.policy))?;
         if self.dry_run {
-            return show(output, &client.post(&["policies", "preview"], &[], &policy).await?, preview_table);
+            return show(
+                output,
+                &client.post(&["policies", "preview"], &[], &policy).await?,
+                preview_table,
+            );
         }
         let body = SavePolicy { policy, revision: Some(revision), reason: self.reason.clone() };
         show(output, &client.put(&["policy"], &query, &body).await?, policy_table)
@@ -124,7 +146,10 @@ impl PolicyEdit {
 
     /// Enters the fields into the editor's form, so that values are written as on the page.
     fn apply_to(&self, current: Option<Policy>) -> Result<Policy, Failure> {
-        let current = current.unwrap_or_else(|| Policy { scope: self.scope.clone(), ..Policy::default() }).parse().map_err(usage_error)?;
+        let current = current
+            .unwrap_or_else(|| Policy { scope: self.scope.clone(), ..Policy::default() })
+            .parse()
+            .map_err(usage_error)?;
         let mut form = PolicyForm::new(&current, policy::StoredPolicy::ABSENT);
         for (path, values) in group_by_key(&self.fields) {
             enter(&mut form, &path, &values.join("\n"))?;
@@ -136,15 +161,22 @@ impl PolicyEdit {
 
 fn enter(form: &mut PolicyForm, path: &str, text: &str) -> Result<(), Failure> {
     if let Some(action) = path.strip_prefix("rules.") {
-        let (action, rule) = parse_rule(action, if text.is_empty() { "free" } else { text }).map_err(usage_error)?;
+        let (action, rule) =
+            parse_rule(action, if text.is_empty() { "free" } else { text }).map_err(usage_error)?;
         form.set(action.key(), rule.key());
         return Ok(());
     }
     match plain_fields().find(|field| Policy::path_of(*field) == path) {
         Some(PolicyField::Presets) => {
-            let keys: Vec<&str> = text.split([',', '\n']).map(str::trim).filter(|key| !key.is_empty()).collect();
-            if let Some(&unknown) = keys.iter().find(|key| !Preset::ALL.iter().any(|preset| preset.key() == **key)) {
-                return Err(usage_error(PolicyField::Presets.invalid(FieldError::NotOffered { value: unknown.to_owned() })));
+            let keys: Vec<&str> =
+                text.split([',', '\n']).map(str::trim).filter(|key| !key.is_empty()).collect();
+            if let Some(&unknown) =
+                keys.iter().find(|key| !Preset::ALL.iter().any(|preset| preset.key() == **key))
+            {
+                return Err(usage_error(
+                    PolicyField::Presets
+                        .invalid(FieldError::NotOffered { value: unknown.to_owned() }),
+                ));
             }
             for preset in Preset::ALL {
                 form.set(preset.key(), if keys.contains(&preset.key()) { "yes" } else { "" });
@@ -153,7 +185,10 @@ fn enter(form: &mut PolicyForm, path: &str, text: &str) -> Result<(), Failure> {
         Some(field) => form.set(field.key(), text),
         None => {
             let known: Vec<&str> = plain_fields().map(Policy::path_of).collect();
-            return Err(Failure::Usage(format!("a policy has no field `{path}`: use {} or rules.ACTION", known.join(", "))));
+            return Err(Failure::Usage(format!(
+                "a policy has no field `{path}`: use {} or rules.ACTION",
+                known.join(", ")
+            )));
         }
     }
     Ok(())
@@ -164,19 +199,31 @@ fn plain_fields() -> impl Iterator<Item = PolicyField> {
 }
 
 fn usage_error(InvalidField { field, error }: InvalidField) -> Failure {
-    Failure::Usage(format!("{}: {}", (messages().problem.field)(field), (messages().problem.field_error)(field, &error)))
+    Failure::Usage(format!(
+        "{}: {}",
+        (messages().problem.field)(field),
+        (messages().problem.field_error)(field, &error)
+    ))
 }
 
 fn list_table(items: &[StoredPolicy]) -> String {
     let mut table = table(&["SCOPE", "TEAM", "CONTACT", "CHANGED", "BY"]);
     let optional = |text: &str| or_dash((!text.is_empty()).then_some(text));
     for StoredPolicy { policy, updated_at, updated_by, .. } in items {
-        table.add_row([&policy.scope, &optional(&policy.team), &optional(&policy.contact), &words::ago(updated_at), updated_by]);
+        table.add_row([
+            &policy.scope,
+            &optional(&policy.team),
+            &optional(&policy.contact),
+            &words::ago(updated_at),
+            updated_by,
+        ]);
     }
     table.trim_fmt()
 }
 
-fn policy_table(StoredPolicy { policy, revision, updated_by, updated_at }: &StoredPolicy) -> String {
+fn policy_table(
+    StoredPolicy { policy, revision, updated_by, updated_at }: &StoredPolicy,
+) -> String {
     let fields = to_yaml(policy);
     format!("# revision {revision}, saved by {updated_by} at {updated_at}\n{fields}")
 }
@@ -201,7 +248,12 @@ fn team_preview(team: &TeamPreview) -> String {
 
 fn onboarded(team: &OnboardedTeam) -> String {
     let mut lines = vec![(messages().onboarding.done)(&team.stored.policy.team)];
-    lines.extend(team.passwords.iter().flatten().map(|(name, password)| format!("password of {name}, shown only once: {password}")));
+    lines.extend(
+        team.passwords
+            .iter()
+            .flatten()
+            .map(|(name, password)| format!("password of {name}, shown only once: {password}")),
+    );
     lines.join("\n")
 }
 
@@ -213,21 +265,42 @@ mod tests {
 
     fn edit(current: Option<Policy>, fields: &[&str]) -> Result<Policy, Failure> {
         let fields = fields.iter().map(|field| parse_pair(field).unwrap()).collect();
-        PolicyEdit { scope: "alpha".into(), fields, reason: String::new(), dry_run: false }.apply_to(current)
+        PolicyEdit { scope: "alpha".into(), fields, reason: String::new(), dry_run: false }
+            .apply_to(current)
     }
 
     #[test]
     fn set_changes_only_the_named_fields() {
-        let first =
-            edit(None, &["presets=production", "pods.labels=a=b", "pods.labels=c", "ceilings.cpu=4", "rules.stop=forbidden"]).unwrap();
-        let second = edit(Some(first), &["ceilings.cpu=", "rules.stop=", "pods.tolerations=-"]).unwrap();
+        let first = edit(
+            None,
+            &[
+                "presets=production",
+                "pods.labels=a=b",
+                "pods.labels=c",
+                "ceilings.cpu=4",
+                "rules.stop=forbidden",
+            ],
+        )
+        .unwrap();
+        let second =
+            edit(Some(first), &["ceilings.cpu=", "rules.stop=", "pods.tolerations=-"]).unwrap();
         let pods = json!({"labels": ["a=b", "c"], "tolerations": []});
-        assert_eq!(json!(second), json!({"scope": "alpha", "presets": ["production"], "pods": pods, "timeZone": "UTC"}));
+        assert_eq!(
+            json!(second),
+            json!({"scope": "alpha", "presets": ["production"], "pods": pods, "timeZone": "UTC"})
+        );
     }
 
     #[test]
     fn set_rejects_mistyped_fields_and_values() {
-        for field in ["memory=1Gi", "rules=stop", "rules.team=free", "rules.stop=no", "presets=prod", "ceilings.members=many"] {
+        for field in [
+            "memory=1Gi",
+            "rules=stop",
+            "rules.team=free",
+            "rules.stop=no",
+            "presets=prod",
+            "ceilings.members=many",
+        ] {
             assert!(matches!(edit(None, &[field]), Err(Failure::Usage(_))), "{field}");
         }
     }

@@ -30,20 +30,29 @@ pub enum Teams {
     Export,
 }
 
-pub(crate) async fn run(client: &ApiClient, output: Output, command: &Teams) -> Result<(), Failure> {
+pub(crate) async fn run(
+    client: &ApiClient,
+    output: Output,
+    command: &Teams,
+) -> Result<(), Failure> {
     match command {
-        Teams::List { q } => {
-            show_list(output, fetch_all(client, &["teams"], &[("q", q.as_deref().unwrap_or_default())]).await?, teams_table)
-        }
-        Teams::Ensembles { scope } => {
-            show_list(output, fetch_all(client, &["teams", "ensembles"], &[("scope", scope.as_str())]).await?, ensembles_table)
-        }
+        Teams::List { q } => show_list(
+            output,
+            fetch_all(client, &["teams"], &[("q", q.as_deref().unwrap_or_default())]).await?,
+            teams_table,
+        ),
+        Teams::Ensembles { scope } => show_list(
+            output,
+            fetch_all(client, &["teams", "ensembles"], &[("scope", scope.as_str())]).await?,
+            ensembles_table,
+        ),
         Teams::Export => print_lines(client.get_lines(&["teams", "export.csv"], &[]).await?).await,
     }
 }
 
 fn teams_table(teams: &[TeamUsage]) -> String {
-    let mut table = table(&["SCOPE", "TEAM", "ENSEMBLES", "MEMBERS", "CPU", "MEMORY", "STORAGE", "CURRENT"]);
+    let mut table =
+        table(&["SCOPE", "TEAM", "ENSEMBLES", "MEMBERS", "CPU", "MEMORY", "STORAGE", "CURRENT"]);
     for team in teams {
         table.add_row([
             team.scope.clone(),

@@ -18,7 +18,8 @@ use super::{
     submit::{interrupted, too_many_batches},
 };
 
-/// Limit on consecutive batches that delete nothing because clients changed the znodes first. Only older servers repeat a batch.
+/// Limit on consecutive batches that delete nothing because clients changed the znodes first. Only
+/// older servers repeat a batch.
 const MAX_IDLE_BATCHES: u32 = 10;
 
 #[derive(Args, Debug)]
@@ -34,7 +35,8 @@ pub struct ClearArgs {
     /// Only children in which no znode has data.
     #[arg(long)]
     no_data: bool,
-    /// Only children whose whole name matches, such as 'run-*'. A question mark stands for one character.
+    /// Only children whose whole name matches, such as 'run-*'. A question mark stands for one
+    /// character.
     #[arg(long, value_name = "PATTERN")]
     name: Option<String>,
     /// Keep this many of the children whose names match, those created last.
@@ -43,10 +45,12 @@ pub struct ClearArgs {
     /// Delete only this many, the first by name.
     #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
     limit: Option<u64>,
-    /// The most children per batch. No batch has more than 10,000, so that its undo is read in time.
+    /// The most children per batch. No batch has more than 10,000, so that its undo is read in
+    /// time.
     #[arg(long, default_value_t = 50_000)]
     batch: u64,
-    /// Show how many children match, their size, the first of them, and whether their deletion could be undone.
+    /// Show how many children match, their size, the first of them, and whether their deletion
+    /// could be undone.
     #[arg(long)]
     dry_run: bool,
     /// Delete without asking, even if that can't be undone.
@@ -56,7 +60,11 @@ pub struct ClearArgs {
 
 impl ClearArgs {
     fn has_filter(&self) -> bool {
-        self.older_than.is_some() || self.no_children || self.no_data || self.name.is_some() || self.keep_newest.is_some()
+        self.older_than.is_some()
+            || self.no_children
+            || self.no_data
+            || self.name.is_some()
+            || self.keep_newest.is_some()
     }
 
     fn batch_size(&self) -> u64 {
@@ -65,7 +73,8 @@ impl ClearArgs {
 
     /// Returns the size of the next batch.
     fn batch_after(&self, deleted: u64) -> u32 {
-        u32::try_from(self.batch_size().min(self.limit.unwrap_or(u64::MAX) - deleted)).unwrap_or(u32::MAX)
+        u32::try_from(self.batch_size().min(self.limit.unwrap_or(u64::MAX) - deleted))
+            .unwrap_or(u32::MAX)
     }
 
     async fn first_request(&self, client: &ApiClient) -> Result<ClearZnode, Failure> {
@@ -90,35 +99,53 @@ impl ClearArgs {
 }
 
 /// Previews the deletion, and then runs it. Prints progress to stderr, and the totals at the end.
-pub(crate) async fn clear(client: &ApiClient, output: Output, args: &ClearArgs) -> Result<(), Failure> {
+pub(crate) async fn clear(
+    client: &ApiClient,
+    output: Output,
+    args: &ClearArgs,
+) -> Result<(), Failure> {
     let endpoint = ensemble_path(&args.target.ensemble, &["znode", "clear"])?;
     let mut body = args.first_request(client).await?;
     let mut expected = None;
     // A preview reads all children, which a script that deletes a few at a time shouldn't wait for.
     if args.dry_run || args.has_filter() || args.limit.is_none() {
-        let plan: Reply<ZnodeChangeResult> = client.post(&endpoint, &[("dryRun", "true")], &body).await?;
-        let limit = args.limit.map(|limit| format!("\n--limit stops after {limit} of them")).unwrap_or_default();
+        let plan: Reply<ZnodeChangeResult> =
+            client.post(&endpoint, &[("dryRun", "true")], &body).await?;
+        let limit = args
+            .limit
+            .map(|limit| format!("\n--limit stops after {limit} of them"))
+            .unwrap_or_default();
         if args.dry_run {
             return show(output, &plan, |plan| table::deletion_plan(plan) + &limit);
         }
         progress::note(&(table::deletion_summary(&plan.body) + &limit));
-        // The server would refuse only the batch that lacks an undo, after the earlier ones are gone.
+        // The server would refuse only the batch that lacks an undo, after the earlier ones are
+        // gone.
         if !args.without_undo
-            && let Some(reason) = plan.body.no_undo.as_deref().filter(|reason| *reason != NoUndo::Ephemeral.key())
+            && let Some(reason) =
+                plan.body.no_undo.as_deref().filter(|reason| *reason != NoUndo::Ephemeral.key())
         {
-            confirm(&format!("this can't be undone: {}", reason.replace('_', " ")), "--without-undo")?;
+            confirm(
+                &format!("this can't be undone: {}", reason.replace('_', " ")),
+                "--without-undo",
+            )?;
             body.without_undo = true;
         }
-        expected = plan.body.to_clear.filter(|preview| !preview.partial).map(|preview| preview.children);
+        expected =
+            plan.body.to_clear.filter(|preview| !preview.partial).map(|preview| preview.children);
     }
-    let Some(totals) = delete_batches(client, output, args, &endpoint, body, expected).await? else { return Ok(()) };
+    let Some(totals) = delete_batches(client, output, args, &endpoint, body, expected).await?
+    else {
+        return Ok(());
+    };
     let ChildrenCleared { deleted, skipped, remaining, .. } = totals;
     show(output, &Reply { json: json!(totals), body: totals }, |_| {
         format!("deleted {deleted} children, skipped {skipped}, {remaining} left")
     })
 }
 
-/// Returns `None` if the deletion was made through a request. `expected` is the number of matching children, if that is known.
+/// Returns `None` if the deletion was made through a request. `expected` is the number of matching
+/// children, if that is known.
 async fn delete_batches(
     client: &ApiClient,
     output: Output,
@@ -139,20 +166,34 @@ async fn delete_batches(
         body.batch = Some(args.batch_after(totals.deleted));
         let response: ZnodeChangeResult = match submit.post_batch(client, endpoint, &body).await {
             Ok(Some(response)) => response,
-            Ok(None) if has_started || count_to_delete(client, args, expected).await?.min(limit) > request_size => {
-                return Err(too_many_batches(totals.deleted, &format!("Request one batch at a time with --limit {request_size}")));
+            Ok(None)
+                if has_started
+                    || count_to_delete(client, args, expected).await?.min(limit) > request_size =>
+            {
+                return Err(too_many_batches(
+                    totals.deleted,
+                    &format!("Request one batch at a time with --limit {request_size}"),
+                ));
             }
-            Ok(None) => match submit.post::<ZnodeChangeResult>(client, output, endpoint, &body).await? {
-                Some(reply) => reply.body,
-                None => return Ok(None),
-            },
+            Ok(None) => {
+                match submit.post::<ZnodeChangeResult>(client, output, endpoint, &body).await? {
+                    Some(reply) => reply.body,
+                    None => return Ok(None),
+                }
+            }
             Err(failure) => {
                 return match skipped_count(&failure) {
                     // Nothing matches, or consumers have deleted the remaining children.
                     Some(count) if has_started || count == 0 || args.has_filter() => {
-                        Ok(Some(ChildrenCleared { skipped: passed + count, remaining: 0, ..totals }))
+                        Ok(Some(ChildrenCleared {
+                            skipped: passed + count,
+                            remaining: 0,
+                            ..totals
+                        }))
                     }
-                    _ if totals.deleted > 0 => Err(interrupted(failure, &format!("after {} children", totals.deleted))),
+                    _ if totals.deleted > 0 => {
+                        Err(interrupted(failure, &format!("after {} children", totals.deleted)))
+                    }
                     _ => Err(failure),
                 };
             }
@@ -162,7 +203,12 @@ async fn delete_batches(
         totals.deleted += cleared.deleted;
         totals.skipped = passed + cleared.skipped;
         totals.remaining = cleared.remaining;
-        progress::note(&format!("deleted {}, {} left  change {}", totals.deleted, totals.remaining, or_dash(response.number)));
+        progress::note(&format!(
+            "deleted {}, {} left  change {}",
+            totals.deleted,
+            totals.remaining,
+            or_dash(response.number)
+        ));
         if totals.remaining == 0 || totals.deleted >= limit {
             return Ok(Some(totals));
         }
@@ -172,20 +218,31 @@ async fn delete_batches(
             continue;
         }
         // A faster consumer also causes empty batches, but those skip nothing.
-        idle_batches = if cleared.deleted == 0 && cleared.skipped > 0 { idle_batches + 1 } else { 0 };
+        idle_batches =
+            if cleared.deleted == 0 && cleared.skipped > 0 { idle_batches + 1 } else { 0 };
         if idle_batches == MAX_IDLE_BATCHES {
             let ChildrenCleared { deleted, remaining, .. } = totals;
-            let reason = "clients keep changing the first children; a larger --batch and --limit get past them";
-            return Err(Failure::Failed(format!("stopped after deleting {deleted} children, with {remaining} left: {reason}")));
+            let reason = "clients keep changing the first children; a larger --batch and --limit \
+                get past them";
+            return Err(Failure::Failed(format!(
+                "stopped after deleting {deleted} children, with {remaining} left: {reason}"
+            )));
         }
     }
 }
 
 /// Returns the number of matching children or, if that is unknown, of all children.
-async fn count_to_delete(client: &ApiClient, args: &ClearArgs, expected: Option<u64>) -> Result<u64, Failure> {
+async fn count_to_delete(
+    client: &ApiClient,
+    args: &ClearArgs,
+    expected: Option<u64>,
+) -> Result<u64, Failure> {
     match expected {
         Some(count) => Ok(count),
-        None => Ok(u64::try_from(fetch_stat(client, &args.target).await?.num_children).unwrap_or_default()),
+        None => {
+            Ok(u64::try_from(fetch_stat(client, &args.target).await?.num_children)
+                .unwrap_or_default())
+        }
     }
 }
 

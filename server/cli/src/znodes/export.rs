@@ -20,7 +20,8 @@ pub struct Export<'a> {
     /// The root of the exported subtree.
     pub root: &'a str,
     lines: Lines,
-    /// The last path in the current response. A response that fails before its first znode isn't retried.
+    /// The last path in the current response. A response that fails before its first znode isn't
+    /// retried.
     last_path: Option<String>,
     count: u64,
     marks: Marks,
@@ -29,13 +30,27 @@ pub struct Export<'a> {
 }
 
 impl<'a> Export<'a> {
-    pub async fn start(client: &'a ApiClient, ensemble: &'a str, root: &'a str) -> Result<Self, Failure> {
+    pub async fn start(
+        client: &'a ApiClient,
+        ensemble: &'a str,
+        root: &'a str,
+    ) -> Result<Self, Failure> {
         let endpoint = ensemble_path(ensemble, &["znode", "export"])?;
         let lines = client.get_lines(&endpoint, &[("path", root)]).await?;
-        Ok(Self { client, endpoint, root, lines, last_path: None, count: 0, marks: Marks::default(), shows_progress: true })
+        Ok(Self {
+            client,
+            endpoint,
+            root,
+            lines,
+            last_path: None,
+            count: 0,
+            marks: Marks::default(),
+            shows_progress: true,
+        })
     }
 
-    /// Returns the next znode, or `None` at the end. Fails on an unknown field, which would otherwise be lost.
+    /// Returns the next znode, or `None` at the end. Fails on an unknown field, which would
+    /// otherwise be lost.
     pub async fn next(&mut self) -> Result<Option<ZnodeRecord>, Failure> {
         self.next_line().await?.as_deref().map(parse_line).transpose()
     }
@@ -57,13 +72,17 @@ impl<'a> Export<'a> {
                 Err(failure) => {
                     let after = self.last_path.take().ok_or(failure)?;
                     let query = [("path", self.root), ("after", &after)];
-                    self.lines = self.client.with_retries(async || self.client.get_lines(&self.endpoint, &query).await).await?;
+                    self.lines = self
+                        .client
+                        .with_retries(async || self.client.get_lines(&self.endpoint, &query).await)
+                        .await?;
                 }
             }
         }
     }
 
-    /// Prints each line as it arrives. After a failure, the output ends in a line that says so, and that no JSON parser accepts.
+    /// Prints each line as it arrives. After a failure, the output ends in a line that says so, and
+    /// that no JSON parser accepts.
     pub async fn print(mut self) -> Result<(), Failure> {
         let write = if io::stdout().is_terminal() { print } else { write_line };
         loop {
@@ -91,5 +110,6 @@ fn ended_early(_: ZnodeInputError) -> Failure {
 }
 
 fn parse_line<T: DeserializeOwned>(line: &str) -> Result<T, Failure> {
-    serde_json::from_str(line).map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
+    serde_json::from_str(line)
+        .map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
 }

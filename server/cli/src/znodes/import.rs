@@ -1,4 +1,5 @@
-//! Imports znodes in batches. Existing znodes are skipped, so an interrupted import can be run again.
+//! Imports znodes in batches. Existing znodes are skipped, so an interrupted import can be run
+//! again.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::znodes::{
@@ -43,9 +44,16 @@ pub struct Import<'a> {
 }
 
 impl<'a> Import<'a> {
-    pub fn new(client: &'a ApiClient, ensemble: &'a str, options: &'a ImportArgs) -> Result<Self, Failure> {
-        let under =
-            options.under.as_deref().map(|under| parse_path("--under", ZnodePath::or_root(under.trim_end_matches('/')))).transpose()?;
+    pub fn new(
+        client: &'a ApiClient,
+        ensemble: &'a str,
+        options: &'a ImportArgs,
+    ) -> Result<Self, Failure> {
+        let under = options
+            .under
+            .as_deref()
+            .map(|under| parse_path("--under", ZnodePath::or_root(under.trim_end_matches('/'))))
+            .transpose()?;
         Ok(Self {
             client,
             endpoint: ensemble_path(ensemble, &["znode", "import"])?,
@@ -77,25 +85,36 @@ impl<'a> Import<'a> {
         if let Some(under) = &self.under {
             let source = parse_path("path", &znode.path)?;
             let root = self.root.get_or_insert_with(|| source.clone());
-            let outside = || Failure::Usage(format!("--under: {source} is not below {root}, the first znode"));
+            let outside = || {
+                Failure::Usage(format!("--under: {source} is not below {root}, the first znode"))
+            };
             znode.path = source.rebase(root, under).ok_or_else(outside)?.as_str().into();
         }
         if znode.sequence > 0 {
-            self.counters.push(ZnodeCounter { path: znode.path.clone(), sequence: std::mem::take(&mut znode.sequence) });
+            self.counters.push(ZnodeCounter {
+                path: znode.path.clone(),
+                sequence: std::mem::take(&mut znode.sequence),
+            });
         }
         // Escapes can double the size of text, and base64 only adds a third.
         if let Some(text) = znode.text.take_if(|text| text.len() > MAX_BATCH_BYTES) {
             znode.base64 = Some(STANDARD.encode(text));
         }
-        let bytes = serde_json::to_vec(znode).map_err(|error| Failure::Failed(format!("could not encode a znode: {error}")))?.len();
+        let bytes = serde_json::to_vec(znode)
+            .map_err(|error| Failure::Failed(format!("could not encode a znode: {error}")))?
+            .len();
         if bytes > MAX_DATA_BYTES / 3 * 4 + MAX_BATCH_BYTES / 2 {
             let path = &znode.path;
-            return Err(Failure::Usage(format!("{path} has more than {MAX_DATA_BYTES} bytes, the most that can be imported as one znode")));
+            return Err(Failure::Usage(format!(
+                "{path} has more than {MAX_DATA_BYTES} bytes, the most that can be imported as one \
+                 znode"
+            )));
         }
         Ok(bytes)
     }
 
-    /// Sends the last batch and the counters, and prints the totals. An import of a single batch can become a request.
+    /// Sends the last batch and the counters, and prints the totals. An import of a single batch
+    /// can become a request.
     pub async fn finish(mut self, output: Output) -> Result<(), Failure> {
         let mut body = self.take_batch(&[]);
         let imported = match self.post(&body).await? {
@@ -104,10 +123,19 @@ impl<'a> Import<'a> {
             None => {
                 // The request must carry the counters, because no batch follows it.
                 for znode in &mut body.znodes {
-                    znode.sequence = self.counters.iter().find(|counter| counter.path == znode.path).map_or(0, |counter| counter.sequence);
+                    znode.sequence = self
+                        .counters
+                        .iter()
+                        .find(|counter| counter.path == znode.path)
+                        .map_or(0, |counter| counter.sequence);
                 }
                 self.counters.clear();
-                match self.options.submit.post::<ZnodesImported>(self.client, output, &self.endpoint, &body).await? {
+                match self
+                    .options
+                    .submit
+                    .post::<ZnodesImported>(self.client, output, &self.endpoint, &body)
+                    .await?
+                {
                     Some(reply) => reply.body,
                     None => return Ok(()),
                 }
@@ -127,7 +155,8 @@ impl<'a> Import<'a> {
         if let Some(fields) = json.as_object_mut() {
             fields.remove("number");
         }
-        show(output, &Reply { body: self.totals, json }, table::import_totals).or_else(Failure::ignore_closed_output)?;
+        show(output, &Reply { body: self.totals, json }, table::import_totals)
+            .or_else(Failure::ignore_closed_output)?;
         check_counters(behind)
     }
 
@@ -145,24 +174,36 @@ impl<'a> Import<'a> {
         if self.options.dry_run {
             return self.client.post(&self.endpoint, &[("dryRun", "true")], body).await.map(Some);
         }
-        self.options.submit.post_batch(self.client, &self.endpoint, body).await.map_err(|failure| self.with_progress(failure))
+        self.options
+            .submit
+            .post_batch(self.client, &self.endpoint, body)
+            .await
+            .map_err(|failure| self.with_progress(failure))
     }
 
     /// Adds to a failure how many znodes were written before it.
     pub fn with_progress(&self, failure: Failure) -> Failure {
         let written = self.totals.created + self.totals.replaced;
-        if written == 0 || self.options.dry_run { failure } else { interrupted(failure, &format!("after {written} znodes")) }
+        if written == 0 || self.options.dry_run {
+            failure
+        } else {
+            interrupted(failure, &format!("after {written} znodes"))
+        }
     }
 
     fn show_progress(&self) {
-        let done = self.totals.created + self.totals.replaced + self.totals.same + self.totals.conflicts;
+        let done =
+            self.totals.created + self.totals.replaced + self.totals.same + self.totals.conflicts;
         let verb = if self.options.dry_run { "Compared" } else { "Imported" };
         let of_total = self.expected.map(|total| format!(" of {total}")).unwrap_or_default();
         progress::set(format!("{verb} {done}{of_total} znodes"));
     }
 
     fn too_large(&self) -> Failure {
-        let way_out = format!("Import parts of at most {MAX_BATCH_ZNODES} znodes and {MAX_BATCH_BYTES} bytes, restore a backup");
+        let way_out = format!(
+            "Import parts of at most {MAX_BATCH_ZNODES} znodes and {MAX_BATCH_BYTES} bytes, \
+             restore a backup"
+        );
         too_many_batches(self.totals.created + self.totals.replaced, &way_out)
     }
 
@@ -189,7 +230,8 @@ impl<'a> Import<'a> {
     }
 }
 
-/// Returns how many of the first counters go into one request, in which they share a budget of steps.
+/// Returns how many of the first counters go into one request, in which they share a budget of
+/// steps.
 fn count_fitting(counters: &[ZnodeCounter]) -> usize {
     let mut steps = 0;
     let fitting = counters.iter().take(MAX_BATCH_COUNTERS).take_while(|counter| {
@@ -204,9 +246,12 @@ pub(super) fn check_counters(behind: usize) -> Result<(), Failure> {
     if behind == 0 {
         return Ok(());
     }
-    Err(Failure::Failed(format!("the znodes were written, but {behind} of their sequence counters were reset")))
+    Err(Failure::Failed(format!(
+        "the znodes were written, but {behind} of their sequence counters were reset"
+    )))
 }
 
 fn parse_path(field: &str, text: &str) -> Result<ZnodePath, Failure> {
-    ZnodePath::parse(text).map_err(|_| Failure::Usage(format!("{field}: {text:?} is not the path of a znode")))
+    ZnodePath::parse(text)
+        .map_err(|_| Failure::Usage(format!("{field}: {text:?} is not the path of a znode")))
 }

@@ -10,8 +10,8 @@ use std::{
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::kubernetes::quantity::Quantity;
 use menagerie_wire::{
-    CopyZnode, CreateZnode, DeleteZnode, NewRestore, Page, Restore, SetZnodeAcl, SetZnodeQuota, Stat, UndoZnodeChange, WriteZnode, Znode,
-    ZnodeChangeResult,
+    CopyZnode, CreateZnode, DeleteZnode, NewRestore, Page, Restore, SetZnodeAcl, SetZnodeQuota,
+    Stat, UndoZnodeChange, WriteZnode, Znode, ZnodeChangeResult,
 };
 use serde::Serialize;
 
@@ -32,21 +32,35 @@ use super::{
 use crate::{progress, requests::Schedule};
 
 /// Runs a subcommand and prints its result.
-pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeCommand) -> Result<(), Failure> {
+pub(crate) async fn run(
+    client: &ApiClient,
+    output: Output,
+    command: &ZnodeCommand,
+) -> Result<(), Failure> {
     match command {
-        ZnodeCommand::Get { ensemble, path } => {
-            show(output, &client.get(&ensemble_path(ensemble, &["znode"])?, &[("path", path)]).await?, table::znode)
-        }
+        ZnodeCommand::Get { ensemble, path } => show(
+            output,
+            &client.get(&ensemble_path(ensemble, &["znode"])?, &[("path", path)]).await?,
+            table::znode,
+        ),
         ZnodeCommand::Ls { ensemble, path } => show_list(
             output,
-            fetch_all(client, &ensemble_path(ensemble, &["znode", "children"])?, &[("path", path)]).await?,
+            fetch_all(client, &ensemble_path(ensemble, &["znode", "children"])?, &[("path", path)])
+                .await?,
             table::children,
         ),
         ZnodeCommand::Find { ensemble, text, below: path } => {
-            let hits = fetch_all(client, &ensemble_path(ensemble, &["znode", "find"])?, &[("path", path), ("text", text)]).await?;
+            let hits = fetch_all(
+                client,
+                &ensemble_path(ensemble, &["znode", "find"])?,
+                &[("path", path), ("text", text)],
+            )
+            .await?;
             show_list(output, hits, table::hits)
         }
-        ZnodeCommand::Create { target, .. } if target.czxid.is_some() => Err(Failure::Usage("--czxid: a new znode has none yet".into())),
+        ZnodeCommand::Create { target, .. } if target.czxid.is_some() => {
+            Err(Failure::Usage("--czxid: a new znode has none yet".into()))
+        }
         ZnodeCommand::Create { target, data, mode, ttl } => {
             let body = CreateZnode {
                 path: target.path.clone(),
@@ -59,9 +73,12 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             };
             post_change(client, output, &target.ensemble, &target.submit, "create", &body).await
         }
-        ZnodeCommand::Set { target, data, version } => set(client, output, target, data, *version).await,
+        ZnodeCommand::Set { target, data, version } => {
+            set(client, output, target, data, *version).await
+        }
         ZnodeCommand::Acl { target, entries, version, all, allow_lockout } => {
-            let version = version_or_current(client, target, |stat| stat.aversion, *version).await?;
+            let version =
+                version_or_current(client, target, |stat| stat.aversion, *version).await?;
             let body = |allow_lockout| SetZnodeAcl {
                 path: target.path.clone(),
                 czxid: target.czxid.clone().unwrap_or_default(),
@@ -73,7 +90,8 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
                 allow_lockout,
                 ..SetZnodeAcl::default()
             };
-            post_or_ask(client, output, target, "acl", "--allow-lockout", *allow_lockout, body).await
+            post_or_ask(client, output, target, "acl", "--allow-lockout", *allow_lockout, body)
+                .await
         }
         ZnodeCommand::Quota { target, znodes, bytes, hard_znodes, hard_bytes } => {
             let body = SetZnodeQuota {
@@ -90,22 +108,50 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             post_change(client, output, &target.ensemble, &target.submit, "quota", &body).await
         }
         ZnodeCommand::Copy { target, to } => {
-            post_change(client, output, &target.ensemble, &target.submit, "copy", &copy_body(target, to)).await
+            post_change(
+                client,
+                output,
+                &target.ensemble,
+                &target.submit,
+                "copy",
+                &copy_body(target, to),
+            )
+            .await
         }
         ZnodeCommand::Move { target, to } => {
-            post_change(client, output, &target.ensemble, &target.submit, "move", &copy_body(target, to)).await
+            post_change(
+                client,
+                output,
+                &target.ensemble,
+                &target.submit,
+                "move",
+                &copy_body(target, to),
+            )
+            .await
         }
-        ZnodeCommand::Delete { target, dry_run: true, .. } => show(output, &plan_deletion(client, target).await?, table::deletion_plan),
+        ZnodeCommand::Delete { target, dry_run: true, .. } => {
+            show(output, &plan_deletion(client, target).await?, table::deletion_plan)
+        }
         ZnodeCommand::Delete { target, all, newest, without_undo, .. } => {
             delete(client, output, target, *all, newest.as_deref(), *without_undo).await
         }
         ZnodeCommand::Clear(args) => clear(client, output, args).await,
         ZnodeCommand::Changes { ensemble, path } => {
-            let changes: Page<_> = client.get(&ensemble_path(ensemble, &["znode", "changes"])?, &[("path", path)]).await?;
+            let changes: Page<_> = client
+                .get(&ensemble_path(ensemble, &["znode", "changes"])?, &[("path", path)])
+                .await?;
             show_list(output, changes.items, table::changes)
         }
         ZnodeCommand::Undo { ensemble, number, submit } => {
-            post_change(client, output, ensemble, submit, "undo", &UndoZnodeChange { number: *number }).await
+            post_change(
+                client,
+                output,
+                ensemble,
+                submit,
+                "undo",
+                &UndoZnodeChange { number: *number },
+            )
+            .await
         }
         ZnodeCommand::Export { ensemble, path, to } => {
             let export = Export::start(client, ensemble, path).await?;
@@ -121,7 +167,8 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
         ZnodeCommand::Schedule(args) => super::schedule::run(client, output, args).await,
         ZnodeCommand::Import { ensemble, from, accept_losses, options } => {
             let mut import = Import::new(client, ensemble, options)?;
-            let (znodes, total) = source::read(from, options.under.is_some(), *accept_losses || options.dry_run)?;
+            let (znodes, total) =
+                source::read(from, options.under.is_some(), *accept_losses || options.dry_run)?;
             import.expected = total;
             for znode in znodes {
                 let znode = znode.map_err(|failure| import.with_progress(failure))?;
@@ -136,12 +183,23 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             let mut import = Import::new(client, to, options)?;
             let mut export = Export::start(client, ensemble, path).await?;
             export.shows_progress = false;
-            while let Some(znode) = export.next().await.map_err(|failure| import.with_progress(failure))? {
+            while let Some(znode) =
+                export.next().await.map_err(|failure| import.with_progress(failure))?
+            {
                 import.add(znode).await?;
             }
             import.finish(output).await
         }
-        ZnodeCommand::Restore { ensemble, into, at, substitute_acl, reason, start_at, emergency, wait } => {
+        ZnodeCommand::Restore {
+            ensemble,
+            into,
+            at,
+            substitute_acl,
+            reason,
+            start_at,
+            emergency,
+            wait,
+        } => {
             let request = NewRestore {
                 into: into.clone(),
                 at: at.clone().unwrap_or_default(),
@@ -151,13 +209,21 @@ pub(crate) async fn run(client: &ApiClient, output: Output, command: &ZnodeComma
             let schedule = Schedule { at: start_at.clone(), emergency: emergency.clone() };
             restore(client, output, ensemble, &request, &SubmitArgs { schedule, wait: *wait }).await
         }
-        ZnodeCommand::Usage { ensemble, path } => {
-            show(output, &client.get(&ensemble_path(ensemble, &["znode", "usage"])?, &[("path", path)]).await?, table::usage)
-        }
+        ZnodeCommand::Usage { ensemble, path } => show(
+            output,
+            &client.get(&ensemble_path(ensemble, &["znode", "usage"])?, &[("path", path)]).await?,
+            table::usage,
+        ),
     }
 }
 
-async fn set(client: &ApiClient, output: Output, target: &TargetArgs, data: &DataArgs, version: Option<i64>) -> Result<(), Failure> {
+async fn set(
+    client: &ApiClient,
+    output: Output,
+    target: &TargetArgs,
+    data: &DataArgs,
+    version: Option<i64>,
+) -> Result<(), Failure> {
     if data.text.is_none() && data.file.is_none() && !data.null {
         return Err(Failure::Usage("give the data with --text, --file or --null".into()));
     }
@@ -171,20 +237,30 @@ async fn set(client: &ApiClient, output: Output, target: &TargetArgs, data: &Dat
         null: data.null,
         ..WriteZnode::default()
     };
-    // An empty file is what `get` writes for null or empty data, but also what any failed command leaves.
+    // An empty file is what `get` writes for null or empty data, but also what any failed command
+    // leaves.
     if data.file.is_some() && body.base64.as_deref() == Some("") {
-        let znode: Znode = client.get(&ensemble_path(&target.ensemble, &["znode"])?, &[("path", &target.path)]).await?;
+        let znode: Znode = client
+            .get(&ensemble_path(&target.ensemble, &["znode"])?, &[("path", &target.path)])
+            .await?;
         if znode.stat.data_length > 0 {
-            return Err(Failure::Usage("--file is empty, so nothing was written. To empty the znode, use --text ''".into()));
+            return Err(Failure::Usage(
+                "--file is empty, so nothing was written. To empty the znode, use --text ''".into(),
+            ));
         }
         body.null = znode.data.is_some_and(|data| data.null);
     }
     post_change(client, output, &target.ensemble, &target.submit, "write", &body).await
 }
 
-async fn plan_deletion(client: &ApiClient, target: &TargetArgs) -> Result<Reply<ZnodeChangeResult>, Failure> {
+async fn plan_deletion(
+    client: &ApiClient,
+    target: &TargetArgs,
+) -> Result<Reply<ZnodeChangeResult>, Failure> {
     let body = DeleteZnode { path: target.path.clone(), ..DeleteZnode::default() };
-    client.post(&ensemble_path(&target.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &body).await
+    client
+        .post(&ensemble_path(&target.ensemble, &["znode", "delete"])?, &[("dryRun", "true")], &body)
+        .await
 }
 
 /// Deletes a znode or subtree, unless a znode is created in it meanwhile.
@@ -212,7 +288,8 @@ async fn delete(
     post_or_ask(client, output, target, "delete", "--without-undo", without_undo, body).await
 }
 
-/// Posts a change. If the server refuses it for a loss that `flag` accepts, asks the user and posts it again.
+/// Posts a change. If the server refuses it for a loss that `flag` accepts, asks the user and posts
+/// it again.
 ///
 /// `body` takes whether the loss is accepted.
 async fn post_or_ask<T: Serialize>(
@@ -224,7 +301,9 @@ async fn post_or_ask<T: Serialize>(
     has_flag: bool,
     body: impl Fn(bool) -> T,
 ) -> Result<(), Failure> {
-    match post_change(client, output, &target.ensemble, &target.submit, action, &body(has_flag)).await {
+    match post_change(client, output, &target.ensemble, &target.submit, action, &body(has_flag))
+        .await
+    {
         Err(Failure::Refused(problem)) if problem.confirmable => confirm(&problem.title, flag)?,
         result => return result,
     }
@@ -243,20 +322,29 @@ pub(super) fn confirm(warning: &str, flag: &str) -> Result<(), Failure> {
         eprint!("Continue? [y/N] ");
         std::io::stdin().read_line(&mut answer)
     };
-    progress::suspend(prompt).map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
+    progress::suspend(prompt)
+        .map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
     if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(refusal) }
 }
 
 /// Returns the given version, or else `field` of the znode's current stat.
-async fn version_or_current(client: &ApiClient, target: &TargetArgs, field: fn(&Stat) -> i32, input: Option<i64>) -> Result<i32, Failure> {
+async fn version_or_current(
+    client: &ApiClient,
+    target: &TargetArgs,
+    field: fn(&Stat) -> i32,
+    input: Option<i64>,
+) -> Result<i32, Failure> {
     match input {
-        Some(version) => i32::try_from(version).map_err(|_| Failure::Blocked(format!("--version: {version} is out of range"))),
+        Some(version) => i32::try_from(version)
+            .map_err(|_| Failure::Blocked(format!("--version: {version} is out of range"))),
         None => Ok(field(&fetch_stat(client, target).await?)),
     }
 }
 
 pub(super) async fn fetch_stat(client: &ApiClient, target: &TargetArgs) -> Result<Stat, Failure> {
-    let znode: Znode = client.get(&ensemble_path(&target.ensemble, &["znode"])?, &[("path", &target.path)]).await?;
+    let znode: Znode = client
+        .get(&ensemble_path(&target.ensemble, &["znode"])?, &[("path", &target.path)])
+        .await?;
     Ok(znode.stat)
 }
 
@@ -279,14 +367,21 @@ async fn post_change(
     action: &str,
     body: &impl Serialize,
 ) -> Result<(), Failure> {
-    let Some(applied) = submit.post(client, output, &ensemble_path(ensemble, &["znode", action])?, body).await? else { return Ok(()) };
+    let Some(applied) =
+        submit.post(client, output, &ensemble_path(ensemble, &["znode", action])?, body).await?
+    else {
+        return Ok(());
+    };
     show(output, &applied, table::change_result).or_else(Failure::ignore_closed_output)?;
     check_counters(applied.body.counters_behind.len())
 }
 
 fn parse_amount(option: &str, input: Option<&str>) -> Result<Option<u64>, Failure> {
-    let parse =
-        |input: &str| Quantity::parse(input).ok_or_else(|| Failure::Usage(format!("{option}: “{input}” is not an amount, e.g. 10M")));
+    let parse = |input: &str| {
+        Quantity::parse(input).ok_or_else(|| {
+            Failure::Usage(format!("{option}: “{input}” is not an amount, e.g. 10M"))
+        })
+    };
     Ok(input.map(parse).transpose()?.map(Quantity::units))
 }
 
@@ -307,17 +402,29 @@ fn read_base64(data: &DataArgs) -> Result<String, Failure> {
 
 const RESTORE_POLL_INTERVAL: Duration = Duration::from_millis(500);
 
-/// Starts a restore and waits for it. Fails if a znode, a subtree or a sequence counter is known to be missing.
-async fn restore(client: &ApiClient, output: Output, ensemble: &str, request: &NewRestore, submit: &SubmitArgs) -> Result<(), Failure> {
+/// Starts a restore and waits for it. Fails if a znode, a subtree or a sequence counter is known to
+/// be missing.
+async fn restore(
+    client: &ApiClient,
+    output: Output,
+    ensemble: &str,
+    request: &NewRestore,
+    submit: &SubmitArgs,
+) -> Result<(), Failure> {
     let endpoint = ensemble_path(ensemble, &["restores"])?;
     let mut reply: Reply<Restore> = match submit.post(client, output, &endpoint, request).await? {
         Some(started) => started,
         // A request is done once its restore has begun.
-        None => find_restore(client, &endpoint, |restore| restore.into == request.into.trim()).await?,
+        None => {
+            find_restore(client, &endpoint, |restore| restore.into == request.into.trim()).await?
+        }
     };
     while reply.body.state == "running" {
         let Restore { written, same, different, .. } = &reply.body;
-        progress::set(format!("Restoring: {written} znodes written, {} compared", same + different));
+        progress::set(format!(
+            "Restoring: {written} znodes written, {} compared",
+            same + different
+        ));
         tokio::time::sleep(RESTORE_POLL_INTERVAL).await;
         let number = reply.body.number;
         reply = find_restore(client, &endpoint, |restore| restore.number == number).await?;
@@ -334,8 +441,13 @@ async fn restore(client: &ApiClient, output: Output, ensemble: &str, request: &N
     let failure = |text: String| Err(Failure::Failed(text));
     match &restore.error {
         Some(error) => failure(format!("the restore failed: {error}")),
-        None if restore.different != 0 => failure("the restored znodes differ from the backup".into()),
-        None if restore.denied != 0 => failure(format!("the backup is incomplete: ACLs denied access to {} branches", restore.denied)),
+        None if restore.different != 0 => {
+            failure("the restored znodes differ from the backup".into())
+        }
+        None if restore.denied != 0 => failure(format!(
+            "the backup is incomplete: ACLs denied access to {} branches",
+            restore.denied
+        )),
         None if restore.counters_behind_count != 0 => failure(format!(
             "the sequence counters of {} znodes were reset: don't switch clients to this ensemble",
             restore.counters_behind_count
@@ -345,18 +457,37 @@ async fn restore(client: &ApiClient, output: Output, ensemble: &str, request: &N
 }
 
 /// Returns the newest restore that matches.
-async fn find_restore(client: &ApiClient, endpoint: &[&str], matches: impl Fn(&Restore) -> bool) -> Result<Reply<Restore>, Failure> {
-    let restores: Page<Reply<Restore>> = client.with_retries(async || client.get(endpoint, &[]).await).await?;
+async fn find_restore(
+    client: &ApiClient,
+    endpoint: &[&str],
+    matches: impl Fn(&Restore) -> bool,
+) -> Result<Reply<Restore>, Failure> {
+    let restores: Page<Reply<Restore>> =
+        client.with_retries(async || client.get(endpoint, &[]).await).await?;
     let found = restores.items.into_iter().find(|item| matches(&item.body));
-    found.ok_or_else(|| Failure::Failed("the restore is no longer listed; the audit has its result".into()))
+    found.ok_or_else(|| {
+        Failure::Failed("the restore is no longer listed; the audit has its result".into())
+    })
 }
 
 fn restore_warnings(restore: &Restore) -> String {
     let substituted = format!("{} znodes have the substitute ACL", restore.substituted);
     let warnings = [
         (restore.substituted != 0, substituted.as_str()),
-        (!restore.has_counters, "this backup has no sequence counters, so numbers of sequential znodes may be used twice"),
-        (restore.has_ledgers, "BookKeeper deletes all ledgers newer than the backup if its bookies switch to this ensemble"),
+        (
+            !restore.has_counters,
+            "this backup has no sequence counters, so numbers of sequential znodes may be used \
+             twice",
+        ),
+        (
+            restore.has_ledgers,
+            "BookKeeper deletes all ledgers newer than the backup if its bookies switch to this \
+             ensemble",
+        ),
     ];
-    warnings.into_iter().filter(|(applies, _)| *applies && restore.state == "done").map(|(_, text)| format!("\nwarning: {text}")).collect()
+    warnings
+        .into_iter()
+        .filter(|(applies, _)| *applies && restore.state == "done")
+        .map(|(_, text)| format!("\nwarning: {text}"))
+        .collect()
 }

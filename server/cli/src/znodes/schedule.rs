@@ -23,7 +23,8 @@ pub struct ScheduleArgs {
     /// Return to the schedule of the server's configuration file.
     #[arg(long, conflicts_with_all = ["every_hours", "keep", "dry_run"])]
     reset: bool,
-    /// Take the schedule of an earlier ensemble of this name, if there is one, as after recreating a StatefulSet.
+    /// Take the schedule of an earlier ensemble of this name, if there is one, as after recreating
+    /// a StatefulSet.
     #[arg(long, conflicts_with_all = ["every_hours", "keep", "reset"])]
     use_earlier: bool,
     /// Accept that the new schedule removes up to this many stored backups.
@@ -37,11 +38,19 @@ pub struct ScheduleArgs {
     reason: String,
 }
 
-pub(super) async fn run(client: &ApiClient, output: Output, args: &ScheduleArgs) -> Result<(), Failure> {
+pub(super) async fn run(
+    client: &ApiClient,
+    output: Output,
+    args: &ScheduleArgs,
+) -> Result<(), Failure> {
     let endpoint = ensemble_path(&args.ensemble, &["backup-schedule"])?;
     let delete_backups = args.delete_backups.to_string();
     let dry_run = args.dry_run.to_string();
-    let query = [("deleteBackups", delete_backups.as_str()), ("dryRun", dry_run.as_str()), ("reason", args.reason.as_str())];
+    let query = [
+        ("deleteBackups", delete_backups.as_str()),
+        ("dryRun", dry_run.as_str()),
+        ("reason", args.reason.as_str()),
+    ];
     if args.reset {
         client.delete(&endpoint, &query).await?;
     }
@@ -53,9 +62,12 @@ pub(super) async fn run(client: &ApiClient, output: Output, args: &ScheduleArgs)
         return show(output, &current, describe);
     }
     let every_hours = every_hours.unwrap_or(current.body.every_hours);
-    let schedule = BackupSchedule { every_hours, keep: keep.unwrap_or(current.body.keep), status: None };
+    let schedule =
+        BackupSchedule { every_hours, keep: keep.unwrap_or(current.body.keep), status: None };
     let note = if args.dry_run { "\ndry run: nothing was changed" } else { "" };
-    show(output, &client.put(&endpoint, &query, &schedule).await?, |schedule| describe(schedule) + note)
+    show(output, &client.put(&endpoint, &query, &schedule).await?, |schedule| {
+        describe(schedule) + note
+    })
 }
 
 fn describe(schedule: &BackupSchedule) -> String {
@@ -63,11 +75,14 @@ fn describe(schedule: &BackupSchedule) -> String {
     if let Some(status) = &schedule.status {
         lines.push(match status.earlier_every_hours.zip(status.earlier_keep) {
             Some((hours, keep)) => format!(
-                "combines the default with the schedule of an earlier ensemble of this name: every {hours} h, keeping {keep}\n\
-                 choose one with --use-earlier or --reset"
+                "combines the default with the schedule of an earlier ensemble of this name: every \
+                 {hours} h, keeping {keep}\nchoose one with --use-earlier or --reset"
             ),
             None if status.source == "file" => "from the configuration file".to_owned(),
-            _ => format!("set for this ensemble; the default is every {} h, keeping {}", status.default_every_hours, status.default_keep),
+            _ => format!(
+                "set for this ensemble; the default is every {} h, keeping {}",
+                status.default_every_hours, status.default_keep
+            ),
         });
         lines.extend(status.deletes.iter().map(|at| format!("removes the backup of {at}")));
     }

@@ -17,17 +17,25 @@ const LIMITS: Limits = Limits { in_memory: 256 << 20, total: u64::MAX };
 
 type Znodes = Box<dyn Iterator<Item = Result<ZnodeRecord, Failure>>>;
 
-/// Returns the znodes, parents first, and their number if it is known. Warns about what is left out.
+/// Returns the znodes, parents first, and their number if it is known. Warns about what is left
+/// out.
 ///
-/// A file or folder is read twice, so that a mistake near its end is found before anything is written. A pipe can't be.
-pub fn read(from: &Path, has_target_path: bool, accepts_losses: bool) -> Result<(Znodes, Option<u64>), Failure> {
+/// A file or folder is read twice, so that a mistake near its end is found before anything is
+/// written. A pipe can't be.
+pub fn read(
+    from: &Path,
+    has_target_path: bool,
+    accepts_losses: bool,
+) -> Result<(Znodes, Option<u64>), Failure> {
     progress::set("Reading the znodes");
     if let Some(znodes) = data_dir::read(from, accepts_losses, progress::note)? {
         let total = znodes.len() as u64;
         return Ok((Box::new(znodes.map(Ok)), Some(total)));
     }
     if from.is_dir() && !has_target_path {
-        return Err(Failure::Usage("a folder has no path of its own: give one with --under".into()));
+        return Err(Failure::Usage(
+            "a folder has no path of its own: give one with --under".into(),
+        ));
     }
     let mut total = None;
     if from.is_dir() || from.is_file() {
@@ -45,8 +53,11 @@ fn open(from: &Path, on_skip: fn(String)) -> Result<Znodes, Failure> {
         return Ok(Box::new(folder::read(from.to_owned(), on_skip)));
     }
     let read_error = |error| Failure::Usage(format!("could not read {}: {error}", from.display()));
-    let source: Box<dyn Read> =
-        if from == Path::new("-") { Box::new(progress::stdin()) } else { Box::new(File::open(from).map_err(read_error)?) };
+    let source: Box<dyn Read> = if from == Path::new("-") {
+        Box::new(progress::stdin())
+    } else {
+        Box::new(File::open(from).map_err(read_error)?)
+    };
     let file = import_file::read(source, LIMITS).map_err(to_failure)?;
     file.skipped.iter().for_each(|path| on_skip(format!("{path}: reserved by ZooKeeper")));
     Ok(Box::new(file.znodes.map(|znode| parse_record(znode.map_err(to_failure)?))))
@@ -55,7 +66,8 @@ fn open(from: &Path, on_skip: fn(String)) -> Result<Znodes, Failure> {
 /// Fails with the same exit code as a record that the server refuses.
 fn parse_record(znode: Value) -> Result<ZnodeRecord, Failure> {
     let path = znode["path"].to_string();
-    serde_json::from_value(znode).map_err(|error| Failure::Blocked(format!("invalid znode {path}: {error}")))
+    serde_json::from_value(znode)
+        .map_err(|error| Failure::Blocked(format!("invalid znode {path}: {error}")))
 }
 
 fn to_failure(error: ZnodeInputError) -> Failure {

@@ -1,6 +1,7 @@
 //! Submits znode changes that a policy may hold back.
 //!
-//! A command that sends several batches can't become a request, because each batch depends on the one before.
+//! A command that sends several batches can't become a request, because each batch depends on the
+//! one before.
 
 use clap::Args;
 use menagerie_model::error::AppError;
@@ -24,7 +25,8 @@ pub struct SubmitArgs {
 }
 
 impl SubmitArgs {
-    /// Posts a change. Returns `None` if it was made through a request, which has then been printed.
+    /// Posts a change. Returns `None` if it was made through a request, which has then been
+    /// printed.
     pub(super) async fn post<T: DeserializeOwned>(
         &self,
         client: &ApiClient,
@@ -38,7 +40,8 @@ impl SubmitArgs {
         submit(client, output, path, &[], body, &self.schedule, self.wait).await
     }
 
-    /// Posts one batch. Returns `None`, with nothing changed, if it would have to wait as a request.
+    /// Posts one batch. Returns `None`, with nothing changed, if it would have to wait as a
+    /// request.
     pub(super) async fn post_batch<T: DeserializeOwned>(
         &self,
         client: &ApiClient,
@@ -48,9 +51,14 @@ impl SubmitArgs {
         if self.schedule.at.is_some() {
             return Ok(None);
         }
-        let query: Vec<_> = self.schedule.emergency.iter().map(|reason| ("emergency", reason.as_str())).collect();
+        let query: Vec<_> =
+            self.schedule.emergency.iter().map(|reason| ("emergency", reason.as_str())).collect();
         match client.post(path, &query, body).await {
-            Err(Failure::Refused(problem)) if matches!(problem.kind.as_str(), "approval_required" | "outside_window") => Ok(None),
+            Err(Failure::Refused(problem))
+                if matches!(problem.kind.as_str(), "approval_required" | "outside_window") =>
+            {
+                Ok(None)
+            }
             response => response.map(Some),
         }
     }
@@ -58,14 +66,20 @@ impl SubmitArgs {
 
 /// Builds the failure of a change in several batches that can't run now.
 pub(super) fn too_many_batches(changed: u64, way_out: &str) -> Failure {
-    let progress = if changed == 0 { "nothing was changed".to_owned() } else { format!("stopped after {changed} znodes") };
+    let progress = if changed == 0 {
+        "nothing was changed".to_owned()
+    } else {
+        format!("stopped after {changed} znodes")
+    };
     Failure::Blocked(format!(
-        "{progress}: this change has to wait for an approval, the end of a freeze or --at, and is too large for one request. \
-         {way_out}, or ask an administrator to relax the policy meanwhile"
+        "{progress}: this change has to wait for an approval, the end of a freeze or --at, and is \
+         too large for one request. {way_out}, or ask an administrator to relax the policy \
+         meanwhile"
     ))
 }
 
-/// Adds to the failure of a later batch what the earlier ones have done, such as `after 1000 znodes`.
+/// Adds to the failure of a later batch what the earlier ones have done, such as
+/// `after 1000 znodes`.
 pub(super) fn interrupted(failure: Failure, progress: &str) -> Failure {
     let prefix = format!("stopped {progress}; run the command again to continue. The cause");
     match failure {
@@ -85,9 +99,11 @@ pub(super) fn interrupted(failure: Failure, progress: &str) -> Failure {
     }
 }
 
-/// Some znode endpoints of older servers ignore unknown parameters, and would make a scheduled change at once.
+/// Some znode endpoints of older servers ignore unknown parameters, and would make a scheduled
+/// change at once.
 async fn ensure_server_schedules(client: &ApiClient) -> Result<(), Failure> {
-    let response: Result<Value, Failure> = client.get(&["requests"], &[("view", "mine"), ("limit", "1")]).await;
+    let response: Result<Value, Failure> =
+        client.get(&["requests"], &[("view", "mine"), ("limit", "1")]).await;
     match response {
         Err(Failure::Refused(problem)) if problem.status == 404 => {
             Err(Failure::Blocked("this server is too old to schedule changes".into()))

@@ -1,6 +1,7 @@
 //! The addresses at which Menagerie may contact servers outside Kubernetes.
 //!
-//! The check takes the IP address that a name has resolved to, and connections go to that address. So DNS can't lead past it.
+//! The check takes the IP address that a name has resolved to, and connections go to that address.
+//! So DNS can't lead past it.
 
 use std::{fmt, net::IpAddr, str::FromStr};
 
@@ -24,7 +25,8 @@ impl AllowedAddress {
             Self::Subnet(subnet) => subnet.contains(&ip),
             Self::Host(pattern) => {
                 let is_named = pattern.matches_name(host) && Network::Private.admits([ip]);
-                (is_named || pattern.address() == Some(ip)) && pattern.port().is_none_or(|allowed| allowed == port)
+                (is_named || pattern.address() == Some(ip))
+                    && pattern.port().is_none_or(|allowed| allowed == port)
             }
         }
     }
@@ -37,9 +39,15 @@ impl FromStr for AllowedAddress {
         if let Ok(subnet) = text.trim().parse::<IpNet>() {
             return Ok(Self::Subnet(subnet.trunc()));
         }
-        let bracketed = text.trim().parse::<std::net::Ipv6Addr>().map(|address| format!("[{address}]"));
-        let pattern: HostPattern = bracketed.as_deref().unwrap_or(text).parse().map_err(|_| AddressError::NotAPattern)?;
-        if Network::Loopback.admits(pattern.address()) { Ok(Self::Host(pattern)) } else { Err(AddressError::Forbidden) }
+        let bracketed =
+            text.trim().parse::<std::net::Ipv6Addr>().map(|address| format!("[{address}]"));
+        let pattern: HostPattern =
+            bracketed.as_deref().unwrap_or(text).parse().map_err(|_| AddressError::NotAPattern)?;
+        if Network::Loopback.admits(pattern.address()) {
+            Ok(Self::Host(pattern))
+        } else {
+            Err(AddressError::Forbidden)
+        }
     }
 }
 
@@ -60,7 +68,8 @@ pub enum AllowList {
 }
 
 impl AllowList {
-    /// Returns whether `host` may be contacted at `ip`. Link-local and metadata addresses never may.
+    /// Returns whether `host` may be contacted at `ip`. Link-local and metadata addresses never
+    /// may.
     pub fn admits(&self, host: &str, ip: IpAddr, port: u16) -> bool {
         let ip = ip.to_canonical();
         Network::Loopback.admits([ip])
@@ -90,7 +99,11 @@ mod tests {
             ("0.0.0.0/0", "169.254.0.1", "169.254.0.1", 2181, false),
         ] {
             let list = AllowList::Only(vec![entry.parse().unwrap()]);
-            assert_eq!(list.admits(host, ip.parse().unwrap(), port), is_admitted, "{entry} for {host} at {ip}:{port}");
+            assert_eq!(
+                list.admits(host, ip.parse().unwrap(), port),
+                is_admitted,
+                "{entry} for {host} at {ip}:{port}"
+            );
         }
     }
 

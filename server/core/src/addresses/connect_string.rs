@@ -46,11 +46,15 @@ impl FromStr for ConnectString {
         let text = text.trim().trim_matches(['"', '\'']).replace("?backup=", ",");
         let mut hosts = Vec::new();
         let mut chroot = None;
-        for entry in text.split(|c: char| matches!(c, ',' | ';' | '，') || c.is_whitespace()).filter(|entry| !entry.is_empty()) {
+        for entry in text
+            .split(|c: char| matches!(c, ',' | ';' | '，') || c.is_whitespace())
+            .filter(|entry| !entry.is_empty())
+        {
             let entry = strip_scheme(entry);
             let (server, path) = entry.split_at(entry.find('/').unwrap_or(entry.len()));
             let path = parse_chroot(path)?;
-            // It may be repeated after each host, but a host after it could also be the rest of a path.
+            // It may be repeated after each host, but a host after it could also be the rest of a
+            // path.
             if chroot.is_some() && chroot != path {
                 return Err(AddressError::BadChroot);
             }
@@ -71,7 +75,9 @@ impl FromStr for ConnectString {
 }
 
 fn strip_scheme(entry: &str) -> &str {
-    let has_scheme = |scheme: &&str| entry.get(..scheme.len()).is_some_and(|start| start.eq_ignore_ascii_case(scheme));
+    let has_scheme = |scheme: &&str| {
+        entry.get(..scheme.len()).is_some_and(|start| start.eq_ignore_ascii_case(scheme))
+    };
     SCHEMES.into_iter().find(has_scheme).map_or(entry, |scheme| &entry[scheme.len()..])
 }
 
@@ -88,17 +94,21 @@ fn parse_server(text: &str) -> Result<HostPort, AddressError> {
     let (host, port) = split_port(text);
     let host = normalize_host(host).ok_or_else(|| AddressError::NotAHost(quote(text)))?;
     let port = match port {
-        Some(port) => port.parse::<NonZeroU16>().map_err(|_| AddressError::NotAPort(quote(port)))?.get(),
+        Some(port) => {
+            port.parse::<NonZeroU16>().map_err(|_| AddressError::NotAPort(quote(port)))?.get()
+        }
         None => DEFAULT_PORT,
     };
     Ok(HostPort { host, port })
 }
 
-/// Like ZooKeeper's client, takes the end of `::1:2181` for a port. It does so only if the rest is an address and the port has four digits.
+/// Like ZooKeeper's client, takes the end of `::1:2181` for a port. It does so only if the rest is
+/// an address and the port has four digits.
 fn split_port(text: &str) -> (&str, Option<&str>) {
     let Some((host, port)) = text.rsplit_once(':') else { return (text, None) };
     let is_bare_ipv6 = host.contains(':') && !host.ends_with(']');
-    let ends_in_port = port.len() >= 4 && port.parse::<u16>().is_ok() && host.parse::<Ipv6Addr>().is_ok();
+    let ends_in_port =
+        port.len() >= 4 && port.parse::<u16>().is_ok() && host.parse::<Ipv6Addr>().is_ok();
     if is_bare_ipv6 && !ends_in_port { (text, None) } else { (host, Some(port)) }
 }
 
@@ -109,9 +119,16 @@ fn normalize_host(text: &str) -> Option<String> {
     }
     let name = text.strip_suffix('.').unwrap_or(text).to_ascii_lowercase();
     // Docker Compose gives containers names with underscores.
-    let is_label = |label: &str| !label.is_empty() && label.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
+    let is_label = |label: &str| {
+        !label.is_empty()
+            && label.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_')
+    };
     let is_numeric = name.chars().all(|c| c.is_ascii_digit() || c == '.');
-    let is_valid = if is_numeric { name.parse::<Ipv4Addr>().is_ok() } else { name.len() <= MAX_NAME_LEN && name.split('.').all(is_label) };
+    let is_valid = if is_numeric {
+        name.parse::<Ipv4Addr>().is_ok()
+    } else {
+        name.len() <= MAX_NAME_LEN && name.split('.').all(is_label)
+    };
     is_valid.then_some(name)
 }
 
@@ -149,10 +166,17 @@ mod tests {
             ("zk://10.0.0.1:2181,10.0.0.2/mesos", "10.0.0.1:2181,10.0.0.2:2181/mesos"),
             ("ZooKeeper://a,zookeeper://b", "a:2181,b:2181"),
             ("zookeeper://a:2181?backup=b:2181,c", "a:2181,b:2181,c:2181"),
-            ("[2001:DB8::1]:2182,[::1],2001:db8::2,::1:2183", "[2001:db8::1]:2182,[::1]:2181,[2001:db8::2]:2181,[::1]:2183"),
+            (
+                "[2001:DB8::1]:2182,[::1],2001:db8::2,::1:2183",
+                "[2001:db8::1]:2182,[::1]:2181,[2001:db8::2]:2181,[::1]:2183",
+            ),
             ("project_zookeeper_1", "project_zookeeper_1:2181"),
         ] {
-            assert_eq!(text.parse::<ConnectString>().map(|parsed| parsed.to_string()).as_deref(), Ok(expected), "{text}");
+            assert_eq!(
+                text.parse::<ConnectString>().map(|parsed| parsed.to_string()).as_deref(),
+                Ok(expected),
+                "{text}"
+            );
         }
     }
 

@@ -18,7 +18,8 @@ fn utc(time: &str) -> Timestamp {
     Timestamp::from_ms(format!("{time}Z").parse::<jiff::Timestamp>().unwrap().as_millisecond())
 }
 
-/// Each case has the time in UTC, the change's minutes, and its start: `now`, `never` or a time in UTC.
+/// Each case has the time in UTC, the change's minutes, and its start: `now`, `never` or a time in
+/// UTC.
 #[track_caller]
 fn assert_starts(policies: &[Policy], cases: &[(&str, u32, &str)]) {
     for &(at, minutes, start) in cases {
@@ -28,8 +29,13 @@ fn assert_starts(policies: &[Policy], cases: &[(&str, u32, &str)]) {
             time => Timing::WaitsUntil(utc(time)),
         };
         assert_eq!(timing(policies, ALL, minutes * 60, utc(at)), expected, "{minutes} min at {at}");
-        let mut results = policies.iter().flat_map(|policy| checks(policy, ALL, minutes * 60, utc(at)));
-        assert_eq!(results.all(|check| check.result == CheckResult::Passes), start == "now", "checks of {minutes} min at {at}");
+        let mut results =
+            policies.iter().flat_map(|policy| checks(policy, ALL, minutes * 60, utc(at)));
+        assert_eq!(
+            results.all(|check| check.result == CheckResult::Passes),
+            start == "now",
+            "checks of {minutes} min at {at}"
+        );
     }
 }
 
@@ -49,25 +55,43 @@ fn estimate_must_fit_into_window() {
 
 #[test]
 fn overnight_window_belongs_to_day_it_opens() {
-    let cases = [("2027-01-03T01:00", 5, "2027-01-03T22:00"), ("2027-01-04T01:00", 60, "now"), ("2027-01-04T23:00", 5, "2027-01-10T22:00")];
+    let cases = [
+        ("2027-01-03T01:00", 5, "2027-01-03T22:00"),
+        ("2027-01-04T01:00", 60, "now"),
+        ("2027-01-04T23:00", 5, "2027-01-10T22:00"),
+    ];
     assert_starts(&[policy("UTC", &["Sun 22:00-02:00"], &[])], &cases);
 }
 
 #[test]
 fn weekday_is_local_on_both_sides_of_date_line() {
-    assert_starts(&[policy("Pacific/Kiritimati", &["Mon 00:00-01:00"], &[])], &[("2027-01-03T10:00", 60, "now")]);
-    assert_starts(&[policy("Pacific/Pago_Pago", &["Mon 23:00-22:00"], &[])], &[("2027-01-06T08:00", 60, "now")]);
+    assert_starts(
+        &[policy("Pacific/Kiritimati", &["Mon 00:00-01:00"], &[])],
+        &[("2027-01-03T10:00", 60, "now")],
+    );
+    assert_starts(
+        &[policy("Pacific/Pago_Pago", &["Mon 23:00-22:00"], &[])],
+        &[("2027-01-06T08:00", 60, "now")],
+    );
 }
 
 #[test]
 fn touching_windows_count_as_one() {
-    let joined = policy("UTC", &["Tue 00:30-02:00", "Mon 23:00-24:00", "Tue 00:00-01:00", "Tue 00:10-00:20"], &[]);
-    assert_starts(&[joined], &[("2027-01-04T23:00", 180, "now"), ("2027-01-04T23:00", 181, "never")]);
+    let joined = policy(
+        "UTC",
+        &["Tue 00:30-02:00", "Mon 23:00-24:00", "Tue 00:00-01:00", "Tue 00:10-00:20"],
+        &[],
+    );
+    assert_starts(
+        &[joined],
+        &[("2027-01-04T23:00", 180, "now"), ("2027-01-04T23:00", 181, "never")],
+    );
     let always = policy("America/Santiago", &["Mon-Sun 00:00-24:00"], &[]);
     assert_starts(&[always], &[("2027-01-04T23:59", 365 * 24 * 60, "now")]);
 }
 
-// Berlin skips from 02:00 to 03:00 at 2027-03-28T01:00Z, and repeats that hour from 2027-10-31T01:00Z.
+// Berlin skips from 02:00 to 03:00 at 2027-03-28T01:00Z, and repeats that hour from
+// 2027-10-31T01:00Z.
 #[test]
 fn window_follows_wall_clock_across_daylight_saving() {
     let cases = [
@@ -87,23 +111,41 @@ fn skipped_hour_shortens_window() {
         ("Sun 01:00-02:30", 61, "2027-04-03T23:00"),
         ("Sun 02:00-03:00", 0, "2027-04-04T00:00"),
     ] {
-        assert_starts(&[policy("Europe/Berlin", &[window], &[])], &[("2027-03-27T12:00", minutes, start)]);
+        assert_starts(
+            &[policy("Europe/Berlin", &[window], &[])],
+            &[("2027-03-27T12:00", minutes, start)],
+        );
     }
 }
 
 #[test]
 fn repeated_hour_lengthens_window_but_never_reopens_it() {
-    assert_starts(&[policy("Europe/Berlin", &["Sun 02:00-03:00"], &[])], &[("2027-10-31T00:00", 120, "now")]);
+    assert_starts(
+        &[policy("Europe/Berlin", &["Sun 02:00-03:00"], &[])],
+        &[("2027-10-31T00:00", 120, "now")],
+    );
     let cases = [("2027-10-31T00:15", 5, "now"), ("2027-10-31T01:15", 5, "2027-11-07T01:00")];
     assert_starts(&[policy("Europe/Berlin", &["Sun 02:00-02:30"], &[])], &cases);
 }
 
 #[test]
 fn windows_of_several_zones_intersect() {
-    let offices = [policy("Europe/Berlin", &["Mon-Fri 09:00-17:00"], &[]), policy("America/New_York", &["Mon-Fri 09:00-17:00"], &[])];
+    let offices = [
+        policy("Europe/Berlin", &["Mon-Fri 09:00-17:00"], &[]),
+        policy("America/New_York", &["Mon-Fri 09:00-17:00"], &[]),
+    ];
     // They share two hours, and three while only New York is on summer time.
-    assert_starts(&offices, &[("2027-01-04T09:00", 120, "2027-01-04T14:00"), ("2027-01-04T09:00", 150, "2027-03-15T13:00")]);
-    let disjoint = [policy("UTC", &["Mon 09:00-17:00"], &[]), policy("Asia/Shanghai", &["Mon 09:00-17:00"], &[])];
+    assert_starts(
+        &offices,
+        &[
+            ("2027-01-04T09:00", 120, "2027-01-04T14:00"),
+            ("2027-01-04T09:00", 150, "2027-03-15T13:00"),
+        ],
+    );
+    let disjoint = [
+        policy("UTC", &["Mon 09:00-17:00"], &[]),
+        policy("Asia/Shanghai", &["Mon 09:00-17:00"], &[]),
+    ];
     assert_starts(&disjoint, &[("2027-01-04T09:00", 0, "never")]);
 }
 
@@ -120,9 +162,21 @@ fn freeze_covers_whole_local_days() {
 
 #[test]
 fn freezes_win_over_windows() {
-    let policies = [policy("UTC", &["Mon 09:00-11:00"], &["2027-01-04"]), policy("UTC", &[], &["2027-01-10..2027-01-11T10:00"])];
-    assert_starts(&policies, &[("2027-01-04T09:00", 60, "2027-01-11T10:00"), ("2027-01-04T09:00", 61, "2027-01-18T09:00")]);
-    assert_starts(&[policy("UTC", &[], &["2027-01-01..2999-12-31"])], &[("2027-01-04T09:00", 1, "never")]);
+    let policies = [
+        policy("UTC", &["Mon 09:00-11:00"], &["2027-01-04"]),
+        policy("UTC", &[], &["2027-01-10..2027-01-11T10:00"]),
+    ];
+    assert_starts(
+        &policies,
+        &[
+            ("2027-01-04T09:00", 60, "2027-01-11T10:00"),
+            ("2027-01-04T09:00", 61, "2027-01-18T09:00"),
+        ],
+    );
+    assert_starts(
+        &[policy("UTC", &[], &["2027-01-01..2999-12-31"])],
+        &[("2027-01-04T09:00", 1, "never")],
+    );
 }
 
 #[test]
@@ -151,17 +205,24 @@ fn time_zone_name_restores_spelling() {
     assert_eq!(["", "CEST", "+02:00", "Etc/Unknown"].map(time_zone_name), [None, None, None, None]);
 }
 
-/// Returns the first quarter of an hour that starts `length` open ones, found by watching the wall clock for 16 days.
+/// Returns the first quarter of an hour that starts `length` open ones, found by watching the wall
+/// clock for 16 days.
 fn scan(policy: &Policy, from: Timestamp, length: usize) -> Option<Timestamp> {
     let zone = TimeZone::get(&policy.time_zone).unwrap();
     let mut reached = jiff::civil::DateTime::MIN;
     let mut run = Vec::new();
     for at in (-8..16 * 96).map(|quarter| from.plus_ms(quarter * 15 * MINUTE)) {
-        let wall_time = |at: Timestamp| zone.to_datetime(jiff::Timestamp::from_millisecond(at.ms()).unwrap());
+        let wall_time =
+            |at: Timestamp| zone.to_datetime(jiff::Timestamp::from_millisecond(at.ms()).unwrap());
         reached = reached.max(wall_time(at));
         let today = reached.weekday().to_monday_zero_offset() as usize;
         let minute = reached.hour() as u16 * 60 + reached.minute() as u16;
-        let is_open = |day, minute: u16| policy.windows.iter().any(|window| window.opens_on(day) && window.minutes().contains(&minute));
+        let is_open = |day, minute: u16| {
+            policy
+                .windows
+                .iter()
+                .any(|window| window.opens_on(day) && window.minutes().contains(&minute))
+        };
         if at >= from && (is_open(today, minute) || is_open((today + 6) % 7, minute + 24 * 60)) {
             run.push(at);
         } else {
@@ -199,7 +260,8 @@ proptest! {
     }
 
     #[test]
-    fn parsed_window_round_trips(text in "((mon|Wed|Sunday)[,-]){0,3}(Tue|sat) ?[0-2]?[0-9]:[0-6]0 ?[-–][0-2][0-9]:[0-6]0|\\PC{0,24}") {
+    fn parsed_window_round_trips(text in "((mon|Wed|Sunday)[,-]){0,3}(Tue|sat) ?[0-2]?[0-9]:[0-6]0 \
+        ?[-–][0-2][0-9]:[0-6]0|\\PC{0,24}") {
         if let Ok(window) = text.parse::<Window>() {
             prop_assert_eq!(window.to_string().parse::<Window>(), Ok(window));
         }

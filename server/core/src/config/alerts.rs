@@ -55,7 +55,8 @@ pub struct ReceiverConfig {
     pub from: String,
     /// The list of e-mail recipients.
     pub to: Vec<String>,
-    /// The scopes to notify about: a list of `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`. Empty means the whole fleet.
+    /// The scopes to notify about: a list of `cluster`, `cluster/namespace` or
+    /// `cluster/namespace/ensemble`. Empty means the whole fleet.
     pub ensembles: Vec<Scope>,
     /// Selects ensembles within those scopes by their labels, such as `tier=prod,!muted`.
     pub labels: Selector,
@@ -65,8 +66,9 @@ pub struct ReceiverConfig {
     pub language: Option<String>,
     /// The `from`, `to` and `time_zone` of the hours during which warnings wait.
     pub quiet: Option<QuietHours>,
-    /// A list of [topics](../monitoring/receivers.md): `alerts`, `requests`, `operations`, `audit`. If absent, it gets alerts. A chat or
-    /// e-mail receiver that filters by neither severity nor labels then also gets requests.
+    /// A list of [topics](../monitoring/receivers.md): `alerts`, `requests`, `operations`, `audit`.
+    /// If absent, it gets alerts. A chat or e-mail receiver that filters by neither severity nor
+    /// labels then also gets requests.
     pub topics: Option<Vec<Topic>>,
     /// The hosts that a console receiver is restricted to. `None` for a receiver from the file.
     #[serde(skip)]
@@ -96,32 +98,68 @@ impl AlertsConfig {
     pub(super) fn validate(&self) -> Result<(), ConfigError> {
         for (i, receiver) in self.receivers.iter().enumerate() {
             let key = |name: &str| format!("alerts.receivers[{i}].{name}");
-            if check_label(&receiver.name, 63).is_err() || self.receivers[..i].iter().any(|other| other.name == receiver.name) {
-                return Err(invalid(key("name"), "must be unique and contain only a–z, 0–9 and `-`"));
+            if check_label(&receiver.name, 63).is_err()
+                || self.receivers[..i].iter().any(|other| other.name == receiver.name)
+            {
+                return Err(invalid(
+                    key("name"),
+                    "must be unique and contain only a–z, 0–9 and `-`",
+                ));
             }
-            oidc::require_one_source(&key("url"), receiver.url.as_ref(), receiver.url_file.as_deref())?;
+            oidc::require_one_source(
+                &key("url"),
+                receiver.url.as_ref(),
+                receiver.url_file.as_deref(),
+            )?;
             receiver.read_url(&key("url"))?;
-            if !receiver.read_more_urls(&key("more_urls"))?.is_empty() && receiver.kind != ReceiverKind::Alertmanager {
-                return Err(invalid(key("more_urls"), "is only for `alertmanager`; add another receiver"));
+            if !receiver.read_more_urls(&key("more_urls"))?.is_empty()
+                && receiver.kind != ReceiverKind::Alertmanager
+            {
+                return Err(invalid(
+                    key("more_urls"),
+                    "is only for `alertmanager`; add another receiver",
+                ));
             }
             if receiver.kind == ReceiverKind::Webhook || receiver.secret.is_some() {
-                oidc::require_one_source(&key("secret"), receiver.secret.as_ref(), receiver.secret_file.as_deref())?;
+                oidc::require_one_source(
+                    &key("secret"),
+                    receiver.secret.as_ref(),
+                    receiver.secret_file.as_deref(),
+                )?;
             }
             receiver.read_secret(&key("secret"))?;
             if receiver.language.as_deref().is_some_and(|tag| Language::from_tag(tag).is_none()) {
                 return Err(invalid(key("language"), "must be `en` or `zh-Hans`"));
             }
             if receiver.ensembles.iter().any(|scope| scope.path().is_some()) {
-                return Err(invalid(key("ensembles"), "must not contain a path, because alerts apply to whole ensembles"));
+                return Err(invalid(
+                    key("ensembles"),
+                    "must not contain a path, because alerts apply to whole ensembles",
+                ));
             }
-            if let Some(topic) = receiver.topics().iter().find(|topic| !receiver.kind.supports(**topic)) {
-                return Err(invalid(key("topics"), format!("`{}` can't take `{}`; use a webhook", receiver.kind.as_str(), topic.key())));
+            if let Some(topic) =
+                receiver.topics().iter().find(|topic| !receiver.kind.supports(**topic))
+            {
+                return Err(invalid(
+                    key("topics"),
+                    format!(
+                        "`{}` can't take `{}`; use a webhook",
+                        receiver.kind.as_str(),
+                        topic.key()
+                    ),
+                ));
             }
-            for (name, mailboxes) in [("from", std::slice::from_ref(&receiver.from)), ("to", &receiver.to)] {
+            for (name, mailboxes) in
+                [("from", std::slice::from_ref(&receiver.from)), ("to", &receiver.to)]
+            {
                 if receiver.kind == ReceiverKind::Email
-                    && (mailboxes.is_empty() || mailboxes.iter().any(|mailbox| mailbox.parse::<Mailbox>().is_err()))
+                    && (mailboxes.is_empty()
+                        || mailboxes.iter().any(|mailbox| mailbox.parse::<Mailbox>().is_err()))
                 {
-                    return Err(invalid(key(name), "needs an e-mail address like ops@example.com; `to` is a list of them"));
+                    return Err(invalid(
+                        key(name),
+                        "needs an e-mail address like ops@example.com; `to` is a list of them",
+                    ));
                 }
             }
         }
@@ -130,12 +168,15 @@ impl AlertsConfig {
 }
 
 impl ReceiverConfig {
-    /// Returns the topics. By default, requests go only to people who take every alert of their scopes: a program or a pager must opt in.
+    /// Returns the topics. By default, requests go only to people who take every alert of their
+    /// scopes: a program or a pager must opt in.
     pub fn topics(&self) -> &[Topic] {
         let takes_every_alert = self.severity == Severity::Warning && self.labels.is_empty();
         match &self.topics {
             Some(topics) => topics,
-            None if self.kind.is_for_people() && takes_every_alert => &[Topic::Alerts, Topic::Requests],
+            None if self.kind.is_for_people() && takes_every_alert => {
+                &[Topic::Alerts, Topic::Requests]
+            }
             None => &[Topic::Alerts],
         }
     }
@@ -155,10 +196,16 @@ impl ReceiverConfig {
     }
 
     fn parse_url(&self, key: &str, text: &SecretString) -> Result<Url, ConfigError> {
-        let schemes = if self.kind == ReceiverKind::Email { ["smtp", "smtps"] } else { ["http", "https"] };
+        let schemes =
+            if self.kind == ReceiverKind::Email { ["smtp", "smtps"] } else { ["http", "https"] };
         let url = Url::parse(text.expose_secret()).ok();
         let url = url.filter(|url| schemes.contains(&url.scheme()) && url.has_host());
-        url.ok_or_else(|| invalid(key, format!("must be a URL that starts with {}:// or {}://", schemes[0], schemes[1])))
+        url.ok_or_else(|| {
+            invalid(
+                key,
+                format!("must be a URL that starts with {}:// or {}://", schemes[0], schemes[1]),
+            )
+        })
     }
 
     /// Reads the current secret, if one is configured.
@@ -171,8 +218,15 @@ impl ReceiverConfig {
 
 impl QuietHours {
     pub fn contains(&self, now: Timestamp) -> bool {
-        let time = self.time_zone.to_datetime(jiff::Timestamp::from_millisecond(now.ms()).unwrap_or_default()).time();
-        if self.from <= self.to { self.from <= time && time < self.to } else { self.from <= time || time < self.to }
+        let time = self
+            .time_zone
+            .to_datetime(jiff::Timestamp::from_millisecond(now.ms()).unwrap_or_default())
+            .time();
+        if self.from <= self.to {
+            self.from <= time && time < self.to
+        } else {
+            self.from <= time || time < self.to
+        }
     }
 }
 

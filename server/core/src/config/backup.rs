@@ -35,9 +35,11 @@ pub struct BackupConfig {
     pub max_minutes: u16,
     /// Maximum compressed size. A larger backup fails, and is tried again after an hour.
     pub max_mib: u32,
-    /// The scopes that always get portable backups: `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
+    /// The scopes that always get portable backups: `*`, `cluster`, `cluster/namespace` or
+    /// `cluster/namespace/ensemble`.
     pub ensembles: Vec<Scope>,
-    /// The scopes in which administrators and policies can [turn on backups](../backups/overview.md), in the same form.
+    /// The scopes in which administrators and policies can [turn on
+    /// backups](../backups/overview.md), in the same form.
     pub allow_modes: Vec<Scope>,
     /// [Exact backups](../backups/exact.md).
     pub exact: ExactBackupConfig,
@@ -47,24 +49,33 @@ pub struct BackupConfig {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ExactBackupConfig {
-    /// The scopes that get exact backups, in the form of `backup.ensembles`. None by default, because it takes a Kubernetes role of its
-    /// own.
+    /// The scopes that get exact backups, in the form of `backup.ensembles`. None by default,
+    /// because it takes a Kubernetes role of its own.
     pub ensembles: Vec<Scope>,
     /// The scopes among them whose transaction logs are shipped.
     pub ship_logs: Vec<Scope>,
     /// Interval at which the logs are shipped.
     pub ship_every_s: u16,
-    /// A file with one secret per line, read at each use. The first encrypts all backups, also the portable ones.
+    /// A file with one secret per line, read at each use. The first encrypts all backups, also the
+    /// portable ones.
     pub key_file: Option<PathBuf>,
     /// Inline alternative to `key_file`, intended for the environment.
     pub key: Option<SecretString>,
-    /// How many [uploaded backups](../backups/store.md) an ensemble may have, because retention removes none.
+    /// How many [uploaded backups](../backups/store.md) an ensemble may have, because retention
+    /// removes none.
     pub max_uploads: u8,
 }
 
 impl Default for ExactBackupConfig {
     fn default() -> Self {
-        Self { ensembles: Vec::new(), ship_logs: Vec::new(), ship_every_s: 60, key_file: None, key: None, max_uploads: 3 }
+        Self {
+            ensembles: Vec::new(),
+            ship_logs: Vec::new(),
+            ship_every_s: 60,
+            key_file: None,
+            key: None,
+            max_uploads: 3,
+        }
     }
 }
 
@@ -75,7 +86,9 @@ impl ExactBackupConfig {
 
     /// Reads the current secrets, if any are configured.
     pub fn read_key(&self) -> Result<Option<SecretString>, ConfigError> {
-        self.has_key().then(|| oidc::read_secret(EXACT_KEY, self.key.as_ref(), self.key_file.as_deref())).transpose()
+        self.has_key()
+            .then(|| oidc::read_secret(EXACT_KEY, self.key.as_ref(), self.key_file.as_deref()))
+            .transpose()
     }
 
     fn validate(&self, has_store: bool) -> Result<(), ConfigError> {
@@ -86,7 +99,10 @@ impl ExactBackupConfig {
             return Err(invalid("backup.exact.ship_logs", "needs `backup.exact.ensembles`"));
         }
         if self.ship_every_s < MIN_SHIP_INTERVAL_S {
-            return Err(invalid("backup.exact.ship_every_s", format!("must be at least {MIN_SHIP_INTERVAL_S}")));
+            return Err(invalid(
+                "backup.exact.ship_every_s",
+                format!("must be at least {MIN_SHIP_INTERVAL_S}"),
+            ));
         }
         if self.key.is_some() {
             oidc::require_one_source(EXACT_KEY, self.key.as_ref(), self.key_file.as_deref())?;
@@ -109,7 +125,8 @@ pub struct S3Config {
     pub region: Option<String>,
     /// Whether the bucket name goes in the host name rather than the path.
     pub virtual_hosted: bool,
-    /// Whether uploads carry a checksum, which a bucket with Object Lock requires. If absent, only Amazon S3 gets one.
+    /// Whether uploads carry a checksum, which a bucket with Object Lock requires. If absent, only
+    /// Amazon S3 gets one.
     pub checksums: Option<bool>,
     /// The access key; empty to use the [identity of the pod](../backups/portable.md) or instance.
     pub access_key_id: String,
@@ -143,7 +160,8 @@ pub struct AzureConfig {
     pub prefix: String,
     /// The account's URL; empty for Azure's public cloud.
     pub endpoint: String,
-    /// A file that holds the account's key; without a key, the identity of the pod or instance is used.
+    /// A file that holds the account's key; without a key, the identity of the pod or instance is
+    /// used.
     pub access_key_file: Option<PathBuf>,
     /// Inline alternative to `access_key_file`, intended for the environment.
     pub access_key: Option<SecretString>,
@@ -175,14 +193,24 @@ impl BackupConfig {
 
     pub(super) fn validate(&self) -> Result<(), ConfigError> {
         if self.max_minutes == 0 || self.max_mib == 0 {
-            return Err(invalid(if self.max_mib == 0 { "backup.max_mib" } else { "backup.max_minutes" }, "must be above zero"));
+            return Err(invalid(
+                if self.max_mib == 0 { "backup.max_mib" } else { "backup.max_minutes" },
+                "must be above zero",
+            ));
         }
-        let stores =
-            [("folder", self.folder.is_some()), ("s3", self.s3.is_some()), ("gcs", self.gcs.is_some()), ("azure", self.azure.is_some())];
+        let stores = [
+            ("folder", self.folder.is_some()),
+            ("s3", self.s3.is_some()),
+            ("gcs", self.gcs.is_some()),
+            ("azure", self.azure.is_some()),
+        ];
         self.exact.validate(stores.iter().any(|(_, is_set)| *is_set))?;
         let mut configured = stores.into_iter().filter_map(|(key, is_set)| is_set.then_some(key));
         if let (Some(first), Some(second)) = (configured.next(), configured.next()) {
-            return Err(invalid(format!("backup.{second}"), format!("conflicts with `backup.{first}`: choose one")));
+            return Err(invalid(
+                format!("backup.{second}"),
+                format!("conflicts with `backup.{first}`: choose one"),
+            ));
         }
         if let Some(s3) = &self.s3 {
             s3.url()?;
@@ -190,7 +218,11 @@ impl BackupConfig {
             match (s3.access_key_id.trim().is_empty(), s3.has_secret()) {
                 (true, true) => return Err(invalid("backup.s3.access_key_id", "is empty")),
                 (true, false) => {}
-                (false, _) => oidc::require_one_source(S3_SECRET, s3.secret_access_key.as_ref(), s3.secret_access_key_file.as_deref())?,
+                (false, _) => oidc::require_one_source(
+                    S3_SECRET,
+                    s3.secret_access_key.as_ref(),
+                    s3.secret_access_key_file.as_deref(),
+                )?,
             }
         }
         if let Some(gcs) = &self.gcs {
@@ -201,7 +233,11 @@ impl BackupConfig {
             validate_name("azure", "account", &azure.account)?;
             validate_name("azure", "container", &azure.container)?;
             if azure.access_key.is_some() {
-                oidc::require_one_source(AZURE_KEY, azure.access_key.as_ref(), azure.access_key_file.as_deref())?;
+                oidc::require_one_source(
+                    AZURE_KEY,
+                    azure.access_key.as_ref(),
+                    azure.access_key_file.as_deref(),
+                )?;
             }
         }
         Ok(())
@@ -216,14 +252,23 @@ impl S3Config {
 
     /// Returns whether uploads carry a checksum. Not every compatible store knows the header.
     pub fn sends_checksums(&self) -> Result<bool, ConfigError> {
-        let is_amazon = |host: &str| host.ends_with(".amazonaws.com") || host.ends_with(".amazonaws.com.cn");
-        Ok(self.checksums.unwrap_or(self.url()?.is_none_or(|url| url.host_str().is_some_and(is_amazon))))
+        let is_amazon =
+            |host: &str| host.ends_with(".amazonaws.com") || host.ends_with(".amazonaws.com.cn");
+        Ok(self
+            .checksums
+            .unwrap_or(self.url()?.is_none_or(|url| url.host_str().is_some_and(is_amazon))))
     }
 
     /// Reads the current secret, if one is configured.
     pub fn read_secret(&self) -> Result<Option<SecretString>, ConfigError> {
         self.has_secret()
-            .then(|| oidc::read_secret(S3_SECRET, self.secret_access_key.as_ref(), self.secret_access_key_file.as_deref()))
+            .then(|| {
+                oidc::read_secret(
+                    S3_SECRET,
+                    self.secret_access_key.as_ref(),
+                    self.secret_access_key_file.as_deref(),
+                )
+            })
             .transpose()
     }
 
@@ -241,7 +286,15 @@ impl AzureConfig {
     /// Reads the current key, if one is configured.
     pub fn read_key(&self) -> Result<Option<SecretString>, ConfigError> {
         let has_key = self.access_key.is_some() || self.access_key_file.is_some();
-        has_key.then(|| oidc::read_secret(AZURE_KEY, self.access_key.as_ref(), self.access_key_file.as_deref())).transpose()
+        has_key
+            .then(|| {
+                oidc::read_secret(
+                    AZURE_KEY,
+                    self.access_key.as_ref(),
+                    self.access_key_file.as_deref(),
+                )
+            })
+            .transpose()
     }
 }
 
@@ -259,7 +312,9 @@ fn parse_endpoint(key: &str, endpoint: &str) -> Result<Option<Url>, ConfigError>
     if endpoint.is_empty() {
         return Ok(None);
     }
-    let url = Url::parse(endpoint).ok().filter(|url| ["http", "https"].contains(&url.scheme()) && url.username().is_empty());
+    let url = Url::parse(endpoint)
+        .ok()
+        .filter(|url| ["http", "https"].contains(&url.scheme()) && url.username().is_empty());
     url.map(Some).ok_or_else(|| invalid(key, "must be a URL like https://s3.example"))
 }
 

@@ -10,14 +10,16 @@ use super::ProbeConfig;
 const OCCASIONAL_REQUESTS: u32 = 5;
 /// Minimum requests per minute allowed for a member that is unhealthy or part of an operation.
 const MIN_SUSTAINED_RATE: u32 = 300;
-/// Allowance above the sustained rate: one burst, the rest of the poll that exhausts it, and diagnostics.
+/// Allowance above the sustained rate: one burst, the rest of the poll that exhausts it, and
+/// diagnostics.
 const SLACK: u32 = 60;
 
 impl ProbeConfig {
     /// Maximum number of back-to-back requests.
     pub const BURST: u32 = 20;
 
-    /// Returns an ensemble's budget. The idle figure includes querying the leader for the voting view.
+    /// Returns an ensemble's budget. The idle figure includes querying the leader for the voting
+    /// view.
     pub fn budget(&self, members: usize) -> Budget {
         let members = u32::try_from(members).unwrap_or(u32::MAX);
         Budget {
@@ -32,7 +34,9 @@ impl ProbeConfig {
     }
 
     fn idle_rate(&self) -> u32 {
-        polls_per_minute(self.srvr_interval_ms) + polls_per_minute(self.mntr_interval_ms) + OCCASIONAL_REQUESTS
+        polls_per_minute(self.srvr_interval_ms)
+            + polls_per_minute(self.mntr_interval_ms)
+            + OCCASIONAL_REQUESTS
     }
 
     fn sustained_rate(&self) -> u32 {

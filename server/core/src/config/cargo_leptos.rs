@@ -18,7 +18,8 @@ impl CargoLeptos {
         Some(Self {
             site_root: read("LEPTOS_SITE_ROOT")?.into(),
             listen: read("LEPTOS_SITE_ADDR")?.parse().ok()?,
-            reload_port: read("LEPTOS_WATCH").and_then(|_| read("LEPTOS_RELOAD_PORT")?.parse().ok()),
+            reload_port: read("LEPTOS_WATCH")
+                .and_then(|_| read("LEPTOS_RELOAD_PORT")?.parse().ok()),
         })
     }
 }

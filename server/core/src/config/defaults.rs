@@ -4,11 +4,19 @@ use std::net::SocketAddr;
 
 use menagerie_model::{actions::create::VersionOffer, ensemble::driver::DriverKind};
 
-use super::{HistoryConfig, LimitsConfig, LogConfig, LogFormat, OperationConfig, ProbeConfig, SessionConfig, ZnodesConfig};
+use super::{
+    HistoryConfig, LimitsConfig, LogConfig, LogFormat, OperationConfig, ProbeConfig, SessionConfig,
+    ZnodesConfig,
+};
 
 impl Default for SessionConfig {
     fn default() -> Self {
-        Self { secure_cookie: true, trust_forwarded_for: false, idle_minutes: 60, longest_hours: 12 }
+        Self {
+            secure_cookie: true,
+            trust_forwarded_for: false,
+            idle_minutes: 60,
+            longest_hours: 12,
+        }
     }
 }
 
@@ -50,10 +58,15 @@ impl Default for ZnodesConfig {
     }
 }
 
-/// `kube_client` is off because it logs every failed request, and the caller already reports the failure once.
+/// `kube_client` is off because it logs every failed request, and the caller already reports the
+/// failure once.
 impl Default for LogConfig {
     fn default() -> Self {
-        Self { format: LogFormat::Json, filter: "info,kube_runtime=warn,kube_client=off,zookeeper_client=warn".into(), audit: false }
+        Self {
+            format: LogFormat::Json,
+            filter: "info,kube_runtime=warn,kube_client=off,zookeeper_client=warn".into(),
+            audit: false,
+        }
     }
 }
 
@@ -76,8 +89,13 @@ pub(super) fn opensaola_namespace() -> String {
 
 /// Returns the supported versions that have an official image.
 pub(super) fn versions() -> Vec<VersionOffer> {
-    // The first is the default. All but 3.9.7 and 3.8.8 have known vulnerabilities, and remain for API clients that request them.
+    // The first is the default. All but 3.9.7 and 3.8.8 have known vulnerabilities, and remain for
+    // API clients that request them.
     ["3.9.7", "3.9.5", "3.9.4", "3.8.8", "3.8.6"]
-        .map(|v| VersionOffer { version: v.into(), image: format!("docker.io/library/zookeeper:{v}"), driver: DriverKind::StatefulSet })
+        .map(|v| VersionOffer {
+            version: v.into(),
+            image: format!("docker.io/library/zookeeper:{v}"),
+            driver: DriverKind::StatefulSet,
+        })
         .into()
 }

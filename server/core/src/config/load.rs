@@ -1,4 +1,5 @@
-//! Loads the configuration from a file, the environment and flags. Later sources override earlier ones.
+//! Loads the configuration from a file, the environment and flags. Later sources override earlier
+//! ones.
 
 use std::{
     net::SocketAddr,
@@ -12,8 +13,8 @@ use figment::{
 use secrecy::SecretString;
 
 use super::{
-    ClusterConfig, Config, ConfigError, FirstAdminConfig, LimitsConfig, LogConfig, LogFormat, OperationConfig, ProbeConfig, SessionConfig,
-    environment::Environment, toml_format::Toml,
+    ClusterConfig, Config, ConfigError, FirstAdminConfig, LimitsConfig, LogConfig, LogFormat,
+    OperationConfig, ProbeConfig, SessionConfig, environment::Environment, toml_format::Toml,
 };
 
 impl ClusterConfig {
@@ -65,8 +66,13 @@ impl Config {
         Ok(config)
     }
 
-    /// Returns the configuration for a user's own machine: plain HTTP, little logging, and an administrator who signs in with a link.
-    pub fn single_user(listen: SocketAddr, database_url: SecretString, clusters: Vec<ClusterConfig>) -> Self {
+    /// Returns the configuration for a user's own machine: plain HTTP, little logging, and an
+    /// administrator who signs in with a link.
+    pub fn single_user(
+        listen: SocketAddr,
+        database_url: SecretString,
+        clusters: Vec<ClusterConfig>,
+    ) -> Self {
         let password = rand::random::<[u64; 4]>().map(|part| part.to_string()).concat();
         Self {
             listen,
@@ -77,7 +83,11 @@ impl Config {
             site_root: None,
             clusters,
             local_addresses: Vec::new(),
-            first_admin: Some(FirstAdminConfig { name: "me".into(), password_file: None, password: Some(password.into()) }),
+            first_admin: Some(FirstAdminConfig {
+                name: "me".into(),
+                password_file: None,
+                password: Some(password.into()),
+            }),
             oidc: None,
             session: SessionConfig { secure_cookie: false, ..SessionConfig::default() },
             probe: ProbeConfig::default(),
@@ -94,18 +104,27 @@ impl Config {
             prometheus: Vec::new(),
             log: LogConfig {
                 format: LogFormat::Text,
-                filter: "warn,menagerie_kubernetes::watcher=error,kube_runtime=error,kube_client=off".into(),
+                filter:
+                    "warn,menagerie_kubernetes::watcher=error,kube_runtime=error,kube_client=off"
+                        .into(),
                 audit: false,
             },
         }
     }
 
     fn read(file: Option<&Path>, listen: Option<SocketAddr>) -> Result<Self, ConfigError> {
-        let from_file = file.map_or_else(Figment::new, |file| Figment::new().merge(Toml::file(file).search(false).required(true)));
+        let from_file = file.map_or_else(Figment::new, |file| {
+            Figment::new().merge(Toml::file(file).search(false).required(true))
+        });
         let flags = |figment: Figment| {
-            listen.map_or_else(|| figment.clone(), |listen| figment.clone().merge(Serialized::default("listen", listen)))
+            listen.map_or_else(
+                || figment.clone(),
+                |listen| figment.clone().merge(Serialized::default("listen", listen)),
+            )
         };
-        Environment::read(|first| KEYS.contains(&first)).extract(from_file, flags).map_err(ConfigError::from)
+        Environment::read(|first| KEYS.contains(&first))
+            .extract(from_file, flags)
+            .map_err(ConfigError::from)
     }
 }
 
@@ -117,23 +136,46 @@ mod tests {
     fn documented_keys() -> Vec<(&'static str, &'static str)> {
         let page = include_str!("../../../../docs/reference/configuration.md");
         let rows = page.lines().filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
-        rows.map(|(key, rest)| (key, rest.strip_prefix('`').and_then(|quoted| quoted.split('`').next()).unwrap_or_default())).collect()
+        rows.map(|(key, rest)| {
+            (
+                key,
+                rest.strip_prefix('`')
+                    .and_then(|quoted| quoted.split('`').next())
+                    .unwrap_or_default(),
+            )
+        })
+        .collect()
     }
 
     #[test]
     fn docs_list_every_key_and_default() {
         let rows = documented_keys();
-        assert!(KEYS.iter().all(|key| rows.iter().any(|(row, _)| row.split('.').next() == Some(key))), "{rows:?}");
-        let oidc = [("oidc.issuer", "https://a"), ("oidc.client_id", "a"), ("oidc.client_secret", "a")];
-        let required = [&[("database_url", "postgres:///m"), ("clusters.0.name", "a")][..], &oidc].concat();
+        assert!(
+            KEYS.iter().all(|key| rows.iter().any(|(row, _)| row.split('.').next() == Some(key))),
+            "{rows:?}"
+        );
+        let oidc =
+            [("oidc.issuer", "https://a"), ("oidc.client_id", "a"), ("oidc.client_secret", "a")];
+        let required =
+            [&[("database_url", "postgres:///m"), ("clusters.0.name", "a")][..], &oidc].concat();
         let load = |pairs: &[(&str, &str)]| -> Config {
-            let variables = pairs.iter().map(|(key, value)| (format!("MENAGERIE_{}", key.replace('.', "__")), (*value).to_owned()));
-            Environment::new(variables, |first| KEYS.contains(&first)).extract(Figment::new(), |figment| figment).unwrap()
+            let variables = pairs.iter().map(|(key, value)| {
+                (format!("MENAGERIE_{}", key.replace('.', "__")), (*value).to_owned())
+            });
+            Environment::new(variables, |first| KEYS.contains(&first))
+                .extract(Figment::new(), |figment| figment)
+                .unwrap()
         };
         // Setting a key of these tables would create the table.
-        let is_optional = |key: &str| ["alerts.receivers.", "backup.s3.", "mail."].iter().any(|table| key.starts_with(table));
-        let explicit: Vec<_> =
-            rows.iter().copied().filter(|(key, default)| !default.is_empty() && !is_optional(key)).chain(required.clone()).collect();
+        let is_optional = |key: &str| {
+            ["alerts.receivers.", "backup.s3.", "mail."].iter().any(|table| key.starts_with(table))
+        };
+        let explicit: Vec<_> = rows
+            .iter()
+            .copied()
+            .filter(|(key, default)| !default.is_empty() && !is_optional(key))
+            .chain(required.clone())
+            .collect();
         let mut documented = load(&explicit);
         let mut defaults = load(&required);
         assert!(explicit.len() > 25, "{explicit:?}");

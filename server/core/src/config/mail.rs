@@ -26,7 +26,8 @@ pub struct MailConfig {
     pub password: Option<SecretString>,
     /// The sender, such as `Menagerie <menagerie@example.com>`.
     pub from: String,
-    /// The list of domains that mail may go to, such as `example.com`. `*.example.com` allows its subdomains.
+    /// The list of domains that mail may go to, such as `example.com`. `*.example.com` allows its
+    /// subdomains.
     pub allowed_domains: Vec<String>,
 }
 
@@ -46,16 +47,23 @@ impl MailConfig {
         }
     }
 
-    /// Returns the plain address of `mei@example.com` or `Mei <mei@example.com>`, if its domain is allowed.
+    /// Returns the plain address of `mei@example.com` or `Mei <mei@example.com>`, if its domain is
+    /// allowed.
     pub fn check_recipient(&self, text: &str) -> Result<String, ReceiverError> {
-        let text = Some(text.trim()).filter(|text| text.len() <= MAX_ADDRESS_BYTES).ok_or(ReceiverError::NotAnAddress)?;
-        let address: Address = text.parse::<Mailbox>().map_err(|_| ReceiverError::NotAnAddress)?.email;
-        // Some relays route by these characters, to any domain. Many take only ASCII, and one address would then hold up all mail.
+        let text = Some(text.trim())
+            .filter(|text| text.len() <= MAX_ADDRESS_BYTES)
+            .ok_or(ReceiverError::NotAnAddress)?;
+        let address: Address =
+            text.parse::<Mailbox>().map_err(|_| ReceiverError::NotAnAddress)?.email;
+        // Some relays route by these characters, to any domain. Many take only ASCII, and one
+        // address would then hold up all mail.
         if address.user().contains(['@', '%', '!', '"']) || !address.user().is_ascii() {
             return Err(ReceiverError::NotAnAddress);
         }
         let domain = address.domain().to_ascii_lowercase();
-        let allows = |allowed: &String| allowed.strip_prefix('*').map_or(domain == *allowed, |suffix| domain.ends_with(suffix));
+        let allows = |allowed: &String| {
+            allowed.strip_prefix('*').map_or(domain == *allowed, |suffix| domain.ends_with(suffix))
+        };
         if !self.allowed_domains.iter().any(allows) {
             return Err(ReceiverError::DomainNotAllowed { domain });
         }
@@ -66,7 +74,11 @@ impl MailConfig {
         let receiver = self.receiver(String::new(), Vec::new());
         receiver.read_url("mail.url")?;
         if self.password.is_some() {
-            oidc::require_one_source("mail.password", self.password.as_ref(), self.password_file.as_deref())?;
+            oidc::require_one_source(
+                "mail.password",
+                self.password.as_ref(),
+                self.password_file.as_deref(),
+            )?;
         }
         receiver.read_secret("mail.password")?;
         if self.from.parse::<Mailbox>().is_err() {
@@ -74,7 +86,10 @@ impl MailConfig {
         }
         let is_valid = |domain: &String| is_domain(domain.strip_prefix("*.").unwrap_or(domain));
         if self.allowed_domains.is_empty() || !self.allowed_domains.iter().all(is_valid) {
-            return Err(invalid("mail.allowed_domains", "needs a list of domains in lowercase, like example.com or *.example.com"));
+            return Err(invalid(
+                "mail.allowed_domains",
+                "needs a list of domains in lowercase, like example.com or *.example.com",
+            ));
         }
         Ok(())
     }
@@ -87,7 +102,12 @@ mod tests {
     use super::*;
 
     fn config(domains: &[&str]) -> MailConfig {
-        serde_json::from_value(json!({ "url": "smtp://mail.example", "from": "m@example.com", "allowed_domains": domains })).unwrap()
+        serde_json::from_value(json!({
+            "url": "smtp://mail.example",
+            "from": "m@example.com",
+            "allowed_domains": domains,
+        }))
+        .unwrap()
     }
 
     #[test]
@@ -114,7 +134,14 @@ mod tests {
     fn domains_must_be_listed_and_well_formed() {
         assert!(config(&["example.com", "*.example.com"]).validate().is_ok());
         for domains in [&[][..], &["*"], &["*example.com"], &["@example.com"]] {
-            assert!(config(domains).validate().unwrap_err().to_string().contains("mail.allowed_domains"), "{domains:?}");
+            assert!(
+                config(domains)
+                    .validate()
+                    .unwrap_err()
+                    .to_string()
+                    .contains("mail.allowed_domains"),
+                "{domains:?}"
+            );
         }
     }
 }

@@ -29,7 +29,10 @@ pub struct PrometheusConfig {
 impl PrometheusConfig {
     /// Reads the current token, if one is configured.
     pub fn read_token(&self) -> Result<Option<SecretString>, ConfigError> {
-        self.token_file.as_deref().map(|file| oidc::read_secret("prometheus.token", None, Some(file))).transpose()
+        self.token_file
+            .as_deref()
+            .map(|file| oidc::read_secret("prometheus.token", None, Some(file)))
+            .transpose()
     }
 }
 
@@ -44,11 +47,19 @@ impl Config {
             if !is_first || self.clusters.iter().all(|cluster| cluster.name != entry.cluster) {
                 return Err(invalid(
                     format!("prometheus[{i}].cluster"),
-                    format!("`{}` is not in `clusters`, or has a Prometheus already", entry.cluster),
+                    format!(
+                        "`{}` is not in `clusters`, or has a Prometheus already",
+                        entry.cluster
+                    ),
                 ));
             }
-            if !Url::parse(entry.url.expose_secret()).is_ok_and(|url| ["http", "https"].contains(&url.scheme())) {
-                return Err(invalid(format!("prometheus[{i}].url"), "must be a URL like http://prometheus.monitoring:9090"));
+            if !Url::parse(entry.url.expose_secret())
+                .is_ok_and(|url| ["http", "https"].contains(&url.scheme()))
+            {
+                return Err(invalid(
+                    format!("prometheus[{i}].url"),
+                    "must be a URL like http://prometheus.monitoring:9090",
+                ));
             }
         }
         Ok(())

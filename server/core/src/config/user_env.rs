@@ -5,7 +5,9 @@ use std::{env, path::PathBuf};
 /// Returns the files in `KUBECONFIG`, or `~/.kube/config`.
 pub fn kubeconfigs() -> Vec<PathBuf> {
     match env::var_os("KUBECONFIG").filter(|paths| !paths.is_empty()) {
-        Some(paths) => env::split_paths(&paths).filter(|path| !path.as_os_str().is_empty()).collect(),
+        Some(paths) => {
+            env::split_paths(&paths).filter(|path| !path.as_os_str().is_empty()).collect()
+        }
         None => dirs::home_dir().map(|home| home.join(".kube/config")).into_iter().collect(),
     }
 }

@@ -12,7 +12,8 @@ use super::{Config, FirstAdminConfig, MailConfig, oidc};
 
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
-    /// A key is missing, unknown or of the wrong type. `location` names the key, if any, and its source (the file or the environment).
+    /// A key is missing, unknown or of the wrong type. `location` names the key, if any, and its
+    /// source (the file or the environment).
     #[error("configuration{location}: {reason}")]
     Deserialize { location: String, reason: String },
     /// A value has the right type but is invalid.
@@ -22,11 +23,21 @@ pub enum ConfigError {
 
 impl From<figment::Error> for ConfigError {
     fn from(error: figment::Error) -> Self {
-        let key = if error.path.is_empty() { String::new() } else { format!(" key `{}`", error.path.join(".")) };
-        let source_name =
-            |metadata: &figment::Metadata| metadata.source.as_ref().map_or_else(|| metadata.name.to_string(), ToString::to_string);
-        let sources = Vec::from_iter(error.origins().iter().map(|origin| source_name(&origin.metadata)));
-        let source = if sources.is_empty() { String::new() } else { format!(" in {}", sources.join(" and ")) };
+        let key = if error.path.is_empty() {
+            String::new()
+        } else {
+            format!(" key `{}`", error.path.join("."))
+        };
+        let source_name = |metadata: &figment::Metadata| {
+            metadata.source.as_ref().map_or_else(|| metadata.name.to_string(), ToString::to_string)
+        };
+        let sources =
+            Vec::from_iter(error.origins().iter().map(|origin| source_name(&origin.metadata)));
+        let source = if sources.is_empty() {
+            String::new()
+        } else {
+            format!(" in {}", sources.join(" and "))
+        };
         Self::Deserialize { location: key + &source, reason: error.kind.to_string() }
     }
 }
@@ -51,7 +62,10 @@ const MIN_KEY_LENGTH: usize = 32;
 impl Config {
     pub(super) fn validate_database(&self) -> Result<(), ConfigError> {
         if self.database_connections < super::MIN_DATABASE_CONNECTIONS {
-            return Err(invalid("database_connections", format!("must be at least {}", super::MIN_DATABASE_CONNECTIONS)));
+            return Err(invalid(
+                "database_connections",
+                format!("must be at least {}", super::MIN_DATABASE_CONNECTIONS),
+            ));
         }
         match self.database_url.expose_secret().starts_with("postgres") {
             true => Ok(()),
@@ -73,17 +87,27 @@ impl Config {
             true => format!("http://localhost:{}", self.listen.port()),
             false => format!("http://{}", self.listen),
         };
-        self.public_url.as_ref().map_or_else(listen_url, |url| url.trim_end_matches('/').trim_end_matches(&self.base_path()).to_owned())
+        self.public_url.as_ref().map_or_else(listen_url, |url| {
+            url.trim_end_matches('/').trim_end_matches(&self.base_path()).to_owned()
+        })
     }
 
     fn validate_public_url(&self) -> Result<(), ConfigError> {
         let Some(text) = &self.public_url else { return Ok(()) };
-        let url = text.parse::<Uri>().ok().filter(|url| url.host().is_some() && url.query().is_none());
-        let is_plain =
-            |path: &str| path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_.~".contains(&byte)) && !path.contains("//");
-        match url.filter(|url| matches!(url.scheme_str(), Some("http" | "https")) && is_plain(url.path())) {
+        let url =
+            text.parse::<Uri>().ok().filter(|url| url.host().is_some() && url.query().is_none());
+        let is_plain = |path: &str| {
+            path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_.~".contains(&byte))
+                && !path.contains("//")
+        };
+        match url.filter(|url| {
+            matches!(url.scheme_str(), Some("http" | "https")) && is_plain(url.path())
+        }) {
             Some(_) => Ok(()),
-            None => Err(invalid("public_url", format!("`{text}` is not a URL like https://tools.example/menagerie/"))),
+            None => Err(invalid(
+                "public_url",
+                format!("`{text}` is not a URL like https://tools.example/menagerie/"),
+            )),
         }
     }
 
@@ -95,12 +119,22 @@ impl Config {
         }
         for (i, cluster) in self.clusters.iter().enumerate() {
             let key = format!("clusters[{i}].name");
-            check_label(&cluster.name, 63)
-                .map_err(|error| invalid(&key, format!("`{}` is not an RFC 1123 label: {}", cluster.name, describe_label_error(error))))?;
+            check_label(&cluster.name, 63).map_err(|error| {
+                invalid(
+                    &key,
+                    format!(
+                        "`{}` is not an RFC 1123 label: {}",
+                        cluster.name,
+                        describe_label_error(error)
+                    ),
+                )
+            })?;
             if self.clusters[..i].iter().any(|other| other.name == cluster.name) {
                 return Err(invalid(key, format!("`{}` is named twice", cluster.name)));
             }
-            for (key, name) in [("domain", &cluster.domain), ("issuers.group", &cluster.issuers.group)] {
+            for (key, name) in
+                [("domain", &cluster.domain), ("issuers.group", &cluster.issuers.group)]
+            {
                 if !menagerie_model::kubernetes::pod::is_domain(name) {
                     return Err(invalid(
                         format!("clusters[{i}].{key}"),
@@ -108,10 +142,16 @@ impl Config {
                     ));
                 }
             }
-            let namespaces = [("namespace", cluster.namespace.as_ref()), ("opensaola_namespace", Some(&cluster.opensaola_namespace))];
+            let namespaces = [
+                ("namespace", cluster.namespace.as_ref()),
+                ("opensaola_namespace", Some(&cluster.opensaola_namespace)),
+            ];
             for (key, name) in namespaces.into_iter().filter_map(|(key, name)| Some((key, name?))) {
                 check_label(name, 63).map_err(|error| {
-                    let reason = format!("`{name}` is not a valid namespace name: {}", describe_label_error(error));
+                    let reason = format!(
+                        "`{name}` is not a valid namespace name: {}",
+                        describe_label_error(error)
+                    );
                     invalid(format!("clusters[{i}].{key}"), reason)
                 })?;
             }
@@ -119,10 +159,19 @@ impl Config {
         if self.versions.is_empty() {
             return Err(invalid("versions", "offer at least one version"));
         }
-        for (i, offer) in self.versions.iter().enumerate().filter(|(_, offer)| offer.driver == DriverKind::OpenSaola) {
+        for (i, offer) in self
+            .versions
+            .iter()
+            .enumerate()
+            .filter(|(_, offer)| offer.driver == DriverKind::OpenSaola)
+        {
             if platform::repository(&offer.version, &offer.image).is_none() {
-                let reason = "OpenSaola's package only supports REGISTRY/PROJECT/zookeeper:3.7.2 for version 3.7.2 and …/zookeeper:3.7.1-2 for 3.7.1";
-                return Err(invalid(format!("versions[{i}].image"), format!("`{}`: {reason}", offer.image)));
+                let reason = "OpenSaola's package only supports REGISTRY/PROJECT/zookeeper:3.7.2 \
+                    for version 3.7.2 and …/zookeeper:3.7.1-2 for 3.7.1";
+                return Err(invalid(
+                    format!("versions[{i}].image"),
+                    format!("`{}`: {reason}", offer.image),
+                ));
             }
         }
         for (key, value) in [
@@ -155,7 +204,8 @@ impl Config {
 }
 
 impl Config {
-    /// Reads the key that encrypts passwords in Postgres, if one is configured. Rejects a key that is short enough to guess.
+    /// Reads the key that encrypts passwords in Postgres, if one is configured. Rejects a key that
+    /// is short enough to guess.
     pub fn read_encryption_key(&self) -> Result<Option<SecretString>, ConfigError> {
         let inline = self.encryption_key.as_ref();
         let file = self.encryption_key_file.as_deref();
@@ -167,7 +217,10 @@ impl Config {
         if key.expose_secret().len() < MIN_KEY_LENGTH {
             return Err(invalid(
                 "encryption_key",
-                format!("must have at least {MIN_KEY_LENGTH} characters: `openssl rand -base64 32` generates one"),
+                format!(
+                    "must have at least {MIN_KEY_LENGTH} characters: `openssl rand -base64 32` \
+                     generates one"
+                ),
             ));
         }
         Ok(Some(key))
@@ -176,12 +229,20 @@ impl Config {
 
 impl FirstAdminConfig {
     fn validate(&self) -> Result<(), ConfigError> {
-        oidc::require_one_source("first_admin.password", self.password.as_ref(), self.password_file.as_deref())
+        oidc::require_one_source(
+            "first_admin.password",
+            self.password.as_ref(),
+            self.password_file.as_deref(),
+        )
     }
 
     /// Reads the password. Fails if its file is unreadable or empty.
     pub fn read_password(&self) -> Result<SecretString, ConfigError> {
-        oidc::read_secret("first_admin.password", self.password.as_ref(), self.password_file.as_deref())
+        oidc::read_secret(
+            "first_admin.password",
+            self.password.as_ref(),
+            self.password_file.as_deref(),
+        )
     }
 }
 
@@ -191,10 +252,18 @@ mod tests {
 
     #[test]
     fn short_encryption_key_is_rejected() {
-        let config_with = |key: &str| format!("database_url = 'postgres:///m'\n{key}\n[[clusters]]\nname = 'alpha'\n");
+        let config_with = |key: &str| {
+            format!("database_url = 'postgres:///m'\n{key}\n[[clusters]]\nname = 'alpha'\n")
+        };
         assert!(load(&config_with("encryption_key = '0123456789abcdef0123456789abcdef'")).is_ok());
-        assert!(load_error(&config_with("encryption_key = 'secret'")).contains("`openssl rand -base64 32`"));
-        assert!(load_error(&config_with("encryption_key_file = '/no/such/file'")).contains("encryption_key_file"));
+        assert!(
+            load_error(&config_with("encryption_key = 'secret'"))
+                .contains("`openssl rand -base64 32`")
+        );
+        assert!(
+            load_error(&config_with("encryption_key_file = '/no/such/file'"))
+                .contains("encryption_key_file")
+        );
     }
 
     fn load(toml: &str) -> Result<Config, ConfigError> {
@@ -214,38 +283,79 @@ mod tests {
 
     #[test]
     fn minimal_file_uses_defaults() {
-        let config = load("database_url = 'postgres:///m'\n[[clusters]]\nname = 'alpha'\n").unwrap();
+        let config =
+            load("database_url = 'postgres:///m'\n[[clusters]]\nname = 'alpha'\n").unwrap();
         assert_eq!(config.probe.srvr_interval_ms, 2_000);
         assert_eq!(config.listen.port(), 8080);
     }
 
     #[test]
     fn validation_errors_name_the_key() {
-        assert!(load_error("database_url = 'x'\n[[clusters]]\nname = 'a'\n").contains("`database_url`"));
-        assert!(load_error("database_url = 'postgres:///m'\n[[clusters]]\nname = 'A_b'\n").contains("`clusters[0].name`"));
-        assert!(load_error("database_url = 'postgres:///m'\nlisen = 1\n[[clusters]]\nname = 'a'\n").contains("lisen"));
+        assert!(
+            load_error("database_url = 'x'\n[[clusters]]\nname = 'a'\n").contains("`database_url`")
+        );
+        assert!(
+            load_error("database_url = 'postgres:///m'\n[[clusters]]\nname = 'A_b'\n")
+                .contains("`clusters[0].name`")
+        );
+        assert!(
+            load_error("database_url = 'postgres:///m'\nlisen = 1\n[[clusters]]\nname = 'a'\n")
+                .contains("lisen")
+        );
         let valid = "database_url = 'postgres:///m'\n[[clusters]]\nname = 'a'\n";
-        assert!(load_error(&format!("database_connections = 3\n{valid}")).contains("`database_connections`: must be at least 4"));
-        assert!(load_error(&format!("metrics_listen = '127.0.0.1:8080'\n{valid}")).contains("`metrics_listen`"));
-        for url in ["tools.example/x", "ftp://tools.example", "https://tools.example/?a", "https://tools.example/a b"] {
-            assert!(load_error(&format!("public_url = '{url}'\n{valid}")).contains("`public_url`"), "{url}");
+        assert!(
+            load_error(&format!("database_connections = 3\n{valid}"))
+                .contains("`database_connections`: must be at least 4")
+        );
+        assert!(
+            load_error(&format!("metrics_listen = '127.0.0.1:8080'\n{valid}"))
+                .contains("`metrics_listen`")
+        );
+        for url in [
+            "tools.example/x",
+            "ftp://tools.example",
+            "https://tools.example/?a",
+            "https://tools.example/a b",
+        ] {
+            assert!(
+                load_error(&format!("public_url = '{url}'\n{valid}")).contains("`public_url`"),
+                "{url}"
+            );
         }
         assert!(load_error("[[clusters]]\nname = 'a'\n").contains("database_url"));
-        assert!(load_error(&format!("{valid}opensaola_namespace = 'A'\n")).contains("`clusters[0].opensaola_namespace`"));
-        assert!(load_error(&format!("{valid}namespace = ''\n")).contains("`clusters[0].namespace`"));
-        let oidc = "[oidc]\nissuer = 'https://login.example'\nclient_id = 'menagerie'\nclient_secret = 'x'\n";
+        assert!(
+            load_error(&format!("{valid}opensaola_namespace = 'A'\n"))
+                .contains("`clusters[0].opensaola_namespace`")
+        );
+        assert!(
+            load_error(&format!("{valid}namespace = ''\n")).contains("`clusters[0].namespace`")
+        );
+        let oidc = "[oidc]\nissuer = 'https://login.example'\nclient_id = 'menagerie'\n\
+            client_secret = 'x'\n";
         assert!(load_error(&format!("{valid}{oidc}")).contains("`public_url`"));
-        assert!(load_error(&format!("public_url = 'http://tools.example'\n{valid}{oidc}")).contains("`public_url`"));
+        assert!(
+            load_error(&format!("public_url = 'http://tools.example'\n{valid}{oidc}"))
+                .contains("`public_url`")
+        );
         assert!(load(&format!("public_url = 'http://localhost:8080'\n{valid}{oidc}")).is_ok());
         let bad_issuer = oidc.replace("https://login.example", "login.example");
-        assert!(load_error(&format!("public_url = 'https://tools.example'\n{valid}{bad_issuer}")).contains("`oidc.issuer`"));
-        let two_secrets = format!("public_url = 'https://tools.example'\n{valid}{oidc}client_secret_file = '/x'\n");
+        assert!(
+            load_error(&format!("public_url = 'https://tools.example'\n{valid}{bad_issuer}"))
+                .contains("`oidc.issuer`")
+        );
+        let two_secrets = format!(
+            "public_url = 'https://tools.example'\n{valid}{oidc}client_secret_file = '/x'\n"
+        );
         assert!(load_error(&two_secrets).contains("`oidc.client_secret`"));
-        let version = "[[versions]]\nversion = '3.9.4'\nimage = 'r/p/zookeeper:3.9.4'\ndriver = 'open_saola'\n";
+        let version = "[[versions]]\nversion = '3.9.4'\nimage = 'r/p/zookeeper:3.9.4'\ndriver = \
+            'open_saola'\n";
         assert!(load_error(&format!("{valid}{version}")).contains("`versions[0].image`"));
         assert!(
-            load_error("database_url = 'postgres:///m'\n[[clusters]]\nname = 'a'\n[probe]\nconcurrency = 0\n")
-                .contains("`probe.concurrency`")
+            load_error(
+                "database_url = 'postgres:///m'\n[[clusters]]\nname = 'a'\n[probe]\n\
+                 concurrency = 0\n"
+            )
+            .contains("`probe.concurrency`")
         );
     }
 
@@ -255,14 +365,19 @@ mod tests {
             ("https://tools.example/a/menagerie/", "/a/menagerie", "https://tools.example"),
             ("https://menagerie.example", "", "https://menagerie.example"),
         ] {
-            let config = load(&format!("public_url = '{url}'\ndatabase_url = 'postgres:///m'\n[[clusters]]\nname = 'a'\n")).unwrap();
+            let config = load(&format!(
+                "public_url = '{url}'\ndatabase_url = 'postgres:///m'\n[[clusters]]\nname = 'a'\n"
+            ))
+            .unwrap();
             assert_eq!((config.base_path().as_str(), config.origin().as_str()), (base, origin));
         }
     }
 
     #[test]
     fn debug_output_hides_database_url() {
-        let config = load("database_url = 'postgres://u:hunter2@h/m'\n[[clusters]]\nname = 'alpha'\n").unwrap();
+        let config =
+            load("database_url = 'postgres://u:hunter2@h/m'\n[[clusters]]\nname = 'alpha'\n")
+                .unwrap();
         assert!(!format!("{config:?}").contains("hunter2"));
     }
 }

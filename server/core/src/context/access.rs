@@ -1,7 +1,8 @@
 //! An in-memory cache of all accounts, bindings and tokens.
 //!
-//! It follows Postgres within a second, and keeps its contents while Postgres is unavailable. An account that isn't in it has no
-//! permissions. Temporary bindings are compared with the clock at every check, so they expire without Postgres too.
+//! It follows Postgres within a second, and keeps its contents while Postgres is unavailable. An
+//! account that isn't in it has no permissions. Temporary bindings are compared with the clock at
+//! every check, so they expire without Postgres too.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -27,7 +28,10 @@ pub struct AccessCache {
 
 impl AccessCache {
     pub fn has_expired_bindings(&self, now: Timestamp) -> bool {
-        self.accounts.values().flat_map(|account| &account.temporary).any(|temporary| !temporary.is_active(now))
+        self.accounts
+            .values()
+            .flat_map(|account| &account.temporary)
+            .any(|temporary| !temporary.is_active(now))
     }
 
     pub fn remove_expired_bindings(&mut self, now: Timestamp) {
@@ -48,7 +52,11 @@ pub struct AccountEntry {
 
 impl AccountEntry {
     pub fn rights(&self, now: Timestamp) -> Rights {
-        let active = self.temporary.iter().filter(|temporary| temporary.is_active(now)).map(|temporary| &temporary.binding);
+        let active = self
+            .temporary
+            .iter()
+            .filter(|temporary| temporary.is_active(now))
+            .map(|temporary| &temporary.binding);
         Rights::new(self.bindings.iter().chain(active).cloned().collect())
     }
 
@@ -88,7 +96,11 @@ pub struct Access {
 }
 
 impl Access {
-    pub const fn new(cache: watch::Receiver<Arc<AccessCache>>, account: Uuid, auth_method: AuthMethod) -> Self {
+    pub const fn new(
+        cache: watch::Receiver<Arc<AccessCache>>,
+        account: Uuid,
+        auth_method: AuthMethod,
+    ) -> Self {
         Self { cache, account, auth_method }
     }
 
@@ -108,7 +120,8 @@ impl Access {
         }
     }
 
-    /// Returns the current permissions, which are empty once the account is disabled or the token is revoked.
+    /// Returns the current permissions, which are empty once the account is disabled or the token
+    /// is revoked.
     pub fn rights(&self) -> Rights {
         self.limited(|account| account.rights(Clock.now()))
     }
@@ -122,13 +135,19 @@ impl Access {
     pub fn temporary_bindings(&self) -> Vec<TemporaryBinding> {
         let now = Clock.now();
         let cache = self.cache.borrow();
-        let all = cache.accounts.get(&self.account).into_iter().flat_map(|account| &account.temporary);
+        let all =
+            cache.accounts.get(&self.account).into_iter().flat_map(|account| &account.temporary);
         all.filter(|temporary| temporary.is_active(now)).cloned().collect()
     }
 
-    /// Returns whether the actor is a user, with a session or a personal token, rather than a service account.
+    /// Returns whether the actor is a user, with a session or a personal token, rather than a
+    /// service account.
     pub fn is_person(&self) -> bool {
-        self.cache.borrow().accounts.get(&self.account).is_some_and(|account| account.kind == AccountKind::User)
+        self.cache
+            .borrow()
+            .accounts
+            .get(&self.account)
+            .is_some_and(|account| account.kind == AccountKind::User)
     }
 
     /// Applies the token's limit, if any, to the account's permissions.
@@ -139,7 +158,9 @@ impl Access {
         match &self.auth_method {
             AuthMethod::Session(_) | AuthMethod::Deferred => rights,
             AuthMethod::Token(key, _) => match cache.tokens.get(key) {
-                Some(token) if token.account == self.account => rights.with_limit(Some(token.limit.clone())),
+                Some(token) if token.account == self.account => {
+                    rights.with_limit(Some(token.limit.clone()))
+                }
                 _ => Rights::default(),
             },
         }
@@ -147,7 +168,12 @@ impl Access {
 
     /// Returns the permissions of another account.
     pub fn rights_of(&self, account: Uuid) -> Rights {
-        self.cache.borrow().accounts.get(&account).map(|account| account.rights(Clock.now())).unwrap_or_default()
+        self.cache
+            .borrow()
+            .accounts
+            .get(&account)
+            .map(|account| account.rights(Clock.now()))
+            .unwrap_or_default()
     }
 
     pub fn token_id(&self) -> Option<Uuid> {
@@ -161,7 +187,9 @@ impl Access {
     pub fn expires_at(&self) -> Option<Timestamp> {
         match &self.auth_method {
             AuthMethod::Session(_) | AuthMethod::Deferred => None,
-            AuthMethod::Token(key, _) => self.cache.borrow().tokens.get(key).map(|token| token.expires_at),
+            AuthMethod::Token(key, _) => {
+                self.cache.borrow().tokens.get(key).map(|token| token.expires_at)
+            }
         }
     }
 
@@ -182,7 +210,12 @@ mod tests {
     }
 
     fn cache(role: Role) -> Arc<AccessCache> {
-        let account = AccountEntry { name: "mei".into(), kind: AccountKind::User, bindings: vec![binding(role)], temporary: Vec::new() };
+        let account = AccountEntry {
+            name: "mei".into(),
+            kind: AccountKind::User,
+            bindings: vec![binding(role)],
+            temporary: Vec::new(),
+        };
         let token = TokenEntry {
             id: Uuid::nil(),
             label: "ci".into(),
@@ -190,7 +223,11 @@ mod tests {
             limit: binding(Role::Viewer),
             expires_at: Timestamp::from_ms(9),
         };
-        Arc::new(AccessCache { revision: 1, accounts: HashMap::from([(Uuid::nil(), account)]), tokens: HashMap::from([([7; 32], token)]) })
+        Arc::new(AccessCache {
+            revision: 1,
+            accounts: HashMap::from([(Uuid::nil(), account)]),
+            tokens: HashMap::from([([7; 32], token)]),
+        })
     }
 
     #[test]
@@ -199,7 +236,10 @@ mod tests {
         let access = Access::new(receiver, Uuid::nil(), AuthMethod::Session([0; 32]));
         assert!(access.rights().may_somewhere(Verb::Restart));
         sender.send_replace(cache(Role::Viewer));
-        assert!(!access.rights().may_somewhere(Verb::Restart) && access.rights().may_somewhere(Verb::View));
+        assert!(
+            !access.rights().may_somewhere(Verb::Restart)
+                && access.rights().may_somewhere(Verb::View)
+        );
         sender.send_replace(Arc::default());
         assert!(!access.rights().may_somewhere(Verb::View), "a disabled account can do nothing");
     }
@@ -207,8 +247,12 @@ mod tests {
     #[test]
     fn temporary_binding_expires_without_cache_update() {
         let mut cache = Arc::unwrap_or_clone(cache(Role::Viewer));
-        let lasting = |role, ms| TemporaryBinding { binding: binding(role), expires_at: Clock.now().plus_ms(ms) };
-        cache.accounts.get_mut(&Uuid::nil()).unwrap().temporary = vec![lasting(Role::Admin, 3_600_000), lasting(Role::Editor, -1)];
+        let lasting = |role, ms| TemporaryBinding {
+            binding: binding(role),
+            expires_at: Clock.now().plus_ms(ms),
+        };
+        cache.accounts.get_mut(&Uuid::nil()).unwrap().temporary =
+            vec![lasting(Role::Admin, 3_600_000), lasting(Role::Editor, -1)];
         let (_sender, receiver) = watch::channel(Arc::new(cache));
         let access = Access::new(receiver, Uuid::nil(), AuthMethod::Deferred);
         assert!(access.rights().may_somewhere(Verb::Admin));
@@ -220,9 +264,14 @@ mod tests {
     #[test]
     fn revoked_or_foreign_token_grants_nothing() {
         let (_sender, receiver) = watch::channel(cache(Role::Admin));
-        let token_rights = |key: [u8; 32], account| Access::new(receiver.clone(), account, AuthMethod::Token(key, String::new())).rights();
+        let token_rights = |key: [u8; 32], account| {
+            Access::new(receiver.clone(), account, AuthMethod::Token(key, String::new())).rights()
+        };
         assert!(token_rights([7; 32], Uuid::nil()).may_somewhere(Verb::View));
-        assert!(!token_rights([7; 32], Uuid::nil()).may_somewhere(Verb::Admin), "a token never exceeds its limit");
+        assert!(
+            !token_rights([7; 32], Uuid::nil()).may_somewhere(Verb::Admin),
+            "a token never exceeds its limit"
+        );
         assert!(!token_rights([8; 32], Uuid::nil()).may_somewhere(Verb::View));
         assert!(!token_rights([7; 32], Uuid::max()).may_somewhere(Verb::View));
     }

@@ -1,4 +1,5 @@
-//! Queues denied requests for the audit log, so that authorisation doesn't wait for Postgres. Repeats within a minute are dropped.
+//! Queues denied requests for the audit log, so that authorisation doesn't wait for Postgres.
+//! Repeats within a minute are dropped.
 
 use std::{
     collections::HashMap,
@@ -53,7 +54,14 @@ impl Denials {
     pub fn record(&self, account: Uuid, denial: Denial) -> bool {
         let key = (account, denial.verb, denial.ensemble.clone());
         self.is_new(key, Instant::now())
-            && self.0.sender.try_send(denial).inspect_err(|_| tracing::warn!("a denied request was not audited: the queue is full")).is_ok()
+            && self
+                .0
+                .sender
+                .try_send(denial)
+                .inspect_err(|_| {
+                    tracing::warn!("a denied request was not audited: the queue is full")
+                })
+                .is_ok()
     }
 
     fn is_new(&self, key: Key, now: Instant) -> bool {
@@ -72,14 +80,27 @@ mod tests {
     use super::*;
 
     fn denial(verb: Verb) -> Denial {
-        Denial { actor: "mei".into(), token: None, verb, ensemble: None, origin: String::new(), request_id: String::new() }
+        Denial {
+            actor: "mei".into(),
+            token: None,
+            verb,
+            ensemble: None,
+            origin: String::new(),
+            request_id: String::new(),
+        }
     }
 
     #[test]
     fn repeated_denial_is_recorded_once() {
         let (denials, mut receiver) = Denials::channel();
-        assert_eq!((0..1000).filter(|_| denials.record(Uuid::nil(), denial(Verb::AuditRead))).count(), 1);
-        assert!(denials.record(Uuid::nil(), denial(Verb::Admin)) && denials.record(Uuid::max(), denial(Verb::Admin)));
+        assert_eq!(
+            (0..1000).filter(|_| denials.record(Uuid::nil(), denial(Verb::AuditRead))).count(),
+            1
+        );
+        assert!(
+            denials.record(Uuid::nil(), denial(Verb::Admin))
+                && denials.record(Uuid::max(), denial(Verb::Admin))
+        );
         assert_eq!(std::iter::from_fn(|| receiver.try_recv().ok()).count(), 3);
     }
 
@@ -87,7 +108,9 @@ mod tests {
     fn continuing_denial_is_recorded_once_per_window() {
         let (denials, _receiver) = Denials::channel();
         let start = Instant::now();
-        let is_new = |seconds| denials.is_new((Uuid::nil(), Verb::Admin, None), start + Duration::from_secs(seconds));
+        let is_new = |seconds| {
+            denials.is_new((Uuid::nil(), Verb::Admin, None), start + Duration::from_secs(seconds))
+        };
         assert_eq!([0, 30, 60, 90, 120].map(is_new), [true, false, true, false, true]);
     }
 }

@@ -13,7 +13,10 @@ fn znodes(bytes: &[u8]) -> Result<Vec<Value>> {
 }
 
 fn sample(name: &str) -> Result<Vec<Value>> {
-    znodes(&std::fs::read(format!("{}/../tests/samples/import/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap())
+    znodes(
+        &std::fs::read(format!("{}/../tests/samples/import/{name}", env!("CARGO_MANIFEST_DIR")))
+            .unwrap(),
+    )
 }
 
 fn gzip(bytes: &[u8]) -> Vec<u8> {
@@ -24,12 +27,20 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
 
 #[test]
 fn third_party_exports_are_parsed() {
-    let znode = |path, base64| json!({ "path": path, "base64": base64, "acl": ["world:anyone:cdrwa"] });
-    let shop = [znode("/shop", ""), znode("/shop/currency", "RVVS"), znode("/shop/retries", "Mw==")];
+    let znode =
+        |path, base64| json!({ "path": path, "base64": base64, "acl": ["world:anyone:cdrwa"] });
+    let shop =
+        [znode("/shop", ""), znode("/shop/currency", "RVVS"), znode("/shop/retries", "Mw==")];
     assert_eq!(sample("zk-shell-backup.json").unwrap(), shop);
     let mut zoonavigator = sample("zoonavigator-export.gz").unwrap();
     for znode in &mut zoonavigator {
-        znode["acl"][0] = znode["acl"][0].as_str().unwrap().parse::<menagerie_model::znodes::Acl>().unwrap().to_string().into();
+        znode["acl"][0] = znode["acl"][0]
+            .as_str()
+            .unwrap()
+            .parse::<menagerie_model::znodes::Acl>()
+            .unwrap()
+            .to_string()
+            .into();
     }
     assert_eq!(zoonavigator, shop);
     let zkui = json!([
@@ -57,7 +68,10 @@ fn unsupported_formats_are_identified() {
     assert_eq!(znodes(b"[]"), Err(ZnodeInputError::File(ImportFileError::Empty)));
     assert_eq!(znodes(b"PK\x03\x04"), Err(ZnodeInputError::File(ImportFileError::Archive)));
     let compressed = gzip(b"{\"path\":\"/a\"}\n");
-    assert_eq!(znodes(&compressed[..compressed.len() - 4]), Err(ZnodeInputError::File(ImportFileError::Damaged)));
+    assert_eq!(
+        znodes(&compressed[..compressed.len() - 4]),
+        Err(ZnodeInputError::File(ImportFileError::Damaged))
+    );
 }
 
 #[test]
@@ -67,11 +81,20 @@ fn errors_name_the_line_of_the_file() {
         znodes(b"# note\r\n{\"path\":\"/a\"}\r\n\r\n{\"path\":\"/b\",\"data\":1}"),
         line(4, ImportFileError::UnknownKey { key: "data".into() })
     );
-    assert_eq!(znodes(b"{\"path\":\"/a\",\"text\":3}"), line(1, ImportFileError::WrongValue { key: "text".into() }));
+    assert_eq!(
+        znodes(b"{\"path\":\"/a\",\"text\":3}"),
+        line(1, ImportFileError::WrongValue { key: "text".into() })
+    );
     assert_eq!(znodes(b"/a=b=1\n/a=c=caf\xe9"), line(2, ImportFileError::Encoding));
     assert_eq!(znodes(b"/a=b=1\n-/a=c"), line(2, ImportFileError::Deletion));
-    assert_eq!(znodes(b"/a=b=1\n/a=b=2"), line(2, ImportFileError::Duplicate { path: "/a/b".into() }));
-    assert!(matches!(znodes(b"```json\n\n[\n{\"path\" 1}]"), Err(ZnodeInputError::Json { line: 4, .. })));
+    assert_eq!(
+        znodes(b"/a=b=1\n/a=b=2"),
+        line(2, ImportFileError::Duplicate { path: "/a/b".into() })
+    );
+    assert!(matches!(
+        znodes(b"```json\n\n[\n{\"path\" 1}]"),
+        Err(ZnodeInputError::Json { line: 4, .. })
+    ));
 }
 
 #[test]
@@ -83,7 +106,9 @@ fn limits_count_unpacked_bytes() {
 
 #[test]
 fn reserved_znodes_are_reported_as_skipped() {
-    let file = read(&br#"{"/zookeeper": {}, "/zookeeper/quota": {}, "/zookeepers": {}}"#[..], LIMITS).unwrap();
+    let file =
+        read(&br#"{"/zookeeper": {}, "/zookeeper/quota": {}, "/zookeepers": {}}"#[..], LIMITS)
+            .unwrap();
     assert_eq!(file.skipped, ["/zookeeper", "/zookeeper/quota"]);
     assert_eq!(file.znodes.count(), 1);
 }
@@ -100,7 +125,10 @@ proptest! {
         encoding in 0..3,
         is_packed: bool,
     ) {
-        let expected: Vec<Value> = texts.iter().enumerate().map(|(i, text)| json!({ "path": format!("/{i} "), "text": text })).collect();
+        let expected: Vec<Value> = texts.iter().enumerate().map(|(i, text)| json!({
+            "path": format!("/{i} "),
+            "text": text,
+        })).collect();
         let text = match layout {
             0 => expected.iter().map(|znode| format!("{znode}\n")).collect(),
             1 => expected.iter().map(|znode| format!("{znode:#}\n")).collect(),
@@ -121,7 +149,10 @@ fn many_tiny_objects_are_rejected_before_parsing() {
     let limits = Limits { in_memory: 2_000_000, total: 4_000_000 };
     for separator in [",", ",\n"] {
         let objects = format!("[{}]", vec![r#"{"a":0}"#; 200_000].join(separator));
-        assert_eq!(read(objects.as_bytes(), limits).err(), Some(ZnodeInputError::File(ImportFileError::TooManyValues)));
+        assert_eq!(
+            read(objects.as_bytes(), limits).err(),
+            Some(ZnodeInputError::File(ImportFileError::TooManyValues))
+        );
     }
     let braces = json!([{ "path": "/a", "text": "{\",".repeat(400_000) }]).to_string();
     assert_eq!(read(braces.as_bytes(), limits).unwrap().znodes.count(), 1);

@@ -11,7 +11,8 @@ use super::{Limits, Result, at_line, too_large};
 const HEAD_BYTES: u64 = 512;
 const GZIP_MAGIC: &[u8] = &[0x1f, 0x8b];
 const ENCRYPTED_MAGIC: &[u8] = b"menagerie-enc-";
-const ARCHIVE_MAGICS: [&[u8]; 5] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh", b"7z\xbc\xaf"];
+const ARCHIVE_MAGICS: [&[u8]; 5] =
+    [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh", b"7z\xbc\xaf"];
 
 pub struct Line {
     /// Counted from 1.
@@ -42,14 +43,24 @@ impl<'a> Lines<'a> {
             (head, source) = peek(Box::new(MultiGzDecoder::new(source)))?;
         }
         let encoding = match head[..] {
-            [b'Z', b'K', b'S', b'N', ..] | [b'Z', b'K', b'L', b'G', ..] => return Err(ZnodeInputError::File(ImportFileError::ServerData)),
-            _ if head.starts_with(ENCRYPTED_MAGIC) => return Err(ZnodeInputError::File(ImportFileError::Encrypted)),
+            [b'Z', b'K', b'S', b'N', ..] | [b'Z', b'K', b'L', b'G', ..] => {
+                return Err(ZnodeInputError::File(ImportFileError::ServerData));
+            }
+            _ if head.starts_with(ENCRYPTED_MAGIC) => {
+                return Err(ZnodeInputError::File(ImportFileError::Encrypted));
+            }
             _ if is_archive(&head) => return Err(ZnodeInputError::File(ImportFileError::Archive)),
             [0xff, 0xfe, ..] | [1..0x80, 0, ..] => Encoding::Utf16Le,
             [0xfe, 0xff, ..] | [0, 1..0x80, ..] => Encoding::Utf16Be,
             _ => Encoding::Utf8,
         };
-        Ok(Self { source: BufReader::new(source).take(limits.total.saturating_add(1)), encoding, limits, number: 0, is_after_cr: false })
+        Ok(Self {
+            source: BufReader::new(source).take(limits.total.saturating_add(1)),
+            encoding,
+            limits,
+            number: 0,
+            is_after_cr: false,
+        })
     }
 
     fn read_line(&mut self) -> Result<Option<Line>> {
@@ -77,9 +88,15 @@ impl<'a> Lines<'a> {
         self.number = self.number.saturating_add(1);
         let text = match self.encoding {
             Encoding::Utf8 => String::from_utf8(bytes).ok(),
-            _ => char::decode_utf16(bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]]))).map(|c| c.ok()).collect(),
+            _ => char::decode_utf16(
+                bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])),
+            )
+            .map(|c| c.ok())
+            .collect(),
         };
-        let mut text = text.ok_or_else(|| at_line(self.number, ZnodeInputError::File(ImportFileError::Encoding)))?;
+        let mut text = text.ok_or_else(|| {
+            at_line(self.number, ZnodeInputError::File(ImportFileError::Encoding))
+        })?;
         // Concatenated files have byte order marks in the middle too.
         if text.starts_with('\u{feff}') {
             text.remove(0);
@@ -90,7 +107,8 @@ impl<'a> Lines<'a> {
     /// Copies buffered bytes up to the end of the line.
     fn copy_plain_bytes(&mut self, line: &mut Vec<u8>) -> io::Result<()> {
         let buffered = self.source.fill_buf()?;
-        let length = buffered.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(buffered.len());
+        let length =
+            buffered.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(buffered.len());
         line.extend_from_slice(&buffered[..length]);
         self.source.consume(length);
         Ok(())
@@ -102,8 +120,14 @@ impl<'a> Lines<'a> {
             return Ok(Some(first.into()));
         }
         // Half a unit becomes a lone surrogate, which is reported with its line.
-        let Some(second) = (&mut self.source).bytes().next().transpose()? else { return Ok(Some(0xd800)) };
-        Ok(Some(if self.encoding == Encoding::Utf16Le { u16::from_le_bytes([first, second]) } else { u16::from_be_bytes([first, second]) }))
+        let Some(second) = (&mut self.source).bytes().next().transpose()? else {
+            return Ok(Some(0xd800));
+        };
+        Ok(Some(if self.encoding == Encoding::Utf16Le {
+            u16::from_le_bytes([first, second])
+        } else {
+            u16::from_be_bytes([first, second])
+        }))
     }
 }
 
@@ -124,7 +148,9 @@ fn peek<'a>(mut source: Box<dyn Read + 'a>) -> Result<(Vec<u8>, Box<dyn Read + '
 
 fn is_archive(head: &[u8]) -> bool {
     let is_tar = head.get(257..262) == Some(b"ustar") && head.contains(&0);
-    is_tar || head.starts_with(GZIP_MAGIC) || ARCHIVE_MAGICS.iter().any(|magic| head.starts_with(magic))
+    is_tar
+        || head.starts_with(GZIP_MAGIC)
+        || ARCHIVE_MAGICS.iter().any(|magic| head.starts_with(magic))
 }
 
 fn read_error(_: io::Error) -> ZnodeInputError {

@@ -15,7 +15,8 @@ pub fn read(lines: impl Iterator<Item = Result<Line>>) -> Result<Tree> {
     let mut tree = Tree::default();
     for line in lines {
         let line = line?;
-        read_line(&mut tree, line.text.trim_start()).map_err(|error| at_line(line.number, error))?;
+        read_line(&mut tree, line.text.trim_start())
+            .map_err(|error| at_line(line.number, error))?;
     }
     let mut missing: Vec<ZnodePath> = tree.0.keys().filter_map(ZnodePath::parent).collect();
     let mut bytes = 0;
@@ -37,7 +38,11 @@ fn read_line(tree: &mut Tree, text: &str) -> Result<()> {
     if text.starts_with("-/") {
         return Err(ZnodeInputError::File(ImportFileError::Deletion));
     }
-    let fields = text.split_once('=').and_then(|(parent, rest)| Some((parent, rest.split_once('=')?)));
+    let fields =
+        text.split_once('=').and_then(|(parent, rest)| Some((parent, rest.split_once('=')?)));
     let (parent, (name, value)) = fields.ok_or(ZnodeInputError::File(ImportFileError::Unknown))?;
-    tree.insert(json!({ "path": format!("{}/{name}", parent.trim_end_matches('/')), "text": value.replace("\\n", "\n") }))
+    tree.insert(json!({
+        "path": format!("{}/{name}", parent.trim_end_matches('/')),
+        "text": value.replace("\\n", "\n"),
+    }))
 }

@@ -28,12 +28,14 @@ impl Endpoint {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Addresses {
     pub uses_tls: bool,
-    /// The voters in the committed configuration. Without one, the members are the servers in the connect string.
+    /// The voters in the committed configuration. Without one, the members are the servers in the
+    /// connect string.
     pub votes: Option<Votes>,
     pub members: Vec<Endpoint>,
     /// The addresses in the connect string. They take sessions when no member is known to.
     pub entry_points: Vec<Endpoint>,
-    /// When each label last accepted a session, unless it has failed to since. Only checked while polls leave something unknown.
+    /// When each label last accepted a session, unless it has failed to since. Only checked while
+    /// polls leave something unknown.
     pub accepted_at: HashMap<String, Timestamp>,
 }
 

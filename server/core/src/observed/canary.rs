@@ -1,4 +1,5 @@
-//! What the canary has seen of one member. The canary is a short session that opens, syncs and reads, as a client would.
+//! What the canary has seen of one member. The canary is a short session that opens, syncs and
+//! reads, as a client would.
 
 use std::time::Duration;
 
@@ -63,16 +64,32 @@ impl CanaryState {
     }
 
     /// `next_at` is when the member's next session is due at the latest.
-    pub fn record(&mut self, outcome: CanaryOutcome, serving_since: Option<Timestamp>, now: Timestamp, next_at: Timestamp) {
+    pub fn record(
+        &mut self,
+        outcome: CanaryOutcome,
+        serving_since: Option<Timestamp>,
+        now: Timestamp,
+        next_at: Timestamp,
+    ) {
         self.latency = None;
         match outcome {
             CanaryOutcome::Served(took) => {
-                self.latency = Some((u32::try_from(took.as_micros().div_ceil(100)).unwrap_or(u32::MAX), next_at));
+                self.latency = Some((
+                    u32::try_from(took.as_micros().div_ceil(100)).unwrap_or(u32::MAX),
+                    next_at,
+                ));
                 self.failures = None;
             }
             CanaryOutcome::Failed(last) => {
-                let (first_at, count) = self.failures(serving_since, now).map_or((now, 0), |earlier| (earlier.first_at, earlier.count));
-                self.failures = Some(CanaryFailures { first_at, last_at: now, last, count: count.saturating_add(1) });
+                let (first_at, count) = self
+                    .failures(serving_since, now)
+                    .map_or((now, 0), |earlier| (earlier.first_at, earlier.count));
+                self.failures = Some(CanaryFailures {
+                    first_at,
+                    last_at: now,
+                    last,
+                    count: count.saturating_add(1),
+                });
             }
             CanaryOutcome::Denied => self.failures = None,
             CanaryOutcome::Unreachable => {}
@@ -83,19 +100,31 @@ impl CanaryState {
         self.latency.filter(|(_, until)| now <= *until).map(|(latency, _)| latency)
     }
 
-    /// Returns the recent failures of a member that has said all along that it serves. An election or a restart explains the others.
-    pub fn failures(&self, serving_since: Option<Timestamp>, now: Timestamp) -> Option<CanaryFailures> {
+    /// Returns the recent failures of a member that has said all along that it serves. An election
+    /// or a restart explains the others.
+    pub fn failures(
+        &self,
+        serving_since: Option<Timestamp>,
+        now: Timestamp,
+    ) -> Option<CanaryFailures> {
         let since = serving_since?;
-        self.failures.filter(|failures| since <= failures.first_at && now <= failures.last_at.plus_ms(FAILURE_EXPIRY_MS))
+        self.failures.filter(|failures| {
+            since <= failures.first_at && now <= failures.last_at.plus_ms(FAILURE_EXPIRY_MS)
+        })
     }
 
     /// Subtracts the canary's requests from a member's counters. Call it once for each response.
     pub fn leave_out(&mut self, total: Activity) -> Activity {
-        Activity { connects: self.connects.leave_out(total.connects), reads: self.reads.leave_out(total.reads), ..total }
+        Activity {
+            connects: self.connects.leave_out(total.connects),
+            reads: self.reads.leave_out(total.reads),
+            ..total
+        }
     }
 }
 
-/// The canary's share of one counter. It is subtracted only once the counter has risen, so that the difference never falls.
+/// The canary's share of one counter. It is subtracted only once the counter has risen, so that the
+/// difference never falls.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct OwnShare {
     pending: u64,
@@ -114,7 +143,8 @@ impl OwnShare {
             *self = Self::default();
         }
         let own = self.pending.min(total - self.last_total);
-        *self = Self { pending: self.pending - own, counted: self.counted + own, last_total: total };
+        *self =
+            Self { pending: self.pending - own, counted: self.counted + own, last_total: total };
         total - self.counted
     }
 }
@@ -123,7 +153,8 @@ impl OwnShare {
 mod tests {
     use super::*;
 
-    const FAILED: CanaryOutcome = CanaryOutcome::Failed(CanaryFault { request: "sync", is_timeout: true });
+    const FAILED: CanaryOutcome =
+        CanaryOutcome::Failed(CanaryFault { request: "sync", is_timeout: true });
     const SERVED: CanaryOutcome = CanaryOutcome::Served(Duration::from_millis(3));
 
     #[test]
@@ -141,9 +172,15 @@ mod tests {
             (&[FAILED, FAILED, FAILED], 0, 400, false),
         ] {
             let mut state = CanaryState::default();
-            outcomes.iter().enumerate().for_each(|(second, outcome)| state.record(*outcome, Some(at(0)), at(second), at(60)));
+            outcomes.iter().enumerate().for_each(|(second, outcome)| {
+                state.record(*outcome, Some(at(0)), at(second), at(60))
+            });
             let failures = state.failures(Some(at(serving_since)), at(now));
-            assert_eq!(failures.is_some_and(CanaryFailures::is_lasting), is_lasting, "{outcomes:?} {serving_since} {now}");
+            assert_eq!(
+                failures.is_some_and(CanaryFailures::is_lasting),
+                is_lasting,
+                "{outcomes:?} {serving_since} {now}"
+            );
         }
     }
 
@@ -155,7 +192,9 @@ mod tests {
             if has_begun {
                 state.begin();
             }
-            connects.push(state.leave_out(Activity { connects: total, ..Activity::default() }).connects);
+            connects.push(
+                state.leave_out(Activity { connects: total, ..Activity::default() }).connects,
+            );
         }
         assert_eq!(connects, [10, 10, 10, 13, 2]);
     }

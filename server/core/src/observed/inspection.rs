@@ -7,7 +7,8 @@ use menagerie_model::{
     ensemble::explanation::{Clue, ClueSource},
 };
 
-/// A server that fails logs its cause and then a general message. Lines this close together belong to one failure.
+/// A server that fails logs its cause and then a general message. Lines this close together belong
+/// to one failure.
 const SAME_FAILURE_MS: i64 = 5_000;
 
 /// The meaning of a log line, or of a file in the container.
@@ -18,7 +19,8 @@ pub enum Sign {
         fault: ServerFault,
         is_general: bool,
     },
-    /// A connection to a peer's election port failed. That alone is no fault, because the peer may be down.
+    /// A connection to a peer's election port failed. That alone is no fault, because the peer may
+    /// be down.
     PeerUnreachable(Peer, ConnectFailure),
     /// A connection to the leader's port at this IP address failed.
     LeaderUnreachable(String, ConnectFailure),
@@ -65,10 +67,16 @@ impl Sign {
     /// Returns whether a newer `other` makes this one outdated.
     fn is_replaced_by(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::PeerUnreachable(own, _), Self::PeerUnreachable(other, _)) => own.myid == other.myid,
+            (Self::PeerUnreachable(own, _), Self::PeerUnreachable(other, _)) => {
+                own.myid == other.myid
+            }
             (Self::PeerUnreachable(own, _), Self::VoteOf(other)) => own.myid == *other,
-            (Self::VoteOf(_), Self::VoteOf(_)) | (Self::Retransmits(_), Self::Retransmits(_)) => self == other,
-            (Self::Fault { .. } | Self::LongPause | Self::ElectionPortOnLoopback, Self::Served) => false,
+            (Self::VoteOf(_), Self::VoteOf(_)) | (Self::Retransmits(_), Self::Retransmits(_)) => {
+                self == other
+            }
+            (Self::Fault { .. } | Self::LongPause | Self::ElectionPortOnLoopback, Self::Served) => {
+                false
+            }
             (_, Self::Served) => true,
             _ => discriminant(self) == discriminant(other),
         }
@@ -91,7 +99,8 @@ impl Sighting {
     }
 }
 
-/// The newest sighting of each kind in one pod. It outlives restarts of the container, so that a crash loop keeps its cause.
+/// The newest sighting of each kind in one pod. It outlives restarts of the container, so that a
+/// crash loop keeps its cause.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inspection {
     pub sightings: Vec<Sighting>,
@@ -109,13 +118,17 @@ impl Inspection {
 
     /// Adds a sighting that is at least as new as the others.
     pub fn add(&mut self, new: Sighting) {
-        // That includes the server's last words on standard error, which repeat the message without its exception.
+        // That includes the server's last words on standard error, which repeat the message without
+        // its exception.
         let follows_its_cause = |old: &Sighting| {
-            matches!((&old.sign, &new.sign), (Sign::Fault { .. }, Sign::Fault { is_general: true, .. }))
-                && new.at < old.at.plus_ms(SAME_FAILURE_MS)
+            matches!(
+                (&old.sign, &new.sign),
+                (Sign::Fault { .. }, Sign::Fault { is_general: true, .. })
+            ) && new.at < old.at.plus_ms(SAME_FAILURE_MS)
         };
         if !self.sightings.iter().any(follows_its_cause) {
-            self.sightings.retain(|old| old.source != new.source || !old.sign.is_replaced_by(&new.sign));
+            self.sightings
+                .retain(|old| old.source != new.source || !old.sign.is_replaced_by(&new.sign));
             self.sightings.push(new);
         }
     }

@@ -1,7 +1,7 @@
 //! Merges workloads that form one ensemble.
 //!
-//! The committed configuration defines an ensemble. This module matches its servers to pods, regardless of what created them, and joins the
-//! parts that were observed separately.
+//! The committed configuration defines an ensemble. This module matches its servers to pods,
+//! regardless of what created them, and joins the parts that were observed separately.
 //!
 //! # Invariants
 //!
@@ -16,24 +16,30 @@ use menagerie_model::{
 
 use super::{CommittedConfig, MAX_EVENTS, ObservedEnsemble, ObservedMember};
 
-/// Replaces the members' IDs and roles with those in the configuration. The initial ones come from a convention that not every chart
-/// follows.
+/// Replaces the members' IDs and roles with those in the configuration. The initial ones come from
+/// a convention that not every chart follows.
 pub fn assign_ids(observed: &mut Arc<ObservedEnsemble>, config: &CommittedConfig) {
     let configured = resolve_ids(observed, config);
     let current = observed.members.iter().map(|member| (member.myid, member.peer_type));
     if !current.eq(configured.iter().copied()) {
         let members = &mut Arc::make_mut(observed).members;
-        members.iter_mut().zip(configured).for_each(|(member, (myid, role))| (member.myid, member.peer_type) = (myid, role));
+        members
+            .iter_mut()
+            .zip(configured)
+            .for_each(|(member, (myid, role))| (member.myid, member.peer_type) = (myid, role));
     }
 }
 
-/// Returns each member's ID and role. For a member that isn't in the configuration, continues the numbering of its sibling pods.
+/// Returns each member's ID and role. For a member that isn't in the configuration, continues the
+/// numbering of its sibling pods.
 fn resolve_ids(observed: &ObservedEnsemble, config: &CommittedConfig) -> Vec<(MyId, PeerType)> {
-    let servers: Vec<Option<(MyId, PeerType)>> = observed.members.iter().map(|member| find_server(observed, member, config)).collect();
+    let servers: Vec<Option<(MyId, PeerType)>> =
+        observed.members.iter().map(|member| find_server(observed, member, config)).collect();
     let infer_id = |member: &ObservedMember| {
         let pairs = observed.members.iter().zip(&servers);
-        let (sibling, (myid, _)) =
-            pairs.filter_map(|(other, configured)| Some((other, (*configured)?))).find(|(other, _)| has_same_prefix(other, member))?;
+        let (sibling, (myid, _)) = pairs
+            .filter_map(|(other, configured)| Some((other, (*configured)?)))
+            .find(|(other, _)| has_same_prefix(other, member))?;
         let id = i32::from(myid) - i32::from(sibling.ordinal) + i32::from(member.ordinal);
         MyId::try_from(id).ok().filter(|id| config.servers().all(|(server, ..)| server != *id))
     };
@@ -44,13 +50,20 @@ fn resolve_ids(observed: &ObservedEnsemble, config: &CommittedConfig) -> Vec<(My
 }
 
 fn has_same_prefix(a: &ObservedMember, b: &ObservedMember) -> bool {
-    let stem = |member: &ObservedMember| member.pod.rsplit_once('-').map(|(stem, _)| stem.to_owned());
+    let stem =
+        |member: &ObservedMember| member.pod.rsplit_once('-').map(|(stem, _)| stem.to_owned());
     stem(a) == stem(b)
 }
 
-fn find_server(observed: &ObservedEnsemble, member: &ObservedMember, config: &CommittedConfig) -> Option<(MyId, PeerType)> {
+fn find_server(
+    observed: &ObservedEnsemble,
+    member: &ObservedMember,
+    config: &CommittedConfig,
+) -> Option<(MyId, PeerType)> {
     let address = member.facts.as_ref().and_then(|facts| facts.ip.as_deref());
-    let is_match = |(_, host, _): &(MyId, &str, PeerType)| member.names.matches(host, &observed.name.namespace, address);
+    let is_match = |(_, host, _): &(MyId, &str, PeerType)| {
+        member.names.matches(host, &observed.name.namespace, address)
+    };
     config.servers().find(is_match).map(|(myid, _, role)| (myid, role))
 }
 
@@ -61,13 +74,23 @@ pub fn is_listed(observed: &ObservedEnsemble, config: &CommittedConfig) -> bool 
 
 /// Returns whether the configuration lists a server that isn't among the members.
 pub fn lists_other_servers(observed: &ObservedEnsemble, config: &CommittedConfig) -> bool {
-    let listed_members = observed.members.iter().filter(|member| find_server(observed, member, config).is_some()).count();
+    let listed_members = observed
+        .members
+        .iter()
+        .filter(|member| find_server(observed, member, config).is_some())
+        .count();
     listed_members < config.servers().count()
 }
 
 /// Returns whether the configuration lists no member of `observed`, and only members of `other`.
-pub fn lists_only_other(observed: &ObservedEnsemble, config: &CommittedConfig, other: &ObservedEnsemble) -> bool {
-    location(observed) == location(other) && !is_listed(observed, config) && !lists_other_servers(other, config)
+pub fn lists_only_other(
+    observed: &ObservedEnsemble,
+    config: &CommittedConfig,
+    other: &ObservedEnsemble,
+) -> bool {
+    location(observed) == location(other)
+        && !is_listed(observed, config)
+        && !lists_other_servers(other, config)
 }
 
 fn location(observed: &ObservedEnsemble) -> (&str, &str) {
@@ -76,8 +99,8 @@ fn location(observed: &ObservedEnsemble) -> (&str, &str) {
 
 /// Returns whether `other` is part of the ensemble that reported `config`.
 ///
-/// Both must be listed in `config`, and `observed` also in `other_config` if there is one. Ensembles declared by an operator's object are
-/// never joined.
+/// Both must be listed in `config`, and `observed` also in `other_config` if there is one.
+/// Ensembles declared by an operator's object are never joined.
 pub fn is_same_ensemble(
     observed: &ObservedEnsemble,
     config: &CommittedConfig,
@@ -86,16 +109,23 @@ pub fn is_same_ensemble(
 ) -> bool {
     let is_unmanaged = observed.size.is_none() && other.size.is_none();
     let agree = || {
-        is_listed(observed, config) && is_listed(other, config) && other_config.is_none_or(|other_config| is_listed(observed, other_config))
+        is_listed(observed, config)
+            && is_listed(other, config)
+            && other_config.is_none_or(|other_config| is_listed(observed, other_config))
     };
     is_unmanaged && location(observed) == location(other) && agree()
 }
 
-/// Sorts the part that names the ensemble first: the one with the most voters, then the one with the lowest ID.
+/// Sorts the part that names the ensemble first: the one with the most voters, then the one with
+/// the lowest ID.
 pub fn sort_parts(parts: &mut [Arc<ObservedEnsemble>]) {
     parts.sort_by_cached_key(|part| {
         let voters = part.members.iter().filter(|member| member.peer_type == PeerType::Participant);
-        (Reverse(voters.clone().count()), voters.map(|member| member.myid).min(), part.name.name.clone())
+        (
+            Reverse(voters.clone().count()),
+            voters.map(|member| member.myid).min(),
+            part.name.name.clone(),
+        )
     });
 }
 
@@ -114,12 +144,19 @@ pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
         joined.updated_replicas = joined.updated_replicas.saturating_add(part.updated_replicas);
         joined.outdated = joined.outdated.saturating_add(part.outdated);
         joined.rolling_out |= part.rolling_out;
-        joined.rollout_blocker = joined.rollout_blocker.take().or_else(|| part.rollout_blocker.clone());
-        joined.volumes_deleted_by = joined.volumes_deleted_by.take().or_else(|| part.volumes_deleted_by.clone());
-        joined.volumes_deleted_on_scale_by = joined.volumes_deleted_on_scale_by.take().or_else(|| part.volumes_deleted_on_scale_by.clone());
+        joined.rollout_blocker =
+            joined.rollout_blocker.take().or_else(|| part.rollout_blocker.clone());
+        joined.volumes_deleted_by =
+            joined.volumes_deleted_by.take().or_else(|| part.volumes_deleted_by.clone());
+        joined.volumes_deleted_on_scale_by = joined
+            .volumes_deleted_on_scale_by
+            .take()
+            .or_else(|| part.volumes_deleted_on_scale_by.clone());
         joined.deployer = joined.deployer.take().or_else(|| part.deployer.clone());
-        joined.client_endpoint = joined.client_endpoint.take().or_else(|| part.client_endpoint.clone());
-        // The ensemble is stopped only if all parts are. Otherwise a stopped part's members are just absent.
+        joined.client_endpoint =
+            joined.client_endpoint.take().or_else(|| part.client_endpoint.clone());
+        // The ensemble is stopped only if all parts are. Otherwise a stopped part's members are
+        // just absent.
         if part.stopped.is_none() {
             joined.stopped = None;
         }
@@ -128,7 +165,9 @@ pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
         }
     }
     // A Service that selects several parts of one ensemble isn't shared.
-    joined.shared_services.retain(|(_, set)| !parts.iter().any(|part| part.stateful_set.as_ref() == Some(set)));
+    joined
+        .shared_services
+        .retain(|(_, set)| !parts.iter().any(|part| part.stateful_set.as_ref() == Some(set)));
     joined.events.sort_by_key(|event| Reverse(event.at));
     joined.events.truncate(MAX_EVENTS);
     // Several StatefulSets have no newest template in common.

@@ -1,4 +1,5 @@
-//! Determines from a pod's mounts and the server's directories whether a member's data outlives the pod.
+//! Determines from a pod's mounts and the server's directories whether a member's data outlives the
+//! pod.
 
 use menagerie_model::ensemble::storage::{Storage, StorageLocation};
 
@@ -41,14 +42,16 @@ pub struct Mounts {
     pub next: Option<Vec<Mount>>,
     /// The directories inferred from the image and the environment variables.
     pub default_dirs: Option<Directories>,
-    /// The directories that the image would use without a mounted configuration. Only for readers that verify what they find there.
+    /// The directories that the image would use without a mounted configuration. Only for readers
+    /// that verify what they find there.
     pub likely_dirs: Option<Directories>,
     /// The member's claims other than its data claim.
     pub other_claims: Vec<String>,
 }
 
 impl Mounts {
-    /// Returns where the snapshots and the log are stored. Directories reported by the member override `default_dirs`.
+    /// Returns where the snapshots and the log are stored. Directories reported by the member
+    /// override `default_dirs`.
     pub fn storage(&self, reported: Option<&Directories>) -> Storage {
         let (data, log) = match reported.or(self.default_dirs.as_ref()) {
             Some(directories) => (self.locate(&directories.data), self.locate(&directories.log)),
@@ -59,19 +62,28 @@ impl Mounts {
 
     /// Returns the storage of a directory.
     ///
-    /// It is unknown if the next pod mounts something else there: the data would stay on its volume, but the server would start without it.
+    /// It is unknown if the next pod mounts something else there: the data would stay on its
+    /// volume, but the server would start without it.
     fn locate(&self, directory: &str) -> StorageLocation {
-        let location_in = |mounts: &Option<Vec<Mount>>| mounts.as_ref().map(|mounts| innermost_location(mounts, directory));
+        let location_in = |mounts: &Option<Vec<Mount>>| {
+            mounts.as_ref().map(|mounts| innermost_location(mounts, directory))
+        };
         match (location_in(&self.current), location_in(&self.next)) {
-            (Some(current), Some(next)) if current != next && current.is_durable() == Some(true) => StorageLocation::Unknown,
+            (Some(current), Some(next))
+                if current != next && current.is_durable() == Some(true) =>
+            {
+                StorageLocation::Unknown
+            }
             (Some(current), _) => current,
             (None, next) => next.unwrap_or_default(),
         }
     }
 
-    /// Returns the storage when the directories are unknown. It is only certain if no mount outlives the pod.
+    /// Returns the storage when the directories are unknown. It is only certain if no mount
+    /// outlives the pod.
     fn infer_location(&self) -> StorageLocation {
-        let all_ephemeral = |mounts: &Vec<Mount>| mounts.iter().all(|mount| mount.location == StorageLocation::Pod);
+        let all_ephemeral =
+            |mounts: &Vec<Mount>| mounts.iter().all(|mount| mount.location == StorageLocation::Pod);
         if self.current.as_ref().or(self.next.as_ref()).is_some_and(all_ephemeral) {
             StorageLocation::Pod
         } else {
@@ -80,10 +92,13 @@ impl Mounts {
     }
 }
 
-/// Returns the storage of the innermost mount that contains `directory`, or else the container's file system.
+/// Returns the storage of the innermost mount that contains `directory`, or else the container's
+/// file system.
 fn innermost_location(mounts: &[Mount], directory: &str) -> StorageLocation {
     let enclosing = mounts.iter().filter(|mount| is_within(directory, &mount.path));
-    enclosing.max_by_key(|mount| mount.path.trim_end_matches('/').len()).map_or(StorageLocation::Pod, |mount| mount.location.clone())
+    enclosing
+        .max_by_key(|mount| mount.path.trim_end_matches('/').len())
+        .map_or(StorageLocation::Pod, |mount| mount.location.clone())
 }
 
 fn is_within(directory: &str, path: &str) -> bool {
@@ -109,21 +124,37 @@ mod tests {
 
     #[test]
     fn directory_uses_innermost_mount() {
-        let mounts =
-            mounts(vec![mount("/data", claim()), mount("/data/log/", StorageLocation::Pod), mount("/database", StorageLocation::Node)]);
+        let mounts = mounts(vec![
+            mount("/data", claim()),
+            mount("/data/log/", StorageLocation::Pod),
+            mount("/database", StorageLocation::Node),
+        ]);
         let locations = |data: &str, log: &str| {
             let storage = mounts.storage(Some(&Directories::new(data, log)));
             (storage.data, storage.log)
         };
-        assert_eq!(locations("/data/version-2", "/data/log/version-2"), (claim(), StorageLocation::Pod));
-        assert_eq!(locations("/database", "/datalog"), (StorageLocation::Node, StorageLocation::Pod), "nothing is mounted at /datalog");
+        assert_eq!(
+            locations("/data/version-2", "/data/log/version-2"),
+            (claim(), StorageLocation::Pod)
+        );
+        assert_eq!(
+            locations("/database", "/datalog"),
+            (StorageLocation::Node, StorageLocation::Pod),
+            "nothing is mounted at /datalog"
+        );
     }
 
     #[test]
     fn storage_is_unknown_if_next_pod_moves_the_volume() {
-        let remounted = Mounts { next: Some(vec![mount("/elsewhere", claim())]), ..mounts(vec![mount("/data", claim())]) };
+        let remounted = Mounts {
+            next: Some(vec![mount("/elsewhere", claim())]),
+            ..mounts(vec![mount("/data", claim())])
+        };
         assert_eq!(remounted.storage(Some(&Directories::single("/data"))).is_durable(), None);
-        let moved = Mounts { next: Some(vec![mount("/data", claim())]), ..mounts(vec![mount("/data", StorageLocation::Pod)]) };
+        let moved = Mounts {
+            next: Some(vec![mount("/data", claim())]),
+            ..mounts(vec![mount("/data", StorageLocation::Pod)])
+        };
         assert_eq!(
             moved.storage(Some(&Directories::single("/data"))).is_durable(),
             Some(false),
@@ -133,7 +164,10 @@ mod tests {
 
     #[test]
     fn unknown_directories_resolve_only_without_volumes() {
-        assert_eq!(mounts(vec![mount("/data", StorageLocation::Pod)]).storage(None).is_durable(), Some(false));
+        assert_eq!(
+            mounts(vec![mount("/data", StorageLocation::Pod)]).storage(None).is_durable(),
+            Some(false)
+        );
         assert_eq!(mounts(vec![]).storage(None).is_durable(), Some(false));
         assert_eq!(mounts(vec![mount("/data", claim())]).storage(None).is_durable(), None);
         assert_eq!(Mounts::default().storage(None).is_durable(), None, "no mounts were observed");

@@ -1,4 +1,5 @@
-//! Matches hosts in the committed configuration to pods, regardless of the server's ID and of what created the pod.
+//! Matches hosts in the committed configuration to pods, regardless of the server's ID and of what
+//! created the pod.
 
 /// The DNS names that refer to a pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -10,15 +11,18 @@ pub struct HostNames {
 }
 
 impl HostNames {
-    /// Returns whether `host` from a server list refers to this pod, given the pod's namespace and IP address.
+    /// Returns whether `host` from a server list refers to this pod, given the pod's namespace and
+    /// IP address.
     pub fn matches(&self, host: &str, namespace: &str, address: Option<&str>) -> bool {
         let mut labels = host.split('.');
         let first = labels.next().unwrap_or_default();
         let second = labels.next();
         let third = labels.next();
         let in_namespace = |label: Option<&str>| label.is_none_or(|label| label == namespace);
-        let by_name =
-            || first == self.host && in_namespace(third) || self.services.iter().any(|service| service == first) && in_namespace(second);
+        let by_name = || {
+            first == self.host && in_namespace(third)
+                || self.services.iter().any(|service| service == first) && in_namespace(second)
+        };
         address == Some(host) || !first.is_empty() && by_name()
     }
 }
@@ -31,7 +35,15 @@ mod tests {
     fn pod_matches_its_hostname_services_and_ip() {
         let names = HostNames { host: "zk-0".into(), services: vec!["zoo1".into()] };
         let is_match = |host| names.matches(host, "prod", Some("10.0.0.7"));
-        for host in ["zk-0", "zk-0.zk", "zk-0.zk.prod", "zk-0.zk.prod.svc.cluster.local", "zoo1", "zoo1.prod.svc", "10.0.0.7"] {
+        for host in [
+            "zk-0",
+            "zk-0.zk",
+            "zk-0.zk.prod",
+            "zk-0.zk.prod.svc.cluster.local",
+            "zoo1",
+            "zoo1.prod.svc",
+            "10.0.0.7",
+        ] {
             assert!(is_match(host), "{host}");
         }
         for host in ["", "zk-1.zk", "zk-0.zk.test.svc", "zoo1.test", "zoo2", "10.0.0.70", "zk"] {

@@ -15,7 +15,8 @@ pub struct ReportedConfig {
     pub config: Option<CommittedConfig>,
     /// The last reported voting view (AdminServer `voting_view`, since 3.6), and its time.
     pub voting_view: Option<(Timestamp, Vec<MyId>)>,
-    /// The other ensemble whose servers the committed configuration lists, if it lists none of this one's.
+    /// The other ensemble whose servers the committed configuration lists, if it lists none of this
+    /// one's.
     pub listed_ensemble: Option<String>,
     /// The results of the survey of the clients.
     pub clients: Vec<ClientReport>,
@@ -37,7 +38,11 @@ pub struct TenantReport {
 impl ReportedConfig {
     /// Returns a server's host in the committed configuration.
     pub fn host(&self, myid: MyId) -> Option<&str> {
-        self.config.as_ref()?.servers().find(|(server, ..)| *server == myid).map(|(_, host, _)| host)
+        self.config
+            .as_ref()?
+            .servers()
+            .find(|(server, ..)| *server == myid)
+            .map(|(_, host, _)| host)
     }
 }
 
@@ -57,8 +62,11 @@ pub struct CommittedConfig {
 impl CommittedConfig {
     /// Returns each server's ID, host and role.
     pub fn servers(&self) -> impl Iterator<Item = (MyId, &str, PeerType)> {
-        let voters = self.voters.iter().map(|(myid, host)| (*myid, host.as_str(), PeerType::Participant));
-        voters.chain(self.observers.iter().map(|(myid, host)| (*myid, host.as_str(), PeerType::Observer)))
+        let voters =
+            self.voters.iter().map(|(myid, host)| (*myid, host.as_str(), PeerType::Participant));
+        voters.chain(
+            self.observers.iter().map(|(myid, host)| (*myid, host.as_str(), PeerType::Observer)),
+        )
     }
 }
 

@@ -28,12 +28,18 @@ fn snapshot(compression: usize) -> Vec<u8> {
 fn zeros_in_place_of_a_record_do_not_end_the_log() {
     let (mut bytes, offsets) = first_log();
     bytes[offsets[5]..offsets[6]].fill(0);
-    assert_eq!(read_log(&bytes).unwrap_err().to_string(), format!("invalid zeros between records at byte {}", offsets[5]));
+    assert_eq!(
+        read_log(&bytes).unwrap_err().to_string(),
+        format!("invalid zeros between records at byte {}", offsets[5])
+    );
 }
 
 #[test]
 fn log_is_not_taken_for_a_snapshot() {
-    assert_eq!(read_snapshot(&first_log().0).unwrap_err().to_string(), "invalid magic number at byte 0");
+    assert_eq!(
+        read_snapshot(&first_log().0).unwrap_err().to_string(),
+        "invalid magic number at byte 0"
+    );
 }
 
 proptest! {
@@ -48,7 +54,10 @@ proptest! {
         if is_padded { bytes[cut..].fill(0) } else { bytes.truncate(cut) }
         match read_log(&bytes) {
             Ok(transactions) => prop_assert_eq!((transactions.len(), has_begun), (whole, false)),
-            Err(error) => prop_assert!(matches!(error.kind, ErrorKind::Truncated) && error.offset == offsets[whole] as u64, "{error}"),
+            Err(error) => prop_assert!(matches!(
+                error.kind,
+                ErrorKind::Truncated
+            ) && error.offset == offsets[whole] as u64, "{error}"),
         }
     }
 
@@ -59,7 +68,10 @@ proptest! {
         let length = if in_prefix { 12 } else { offsets[record + 1] - offsets[record] };
         bytes[offsets[record] + at.index(length)] ^= 1_u8 << bit;
         let error = read_log(&bytes).unwrap_err();
-        prop_assert!(!matches!(error.kind, ErrorKind::Truncated) && error.offset == offsets[record] as u64, "{error}");
+        prop_assert!(!matches!(
+            error.kind,
+            ErrorKind::Truncated
+        ) && error.offset == offsets[record] as u64, "{error}");
     }
 
     /// Only the optional endings can be missing unnoticed.
@@ -69,7 +81,10 @@ proptest! {
         let cut = at.index(bytes.len());
         match read_snapshot(&bytes[..cut]) {
             Ok(znodes) => prop_assert_eq!(znodes, read_snapshot(&bytes).unwrap()),
-            Err(error) if compression == 0 => prop_assert!(matches!(error.kind, ErrorKind::Truncated) && error.offset <= cut as u64),
+            Err(error) if compression == 0 => prop_assert!(matches!(
+                error.kind,
+                ErrorKind::Truncated
+            ) && error.offset <= cut as u64),
             Err(_) => {}
         }
     }

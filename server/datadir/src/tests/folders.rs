@@ -29,7 +29,10 @@ fn whole() -> Loaded {
 #[test]
 fn logs_are_found_in_another_folder_and_are_required() {
     let volume = tempfile::tempdir().unwrap();
-    copy_files(&files(&recording("3.9.4"), "snapshot."), &volume.path().join("zookeeper/data/version-2"));
+    copy_files(
+        &files(&recording("3.9.4"), "snapshot."),
+        &volume.path().join("zookeeper/data/version-2"),
+    );
     fs::write(volume.path().join("zookeeper/data/version-2/currentEpoch"), "1").unwrap();
     assert!(matches!(load(volume.path()), Err(LoadError::NoLogs)));
     copy_files(&files(&recording("3.9.4"), "log."), &volume.path().join("datalog/version-2"));
@@ -39,7 +42,10 @@ fn logs_are_found_in_another_folder_and_are_required() {
 
 #[test]
 fn files_of_two_servers_are_not_mixed() {
-    assert!(matches!(load(recording("3.9.4").parent().unwrap()), Err(LoadError::SeveralServers { .. })));
+    assert!(matches!(
+        load(recording("3.9.4").parent().unwrap()),
+        Err(LoadError::SeveralServers { .. })
+    ));
 }
 
 #[test]
@@ -70,7 +76,9 @@ fn older_snapshot_does_not_stand_in_without_the_logs_since() {
 #[test]
 fn missing_log_is_a_gap() {
     let copy = copy_of("3.9.4");
-    files(copy.path(), "snapshot.")[1..].iter().for_each(|snapshot| fs::remove_file(snapshot).unwrap());
+    files(copy.path(), "snapshot.")[1..]
+        .iter()
+        .for_each(|snapshot| fs::remove_file(snapshot).unwrap());
     fs::remove_file(&files(copy.path(), "log.")[1]).unwrap();
     assert!(matches!(load(copy.path()), Err(LoadError::Gap { .. })));
 }
@@ -121,16 +129,26 @@ fn renamed_and_linked_folders_are_one_server() {
 fn only_the_digest_shows_that_the_end_of_an_epoch_is_missing() {
     let copy = copy_of("3.9.4");
     let folder = copy.path().join("version-2");
-    files(copy.path(), "snapshot.")[1..].iter().chain(&files(copy.path(), "log.")).for_each(|file| fs::remove_file(file).unwrap());
+    files(copy.path(), "snapshot.")[1..]
+        .iter()
+        .chain(&files(copy.path(), "log."))
+        .for_each(|file| fs::remove_file(file).unwrap());
     let (log, offsets) = log_with_offsets(&files(&recording("3.9.4"), "log.")[0]);
     // A refused request has the digest of the tree before it, and its zxid leaves no trace there.
-    let is_refused = |transaction: &Transaction| matches!(transaction.changes[..], [Change::Refused { .. }]);
+    let is_refused =
+        |transaction: &Transaction| matches!(transaction.changes[..], [Change::Refused { .. }]);
     let mut transactions = read_log(&log).unwrap().into_iter();
-    let refused = transactions.position(|transaction| is_refused(&transaction) && transaction.tree_digest.is_some()).unwrap();
+    let refused = transactions
+        .position(|transaction| is_refused(&transaction) && transaction.tree_digest.is_some())
+        .unwrap();
     let mut record = log[offsets[refused] + 12..offsets[refused + 1] - 1].to_vec();
     record[12..20].copy_from_slice(&0x1_0000_0001_u64.to_be_bytes());
     let checksum = u64::from(simd_adler32::adler32(&record.as_slice())).to_be_bytes();
-    fs::write(folder.join("log.100000001"), [&log[..16], &checksum, &(record.len() as u32).to_be_bytes(), &record, b"B"].concat()).unwrap();
+    fs::write(
+        folder.join("log.100000001"),
+        [&log[..16], &checksum, &(record.len() as u32).to_be_bytes(), &record, b"B"].concat(),
+    )
+    .unwrap();
 
     fs::write(folder.join("log.1"), &log[..offsets[refused]]).unwrap();
     assert_eq!(load(copy.path()).unwrap().matches_digest, Some(true));

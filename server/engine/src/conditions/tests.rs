@@ -14,7 +14,8 @@ use super::*;
 
 pub const NOW: Timestamp = Timestamp::from_ms(1_795_442_537_000);
 
-/// Returns a snapshot of three members, led by the first, one second after the last one's pod was replaced.
+/// Returns a snapshot of three members, led by the first, one second after the last one's pod was
+/// replaced.
 pub fn snapshot() -> Snapshot {
     let members: Vec<Member> = (1..=3).map(member).collect();
     let status = EnsembleStatus {
@@ -33,7 +34,10 @@ pub fn snapshot() -> Snapshot {
         agreeing: vec![],
         quorum: Quorum { voters: 3, serving: 3 },
         weights: None,
-        quorum_bar: QuorumBar::new(vec![VoterState::Leader, VoterState::Follower, VoterState::Follower], vec![]),
+        quorum_bar: QuorumBar::new(
+            vec![VoterState::Leader, VoterState::Follower, VoterState::Follower],
+            vec![],
+        ),
         leader: Some(0),
         members,
         replicas: 3,
@@ -74,8 +78,17 @@ fn member(myid: MyId) -> Member {
         voter_state: VoterState::Follower,
         behind: None,
         srvr: Some(Observation { value: srvr, at: NOW, from: Source::Srvr }),
-        mntr: (myid == 1).then_some(Arc::new(Observation { value: counts, at: NOW, from: Source::Mntr })),
-        facts: Some(Arc::new(PodFacts { uid: format!("new{myid}").into(), phase: "Running".into(), ready: true, ..PodFacts::default() })),
+        mntr: (myid == 1).then_some(Arc::new(Observation {
+            value: counts,
+            at: NOW,
+            from: Source::Mntr,
+        })),
+        facts: Some(Arc::new(PodFacts {
+            uid: format!("new{myid}").into(),
+            phase: "Running".into(),
+            ready: true,
+            ..PodFacts::default()
+        })),
         volume: None,
         storage: Default::default(),
         diagnostics: Default::default(),
@@ -162,8 +175,14 @@ fn restarted_member_passes_all_checks() {
 
 #[test]
 fn old_or_unready_pod_fails_pod_check() {
-    assert_eq!(unmet(&snapshot_with(|s| s.members[2].facts_mut().unwrap().uid = "old".into())), [Condition::NewPodReady]);
-    assert_eq!(unmet(&snapshot_with(|s| s.members[2].facts_mut().unwrap().ready = false)), [Condition::NewPodReady]);
+    assert_eq!(
+        unmet(&snapshot_with(|s| s.members[2].facts_mut().unwrap().uid = "old".into())),
+        [Condition::NewPodReady]
+    );
+    assert_eq!(
+        unmet(&snapshot_with(|s| s.members[2].facts_mut().unwrap().ready = false)),
+        [Condition::NewPodReady]
+    );
     assert!(unmet(&snapshot_with(|s| s.members[2].facts = None)).contains(&Condition::NewPodReady));
 }
 
@@ -173,15 +192,24 @@ fn ready_pod_fails_checks_until_serving() {
         s.members[2].state = MemberState::NotServing;
         s.quorum.serving = 2;
     });
-    let missing = [Condition::RespondsToSrvr, Condition::SyncedWithLeader, Condition::ZxidReached, Condition::ZnodeCountEqual];
+    let missing = [
+        Condition::RespondsToSrvr,
+        Condition::SyncedWithLeader,
+        Condition::ZxidReached,
+        Condition::ZnodeCountEqual,
+    ];
     assert_eq!(unmet(&electing), missing);
 }
 
 #[test]
 fn sync_check_needs_fresh_and_full_leader_count() {
-    let counts = |s: &mut EnsembleStatus| s.members[0].mntr.as_mut().map(Arc::make_mut).unwrap().value.synced_voters = Some(1);
+    let counts = |s: &mut EnsembleStatus| {
+        s.members[0].mntr.as_mut().map(Arc::make_mut).unwrap().value.synced_voters = Some(1)
+    };
     assert_eq!(unmet(&snapshot_with(counts)), [Condition::SyncedWithLeader]);
-    let stale_mntr = |s: &mut EnsembleStatus| s.members[0].mntr.as_mut().map(Arc::make_mut).unwrap().at = NOW.plus_ms(-2_000);
+    let stale_mntr = |s: &mut EnsembleStatus| {
+        s.members[0].mntr.as_mut().map(Arc::make_mut).unwrap().at = NOW.plus_ms(-2_000)
+    };
     assert_eq!(unmet(&snapshot_with(stale_mntr)), [Condition::SyncedWithLeader]);
 }
 
@@ -194,8 +222,14 @@ fn voter_down_at_planning_is_not_awaited() {
     });
     assert_eq!(unmet(&second_down), [Condition::SyncedWithLeader]);
     let expected = ExpectedVoters { down: 1, ..ALL_VOTERS };
-    assert!(restart_checks(&second_down, 3, &"old".into(), TARGET_ZXID, expected).iter().all(|check| check.met));
-    assert!(voters_serving(&second_down, expected).met && !voters_serving(&second_down, ALL_VOTERS).met);
+    assert!(
+        restart_checks(&second_down, 3, &"old".into(), TARGET_ZXID, expected)
+            .iter()
+            .all(|check| check.met)
+    );
+    assert!(
+        voters_serving(&second_down, expected).met && !voters_serving(&second_down, ALL_VOTERS).met
+    );
 }
 
 #[test]
@@ -210,17 +244,34 @@ fn sync_check_falls_back_to_srvr_without_mntr() {
 
 #[test]
 fn zxid_check_rejects_lower_zxid_or_old_epoch() {
-    assert_eq!(unmet(&snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe))), [Condition::ZxidReached]);
-    assert_eq!(unmet(&snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x1_0000_ffff))), [Condition::ZxidReached]);
-    let behind = restart_checks(&snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe)), 3, &"old".into(), TARGET_ZXID, ALL_VOTERS);
+    assert_eq!(
+        unmet(&snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe))),
+        [Condition::ZxidReached]
+    );
+    assert_eq!(
+        unmet(&snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x1_0000_ffff))),
+        [Condition::ZxidReached]
+    );
+    let behind = restart_checks(
+        &snapshot_with(|s| srvr(s, 2).zxid = Zxid(0x2_0000_00fe)),
+        3,
+        &"old".into(),
+        TARGET_ZXID,
+        ALL_VOTERS,
+    );
     assert_eq!(behind[3].evidence, "0x2000000fe, 2 behind");
-    assert!(!restart_checks(&snapshot(), 3, &"old".into(), None, ALL_VOTERS)[3].met, "the check needs a target zxid");
+    assert!(
+        !restart_checks(&snapshot(), 3, &"old".into(), None, ALL_VOTERS)[3].met,
+        "the check needs a target zxid"
+    );
 }
 
 #[test]
 fn zxid_check_accepts_old_epoch_before_first_write() {
     let elected = snapshot_with(|s| srvr(s, 0).zxid = Zxid(0x3_0000_0000));
-    assert!(restart_checks(&elected, 3, &"old".into(), Some(Zxid(0x3_0000_0000)), ALL_VOTERS)[3].met);
+    assert!(
+        restart_checks(&elected, 3, &"old".into(), Some(Zxid(0x3_0000_0000)), ALL_VOTERS)[3].met
+    );
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Deletes the volume of a removed member. This is the one irreversible step, so everything is checked again first.
+//! Deletes the volume of a removed member. This is the one irreversible step, so everything is
+//! checked again first.
 
 use menagerie_model::{
     actions::intent::Intent,
@@ -21,9 +22,17 @@ use super::{
 
 /// Returns the znode count recorded when the claim's pod was stopped.
 fn znodes_at_stop(steps: &[StepRecord], claim: &str) -> Option<u64> {
-    let stops_claim_pod =
-        |record: &&StepRecord| matches!(&record.step, Step::StopMember { pod, .. } if claim.ends_with(&format!("-{pod}")));
-    steps.iter().find(stops_claim_pod).and_then(|record| record.watermark).map(|watermark| watermark.znodes)
+    let stops_claim_pod = |record: &&StepRecord| {
+        matches!(
+            &record.step,
+            Step::StopMember { pod, .. } if claim.ends_with(&format!("-{pod}"))
+        )
+    };
+    steps
+        .iter()
+        .find(stops_claim_pod)
+        .and_then(|record| record.watermark)
+        .map(|watermark| watermark.znodes)
 }
 
 /// Deletes a claim that belongs to no desired member and no voter, and waits until it is gone.
@@ -56,8 +65,8 @@ pub(crate) async fn delete_volume(run: &mut Run<'_>, claim: &str) -> Result<(), 
     }
 }
 
-/// Checks that the volume's data is still redundant, since the plan may be old. All voters must be serving, the leader must have as much
-/// data, and the volume's member must not be a voter.
+/// Checks that the volume's data is still redundant, since the plan may be old. All voters must be
+/// serving, the leader must have as much data, and the volume's member must not be a voter.
 async fn ensure_redundant(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     if run.plan.intent.target_voters().is_none() {
         return Ok(());
@@ -66,18 +75,25 @@ async fn ensure_redundant(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     let status = run.await_snapshot().await?.status;
     let myid = claim_ordinal(claim).and_then(|ordinal| status.id_at(ordinal + 1));
     let blocked = |fact| Err(Halt::Blocked(FailureReason::GuardFailed { fact }));
-    let leader_znodes = run.snapshot().await?.and_then(|snapshot| snapshot.leader().and_then(serving_srvr).map(|srvr| srvr.znodes));
-    let Some(leader_znodes) = leader_znodes else { return blocked(GuardFact::OneLeader { leader: None }) };
+    let leader_znodes = run
+        .snapshot()
+        .await?
+        .and_then(|snapshot| snapshot.leader().and_then(serving_srvr).map(|srvr| srvr.znodes));
+    let Some(leader_znodes) = leader_znodes else {
+        return blocked(GuardFact::OneLeader { leader: None });
+    };
     let conflict = || Err(Halt::conflict(format!("PersistentVolumeClaim {claim}")));
     let Some(myid) = myid else { return conflict() };
-    if znodes_at_stop(&run.progress.steps, claim).is_some_and(|watermark| conditions::is_clearly_fewer(leader_znodes, watermark)) {
+    if znodes_at_stop(&run.progress.steps, claim)
+        .is_some_and(|watermark| conditions::is_clearly_fewer(leader_znodes, watermark))
+    {
         return blocked(GuardFact::DataDiffers { myid });
     }
     if votes::committed_voters(run).await?.contains(&myid) { conflict() } else { Ok(()) }
 }
 
-/// Fails if the claim's ordinal is in use again, because the ensemble has been scaled or recreated externally. The claim then holds a
-/// member's data.
+/// Fails if the claim's ordinal is in use again, because the ensemble has been scaled or recreated
+/// externally. The claim then holds a member's data.
 async fn ensure_unused(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     if matches!(run.plan.intent, Intent::Delete { .. }) {
         return delete::ensure_not_recreated(run, claim).await;
@@ -109,7 +125,11 @@ mod tests {
             watermark,
             created_uid: None,
         };
-        let steps = [record(5, Some(DataWatermark { zxid: Zxid(7), znodes: 1234 })), record(4, None)];
-        assert_eq!(["data-zk-4", "data-zk-3", "data-zk-2"].map(|claim| znodes_at_stop(&steps, claim)), [Some(1234), None, None]);
+        let steps =
+            [record(5, Some(DataWatermark { zxid: Zxid(7), znodes: 1234 })), record(4, None)];
+        assert_eq!(
+            ["data-zk-4", "data-zk-3", "data-zk-2"].map(|claim| znodes_at_stop(&steps, claim)),
+            [Some(1234), None, None]
+        );
     }
 }

@@ -14,11 +14,23 @@ use crate::{
     write::{Found, Write},
 };
 
-/// Makes the planned settings those of this pod alone. With a start script that someone has rewritten, all members get them.
+/// Makes the planned settings those of this pod alone. With a start script that someone has
+/// rewritten, all members get them.
 ///
 /// Returns whether the pod has yet to prove them. If not, an earlier engine has seen it do so.
-pub async fn begin(run: &mut Run<'_>, object: &SettingsObject, pod: &str, uid: &Uid) -> Result<bool, Halt> {
-    let mut trial = Trial { object, pod, uid, changes: run.plan.intent.setting_changes().to_vec(), needs_proof: true };
+pub async fn begin(
+    run: &mut Run<'_>,
+    object: &SettingsObject,
+    pod: &str,
+    uid: &Uid,
+) -> Result<bool, Halt> {
+    let mut trial = Trial {
+        object,
+        pod,
+        uid,
+        changes: run.plan.intent.setting_changes().to_vec(),
+        needs_proof: true,
+    };
     run.apply(&mut trial).await?;
     Ok(trial.needs_proof)
 }
@@ -41,7 +53,8 @@ impl Write for Trial<'_> {
     async fn read(&mut self, run: &mut Run<'_>) -> Result<Found<LiveSettings>, Halt> {
         let current = read(run, self.object).await?;
         ensure_untouched(&current, self.object, &self.changes)?;
-        let is_planned_pod = run.await_snapshot().await?.pod(self.pod).is_some_and(|facts| facts.uid == *self.uid);
+        let is_planned_pod =
+            run.await_snapshot().await?.pod(self.pod).is_some_and(|facts| facts.uid == *self.uid);
         if !is_planned_pod {
             if current.has_trial_of(self.pod) {
                 return Ok(Found::Applied);
@@ -50,7 +63,8 @@ impl Write for Trial<'_> {
                 self.needs_proof = !current.can_try_on_one_pod();
                 return Ok(Found::Applied);
             }
-            // Someone else has replaced it. Its successor has started with the old settings, and would prove nothing.
+            // Someone else has replaced it. Its successor has started with the old settings, and
+            // would prove nothing.
             return Err(Halt::conflict(format!("Pod {}", self.pod)));
         }
         if !current.can_try_on_one_pod() {
@@ -65,21 +79,34 @@ impl Write for Trial<'_> {
         Ok(())
     }
 
-    async fn patch(&self, cluster: &Cluster, namespace: &str, current: LiveSettings) -> Result<(), WriteError> {
-        cluster.write_trial_settings(namespace, self.object, &current, &self.changes, self.pod).await
+    async fn patch(
+        &self,
+        cluster: &Cluster,
+        namespace: &str,
+        current: LiveSettings,
+    ) -> Result<(), WriteError> {
+        cluster
+            .write_trial_settings(namespace, self.object, &current, &self.changes, self.pod)
+            .await
     }
 }
 
-/// Writes the settings for all members. A member that has restarted during the trial still has the old ones, and is marked so.
+/// Writes the settings for all members. A member that has restarted during the trial still has the
+/// old ones, and is marked so.
 pub async fn accept(run: &mut Run<'_>, object: &SettingsObject, pod: &str) -> Result<(), Halt> {
     let changes = run.plan.intent.setting_changes().to_vec();
     write_changes(run, object, &changes).await?;
     // If someone else has written the same settings, no write has removed the trial.
     discard(run, object, pod).await?;
-    if run.await_snapshot().await?.status.members.len() == 1 { credit(run).await } else { require_restart(run, object).await }
+    if run.await_snapshot().await?.status.members.len() == 1 {
+        credit(run).await
+    } else {
+        require_restart(run, object).await
+    }
 }
 
-/// Dates the settings back to the start of their trial, so that its member needs no restart. Call it once all others have them too.
+/// Dates the settings back to the start of their trial, so that its member needs no restart. Call
+/// it once all others have them too.
 pub async fn credit(run: &mut Run<'_>) -> Result<(), Halt> {
     let trial = run.progress.steps.iter().find_map(|record| match &record.step {
         Step::TrySettings { object, .. } => Some((object.clone(), record.started_at?)),

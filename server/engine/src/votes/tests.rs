@@ -7,21 +7,27 @@ use menagerie_zookeeper::config;
 
 use super::{VoteChange, batched_members, server_line};
 
-const TWO_VOTERS: &str = "server.1=zk-orders-0.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\n\
-    server.2=zk-orders-1.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\nversion=100000000";
+const TWO_VOTERS: &str = "server.1=zk-orders-0.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-orders-1.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181\nversion=100000000";
 
 #[test]
 fn server_line_follows_existing_pattern() {
     let config = config::parse(TWO_VOTERS).unwrap();
-    let expected = "server.4=zk-orders-3.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181";
+    let expected =
+        "server.4=zk-orders-3.zk-orders-headless.prod.svc:2888:3888:participant;0.0.0.0:2181";
     assert_eq!(server_line(&config, "zk-orders", 4).as_deref(), Some(expected));
-    assert_eq!(server_line(&config, "other", 4), None, "host names with another pattern are not guessed");
+    assert_eq!(
+        server_line(&config, "other", 4),
+        None,
+        "host names with another pattern are not guessed"
+    );
 }
 
 #[test]
 fn vote_change_is_met_only_by_all_its_members() {
     let config = config::parse(TWO_VOTERS).unwrap();
-    let met = |myids: &[MyId], should_vote| VoteChange { myids: myids.to_vec(), should_vote }.is_met_by(&config);
+    let met = |myids: &[MyId], should_vote| {
+        VoteChange { myids: myids.to_vec(), should_vote }.is_met_by(&config)
+    };
     assert!(met(&[1, 2], true) && met(&[3], false));
     assert!(!met(&[2, 3], true) && !met(&[2, 3], false));
 }

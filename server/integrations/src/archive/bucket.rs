@@ -14,7 +14,10 @@ use object_store::{
     aws::{AmazonS3Builder, Checksum},
     azure::MicrosoftAzureBuilder,
     buffered::BufWriter,
-    client::{HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpResponseBody, HttpService},
+    client::{
+        HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse,
+        HttpResponseBody, HttpService,
+    },
     gcp::GoogleCloudStorageBuilder,
     path::Path,
 };
@@ -24,11 +27,16 @@ use tokio::io::AsyncWriteExt;
 
 use super::{Archive, Content, Listing};
 
-/// S3's minimum part size. All parts but the last have this size, as R2 requires. A smaller file is sent in one request.
+/// S3's minimum part size. All parts but the last have this size, as R2 requires. A smaller file is
+/// sent in one request.
 const PART_BYTES: usize = 5 << 20;
 const PARALLEL_PARTS: usize = 2;
 const RETRY: RetryConfig = RetryConfig {
-    backoff: BackoffConfig { init_backoff: Duration::from_millis(200), max_backoff: Duration::from_secs(3), base: 3.0 },
+    backoff: BackoffConfig {
+        init_backoff: Duration::from_millis(200),
+        max_backoff: Duration::from_secs(3),
+        base: 3.0,
+    },
     max_retries: 5,
     retry_timeout: Duration::from_secs(60),
 };
@@ -52,14 +60,18 @@ impl Bucket {
         Ok(Self { provider, transport: Transport::new()? })
     }
 
-    /// Builds a client for one use, so that rotated secrets take effect. Returns it with the key's path in the bucket.
+    /// Builds a client for one use, so that rotated secrets take effect. Returns it with the key's
+    /// path in the bucket.
     fn open(&self, key: &str) -> io::Result<(Arc<dyn ObjectStore>, Path)> {
         let (store, prefix) = match &self.provider {
             Provider::S3(config) => (self.s3(config)?, &config.prefix),
             Provider::Gcs(config) => (self.gcs(config)?, &config.prefix),
             Provider::Azure(config) => (self.azure(config)?, &config.prefix),
         };
-        Ok((store, Path::parse(format!("{}/{key}", prefix.trim_matches('/'))).map_err(io::Error::other)?))
+        Ok((
+            store,
+            Path::parse(format!("{}/{key}", prefix.trim_matches('/'))).map_err(io::Error::other)?,
+        ))
     }
 
     fn s3(&self, config: &S3Config) -> io::Result<Arc<dyn ObjectStore>> {
@@ -83,18 +95,28 @@ impl Bucket {
             }
             builder = builder.with_endpoint(url.as_str().trim_end_matches('/'));
         }
-        let builder = builder.with_bucket_name(&config.bucket).with_virtual_hosted_style_request(config.virtual_hosted);
+        let builder = builder
+            .with_bucket_name(&config.bucket)
+            .with_virtual_hosted_style_request(config.virtual_hosted);
         // Several compatible stores lack DeleteObjects.
-        let builder = builder.with_disable_bulk_delete(true).with_retry(RETRY).with_http_connector(self.transport.clone());
+        let builder = builder
+            .with_disable_bulk_delete(true)
+            .with_retry(RETRY)
+            .with_http_connector(self.transport.clone());
         Ok(Arc::new(builder.build().map_err(io::Error::other)?))
     }
 
     fn gcs(&self, config: &GcsConfig) -> io::Result<Arc<dyn ObjectStore>> {
         let builder = match &config.service_account_file {
-            Some(file) => GoogleCloudStorageBuilder::new().with_service_account_path(file.to_string_lossy()),
+            Some(file) => {
+                GoogleCloudStorageBuilder::new().with_service_account_path(file.to_string_lossy())
+            }
             None => GoogleCloudStorageBuilder::from_env(),
         };
-        let builder = builder.with_bucket_name(&config.bucket).with_retry(RETRY).with_http_connector(self.transport.clone());
+        let builder = builder
+            .with_bucket_name(&config.bucket)
+            .with_retry(RETRY)
+            .with_http_connector(self.transport.clone());
         Ok(Arc::new(builder.build().map_err(io::Error::other)?))
     }
 
@@ -107,7 +129,13 @@ impl Bucket {
             builder = builder.with_endpoint(url.as_str().trim_end_matches('/').to_owned());
         }
         let builder = builder.with_account(&config.account).with_container_name(&config.container);
-        Ok(Arc::new(builder.with_retry(RETRY).with_http_connector(self.transport.clone()).build().map_err(io::Error::other)?))
+        Ok(Arc::new(
+            builder
+                .with_retry(RETRY)
+                .with_http_connector(self.transport.clone())
+                .build()
+                .map_err(io::Error::other)?,
+        ))
     }
 }
 
@@ -115,7 +143,8 @@ impl Bucket {
 impl Archive for Bucket {
     async fn put(&self, key: &str, mut content: Content<'_>) -> io::Result<()> {
         let (store, path) = self.open(key)?;
-        let mut writer = BufWriter::with_capacity(store, path, PART_BYTES).with_max_concurrency(PARALLEL_PARTS);
+        let mut writer =
+            BufWriter::with_capacity(store, path, PART_BYTES).with_max_concurrency(PARALLEL_PARTS);
         let upload = async {
             while let Some(bytes) = content.try_next().await? {
                 writer.put(bytes).await.map_err(|error| redact(&error))?;
@@ -132,7 +161,13 @@ impl Archive for Bucket {
 
     async fn get(&self, key: &str) -> io::Result<Content<'static>> {
         let (store, path) = self.open(key)?;
-        Ok(store.get(&path).await.map_err(|error| redact(&error))?.into_stream().map_err(|error| redact(&error)).boxed())
+        Ok(store
+            .get(&path)
+            .await
+            .map_err(|error| redact(&error))?
+            .into_stream()
+            .map_err(|error| redact(&error))
+            .boxed())
     }
 
     async fn remove(&self, key: &str) -> io::Result<()> {
@@ -145,16 +180,22 @@ impl Archive for Bucket {
 
     async fn list(&self, key: &str) -> io::Result<Listing> {
         let (store, path) = self.open(key)?;
-        let listed = store.list_with_delimiter(Some(&path)).await.map_err(|error| redact(&error))?;
+        let listed =
+            store.list_with_delimiter(Some(&path)).await.map_err(|error| redact(&error))?;
         let name = |path: &Path| path.filename().map(str::to_owned);
         Ok(Listing {
             folders: listed.common_prefixes.iter().filter_map(name).collect(),
-            files: listed.objects.iter().filter_map(|object| Some((name(&object.location)?, object.size))).collect(),
+            files: listed
+                .objects
+                .iter()
+                .filter_map(|object| Some((name(&object.location)?, object.size)))
+                .collect(),
         })
     }
 }
 
-/// Keeps only the status and the error code, because URLs may be signed and an error body may echo the signed request.
+/// Keeps only the status and the error code, because URLs may be signed and an error body may echo
+/// the signed request.
 fn redact(error: &(dyn Error + 'static)) -> io::Error {
     let causes = || successors(Some(error), |&error| error.source());
     let root = causes().last().unwrap_or(error).to_string();
@@ -165,21 +206,40 @@ fn redact(error: &(dyn Error + 'static)) -> io::Error {
     let status = root.split_once("status code: ").and_then(|(_, rest)| rest.split(':').next());
     let code = root.split_once("<Code>").and_then(|(_, rest)| rest.split('<').next());
     if status.is_none() && code.is_none() {
-        return io::Error::other(format!("the store can't be used: {:.200}", root.split('?').next().unwrap_or_default()));
+        return io::Error::other(format!(
+            "the store can't be used: {:.200}",
+            root.split('?').next().unwrap_or_default()
+        ));
     }
-    let is_missing = status.is_some_and(|status| status.starts_with("404")) && !matches!(code, Some("NoSuchBucket" | "ContainerNotFound"));
+    let is_missing = status.is_some_and(|status| status.starts_with("404"))
+        && !matches!(code, Some("NoSuchBucket" | "ContainerNotFound"));
     let kind = if is_missing { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
-    let advice = if root.to_ascii_lowercase().contains("content-md5") { "; with Object Lock, set backup.s3.checksums" } else { "" };
-    io::Error::new(kind, format!("the store answered {} ({:.60}){advice}", status.unwrap_or("an error"), code.unwrap_or("no code")))
+    let advice = if root.to_ascii_lowercase().contains("content-md5") {
+        "; with Object Lock, set backup.s3.checksums"
+    } else {
+        ""
+    };
+    io::Error::new(
+        kind,
+        format!(
+            "the store answered {} ({:.60}){advice}",
+            status.unwrap_or("an error"),
+            code.unwrap_or("no code")
+        ),
+    )
 }
 
 impl fmt::Display for Bucket {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.provider {
-            Provider::S3(config) if config.endpoint.is_empty() => write!(f, "bucket {} at Amazon S3", config.bucket),
+            Provider::S3(config) if config.endpoint.is_empty() => {
+                write!(f, "bucket {} at Amazon S3", config.bucket)
+            }
             Provider::S3(config) => write!(f, "bucket {} at {}", config.bucket, config.endpoint),
             Provider::Gcs(config) => write!(f, "bucket {} at Google Cloud Storage", config.bucket),
-            Provider::Azure(config) => write!(f, "container {} of the Azure account {}", config.container, config.account),
+            Provider::Azure(config) => {
+                write!(f, "container {} of the Azure account {}", config.container, config.account)
+            }
         }
     }
 }
@@ -193,7 +253,10 @@ struct Transport(Client);
 
 impl Transport {
     fn new() -> io::Result<Self> {
-        let builder = http_client().connect_timeout(CONNECT_TIMEOUT).read_timeout(READ_TIMEOUT).redirect(Policy::none());
+        let builder = http_client()
+            .connect_timeout(CONNECT_TIMEOUT)
+            .read_timeout(READ_TIMEOUT)
+            .redirect(Policy::none());
         builder.build().map(Self).map_err(io::Error::other)
     }
 }
@@ -208,7 +271,11 @@ impl HttpConnector for Transport {
 impl HttpService for Transport {
     async fn call(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
         let (parts, body) = request.into_parts();
-        let request = self.0.request(parts.method, parts.uri.to_string()).headers(parts.headers).body(Body::wrap(body));
+        let request = self
+            .0
+            .request(parts.method, parts.uri.to_string())
+            .headers(parts.headers)
+            .body(Body::wrap(body));
         let response = http::Response::from(request.send().await.map_err(classify)?);
         Ok(response.map(|body| HttpResponseBody::new(body.map_err(classify))))
     }

@@ -30,7 +30,8 @@ impl Archive for Folder {
         let folder = path.parent().unwrap_or(&self.0);
         fs::create_dir_all(folder).await?;
         remove_abandoned(folder).await?;
-        let (file, temp_path) = tempfile::NamedTempFile::with_prefix_in(TEMP_PREFIX, folder)?.into_parts();
+        let (file, temp_path) =
+            tempfile::NamedTempFile::with_prefix_in(TEMP_PREFIX, folder)?.into_parts();
         let mut file = File::from_std(file);
         while let Some(bytes) = content.try_next().await? {
             file.write_all(&bytes).await?;
@@ -43,7 +44,8 @@ impl Archive for Folder {
     }
 
     async fn get(&self, key: &str) -> io::Result<Content<'static>> {
-        Ok(ReaderStream::with_capacity(File::open(self.0.join(key)).await?, READ_CHUNK_BYTES).boxed())
+        Ok(ReaderStream::with_capacity(File::open(self.0.join(key)).await?, READ_CHUNK_BYTES)
+            .boxed())
     }
 
     async fn remove(&self, key: &str) -> io::Result<()> {

@@ -37,7 +37,11 @@ pub(super) fn groups(claims: &Map<String, Value>, config: &OidcConfig) -> Vec<St
         Some(Value::String(group)) => vec![group.as_str()],
         _ => Vec::new(),
     };
-    let mut groups: Vec<String> = listed.into_iter().map(|group| group.trim().to_owned()).filter(|group| !group.is_empty()).collect();
+    let mut groups: Vec<String> = listed
+        .into_iter()
+        .map(|group| group.trim().to_owned())
+        .filter(|group| !group.is_empty())
+        .collect();
     groups.sort_unstable();
     groups.dedup();
     groups.truncate(MAX_GROUPS);
@@ -46,9 +50,23 @@ pub(super) fn groups(claims: &Map<String, Value>, config: &OidcConfig) -> Vec<St
 
 /// Returns the user's name, falling back to the subject ID.
 pub(super) fn name(claims: &Map<String, Value>, config: &OidcConfig) -> String {
-    let text_claim = |name: &str| claim(claims, name)?.as_str().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned);
-    let name = [config.name_claim.as_str(), "preferred_username", "email", "name", "sub"].into_iter().find_map(text_claim);
-    name.unwrap_or_default().chars().filter(|c| !c.is_control()).take(MAX_NAME_CHARS).collect::<String>().trim().to_owned()
+    let text_claim = |name: &str| {
+        claim(claims, name)?
+            .as_str()
+            .map(str::trim)
+            .filter(|name| !name.is_empty())
+            .map(str::to_owned)
+    };
+    let name = [config.name_claim.as_str(), "preferred_username", "email", "name", "sub"]
+        .into_iter()
+        .find_map(text_claim);
+    name.unwrap_or_default()
+        .chars()
+        .filter(|c| !c.is_control())
+        .take(MAX_NAME_CHARS)
+        .collect::<String>()
+        .trim()
+        .to_owned()
 }
 
 #[cfg(test)]
@@ -58,7 +76,10 @@ mod tests {
     use super::*;
 
     fn config(groups_claim: &str) -> OidcConfig {
-        serde_json::from_value(json!({ "issuer": "https://a", "client_id": "a", "groups_claim": groups_claim })).unwrap()
+        serde_json::from_value(
+            json!({ "issuer": "https://a", "client_id": "a", "groups_claim": groups_claim }),
+        )
+        .unwrap()
     }
 
     fn groups_from(groups_claim: &str, claims: &Value) -> Vec<String> {
@@ -67,11 +88,28 @@ mod tests {
 
     #[test]
     fn groups_are_read_from_all_claim_shapes() {
-        assert_eq!(groups_from("groups", &json!({ "groups": ["ops", "dev", "ops", " "] })), ["dev", "ops"]);
+        assert_eq!(
+            groups_from("groups", &json!({ "groups": ["ops", "dev", "ops", " "] })),
+            ["dev", "ops"]
+        );
         assert_eq!(groups_from("groups", &json!({ "groups": "ops" })), ["ops"]);
-        assert_eq!(groups_from("realm_access.roles", &json!({ "realm_access": { "roles": ["zk"] } })), ["zk"]);
-        assert_eq!(groups_from("https://acme.example/groups", &json!({ "https://acme.example/groups": ["zk"] })), ["zk"]);
-        for claims in [json!({}), json!({ "groups": null }), json!({ "groups": 3 }), json!({ "groups": { "ops": true } })] {
+        assert_eq!(
+            groups_from("realm_access.roles", &json!({ "realm_access": { "roles": ["zk"] } })),
+            ["zk"]
+        );
+        assert_eq!(
+            groups_from(
+                "https://acme.example/groups",
+                &json!({ "https://acme.example/groups": ["zk"] })
+            ),
+            ["zk"]
+        );
+        for claims in [
+            json!({}),
+            json!({ "groups": null }),
+            json!({ "groups": 3 }),
+            json!({ "groups": { "ops": true } }),
+        ] {
             assert!(groups_from("groups", &claims).is_empty(), "{claims}");
         }
     }
@@ -79,8 +117,14 @@ mod tests {
     #[test]
     fn name_uses_first_non_empty_claim() {
         let name_from = |claims: Value| name(claims.as_object().unwrap(), &config("groups"));
-        assert_eq!(name_from(json!({ "preferred_username": "mei", "email": "mei@acme.example" })), "mei");
-        assert_eq!(name_from(json!({ "preferred_username": " ", "email": "mei@acme.example" })), "mei@acme.example");
+        assert_eq!(
+            name_from(json!({ "preferred_username": "mei", "email": "mei@acme.example" })),
+            "mei"
+        );
+        assert_eq!(
+            name_from(json!({ "preferred_username": " ", "email": "mei@acme.example" })),
+            "mei@acme.example"
+        );
         assert_eq!(name_from(json!({ "sub": "00u1" })), "00u1");
         assert_eq!(name_from(json!({ "name": format!("a\n{}", "b".repeat(300)) })).len(), 100);
     }

@@ -3,7 +3,8 @@
 use std::error::Error;
 
 use openidconnect::{
-    ClaimsVerificationError, DiscoveryError, RequestTokenError, StandardErrorResponse, core::CoreErrorResponseType as Code,
+    ClaimsVerificationError, DiscoveryError, RequestTokenError, StandardErrorResponse,
+    core::CoreErrorResponseType as Code,
 };
 
 #[derive(Debug, thiserror::Error)]
@@ -26,7 +27,8 @@ pub enum OidcError {
         encrypted_tokens: String,
         cause: String,
     },
-    /// The sign-in wasn't started in this browser or has expired, or the session has no usable refresh token.
+    /// The sign-in wasn't started in this browser or has expired, or the session has no usable
+    /// refresh token.
     #[error("the sign-in has expired or was not started in this browser")]
     InvalidState,
 }
@@ -37,7 +39,8 @@ impl OidcError {
     }
 }
 
-/// Joins an error with its sources. The last is the most specific, such as `invalid certificate` after `request failed`.
+/// Joins an error with its sources. The last is the most specific, such as `invalid certificate`
+/// after `request failed`.
 fn error_chain(error: &dyn Error) -> String {
     let mut message = error.to_string();
     let mut source = error.source();
@@ -63,22 +66,32 @@ impl From<DiscoveryError<reqwest::Error>> for OidcError {
 type TokenError = RequestTokenError<reqwest::Error, StandardErrorResponse<Code>>;
 
 impl OidcError {
-    /// Classifies a failed renewal. dex reports a revoked refresh token as `invalid_request` instead of the standard `invalid_grant`.
+    /// Classifies a failed renewal. dex reports a revoked refresh token as `invalid_request`
+    /// instead of the standard `invalid_grant`.
     pub(super) fn from_renewal(error: TokenError, status: u16) -> Self {
         match &error {
-            RequestTokenError::ServerResponse(response) if status >= 500 => Self::RenewalFailed(response.to_string()),
-            RequestTokenError::ServerResponse(response) if status == 400 && *response.error() == Code::InvalidRequest => {
+            RequestTokenError::ServerResponse(response) if status >= 500 => {
+                Self::RenewalFailed(response.to_string())
+            }
+            RequestTokenError::ServerResponse(response)
+                if status == 400 && *response.error() == Code::InvalidRequest =>
+            {
                 Self::Refused(response.to_string())
             }
-            // For example, 403 `access_denied` for a blocked user. Errors about the client are excluded, because they would sign out all
-            // users.
+            // For example, 403 `access_denied` for a blocked user. Errors about the client are
+            // excluded, because they would sign out all users.
             RequestTokenError::ServerResponse(response)
-                if !matches!(response.error(), Code::InvalidGrant | Code::InvalidClient | Code::UnauthorizedClient) && status != 429 =>
+                if !matches!(
+                    response.error(),
+                    Code::InvalidGrant | Code::InvalidClient | Code::UnauthorizedClient
+                ) && status != 429 =>
             {
                 Self::RenewalFailed(response.to_string())
             }
             // A gateway's 502 to 504 is an outage, and must not sign users out.
-            RequestTokenError::Parse(..) | RequestTokenError::Other(_) if status == 500 => Self::RenewalFailed(error_chain(&error)),
+            RequestTokenError::Parse(..) | RequestTokenError::Other(_) if status == 500 => {
+                Self::RenewalFailed(error_chain(&error))
+            }
             _ => error.into(),
         }
     }
@@ -88,7 +101,11 @@ impl From<TokenError> for OidcError {
     fn from(error: TokenError) -> Self {
         match error {
             RequestTokenError::Request(error) => Self::Unreachable(error_chain(&error)),
-            RequestTokenError::ServerResponse(response) if *response.error() == Code::InvalidGrant => Self::Refused(response.to_string()),
+            RequestTokenError::ServerResponse(response)
+                if *response.error() == Code::InvalidGrant =>
+            {
+                Self::Refused(response.to_string())
+            }
             other => Self::invalid_response(other),
         }
     }
@@ -114,8 +131,12 @@ mod tests {
         assert!(matches!(classify("invalid_request", 400), OidcError::Refused(_)));
         assert!(matches!(classify("invalid_request", 500), OidcError::RenewalFailed(_)));
         assert!(matches!(classify("access_denied", 403), OidcError::RenewalFailed(_)));
-        let html = |status| OidcError::from_renewal(RequestTokenError::Other("text/html".into()), status);
-        assert!(matches!((html(500), html(503)), (OidcError::RenewalFailed(_), OidcError::InvalidResponse(_))));
+        let html =
+            |status| OidcError::from_renewal(RequestTokenError::Other("text/html".into()), status);
+        assert!(matches!(
+            (html(500), html(503)),
+            (OidcError::RenewalFailed(_), OidcError::InvalidResponse(_))
+        ));
         assert!(matches!(classify("invalid_client", 400), OidcError::InvalidResponse(_)));
     }
 }

@@ -1,12 +1,14 @@
-//! Verifies the signature, audience and expiry of ID tokens. Providers rotate their keys, so an unknown key triggers one more discovery.
+//! Verifies the signature, audience and expiry of ID tokens. Providers rotate their keys, so an
+//! unknown key triggers one more discovery.
 
 use std::{collections::HashMap, str::FromStr as _};
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use chrono::{DateTime, Utc};
 use openidconnect::{
-    AdditionalClaims, ClaimsVerificationError, ClientId, LogoutRequest, Nonce, OAuth2TokenResponse as _, PostLogoutRedirectUrl,
-    ProviderMetadataWithLogout, RefreshToken, SubjectIdentifier, TokenResponse as _, UserInfoClaims,
+    AdditionalClaims, ClaimsVerificationError, ClientId, LogoutRequest, Nonce,
+    OAuth2TokenResponse as _, PostLogoutRedirectUrl, ProviderMetadataWithLogout, RefreshToken,
+    SubjectIdentifier, TokenResponse as _, UserInfoClaims,
     core::{CoreGenderClaim, CoreIdToken, CoreTokenResponse},
 };
 use serde::{Deserialize, Serialize};
@@ -29,10 +31,16 @@ impl AdditionalClaims for ExtraClaims {}
 
 impl OidcProvider {
     /// Verifies a token response and returns the user's identity.
-    pub(super) async fn identify(&self, response: &CoreTokenResponse, nonce: Option<&str>) -> Result<OidcIdentity, OidcError> {
-        let token = response
-            .id_token()
-            .ok_or_else(|| OidcError::InvalidResponse("the provider sends no ID token: is `openid` a scope of the client?".into()))?;
+    pub(super) async fn identify(
+        &self,
+        response: &CoreTokenResponse,
+        nonce: Option<&str>,
+    ) -> Result<OidcIdentity, OidcError> {
+        let token = response.id_token().ok_or_else(|| {
+            OidcError::InvalidResponse(
+                "the provider sends no ID token: is `openid` a scope of the client?".into(),
+            )
+        })?;
         let client = self.client(&*self.metadata().await?)?;
         let subject = match self.verify_id_token(&client, token, nonce) {
             Err(ClaimsVerificationError::SignatureVerification(_)) => {
@@ -44,28 +52,44 @@ impl OidcProvider {
         let subject = self.track_failure(subject)?;
         let mut claims = raw_claims(token);
         let groups_missing = claims::claim(&claims, &self.config.groups_claim).is_none();
-        if groups_missing && claims.get("_claim_names").is_some_and(|names| names.get(&self.config.groups_claim).is_some()) {
+        if groups_missing
+            && claims
+                .get("_claim_names")
+                .is_some_and(|names| names.get(&self.config.groups_claim).is_some())
+        {
             let cause = format!(
-                "{} has too many groups for a token, and so has none here. Use application roles: groups_claim = \"roles\"",
+                "{} has too many groups for a token, and so has none here. Use application roles: \
+                 groups_claim = \"roles\"",
                 claims::name(&claims, &self.config)
             );
             warn!("{cause}");
             drop(self.track_failure::<()>(Err(OidcError::InvalidResponse(cause))));
         } else if groups_missing || claims::claim(&claims, &self.config.name_claim).is_none() {
-            // Many providers keep tokens small and serve the other claims from the user info endpoint.
+            // Many providers keep tokens small and serve the other claims from the user info
+            // endpoint.
             match self.fetch_user_info(&client, response, &subject).await {
                 Ok(user_info) => claims = user_info.into_iter().chain(claims).collect(),
                 // A failed user info request must not remove the groups during a renewal.
-                Err(error) if groups_missing && nonce.is_none() => return Err(self.without_user_info(&error, response, token.to_string())),
+                Err(error) if groups_missing && nonce.is_none() => {
+                    return Err(self.without_user_info(&error, response, token.to_string()));
+                }
                 Err(error) => warn!("could not fetch user info from the OIDC provider: {error}"),
             }
         }
         Ok(self.build_identity(&subject, claims, response, token.to_string()))
     }
 
-    fn without_user_info(&self, error: &OidcError, response: &CoreTokenResponse, id_token: String) -> OidcError {
+    fn without_user_info(
+        &self,
+        error: &OidcError,
+        response: &CoreTokenResponse,
+        id_token: String,
+    ) -> OidcError {
         let refresh = response.refresh_token().map(|token| token.secret().clone());
-        OidcError::NoUserInfo { encrypted_tokens: self.cipher.encrypt(&SessionTokens { refresh, id_token }), cause: error.to_string() }
+        OidcError::NoUserInfo {
+            encrypted_tokens: self.cipher.encrypt(&SessionTokens { refresh, id_token }),
+            cause: error.to_string(),
+        }
     }
 
     fn build_identity(
@@ -87,7 +111,8 @@ impl OidcProvider {
         }
     }
 
-    /// Returns the identity from a refresh response, in which the provider may omit unchanged tokens.
+    /// Returns the identity from a refresh response, in which the provider may omit unchanged
+    /// tokens.
     pub(super) async fn identify_renewed(
         &self,
         response: &CoreTokenResponse,
@@ -103,7 +128,9 @@ impl OidcProvider {
         }
         let previous = CoreIdToken::from_str(&id_token).map_err(OidcError::invalid_response)?;
         let mut claims = raw_claims(&previous);
-        let subject = SubjectIdentifier::new(claims.get("sub").and_then(Value::as_str).unwrap_or_default().to_owned());
+        let subject = SubjectIdentifier::new(
+            claims.get("sub").and_then(Value::as_str).unwrap_or_default().to_owned(),
+        );
         let client = self.client(&*self.metadata().await?)?;
         claims.extend(
             self.fetch_user_info(&client, &response, &subject)
@@ -120,10 +147,15 @@ impl OidcProvider {
         token: &CoreIdToken,
         nonce: Option<&str>,
     ) -> Result<SubjectIdentifier, ClaimsVerificationError> {
-        let now = DateTime::<Utc>::from_timestamp_millis(self.clock.now().ms() - LEEWAY_MS).unwrap_or_default();
+        let now = DateTime::<Utc>::from_timestamp_millis(self.clock.now().ms() - LEEWAY_MS)
+            .unwrap_or_default();
         // Zitadel adds its project to the audience.
-        let is_issued_to_us = raw_claims(token).get("azp").is_some_and(|party| *party == *self.config.client_id);
-        let verifier = client.id_token_verifier().set_time_fn(move || now).set_other_audience_verifier_fn(move |_| is_issued_to_us);
+        let is_issued_to_us =
+            raw_claims(token).get("azp").is_some_and(|party| *party == *self.config.client_id);
+        let verifier = client
+            .id_token_verifier()
+            .set_time_fn(move || now)
+            .set_other_audience_verifier_fn(move |_| is_issued_to_us);
         let verify_nonce = |received: Option<&Nonce>| match nonce {
             Some(nonce) if received.is_none_or(|received| received.secret() != nonce) => {
                 Err("the token belongs to another request".to_owned())
@@ -140,8 +172,12 @@ impl OidcProvider {
         response: &CoreTokenResponse,
         subject: &SubjectIdentifier,
     ) -> Result<Map<String, Value>, OidcError> {
-        let Ok(request) = client.user_info(response.access_token().clone(), Some(subject.clone())) else { return Ok(Map::new()) };
-        let user_info: Result<UserInfoClaims<ExtraClaims, CoreGenderClaim>, _> = request.request_async(&self.http).await;
+        let Ok(request) = client.user_info(response.access_token().clone(), Some(subject.clone()))
+        else {
+            return Ok(Map::new());
+        };
+        let user_info: Result<UserInfoClaims<ExtraClaims, CoreGenderClaim>, _> =
+            request.request_async(&self.http).await;
         serde_json::to_value(user_info.map_err(OidcError::invalid_response)?)
             .and_then(serde_json::from_value)
             .map_err(OidcError::invalid_response)
@@ -156,10 +192,17 @@ fn raw_claims(token: &CoreIdToken) -> Map<String, Value> {
 }
 
 /// Builds the provider's logout URL for the session of `id_token`.
-pub(super) fn end_session_url(provider: &ProviderMetadataWithLogout, client: &str, id_token: &str, redirect_url: &str) -> Option<String> {
+pub(super) fn end_session_url(
+    provider: &ProviderMetadataWithLogout,
+    client: &str,
+    id_token: &str,
+    redirect_url: &str,
+) -> Option<String> {
     let endpoint = provider.additional_metadata().end_session_endpoint.clone()?;
     let redirect_url = PostLogoutRedirectUrl::new(redirect_url.to_owned()).ok()?;
-    let request = LogoutRequest::from(endpoint).set_client_id(ClientId::new(client.to_owned())).set_post_logout_redirect_uri(redirect_url);
+    let request = LogoutRequest::from(endpoint)
+        .set_client_id(ClientId::new(client.to_owned()))
+        .set_post_logout_redirect_uri(redirect_url);
     let request = match CoreIdToken::from_str(id_token) {
         Ok(hint) => request.set_id_token_hint(&hint),
         Err(_) => request,
@@ -171,24 +214,33 @@ pub(super) fn end_session_url(provider: &ProviderMetadataWithLogout, client: &st
 mod tests {
     use menagerie_core::{clock::Clock, config::Config};
     use openidconnect::{
-        Audience, AuthUrl, EmptyAdditionalClaims, IssuerUrl, JsonWebKeyId, JsonWebKeySet, JsonWebKeySetUrl, LogoutProviderMetadata,
-        PrivateSigningKey as _, ResponseTypes, StandardClaims,
-        core::{CoreEdDsaPrivateSigningKey, CoreIdTokenClaims, CoreJwsSigningAlgorithm, CoreResponseType, CoreSubjectIdentifierType},
+        Audience, AuthUrl, EmptyAdditionalClaims, IssuerUrl, JsonWebKeyId, JsonWebKeySet,
+        JsonWebKeySetUrl, LogoutProviderMetadata, PrivateSigningKey as _, ResponseTypes,
+        StandardClaims,
+        core::{
+            CoreEdDsaPrivateSigningKey, CoreIdTokenClaims, CoreJwsSigningAlgorithm,
+            CoreResponseType, CoreSubjectIdentifierType,
+        },
     };
 
     use super::*;
 
     const ISSUER: &str = "https://login.example";
     /// A key used only by these tests.
-    const KEY: &str =
-        "-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2VwBCIEIEgbxVrL4if0ctrTjLr6QBayeEEux95D1Rxq4lop+qLL\n-----END PRIVATE KEY-----\n";
+    const KEY: &str = "-----BEGIN PRIVATE KEY-----\n\
+        MC4CAQAwBQYDK2VwBCIEIEgbxVrL4if0ctrTjLr6QBayeEEux95D1Rxq4lop+qLL\n-----END PRIVATE \
+        KEY-----\n";
 
     fn oidc() -> (OidcProvider, Client) {
-        let config = "database_url = 'postgres:///m'\npublic_url = 'https://m.example'\n[[clusters]]\nname = 'a'\n[oidc]\nissuer = 'https://login.example'\n\
-                      client_id = 'menagerie'\nclient_secret = 'x'\n";
+        let config = "database_url = 'postgres:///m'\npublic_url = 'https://m.example'\n\
+            [[clusters]]\nname = 'a'\n[oidc]\nissuer = 'https://login.example'\nclient_id = \
+            'menagerie'\nclient_secret = 'x'\n";
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), config).unwrap();
-        let oidc = OidcProvider::from_config(&Config::load(Some(file.path()), None).unwrap(), Clock).unwrap().unwrap();
+        let oidc =
+            OidcProvider::from_config(&Config::load(Some(file.path()), None).unwrap(), Clock)
+                .unwrap()
+                .unwrap();
         let url = |path: &str| format!("{ISSUER}{path}");
         let provider = ProviderMetadataWithLogout::new(
             IssuerUrl::new(ISSUER.into()).unwrap(),
@@ -197,16 +249,21 @@ mod tests {
             vec![ResponseTypes::new(vec![CoreResponseType::Code])],
             vec![CoreSubjectIdentifierType::Public],
             vec![CoreJwsSigningAlgorithm::EdDsa],
-            LogoutProviderMetadata { end_session_endpoint: None, additional_metadata: Default::default() },
+            LogoutProviderMetadata {
+                end_session_endpoint: None,
+                additional_metadata: Default::default(),
+            },
         );
-        let provider = provider.set_jwks(JsonWebKeySet::new(vec![key("now").as_verification_key()]));
+        let provider =
+            provider.set_jwks(JsonWebKeySet::new(vec![key("now").as_verification_key()]));
         let client = oidc.client(&provider).unwrap();
         *oidc.metadata.lock() = Some(provider.into());
         (oidc, client)
     }
 
     fn key(id: &str) -> CoreEdDsaPrivateSigningKey {
-        CoreEdDsaPrivateSigningKey::from_ed25519_pem(KEY, Some(JsonWebKeyId::new(id.into()))).unwrap()
+        CoreEdDsaPrivateSigningKey::from_ed25519_pem(KEY, Some(JsonWebKeyId::new(id.into())))
+            .unwrap()
     }
 
     /// Creates a token that expired `expired_s` seconds ago.
@@ -214,19 +271,35 @@ mod tests {
         let expiry = DateTime::from_timestamp(Clock.now().ms() / 1_000 - expired_s, 0).unwrap();
         let user = StandardClaims::new(SubjectIdentifier::new("mei".into()));
         let issuer = IssuerUrl::new(ISSUER.into()).unwrap();
-        let claims = CoreIdTokenClaims::new(issuer, vec![Audience::new(audience.into())], expiry, expiry, user, EmptyAdditionalClaims {});
+        let claims = CoreIdTokenClaims::new(
+            issuer,
+            vec![Audience::new(audience.into())],
+            expiry,
+            expiry,
+            user,
+            EmptyAdditionalClaims {},
+        );
         let claims = claims.set_nonce(Some(Nonce::new("asked".into())));
-        CoreIdToken::new(claims, &key(signed_by), CoreJwsSigningAlgorithm::EdDsa, None, None).unwrap()
+        CoreIdToken::new(claims, &key(signed_by), CoreJwsSigningAlgorithm::EdDsa, None, None)
+            .unwrap()
     }
 
     /// Signs a valid token for Mei, with these further claims.
     fn sign(mut claims: Value) -> CoreIdToken {
         let now_s = Clock.now().ms() / 1_000;
-        for (name, claim) in [("iss", ISSUER.into()), ("sub", "mei".into()), ("iat", now_s.into()), ("exp", Value::from(now_s + 60))] {
+        for (name, claim) in [
+            ("iss", ISSUER.into()),
+            ("sub", "mei".into()),
+            ("iat", now_s.into()),
+            ("exp", Value::from(now_s + 60)),
+        ] {
             claims[name] = claim;
         }
-        let signed = [r#"{"alg":"EdDSA","kid":"now"}"#.to_owned(), claims.to_string()].map(|part| URL_SAFE_NO_PAD.encode(part)).join(".");
-        let signature = key("now").sign(&CoreJwsSigningAlgorithm::EdDsa, signed.as_bytes()).unwrap();
+        let signed = [r#"{"alg":"EdDSA","kid":"now"}"#.to_owned(), claims.to_string()]
+            .map(|part| URL_SAFE_NO_PAD.encode(part))
+            .join(".");
+        let signature =
+            key("now").sign(&CoreJwsSigningAlgorithm::EdDsa, signed.as_bytes()).unwrap();
         CoreIdToken::from_str(&format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature))).unwrap()
     }
 
@@ -234,25 +307,49 @@ mod tests {
     async fn entra_group_overage_signs_in_and_is_reported() {
         let (oidc, _) = oidc();
         let read = async |claims| {
-            let response = serde_json::json!({ "access_token": "a", "token_type": "Bearer", "id_token": sign(claims).to_string() });
+            let response = serde_json::json!({
+                "access_token": "a",
+                "token_type": "Bearer",
+                "id_token": sign(claims).to_string(),
+            });
             oidc.identify(&serde_json::from_value(response).unwrap(), None).await.unwrap()
         };
-        assert_eq!(read(serde_json::json!({ "aud": "menagerie", "groups": ["ops"] })).await.groups, ["ops"]);
+        assert_eq!(
+            read(serde_json::json!({ "aud": "menagerie", "groups": ["ops"] })).await.groups,
+            ["ops"]
+        );
         assert_eq!(oidc.last_failure(), None);
 
-        let user = read(serde_json::json!({ "aud": "menagerie", "name": "Mei Lin", "_claim_names": { "groups": "src1" } })).await;
+        let user = read(serde_json::json!({
+            "aud": "menagerie",
+            "name": "Mei Lin",
+            "_claim_names": { "groups": "src1" },
+        }))
+        .await;
         assert!(user.groups.is_empty());
         let report = oidc.last_failure().unwrap();
-        assert!(report.starts_with("Mei Lin has too many groups") && report.contains(r#"groups_claim = "roles""#), "{report}");
+        assert!(
+            report.starts_with("Mei Lin has too many groups")
+                && report.contains(r#"groups_claim = "roles""#),
+            "{report}"
+        );
     }
 
     #[test]
     fn default_scopes_omit_offline_access_for_keycloak() {
         let (oidc, _) = oidc();
         let provider = oidc.metadata.lock().clone().unwrap();
-        for (path, expected) in [("/auth", true), ("/realms/ops/protocol/openid-connect/auth", false)] {
-            let provider = (*provider).clone().set_authorization_endpoint(AuthUrl::new(format!("{ISSUER}{path}")).unwrap());
-            assert_eq!(oidc.scopes(&provider).iter().any(|scope| scope.as_str() == "offline_access"), expected, "{path}");
+        for (path, expected) in
+            [("/auth", true), ("/realms/ops/protocol/openid-connect/auth", false)]
+        {
+            let provider = (*provider)
+                .clone()
+                .set_authorization_endpoint(AuthUrl::new(format!("{ISSUER}{path}")).unwrap());
+            assert_eq!(
+                oidc.scopes(&provider).iter().any(|scope| scope.as_str() == "offline_access"),
+                expected,
+                "{path}"
+            );
         }
     }
 
@@ -260,16 +357,26 @@ mod tests {
     fn tokens_of_auth0_zitadel_and_cognito_are_accepted() {
         let (oidc, client) = oidc();
         let is_accepted = |claims| oidc.verify_id_token(&client, &sign(claims), None).is_ok();
-        assert!(is_accepted(serde_json::json!({ "aud": "menagerie", "updated_at": "2026-01-02T03:04:05.678Z", "email_verified": "true" })));
-        assert!(is_accepted(serde_json::json!({ "aud": ["menagerie", "project"], "azp": "menagerie" })));
+        assert!(is_accepted(serde_json::json!({
+            "aud": "menagerie",
+            "updated_at": "2026-01-02T03:04:05.678Z",
+            "email_verified": "true",
+        })));
+        assert!(is_accepted(
+            serde_json::json!({ "aud": ["menagerie", "project"], "azp": "menagerie" })
+        ));
         assert!(!is_accepted(serde_json::json!({ "aud": ["menagerie", "other"], "azp": "other" })));
     }
 
     #[test]
     fn stored_tokens_of_the_released_format_decrypt() {
         let (oidc, _) = oidc();
-        let tokens: SessionTokens =
-            oidc.cipher.decrypt("AAECAwQFBgcICQoLHUqyR2YYSmGbENasuFKwRApLpLbSKKVHxk2SeAQ7-K9rLbGDV8LUv1SFyqu-9Q").unwrap();
+        let tokens: SessionTokens = oidc
+            .cipher
+            .decrypt(
+                "AAECAwQFBgcICQoLHUqyR2YYSmGbENasuFKwRApLpLbSKKVHxk2SeAQ7-K9rLbGDV8LUv1SFyqu-9Q",
+            )
+            .unwrap();
         assert_eq!((tokens.refresh.as_deref(), tokens.id_token.as_str()), (Some("r"), "i"));
     }
 
@@ -277,7 +384,8 @@ mod tests {
     async fn sign_out_cookie_is_small_for_any_token() {
         let (oidc, _) = oidc();
         for bytes in [100, 1_800, 20_000] {
-            let tokens = oidc.cipher.encrypt(&SessionTokens { refresh: None, id_token: "a".repeat(bytes) });
+            let tokens =
+                oidc.cipher.encrypt(&SessionTokens { refresh: None, id_token: "a".repeat(bytes) });
             assert!(oidc.sign_out(&tokens).await.unwrap().len() < 2_600);
         }
     }
@@ -285,11 +393,29 @@ mod tests {
     #[test]
     fn verification_tolerates_only_clock_skew() {
         let (oidc, client) = oidc();
-        let verify = |token: &CoreIdToken, nonce| oidc.verify_id_token(&client, token, Some(nonce)).map(|subject| subject.to_string());
-        assert_eq!(verify(&token(30, "menagerie", "now"), "asked").unwrap(), "mei", "the provider's clock is behind");
-        assert!(matches!(verify(&token(90, "menagerie", "now"), "asked"), Err(ClaimsVerificationError::Expired(_))));
-        assert!(matches!(verify(&token(-60, "menagerie", "now"), "another"), Err(ClaimsVerificationError::InvalidNonce(_))));
-        assert!(matches!(verify(&token(-60, "somebody", "now"), "asked"), Err(ClaimsVerificationError::InvalidAudience(_))));
-        assert!(matches!(verify(&token(-60, "menagerie", "next"), "asked"), Err(ClaimsVerificationError::SignatureVerification(_))));
+        let verify = |token: &CoreIdToken, nonce| {
+            oidc.verify_id_token(&client, token, Some(nonce)).map(|subject| subject.to_string())
+        };
+        assert_eq!(
+            verify(&token(30, "menagerie", "now"), "asked").unwrap(),
+            "mei",
+            "the provider's clock is behind"
+        );
+        assert!(matches!(
+            verify(&token(90, "menagerie", "now"), "asked"),
+            Err(ClaimsVerificationError::Expired(_))
+        ));
+        assert!(matches!(
+            verify(&token(-60, "menagerie", "now"), "another"),
+            Err(ClaimsVerificationError::InvalidNonce(_))
+        ));
+        assert!(matches!(
+            verify(&token(-60, "somebody", "now"), "asked"),
+            Err(ClaimsVerificationError::InvalidAudience(_))
+        ));
+        assert!(matches!(
+            verify(&token(-60, "menagerie", "next"), "asked"),
+            Err(ClaimsVerificationError::SignatureVerification(_))
+        ));
     }
 }

@@ -1,4 +1,5 @@
-//! Converts the original settings and JVM flags. A value that the original leaves to ZooKeeper keeps ZooKeeper's default.
+//! Converts the original settings and JVM flags. A value that the original leaves to ZooKeeper
+//! keeps ZooKeeper's default.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,9 +13,10 @@ pub(super) type Settings = BTreeMap<String, String>;
 const MAX_BUFFER: &str = "jute.maxbuffer";
 const WHITELIST: &str = "4lw.commands.whitelist";
 /// The settings that Menagerie's start script and scaling need.
-const REQUIRED: [(&str, &str); 3] = [("standaloneEnabled", "false"), ("reconfigEnabled", "true"), ("quorumListenOnAllIPs", "true")];
-/// ZooKeeper's defaults where new ensembles have other values, the limits that a standalone server does without, and the AdminServer's
-/// commands that copy or replace all data.
+const REQUIRED: [(&str, &str); 3] =
+    [("standaloneEnabled", "false"), ("reconfigEnabled", "true"), ("quorumListenOnAllIPs", "true")];
+/// ZooKeeper's defaults where new ensembles have other values, the limits that a standalone server
+/// does without, and the AdminServer's commands that copy or replace all data.
 const DEFAULTS: [(&str, &str); 7] = [
     ("tickTime", "3000"),
     ("maxClientCnxns", "60"),
@@ -25,8 +27,16 @@ const DEFAULTS: [(&str, &str); 7] = [
     ("admin.restore.enabled", "false"),
 ];
 /// Prefixes of the system properties that move to `zoo.cfg`, where Menagerie reads and writes them.
-const MOVED_PROPERTIES: [&str; 8] =
-    [WHITELIST, "admin.", "extendedTypesEnabled", "enforceQuota", "skipACL", "snapCount", "preAllocSize", "globalOutstandingLimit"];
+const MOVED_PROPERTIES: [&str; 8] = [
+    WHITELIST,
+    "admin.",
+    "extendedTypesEnabled",
+    "enforceQuota",
+    "skipACL",
+    "snapCount",
+    "preAllocSize",
+    "globalOutstandingLimit",
+];
 const UNSUPPORTED: [&str; 9] = [
     "dynamicConfigFile",
     "clientPortAddress",
@@ -39,16 +49,26 @@ const UNSUPPORTED: [&str; 9] = [
     "DigestAuthenticationProvider.",
 ];
 /// Prefixes of the flags that configure the original's logging.
-const LOG_FLAGS: [&str; 5] = ["-Dlog4j", "-Dlogback", "-Dzookeeper.log.", "-Dzookeeper.root.logger", "-Dzookeeper.console."];
+const LOG_FLAGS: [&str; 5] =
+    ["-Dlog4j", "-Dlogback", "-Dzookeeper.log.", "-Dzookeeper.root.logger", "-Dzookeeper.console."];
 
-/// Parses `key=value` lines. Refuses the rarer forms of Java properties: escapes, continued lines, and other separators.
+/// Parses `key=value` lines. Refuses the rarer forms of Java properties: escapes, continued lines,
+/// and other separators.
 pub(super) fn parse(text: &str) -> Result<Settings, AdoptionFact> {
-    let lines = (1..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty() && !line.starts_with(['#', '!']));
+    let lines = (1..)
+        .zip(text.lines().map(str::trim))
+        .filter(|(_, line)| !line.is_empty() && !line.starts_with(['#', '!']));
     lines
         .map(|(number, line): (usize, &str)| {
-            let entry = line.split_once('=').map(|(key, value)| (key.trim().to_owned(), value.trim().to_owned()));
-            let is_plain = |(key, _): &(String, String)| !key.is_empty() && !key.contains([' ', '\t', ':']) && !line.contains('\\');
-            entry.filter(is_plain).ok_or_else(|| Refusal::Unsupported.of(format!("zoo.cfg:{number}")))
+            let entry = line
+                .split_once('=')
+                .map(|(key, value)| (key.trim().to_owned(), value.trim().to_owned()));
+            let is_plain = |(key, _): &(String, String)| {
+                !key.is_empty() && !key.contains([' ', '\t', ':']) && !line.contains('\\')
+            };
+            entry
+                .filter(is_plain)
+                .ok_or_else(|| Refusal::Unsupported.of(format!("zoo.cfg:{number}")))
         })
         .collect()
 }
@@ -56,7 +76,9 @@ pub(super) fn parse(text: &str) -> Result<Settings, AdoptionFact> {
 /// Returns the new `zoo.cfg`, and reduces the source's flags to those that the new JVM gets.
 pub(super) fn convert(pod: &OriginalPod, source: &mut Source) -> Result<String, AdoptionFact> {
     let mut settings = std::mem::take(&mut source.settings);
-    settings.retain(|key, _| !key.starts_with("server.") && REQUIRED.iter().all(|(required, _)| required != key));
+    settings.retain(|key, _| {
+        !key.starts_with("server.") && REQUIRED.iter().all(|(required, _)| required != key)
+    });
     // ZooKeeper ignores this line, but Menagerie's start script wouldn't.
     source.left_behind.extend(settings.remove(MAX_BUFFER).map(|_| format!("zoo.cfg {MAX_BUFFER}")));
     for (key, value) in convert_flags(pod, source)? {
@@ -70,20 +92,31 @@ pub(super) fn convert(pod: &OriginalPod, source: &mut Source) -> Result<String, 
     }
     settings.remove("clientPort");
     source.carried_over.extend(settings.keys().cloned());
-    // As a flag it is in the cached template, from which Menagerie reports that ACLs aren't checked.
-    source.jvm_flags.extend(settings.remove(flags::SKIP_ACL).map(|value| format!("-Dzookeeper.skipACL={value}")));
+    // As a flag it is in the cached template, from which Menagerie reports that ACLs aren't
+    // checked.
+    source.jvm_flags.extend(
+        settings.remove(flags::SKIP_ACL).map(|value| format!("-Dzookeeper.skipACL={value}")),
+    );
 
     let listed = settings.remove(WHITELIST).unwrap_or_default();
-    let commands: BTreeSet<&str> =
-        listed.split(',').map(str::trim).filter(|word| !word.is_empty()).chain(["srvr", "mntr", "ruok"]).collect();
-    settings.insert(WHITELIST.into(), if commands.contains("*") { "*".into() } else { Vec::from_iter(commands).join(",") });
+    let commands: BTreeSet<&str> = listed
+        .split(',')
+        .map(str::trim)
+        .filter(|word| !word.is_empty())
+        .chain(["srvr", "mntr", "ruok"])
+        .collect();
+    settings.insert(
+        WHITELIST.into(),
+        if commands.contains("*") { "*".into() } else { Vec::from_iter(commands).join(",") },
+    );
     for (key, value) in DEFAULTS.into_iter().chain(REQUIRED) {
         settings.entry(key.into()).or_insert_with(|| value.into());
     }
     Ok(settings.iter().map(|(key, value)| [key, "=", value, "\n"].concat()).collect())
 }
 
-/// Sorts the flags into those to keep and to leave behind, and returns the ones that become settings.
+/// Sorts the flags into those to keep and to leave behind, and returns the ones that become
+/// settings.
 fn convert_flags(pod: &OriginalPod, source: &mut Source) -> Result<Settings, AdoptionFact> {
     let mut moved = Settings::new();
     for flag in std::mem::take(&mut source.jvm_flags) {
@@ -94,7 +127,9 @@ fn convert_flags(pod: &OriginalPod, source: &mut Source) -> Result<Settings, Ado
         }
         if name.strip_prefix("-D") == Some(MAX_BUFFER) {
             moved.insert(MAX_BUFFER.into(), value.into());
-        } else if let Some(key) = key.filter(|key| MOVED_PROPERTIES.iter().any(|prefix| key.starts_with(prefix))) {
+        } else if let Some(key) =
+            key.filter(|key| MOVED_PROPERTIES.iter().any(|prefix| key.starts_with(prefix)))
+        {
             moved.insert(key.into(), value.into());
         } else if is_portable(&flag) {
             check(pod, source, key.unwrap_or(name), value)?;
@@ -109,21 +144,37 @@ fn convert_flags(pod: &OriginalPod, source: &mut Source) -> Result<Settings, Ado
     Ok(moved)
 }
 
-/// Returns whether a flag works in another image. Agents and log files don't, and a minimum heap would forbid a smaller maximum later.
+/// Returns whether a flag works in another image. Agents and log files don't, and a minimum heap
+/// would forbid a smaller maximum later.
 fn is_portable(flag: &str) -> bool {
     let is_tuning = (flag.starts_with("-XX:") || flag.starts_with("-Xss")) && !flag.contains('/');
     is_tuning || flag.starts_with("-D") && !LOG_FLAGS.iter().any(|prefix| flag.starts_with(prefix))
 }
 
-/// Refuses a setting or system property that wouldn't work under Menagerie, and notes the file that it names.
-fn check(pod: &OriginalPod, source: &mut Source, key: &str, value: &str) -> Result<(), AdoptionFact> {
-    if (key.starts_with("ssl") || key.starts_with("secureClientPort") || key.ends_with("portUnification")) && value != "false" {
+/// Refuses a setting or system property that wouldn't work under Menagerie, and notes the file that
+/// it names.
+fn check(
+    pod: &OriginalPod,
+    source: &mut Source,
+    key: &str,
+    value: &str,
+) -> Result<(), AdoptionFact> {
+    if (key.starts_with("ssl")
+        || key.starts_with("secureClientPort")
+        || key.ends_with("portUnification"))
+        && value != "false"
+    {
         return Err(Refusal::Tls.of(key));
     }
-    let names_class = key.starts_with("authProvider.") || key.ends_with(".className") || key == "serverCnxnFactory";
+    let names_class = key.starts_with("authProvider.")
+        || key.ends_with(".className")
+        || key == "serverCnxnFactory";
     let names_file = value.starts_with('/') && key != "admin.commandURL";
-    let is_mounted =
-        || pod.volume_at(value).is_some_and(|volume| volume.secret.is_some() || volume.config_map.is_some() || volume.projected.is_some());
+    let is_mounted = || {
+        pod.volume_at(value).is_some_and(|volume| {
+            volume.secret.is_some() || volume.config_map.is_some() || volume.projected.is_some()
+        })
+    };
     let is_unsupported = UNSUPPORTED.iter().any(|prefix| key.starts_with(prefix))
         || key == "clientPort" && value != "2181"
         || key.to_ascii_lowercase().ends_with("port") && ["8081", "8082"].contains(&value)

@@ -1,4 +1,5 @@
-//! Builds the pod template of an adopted StatefulSet. Only the server's container is replaced: labels, placement and sidecars stay.
+//! Builds the pod template of an adopted StatefulSet. Only the server's container is replaced:
+//! labels, placement and sidecars stay.
 
 use k8s_openapi::api::core::v1::{Container, VolumeMount};
 use menagerie_model::{
@@ -28,7 +29,12 @@ pub(super) struct Target<'a> {
     pub assigns_uids: bool,
 }
 
-pub(super) fn build(live: &LiveSet, pod: &OriginalPod, source: &mut Source, target: &Target) -> Result<Value, AdoptionFact> {
+pub(super) fn build(
+    live: &LiveSet,
+    pod: &OriginalPod,
+    source: &mut Source,
+    target: &Target,
+) -> Result<Value, AdoptionFact> {
     let mut server = server_container(&live.name, target.image, live.replicas(), source.heap_mb);
     list(&mut server["env"]).extend(variables(live, source, target));
     server["ports"] = ports(pod, list(&mut server["ports"]))?.into();
@@ -36,19 +42,32 @@ pub(super) fn build(live: &LiveSet, pod: &OriginalPod, source: &mut Source, targ
     server["securityContext"] = json!(pod.server.security_context);
     let mounts = kept_mounts(pod, source)?;
     server["volumeMounts"] = json!(mounts);
-    list(&mut server["volumeMounts"]).push(json!({"name": CONFIG_VOLUME, "mountPath": "/config", "readOnly": true}));
+    list(&mut server["volumeMounts"])
+        .push(json!({"name": CONFIG_VOLUME, "mountPath": "/config", "readOnly": true}));
     source.left_behind.extend(pod.server.lifecycle.as_ref().map(|_| "lifecycle".to_owned()));
 
     // Later members need it on storage that ignores `fsGroup`.
-    let sets_ownership = |name: &str| source.family == ImageFamily::Bitnami && name == "volume-permissions";
-    // An init container with a restart policy is a sidecar. The others prepared the original image's files.
-    let (mut sidecars, init): (Vec<&Container>, Vec<_>) =
-        pod.spec.init_containers.iter().flatten().partition(|init| init.restart_policy.is_some() || sets_ownership(&init.name));
+    let sets_ownership =
+        |name: &str| source.family == ImageFamily::Bitnami && name == "volume-permissions";
+    // An init container with a restart policy is a sidecar. The others prepared the original
+    // image's files.
+    let (mut sidecars, init): (Vec<&Container>, Vec<_>) = pod
+        .spec
+        .init_containers
+        .iter()
+        .flatten()
+        .partition(|init| init.restart_policy.is_some() || sets_ownership(&init.name));
     sidecars.extend(pod.spec.containers.iter().filter(|other| other.name != pod.server.name));
     source.left_behind.extend(init.iter().map(|init| format!("initContainer {}", init.name)));
-    source.carried_over.extend(sidecars.iter().map(|sidecar| format!("container {}", sidecar.name)));
-    let takes_port = |sidecar: &Container| sidecar.ports.iter().flatten().any(|port| (8080..=8082).contains(&port.container_port));
-    if let Some(sidecar) = sidecars.iter().find(|sidecar| server["name"] == sidecar.name || takes_port(sidecar)) {
+    source
+        .carried_over
+        .extend(sidecars.iter().map(|sidecar| format!("container {}", sidecar.name)));
+    let takes_port = |sidecar: &Container| {
+        sidecar.ports.iter().flatten().any(|port| (8080..=8082).contains(&port.container_port))
+    };
+    if let Some(sidecar) =
+        sidecars.iter().find(|sidecar| server["name"] == sidecar.name || takes_port(sidecar))
+    {
         return Err(Refusal::Unsupported.of(format!("container {}", sidecar.name)));
     }
 
@@ -56,14 +75,23 @@ pub(super) fn build(live: &LiveSet, pod: &OriginalPod, source: &mut Source, targ
     let mut template = live.spec["template"].clone();
     let spec = &mut template["spec"];
     for key in ["containers", "initContainers"] {
-        list(&mut spec[key]).retain(|container| sidecars.iter().any(|sidecar| container["name"] == sidecar.name));
+        list(&mut spec[key])
+            .retain(|container| sidecars.iter().any(|sidecar| container["name"] == sidecar.name));
     }
     // Its own image is as unavailable as the server's, and it needs only a shell.
-    for init in list(&mut spec["initContainers"]).iter_mut().filter(|init| init["name"].as_str().is_some_and(sets_ownership)) {
+    for init in list(&mut spec["initContainers"])
+        .iter_mut()
+        .filter(|init| init["name"].as_str().is_some_and(sets_ownership))
+    {
         init["image"] = json!(target.image);
     }
     list(&mut spec["containers"]).insert(0, server);
-    let in_use = || sidecars.iter().flat_map(|sidecar| sidecar.volume_mounts.iter().flatten()).chain(mounts.iter().copied());
+    let in_use = || {
+        sidecars
+            .iter()
+            .flat_map(|sidecar| sidecar.volume_mounts.iter().flatten())
+            .chain(mounts.iter().copied())
+    };
     list(&mut spec["volumes"]).retain(|volume| in_use().any(|mount| volume["name"] == mount.name));
     let config = json!({"name": start_config_map(&live.name.name), "defaultMode": 0o444});
     list(&mut spec["volumes"]).push(json!({"name": CONFIG_VOLUME, "configMap": config}));
@@ -81,8 +109,11 @@ fn variables(live: &LiveSet, source: &Source, target: &Target) -> Vec<Value> {
         (flags::LOG_DIR_VAR, source.directories.log.clone()),
         ("JVMFLAGS", source.jvm_flags.join(" ")),
     ];
-    let own = own.into_iter().chain(target.has_second_round.then(|| (STATIC_LIST_VAR, "yes".to_owned())));
-    own.map(|(name, value)| json!({"name": name, "value": value})).chain(source.variables.iter().map(|variable| json!(variable))).collect()
+    let own =
+        own.into_iter().chain(target.has_second_round.then(|| (STATIC_LIST_VAR, "yes".to_owned())));
+    own.map(|(name, value)| json!({"name": name, "value": value}))
+        .chain(source.variables.iter().map(|variable| json!(variable)))
+        .collect()
 }
 
 /// Adds the missing ports to the original ones, whose names Services and monitors refer to.
@@ -101,26 +132,43 @@ fn ports(pod: &OriginalPod, needed: &[Value]) -> Result<Vec<Value>, AdoptionFact
 }
 
 /// Returns all mounts except those that only held the original's scripts and configuration.
-fn kept_mounts<'a>(pod: &OriginalPod<'a>, source: &Source) -> Result<Vec<&'a VolumeMount>, AdoptionFact> {
-    let holds_any = |mount: &VolumeMount, files: &[String]| files.iter().any(|file| pod.mount_at(file) == Some(mount));
-    let is_replaced = |mount: &VolumeMount| {
-        is_within(&mount.mount_path, family::traits(source.family).config_dir) || holds_any(mount, &source.script.files)
+fn kept_mounts<'a>(
+    pod: &OriginalPod<'a>,
+    source: &Source,
+) -> Result<Vec<&'a VolumeMount>, AdoptionFact> {
+    let holds_any = |mount: &VolumeMount, files: &[String]| {
+        files.iter().any(|file| pod.mount_at(file) == Some(mount))
     };
-    let kept: Vec<_> =
-        pod.mounts().filter(|mount| pod.is_claim(mount) || !is_replaced(mount) || holds_any(mount, &source.needed_files)).collect();
+    let is_replaced = |mount: &VolumeMount| {
+        is_within(&mount.mount_path, family::traits(source.family).config_dir)
+            || holds_any(mount, &source.script.files)
+    };
+    let kept: Vec<_> = pod
+        .mounts()
+        .filter(|mount| {
+            pod.is_claim(mount) || !is_replaced(mount) || holds_any(mount, &source.needed_files)
+        })
+        .collect();
     let own_config = format!("{}/conf", source.directories.data);
-    match kept.iter().find(|mount| is_within(&mount.mount_path, "/config") || is_within(&mount.mount_path, &own_config)) {
+    match kept.iter().find(|mount| {
+        is_within(&mount.mount_path, "/config") || is_within(&mount.mount_path, &own_config)
+    }) {
         Some(mount) => Err(Refusal::Unsupported.of(&mount.mount_path)),
         None => Ok(kept),
     }
 }
 
-/// Names the user that the original image would have chosen, because the files on the volumes belong to it.
+/// Names the user that the original image would have chosen, because the files on the volumes
+/// belong to it.
 fn keep_user(spec: &mut Value, source: &Source) {
-    let declared = [&spec["containers"][0], &*spec].into_iter().find_map(|owner| owner["securityContext"]["runAsUser"].as_i64());
+    let declared = [&spec["containers"][0], &*spec]
+        .into_iter()
+        .find_map(|owner| owner["securityContext"]["runAsUser"].as_i64());
     let is_chosen_by_image = match source.family {
         // Only the entrypoint drops root.
-        ImageFamily::Official => source.script.runs_entrypoint && declared.is_none_or(|user| user == 0),
+        ImageFamily::Official => {
+            source.script.runs_entrypoint && declared.is_none_or(|user| user == 0)
+        }
         ImageFamily::Bitnami | ImageFamily::Confluent => declared.is_none(),
     };
     if !is_chosen_by_image {

@@ -1,6 +1,7 @@
 //! Moves a StatefulSet through the stages of its adoption.
 //!
-//! The stage, the template and the way back are written together, conditional on the resource version. Every transition can be repeated.
+//! The stage, the template and the way back are written together, conditional on the resource
+//! version. Every transition can be repeated.
 
 use std::collections::BTreeSet;
 
@@ -69,10 +70,16 @@ impl LiveSet {
 
     /// Returns the revision that new pods get, once the controller has seen the latest spec.
     pub fn revision(&self) -> Option<&str> {
-        self.set.status.as_ref().filter(|status| status.observed_generation >= self.set.metadata.generation)?.update_revision.as_deref()
+        self.set
+            .status
+            .as_ref()
+            .filter(|status| status.observed_generation >= self.set.metadata.generation)?
+            .update_revision
+            .as_deref()
     }
 
-    /// Returns whether the template and the update strategy are those of the stage. A deployer that hasn't let go reverts them.
+    /// Returns whether the template and the update strategy are those of the stage. A deployer that
+    /// hasn't let go reverts them.
     pub fn matches_stage(&self) -> bool {
         let expects_converted = self.stage() != Some(AdoptionStage::Undoing);
         self.stage().is_some()
@@ -90,7 +97,8 @@ impl LiveSet {
 
     /// Returns the fields from before the adoption, if they have changed since.
     pub fn original_pod_management(&self) -> Option<PodManagement> {
-        Some(pod_management(&self.original_spec().ok()?)).filter(|original| *original != self.pod_management())
+        Some(pod_management(&self.original_spec().ok()?))
+            .filter(|original| *original != self.pod_management())
     }
 
     pub(super) fn pod_management(&self) -> PodManagement {
@@ -98,7 +106,9 @@ impl LiveSet {
     }
 
     pub(super) fn replicas(&self) -> u16 {
-        self.spec["replicas"].as_u64().map_or(1, |replicas| u16::try_from(replicas).unwrap_or(u16::MAX))
+        self.spec["replicas"]
+            .as_u64()
+            .map_or(1, |replicas| u16::try_from(replicas).unwrap_or(u16::MAX))
     }
 
     /// Returns the names of the Secrets and ConfigMaps that the pods require.
@@ -115,14 +125,19 @@ impl LiveSet {
     }
 
     fn original_spec(&self) -> Result<Value, WriteError> {
-        self.stored(mark::ORIGINAL_SPEC, |spec| spec["template"].is_object() && spec["updateStrategy"].is_object())
+        self.stored(mark::ORIGINAL_SPEC, |spec| {
+            spec["template"].is_object() && spec["updateStrategy"].is_object()
+        })
     }
 
     /// Returns Menagerie's template, as the current stage and Service require it.
     fn converted_template(&self) -> Result<Value, WriteError> {
         let mut template = self.stored(mark::CONVERTED_TEMPLATE, Value::is_object)?;
         if let Some(Value::Array(env)) = template.pointer_mut(SERVER_ENV) {
-            env.retain(|variable| variable["name"] != STATIC_LIST_VAR || self.stage() != Some(AdoptionStage::Committed));
+            env.retain(|variable| {
+                variable["name"] != STATIC_LIST_VAR
+                    || self.stage() != Some(AdoptionStage::Committed)
+            });
             for variable in env.iter_mut().filter(|variable| variable["name"] == SERVICE_VAR) {
                 variable["value"] = json!(self.pod_management().service);
             }
@@ -131,7 +146,12 @@ impl LiveSet {
     }
 
     fn stored(&self, annotation: &str, is_valid: fn(&Value) -> bool) -> Result<Value, WriteError> {
-        let value = self.set.annotations().get(annotation).and_then(|text| serde_json::from_str(text).ok()).filter(is_valid);
+        let value = self
+            .set
+            .annotations()
+            .get(annotation)
+            .and_then(|text| serde_json::from_str(text).ok())
+            .filter(is_valid);
         value.ok_or_else(|| WriteError::Refused {
             object: self.title(),
             message: format!("the annotation {annotation} is missing or damaged"),
@@ -141,39 +161,78 @@ impl LiveSet {
 
 impl Cluster {
     /// Fetches the StatefulSet of the ensemble with this UID.
-    pub async fn fetch_for_adoption(&self, name: &EnsembleName, uid: &Uid) -> Result<LiveSet, WriteError> {
+    pub async fn fetch_for_adoption(
+        &self,
+        name: &EnsembleName,
+        uid: &Uid,
+    ) -> Result<LiveSet, WriteError> {
         let object = format!("StatefulSet {}", name.name);
-        let live = with_timeout(object.clone(), self.namespaced_api::<StatefulSet>(name).get(&name.name)).await?;
-        let is_current = self.is_ensemble(&live.metadata, uid) && live.metadata.deletion_timestamp.is_none();
+        let live =
+            with_timeout(object.clone(), self.namespaced_api::<StatefulSet>(name).get(&name.name))
+                .await?;
+        let is_current =
+            self.is_ensemble(&live.metadata, uid) && live.metadata.deletion_timestamp.is_none();
         match LiveSet::new(name.clone(), json!(live)) {
             Some(set) if is_current => Ok(set),
             _ => Err(WriteError::NotFound { object }),
         }
     }
 
-    /// Writes Menagerie's objects and then the template. Members will refuse to start on a volume that hasn't reached `zxid`.
-    pub async fn begin_adoption(&self, live: &LiveSet, conversion: &Conversion, zxid: Zxid, dry_run: bool) -> Result<(), WriteError> {
-        let conflict = || WriteError::Conflict { object: live.title(), message: "its controller hasn't seen the latest change".into() };
+    /// Writes Menagerie's objects and then the template. Members will refuse to start on a volume
+    /// that hasn't reached `zxid`.
+    pub async fn begin_adoption(
+        &self,
+        live: &LiveSet,
+        conversion: &Conversion,
+        zxid: Zxid,
+        dry_run: bool,
+    ) -> Result<(), WriteError> {
+        let conflict = || WriteError::Conflict {
+            object: live.title(),
+            message: "its controller hasn't seen the latest change".into(),
+        };
         let revision = live.revision().ok_or_else(conflict)?;
         let moves_log = conversion.facts.contains(&AdoptionFact::LogMoves);
         // A zxid with counter 0 marks an election, and is in no log.
         let is_on_volumes = zxid.counter() > 0 && !moves_log;
-        self.apply_adopted_bundle(&conversion.bundle, if is_on_volumes { zxid } else { Zxid(0) }, dry_run).await?;
+        self.apply_adopted_bundle(
+            &conversion.bundle,
+            if is_on_volumes { zxid } else { Zxid(0) },
+            dry_run,
+        )
+        .await?;
         if let Some(service) = &conversion.service_to_patch {
-            self.patch_object::<Service>(&live.name, service, &json!({"spec": {"publishNotReadyAddresses": true}}), dry_run).await?;
+            self.patch_object::<Service>(
+                &live.name,
+                service,
+                &json!({"spec": {"publishNotReadyAddresses": true}}),
+                dry_run,
+            )
+            .await?;
         }
         let mut patch = template_patch(AdoptionStage::Begun, conversion.template.clone());
         patch["metadata"]["annotations"][mark::ORIGINAL_REVISION] = json!(revision);
         patch["metadata"]["annotations"][mark::ORIGINAL_SPEC] = json!(live.spec.to_string());
-        patch["metadata"]["annotations"][mark::CONVERTED_TEMPLATE] = json!(conversion.template.to_string());
+        patch["metadata"]["annotations"][mark::CONVERTED_TEMPLATE] =
+            json!(conversion.template.to_string());
         patch["metadata"]["annotations"][mark::MOVES_LOG] = json!(moves_log.then_some("true"));
         self.patch_set(live, patch, dry_run).await
     }
 
-    pub async fn advance_adoption(&self, live: &LiveSet, transition: Transition) -> Result<(), WriteError> {
+    pub async fn advance_adoption(
+        &self,
+        live: &LiveSet,
+        transition: Transition,
+    ) -> Result<(), WriteError> {
         let map = start_config_map(&live.name.name);
         let set_round = async |round: Option<&str>| {
-            self.patch_object::<ConfigMap>(&live.name, &map, &json!({"data": {ROUND_KEY: round, MIN_ZXID_KEY: null}}), false).await
+            self.patch_object::<ConfigMap>(
+                &live.name,
+                &map,
+                &json!({"data": {ROUND_KEY: round, MIN_ZXID_KEY: null}}),
+                false,
+            )
+            .await
         };
         let mut annotations = removals([
             mark::ADOPTION,
@@ -185,13 +244,21 @@ impl Cluster {
         ]);
         match transition {
             Transition::Reapply => {
-                let stage = live.stage().filter(|stage| *stage == AdoptionStage::Committed).unwrap_or(AdoptionStage::Begun);
+                let stage = live
+                    .stage()
+                    .filter(|stage| *stage == AdoptionStage::Committed)
+                    .unwrap_or(AdoptionStage::Begun);
                 self.patch_set(live, template_patch(stage, live.converted_template()?), false).await
             }
             Transition::Commit => {
-                let server = json!({"name": "zookeeper", "env": [{"name": STATIC_LIST_VAR, "$patch": "delete"}]});
+                let server = json!({
+                    "name": "zookeeper",
+                    "env": [{"name": STATIC_LIST_VAR, "$patch": "delete"}],
+                });
                 let patch = json!({
-                    "metadata": {"annotations": {mark::ADOPTION: AdoptionStage::Committed.into_str()}},
+                    "metadata": {
+                        "annotations": {mark::ADOPTION: AdoptionStage::Committed.into_str()},
+                    },
                     "spec": {"template": {"spec": {"containers": [server]}}},
                 });
                 // First, so that no member gets the setting while the way back still seems open.
@@ -201,37 +268,75 @@ impl Cluster {
             Transition::Finish => {
                 set_round(None).await?;
                 annotations.extend(removals(deployer::ANNOTATIONS));
-                annotations.extend(mark::annotations(mark::ADOPTED_BUNDLE).into_iter().map(|(key, value)| (key.into(), value.into())));
+                annotations.extend(
+                    mark::annotations(mark::ADOPTED_BUNDLE)
+                        .into_iter()
+                        .map(|(key, value)| (key.into(), value.into())),
+                );
                 annotations.insert(mark::FORMED.into(), "yes".into());
                 annotations.insert(mark::LAST_GOOD_REVISION.into(), live.revision().into());
                 let mut labels = removals(deployer::LABELS);
                 labels.insert(mark::MANAGED_BY.into(), mark::MANAGER.into());
-                self.patch_set(live, json!({"metadata": {"annotations": annotations, "labels": labels}}), false).await
+                self.patch_set(
+                    live,
+                    json!({"metadata": {"annotations": annotations, "labels": labels}}),
+                    false,
+                )
+                .await
             }
             Transition::RestoreTemplate => {
-                self.patch_set(live, template_patch(AdoptionStage::Undoing, live.original_spec()?["template"].take()), false).await
+                self.patch_set(
+                    live,
+                    template_patch(
+                        AdoptionStage::Undoing,
+                        live.original_spec()?["template"].take(),
+                    ),
+                    false,
+                )
+                .await
             }
             Transition::CleanUp => {
                 let strategy = replacing(live.original_spec()?["updateStrategy"].take());
                 self.delete_auxiliary(&live.name, true).await?;
-                self.patch_set(live, json!({"metadata": {"annotations": annotations}, "spec": {"updateStrategy": strategy}}), false).await
+                self.patch_set(
+                    live,
+                    json!({
+                        "metadata": {"annotations": annotations},
+                        "spec": {"updateStrategy": strategy},
+                    }),
+                    false,
+                )
+                .await
             }
         }
     }
 
-    /// Returns `publishNotReadyAddresses` of the StatefulSet's Service, or `None` unless that is headless and selects the pods.
-    pub(super) async fn publishes_unready_pods(&self, live: &LiveSet) -> Result<Option<bool>, WriteError> {
+    /// Returns `publishNotReadyAddresses` of the StatefulSet's Service, or `None` unless that is
+    /// headless and selects the pods.
+    pub(super) async fn publishes_unready_pods(
+        &self,
+        live: &LiveSet,
+    ) -> Result<Option<bool>, WriteError> {
         let name = live.pod_management().service;
         if name.is_empty() {
             return Ok(None);
         }
         let services: Api<Service> = Api::namespaced(self.client.clone(), &live.name.namespace);
         let service = with_timeout(format!("Service {name}"), services.get_opt(&name)).await?;
-        let spec = service.filter(|service| service_selects(service, &live.set)).and_then(|service| service.spec);
-        Ok(spec.filter(|spec| spec.cluster_ip.as_deref() == Some("None")).map(|spec| spec.publish_not_ready_addresses == Some(true)))
+        let spec = service
+            .filter(|service| service_selects(service, &live.set))
+            .and_then(|service| service.spec);
+        Ok(spec
+            .filter(|spec| spec.cluster_ip.as_deref() == Some("None"))
+            .map(|spec| spec.publish_not_ready_addresses == Some(true)))
     }
 
-    async fn patch_set(&self, live: &LiveSet, mut patch: Value, dry_run: bool) -> Result<(), WriteError> {
+    async fn patch_set(
+        &self,
+        live: &LiveSet,
+        mut patch: Value,
+        dry_run: bool,
+    ) -> Result<(), WriteError> {
         patch["metadata"]["resourceVersion"] = json!(live.set.resource_version());
         self.patch_object::<StatefulSet>(&live.name, &live.name.name, &patch, dry_run).await
     }
@@ -245,7 +350,12 @@ impl Cluster {
     ) -> Result<(), WriteError> {
         let params = patch_params(dry_run);
         let api = self.namespaced_api::<K>(ensemble);
-        with_timeout(format!("{} {name}", K::kind(&())), api.patch_metadata(name, &params, &Patch::Strategic(patch))).await.map(drop)
+        with_timeout(
+            format!("{} {name}", K::kind(&())),
+            api.patch_metadata(name, &params, &Patch::Strategic(patch)),
+        )
+        .await
+        .map(drop)
     }
 }
 
@@ -258,7 +368,10 @@ fn pod_management(spec: &Value) -> PodManagement {
 fn template_patch(stage: AdoptionStage, template: Value) -> Value {
     json!({
         "metadata": {"annotations": {mark::ADOPTION: stage.into_str()}},
-        "spec": {"updateStrategy": replacing(json!({"type": "OnDelete"})), "template": replacing(template)},
+        "spec": {
+            "updateStrategy": replacing(json!({"type": "OnDelete"})),
+            "template": replacing(template),
+        },
     })
 }
 

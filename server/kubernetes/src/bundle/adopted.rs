@@ -1,4 +1,5 @@
-//! The objects that an adopted StatefulSet gets. It keeps the Services, budget and NetworkPolicy that it has.
+//! The objects that an adopted StatefulSet gets. It keeps the Services, budget and NetworkPolicy
+//! that it has.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +12,9 @@ use kube::Resource;
 use menagerie_model::{EnsembleName, Zxid, actions::settings::start_config_map, plan::DiffLine};
 use serde_json::{Value, json};
 
-use super::{BundleObject, budget_body, build_object, config_map, headless_service_body, secret, yaml_lines};
+use super::{
+    BundleObject, budget_body, build_object, config_map, headless_service_body, secret, yaml_lines,
+};
 use crate::{Cluster, WriteError, mark, write::with_timeout};
 
 /// The ConfigMap key from which `adopted.sh` reads the round. It is removed at the end.
@@ -33,9 +36,16 @@ impl AdoptedBundle {
     /// Renders the objects for review, without the scripts, which are the same for every ensemble.
     pub fn writes(&self) -> Vec<(String, Vec<DiffLine>)> {
         let settings = self.zoo_cfg.lines().map(|line| DiffLine::Added(format!("  {line}")));
-        let config = (self.config_map(Zxid(0)).display_name(), [DiffLine::Same("zoo.cfg:".into())].into_iter().chain(settings).collect());
-        let others = [self.secret(secret::placeholder_body())].into_iter().chain(self.optional_objects());
-        [config].into_iter().chain(others.map(|object| (object.display_name(), yaml_lines(&object.value)))).collect()
+        let config = (
+            self.config_map(Zxid(0)).display_name(),
+            [DiffLine::Same("zoo.cfg:".into())].into_iter().chain(settings).collect(),
+        );
+        let others =
+            [self.secret(secret::placeholder_body())].into_iter().chain(self.optional_objects());
+        [config]
+            .into_iter()
+            .chain(others.map(|object| (object.display_name(), yaml_lines(&object.value))))
+            .collect()
     }
 
     fn config_map(&self, min_zxid: Zxid) -> BundleObject {
@@ -58,17 +68,28 @@ impl AdoptedBundle {
         let service = self.needs_headless_service.then(|| {
             let mut body = headless_service_body(&self.selector);
             // The pods keep their own port names.
-            body["spec"]["ports"].as_array_mut().into_iter().flatten().for_each(|port| port["targetPort"] = port["port"].clone());
+            body["spec"]["ports"]
+                .as_array_mut()
+                .into_iter()
+                .flatten()
+                .for_each(|port| port["targetPort"] = port["port"].clone());
             self.object::<Service>(&format!("{name}-headless"), body)
         });
-        service.into_iter().chain(self.needs_budget.then(|| self.object::<PodDisruptionBudget>(name, budget_body(&self.selector))))
+        service.into_iter().chain(
+            self.needs_budget
+                .then(|| self.object::<PodDisruptionBudget>(name, budget_body(&self.selector))),
+        )
     }
 
     fn object<K: Resource<DynamicType = ()>>(&self, name: &str, body: Value) -> BundleObject {
         let metadata = json!({
             "name": name,
             "namespace": self.ensemble.namespace,
-            "labels": {"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": self.ensemble.name, mark::MANAGED_BY: mark::MANAGER},
+            "labels": {
+                "app.kubernetes.io/name": "zookeeper",
+                "app.kubernetes.io/instance": self.ensemble.name,
+                mark::MANAGED_BY: mark::MANAGER,
+            },
             "annotations": mark::annotations(mark::ADOPTED_BUNDLE),
         });
         build_object::<K>(name, self.ensemble.namespace.clone(), metadata, body)
@@ -77,9 +98,19 @@ impl AdoptedBundle {
 
 impl Cluster {
     /// Returns an object that has one of the bundle's names, and isn't from an earlier attempt.
-    pub(crate) async fn taken_name(&self, bundle: &AdoptedBundle) -> Result<Option<String>, WriteError> {
-        for object in [bundle.secret(Value::Null), bundle.config_map(Zxid(0))].into_iter().chain(bundle.optional_objects()) {
-            let existing = with_timeout(object.display_name(), self.api(&object).get_metadata_opt(&object.name)).await?;
+    pub(crate) async fn taken_name(
+        &self,
+        bundle: &AdoptedBundle,
+    ) -> Result<Option<String>, WriteError> {
+        for object in [bundle.secret(Value::Null), bundle.config_map(Zxid(0))]
+            .into_iter()
+            .chain(bundle.optional_objects())
+        {
+            let existing = with_timeout(
+                object.display_name(),
+                self.api(&object).get_metadata_opt(&object.name),
+            )
+            .await?;
             if existing.is_some_and(|existing| !mark::is_adopted(&existing.metadata)) {
                 return Ok(Some(object.display_name()));
             }
@@ -87,8 +118,14 @@ impl Cluster {
         Ok(None)
     }
 
-    pub(crate) async fn apply_adopted_bundle(&self, bundle: &AdoptedBundle, min_zxid: Zxid, dry_run: bool) -> Result<(), WriteError> {
-        self.ensure_secret(&bundle.secret(secret::body(&secret::generate_password())), dry_run).await?;
+    pub(crate) async fn apply_adopted_bundle(
+        &self,
+        bundle: &AdoptedBundle,
+        min_zxid: Zxid,
+        dry_run: bool,
+    ) -> Result<(), WriteError> {
+        self.ensure_secret(&bundle.secret(secret::body(&secret::generate_password())), dry_run)
+            .await?;
         for object in [bundle.config_map(min_zxid)].into_iter().chain(bundle.optional_objects()) {
             self.apply(&object, dry_run).await?;
         }

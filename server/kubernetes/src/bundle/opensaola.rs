@@ -1,25 +1,35 @@
 //! The `Middleware` for a new ensemble managed by OpenSaola.
 //!
-//! The package's templates paste values under `necessary` into YAML unescaped, so only validated values go there. Values under `parameters`
-//! are plain data. Defaults that are known to be bad are always overridden.
+//! The package's templates paste values under `necessary` into YAML unescaped, so only validated
+//! values go there. Values under `parameters` are plain data. Defaults that are known to be bad are
+//! always overridden.
 
-use menagerie_model::actions::create::platform::{BASELINE, cpu_limit, normalize_quantity, repository};
+use menagerie_model::actions::create::platform::{
+    BASELINE, cpu_limit, normalize_quantity, repository,
+};
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};
 
 use super::{Bundle, BundleObject, pravega::GRACE_S, secret};
 use crate::custom::{Custom, Middleware};
 
-/// The location of the super-user's password. It is plain text, because OpenSaola supports nothing else.
+/// The location of the super-user's password. It is plain text, because OpenSaola supports nothing
+/// else.
 const PASSWORD_POINTER: &str = "/spec/parameters/sasl/password";
 /// The name of pravega's `ZookeeperCluster` in operator baselines.
 ///
-/// Without an operator baseline, OpenSaola records its own diagnosis while pods start, and never clears it.
+/// Without an operator baseline, OpenSaola records its own diagnosis while pods start, and never
+/// clears it.
 const GVK: &str = "v1beta1";
 
 pub(super) fn build(bundle: &Bundle<'_>) -> BundleObject {
-    let mut object = bundle.namespaced::<Custom<Middleware>>(&bundle.ensemble.name, bundle.with_pod_overrides(body(bundle)));
-    if let (Some(package), Some(labels)) = (&bundle.spec.package, object.value.pointer_mut("/metadata/labels")) {
+    let mut object = bundle.namespaced::<Custom<Middleware>>(
+        &bundle.ensemble.name,
+        bundle.with_pod_overrides(body(bundle)),
+    );
+    if let (Some(package), Some(labels)) =
+        (&bundle.spec.package, object.value.pointer_mut("/metadata/labels"))
+    {
         // OpenSaola's later steps find the package through these labels.
         labels["middleware.cn/component"] = json!("ZooKeeper");
         labels["middleware.cn/packagename"] = json!(package.name);

@@ -1,7 +1,8 @@
-//! The NetworkPolicy: the client and metrics ports are open to all, the quorum ports to members, and the AdminServer to members and Menagerie.
+//! The NetworkPolicy: the client and metrics ports are open to all, the quorum ports to members,
+//! and the AdminServer to members and Menagerie.
 //!
-//! Unless members authenticate each other, anything that reached the quorum ports could join. Port-forwards and kubelet probes are never
-//! blocked.
+//! Unless members authenticate each other, anything that reached the quorum ports could join.
+//! Port-forwards and kubelet probes are never blocked.
 
 use menagerie_model::ensemble::security::TLS_PORT;
 use serde_json::{Value, json};
@@ -17,16 +18,21 @@ pub(super) enum PollSource {
     /// Outside the cluster, using a port-forward if there is no direct route.
     #[default]
     PortForward,
-    /// Outside the cluster, by pod address only. Such traffic can't be distinguished from any other.
+    /// Outside the cluster, by pod address only. Such traffic can't be distinguished from any
+    /// other.
     Anywhere,
 }
 
 pub(super) fn body(bundle: &Bundle, poller: &PollSource) -> Value {
     let members = || json!({"podSelector": {"matchLabels": bundle.selector()}});
-    let ports = |ports: &[u16]| -> Vec<Value> { ports.iter().map(|port| json!({"protocol": "TCP", "port": port})).collect() };
+    let ports = |ports: &[u16]| -> Vec<Value> {
+        ports.iter().map(|port| json!({"protocol": "TCP", "port": port})).collect()
+    };
     let admin_rule = match poller {
         PollSource::Namespace(namespace) => {
-            let menagerie = json!({"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": namespace}}});
+            let menagerie = json!({
+                "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": namespace}},
+            });
             json!({"ports": ports(&[8080]), "from": [members(), menagerie]})
         }
         PollSource::PortForward => json!({"ports": ports(&[8080]), "from": [members()]}),
@@ -35,11 +41,17 @@ pub(super) fn body(bundle: &Bundle, poller: &PollSource) -> Value {
     let tls = bundle.spec.security.tls.as_ref().map(|_| TLS_PORT);
     let metrics = (metrics_switch(&bundle.spec.settings) == Some(true)).then_some(METRICS_PORT);
     let open: Vec<u16> = [2181].into_iter().chain(tls).chain(metrics).collect();
-    json!({"spec": {
-        "podSelector": {"matchLabels": bundle.selector()},
-        "policyTypes": ["Ingress"],
-        "ingress": [{"ports": ports(&open)}, {"ports": ports(&[2888, 3888]), "from": [members()]}, admin_rule],
-    }})
+    json!({
+        "spec": {
+            "podSelector": {"matchLabels": bundle.selector()},
+            "policyTypes": ["Ingress"],
+            "ingress": [
+                {"ports": ports(&open)},
+                {"ports": ports(&[2888, 3888]), "from": [members()]},
+                admin_rule,
+            ],
+        },
+    })
 }
 
 #[cfg(test)]
@@ -51,15 +63,22 @@ mod tests {
     /// Evaluates the policy as Kubernetes would, for a connection from a pod with these labels.
     fn reaches(policy: &Value, (namespace, labels): (&str, &Value), port: u16) -> bool {
         let selects = |selector: &Value, labels: &Value| {
-            selector["matchLabels"].as_object().unwrap().iter().all(|(key, value)| labels.get(key) == Some(value))
+            selector["matchLabels"]
+                .as_object()
+                .unwrap()
+                .iter()
+                .all(|(key, value)| labels.get(key) == Some(value))
         };
         let is_from = |peer: &Value| match (&peer["namespaceSelector"], &peer["podSelector"]) {
             (Value::Null, pods) => namespace == "prod" && selects(pods, labels),
-            (namespaces, Value::Null) => selects(namespaces, &json!({"kubernetes.io/metadata.name": namespace})),
+            (namespaces, Value::Null) => {
+                selects(namespaces, &json!({"kubernetes.io/metadata.name": namespace}))
+            }
             _ => unreachable!("no rule has both"),
         };
         policy["spec"]["ingress"].as_array().unwrap().iter().any(|rule| {
-            let is_open = rule["ports"].as_array().unwrap().iter().any(|open| open["port"] == json!(port));
+            let is_open =
+                rule["ports"].as_array().unwrap().iter().any(|open| open["port"] == json!(port));
             is_open && rule["from"].as_array().is_none_or(|from| from.iter().any(is_from))
         })
     }
@@ -70,10 +89,12 @@ mod tests {
         let spec = spec();
         let bundle = Bundle { ensemble: &ensemble, spec: &spec };
         let member = json!(bundle.labels());
-        let other = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk-old"});
+        let other =
+            json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk-old"});
         let no_labels = json!({});
-        let open =
-            |poller: PollSource, from: (&str, &Value)| [2181, 2888, 3888, 8080].map(|port| reaches(&body(&bundle, &poller), from, port));
+        let open = |poller: PollSource, from: (&str, &Value)| {
+            [2181, 2888, 3888, 8080].map(|port| reaches(&body(&bundle, &poller), from, port))
+        };
         let inside = || PollSource::Namespace("menagerie".into());
         for (poller, from, ports) in [
             (inside(), ("prod", &member), [true; 4]),

@@ -1,6 +1,7 @@
 //! The `ZookeeperCluster` for a new ensemble managed by the pravega operator.
 //!
-//! Volumes are retained on deletion unless the user chose otherwise. The operator writes defaults for omitted fields back into the object.
+//! Volumes are retained on deletion unless the user chose otherwise. The operator writes defaults
+//! for omitted fields back into the object.
 
 use menagerie_model::{
     actions::create::{CreateSpec, VolumePolicy},
@@ -10,12 +11,14 @@ use serde_json::{Value, json};
 
 use super::Bundle;
 
-/// The image's stop hook waits 30 s for clients before a removed member gives up its vote. With the operator's default grace period of 30
-/// s, the member would be killed first.
+/// The image's stop hook waits 30 s for clients before a removed member gives up its vote. With the
+/// operator's default grace period of 30 s, the member would be killed first.
 pub(super) const GRACE_S: u32 = 90;
 
-/// Without these, the peers keep a restarted member's old address for 30 s while its elections back off to a minute.
-const JVM_FLAGS: &str = "-Dsun.net.inetaddr.ttl=2 -Dzookeeper.fastleader.maxNotificationInterval=1600";
+/// Without these, the peers keep a restarted member's old address for 30 s while its elections back
+/// off to a minute.
+const JVM_FLAGS: &str =
+    "-Dsun.net.inetaddr.ttl=2 -Dzookeeper.fastleader.maxNotificationInterval=1600";
 
 pub(super) fn body(bundle: &Bundle<'_>) -> Value {
     let spec = bundle.spec;

@@ -1,7 +1,8 @@
 //! Replaces the files of Menagerie's own members. `restore.sh` is the members' part.
 //!
-//! While the ConfigMap has `hold`, a starting member waits, and its volume can be written. One update then removes that key and sets
-//! `restored`, so every member starts either with its earlier data or with the restored files. A restore's ID is a time in milliseconds.
+//! While the ConfigMap has `hold`, a starting member waits, and its volume can be written. One
+//! update then removes that key and sets `restored`, so every member starts either with its earlier
+//! data or with the restored files. A restore's ID is a time in milliseconds.
 
 use std::{io, time::Duration};
 
@@ -29,7 +30,8 @@ const MAX_OUTPUT_BYTES: usize = 4 << 20;
 const SPARE_BYTES: u64 = 4 << 20;
 /// For the first transactions. The rest of a new log is a hole.
 const LOG_BYTES: u64 = 4 << 20;
-/// `LoadCheck.java`, compiled for Java 8 and later against the oldest supported server: `javac --release 8 -g:none -cp 'lib/*'`.
+/// `LoadCheck.java`, compiled for Java 8 and later against the oldest supported server:
+/// `javac --release 8 -g:none -cp 'lib/*'`.
 const LOAD_CHECK: &[u8] = include_bytes!("LoadCheck.class");
 /// Kubernetes restarts a container that was held this long.
 const LOAD_TIMEOUT: Duration = Duration::from_secs(3_600);
@@ -37,18 +39,33 @@ const MAX_MESSAGE_CHARS: usize = 400;
 
 impl Cluster {
     /// Makes members wait from their next start on.
-    pub async fn hold_members(&self, name: &EnsembleName, id: i64, dry_run: bool) -> Result<(), WriteError> {
+    pub async fn hold_members(
+        &self,
+        name: &EnsembleName,
+        id: i64,
+        dry_run: bool,
+    ) -> Result<(), WriteError> {
         let map = self.start_config_map(name).await?;
         let script = value(&map, SCRIPT_KEY).and_then(add_source_line);
-        let script = script.ok_or_else(|| refused(name, "its start.sh was changed in a way that Menagerie doesn't understand"))?;
-        if value(&map, RESTORED_KEY).and_then(|last| last.parse().ok()).is_some_and(|last: i64| last >= id) {
+        let script = script.ok_or_else(|| {
+            refused(name, "its start.sh was changed in a way that Menagerie doesn't understand")
+        })?;
+        if value(&map, RESTORED_KEY)
+            .and_then(|last| last.parse().ok())
+            .is_some_and(|last: i64| last >= id)
+        {
             return Err(refused(name, "it records a later restore"));
         }
-        let data = json!({SCRIPT_KEY: script, "restore.sh": include_str!("restore.sh"), HOLD_KEY: id.to_string()});
+        let data = json!({
+            SCRIPT_KEY: script,
+            "restore.sh": include_str!("restore.sh"),
+            HOLD_KEY: id.to_string(),
+        });
         self.patch_start_config_map(name, &map, data, dry_run).await
     }
 
-    /// Lets the members start with the restored files. Fails if they aren't held any more, because they may be running again.
+    /// Lets the members start with the restored files. Fails if they aren't held any more, because
+    /// they may be running again.
     pub async fn switch_members(&self, name: &EnsembleName, id: i64) -> Result<(), WriteError> {
         let map = self.start_config_map(name).await?;
         let id = id.to_string();
@@ -58,10 +75,17 @@ impl Cluster {
         if value(&map, HOLD_KEY) != Some(&id) {
             return Err(refused(name, "its key `hold` was removed"));
         }
-        self.patch_start_config_map(name, &map, json!({HOLD_KEY: null, RESTORED_KEY: id, FORMED_KEY: "yes"}), false).await
+        self.patch_start_config_map(
+            name,
+            &map,
+            json!({HOLD_KEY: null, RESTORED_KEY: id, FORMED_KEY: "yes"}),
+            false,
+        )
+        .await
     }
 
-    /// Lets held members start with their earlier data. Returns whether the restore has switched them instead.
+    /// Lets held members start with their earlier data. Returns whether the restore has switched
+    /// them instead.
     pub async fn release_members(&self, name: &EnsembleName, id: i64) -> Result<bool, WriteError> {
         let map = self.start_config_map(name).await?;
         let id = id.to_string();
@@ -74,14 +98,30 @@ impl Cluster {
     async fn start_config_map(&self, name: &EnsembleName) -> Result<ConfigMap, WriteError> {
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
         let map = with_timeout(title(name), maps.get(&start_config_map(&name.name))).await?;
-        if mark::is_managed(&map.metadata) { Ok(map) } else { Err(refused(name, "Menagerie didn't create it")) }
+        if mark::is_managed(&map.metadata) {
+            Ok(map)
+        } else {
+            Err(refused(name, "Menagerie didn't create it"))
+        }
     }
 
-    async fn patch_start_config_map(&self, name: &EnsembleName, seen: &ConfigMap, data: Value, dry_run: bool) -> Result<(), WriteError> {
+    async fn patch_start_config_map(
+        &self,
+        name: &EnsembleName,
+        seen: &ConfigMap,
+        data: Value,
+        dry_run: bool,
+    ) -> Result<(), WriteError> {
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
-        let patch = json!({"metadata": {"resourceVersion": seen.metadata.resource_version}, "data": data});
+        let patch =
+            json!({"metadata": {"resourceVersion": seen.metadata.resource_version}, "data": data});
         let params = patch_params(dry_run);
-        with_timeout(title(name), maps.patch_metadata(&start_config_map(&name.name), &params, &Patch::Merge(&patch))).await.map(drop)
+        with_timeout(
+            title(name),
+            maps.patch_metadata(&start_config_map(&name.name), &params, &Patch::Merge(&patch)),
+        )
+        .await
+        .map(drop)
     }
 }
 
@@ -99,8 +139,9 @@ fn refused(name: &EnsembleName, message: &str) -> WriteError {
 
 fn add_source_line(script: &str) -> Option<String> {
     let both = format!("{SOURCE_SCRIPT}{FIRST_WRITE}");
-    (script.matches(FIRST_WRITE).count() == 1)
-        .then(|| if script.contains(&both) { script.to_owned() } else { script.replace(FIRST_WRITE, &both) })
+    (script.matches(FIRST_WRITE).count() == 1).then(|| {
+        if script.contains(&both) { script.to_owned() } else { script.replace(FIRST_WRITE, &both) }
+    })
 }
 
 /// The files of one restore on one member's volumes.
@@ -125,12 +166,18 @@ pub enum LoadResult {
 impl StagedFiles {
     /// Returns whether the member waits for this restore.
     pub async fn is_held(&self) -> io::Result<bool> {
-        Ok(self.run("cat /dev/shm/held 2>/dev/null || true", &[], None).await?.trim() == self.id.to_string())
+        Ok(self.run("cat /dev/shm/held 2>/dev/null || true", &[], None).await?.trim()
+            == self.id.to_string())
     }
 
     /// Returns the highest epoch that the member has promised to a leader, or 0.
     pub async fn accepted_epoch(&self) -> io::Result<u32> {
-        Ok(self.run(r#"cat "$data/version-2/acceptedEpoch" 2>/dev/null || true"#, &[], None).await?.trim().parse().unwrap_or(0))
+        Ok(self
+            .run(r#"cat "$data/version-2/acceptedEpoch" 2>/dev/null || true"#, &[], None)
+            .await?
+            .trim()
+            .parse()
+            .unwrap_or(0))
     }
 
     /// Removes the staged files of this and earlier attempts.
@@ -140,20 +187,32 @@ impl StagedFiles {
 
     /// Appends to a snapshot or a log.
     pub async fn append(&self, name: &str, is_log: bool, bytes: &[u8]) -> io::Result<()> {
-        // containerd ends the input when the output is closed, which the redirection would do without a copy of it.
-        let script = r#"exec 3>&1 && mkdir -p "$1/restore-$id" && head -c "$3" >>"$1/restore-$id/$2""#;
+        // containerd ends the input when the output is closed, which the redirection would do
+        // without a copy of it.
+        let script =
+            r#"exec 3>&1 && mkdir -p "$1/restore-$id" && head -c "$3" >>"$1/restore-$id/$2""#;
         let folder = if is_log { &self.directories.log } else { &self.directories.data };
         self.run(script, &[folder, name, &bytes.len().to_string()], Some(bytes)).await.map(drop)
     }
 
-    /// Returns how many bytes the volumes lack for this much more in the data directory, and for the first logs.
+    /// Returns how many bytes the volumes lack for this much more in the data directory, and for
+    /// the first logs.
     pub async fn missing_space(&self, data_bytes: u64) -> io::Result<u64> {
-        let report = self.run(r#"stat -fc '%a %S' "$data" "$log" && stat -Lc %d "$data" "$log""#, &[], None).await?;
-        missing_bytes(&report, data_bytes + SPARE_BYTES, LOG_BYTES).ok_or_else(|| io::Error::other("could not read the free space"))
+        let report = self
+            .run(r#"stat -fc '%a %S' "$data" "$log" && stat -Lc %d "$data" "$log""#, &[], None)
+            .await?;
+        missing_bytes(&report, data_bytes + SPARE_BYTES, LOG_BYTES)
+            .ok_or_else(|| io::Error::other("could not read the free space"))
     }
 
-    /// Checks the files against lines of `sha256sum`, and marks them as complete with the server list's version and the pods' roles.
-    pub async fn complete(&self, checksums: &str, version: u64, are_voters: &[bool]) -> io::Result<()> {
+    /// Checks the files against lines of `sha256sum`, and marks them as complete with the server
+    /// list's version and the pods' roles.
+    pub async fn complete(
+        &self,
+        checksums: &str,
+        version: u64,
+        are_voters: &[bool],
+    ) -> io::Result<()> {
         let found =
             self.run(r#"cd "$data/restore-$id" && sha256sum snapshot.* && cd "$log/restore-$id" && sha256sum log.*"#, &[], None).await?;
         let sorted = |text| {
@@ -162,9 +221,15 @@ impl StagedFiles {
             lines
         };
         if sorted(&found) != sorted(checksums) {
-            return Err(io::Error::other(format!("the files in {} have other checksums", self.container.pod)));
+            return Err(io::Error::other(format!(
+                "the files in {} have other checksums",
+                self.container.pod
+            )));
         }
-        let roles: Vec<&str> = are_voters.iter().map(|votes| if *votes { "participant" } else { "observer" }).collect();
+        let roles: Vec<&str> = are_voters
+            .iter()
+            .map(|votes| if *votes { "participant" } else { "observer" })
+            .collect();
         let script = r#"sync && echo "$1" >"$data/restore-$id.servers" && sync"#;
         self.run(script, &[&format!("{version:x} {}", roles.join(" "))], None).await.map(drop)
     }
@@ -172,24 +237,48 @@ impl StagedFiles {
     /// Loads the files in the member's container, with its image, heap and settings.
     pub async fn load(&self) -> io::Result<LoadResult> {
         let size = LOAD_CHECK.len().to_string();
-        Ok(parse_load_result(&self.run_within(LOAD_TIMEOUT, include_str!("load_check.sh"), &[&size], Some(LOAD_CHECK)).await?))
+        Ok(parse_load_result(
+            &self
+                .run_within(LOAD_TIMEOUT, include_str!("load_check.sh"), &[&size], Some(LOAD_CHECK))
+                .await?,
+        ))
     }
 
     /// Removes the data that the member had before this restore.
     pub async fn remove_earlier_data(&self) -> io::Result<()> {
-        self.run(r#"rm -rf "$data/version-2.before-$id" "$log/version-2.before-$id""#, &[], None).await.map(drop)
+        self.run(r#"rm -rf "$data/version-2.before-$id" "$log/version-2.before-$id""#, &[], None)
+            .await
+            .map(drop)
     }
 
-    async fn run(&self, script: &str, arguments: &[&str], input: Option<&[u8]>) -> io::Result<String> {
+    async fn run(
+        &self,
+        script: &str,
+        arguments: &[&str],
+        input: Option<&[u8]>,
+    ) -> io::Result<String> {
         self.run_within(COMMAND_TIMEOUT, script, arguments, input).await
     }
 
     /// Runs a script that has `$data`, `$log` and `$id`. All values are passed as arguments.
-    async fn run_within(&self, limit: Duration, script: &str, arguments: &[&str], input: Option<&[u8]>) -> io::Result<String> {
+    async fn run_within(
+        &self,
+        limit: Duration,
+        script: &str,
+        arguments: &[&str],
+        input: Option<&[u8]>,
+    ) -> io::Result<String> {
         let script = format!("data=$1 log=$2 id=$3; shift 3; {script}");
         let id = self.id.to_string();
-        let command = [&["sh", "-c", &script, "sh", &self.directories.data, &self.directories.log, &id], arguments].concat();
-        Ok(String::from_utf8_lossy(&self.container.run_within(limit, &command, input, MAX_OUTPUT_BYTES).await?).into_owned())
+        let command = [
+            &["sh", "-c", &script, "sh", &self.directories.data, &self.directories.log, &id],
+            arguments,
+        ]
+        .concat();
+        Ok(String::from_utf8_lossy(
+            &self.container.run_within(limit, &command, input, MAX_OUTPUT_BYTES).await?,
+        )
+        .into_owned())
     }
 }
 
@@ -205,7 +294,10 @@ fn parse_load_result(output: &str) -> LoadResult {
     let message = output.lines().find_map(|line| line.strip_prefix("refused ")).map_or_else(
         || {
             // The JVM repeats its options, which may hold passwords.
-            let lines: Vec<&str> = output.lines().filter(|line| !line.trim().is_empty() && !line.contains("Picked up ")).collect();
+            let lines: Vec<&str> = output
+                .lines()
+                .filter(|line| !line.trim().is_empty() && !line.contains("Picked up "))
+                .collect();
             lines[lines.len().saturating_sub(3)..].join("; ")
         },
         str::to_owned,
@@ -215,13 +307,21 @@ fn parse_load_result(output: &str) -> LoadResult {
 
 /// `report` has the free blocks and their size for both directories, and then their devices.
 fn missing_bytes(report: &str, data_bytes: u64, log_bytes: u64) -> Option<u64> {
-    let numbers: Vec<u64> = report.split_whitespace().map(str::parse).collect::<Result<_, _>>().ok()?;
-    let [data_blocks, data_block_bytes, log_blocks, log_block_bytes, data_device, log_device] = numbers[..] else { return None };
+    let numbers: Vec<u64> =
+        report.split_whitespace().map(str::parse).collect::<Result<_, _>>().ok()?;
+    let [data_blocks, data_block_bytes, log_blocks, log_block_bytes, data_device, log_device] =
+        numbers[..]
+    else {
+        return None;
+    };
     let data_free = data_blocks.saturating_mul(data_block_bytes);
     if data_device == log_device {
         return Some((data_bytes + log_bytes).saturating_sub(data_free));
     }
-    Some(data_bytes.saturating_sub(data_free) + log_bytes.saturating_sub(log_blocks.saturating_mul(log_block_bytes)))
+    Some(
+        data_bytes.saturating_sub(data_free)
+            + log_bytes.saturating_sub(log_blocks.saturating_mul(log_block_bytes)),
+    )
 }
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
-//! The Secret of the super-user, which Menagerie uses to change the voters. The password is generated once and never shown; pods only get
-//! its digest.
+//! The Secret of the super-user, which Menagerie uses to change the voters. The password is
+//! generated once and never shown; pods only get its digest.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use rand::{RngExt, distr::Alphanumeric};
@@ -13,18 +13,32 @@ pub(crate) const DIGEST_KEY: &str = "digest";
 const PASSWORD_LENGTH: usize = 32;
 
 pub(crate) fn generate_password() -> SecretString {
-    rand::rng().sample_iter(Alphanumeric).take(PASSWORD_LENGTH).map(char::from).collect::<String>().into()
+    rand::rng()
+        .sample_iter(Alphanumeric)
+        .take(PASSWORD_LENGTH)
+        .map(char::from)
+        .collect::<String>()
+        .into()
 }
 
 pub(crate) fn body(password: &SecretString) -> Value {
-    json!({"type": "Opaque", "stringData": {PASSWORD_KEY: password.expose_secret(), DIGEST_KEY: digest(password.expose_secret())}})
+    json!({
+        "type": "Opaque",
+        "stringData": {
+            PASSWORD_KEY: password.expose_secret(),
+            DIGEST_KEY: digest(password.expose_secret()),
+        },
+    })
 }
 
 /// Shown on the review page, before the password is generated.
 pub(super) const PLACEHOLDER: &str = "(generated on creation, unless the Secret exists)";
 
 pub(super) fn placeholder_body() -> Value {
-    json!({"type": "Opaque", "stringData": {PASSWORD_KEY: PLACEHOLDER, DIGEST_KEY: "(super:BASE64(SHA-1))"}})
+    json!({
+        "type": "Opaque",
+        "stringData": {PASSWORD_KEY: PLACEHOLDER, DIGEST_KEY: "(super:BASE64(SHA-1))"},
+    })
 }
 
 /// Computes `user:base64(sha1(user:password))`, like `DigestAuthenticationProvider.generateDigest`.

@@ -1,7 +1,7 @@
 //! The `ZookeeperCluster` for a new ensemble managed by the Stackable operator.
 //!
-//! It has one role group and states the operator's defaults explicitly, including TLS. Limits are set as well as requests, because the
-//! default CPU limit may be below the request.
+//! It has one role group and states the operator's defaults explicitly, including TLS. Limits are
+//! set as well as requests, because the default CPU limit may be below the request.
 
 use menagerie_model::actions::create::{
     platform::{cpu_limit, normalize_quantity},

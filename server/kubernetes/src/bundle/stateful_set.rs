@@ -1,6 +1,7 @@
 //! The members' StatefulSet.
 //!
-//! Pods start in parallel, because none is ready until a majority runs. The readiness probe requires serving; the liveness probe doesn't.
+//! Pods start in parallel, because none is ready until a majority runs. The readiness probe
+//! requires serving; the liveness probe doesn't.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +24,8 @@ pub(super) fn body(bundle: &Bundle, assigns_uids: bool) -> Value {
         "podManagementPolicy": "Parallel",
         // Scaling down never deletes data, whatever the deletion policy.
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": spec.volumes.reclaim_policy(), "whenScaled": "Retain"},
-        // A rolling update goes by ordinal and ignores the leader. With `OnDelete`, Menagerie restarts followers first and the leader last.
+        // A rolling update goes by ordinal and ignores the leader. With `OnDelete`, Menagerie
+        // restarts followers first and the leader last.
         "updateStrategy": {"type": "OnDelete"},
         "selector": {"matchLabels": bundle.selector()},
         "template": {
@@ -42,7 +44,8 @@ pub(super) fn body(bundle: &Bundle, assigns_uids: bool) -> Value {
     }})
 }
 
-/// Builds the pod's security context. Only the volume is written to, and it belongs to the `fsGroup` set here or assigned by OpenShift.
+/// Builds the pod's security context. Only the volume is written to, and it belongs to the
+/// `fsGroup` set here or assigned by OpenShift.
 fn security_context(assigns_uids: bool) -> Value {
     if assigns_uids {
         return json!({"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}});
@@ -59,21 +62,33 @@ fn security_context(assigns_uids: bool) -> Value {
 
 fn container(bundle: &Bundle) -> Value {
     let spec = bundle.spec;
-    let mut container = server_container(bundle.ensemble, &spec.image, spec.replicas(), spec.heap_mb);
+    let mut container =
+        server_container(bundle.ensemble, &spec.image, spec.replicas(), spec.heap_mb);
     if spec.observers > 0
         && let Some(variables) = container["env"].as_array_mut()
     {
         variables.push(json!({"name": "INITIAL_OBSERVERS", "value": spec.observers.to_string()}));
     }
-    container["resources"] = json!({"requests": {"cpu": spec.cpu, "memory": spec.memory}, "limits": {"memory": spec.memory}});
-    container["securityContext"] = json!({"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}});
-    container["volumeMounts"] =
-        json!([{"name": DATA_TEMPLATE, "mountPath": "/data"}, {"name": "config", "mountPath": "/config", "readOnly": true}]);
+    container["resources"] = json!({
+        "requests": {"cpu": spec.cpu, "memory": spec.memory},
+        "limits": {"memory": spec.memory},
+    });
+    container["securityContext"] =
+        json!({"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}});
+    container["volumeMounts"] = json!([
+        {"name": DATA_TEMPLATE, "mountPath": "/data"},
+        {"name": "config", "mountPath": "/config", "readOnly": true},
+    ]);
     container
 }
 
 /// Builds the fields that the start script needs, in new and adopted ensembles alike.
-pub(crate) fn server_container(ensemble: &EnsembleName, image: &str, members: u16, heap_mb: u32) -> Value {
+pub(crate) fn server_container(
+    ensemble: &EnsembleName,
+    image: &str,
+    members: u16,
+    heap_mb: u32,
+) -> Value {
     json!({
         "name": "zookeeper",
         "image": image,
@@ -94,26 +109,42 @@ pub(crate) fn server_container(ensemble: &EnsembleName, image: &str, members: u1
             {"name": "alive", "containerPort": 8081},
             {"name": "serving", "containerPort": 8082},
         ],
-        // The server only responds after loading its tree, which can be slow. Allowing an hour costs nothing.
+        // The server only responds after loading its tree, which can be slow. Allowing an hour
+        // costs nothing.
         "startupProbe": probe("alive", 2, 1800),
         "readinessProbe": probe("serving", 4, 2),
         "livenessProbe": probe("alive", 10, 6),
-        // Services keep routing to a deleted pod for a moment. A connection to an address that is gone by then hangs until the client's
-        // timeout, which can cost its session.
+        // Services keep routing to a deleted pod for a moment. A connection to an address that is
+        // gone by then hangs until the client's timeout, which can cost its session.
         "lifecycle": {"preStop": {"exec": {"command": ["sleep", "2"]}}},
     })
 }
 
-/// Builds a probe of a port that the server process keeps open while the condition holds (`Probes.java`).
+/// Builds a probe of a port that the server process keeps open while the condition holds
+/// (`Probes.java`).
 ///
 /// It uses HTTP, because a service mesh's sidecar accepts TCP connections to every port.
 fn probe(port: &str, period_s: u32, failures: u32) -> Value {
-    json!({"httpGet": {"port": port}, "periodSeconds": period_s, "failureThreshold": failures, "timeoutSeconds": 5})
+    json!({
+        "httpGet": {"port": port},
+        "periodSeconds": period_s,
+        "failureThreshold": failures,
+        "timeoutSeconds": 5,
+    })
 }
 
-/// Spreads members across nodes and zones. This is only a preference, so that small clusters can run an ensemble too.
+/// Spreads members across nodes and zones. This is only a preference, so that small clusters can
+/// run an ensemble too.
 fn anti_affinity(bundle: &Bundle) -> Value {
-    let term = |weight: u8, topology: &str| json!({"weight": weight, "podAffinityTerm": {"topologyKey": topology, "labelSelector": {"matchLabels": bundle.selector()}}});
+    let term = |weight: u8, topology: &str| {
+        json!({
+            "weight": weight,
+            "podAffinityTerm": {
+                "topologyKey": topology,
+                "labelSelector": {"matchLabels": bundle.selector()},
+            },
+        })
+    };
     let terms = [term(100, "kubernetes.io/hostname"), term(50, "topology.kubernetes.io/zone")];
     json!({"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": terms}})
 }
@@ -126,6 +157,7 @@ fn claim_template(bundle: &Bundle) -> Value {
     if let Some(class) = &bundle.spec.storage_class {
         spec["storageClassName"] = json!(class);
     }
-    let metadata = json!({"name": DATA_TEMPLATE, "annotations": BTreeMap::from(mark::IGNORED_BY_ARGO)});
+    let metadata =
+        json!({"name": DATA_TEMPLATE, "annotations": BTreeMap::from(mark::IGNORED_BY_ARGO)});
     json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec})
 }

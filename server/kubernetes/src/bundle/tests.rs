@@ -43,8 +43,14 @@ fn argo_cd_neither_prunes_nor_reports_any_object_or_claim() {
     let claim = &objects.last().unwrap().value["spec"]["volumeClaimTemplates"][0];
     for object in objects.iter().map(|object| &object.value).chain([claim]) {
         let annotations = &object["metadata"]["annotations"];
-        assert_eq!(annotations["argocd.argoproj.io/sync-options"], "Prune=false,Delete=false", "{object}");
-        assert_eq!(annotations["argocd.argoproj.io/compare-options"], "IgnoreExtraneous", "{object}");
+        assert_eq!(
+            annotations["argocd.argoproj.io/sync-options"], "Prune=false,Delete=false",
+            "{object}"
+        );
+        assert_eq!(
+            annotations["argocd.argoproj.io/compare-options"], "IgnoreExtraneous",
+            "{object}"
+        );
     }
 }
 
@@ -108,7 +114,10 @@ fn bundle_is_recognised_as_managed_by_menagerie() {
     let observed = driver::observe("alpha", &objects, Timestamp::from_ms(0)).unwrap();
     assert_eq!(observed.scaling, ScalingMethod::Menagerie);
     assert_eq!(observed.super_secret.as_deref(), Some("zk-new-super"));
-    assert_eq!((observed.replicas, observed.client_port, observed.admin_port), (3, 2181, Some(8080)));
+    assert_eq!(
+        (observed.replicas, observed.client_port, observed.admin_port),
+        (3, 2181, Some(8080))
+    );
 }
 
 #[test]
@@ -118,7 +127,10 @@ fn all_released_bundle_versions_are_recognised() {
         meta.annotations.as_mut().unwrap().insert(mark::BUNDLE.into(), version.into());
         meta
     };
-    assert_eq!(["1", "2", "3"].map(|version| mark::is_managed(&meta(version))), [true, true, false]);
+    assert_eq!(
+        ["1", "2", "3"].map(|version| mark::is_managed(&meta(version))),
+        [true, true, false]
+    );
     assert!(mark::is_managed(&stateful_set().metadata), "the current version is recognised");
 }
 
@@ -127,16 +139,22 @@ fn probes_use_the_ports_of_probes_java() {
     let container = stateful_set().spec.unwrap().template.spec.unwrap().containers.remove(0);
     let ports = container.ports.unwrap();
     let source = include_str!("Probes.java");
-    for (probe, port) in [(container.startup_probe, "alive"), (container.readiness_probe, "serving"), (container.liveness_probe, "alive")] {
+    for (probe, port) in [
+        (container.startup_probe, "alive"),
+        (container.readiness_probe, "serving"),
+        (container.liveness_probe, "alive"),
+    ] {
         assert_eq!(probe.unwrap().http_get.unwrap().port, IntOrString::String(port.into()));
-        let number = ports.iter().find(|entry| entry.name.as_deref() == Some(port)).unwrap().container_port;
+        let number =
+            ports.iter().find(|entry| entry.name.as_deref() == Some(port)).unwrap().container_port;
         assert!(source.contains(&format!("{}_PORT = {number};", port.to_uppercase())), "{port}");
     }
 }
 
 #[test]
 fn admin_snapshot_and_restore_are_disabled() {
-    let settings = build_objects(&name(), &spec(), &Target::default())[0].value["data"]["zoo.cfg"].clone();
+    let settings =
+        build_objects(&name(), &spec(), &Target::default())[0].value["data"]["zoo.cfg"].clone();
     for line in ["admin.snapshot.enabled=false", "admin.restore.enabled=false"] {
         assert!(settings.as_str().unwrap().lines().any(|setting| setting == line), "{line}");
     }
@@ -145,7 +163,8 @@ fn admin_snapshot_and_restore_are_disabled() {
 #[test]
 fn network_policy_can_be_omitted() {
     let policy_count = |network_policy| {
-        let objects = build_objects(&name(), &CreateSpec { network_policy, ..spec() }, &Target::default());
+        let objects =
+            build_objects(&name(), &CreateSpec { network_policy, ..spec() }, &Target::default());
         objects.iter().filter(|object| object.resource.kind == "NetworkPolicy").count()
     };
     assert_eq!([true, false].map(policy_count), [1, 0]);
@@ -163,9 +182,18 @@ fn selectors_match_member_labels() {
     let set = stateful_set();
     let labels = set.spec.unwrap().template.metadata.unwrap().labels.unwrap();
     for object in build_objects(&name(), &spec(), &Target::default()) {
-        let selector = object.value.pointer("/spec/selector/matchLabels").or(object.value.pointer("/spec/selector"));
+        let selector = object
+            .value
+            .pointer("/spec/selector/matchLabels")
+            .or(object.value.pointer("/spec/selector"));
         for (key, value) in selector.and_then(Value::as_object).into_iter().flatten() {
-            assert_eq!(labels.get(key).map(String::as_str), value.as_str(), "{} of {}", key, object.display_name());
+            assert_eq!(
+                labels.get(key).map(String::as_str),
+                value.as_str(),
+                "{} of {}",
+                key,
+                object.display_name()
+            );
         }
     }
 }
@@ -177,28 +205,59 @@ fn storage_class_is_set_only_if_chosen() {
         object.value.pointer("/spec/volumeClaimTemplates/0/spec/storageClassName").cloned()
     };
     assert_eq!(class(&spec()), None);
-    assert_eq!(class(&CreateSpec { storage_class: Some("fast".into()), ..spec() }), Some(json!("fast")));
+    assert_eq!(
+        class(&CreateSpec { storage_class: Some("fast".into()), ..spec() }),
+        Some(json!("fast"))
+    );
 }
 
 #[test]
 fn volume_policy_is_set_for_each_driver() {
     let value_at = |spec: CreateSpec, path: &str| {
-        build_objects(&name(), &spec, &Target::default()).iter().rev().find_map(|object| object.value.pointer(path).cloned())
+        build_objects(&name(), &spec, &Target::default())
+            .iter()
+            .rev()
+            .find_map(|object| object.value.pointer(path).cloned())
     };
-    let retention = |volumes| value_at(CreateSpec { volumes, ..spec() }, "/spec/persistentVolumeClaimRetentionPolicy");
-    assert_eq!(retention(VolumePolicy::Retain), Some(json!({"whenDeleted": "Retain", "whenScaled": "Retain"})));
+    let retention = |volumes| {
+        value_at(CreateSpec { volumes, ..spec() }, "/spec/persistentVolumeClaimRetentionPolicy")
+    };
+    assert_eq!(
+        retention(VolumePolicy::Retain),
+        Some(json!({"whenDeleted": "Retain", "whenScaled": "Retain"}))
+    );
     assert_eq!(
         retention(VolumePolicy::Delete),
         Some(json!({"whenDeleted": "Delete", "whenScaled": "Retain"})),
         "scaling keeps every volume"
     );
-    let pravega = |volumes, path: &str| value_at(CreateSpec { driver: DriverKind::Pravega, volumes, ..spec() }, path);
-    assert_eq!(pravega(VolumePolicy::Delete, "/spec/persistence/reclaimPolicy"), Some(json!("Delete")));
+    let pravega = |volumes, path: &str| {
+        value_at(CreateSpec { driver: DriverKind::Pravega, volumes, ..spec() }, path)
+    };
+    assert_eq!(
+        pravega(VolumePolicy::Delete, "/spec/persistence/reclaimPolicy"),
+        Some(json!("Delete"))
+    );
     assert_eq!(pravega(VolumePolicy::Ephemeral, "/spec/storageType"), Some(json!("ephemeral")));
-    assert_eq!(pravega(VolumePolicy::Ephemeral, "/spec/ephemeral/emptydirvolumesource/sizeLimit"), Some(json!("1Gi")));
-    assert_eq!(pravega(VolumePolicy::Ephemeral, "/spec/persistence"), None, "the operator prefers persistence if both are set");
-    let platform = |volumes| value_at(CreateSpec { volumes, ..opensaola_spec() }, "/spec/parameters/persistence/reclaimPolicy");
-    assert_eq!([VolumePolicy::Retain, VolumePolicy::Delete].map(platform), [Some(json!("Retain")), Some(json!("Delete"))]);
+    assert_eq!(
+        pravega(VolumePolicy::Ephemeral, "/spec/ephemeral/emptydirvolumesource/sizeLimit"),
+        Some(json!("1Gi"))
+    );
+    assert_eq!(
+        pravega(VolumePolicy::Ephemeral, "/spec/persistence"),
+        None,
+        "the operator prefers persistence if both are set"
+    );
+    let platform = |volumes| {
+        value_at(
+            CreateSpec { volumes, ..opensaola_spec() },
+            "/spec/parameters/persistence/reclaimPolicy",
+        )
+    };
+    assert_eq!(
+        [VolumePolicy::Retain, VolumePolicy::Delete].map(platform),
+        [Some(json!("Retain")), Some(json!("Delete"))]
+    );
 }
 
 fn opensaola_spec() -> CreateSpec {
@@ -226,21 +285,34 @@ fn middleware_sets_package_and_resources() {
     let zookeeper = object.value.pointer("/spec/necessary/resource/zookeeper").unwrap();
     assert_eq!(
         *zookeeper,
-        json!({"replicas": 3, "requests": {"cpu": "250m", "memory": "512Mi"}, "limits": {"cpu": "1", "memory": "512Mi"},
-            "volume": {"size": "1Gi", "storageClass": "standard"}})
+        json!({
+            "replicas": 3,
+            "requests": {"cpu": "250m", "memory": "512Mi"},
+            "limits": {"cpu": "1", "memory": "512Mi"},
+            "volume": {"size": "1Gi", "storageClass": "standard"},
+        })
     );
 }
 
 #[test]
 fn middleware_password_is_not_in_the_review() {
-    let password =
-        |object: &BundleObject| object.value.pointer("/spec/parameters/sasl/password").and_then(Value::as_str).unwrap().to_owned();
+    let password = |object: &BundleObject| {
+        object
+            .value
+            .pointer("/spec/parameters/sasl/password")
+            .and_then(Value::as_str)
+            .unwrap()
+            .to_owned()
+    };
     let mut object = build_objects(&name(), &opensaola_spec(), &Target::default()).remove(0);
     let placeholder = password(&object);
     opensaola::set_random_password(&mut object);
     assert!(password(&object).len() == 32 && password(&object) != placeholder);
     let review = format!("{:?}", writes(&name(), &opensaola_spec(), &Target::default()));
-    assert!(review.contains("generated on creation") && !review.contains(&password(&object)), "{review}");
+    assert!(
+        review.contains("generated on creation") && !review.contains(&password(&object)),
+        "{review}"
+    );
 }
 
 #[test]
@@ -253,14 +325,29 @@ fn pod_settings_are_applied_for_each_driver() {
         set(PodKey::AntiAffinity, "required_hostname"),
         set(PodKey::Labels, "team=orders"),
     ];
-    let object =
-        |driver| build_objects(&name(), &CreateSpec { driver, pods: pods.clone(), ..spec() }, &Target::default()).pop().unwrap().value;
+    let object = |driver| {
+        build_objects(
+            &name(),
+            &CreateSpec { driver, pods: pods.clone(), ..spec() },
+            &Target::default(),
+        )
+        .pop()
+        .unwrap()
+        .value
+    };
     let required = "requiredDuringSchedulingIgnoredDuringExecution";
     let set_spec = object(DriverKind::StatefulSet)["spec"].take();
     let template = &set_spec["template"];
     let pod = &set_spec["template"]["spec"];
-    assert_eq!((&pod["nodeSelector"], &template["metadata"]["labels"]["team"]), (&json!({"disk": "ssd"}), &json!("orders")));
-    assert_eq!(template["metadata"]["labels"][mark::MANAGED_BY], json!(mark::MANAGER), "existing labels are kept");
+    assert_eq!(
+        (&pod["nodeSelector"], &template["metadata"]["labels"]["team"]),
+        (&json!({"disk": "ssd"}), &json!("orders"))
+    );
+    assert_eq!(
+        template["metadata"]["labels"][mark::MANAGED_BY],
+        json!(mark::MANAGER),
+        "existing labels are kept"
+    );
     let anti_affinity = &pod["affinity"]["podAntiAffinity"];
     assert_eq!(
         (anti_affinity.as_object().unwrap().len(), &anti_affinity[required][0]["topologyKey"]),
@@ -268,10 +355,19 @@ fn pod_settings_are_applied_for_each_driver() {
     );
     assert_eq!(pod["containers"][0]["name"], json!("zookeeper"));
     let pravega = object(DriverKind::Pravega)["spec"]["pod"].take();
-    assert_eq!((&pravega["labels"], &pravega["env"][0]["name"]), (&json!({"team": "orders"}), &json!("ZK_SERVER_HEAP")));
-    assert_eq!(pravega["affinity"]["podAntiAffinity"][required][0]["labelSelector"]["matchLabels"], json!({"app": "zk-new"}));
+    assert_eq!(
+        (&pravega["labels"], &pravega["env"][0]["name"]),
+        (&json!({"team": "orders"}), &json!("ZK_SERVER_HEAP"))
+    );
+    assert_eq!(
+        pravega["affinity"]["podAntiAffinity"][required][0]["labelSelector"]["matchLabels"],
+        json!({"app": "zk-new"})
+    );
     let group = object(DriverKind::Stackable)["spec"]["servers"]["roleGroups"]["default"].take();
-    assert_eq!((&group["config"]["affinity"]["nodeSelector"], &group["replicas"]), (&json!({"disk": "ssd"}), &json!(3)));
+    assert_eq!(
+        (&group["config"]["affinity"]["nodeSelector"], &group["replicas"]),
+        (&json!({"disk": "ssd"}), &json!(3))
+    );
     assert_eq!(group["podOverrides"]["spec"]["tolerations"][0]["key"], json!("dedicated"));
 }
 
@@ -279,23 +375,41 @@ fn pod_settings_are_applied_for_each_driver() {
 fn apply_uses_strict_field_validation() {
     for dry_run in [true, false] {
         let params = apply::params(dry_run);
-        assert!(matches!(params.field_validation, Some(kube::api::ValidationDirective::Strict)) && params.dry_run == dry_run, "{params:?}");
+        assert!(
+            matches!(params.field_validation, Some(kube::api::ValidationDirective::Strict))
+                && params.dry_run == dry_run,
+            "{params:?}"
+        );
     }
 }
 
 #[test]
 fn pravega_grace_period_outlasts_stop_hook() {
-    let object = |spec: &CreateSpec| build_objects(&name(), spec, &Target::default()).remove(0).value;
+    let object =
+        |spec: &CreateSpec| build_objects(&name(), spec, &Target::default()).remove(0).value;
     let pravega = object(&CreateSpec { driver: DriverKind::Pravega, ..spec() });
     assert_eq!(pravega.pointer("/spec/pod/terminationGracePeriodSeconds"), Some(&json!(90)));
-    assert_eq!(object(&opensaola_spec()).pointer("/spec/parameters/pod/terminationGracePeriodSeconds"), Some(&json!(90)));
+    assert_eq!(
+        object(&opensaola_spec()).pointer("/spec/parameters/pod/terminationGracePeriodSeconds"),
+        Some(&json!(90))
+    );
 }
 
 #[test]
 fn pravega_members_get_short_dns_cache_and_election_backoff() {
-    let object = build_objects(&name(), &CreateSpec { driver: DriverKind::Pravega, ..spec() }, &Target::default()).pop().unwrap().value;
+    let object = build_objects(
+        &name(),
+        &CreateSpec { driver: DriverKind::Pravega, ..spec() },
+        &Target::default(),
+    )
+    .pop()
+    .unwrap()
+    .value;
     let variable = &object["spec"]["pod"]["env"][1];
     assert_eq!(variable["name"], "SERVER_JVMFLAGS");
     let flags = variable["value"].as_str().unwrap();
-    assert!(flags.contains("inetaddr.ttl=2") && flags.contains("maxNotificationInterval=1600"), "{flags}");
+    assert!(
+        flags.contains("inetaddr.ttl=2") && flags.contains("maxNotificationInterval=1600"),
+        "{flags}"
+    );
 }

@@ -1,7 +1,7 @@
 //! Maintains the client for one API server.
 //!
-//! The client is built in the background, and rebuilt when its files change or its credentials are rejected. An inaccessible cluster
-//! reports the reason and doesn't affect the others.
+//! The client is built in the background, and rebuilt when its files change or its credentials are
+//! rejected. An inaccessible cluster reports the reason and doesn't affect the others.
 
 mod connection;
 mod errors;
@@ -31,12 +31,14 @@ pub(crate) use self::load::apply_client_defaults;
 
 /// The wait for a response's headers. The API server itself gives up after a minute.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(70);
-/// The same for a watch, whose headers come at once. A busy API server queues it for at most this long.
+/// The same for a watch, whose headers come at once. A busy API server queues it for at most this
+/// long.
 const WATCH_RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// Access to a configured cluster, with whichever credentials are current.
 pub(crate) struct Access {
-    /// A stable client that forwards to the current connection. Requests wait for the first connection attempt.
+    /// A stable client that forwards to the current connection. Requests wait for the first
+    /// connection attempt.
     pub client: Client,
     shared: Arc<Shared>,
     _reloader: AbortOnDropHandle<()>,
@@ -80,14 +82,21 @@ impl Access {
         Self::start(cluster, |shared| reload::follow_token(access, shared))
     }
 
-    fn start<F: Future<Output = ()> + Send + 'static>(cluster: String, reload: impl FnOnce(Arc<Shared>) -> F) -> Self {
+    fn start<F: Future<Output = ()> + Send + 'static>(
+        cluster: String,
+        reload: impl FnOnce(Arc<Shared>) -> F,
+    ) -> Self {
         let shared = Arc::new(Shared { cluster, ..Shared::default() });
         let service = tower::service_fn({
             let shared = shared.clone();
             move |request| shared.clone().send(response_timeout(&request), request)
         });
         let reloader = tokio::spawn(reload(shared.clone()));
-        Self { client: Client::new(service, "default"), shared, _reloader: AbortOnDropHandle::new(reloader) }
+        Self {
+            client: Client::new(service, "default"),
+            shared,
+            _reloader: AbortOnDropHandle::new(reloader),
+        }
     }
 
     /// Returns the reason if the cluster is known to be inaccessible.
@@ -97,16 +106,35 @@ impl Access {
 
     /// Returns the default namespace: that of the kubeconfig context, or of Menagerie's pod.
     pub(crate) fn namespace(&self) -> Option<String> {
-        self.shared.state.borrow().connection.as_ref()?.as_ref().ok().map(|connection| connection.namespace().to_owned())
+        self.shared
+            .state
+            .borrow()
+            .connection
+            .as_ref()?
+            .as_ref()
+            .ok()
+            .map(|connection| connection.namespace().to_owned())
     }
 }
 
 impl Shared {
-    /// After `time_limit`, the request fails as soon as another one is answered. While none is, it may be waiting for the exec plugin, and
-    /// each retry would start another process.
-    async fn send(self: Arc<Self>, time_limit: Duration, request: Request<Body>) -> Result<Response<Body>, BoxError> {
-        let connection = self.state.subscribe().wait_for(|state| state.connection.is_some()).await?.connection.clone();
-        let Some(Ok(connection)) = connection else { return Err(AccessError(self.failure().unwrap_or(NoAccess::Refused)).into()) };
+    /// After `time_limit`, the request fails as soon as another one is answered. While none is, it
+    /// may be waiting for the exec plugin, and each retry would start another process.
+    async fn send(
+        self: Arc<Self>,
+        time_limit: Duration,
+        request: Request<Body>,
+    ) -> Result<Response<Body>, BoxError> {
+        let connection = self
+            .state
+            .subscribe()
+            .wait_for(|state| state.connection.is_some())
+            .await?
+            .connection
+            .clone();
+        let Some(Ok(connection)) = connection else {
+            return Err(AccessError(self.failure().unwrap_or(NoAccess::Refused)).into());
+        };
         let overtaken = async {
             sleep(time_limit).await;
             self.responded.notified().await;
@@ -119,7 +147,9 @@ impl Shared {
         match result {
             Ok(response) => {
                 self.responded.notify_waiters();
-                self.set_auth_error((response.status() == StatusCode::UNAUTHORIZED).then_some(NoAccess::Refused));
+                self.set_auth_error(
+                    (response.status() == StatusCode::UNAUTHORIZED).then_some(NoAccess::Refused),
+                );
                 Ok(response)
             }
             // kube's error contains the plugin's entire output, so it isn't passed on.
@@ -148,11 +178,16 @@ impl Shared {
         }
     }
 
-    /// Stores the result of a connection attempt. On failure, an existing connection is kept, because the files may be half written.
+    /// Stores the result of a connection attempt. On failure, an existing connection is kept,
+    /// because the files may be half written.
     fn set_connection(&self, connection: Result<Connection, NoAccess>) {
         let previous = self.failure();
         if let (Err(failure), Some(Ok(_))) = (&connection, &self.state.borrow().connection) {
-            warn!(cluster.name = self.cluster, error = %failure, "the changed cluster credentials are unusable; keeping the previous ones");
+            warn!(
+                cluster.name = self.cluster,
+                error = %failure,
+                "the changed cluster credentials are unusable; keeping the previous ones"
+            );
             return;
         }
         self.state.send_modify(|state| state.connection = Some(connection));
@@ -163,7 +198,9 @@ impl Shared {
 
     fn log_status(&self) {
         match self.failure() {
-            Some(failure) => warn!(cluster.name = self.cluster, error = %failure, "no access to the cluster"),
+            Some(failure) => {
+                warn!(cluster.name = self.cluster, error = %failure, "no access to the cluster")
+            }
             None => info!(cluster.name = self.cluster, "access to the cluster restored"),
         }
     }
@@ -171,7 +208,10 @@ impl Shared {
 
 /// kube's watcher has no timeout for its requests, so on a dead connection it would wait forever.
 fn response_timeout<B>(request: &Request<B>) -> Duration {
-    let is_watch = request.uri().query().is_some_and(|query| query.split('&').any(|parameter| parameter == "watch=true"));
+    let is_watch = request
+        .uri()
+        .query()
+        .is_some_and(|query| query.split('&').any(|parameter| parameter == "watch=true"));
     if is_watch { WATCH_RESPONSE_TIMEOUT } else { RESPONSE_TIMEOUT }
 }
 
@@ -187,18 +227,33 @@ mod tests {
     #[test]
     fn only_watches_get_the_short_timeout() {
         let pods = kube::core::Request::new("/api/v1/pods");
-        assert_eq!(response_timeout(&pods.watch(&WatchParams::default(), "7").unwrap()), WATCH_RESPONSE_TIMEOUT);
-        assert_eq!(response_timeout(&pods.list(&ListParams::default().labels("watch=true")).unwrap()), RESPONSE_TIMEOUT);
+        assert_eq!(
+            response_timeout(&pods.watch(&WatchParams::default(), "7").unwrap()),
+            WATCH_RESPONSE_TIMEOUT
+        );
+        assert_eq!(
+            response_timeout(&pods.list(&ListParams::default().labels("watch=true")).unwrap()),
+            RESPONSE_TIMEOUT
+        );
     }
 
     #[tokio::test]
     async fn late_request_fails_only_when_another_is_answered() {
         let server = tower::service_fn(|request: Request<Body>| async move {
-            if request.uri() == "/dead" { pending().await } else { Ok::<_, BoxError>(Response::new(Body::empty())) }
+            if request.uri() == "/dead" {
+                pending().await
+            } else {
+                Ok::<_, BoxError>(Response::new(Body::empty()))
+            }
         });
         let shared = Arc::<Shared>::default();
-        shared.set_connection(Ok(Connection { client: Client::new(server, "default"), exec_runtime: None }));
-        let send = |path, time_limit| shared.clone().send(time_limit, Request::get(path).body(Body::empty()).unwrap());
+        shared.set_connection(Ok(Connection {
+            client: Client::new(server, "default"),
+            exec_runtime: None,
+        }));
+        let send = |path, time_limit| {
+            shared.clone().send(time_limit, Request::get(path).body(Body::empty()).unwrap())
+        };
         let mut late = pin!(send("/dead", Duration::ZERO));
         assert!(timeout(Duration::from_millis(50), &mut late).await.is_err());
         assert!(send("/version", RESPONSE_TIMEOUT).await.is_ok());

@@ -1,6 +1,8 @@
-//! Access to a cluster that was added in the console, by address, certificate authority and bearer token.
+//! Access to a cluster that was added in the console, by address, certificate authority and bearer
+//! token.
 //!
-//! The client is configured from these values directly. No kubeconfig is involved, so no input can name a program or a local file.
+//! The client is configured from these values directly. No kubeconfig is involved, so no input can
+//! name a program or a local file.
 
 mod input;
 mod manifest;
@@ -21,8 +23,10 @@ pub use input::{normalize_authority, normalize_server, normalize_token};
 pub use manifest::{BoundIn, ManifestRoles, access_manifest};
 
 const CHECK_TIMEOUT: Duration = Duration::from_secs(8);
-/// Without these no ensemble can be shown. Other missing permissions are reported once the cluster is watched.
-const REQUIRED: [Permission; 2] = [Permission::new("watch", "apps", "statefulsets"), Permission::new("watch", "", "pods")];
+/// Without these no ensemble can be shown. Other missing permissions are reported once the cluster
+/// is watched.
+const REQUIRED: [Permission; 2] =
+    [Permission::new("watch", "apps", "statefulsets"), Permission::new("watch", "", "pods")];
 
 /// A connection with its token.
 #[derive(Clone, Debug)]
@@ -33,27 +37,41 @@ pub struct TokenAccess {
 }
 
 impl TokenAccess {
-    /// Checks that the server has a trusted certificate, accepts the token and lets it watch ensembles.
+    /// Checks that the server has a trusted certificate, accepts the token and lets it watch
+    /// ensembles.
     pub async fn check(&self) -> Result<(), ConnectionError> {
-        let client = Client::try_from(self.client_config()?).map_err(|_| ConnectionError::NotCertificates)?;
+        let client = Client::try_from(self.client_config()?)
+            .map_err(|_| ConnectionError::NotCertificates)?;
         let reviews: Api<SelfSubjectAccessReview> = Api::all(client);
-        let namespace = Some(self.connection.namespace.as_str()).filter(|namespace| !namespace.is_empty());
+        let namespace =
+            Some(self.connection.namespace.as_str()).filter(|namespace| !namespace.is_empty());
         let check_all = async {
             for permission in REQUIRED {
-                let response = reviews.create(&PostParams::default(), &access_review(&permission, namespace)).await;
-                if !response.map_err(|error| classify(&error))?.status.ok_or(ConnectionError::NotKubernetes)?.allowed {
+                let response = reviews
+                    .create(&PostParams::default(), &access_review(&permission, namespace))
+                    .await;
+                if !response
+                    .map_err(|error| classify(&error))?
+                    .status
+                    .ok_or(ConnectionError::NotKubernetes)?
+                    .allowed
+                {
                     return Err(ConnectionError::Forbidden(Box::new(permission)));
                 }
             }
             Ok(())
         };
-        tokio::time::timeout(CHECK_TIMEOUT, check_all).await.unwrap_or(Err(ConnectionError::Unreachable))
+        tokio::time::timeout(CHECK_TIMEOUT, check_all)
+            .await
+            .unwrap_or(Err(ConnectionError::Unreachable))
     }
 
     pub(crate) fn client_config(&self) -> Result<Config, ConnectionError> {
-        let mut config = Config::new(self.connection.server.parse().map_err(|_| ConnectionError::NotHttps)?);
+        let mut config =
+            Config::new(self.connection.server.parse().map_err(|_| ConnectionError::NotHttps)?);
         config.auth_info.token = Some(self.token.clone().ok_or(ConnectionError::TokenNeededAgain)?);
-        let authority = Some(self.connection.certificate_authority.as_str()).filter(|pem| !pem.is_empty());
+        let authority =
+            Some(self.connection.certificate_authority.as_str()).filter(|pem| !pem.is_empty());
         config.root_cert = authority.map(input::parse_authority).transpose()?;
         apply_client_defaults(&mut config);
         Ok(config)
@@ -66,7 +84,9 @@ fn classify(error: &kube::Error) -> ConnectionError {
     let is_untrusted = causes.any(|cause| cause.to_string().contains("invalid peer certificate"));
     match error {
         // Every authenticated identity may review its own access.
-        kube::Error::Api(status) if matches!(status.code, 401 | 403) => ConnectionError::TokenRefused,
+        kube::Error::Api(status) if matches!(status.code, 401 | 403) => {
+            ConnectionError::TokenRefused
+        }
         kube::Error::Api(_) | kube::Error::SerdeError(_) => ConnectionError::NotKubernetes,
         _ if is_untrusted => ConnectionError::UntrustedCertificate,
         _ => ConnectionError::Unreachable,

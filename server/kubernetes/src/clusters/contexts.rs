@@ -18,7 +18,11 @@ pub fn clusters_from_kubeconfigs() -> Result<Vec<ClusterConfig>, String> {
         match Kubeconfig::read_from(file) {
             Ok(kubeconfig) => {
                 for context in kubeconfig.contexts {
-                    clusters.push(ClusterConfig::from_context(unique_label(&context.name, &mut taken), file.clone(), context.name));
+                    clusters.push(ClusterConfig::from_context(
+                        unique_label(&context.name, &mut taken),
+                        file.clone(),
+                        context.name,
+                    ));
                 }
             }
             Err(error) => errors.push(format!("{}: {error}", file.display())),
@@ -26,18 +30,29 @@ pub fn clusters_from_kubeconfigs() -> Result<Vec<ClusterConfig>, String> {
     }
     match clusters.is_empty() {
         false => Ok(clusters),
-        true if errors.is_empty() => Err("your kubeconfig names no context. `kubectl config get-contexts` should list one".into()),
+        true if errors.is_empty() => {
+            Err("your kubeconfig names no context. `kubectl config get-contexts` should list one"
+                .into())
+        }
         true => Err(format!("no cluster to show: {}", errors.join("; "))),
     }
 }
 
 /// Converts a context name to a label that isn't in `taken`, and adds it.
 fn unique_label(context: &str, taken: &mut HashSet<String>) -> String {
-    let sanitised: String = context.chars().map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' }).collect();
+    let sanitised: String = context
+        .chars()
+        .map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' })
+        .collect();
     // Keep the end, which is where cloud providers' context names differ.
     let start = sanitised.len().saturating_sub(MAX_NAME_LENGTH - 4);
-    let label = Some(sanitised[start..].trim_matches('-')).filter(|label| !label.is_empty()).unwrap_or("cluster").to_owned();
-    let unique = (1..).map(|n| if n == 1 { label.clone() } else { format!("{label}-{n}") }).find(|label| !taken.contains(label));
+    let label = Some(sanitised[start..].trim_matches('-'))
+        .filter(|label| !label.is_empty())
+        .unwrap_or("cluster")
+        .to_owned();
+    let unique = (1..)
+        .map(|n| if n == 1 { label.clone() } else { format!("{label}-{n}") })
+        .find(|label| !taken.contains(label));
     let unique = unique.unwrap_or(label);
     taken.insert(unique.clone());
     unique
@@ -52,8 +67,11 @@ mod tests {
     #[test]
     fn context_names_become_unique_labels() {
         let mut taken = HashSet::new();
-        let eks = "arn:aws:eks:eu-central-1:123456789012:cluster/a-cluster-with-a-name-that-goes-on";
-        let labels: Vec<String> = ["kind-kind", "kind/kind", "集群", "", eks].map(|name| unique_label(name, &mut taken)).into();
+        let eks =
+            "arn:aws:eks:eu-central-1:123456789012:cluster/a-cluster-with-a-name-that-goes-on";
+        let labels: Vec<String> = ["kind-kind", "kind/kind", "集群", "", eks]
+            .map(|name| unique_label(name, &mut taken))
+            .into();
         assert_eq!(labels[..4], ["kind-kind", "kind-kind-2", "cluster", "cluster-2"]);
         assert!(labels[4].ends_with("a-cluster-with-a-name-that-goes-on"));
         assert!(labels.iter().all(|label| check_label(label, 63).is_ok()), "{labels:?}");

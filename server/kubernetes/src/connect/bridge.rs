@@ -1,4 +1,5 @@
-//! A loopback listener that proxies to one member, through a port-forward or over TLS. Dropping it closes all its connections.
+//! A loopback listener that proxies to one member, through a port-forward or over TLS. Dropping it
+//! closes all its connections.
 
 use std::{
     io,
@@ -21,7 +22,8 @@ use super::{MemberRoute, MemberStream, PodPort};
 
 /// A session uses one connection, and a second while it reconnects.
 const MAX_CONNECTIONS: usize = 4;
-/// TLS connections authenticate as Menagerie. Allowing only one keeps other local processes out while the session is connected.
+/// TLS connections authenticate as Menagerie. Allowing only one keeps other local processes out
+/// while the session is connected.
 const MAX_TLS_CONNECTIONS: usize = 1;
 
 pub(super) struct Bridge {
@@ -30,7 +32,11 @@ pub(super) struct Bridge {
 }
 
 impl Bridge {
-    pub(super) async fn open(route: MemberRoute, target: PodPort, tls: Option<Tls>) -> io::Result<Self> {
+    pub(super) async fn open(
+        route: MemberRoute,
+        target: PodPort,
+        tls: Option<Tls>,
+    ) -> io::Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
         let address = listener.local_addr()?;
         let task = tokio::spawn(serve(listener, route, target, tls));
@@ -48,7 +54,9 @@ async fn serve(listener: TcpListener, route: MemberRoute, target: PodPort, tls: 
     let max = if tls.is_some() { MAX_TLS_CONNECTIONS } else { MAX_CONNECTIONS };
     // Dropped with this task, which ends the connections.
     let mut connections = JoinSet::new();
-    while let Some((client, _)) = listener.accept().await.ok_or_warn("could not accept a connection to a member") {
+    while let Some((client, _)) =
+        listener.accept().await.ok_or_warn("could not accept a connection to a member")
+    {
         while connections.try_join_next().is_some() {}
         if connections.len() >= max {
             connections.join_next().await;
@@ -57,12 +65,20 @@ async fn serve(listener: TcpListener, route: MemberRoute, target: PodPort, tls: 
     }
 }
 
-/// Proxies one connection. If the member is unreachable, the client sees the connection close, as it would without the bridge.
+/// Proxies one connection. If the member is unreachable, the client sees the connection close, as
+/// it would without the bridge.
 async fn proxy(mut client: TcpStream, route: MemberRoute, target: PodPort, tls: Option<Tls>) {
     match (route.open_stream(&target).await, tls) {
         (Ok(member), Some(tls)) => tls.proxy(&mut client, member).await,
         (Ok(mut member), None) => drop(copy_bidirectional(&mut client, &mut member).await),
-        (Err(error), _) => debug!(namespace = %target.namespace, pod.name = %target.pod, error = %error, "could not bridge to a member"),
+        (Err(error), _) => {
+            debug!(
+                namespace = %target.namespace,
+                pod.name = %target.pod,
+                error = %error,
+                "could not bridge to a member"
+            )
+        }
     }
 }
 
@@ -70,14 +86,19 @@ async fn proxy(mut client: TcpStream, route: MemberRoute, target: PodPort, tls: 
 #[derive(Clone, Debug)]
 pub struct Tls {
     config: Arc<ClientConfig>,
-    /// The unspecified address for a member that is located through Kubernetes, which needs no name.
+    /// The unspecified address for a member that is located through Kubernetes, which needs no
+    /// name.
     server_name: ServerName<'static>,
     last_error: Arc<Mutex<Option<Error>>>,
 }
 
 impl Tls {
     pub fn new(config: Arc<ClientConfig>) -> Self {
-        Self { config, server_name: ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into()), last_error: Arc::default() }
+        Self {
+            config,
+            server_name: ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into()),
+            last_error: Arc::default(),
+        }
     }
 
     /// Also requires the certificate to name this host. Returns `None` if no certificate can.
@@ -92,7 +113,9 @@ impl Tls {
 
     async fn proxy(&self, client: &mut TcpStream, member: Box<dyn MemberStream>) {
         let transfer = async {
-            let mut member = TlsConnector::from(self.config.clone()).connect(self.server_name.clone(), member).await?;
+            let mut member = TlsConnector::from(self.config.clone())
+                .connect(self.server_name.clone(), member)
+                .await?;
             copy_bidirectional(client, &mut member).await
         };
         if let Err(error) = transfer.await {

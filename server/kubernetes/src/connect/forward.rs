@@ -1,6 +1,7 @@
 //! A stream through the API server's port-forward.
 //!
-//! A refused connection is reported late and on a separate channel. This module converts it to the error of a direct connection.
+//! A refused connection is reported late and on a separate channel. This module converts it to the
+//! error of a direct connection.
 
 use std::{
     io,
@@ -30,13 +31,23 @@ pub(super) struct PortForwardStream {
     is_eof: bool,
 }
 
-pub(super) async fn open(client: Client, target: &PodPort, refusal_timeout: Duration) -> Result<PortForwardStream, ConnectError> {
+pub(super) async fn open(
+    client: Client,
+    target: &PodPort,
+    refusal_timeout: Duration,
+) -> Result<PortForwardStream, ConnectError> {
     let pods: Api<Pod> = Api::namespaced(client, &target.namespace);
     let no_route = |text: &str| ConnectError::NoRoute(text.to_owned());
     let opened = timeout(OPEN_TIMEOUT, pods.portforward(&target.pod, &[target.port])).await;
-    let mut forwarder = opened.map_err(|_| ConnectError::TimedOut)?.map_err(|error| no_route(&error.to_string()))?;
-    let stream = forwarder.take_stream(target.port).ok_or_else(|| no_route("the port-forward has no stream"))?;
-    let refusal = forwarder.take_error(target.port).ok_or_else(|| no_route("the port-forward has no error channel"))?;
+    let mut forwarder = opened
+        .map_err(|_| ConnectError::TimedOut)?
+        .map_err(|error| no_route(&error.to_string()))?;
+    let stream = forwarder
+        .take_stream(target.port)
+        .ok_or_else(|| no_route("the port-forward has no stream"))?;
+    let refusal = forwarder
+        .take_error(target.port)
+        .ok_or_else(|| no_route("the port-forward has no error channel"))?;
     // The forwarder's task keeps running until the stream is dropped.
     let mut forward = PortForwardStream { stream, refusal: refusal.boxed(), is_eof: false };
     match timeout(refusal_timeout, &mut forward.refusal).await {
@@ -48,7 +59,11 @@ pub(super) async fn open(client: Client, target: &PodPort, refusal_timeout: Dura
 
 /// Classifies the kubelet's message, which ends with the error of the connection inside the pod.
 fn parse_error(refusal: &str) -> ConnectError {
-    if is_refused(refusal) { ConnectError::Refused } else { ConnectError::NoRoute(refusal.trim().to_owned()) }
+    if is_refused(refusal) {
+        ConnectError::Refused
+    } else {
+        ConnectError::NoRoute(refusal.trim().to_owned())
+    }
 }
 
 fn is_refused(refusal: &str) -> bool {
@@ -56,7 +71,11 @@ fn is_refused(refusal: &str) -> bool {
 }
 
 impl AsyncRead for PortForwardStream {
-    fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        buf: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
         let filled = buf.filled().len();
         if !self.is_eof {
             ready!(Pin::new(&mut self.stream).poll_read(cx, buf))?;
@@ -69,7 +88,11 @@ impl AsyncRead for PortForwardStream {
         match self.refusal.as_mut().poll(cx) {
             Poll::Ready(Some(refusal)) => {
                 self.refusal = std::future::ready(None).boxed();
-                let kind = if is_refused(&refusal) { io::ErrorKind::ConnectionRefused } else { io::ErrorKind::ConnectionAborted };
+                let kind = if is_refused(&refusal) {
+                    io::ErrorKind::ConnectionRefused
+                } else {
+                    io::ErrorKind::ConnectionAborted
+                };
                 Poll::Ready(Err(io::Error::new(kind, refusal)))
             }
             Poll::Ready(None) => {
@@ -82,7 +105,11 @@ impl AsyncRead for PortForwardStream {
 }
 
 impl AsyncWrite for PortForwardStream {
-    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<io::Result<usize>> {
         Pin::new(&mut self.stream).poll_write(cx, bytes)
     }
 

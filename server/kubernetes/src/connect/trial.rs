@@ -1,6 +1,7 @@
 //! A stream that shows whether its transport works.
 //!
-//! A mesh's sidecar accepts every connection, also one that it then rejects. So only a response proves a transport.
+//! A mesh's sidecar accepts every connection, also one that it then rejects. So only a response
+//! proves a transport.
 
 use std::{
     io,
@@ -25,7 +26,11 @@ impl TrialStream {
 }
 
 impl AsyncRead for TrialStream {
-    fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        buf: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
         let filled = buf.filled().len();
         let has_room = buf.remaining() > 0;
         let result = ready!(Pin::new(&mut self.stream).poll_read(cx, buf));
@@ -37,7 +42,11 @@ impl AsyncRead for TrialStream {
 }
 
 impl AsyncWrite for TrialStream {
-    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<io::Result<usize>> {
         Pin::new(&mut self.stream).poll_write(cx, bytes)
     }
 

@@ -10,7 +10,8 @@ pub trait CustomKind: Send + Sync + 'static {
 
 /// pravega's `ZookeeperCluster`, and that of HarmonyCloud's fork.
 pub struct Pravega;
-/// Stackable's `ZookeeperCluster`. Only its group differs from pravega's name, so always use the fully qualified name.
+/// Stackable's `ZookeeperCluster`. Only its group differs from pravega's name, so always use the
+/// fully qualified name.
 pub struct Stackable;
 /// OpenSaola's `Middleware`.
 pub struct Middleware;
@@ -21,7 +22,8 @@ pub struct MiddlewarePackage;
 pub struct MiddlewareBaseline;
 /// OpenSaola's `MiddlewareOperator`: an operator that the platform runs.
 pub struct MiddlewareOperator;
-/// OpenSaola's cluster-scoped `MiddlewareOperatorBaseline`: the enabled package's template for operators.
+/// OpenSaola's cluster-scoped `MiddlewareOperatorBaseline`: the enabled package's template for
+/// operators.
 pub struct MiddlewareOperatorBaseline;
 /// OpenSaola's `MiddlewareAction`: a one-off request.
 pub struct MiddlewareAction;

@@ -1,4 +1,5 @@
-//! Renders changed settings as the lines to commit: the values of a known chart, or else variables and lines of `zoo.cfg`.
+//! Renders changed settings as the lines to commit: the values of a known chart, or else variables
+//! and lines of `zoo.cfg`.
 //!
 //! Menagerie never sees a release's values, so this is a fragment to merge into them.
 
@@ -58,7 +59,11 @@ const CONFLUENT: Chart = Chart {
 const UNKNOWN: Chart = Chart { values: &[], variables: Some("env") };
 
 /// Returns the changed settings for which the chart has no value.
-pub(super) fn find_unsupported(set: &ObjectMeta, template: &TemplateSettings, changes: &[SettingChange]) -> Vec<String> {
+pub(super) fn find_unsupported(
+    set: &ObjectMeta,
+    template: &TemplateSettings,
+    changes: &[SettingChange],
+) -> Vec<String> {
     let chart = recognize(set, template.family);
     let deployed = template.summary().values;
     let lacks_value = |change: &&SettingChange| match template.place(change.key) {
@@ -67,11 +72,16 @@ pub(super) fn find_unsupported(set: &ObjectMeta, template: &TemplateSettings, ch
         }
         Place::File => false,
     };
-    let pending = changes.iter().filter(|change| !change.is_applied(&deployed, SettingsSource::Deployer));
+    let pending =
+        changes.iter().filter(|change| !change.is_applied(&deployed, SettingsSource::Deployer));
     pending.filter(lacks_value).map(|change| change.key.key().to_owned()).collect()
 }
 
-pub(super) fn render(set: &ObjectMeta, template: &TemplateSettings, changes: &[SettingChange]) -> Vec<String> {
+pub(super) fn render(
+    set: &ObjectMeta,
+    template: &TemplateSettings,
+    changes: &[SettingChange],
+) -> Vec<String> {
     let source = SettingsSource::Deployer;
     let deployed = template.summary().values;
     let mut variables = BTreeMap::new();
@@ -85,14 +95,21 @@ pub(super) fn render(set: &ObjectMeta, template: &TemplateSettings, changes: &[S
             Place::File => file.push(source.line(change.key, value)),
         }
     }
-    variables.extend(words.into_iter().map(|(name, changed)| (name.clone(), join_words(template, &name, changed))));
+    variables.extend(
+        words
+            .into_iter()
+            .map(|(name, changed)| (name.clone(), join_words(template, &name, changed))),
+    );
     let mut lines = to_yaml(recognize(set, template.family), variables);
     lines.extend((!file.is_empty()).then(|| format!("# {FILE}")).into_iter().chain(file));
     lines
 }
 
 fn recognize(set: &ObjectMeta, family: ImageFamily) -> &'static Chart {
-    let label = ["helm.sh/chart", "chart"].iter().find_map(|key| set.labels.as_ref()?.get(*key)).map_or("", String::as_str);
+    let label = ["helm.sh/chart", "chart"]
+        .iter()
+        .find_map(|key| set.labels.as_ref()?.get(*key))
+        .map_or("", String::as_str);
     match family {
         ImageFamily::Bitnami if label.starts_with("zookeeper-") => &BITNAMI,
         ImageFamily::Confluent if label.starts_with("cp-zookeeper-") => &CONFLUENT,
@@ -100,13 +117,26 @@ fn recognize(set: &ObjectMeta, family: ImageFamily) -> &'static Chart {
     }
 }
 
-/// Returns the whole new value of a variable. If it may hold secrets, the changes follow a placeholder; the last word for a key wins.
-fn join_words<'a>(template: &'a TemplateSettings, name: &str, mut settings: BTreeMap<SettingKey, &'a str>) -> String {
+/// Returns the whole new value of a variable. If it may hold secrets, the changes follow a
+/// placeholder; the last word for a key wins.
+fn join_words<'a>(
+    template: &'a TemplateSettings,
+    name: &str,
+    mut settings: BTreeMap<SettingKey, &'a str>,
+) -> String {
     let mut words = template.others.get(name).cloned().unwrap_or_default();
-    let is_public =
-        |word: &String| is_tuning(word) || flags::parse_heap(word).is_some() || word.ends_with("=true") || word.ends_with("=false");
+    let is_public = |word: &String| {
+        is_tuning(word)
+            || flags::parse_heap(word).is_some()
+            || word.ends_with("=true")
+            || word.ends_with("=false")
+    };
     if words.iter().all(is_public) {
-        for (key, (_, value)) in template.found.iter().filter(|(_, (place, _))| matches!(place, Place::Word(other) if other == name)) {
+        for (key, (_, value)) in template
+            .found
+            .iter()
+            .filter(|(_, (place, _))| matches!(place, Place::Word(other) if other == name))
+        {
             settings.entry(*key).or_insert(value);
         }
     } else {
@@ -140,7 +170,9 @@ fn to_yaml(chart: &Chart, mut variables: BTreeMap<String, String>) -> Vec<String
         && !variables.is_empty()
     {
         lines.push(format!("{list}:"));
-        lines.extend(variables.into_iter().flat_map(|(name, value)| [format!("  - name: {name}"), format!("    value: {}", json!(value))]));
+        lines.extend(variables.into_iter().flat_map(|(name, value)| {
+            [format!("  - name: {name}"), format!("    value: {}", json!(value))]
+        }));
     }
     lines
 }

@@ -1,7 +1,7 @@
 //! Finds each setting's value and place in a pod template.
 //!
-//! The sources are read from the weakest to the strongest: JVM flags, the image's variables, and its extra lines. A mounted `zoo.cfg`
-//! replaces the last two.
+//! The sources are read from the weakest to the strongest: JVM flags, the image's variables, and
+//! its extra lines. A mounted `zoo.cfg` replaces the last two.
 
 use std::collections::BTreeMap;
 
@@ -57,7 +57,9 @@ type Variables = BTreeMap<String, EnvVar>;
 impl TemplateSettings {
     pub fn read(set: &StatefulSet, maps: &ConfigMaps) -> Result<Self, AdoptionFact> {
         let pod = OriginalPod::new(set, maps)?;
-        let family = family::recognize(&pod).ok_or_else(|| Refusal::UnknownImage.of(pod.server.image.as_deref().unwrap_or_default()))?;
+        let family = family::recognize(&pod).ok_or_else(|| {
+            Refusal::UnknownImage.of(pod.server.image.as_deref().unwrap_or_default())
+        })?;
         let file = read_config_file(&pod, family)?;
         let mut variables = pod.variables()?;
         check_script(&pod, family, file, &variables)?;
@@ -73,12 +75,18 @@ impl TemplateSettings {
             settings.read_words(name, &mut variables)?;
         }
         match file {
-            Some(text) => lines(text).for_each(|line| settings.add(FILE, Place::File, line, parse_line(line))),
+            Some(text) => {
+                lines(text).for_each(|line| settings.add(FILE, Place::File, line, parse_line(line)))
+            }
             None => settings.read_variables(&mut variables)?,
         }
         // A change in a ConfigMap doesn't show in the template.
-        for variable in variables.values().filter(|variable| !pod.server.env.iter().flatten().any(|inline| inline == *variable)) {
-            let entry = format!("{}={}", variable.name, variable.value.as_deref().unwrap_or_default());
+        for variable in variables
+            .values()
+            .filter(|variable| !pod.server.env.iter().flatten().any(|inline| inline == *variable))
+        {
+            let entry =
+                format!("{}={}", variable.name, variable.value.as_deref().unwrap_or_default());
             settings.others.entry("envFrom".into()).or_default().push(entry);
         }
         match settings.found.iter().find(|(_, (_, value))| value.contains("$(")) {
@@ -89,12 +97,21 @@ impl TemplateSettings {
 
     pub fn summary(&self) -> DeployedSettings {
         let value = |key: SettingKey| {
-            let value = self.found.get(&key).map(|(_, value)| value.as_str()).or(SOURCE.default(key))?;
+            let value =
+                self.found.get(&key).map(|(_, value)| value.as_str()).or(SOURCE.default(key))?;
             Some((key, key.normalize(value)))
         };
         DeployedSettings {
-            values: SettingKey::ALL.into_iter().filter(|key| SOURCE.supports(*key)).filter_map(value).collect(),
-            others: self.others.iter().map(|(name, entries)| (name.clone(), hash(entries))).collect(),
+            values: SettingKey::ALL
+                .into_iter()
+                .filter(|key| SOURCE.supports(*key))
+                .filter_map(value)
+                .collect(),
+            others: self
+                .others
+                .iter()
+                .map(|(name, entries)| (name.clone(), hash(entries)))
+                .collect(),
         }
     }
 
@@ -103,7 +120,10 @@ impl TemplateSettings {
         if let Some((place, _)) = self.found.get(&key) {
             return place.clone();
         }
-        let own_variable = family::traits(self.family).settings.iter().find(|(_, setting, _)| *setting == key.key());
+        let own_variable = family::traits(self.family)
+            .settings
+            .iter()
+            .find(|(_, setting, _)| *setting == key.key());
         match (own_variable, self.family) {
             _ if self.has_file && key != SettingKey::MaxBuffer => Place::File,
             (Some((name, ..)), _) => Place::Variable((*name).into()),
@@ -117,11 +137,13 @@ impl TemplateSettings {
     fn read_variables(&mut self, variables: &mut Variables) -> Result<(), AdoptionFact> {
         for (name, setting, default) in family::traits(self.family).settings {
             let Some(key) = line_key(setting) else { continue };
-            // Bitnami's image writes a line for each of its variables, set or not, and a line wins over a flag.
+            // Bitnami's image writes a line for each of its variables, set or not, and a line wins
+            // over a flag.
             if self.family == ImageFamily::Bitnami {
                 self.found.remove(&key);
             }
-            let value = take(variables, name)?.or_else(|| (!default.is_empty()).then(|| (*default).to_owned()));
+            let value = take(variables, name)?
+                .or_else(|| (!default.is_empty()).then(|| (*default).to_owned()));
             self.found.extend(value.map(|value| (key, (Place::Variable((*name).into()), value))));
         }
         match self.family {
@@ -129,7 +151,9 @@ impl TemplateSettings {
             ImageFamily::Bitnami => {
                 for key in SettingKey::ALL.into_iter().filter_map(|key| line_key(key.key())) {
                     let name = line_variable(key);
-                    self.found.extend(take(variables, &name)?.map(|value| (key, (Place::Variable(name), value))));
+                    self.found.extend(
+                        take(variables, &name)?.map(|value| (key, (Place::Variable(name), value))),
+                    );
                 }
             }
             ImageFamily::Confluent => {}
@@ -139,7 +163,12 @@ impl TemplateSettings {
 
     fn read_words(&mut self, name: &str, variables: &mut Variables) -> Result<(), AdoptionFact> {
         for word in take(variables, name)?.unwrap_or_default().split_whitespace() {
-            self.add(name, Place::Word(name.into()), word, if name == EXTRA_CONFIG_VAR { parse_line(word) } else { parse_flag(word) });
+            self.add(
+                name,
+                Place::Word(name.into()),
+                word,
+                if name == EXTRA_CONFIG_VAR { parse_line(word) } else { parse_flag(word) },
+            );
         }
         Ok(())
     }
@@ -169,26 +198,48 @@ pub(super) fn flag_name(key: SettingKey) -> Option<String> {
 }
 
 fn config_maps(pod: &OriginalPod, maps: &ConfigMaps, file: Option<&str>) -> Vec<String> {
-    let whole = pod.server.env_from.iter().flatten().filter_map(|source| Some(&source.config_map_ref.as_ref()?.name));
-    let by_key =
-        pod.server.env.iter().flatten().filter_map(|variable| Some(&variable.value_from.as_ref()?.config_map_key_ref.as_ref()?.name));
+    let whole = pod
+        .server
+        .env_from
+        .iter()
+        .flatten()
+        .filter_map(|source| Some(&source.config_map_ref.as_ref()?.name));
+    let by_key = pod.server.env.iter().flatten().filter_map(|variable| {
+        Some(&variable.value_from.as_ref()?.config_map_key_ref.as_ref()?.name)
+    });
     let with_variables: Vec<&String> = whole.chain(by_key).collect();
-    let used = maps.iter().filter(|(name, data)| with_variables.contains(name) || data.values().any(|text| Some(text.as_str()) == file));
+    let used = maps.iter().filter(|(name, data)| {
+        with_variables.contains(name) || data.values().any(|text| Some(text.as_str()) == file)
+    });
     used.map(|(name, _)| name.clone()).collect()
 }
 
 /// Refuses a start script that could change the settings.
-fn check_script(pod: &OriginalPod, family: ImageFamily, file: Option<&str>, variables: &Variables) -> Result<(), AdoptionFact> {
+fn check_script(
+    pod: &OriginalPod,
+    family: ImageFamily,
+    file: Option<&str>,
+    variables: &Variables,
+) -> Result<(), AdoptionFact> {
     let traits = family::traits(family);
     let script = Script::read(pod, traits);
     if file.is_none() && !script.runs_entrypoint {
         return Err(Refusal::Unreadable.of(format!("{}/{FILE}", traits.config_dir)));
     }
     let value_of = |name: &str| variables.get(name).and_then(|variable| variable.value.as_deref());
-    let from_variables = traits.settings.iter().map(|(name, key, default)| (*key, value_of(name).unwrap_or(default)));
-    let entries = lines(file.unwrap_or_default()).filter_map(split_line).chain(traits.fixed.iter().copied()).chain(from_variables);
-    let directories = entries.filter(|(key, _)| ["dataDir", "dataLogDir"].contains(key)).map(|(_, path)| path.trim_end_matches('/'));
-    let paths: Vec<String> = directories.flat_map(|path| [path.to_owned(), format!("{path}/myid")]).collect();
+    let from_variables = traits
+        .settings
+        .iter()
+        .map(|(name, key, default)| (*key, value_of(name).unwrap_or(default)));
+    let entries = lines(file.unwrap_or_default())
+        .filter_map(split_line)
+        .chain(traits.fixed.iter().copied())
+        .chain(from_variables);
+    let directories = entries
+        .filter(|(key, _)| ["dataDir", "dataLogDir"].contains(key))
+        .map(|(_, path)| path.trim_end_matches('/'));
+    let paths: Vec<String> =
+        directories.flat_map(|path| [path.to_owned(), format!("{path}/myid")]).collect();
     script.check(traits, &Vec::from_iter(paths.iter().map(String::as_str)))
 }
 
@@ -196,7 +247,9 @@ fn check_script(pod: &OriginalPod, family: ImageFamily, file: Option<&str>, vari
 fn take(variables: &mut Variables, name: &str) -> Result<Option<String>, AdoptionFact> {
     match variables.remove(name) {
         Some(variable) if variable.value_from.is_some() => Err(Refusal::Unreadable.of(name)),
-        variable => Ok(variable.and_then(|variable| variable.value).filter(|value| !value.trim().is_empty())),
+        variable => Ok(variable
+            .and_then(|variable| variable.value)
+            .filter(|value| !value.trim().is_empty())),
     }
 }
 
@@ -228,11 +281,14 @@ fn parse_flag(word: &str) -> Option<(SettingKey, &str)> {
     Some((SettingKey::ALL.into_iter().find(|key| flag_name(*key).as_deref() == Some(name))?, value))
 }
 
-/// Hashes entries for a plan, which viewers read. Values that may be secret are left out, or they could be guessed from the hash.
+/// Hashes entries for a plan, which viewers read. Values that may be secret are left out, or they
+/// could be guessed from the hash.
 fn hash(entries: &[String]) -> String {
     let mut hasher = Sha256::new();
     for entry in entries {
-        let is_secret = ["pass", "secret", "digest", "token", "key"].iter().any(|word| entry.to_ascii_lowercase().contains(word));
+        let is_secret = ["pass", "secret", "digest", "token", "key"]
+            .iter()
+            .any(|word| entry.to_ascii_lowercase().contains(word));
         match split_line(entry) {
             Some((name, _)) if is_secret => hasher.update(name),
             _ => hasher.update(entry),

@@ -1,4 +1,5 @@
-//! Detects drift between a `Middleware` and its `ZookeeperCluster`, and between that and its StatefulSet.
+//! Detects drift between a `Middleware` and its `ZookeeperCluster`, and between that and its
+//! StatefulSet.
 //!
 //! Only fields that are passed down unchanged can be compared. Additions to the child are ignored.
 
@@ -17,20 +18,36 @@ use super::{
     pod_template::{declared_values, read},
 };
 
-/// Pod fields that OpenSaola's templates pass down unchanged. Anti-affinity isn't one, because the package sets its own.
-const PROPAGATED_KEYS: [PodKey; 6] =
-    [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb, PodKey::NodeSelector, PodKey::Labels, PodKey::Annotations];
+/// Pod fields that OpenSaola's templates pass down unchanged. Anti-affinity isn't one, because the
+/// package sets its own.
+const PROPAGATED_KEYS: [PodKey; 6] = [
+    PodKey::Cpu,
+    PodKey::Memory,
+    PodKey::HeapMb,
+    PodKey::NodeSelector,
+    PodKey::Labels,
+    PodKey::Annotations,
+];
 
-/// Returns the pod fields that a `ZookeeperCluster` declares and its StatefulSet's template doesn't match.
+/// Returns the pod fields that a `ZookeeperCluster` declares and its StatefulSet's template doesn't
+/// match.
 pub(super) fn unapplied_pod_fields(owner: &OwnerObject, objects: &EnsembleObjects) -> Vec<PodKey> {
-    let Some(spec) = objects.sets.first().and_then(|set| set.stateful_set.spec.as_ref()) else { return Vec::new() };
+    let Some(spec) = objects.sets.first().and_then(|set| set.stateful_set.spec.as_ref()) else {
+        return Vec::new();
+    };
     let object = pod_object(PodTemplateSource::Pravega, owner);
     let template = serde_json::to_value(&spec.template).unwrap_or_default();
     let declared = declared_values(&object, &owner.body.spec);
     let actual = read::values(&object, &template);
     // The operator replaces these fields entirely, so removed entries must be gone too.
-    let is_leftover = |key: &PodKey| matches!(key, PodKey::NodeSelector | PodKey::Tolerations) && !is_applied(*key, &actual, &declared);
-    PodKey::ALL.into_iter().filter(|key| !is_applied(*key, &declared, &actual) || is_leftover(key)).collect()
+    let is_leftover = |key: &PodKey| {
+        matches!(key, PodKey::NodeSelector | PodKey::Tolerations)
+            && !is_applied(*key, &actual, &declared)
+    };
+    PodKey::ALL
+        .into_iter()
+        .filter(|key| !is_applied(*key, &declared, &actual) || is_leftover(key))
+        .collect()
 }
 
 /// Returns the fields in which a `ZookeeperCluster` differs from its `Middleware`.
@@ -47,21 +64,27 @@ pub(super) fn edited_fields(parent: &OwnerObject, child: &OwnerObject) -> Vec<Dr
 
 fn size_drift(declared: &Value, actual: &Value) -> Option<DriftedField> {
     let overriding = count_at(declared, &["parameters", "replicas"]);
-    let members = overriding.or_else(|| count_at(declared, &["necessary", "resource", "zookeeper", "replicas"]))?;
+    let members = overriding
+        .or_else(|| count_at(declared, &["necessary", "resource", "zookeeper", "replicas"]))?;
     let replicas = count_at(actual, &["replicas"]).filter(|replicas| *replicas != members)?;
     Some(edited_field("replicas", members, replicas))
 }
 
-/// Compares the image tag with the version. The package chooses the tag, but it always starts with the version.
+/// Compares the image tag with the version. The package chooses the tag, but it always starts with
+/// the version.
 fn tag_drift(declared: &Value, actual: &Value) -> Option<DriftedField> {
     let version = str_at(declared, &["necessary", "version"])?;
     let tag = str_at(actual, &["image", "tag"]).filter(|tag| !is_tag_of(tag, version))?;
     Some(edited_field("image.tag", version, tag))
 }
 
-/// Compares the settings. A missing one isn't drift, because the child's schema drops unknown settings.
+/// Compares the settings. A missing one isn't drift, because the child's schema drops unknown
+/// settings.
 fn settings_drift(declared: &Value, actual: &Value) -> Vec<DriftedField> {
-    let config = value_at(declared, &["parameters", "config"]).and_then(Value::as_object).into_iter().flatten();
+    let config = value_at(declared, &["parameters", "config"])
+        .and_then(Value::as_object)
+        .into_iter()
+        .flatten();
     let differs = |(key, declared): (&String, &Value)| {
         let value = value_at(actual, &["config", key]).and_then(scalar_to_string)?;
         let declared = scalar_to_string(declared).filter(|declared| *declared != value)?;
@@ -71,14 +94,23 @@ fn settings_drift(declared: &Value, actual: &Value) -> Vec<DriftedField> {
 }
 
 fn pod_drift(parent: &OwnerObject, child: &OwnerObject) -> Vec<DriftedField> {
-    let declared = declared_values(&pod_object(PodTemplateSource::OpenSaola, parent), &parent.body.spec);
+    let declared =
+        declared_values(&pod_object(PodTemplateSource::OpenSaola, parent), &parent.body.spec);
     let actual = declared_values(&pod_object(PodTemplateSource::Pravega, child), &child.body.spec);
     // Resources under `parameters` override those under `necessary`.
     let has_override = value_at(&parent.body.spec, &["parameters", "pod", "resources"]).is_some();
-    let is_comparable = |key: &PodKey| !(has_override && matches!(key, PodKey::Cpu | PodKey::Memory));
-    let display = |values: &PodValues, key| values.get(&key).map(|value| value.replace('\n', " ")).unwrap_or_else(|| "–".to_owned());
-    let differing = PROPAGATED_KEYS.into_iter().filter(is_comparable).filter(|key| !is_applied(*key, &declared, &actual));
-    differing.map(|key| edited_field(key.key(), display(&declared, key), display(&actual, key))).collect()
+    let is_comparable =
+        |key: &PodKey| !(has_override && matches!(key, PodKey::Cpu | PodKey::Memory));
+    let display = |values: &PodValues, key| {
+        values.get(&key).map(|value| value.replace('\n', " ")).unwrap_or_else(|| "–".to_owned())
+    };
+    let differing = PROPAGATED_KEYS
+        .into_iter()
+        .filter(is_comparable)
+        .filter(|key| !is_applied(*key, &declared, &actual));
+    differing
+        .map(|key| edited_field(key.key(), display(&declared, key), display(&actual, key)))
+        .collect()
 }
 
 fn is_applied(key: PodKey, declared: &PodValues, actual: &PodValues) -> bool {
@@ -86,7 +118,11 @@ fn is_applied(key: PodKey, declared: &PodValues, actual: &PodValues) -> bool {
 }
 
 fn pod_object(source: PodTemplateSource, owner: &OwnerObject) -> PodObject {
-    PodObject { source, name: owner.metadata.name.clone().unwrap_or_default(), group: String::new() }
+    PodObject {
+        source,
+        name: owner.metadata.name.clone().unwrap_or_default(),
+        group: String::new(),
+    }
 }
 
 /// Formats a number or string. Other types aren't compared.
@@ -95,5 +131,9 @@ fn scalar_to_string(value: &Value) -> Option<String> {
 }
 
 fn edited_field(field: &str, declared: impl ToString, actual: impl ToString) -> DriftedField {
-    DriftedField { field: field.to_owned(), declared: declared.to_string(), actual: actual.to_string() }
+    DriftedField {
+        field: field.to_owned(),
+        declared: declared.to_string(),
+        actual: actual.to_string(),
+    }
 }

@@ -1,4 +1,5 @@
-//! The evidence that a workload is an ensemble, and the ownership chain from the user's resource down to the StatefulSets.
+//! The evidence that a workload is an ensemble, and the ownership chain from the user's resource
+//! down to the StatefulSets.
 
 use k8s_openapi::{
     api::apps::v1::StatefulSet,
@@ -15,7 +16,8 @@ use menagerie_model::{
 use super::{EnsembleObjects, StatefulSetObjects, candidate_evidence, recognise, stateful_set};
 use crate::owners::controller;
 
-/// Collects the evidence. An operator's ZooKeeper resource is enough; without one, the StatefulSet is scored.
+/// Collects the evidence. An operator's ZooKeeper resource is enough; without one, the StatefulSet
+/// is scored.
 pub(super) fn collect(objects: &EnsembleObjects) -> Vec<Evidence> {
     if objects.owners.is_empty() {
         let set = objects.sets.first().map(|set| &*set.stateful_set);
@@ -33,31 +35,46 @@ pub(super) fn collect(objects: &EnsembleObjects) -> Vec<Evidence> {
 
 /// Prepends the successful probe to a candidate's evidence.
 pub(super) fn with_probe(evidence: Vec<Evidence>) -> Vec<Evidence> {
-    std::iter::once(Evidence { strong: true, fact: "answers srvr".into() }).chain(evidence).collect()
+    std::iter::once(Evidence { strong: true, fact: "answers srvr".into() })
+        .chain(evidence)
+        .collect()
 }
 
-/// Returns the ownership chain, topmost first. An owner of an unwatched kind appears by name only, above the object that it owns.
+/// Returns the ownership chain, topmost first. An owner of an unwatched kind appears by name only,
+/// above the object that it owns.
 pub(super) fn chain(objects: &EnsembleObjects) -> Vec<Layer> {
     let parent = objects.owners.first().and_then(|top| owner(&top.metadata));
-    let mut layers: Vec<Layer> = parent.map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name)).into_iter().collect();
+    let mut layers: Vec<Layer> = parent
+        .map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name))
+        .into_iter()
+        .collect();
     layers.extend(objects.owners.iter().map(|owner| owner.driver().layer(owner)));
     for set in &objects.sets {
-        layers.extend(unknown_owner(objects, set).map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name)));
+        layers.extend(
+            unknown_owner(objects, set)
+                .map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name)),
+        );
         layers.extend(stateful_set_layer(&set.stateful_set));
     }
     layers
 }
 
-/// Returns the owner that would recreate or revert an object: its controller, or else its first owner. Strimzi's references have
-/// `controller: false`.
+/// Returns the owner that would recreate or revert an object: its controller, or else its first
+/// owner. Strimzi's references have `controller: false`.
 fn owner(meta: &ObjectMeta) -> Option<&OwnerReference> {
     controller(meta).or_else(|| meta.owner_references.iter().flatten().next())
 }
 
 /// Returns the StatefulSet's owner if no driver supports it.
-pub(super) fn unknown_owner<'a>(objects: &EnsembleObjects, set: &'a StatefulSetObjects) -> Option<&'a OwnerReference> {
+pub(super) fn unknown_owner<'a>(
+    objects: &EnsembleObjects,
+    set: &'a StatefulSetObjects,
+) -> Option<&'a OwnerReference> {
     let owner = owner(&set.stateful_set.metadata)?;
-    let known = objects.owners.iter().any(|known| known.metadata.uid.as_deref() == Some(owner.uid.as_str()));
+    let known = objects
+        .owners
+        .iter()
+        .any(|known| known.metadata.uid.as_deref() == Some(owner.uid.as_str()));
     (!known).then_some(owner)
 }
 
@@ -78,21 +95,35 @@ fn stateful_set_layer(set: &StatefulSet) -> Option<Layer> {
 pub(super) fn layer(kind: &str, api_version: &str, meta: &ObjectMeta) -> Layer {
     Layer {
         is_watched: true,
-        deleting_since: meta.deletion_timestamp.as_ref().map(|time| Timestamp::from_ms(time.0.as_millisecond())),
+        deleting_since: meta
+            .deletion_timestamp
+            .as_ref()
+            .map(|time| Timestamp::from_ms(time.0.as_millisecond())),
         ..Layer::unwatched(kind, api_version, meta.name.as_deref().unwrap_or_default())
     }
 }
 
-/// Parses the conditions of a status. HarmonyCloud's fork moves upstream's conditions to `k8sConditions`, and lists pods under
-/// `conditions`.
+/// Parses the conditions of a status. HarmonyCloud's fork moves upstream's conditions to
+/// `k8sConditions`, and lists pods under `conditions`.
 pub(super) fn conditions(status: &serde_json::Value) -> Vec<LayerCondition> {
-    let lists = ["k8sConditions", "conditions"].into_iter().filter_map(|key| status.get(key)?.as_array());
-    let text = |condition: &serde_json::Value, key: &str| Some(condition.get(key)?.as_str()?.to_owned()).filter(|text| !text.is_empty());
+    let lists =
+        ["k8sConditions", "conditions"].into_iter().filter_map(|key| status.get(key)?.as_array());
+    let text = |condition: &serde_json::Value, key: &str| {
+        Some(condition.get(key)?.as_str()?.to_owned()).filter(|text| !text.is_empty())
+    };
     let parse = |condition: &serde_json::Value| {
         let is_pod_entry = condition.get("instanceIP").is_some() || condition.get("name").is_some();
         let kind = text(condition, "type")?;
         let status = text(condition, "status")?;
-        (!is_pod_entry).then(|| LayerCondition { kind, status, reason: text(condition, "reason"), message: text(condition, "message") })
+        (!is_pod_entry).then(|| LayerCondition {
+            kind,
+            status,
+            reason: text(condition, "reason"),
+            message: text(condition, "message"),
+        })
     };
-    lists.map(|list| list.iter().filter_map(parse).collect::<Vec<_>>()).find(|parsed| !parsed.is_empty()).unwrap_or_default()
+    lists
+        .map(|list| list.iter().filter_map(parse).collect::<Vec<_>>())
+        .find(|parsed| !parsed.is_empty())
+        .unwrap_or_default()
 }

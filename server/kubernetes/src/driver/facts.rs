@@ -1,4 +1,5 @@
-//! Accessors for untyped resources. A field that is missing or has the wrong type counts as unknown.
+//! Accessors for untyped resources. A field that is missing or has the wrong type counts as
+//! unknown.
 
 use menagerie_model::ensemble::driver::{Layer, LayerCondition};
 use serde_json::Value;
@@ -21,7 +22,10 @@ pub(super) fn is_true(value: &Value, path: &[&str]) -> bool {
 /// Reads a member count. Also parses a string, which some templates accept.
 pub(super) fn count_at(value: &Value, path: &[&str]) -> Option<u16> {
     let count = value_at(value, path)?;
-    count.as_u64().and_then(|number| u16::try_from(number).ok()).or_else(|| count.as_str()?.trim().parse().ok())
+    count
+        .as_u64()
+        .and_then(|number| u16::try_from(number).ok())
+        .or_else(|| count.as_str()?.trim().parse().ok())
 }
 
 pub(super) fn condition<'a>(layer: &'a Layer, kind: &str) -> Option<&'a LayerCondition> {

@@ -1,4 +1,5 @@
-//! Reads an ensemble from objects as `kubectl get --output=json` lists them, so that recordings can be judged without a cluster.
+//! Reads an ensemble from objects as `kubectl get --output=json` lists them, so that recordings can
+//! be judged without a cluster.
 
 use std::sync::Arc;
 
@@ -11,10 +12,17 @@ use super::{EnsembleObjects, RelatedObjects, StatefulSetObjects};
 use crate::{event_log::parse_event, prune::Watched};
 
 impl EnsembleObjects {
-    /// Takes the first StatefulSet with all pods, claims and events, pruned as in the caches. Returns `None` without a StatefulSet.
+    /// Takes the first StatefulSet with all pods, claims and events, pruned as in the caches.
+    /// Returns `None` without a StatefulSet.
     pub fn from_items(items: &[&Value]) -> serde_json::Result<Option<Self>> {
-        let Some(stateful_set) = parse_pruned::<StatefulSet>(items)?.into_iter().next() else { return Ok(None) };
-        let mut events: Vec<_> = parse::<CoreEvent>(items, "Event")?.iter().filter_map(parse_event).map(Arc::new).collect();
+        let Some(stateful_set) = parse_pruned::<StatefulSet>(items)?.into_iter().next() else {
+            return Ok(None);
+        };
+        let mut events: Vec<_> = parse::<CoreEvent>(items, "Event")?
+            .iter()
+            .filter_map(parse_event)
+            .map(Arc::new)
+            .collect();
         events.sort_by_key(|event| std::cmp::Reverse(event.at));
         events.truncate(MAX_EVENTS);
         let name = stateful_set.metadata.name.clone().unwrap_or_default();
@@ -27,7 +35,13 @@ impl EnsembleObjects {
             shared_services: Vec::new(),
             events,
         };
-        Ok(Some(Self { name, owners: Vec::new(), related: RelatedObjects::default(), is_confirmed: true, sets: vec![set] }))
+        Ok(Some(Self {
+            name,
+            owners: Vec::new(),
+            related: RelatedObjects::default(),
+            is_confirmed: true,
+            sets: vec![set],
+        }))
     }
 }
 
@@ -36,5 +50,8 @@ fn parse<K: DeserializeOwned>(items: &[&Value], kind: &str) -> serde_json::Resul
 }
 
 fn parse_pruned<K: Watched>(items: &[&Value]) -> serde_json::Result<Vec<Arc<K>>> {
-    Ok(parse::<K>(items, &K::kind(&()))?.into_iter().map(|object| Arc::new(object.pruned())).collect())
+    Ok(parse::<K>(items, &K::kind(&()))?
+        .into_iter()
+        .map(|object| Arc::new(object.pruned()))
+        .collect())
 }

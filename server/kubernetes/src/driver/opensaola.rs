@@ -1,7 +1,8 @@
 //! Driver for OpenSaola's `Middleware` (v1.2.0).
 //!
-//! `state` reports how the last change was processed, not ZooKeeper's health: it stays `Available` while all pods are down, and `phase`
-//! keeps its last value forever. The conditions and `observedGeneration` are the useful fields.
+//! `state` reports how the last change was processed, not ZooKeeper's health: it stays `Available`
+//! while all pods are down, and `phase` keeps its last value forever. The conditions and
+//! `observedGeneration` are the useful fields.
 
 mod pod_template;
 pub(crate) mod restart;
@@ -20,7 +21,9 @@ use serde_json::{Value, json};
 use super::{
     Driver, EnsembleObjects, OwnerObject, drift,
     evidence::{conditions, layer},
-    facts::{condition, count_at, first_finalizer, has_pods, is_true, reason, str_at, title, value_at},
+    facts::{
+        condition, count_at, first_finalizer, has_pods, is_true, reason, str_at, title, value_at,
+    },
 };
 use crate::custom::{self, Custom};
 
@@ -44,7 +47,10 @@ impl Driver for OpenSaola {
         Layer {
             summary: str_at(status, &["state"]).map(str::to_owned),
             replicas: count_at(&owner.body.spec, &size_path(owner)[1..]),
-            behind: owner.metadata.generation.is_some_and(|generation| observed.is_none_or(|observed| observed < generation)),
+            behind: owner
+                .metadata
+                .generation
+                .is_some_and(|generation| observed.is_none_or(|observed| observed < generation)),
             conditions: conditions(status),
             ..layer(owner.kind, &owner.api_version, &owner.metadata)
         }
@@ -76,14 +82,19 @@ impl Driver for OpenSaola {
         let layer = self.layer(owner);
         let object = title(owner);
         let mut problems = Vec::new();
-        let refusal = ["Checked", "TemplateParseWithBaseline", "BuildExtraResource", "ApplyCluster"]
-            .iter()
-            .filter_map(|kind| condition(&layer, kind).filter(|condition| condition.status == "False"))
-            .map(reason)
-            .next();
+        let refusal =
+            ["Checked", "TemplateParseWithBaseline", "BuildExtraResource", "ApplyCluster"]
+                .iter()
+                .filter_map(|kind| {
+                    condition(&layer, kind).filter(|condition| condition.status == "False")
+                })
+                .map(reason)
+                .next();
         let is_unavailable = str_at(status, &["state"]) == Some("Unavailable");
         let status_reason = || str_at(status, &["reason"]).map(str::to_owned);
-        if let Some(reason) = refusal.or_else(|| if is_unavailable { status_reason() } else { None }) {
+        if let Some(reason) =
+            refusal.or_else(|| if is_unavailable { status_reason() } else { None })
+        {
             problems.push(OperatorProblem::Refused { object: object.clone(), reason });
         } else if layer.behind {
             problems.push(OperatorProblem::NotObserved { object: object.clone() });
@@ -95,10 +106,16 @@ impl Driver for OpenSaola {
             && !has_pods(objects)
             && let Some(finalizer) = first_finalizer(owner)
         {
-            problems.push(OperatorProblem::DeletionHangs { object: object.clone(), finalizer: finalizer.clone() });
+            problems.push(OperatorProblem::DeletionHangs {
+                object: object.clone(),
+                finalizer: finalizer.clone(),
+            });
         }
         if let Some(package) = &objects.related.missing_package {
-            problems.push(OperatorProblem::PackageGone { object: object.clone(), package: package.clone() });
+            problems.push(OperatorProblem::PackageGone {
+                object: object.clone(),
+                package: package.clone(),
+            });
         }
         if is_true(&owner.body.spec, &["parameters", "triggerRollingRestart"]) {
             problems.push(OperatorProblem::RestartsAtEveryChange { object: object.clone() });
@@ -118,7 +135,9 @@ impl Driver for OpenSaola {
         let overrides = &spec["parameters"];
         let mut patch = json!({"necessary": {"version": version}});
         match project {
-            Some(project) if overrides["image"]["repository"].is_null() => patch["necessary"]["repository"] = json!(project),
+            Some(project) if overrides["image"]["repository"].is_null() => {
+                patch["necessary"]["repository"] = json!(project)
+            }
             _ => patch["parameters"]["image"]["repository"] = json!(repository),
         }
         if !overrides["image"]["tag"].is_null() {
@@ -132,19 +151,29 @@ impl Driver for OpenSaola {
 }
 
 fn child_drift(owner: &OwnerObject, objects: &EnsembleObjects) -> Option<OperatorProblem> {
-    let child = objects.owners.iter().find(|child| child.driver == DriverKind::Pravega && child.metadata.deletion_timestamp.is_none())?;
+    let child = objects.owners.iter().find(|child| {
+        child.driver == DriverKind::Pravega && child.metadata.deletion_timestamp.is_none()
+    })?;
     let fields = drift::edited_fields(owner, child);
-    (!fields.is_empty()).then(|| OperatorProblem::Drifted { object: title(child), parent: title(owner), fields })
+    (!fields.is_empty()).then(|| OperatorProblem::Drifted {
+        object: title(child),
+        parent: title(owner),
+        fields,
+    })
 }
 
 fn size_path(owner: &OwnerObject) -> &'static [&'static str] {
-    if value_at(&owner.body.spec, &SIZE_OVERRIDE_PATH[1..]).is_some() { &SIZE_OVERRIDE_PATH } else { &SIZE_PATH }
+    if value_at(&owner.body.spec, &SIZE_OVERRIDE_PATH[1..]).is_some() {
+        &SIZE_OVERRIDE_PATH
+    } else {
+        &SIZE_PATH
+    }
 }
 
 /// Detects a stuck package update.
 ///
-/// OpenSaola removes the annotation when the update is done. If the package is unknown or disabled, the annotation stays, OpenSaola reports
-/// `Updating` forever, and it ignores every later change.
+/// OpenSaola removes the annotation when the update is done. If the package is unknown or disabled,
+/// the annotation stays, OpenSaola reports `Updating` forever, and it ignores every later change.
 fn stuck_update(owner: &OwnerObject, layer: &Layer, object: String) -> Option<OperatorProblem> {
     let version = owner.metadata.annotations.as_ref()?.get("middleware.cn/update")?.clone();
     condition(layer, "Updating")?;

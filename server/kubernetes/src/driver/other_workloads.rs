@@ -1,5 +1,5 @@
-//! Members that don't belong to a StatefulSet: pods of Deployments, of Strimzi's and KubeBlocks' pod sets, and bare pods. Menagerie shows
-//! them with their controller and never changes them.
+//! Members that don't belong to a StatefulSet: pods of Deployments, of Strimzi's and KubeBlocks'
+//! pod sets, and bare pods. Menagerie shows them with their controller and never changes them.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -36,7 +36,8 @@ pub struct Workload {
     pub claims: Vec<Arc<PersistentVolumeClaim>>,
     /// Services that select any of the pods, each with how many pods it selects.
     pub services: Vec<(Arc<Service>, usize)>,
-    /// Whether the objects were inconclusive and a probe confirmed that one of the pods runs ZooKeeper.
+    /// Whether the objects were inconclusive and a probe confirmed that one of the pods runs
+    /// ZooKeeper.
     pub is_confirmed: bool,
 }
 
@@ -45,20 +46,24 @@ pub fn is_zookeeper_pod(pod: &Pod) -> bool {
     is_eligible(pod) && recognise_pod(&pod.metadata, &containers(pod)).is_some()
 }
 
-/// Returns whether the pod might run ZooKeeper outside a StatefulSet, so that a probe has to decide.
+/// Returns whether the pod might run ZooKeeper outside a StatefulSet, so that a probe has to
+/// decide.
 pub fn is_candidate(pod: &Pod) -> bool {
     is_eligible(pod) && pod_candidate_evidence(&pod.metadata, &containers(pod)).is_some()
 }
 
 fn is_eligible(pod: &Pod) -> bool {
-    let is_job = pod.controller().is_some_and(|controller| JOB_KINDS.contains(&controller.kind.as_str()));
+    let is_job =
+        pod.controller().is_some_and(|controller| JOB_KINDS.contains(&controller.kind.as_str()));
     !is_job && !pod.is_in_stateful_set()
 }
 
 /// Returns the port on which a candidate would accept clients.
 pub fn client_port(pod: &Pod) -> u16 {
     let pod_containers = containers(pod);
-    stateful_set::client_port(pod_candidate_evidence(&pod.metadata, &pod_containers).and_then(|(_, container)| container))
+    stateful_set::client_port(
+        pod_candidate_evidence(&pod.metadata, &pod_containers).and_then(|(_, container)| container),
+    )
 }
 
 /// Returns the UID of the pod's controller, or of the pod if it has none.
@@ -66,20 +71,31 @@ pub fn workload_uid(pod: &Pod) -> Option<&str> {
     pod.controller().map(|controller| controller.uid.as_str()).or(pod.metadata.uid.as_deref())
 }
 
-/// Returns the name of the pod's workload. For a Deployment this isn't the ReplicaSet, which changes with every template.
+/// Returns the name of the pod's workload. For a Deployment this isn't the ReplicaSet, which
+/// changes with every template.
 pub fn workload_name(pod: &Pod) -> Option<String> {
     let Some(controller) = pod.controller() else { return pod.metadata.name.clone() };
     let hash = pod.metadata.labels.as_ref().and_then(|labels| labels.get(TEMPLATE_HASH));
-    let deployment = hash.and_then(|hash| controller.name.strip_suffix(hash.as_str())?.strip_suffix('-'));
+    let deployment =
+        hash.and_then(|hash| controller.name.strip_suffix(hash.as_str())?.strip_suffix('-'));
     Some(deployment.unwrap_or(&controller.name).to_owned())
 }
 
 fn containers(pod: &Pod) -> Vec<Container> {
-    pod.spec.containers.iter().filter_map(|container| container.server.as_deref().cloned()).collect()
+    pod.spec
+        .containers
+        .iter()
+        .filter_map(|container| container.server.as_deref().cloned())
+        .collect()
 }
 
 /// Builds the ensemble, or part of an ensemble, that the pods form.
-pub fn observe(cluster: &str, workload: &Workload, display_name: &str, seen_at: Timestamp) -> Option<ObservedEnsemble> {
+pub fn observe(
+    cluster: &str,
+    workload: &Workload,
+    display_name: &str,
+    seen_at: Timestamp,
+) -> Option<ObservedEnsemble> {
     let first = workload.pods.first()?;
     let pod_containers = containers(first);
     let probed = || {
@@ -88,7 +104,8 @@ pub fn observe(cluster: &str, workload: &Workload, display_name: &str, seen_at: 
     };
     let (evidence, container) = recognise_pod(&first.metadata, &pod_containers).or_else(probed)?;
     let client_port = stateful_set::client_port(container);
-    let services: Vec<Arc<Service>> = workload.services.iter().map(|(service, _)| service.clone()).collect();
+    let services: Vec<Arc<Service>> =
+        workload.services.iter().map(|(service, _)| service.clone()).collect();
     let name = EnsembleName::new(cluster, first.metadata.namespace.clone()?, display_name);
     // A ReplicaSet's UID would change with every template.
     let controller = first.controller().filter(|controller| controller.name == workload.name);
@@ -113,23 +130,33 @@ fn workload_layer(workload: &Workload, pod: &Pod) -> Layer {
         Some(controller) if controller.kind == "ReplicaSet" && controller.name != workload.name => {
             Layer::unwatched("Deployment", "apps/v1", &workload.name)
         }
-        Some(controller) => Layer::unwatched(&controller.kind, &controller.api_version, &controller.name),
+        Some(controller) => {
+            Layer::unwatched(&controller.kind, &controller.api_version, &controller.name)
+        }
         None => Layer::unwatched("Pod", "v1", &workload.name),
     }
 }
 
-/// Returns the members, sorted by name. IDs are sequential until a member reports the real configuration.
+/// Returns the members, sorted by name. IDs are sequential until a member reports the real
+/// configuration.
 fn members(workload: &Workload, container: Option<&Container>) -> Vec<ObservedMember> {
-    let sorted: BTreeMap<&str, &Arc<Pod>> = workload.pods.iter().filter_map(|pod| Some((pod.metadata.name.as_deref()?, pod))).collect();
+    let sorted: BTreeMap<&str, &Arc<Pod>> =
+        workload.pods.iter().filter_map(|pod| Some((pod.metadata.name.as_deref()?, pod))).collect();
     let member = |(ordinal, (name, pod)): (u16, (&str, &Arc<Pod>))| ObservedMember {
         myid: ordinal.saturating_add(1),
         ordinal,
         pod: name.to_owned(),
         is_desired: true,
         peer_type: PeerType::Participant,
-        facts: Some(Arc::new(pod_facts::from_pod(pod, container.map(|container| container.name.as_str()), &[]))),
+        facts: Some(Arc::new(pod_facts::from_pod(
+            pod,
+            container.map(|container| container.name.as_str()),
+            &[],
+        ))),
         volume: None,
-        mounts: container.map(|container| stateful_set::pod_mounts(pod, container, &workload.claims)).unwrap_or_default(),
+        mounts: container
+            .map(|container| stateful_set::pod_mounts(pod, container, &workload.claims))
+            .unwrap_or_default(),
         names: HostNames { host: name.to_owned(), services: pod_services(workload, pod) },
     };
     (0..).zip(sorted).map(member).collect()
@@ -137,7 +164,11 @@ fn members(workload: &Workload, container: Option<&Container>) -> Vec<ObservedMe
 
 /// Returns the Services that select only this pod.
 fn pod_services(workload: &Workload, pod: &Pod) -> Vec<String> {
-    let selects = |service| service_selector(service).is_some_and(|selector| matches_labels(selector, pod.metadata.labels.as_ref()));
-    let dedicated = workload.services.iter().filter(|(service, pods)| *pods == 1 && selects(service));
+    let selects = |service| {
+        service_selector(service)
+            .is_some_and(|selector| matches_labels(selector, pod.metadata.labels.as_ref()))
+    };
+    let dedicated =
+        workload.services.iter().filter(|(service, pods)| *pods == 1 && selects(service));
     dedicated.filter_map(|(service, _)| service.metadata.name.clone()).collect()
 }

@@ -3,15 +3,21 @@
 pub(super) mod patch;
 pub(crate) mod read;
 
-use menagerie_model::actions::pod_template::{PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason};
+use menagerie_model::actions::pod_template::{
+    PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason,
+};
 use serde_json::Value;
 
-use super::{opensaola::OpenSaola, pravega::Pravega, stackable::Stackable, stateful_set::pod_template::OwnTemplate};
+use super::{
+    opensaola::OpenSaola, pravega::Pravega, stackable::Stackable,
+    stateful_set::pod_template::OwnTemplate,
+};
 use crate::json_patch::merge;
 
 /// The way in which one kind of object declares its members' pods.
 pub(crate) trait PodFormat {
-    /// Converts the object's `spec` to a standard pod template, so that one parser reads every format, and pods too.
+    /// Converts the object's `spec` to a standard pod template, so that one parser reads every
+    /// format, and pods too.
     fn template(&self, object: &PodObject, spec: &Value) -> Value;
 
     /// Builds a patch for `body` with only the changed fields.
@@ -56,10 +62,17 @@ pub(crate) fn declared_values(object: &PodObject, spec: &Value) -> PodValues {
 }
 
 /// Applies pod template changes to the body of a new object.
-pub(crate) fn apply_pod_changes(mut body: Value, object: &PodObject, changes: &[PodChange]) -> Value {
+pub(crate) fn apply_pod_changes(
+    mut body: Value,
+    object: &PodObject,
+    changes: &[PodChange],
+) -> Value {
     // A new object has no constraint to remove.
-    let is_removal = |change: &&PodChange| change.key == PodKey::ZoneSpread && change.after.as_deref() == Some("off");
-    let changes: Vec<PodChange> = changes.iter().filter(|change| !is_removal(change)).cloned().collect();
+    let is_removal = |change: &&PodChange| {
+        change.key == PodKey::ZoneSpread && change.after.as_deref() == Some("off")
+    };
+    let changes: Vec<PodChange> =
+        changes.iter().filter(|change| !is_removal(change)).cloned().collect();
     if changes.is_empty() {
         return body;
     }
@@ -67,8 +80,14 @@ pub(crate) fn apply_pod_changes(mut body: Value, object: &PodObject, changes: &[
     // These are meant to be merged by name, but a merge patch would replace whole lists with them.
     if object.source == PodTemplateSource::StatefulSet {
         let pod = &mut body["spec"]["template"]["spec"];
-        let mut server = take_field(patch.pointer_mut("/spec/template/spec"), "containers").get_mut(0).map(Value::take).unwrap_or_default();
-        append(&mut pod["volumes"], take_field(patch.pointer_mut("/spec/template/spec"), "volumes"));
+        let mut server = take_field(patch.pointer_mut("/spec/template/spec"), "containers")
+            .get_mut(0)
+            .map(Value::take)
+            .unwrap_or_default();
+        append(
+            &mut pod["volumes"],
+            take_field(patch.pointer_mut("/spec/template/spec"), "volumes"),
+        );
         for list in ["env", "volumeMounts"] {
             append(&mut pod["containers"][0][list], take_field(Some(&mut server), list));
         }

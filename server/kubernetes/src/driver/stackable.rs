@@ -1,4 +1,5 @@
-//! Driver for Stackable's `ZookeeperCluster`, based on its documented schema (26.7). It hasn't been run against the real operator.
+//! Driver for Stackable's `ZookeeperCluster`, based on its documented schema (26.7). It hasn't been
+//! run against the real operator.
 //!
 //! An ensemble has one StatefulSet per role group.
 
@@ -14,7 +15,9 @@ use menagerie_model::ensemble::{
 use super::{
     Driver, EnsembleObjects, OwnerObject,
     evidence::{conditions, layer},
-    facts::{condition, count_at, desired_replicas, first_finalizer, has_pods, is_true, title, value_at},
+    facts::{
+        condition, count_at, desired_replicas, first_finalizer, has_pods, is_true, title, value_at,
+    },
 };
 use crate::custom::{self, Custom};
 
@@ -27,15 +30,23 @@ impl Driver for Stackable {
 
     fn layer(&self, owner: &OwnerObject) -> Layer {
         let conditions = conditions(&owner.body.status);
-        let layer = Layer { conditions, replicas: declared_replicas(owner), ..layer(owner.kind, &owner.api_version, &owner.metadata) };
+        let layer = Layer {
+            conditions,
+            replicas: declared_replicas(owner),
+            ..layer(owner.kind, &owner.api_version, &owner.metadata)
+        };
         // Conditions that explain an inactive operator take precedence over availability.
         let kinds = ["Stopped", "ReconciliationPaused", "Available"];
-        let summary = kinds.iter().find(|kind| super::facts::is_condition_true(&layer, kind)).map(|kind| (*kind).to_owned());
+        let summary = kinds
+            .iter()
+            .find(|kind| super::facts::is_condition_true(&layer, kind))
+            .map(|kind| (*kind).to_owned());
         let not_available = condition(&layer, "Available").map(|_| "not Available".to_owned());
         Layer { summary: summary.or(not_available), ..layer }
     }
 
-    /// Only an ensemble with a single role group can be scaled. With several, the user would have to choose one.
+    /// Only an ensemble with a single role group can be scaled. With several, the user would have
+    /// to choose one.
     fn size(&self, owner: &OwnerObject) -> OwnerSize {
         let groups: Vec<_> = role_groups(owner).collect();
         let (group, declared) = match groups[..] {
@@ -82,7 +93,9 @@ impl Driver for Stackable {
         let declared = if stopped { Some(0) } else { layer.replicas };
         match (declared, desired_replicas(objects)) {
             _ if paused => {}
-            (Some(1..), None) => problems.push(OperatorProblem::NoStatefulSet { object: object.clone() }),
+            (Some(1..), None) => {
+                problems.push(OperatorProblem::NoStatefulSet { object: object.clone() })
+            }
             (Some(declared), Some(desired)) if declared != desired => {
                 let change = UnappliedChange::Members { declared, replicas: desired };
                 problems.push(OperatorProblem::NotReconciled { object: object.clone(), change });
@@ -108,10 +121,15 @@ impl Driver for Stackable {
 }
 
 fn role_groups(owner: &OwnerObject) -> impl Iterator<Item = (&String, &Value)> {
-    value_at(&owner.body.spec, &["servers", "roleGroups"]).and_then(Value::as_object).into_iter().flatten()
+    value_at(&owner.body.spec, &["servers", "roleGroups"])
+        .and_then(Value::as_object)
+        .into_iter()
+        .flatten()
 }
 
 /// Sums the replicas of all role groups. Returns `None` if one of them is left to an autoscaler.
 fn declared_replicas(owner: &OwnerObject) -> Option<u16> {
-    role_groups(owner).map(|(_, group)| count_at(group, &["replicas"])).try_fold(0_u16, |sum, replicas| Some(sum.saturating_add(replicas?)))
+    role_groups(owner)
+        .map(|(_, group)| count_at(group, &["replicas"]))
+        .try_fold(0_u16, |sum, replicas| Some(sum.saturating_add(replicas?)))
 }

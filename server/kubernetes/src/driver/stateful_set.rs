@@ -1,4 +1,5 @@
-//! Reads a StatefulSet as an ensemble: members by ordinal, volumes by claim name, and ports and endpoint from the specs.
+//! Reads a StatefulSet as an ensemble: members by ordinal, volumes by claim name, and ports and
+//! endpoint from the specs.
 //!
 //! Uses only Kubernetes objects. The members' own reports are merged in elsewhere.
 
@@ -17,7 +18,10 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use k8s_openapi::{
     api::{
-        apps::v1::{StatefulSet, StatefulSetPersistentVolumeClaimRetentionPolicy as Retention, StatefulSetSpec, StatefulSetStatus},
+        apps::v1::{
+            StatefulSet, StatefulSetPersistentVolumeClaimRetentionPolicy as Retention,
+            StatefulSetSpec, StatefulSetStatus,
+        },
         core::v1::{ContainerPort, Service},
     },
     apimachinery::pkg::util::intstr::IntOrString,
@@ -40,14 +44,17 @@ pub use storage::pod_mounts;
 use super::{Container, EnsembleObjects, StatefulSetObjects, candidate_evidence, recognise};
 
 const CLIENT_NAMES: [&str; 6] = ["client", "clients", "tcp-client", "zk-client", "zk", "zookeeper"];
-const SECURE_NAMES: [&str; 6] = ["secure-client", "client-secure", "client-tls", "tls-client", "client-ssl", "zk-secure"];
+const SECURE_NAMES: [&str; 6] =
+    ["secure-client", "client-secure", "client-tls", "tls-client", "client-ssl", "zk-secure"];
 /// TLS client ports that charts and operators commonly use.
 const SECURE_PORTS: [u16; 4] = [2281, 2282, 2182, 3181];
 /// Substrings of the names of ports that may use TLS but don't accept clients.
-const OTHER_PORT_WORDS: [&str; 10] = ["quorum", "elect", "leader", "follower", "peer", "server", "admin", "metric", "prom", "jmx"];
+const OTHER_PORT_WORDS: [&str; 10] =
+    ["quorum", "elect", "leader", "follower", "peer", "server", "admin", "metric", "prom", "jmx"];
 const ADMIN_NAMES: [&str; 4] = ["admin", "adminserver", "tcp-admin", "admin-server"];
 const DEFAULT_CLIENT_PORT: u16 = 2181;
-/// The time that a restarted member needs to rejoin the quorum if its image is already pulled (measured: 3 to 9 s).
+/// The time that a restarted member needs to rejoin the quorum if its image is already pulled
+/// (measured: 3 to 9 s).
 const REJOIN_SECS: i32 = 10;
 /// `admin.serverPort` unless configured otherwise (ZooKeeper 3.5 and later).
 const DEFAULT_ADMIN_PORT: u16 = 8080;
@@ -78,7 +85,8 @@ pub(super) struct Summary {
     pub events: Vec<Arc<KubeEvent>>,
 }
 
-/// Combines all StatefulSets of the ensemble. Returns `None` if one has no spec, which the API server never returns.
+/// Combines all StatefulSets of the ensemble. Returns `None` if one has no spec, which the API
+/// server never returns.
 pub(super) fn summarise(objects: &EnsembleObjects) -> Option<Summary> {
     let driver = objects.owners.last().map_or(DriverKind::StatefulSet, |owner| owner.driver);
     let mut sets = objects.sets.iter().map(|set| summarise_set(set, driver));
@@ -113,8 +121,8 @@ fn empty_summary() -> Summary {
     }
 }
 
-/// Merges two role groups. Members are identified by ID, which groups must not share. The operator gives all groups the same ports and
-/// update strategy.
+/// Merges two role groups. Members are identified by ID, which groups must not share. The operator
+/// gives all groups the same ports and update strategy.
 fn merge(mut total: Summary, set: Summary) -> Summary {
     let used_ids: Vec<MyId> = total.members.iter().map(|member| member.myid).collect();
     total.members.extend(set.members.into_iter().filter(|member| !used_ids.contains(&member.myid)));
@@ -129,8 +137,13 @@ fn merge(mut total: Summary, set: Summary) -> Summary {
         rolling_out: total.rolling_out || set.rolling_out,
         outdated: total.outdated.saturating_add(set.outdated),
         rollout_blocker: total.rollout_blocker.or(set.rollout_blocker),
-        volumes_deleted_on_scale_by: total.volumes_deleted_on_scale_by.or(set.volumes_deleted_on_scale_by),
-        stopped: total.stopped.zip(set.stopped).map(|(total, set)| Stopped { members: total.members.saturating_add(set.members), ..total }),
+        volumes_deleted_on_scale_by: total
+            .volumes_deleted_on_scale_by
+            .or(set.volumes_deleted_on_scale_by),
+        stopped: total.stopped.zip(set.stopped).map(|(total, set)| Stopped {
+            members: total.members.saturating_add(set.members),
+            ..total
+        }),
         ..total
     }
 }
@@ -159,18 +172,24 @@ fn summarise_set(objects: &StatefulSetObjects, driver: DriverKind) -> Option<Sum
         colocated: colocated::applications(set, container),
         members,
         spare_volumes: members::spare_volumes(objects, spec),
-        volumes_deleted_by: deletes_volumes(spec, |policy| policy.when_deleted.as_deref()).then(title),
-        volumes_deleted_on_scale_by: deletes_volumes(spec, |policy| policy.when_scaled.as_deref()).then(title),
+        volumes_deleted_by: deletes_volumes(spec, |policy| policy.when_deleted.as_deref())
+            .then(title),
+        volumes_deleted_on_scale_by: deletes_volumes(spec, |policy| policy.when_scaled.as_deref())
+            .then(title),
         stopped: stopped::stopped(objects, spec),
         super_secret: layout::super_secret(set),
         events: objects.events.clone(),
     })
 }
 
-/// Returns the container with evidence of ZooKeeper. Falls back to the first one, for a StatefulSet recognised only by its custom resource.
+/// Returns the container with evidence of ZooKeeper. Falls back to the first one, for a StatefulSet
+/// recognised only by its custom resource.
 pub(crate) fn server_container(set: &StatefulSet) -> Option<&Container> {
     let containers = set.spec.as_ref()?.template.spec.as_ref().map(|pod| &pod.containers)?;
-    recognise(set).or_else(|| candidate_evidence(set)).and_then(|(_, container)| container).or(containers.first())
+    recognise(set)
+        .or_else(|| candidate_evidence(set))
+        .and_then(|(_, container)| container)
+        .or(containers.first())
 }
 
 /// Returns the image of the ZooKeeper container in the template.
@@ -187,28 +206,37 @@ fn count(number: Option<i32>) -> u16 {
     number.and_then(|n| u16::try_from(n).ok()).unwrap_or_default()
 }
 
-/// Checks `whenDeleted` or `whenScaled` of `persistentVolumeClaimRetentionPolicy`. Without a policy, claims are retained.
+/// Checks `whenDeleted` or `whenScaled` of `persistentVolumeClaimRetentionPolicy`. Without a
+/// policy, claims are retained.
 fn deletes_volumes(spec: &StatefulSetSpec, when: fn(&Retention) -> Option<&str>) -> bool {
     spec.persistent_volume_claim_retention_policy.as_ref().and_then(when) == Some("Delete")
 }
 
-/// Returns whether the controller hasn't observed the latest generation, or the current and update revisions differ.
+/// Returns whether the controller hasn't observed the latest generation, or the current and update
+/// revisions differ.
 ///
-/// Revisions are ignored with `OnDelete`: the controller then replaces no pods and never advances `currentRevision`, even when every pod is
-/// updated.
+/// Revisions are ignored with `OnDelete`: the controller then replaces no pods and never advances
+/// `currentRevision`, even when every pod is updated.
 fn is_rolling_out(set: &StatefulSet) -> bool {
     let empty = StatefulSetStatus::default();
     let status = set.status.as_ref().unwrap_or(&empty);
-    let differs =
-        status.update_revision.is_some() && status.current_revision.is_some() && status.update_revision != status.current_revision;
+    let differs = status.update_revision.is_some()
+        && status.current_revision.is_some()
+        && status.update_revision != status.current_revision;
     is_generation_unobserved(set) || differs && !is_on_delete(set)
 }
 
 /// Counts the pods created from an older template.
 fn count_outdated(set: &StatefulSet, members: &[ObservedMember]) -> u16 {
-    let Some(newest) = set.status.as_ref().and_then(|status| status.update_revision.as_ref()) else { return 0 };
+    let Some(newest) = set.status.as_ref().and_then(|status| status.update_revision.as_ref())
+    else {
+        return 0;
+    };
     let is_older = |member: &&ObservedMember| {
-        member.facts.as_ref().is_some_and(|facts| facts.revision.as_ref().is_some_and(|revision| revision != newest))
+        member
+            .facts
+            .as_ref()
+            .is_some_and(|facts| facts.revision.as_ref().is_some_and(|revision| revision != newest))
     };
     members.iter().filter(is_older).count() as u16
 }
@@ -218,13 +246,18 @@ fn strategy(set: &StatefulSet) -> UpdateStrategy {
     name.map(UpdateStrategy::from_name).unwrap_or_default()
 }
 
-/// Returns the setting that stops Kubernetes from replacing all pods one at a time. `maxUnavailable` takes effect only if its feature gate
-/// is on.
+/// Returns the setting that stops Kubernetes from replacing all pods one at a time.
+/// `maxUnavailable` takes effect only if its feature gate is on.
 fn rollout_blocker(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutBlocker> {
     if is_on_delete(set) {
         return Some(RolloutBlocker::OnDelete);
     }
-    let rolling = set.spec.as_ref()?.update_strategy.as_ref().and_then(|strategy| strategy.rolling_update.as_ref());
+    let rolling = set
+        .spec
+        .as_ref()?
+        .update_strategy
+        .as_ref()
+        .and_then(|strategy| strategy.rolling_update.as_ref());
     let from = count(rolling.and_then(|rolling| rolling.partition));
     let max_unavailable = match rolling.and_then(|rolling| rolling.max_unavailable.as_ref()) {
         None | Some(IntOrString::Int(..=1)) => None,
@@ -233,26 +266,39 @@ fn rollout_blocker(set: &StatefulSet, container: Option<&Container>) -> Option<R
     };
     let partition = (from > 0).then_some(RolloutBlocker::Partition { from });
     partition
-        .or(max_unavailable.map(|max_unavailable| RolloutBlocker::Parallel { at_once: max_unavailable }))
+        .or(max_unavailable
+            .map(|max_unavailable| RolloutBlocker::Parallel { at_once: max_unavailable }))
         .or(readiness_blocker(set, container))
 }
 
-/// Detects a rollout that wouldn't wait for members. Without a readiness probe a pod is Ready as soon as it runs, so Kubernetes replaces
-/// the next one within a second unless `minReadySeconds` is set.
+/// Detects a rollout that wouldn't wait for members. Without a readiness probe a pod is Ready as
+/// soon as it runs, so Kubernetes replaces the next one within a second unless `minReadySeconds` is
+/// set.
 fn readiness_blocker(set: &StatefulSet, container: Option<&Container>) -> Option<RolloutBlocker> {
     let spec = set.spec.as_ref()?;
-    let waits = container?.readiness_probe.is_some() || spec.min_ready_seconds.is_some_and(|seconds| seconds >= REJOIN_SECS);
+    let waits = container?.readiness_probe.is_some()
+        || spec.min_ready_seconds.is_some_and(|seconds| seconds >= REJOIN_SECS);
     (!waits && replicas(spec) > 1).then_some(RolloutBlocker::NoReadinessProbe)
 }
 
-/// Reads the grace period and whether Stackable's restarter is enabled. The restarter ignores StatefulSets that don't opt in.
+/// Reads the grace period and whether Stackable's restarter is enabled. The restarter ignores
+/// StatefulSets that don't opt in.
 fn membership(set: &StatefulSet) -> Membership {
-    let restarts = set.metadata.labels.as_ref().and_then(|labels| labels.get("restarter.stackable.tech/enabled"));
+    let restarts = set
+        .metadata
+        .labels
+        .as_ref()
+        .and_then(|labels| labels.get("restarter.stackable.tech/enabled"));
     let pod = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref());
     Membership {
-        grace_s: pod.and_then(|pod| pod.termination_grace_period_seconds).and_then(|seconds| u32::try_from(seconds).ok()),
+        grace_s: pod
+            .and_then(|pod| pod.termination_grace_period_seconds)
+            .and_then(|seconds| u32::try_from(seconds).ok()),
         restarts_on_list_change: restarts.is_some_and(|enabled| enabled == "true"),
-        starts_in_order: set.spec.as_ref().is_some_and(|spec| spec.pod_management_policy.as_deref() == Some("OrderedReady")),
+        starts_in_order: set
+            .spec
+            .as_ref()
+            .is_some_and(|spec| spec.pod_management_policy.as_deref() == Some("OrderedReady")),
     }
 }
 
@@ -262,7 +308,9 @@ pub(crate) fn is_on_delete(set: &StatefulSet) -> bool {
 
 pub(crate) fn is_generation_unobserved(set: &StatefulSet) -> bool {
     let observed = set.status.as_ref().and_then(|status| status.observed_generation);
-    set.metadata.generation.is_some_and(|generation| observed.is_none_or(|observed| observed < generation))
+    set.metadata
+        .generation
+        .is_some_and(|generation| observed.is_none_or(|observed| observed < generation))
 }
 
 fn ports(container: Option<&Container>) -> impl Iterator<Item = &ContainerPort> {
@@ -270,7 +318,8 @@ fn ports(container: Option<&Container>) -> impl Iterator<Item = &ContainerPort> 
 }
 
 fn named_port(container: Option<&Container>, names: &[&str]) -> Option<u16> {
-    let mut matching = ports(container).filter(|port| port.name.as_deref().is_some_and(|name| names.contains(&name)));
+    let mut matching = ports(container)
+        .filter(|port| port.name.as_deref().is_some_and(|name| names.contains(&name)));
     matching.next().and_then(|port| u16::try_from(port.container_port).ok())
 }
 
@@ -281,7 +330,8 @@ fn has_port(container: Option<&Container>, number: u16) -> bool {
 /// Returns the client port that the container declares, or the default.
 pub fn client_port(container: Option<&Container>) -> u16 {
     let by_name = || named_port(container, &CLIENT_NAMES);
-    let by_number = || [DEFAULT_CLIENT_PORT, 2282].into_iter().find(|number| has_port(container, *number));
+    let by_number =
+        || [DEFAULT_CLIENT_PORT, 2282].into_iter().find(|number| has_port(container, *number));
     by_name().or_else(by_number).unwrap_or(DEFAULT_CLIENT_PORT)
 }
 
@@ -292,12 +342,14 @@ fn secure_port(container: &Container) -> Option<u16> {
     port.filter(|port| *port != client_port(Some(container)))
 }
 
-/// Returns the ports that may accept TLS clients. If no plaintext client port is declared, any port without another known purpose
-/// qualifies.
+/// Returns the ports that may accept TLS clients. If no plaintext client port is declared, any port
+/// without another known purpose qualifies.
 fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
     let is_other = |name: &str| OTHER_PORT_WORDS.iter().any(|word| name.contains(word));
-    let declared = ports(Some(container)).filter(|port| !port.name.as_deref().is_some_and(is_other));
-    let guessed = declared.filter_map(|port| u16::try_from(port.container_port).ok()).chain(SECURE_PORTS);
+    let declared =
+        ports(Some(container)).filter(|port| !port.name.as_deref().is_some_and(is_other));
+    let guessed =
+        declared.filter_map(|port| u16::try_from(port.container_port).ok()).chain(SECURE_PORTS);
     let client = client_port(Some(container));
     let mut ports: Vec<u16> = configured.into_iter().chain(secure_port(container)).collect();
     if !has_port(Some(container), client) {
@@ -305,7 +357,8 @@ fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
     }
     let mut candidates = Vec::new();
     for port in ports {
-        let is_taken = [client, 2888, 3888].contains(&port) || admin_port(Some(container)) == Some(port);
+        let is_taken =
+            [client, 2888, 3888].contains(&port) || admin_port(Some(container)) == Some(port);
         if !is_taken && !candidates.contains(&port) {
             candidates.push(port);
         }
@@ -314,7 +367,9 @@ fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
 }
 
 pub(super) fn admin_port(container: Option<&Container>) -> Option<u16> {
-    let is_disabled = container.is_some_and(|c| layout::variable(c, "ZOO_ADMINSERVER_ENABLED").is_some_and(|v| v == "false" || v == "no"));
+    let is_disabled = container.is_some_and(|c| {
+        layout::variable(c, "ZOO_ADMINSERVER_ENABLED").is_some_and(|v| v == "false" || v == "no")
+    });
     (!is_disabled).then(|| named_port(container, &ADMIN_NAMES).unwrap_or(DEFAULT_ADMIN_PORT))
 }
 
@@ -324,14 +379,25 @@ pub fn has_client_service(set: &StatefulSet, services: &[Arc<Service>]) -> bool 
     client_endpoint(services, container, client_port(container)).is_some()
 }
 
-/// Returns the address of the client Service. Prefers a Service with a cluster IP to a headless one, then the shortest name.
-pub(super) fn client_endpoint(services: &[Arc<Service>], container: Option<&Container>, client_port: u16) -> Option<String> {
+/// Returns the address of the client Service. Prefers a Service with a cluster IP to a headless
+/// one, then the shortest name.
+pub(super) fn client_endpoint(
+    services: &[Arc<Service>],
+    container: Option<&Container>,
+    client_port: u16,
+) -> Option<String> {
     let mut endpoints: BTreeMap<(bool, usize, &str), String> = BTreeMap::new();
     for service in services {
-        let (Some(name), Some(namespace)) = (service.metadata.name.as_deref(), service.metadata.namespace.as_deref()) else { continue };
-        let headless = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()) == Some("None");
+        let (Some(name), Some(namespace)) =
+            (service.metadata.name.as_deref(), service.metadata.namespace.as_deref())
+        else {
+            continue;
+        };
+        let headless =
+            service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()) == Some("None");
         if let Some(port) = service_port(service, container, client_port) {
-            endpoints.insert((headless, name.len(), name), format!("{name}.{namespace}.svc:{port}"));
+            endpoints
+                .insert((headless, name.len(), name), format!("{name}.{namespace}.svc:{port}"));
         }
     }
     endpoints.into_values().next()
@@ -341,12 +407,16 @@ pub(super) fn client_endpoint(services: &[Arc<Service>], container: Option<&Cont
 fn service_port(service: &Service, container: Option<&Container>, client_port: u16) -> Option<i32> {
     let targets_client_port = |target: &IntOrString| match target {
         IntOrString::Int(number) => *number == i32::from(client_port),
-        IntOrString::String(name) => {
-            ports(container).any(|port| port.name.as_ref() == Some(name) && port.container_port == i32::from(client_port))
-        }
+        IntOrString::String(name) => ports(container).any(|port| {
+            port.name.as_ref() == Some(name) && port.container_port == i32::from(client_port)
+        }),
     };
     let mut service_ports = service.spec.as_ref()?.ports.iter().flatten();
     service_ports
-        .find(|port| port.target_port.as_ref().map_or(port.port == i32::from(client_port), targets_client_port))
+        .find(|port| {
+            port.target_port
+                .as_ref()
+                .map_or(port.port == i32::from(client_port), targets_client_port)
+        })
         .map(|port| port.port)
 }

@@ -1,4 +1,5 @@
-//! Driver tests. Each fixture is a StatefulSet as the API server returns it, trimmed to what its test needs.
+//! Driver tests. Each fixture is a StatefulSet as the API server returns it, trimmed to what its
+//! test needs.
 
 use std::sync::Arc;
 
@@ -73,7 +74,10 @@ fn evidence_facts(ensemble: &ObservedEnsemble) -> Vec<&str> {
 fn relabelled(yaml: &str, value: &str) -> EnsembleObjects {
     let mut objects = fixture(yaml);
     let set = Arc::make_mut(&mut objects.sets[0].stateful_set);
-    set.metadata.labels.get_or_insert_default().insert("menagerie.dev/zookeeper".into(), value.into());
+    set.metadata
+        .labels
+        .get_or_insert_default()
+        .insert("menagerie.dev/zookeeper".into(), value.into());
     objects
 }
 
@@ -83,9 +87,17 @@ fn plain_stateful_set_is_recognised_with_evidence() {
     assert_eq!(ensemble.name.to_string(), "alpha/prod/zk-a");
     assert_eq!(
         evidence_facts(&ensemble),
-        ["image docker.io/library/zookeeper:3.9.4", "ports 2181, 2888, 3888", "env ZOO_SERVERS", "command zkServer.sh"]
+        [
+            "image docker.io/library/zookeeper:3.9.4",
+            "ports 2181, 2888, 3888",
+            "env ZOO_SERVERS",
+            "command zkServer.sh"
+        ]
     );
-    assert_eq!((ensemble.driver, ensemble.scaling, ensemble.super_secret), (DriverKind::StatefulSet, ScalingMethod::Other, None));
+    assert_eq!(
+        (ensemble.driver, ensemble.scaling, ensemble.super_secret),
+        (DriverKind::StatefulSet, ScalingMethod::Other, None)
+    );
     assert_eq!(ensemble.image.as_deref(), Some("docker.io/library/zookeeper:3.9.4"));
     assert_eq!((ensemble.replicas, ensemble.updated_replicas, ensemble.rolling_out), (3, 1, true));
 }
@@ -99,10 +111,18 @@ fn on_delete_counts_outdated_pods_without_rollout() {
     strategy.rolling_update = None;
     set.status.as_mut().unwrap().update_revision = Some("zk-a-3".into());
     let ensemble = observe_fixture(&objects).unwrap();
-    let with_revision = ensemble.members.iter().filter(|m| m.facts.as_ref().is_some_and(|facts| facts.revision.is_some())).count();
+    let with_revision = ensemble
+        .members
+        .iter()
+        .filter(|m| m.facts.as_ref().is_some_and(|facts| facts.revision.is_some()))
+        .count();
     assert_eq!((ensemble.rolling_out, usize::from(ensemble.outdated)), (false, with_revision));
     assert!(with_revision > 0);
-    assert_eq!(observe_fixture(&plain()).unwrap().outdated, 0, "pods in a rolling update don't count as outdated");
+    assert_eq!(
+        observe_fixture(&plain()).unwrap().outdated,
+        0,
+        "pods in a rolling update don't count as outdated"
+    );
 }
 
 #[test]
@@ -113,7 +133,8 @@ fn zookeeper_clients_are_not_recognised() {
 
 #[test]
 fn label_overrides_recognition() {
-    let broker = observe_fixture(&relabelled(include_str!("../fixtures/broker.yaml"), "true")).unwrap();
+    let broker =
+        observe_fixture(&relabelled(include_str!("../fixtures/broker.yaml"), "true")).unwrap();
     assert_eq!(evidence_facts(&broker), ["label menagerie.dev/zookeeper=true", "port 2181"]);
     assert_eq!(observe_fixture(&relabelled(include_str!("../fixtures/plain.yaml"), "false")), None);
 }
@@ -122,7 +143,11 @@ fn label_overrides_recognition() {
 fn unknown_controller_makes_ensemble_foreign() {
     let ensemble = observe_fixture(&fixture(include_str!("../fixtures/owned.yaml"))).unwrap();
     assert_eq!(ensemble.driver, DriverKind::Foreign);
-    let chain: Vec<_> = ensemble.chain.iter().map(|layer| (layer.kind.as_str(), layer.name.as_str(), layer.is_watched)).collect();
+    let chain: Vec<_> = ensemble
+        .chain
+        .iter()
+        .map(|layer| (layer.kind.as_str(), layer.name.as_str(), layer.is_watched))
+        .collect();
     assert_eq!(chain, [("ZookeeperCluster", "zk-op", false), ("StatefulSet", "zk-op", true)]);
     assert!(evidence_facts(&ensemble).contains(&"owner ZookeeperCluster zk-op"));
     assert_eq!(ensemble.admin_port, Some(8081));
@@ -132,8 +157,15 @@ fn unknown_controller_makes_ensemble_foreign() {
 #[test]
 fn members_match_pods_by_ordinal_and_owner() {
     let ensemble = observe_fixture(&plain()).unwrap();
-    let members: Vec<_> = ensemble.members.iter().map(|m| (m.myid, m.pod.as_str(), m.facts.as_ref().map(|f| f.uid.as_str()))).collect();
-    assert_eq!(members, [(1, "zk-a-0", Some("pod-0")), (2, "zk-a-1", None), (3, "zk-a-2", Some("pod-2"))]);
+    let members: Vec<_> = ensemble
+        .members
+        .iter()
+        .map(|m| (m.myid, m.pod.as_str(), m.facts.as_ref().map(|f| f.uid.as_str())))
+        .collect();
+    assert_eq!(
+        members,
+        [(1, "zk-a-0", Some("pod-0")), (2, "zk-a-1", None), (3, "zk-a-2", Some("pod-2"))]
+    );
     let types: Vec<_> = ensemble.members.iter().map(|m| m.peer_type).collect();
     assert_eq!(types, [PeerType::Participant, PeerType::Participant, PeerType::Observer]);
 }
@@ -143,7 +175,10 @@ fn surplus_pod_is_an_undesired_member() {
     let mut objects = plain();
     Arc::make_mut(&mut objects.sets[0].stateful_set).spec.as_mut().unwrap().replicas = Some(2);
     let ensemble = observe_fixture(&objects).unwrap();
-    assert_eq!(ensemble.members.iter().map(|m| m.is_desired).collect::<Vec<_>>(), [true, true, false]);
+    assert_eq!(
+        ensemble.members.iter().map(|m| m.is_desired).collect::<Vec<_>>(),
+        [true, true, false]
+    );
     assert_eq!(spare_claims(&ensemble), ["data-zk-a-3"]);
 }
 
@@ -152,7 +187,10 @@ fn running_pod_has_no_failure_reason() {
     let ensemble = observe_fixture(&plain()).unwrap();
     let facts = ensemble.members[0].facts.clone().unwrap();
     assert!(facts.ready && facts.reason.is_none() && !facts.terminating);
-    assert_eq!((facts.restarts, facts.ip.as_deref(), facts.node.as_deref()), (2, Some("10.0.0.7"), Some("node-1")));
+    assert_eq!(
+        (facts.restarts, facts.ip.as_deref(), facts.node.as_deref()),
+        (2, Some("10.0.0.7"), Some("node-1"))
+    );
     assert_eq!(facts.started_at.unwrap().format_time(), "14:00:05");
     assert_eq!(facts.revision.as_deref(), Some("zk-a-2"));
 }
@@ -168,14 +206,37 @@ fn crashing_pod_reports_last_termination() {
 fn pending_pod_reports_scheduling_or_mount_error() {
     let reason_for = |status: Value, events: Vec<KubeEvent>| {
         let mut objects = plain();
-        Arc::make_mut(&mut objects.sets[0].pods[0]).status = serde_json::from_value(status).unwrap();
+        Arc::make_mut(&mut objects.sets[0].pods[0]).status =
+            serde_json::from_value(status).unwrap();
         objects.sets[0].events = events.into_iter().map(Arc::new).collect();
-        let facts = observe_fixture(&objects).unwrap().members[0].facts.as_deref().cloned().unwrap();
+        let facts =
+            observe_fixture(&objects).unwrap().members[0].facts.as_deref().cloned().unwrap();
         (facts.reason.unwrap_or_default(), facts.message.unwrap_or_default())
     };
-    let unschedulable = serde_json::json!({"phase": "Pending", "conditions": [{"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "0/1 nodes are available"}]});
-    assert_eq!(reason_for(unschedulable, vec![]), ("Unschedulable".into(), "0/1 nodes are available".into()));
-    let creating = serde_json::json!({"phase": "Pending", "containerStatuses": [{"name": "server", "ready": false, "restartCount": 0, "image": "i", "imageID": "i", "state": {"waiting": {"reason": "ContainerCreating"}}}]});
+    let unschedulable = serde_json::json!({
+        "phase": "Pending",
+        "conditions": [{
+            "type": "PodScheduled",
+            "status": "False",
+            "reason": "Unschedulable",
+            "message": "0/1 nodes are available",
+        }],
+    });
+    assert_eq!(
+        reason_for(unschedulable, vec![]),
+        ("Unschedulable".into(), "0/1 nodes are available".into())
+    );
+    let creating = serde_json::json!({
+        "phase": "Pending",
+        "containerStatuses": [{
+            "name": "server",
+            "ready": false,
+            "restartCount": 0,
+            "image": "i",
+            "imageID": "i",
+            "state": {"waiting": {"reason": "ContainerCreating"}},
+        }],
+    });
     let at = |ms: i64| Timestamp::from_ms(1_795_442_400_000 + ms);
     let event = |reason: &str, at| KubeEvent {
         warning: true,
@@ -185,14 +246,22 @@ fn pending_pod_reports_scheduling_or_mount_error() {
         count: 1,
         at,
     };
-    assert_eq!(reason_for(creating.clone(), vec![event("FailedMount", at(5_000))]), ("FailedMount".into(), "no such volume".into()));
-    assert_eq!(reason_for(creating, vec![event("FailedMount", at(-5_000))]).0, "", "events of the previous pod are ignored");
+    assert_eq!(
+        reason_for(creating.clone(), vec![event("FailedMount", at(5_000))]),
+        ("FailedMount".into(), "no such volume".into())
+    );
+    assert_eq!(
+        reason_for(creating, vec![event("FailedMount", at(-5_000))]).0,
+        "",
+        "events of the previous pod are ignored"
+    );
 }
 
 #[test]
 fn pod_requirements_come_from_template() {
     let requirements = observe_fixture(&plain()).unwrap().requirements;
-    let tolerations: Vec<String> = requirements.tolerations.iter().map(ToString::to_string).collect();
+    let tolerations: Vec<String> =
+        requirements.tolerations.iter().map(ToString::to_string).collect();
     assert_eq!(
         (requirements.selector["disk"].as_str(), tolerations.join(", ").as_str()),
         ("ssd", "dedicated=zk:NoSchedule, *:NoExecute for 60s")
@@ -202,7 +271,11 @@ fn pod_requirements_come_from_template() {
         (Some("250m"), Some("1Gi")),
         "the request defaults to the limit"
     );
-    assert_eq!(requirements.anti_affinity, Some(AntiAffinity::RequiredHostname), "the other term selects other pods");
+    assert_eq!(
+        requirements.anti_affinity,
+        Some(AntiAffinity::RequiredHostname),
+        "the other term selects other pods"
+    );
 }
 
 fn spare_claims(ensemble: &ObservedEnsemble) -> Vec<&str> {
@@ -212,9 +285,17 @@ fn spare_claims(ensemble: &ObservedEnsemble) -> Vec<&str> {
 #[test]
 fn spare_volume_reports_pod_and_origin() {
     let mut objects = plain();
-    let at = |ms| Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(k8s_openapi::jiff::Timestamp::from_millisecond(ms).unwrap()));
+    let at = |ms| {
+        Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(
+            k8s_openapi::jiff::Timestamp::from_millisecond(ms).unwrap(),
+        ))
+    };
     Arc::make_mut(&mut objects.sets[0].stateful_set).metadata.creation_timestamp = at(2_000);
-    let last = objects.sets[0].claims.iter_mut().find(|claim| claim.metadata.name.as_deref() == Some("data-zk-a-3")).unwrap();
+    let last = objects.sets[0]
+        .claims
+        .iter_mut()
+        .find(|claim| claim.metadata.name.as_deref() == Some("data-zk-a-3"))
+        .unwrap();
     Arc::make_mut(last).metadata.creation_timestamp = at(1_000);
     let ensemble = observe_fixture(&objects).unwrap();
     let spare = &ensemble.spare_volumes[0];
@@ -225,7 +306,12 @@ fn spare_volume_reports_pod_and_origin() {
 #[test]
 fn volumes_are_matched_by_claim_name() {
     let ensemble = observe_fixture(&plain()).unwrap();
-    let volume = |i: usize| ensemble.members[i].volume.as_ref().map(|v| (v.claim.as_str(), v.phase.as_str(), v.size.as_deref()));
+    let volume = |i: usize| {
+        ensemble.members[i]
+            .volume
+            .as_ref()
+            .map(|v| (v.claim.as_str(), v.phase.as_str(), v.size.as_deref()))
+    };
     assert_eq!(volume(0), Some(("data-zk-a-0", "Bound", Some("2Gi"))));
     assert_eq!(volume(1), Some(("data-zk-a-1", "Pending", Some("1Gi"))));
     assert_eq!(volume(2), None);
@@ -247,21 +333,45 @@ fn pruning_drops_secret_env_values() {
 #[test]
 fn non_controller_owner_appears_in_chain() {
     let mut objects = plain();
-    let owner =
-        serde_json::json!([{"apiVersion": "kafka.strimzi.io/v1beta2", "kind": "Kafka", "name": "reed", "uid": "k", "controller": false}]);
-    Arc::make_mut(&mut objects.sets[0].stateful_set).metadata.owner_references = Some(serde_json::from_value(owner).unwrap());
+    let owner = serde_json::json!([{
+        "apiVersion": "kafka.strimzi.io/v1beta2",
+        "kind": "Kafka",
+        "name": "reed",
+        "uid": "k",
+        "controller": false,
+    }]);
+    Arc::make_mut(&mut objects.sets[0].stateful_set).metadata.owner_references =
+        Some(serde_json::from_value(owner).unwrap());
     let ensemble = observe_fixture(&objects).unwrap();
-    assert_eq!((ensemble.driver, ensemble.chain[0].kind.as_str(), ensemble.chain[0].name.as_str()), (DriverKind::Foreign, "Kafka", "reed"));
+    assert_eq!(
+        (ensemble.driver, ensemble.chain[0].kind.as_str(), ensemble.chain[0].name.as_str()),
+        (DriverKind::Foreign, "Kafka", "reed")
+    );
 }
 
 #[test]
 fn colocated_containers_exclude_sidecars() {
     let mut objects = plain();
-    let pod = Arc::make_mut(&mut objects.sets[0].stateful_set).spec.as_mut().unwrap().template.spec.as_mut().unwrap();
-    for (name, image) in
-        [("broker", "cp-kafka:7.9"), ("metrics", "x:1"), ("istio-proxy", "proxyv2:1"), ("tail", "fluent-bit:3"), ("catalog", "x:1")]
-    {
-        pod.containers.push(Container { name: name.into(), image: Some(image.into()), ..Container::default() });
+    let pod = Arc::make_mut(&mut objects.sets[0].stateful_set)
+        .spec
+        .as_mut()
+        .unwrap()
+        .template
+        .spec
+        .as_mut()
+        .unwrap();
+    for (name, image) in [
+        ("broker", "cp-kafka:7.9"),
+        ("metrics", "x:1"),
+        ("istio-proxy", "proxyv2:1"),
+        ("tail", "fluent-bit:3"),
+        ("catalog", "x:1"),
+    ] {
+        pod.containers.push(Container {
+            name: name.into(),
+            image: Some(image.into()),
+            ..Container::default()
+        });
     }
     assert_eq!(observe_fixture(&objects).unwrap().colocated, ["broker", "catalog"]);
 }

@@ -18,14 +18,30 @@ impl Cluster {
         self.observe_workloads(self.objects.pods.all(), now, |_| true)
     }
 
-    pub(super) fn other_workloads_named(&self, namespace: &str, name: &str, now: Timestamp) -> Vec<ObservedEnsemble> {
-        self.observe_workloads(self.objects.pods.in_namespace(namespace), now, |workload| workload == name)
+    pub(super) fn other_workloads_named(
+        &self,
+        namespace: &str,
+        name: &str,
+        now: Timestamp,
+    ) -> Vec<ObservedEnsemble> {
+        self.observe_workloads(self.objects.pods.in_namespace(namespace), now, |workload| {
+            workload == name
+        })
     }
 
-    fn observe_workloads(&self, pods: Vec<Arc<Pod>>, now: Timestamp, include: impl Fn(&str) -> bool) -> Vec<ObservedEnsemble> {
+    fn observe_workloads(
+        &self,
+        pods: Vec<Arc<Pod>>,
+        now: Timestamp,
+        include: impl Fn(&str) -> bool,
+    ) -> Vec<ObservedEnsemble> {
         let mut by_workload: BTreeMap<(String, String), Vec<Arc<Pod>>> = BTreeMap::new();
-        for pod in pods.into_iter().filter(|pod| !pod.is_in_stateful_set() && !self.awaits_adoption(pod)) {
-            if let (Some(namespace), Some(name)) = (pod.metadata.namespace.clone(), driver::workload_name(&pod)) {
+        for pod in
+            pods.into_iter().filter(|pod| !pod.is_in_stateful_set() && !self.awaits_adoption(pod))
+        {
+            if let (Some(namespace), Some(name)) =
+                (pod.metadata.namespace.clone(), driver::workload_name(&pod))
+            {
                 by_workload.entry((namespace, name)).or_default().push(pod);
             }
         }
@@ -34,8 +50,14 @@ impl Cluster {
             // Another kind of object with this name is a different ensemble.
             let is_taken = self.objects.stateful_sets.find(&namespace, &name).is_some()
                 || !self.objects.owners.find_by_name(&namespace, &name).is_empty();
-            let display_name = if is_taken { DriverKind::Foreign.qualified_name(&name) } else { name.clone() };
-            driver::observe_workload(self.name(), &self.gather_workload(&namespace, name, pods), &display_name, now)
+            let display_name =
+                if is_taken { DriverKind::Foreign.qualified_name(&name) } else { name.clone() };
+            driver::observe_workload(
+                self.name(),
+                &self.gather_workload(&namespace, name, pods),
+                &display_name,
+                now,
+            )
         });
         ensembles.collect()
     }
@@ -44,13 +66,22 @@ impl Cluster {
         let namespace_pods = self.objects.pods.in_namespace(namespace);
         let count_selected = |service: &Service| {
             let selector = service_selector(service)?;
-            let is_selected = |pod: &&Arc<Pod>| matches_labels(selector, pod.metadata.labels.as_ref());
-            pods.iter().any(|pod| is_selected(&pod)).then(|| namespace_pods.iter().filter(is_selected).count())
+            let is_selected =
+                |pod: &&Arc<Pod>| matches_labels(selector, pod.metadata.labels.as_ref());
+            pods.iter()
+                .any(|pod| is_selected(&pod))
+                .then(|| namespace_pods.iter().filter(is_selected).count())
         };
         let services = self.objects.services.in_namespace(namespace).into_iter();
-        let services = services.filter_map(|service| count_selected(&service).map(|count| (service, count))).collect();
-        let claims = pods.iter().flat_map(|pod| &pod.spec.volumes).filter_map(|volume| VolumeKind::into_claim(volume.kind.clone()));
-        let claims = claims.filter_map(|claim| self.objects.claims.find(namespace, &claim)).collect();
+        let services = services
+            .filter_map(|service| count_selected(&service).map(|count| (service, count)))
+            .collect();
+        let claims = pods
+            .iter()
+            .flat_map(|pod| &pod.spec.volumes)
+            .filter_map(|volume| VolumeKind::into_claim(volume.kind.clone()));
+        let claims =
+            claims.filter_map(|claim| self.objects.claims.find(namespace, &claim)).collect();
         let is_confirmed = pods.iter().any(|pod| self.is_confirmed_zookeeper_pod(pod));
         Workload { name, pods, claims, services, is_confirmed }
     }

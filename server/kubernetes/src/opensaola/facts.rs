@@ -1,4 +1,5 @@
-//! Facts for planning a change to an operator. The CRD and the baseline are fetched on demand; the rest comes from the cache.
+//! Facts for planning a change to an operator. The CRD and the baseline are fetched on demand; the
+//! rest comes from the cache.
 
 use k8s_openapi::{
     apiextensions_apiserver::pkg::apis::apiextensions::v1::CustomResourceDefinition,
@@ -18,10 +19,15 @@ impl Cluster {
     /// Collects the facts for planning a change to an operator with this baseline.
     pub async fn operator_facts(&self, baseline: &str) -> Result<OperatorFacts, WriteError> {
         let owners = &self.objects.owners;
-        let enabled = self.enabled_package().map(|(name, version)| EnabledPackage { name, version });
-        let is_standalone = |cluster: &&std::sync::Arc<Custom<Pravega>>| owners.ancestors(&cluster.metadata).is_empty();
+        let enabled =
+            self.enabled_package().map(|(name, version)| EnabledPackage { name, version });
+        let is_standalone = |cluster: &&std::sync::Arc<Custom<Pravega>>| {
+            owners.ancestors(&cluster.metadata).is_empty()
+        };
         let has_baseline = match &enabled {
-            Some(enabled) => self.operator_baseline_package(baseline).await?.as_ref() == Some(&enabled.name),
+            Some(enabled) => {
+                self.operator_baseline_package(baseline).await?.as_ref() == Some(&enabled.name)
+            }
             None => false,
         };
         let mut operators = self.operators();
@@ -38,16 +44,29 @@ impl Cluster {
                 .filter(is_standalone)
                 .map(|cluster| namespace_and_name(&cluster.metadata))
                 .collect(),
-            middlewares: owners.middlewares.all().iter().map(|middleware| namespace_and_name(&middleware.metadata)).collect(),
+            middlewares: owners
+                .middlewares
+                .all()
+                .iter()
+                .map(|middleware| namespace_and_name(&middleware.metadata))
+                .collect(),
             enabled,
         })
     }
 
     /// Fetches the package of an operator baseline. Returns `None` if the baseline doesn't exist.
-    async fn operator_baseline_package(&self, baseline: &str) -> Result<Option<String>, WriteError> {
-        // The Rust type is namespaced, like all custom kinds here, but `Api::all` gives the right URL for a cluster-scoped object.
+    async fn operator_baseline_package(
+        &self,
+        baseline: &str,
+    ) -> Result<Option<String>, WriteError> {
+        // The Rust type is namespaced, like all custom kinds here, but `Api::all` gives the right
+        // URL for a cluster-scoped object.
         let api: Api<Custom<MiddlewareOperatorBaseline>> = Api::all(self.client.clone());
-        let object = with_timeout(format!("MiddlewareOperatorBaseline {baseline}"), api.get_metadata_opt(baseline)).await?;
+        let object = with_timeout(
+            format!("MiddlewareOperatorBaseline {baseline}"),
+            api.get_metadata_opt(baseline),
+        )
+        .await?;
         Ok(object.and_then(|object| label(&object.metadata, PACKAGE_NAME)))
     }
 
@@ -55,18 +74,26 @@ impl Cluster {
     async fn fetch_crd_ownership(&self) -> Result<Option<InstalledCrd>, WriteError> {
         let api: Api<CustomResourceDefinition> = Api::all(self.client.clone());
         let name = format!("{}.{}", Pravega::PLURAL, Pravega::GROUP);
-        let crd = with_timeout(format!("CustomResourceDefinition {name}"), api.get_metadata_opt(&name)).await?;
+        let crd =
+            with_timeout(format!("CustomResourceDefinition {name}"), api.get_metadata_opt(&name))
+                .await?;
         Ok(crd.map(|crd| crd_ownership(&crd.metadata)))
     }
 }
 
-/// Finds the managers of `spec.versions`. The field is atomic, so the last manager to change it becomes its only owner.
+/// Finds the managers of `spec.versions`. The field is atomic, so the last manager to change it
+/// becomes its only owner.
 fn crd_ownership(meta: &ObjectMeta) -> InstalledCrd {
     let has_versions = |entry: &&ManagedFieldsEntry| {
         let fields = entry.fields_v1.as_ref().map(|fields| &fields.0);
         fields.and_then(|fields| fields.get("f:spec")?.get("f:versions")).is_some()
     };
-    let managers = meta.managed_fields.iter().flatten().filter(has_versions).filter_map(|entry| entry.manager.clone());
+    let managers = meta
+        .managed_fields
+        .iter()
+        .flatten()
+        .filter(has_versions)
+        .filter_map(|entry| entry.manager.clone());
     let mut managers: Vec<String> = managers.collect();
     managers.sort();
     managers.dedup();
@@ -84,13 +111,27 @@ mod tests {
         let meta: ObjectMeta = serde_json::from_value(json!({
             "labels": {"middleware.cn/packagename": "zookeeper-1"},
             "managedFields": [
-                {"manager": "kubectl", "operation": "Update", "fieldsV1": {"f:spec": {"f:group": {}, "f:names": {}}}},
-                {"manager": "opensaola", "operation": "Apply", "fieldsV1": {"f:spec": {"f:group": {}, "f:versions": {}}}},
+                {
+                    "manager": "kubectl",
+                    "operation": "Update",
+                    "fieldsV1": {"f:spec": {"f:group": {}, "f:names": {}}},
+                },
+                {
+                    "manager": "opensaola",
+                    "operation": "Apply",
+                    "fieldsV1": {"f:spec": {"f:group": {}, "f:versions": {}}},
+                },
                 {"manager": "kube-apiserver", "operation": "Update", "fieldsV1": {"f:status": {}}},
             ],
         }))
         .unwrap();
-        assert_eq!(crd_ownership(&meta), InstalledCrd { package: Some("zookeeper-1".into()), writers: vec!["opensaola".into()] });
-        assert_eq!(crd_ownership(&ObjectMeta::default()), InstalledCrd { package: None, writers: vec![] });
+        assert_eq!(
+            crd_ownership(&meta),
+            InstalledCrd { package: Some("zookeeper-1".into()), writers: vec!["opensaola".into()] }
+        );
+        assert_eq!(
+            crd_ownership(&ObjectMeta::default()),
+            InstalledCrd { package: None, writers: vec![] }
+        );
     }
 }

@@ -1,12 +1,14 @@
-//! The leader lock that all operators in a namespace share, whichever namespaces they watch. Operators waiting for it look ready but do
-//! nothing.
+//! The leader lock that all operators in a namespace share, whichever namespaces they watch.
+//! Operators waiting for it look ready but do nothing.
 
 use std::collections::BTreeSet;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::Api;
 use menagerie_core::error::LogError;
-use menagerie_model::{Permission, actions::create::platform::ReadyOperator, opensaola::OperatorRow};
+use menagerie_model::{
+    Permission, actions::create::platform::ReadyOperator, opensaola::OperatorRow,
+};
 
 use crate::{Cluster, write::with_timeout};
 
@@ -15,10 +17,14 @@ const LOCK: &str = "zookeeper-operator-lock";
 const GET_CONFIG_MAPS: Permission = Permission::new("get", "", "configmaps");
 
 impl Cluster {
-    /// Sets `waits_for` in namespaces with several operators. A lock that can't be read changes nothing.
+    /// Sets `waits_for` in namespaces with several operators. A lock that can't be read changes
+    /// nothing.
     pub async fn read_locks(&self, operators: &mut [OperatorRow]) {
-        let is_shared = |namespace: &String| operators.iter().filter(|row| row.namespace == *namespace).count() > 1;
-        let namespaces: BTreeSet<String> = operators.iter().map(|row| row.namespace.clone()).filter(is_shared).collect();
+        let is_shared = |namespace: &String| {
+            operators.iter().filter(|row| row.namespace == *namespace).count() > 1
+        };
+        let namespaces: BTreeSet<String> =
+            operators.iter().map(|row| row.namespace.clone()).filter(is_shared).collect();
         for namespace in namespaces {
             if let Some(pod) = self.lock_holder(&namespace).await {
                 mark_waiting(operators, &namespace, &pod);
@@ -31,27 +37,41 @@ impl Cluster {
         let mut operators = self.operators();
         self.read_locks(&mut operators).await;
         operators.retain(|row| row.is_ready && !row.baseline.is_empty() && row.waits_for.is_none());
-        operators.into_iter().map(|row| ReadyOperator { baseline: row.baseline, watches: row.watches }).collect()
+        operators
+            .into_iter()
+            .map(|row| ReadyOperator { baseline: row.baseline, watches: row.watches })
+            .collect()
     }
 
     async fn lock_holder(&self, namespace: &str) -> Option<String> {
-        if self.unreachable_since().is_some() || !self.missing_permissions(&[GET_CONFIG_MAPS], namespace).is_empty() {
+        if self.unreachable_since().is_some()
+            || !self.missing_permissions(&[GET_CONFIG_MAPS], namespace).is_empty()
+        {
             return None;
         }
         let config_maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), namespace);
         let lock = with_timeout(format!("ConfigMap {LOCK}"), config_maps.get_metadata_opt(LOCK))
             .await
             .ok_or_debug("could not read OpenSaola's lock")??;
-        lock.metadata.owner_references?.into_iter().find(|owner| owner.kind == "Pod").map(|owner| owner.name)
+        lock.metadata
+            .owner_references?
+            .into_iter()
+            .find(|owner| owner.kind == "Pod")
+            .map(|owner| owner.name)
     }
 }
 
-/// Marks the other operators of the namespace. The pod's name is its operator's, with two suffixes from the Deployment.
+/// Marks the other operators of the namespace. The pod's name is its operator's, with two suffixes
+/// from the Deployment.
 fn mark_waiting(operators: &mut [OperatorRow], namespace: &str, holding_pod: &str) {
     let name = holding_pod.rsplitn(3, '-').nth(2);
-    let holder = operators.iter().find(|row| row.namespace == namespace && Some(row.name.as_str()) == name);
+    let holder =
+        operators.iter().find(|row| row.namespace == namespace && Some(row.name.as_str()) == name);
     let Some(holder) = holder.map(OperatorRow::qualified_name) else { return };
-    for row in operators.iter_mut().filter(|row| row.namespace == namespace && row.qualified_name() != holder) {
+    for row in operators
+        .iter_mut()
+        .filter(|row| row.namespace == namespace && row.qualified_name() != holder)
+    {
         row.waits_for = Some(holder.clone());
     }
 }
@@ -63,11 +83,14 @@ mod tests {
     #[test]
     fn operators_wait_for_namespace_lock_holder() {
         let waiting = |pod: &str| {
-            let mut operators = [("a", "zk"), ("a", "zk-ha"), ("b", "other")].map(|(namespace, name)| OperatorRow {
-                namespace: namespace.into(),
-                name: name.into(),
-                ..OperatorRow::default()
-            });
+            let mut operators =
+                [("a", "zk"), ("a", "zk-ha"), ("b", "other")].map(|(namespace, name)| {
+                    OperatorRow {
+                        namespace: namespace.into(),
+                        name: name.into(),
+                        ..OperatorRow::default()
+                    }
+                });
             mark_waiting(&mut operators, "a", pod);
             operators.map(|row| row.waits_for)
         };

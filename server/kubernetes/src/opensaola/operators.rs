@@ -26,10 +26,18 @@ impl Cluster {
 
     /// Returns the actions that OpenSaola hasn't garbage-collected yet, in no particular order.
     pub fn actions(&self) -> Vec<ActionRow> {
-        self.objects.owners.platform.actions.all().iter().map(|action| action_row(self.name(), action)).collect()
+        self.objects
+            .owners
+            .platform
+            .actions
+            .all()
+            .iter()
+            .map(|action| action_row(self.name(), action))
+            .collect()
     }
 
-    /// Returns whether `actions` is complete, so that an absent action must have been garbage-collected.
+    /// Returns whether `actions` is complete, so that an absent action must have been
+    /// garbage-collected.
     pub fn are_actions_synced(&self) -> bool {
         self.objects.owners.platform.actions.status().ready
     }
@@ -60,12 +68,19 @@ fn operator_row(operator: &Custom<MiddlewareOperator>) -> OperatorRow {
     }
 }
 
-/// Returns the namespaces that the operator is configured to watch. Empty means the baseline's default, which is all of them.
+/// Returns the namespaces that the operator is configured to watch. Empty means the baseline's
+/// default, which is all of them.
 fn watched_namespaces(spec: &Value) -> Vec<String> {
-    let containers = spec.pointer("/deployment/spec/template/spec/containers").and_then(Value::as_array);
-    let variables = containers.into_iter().flatten().filter_map(|container| container.get("env")?.as_array()).flatten();
-    let mut values =
-        variables.filter(|variable| variable["name"] == WATCH_NAMESPACE_VAR).filter_map(|variable| variable.get("value")?.as_str());
+    let containers =
+        spec.pointer("/deployment/spec/template/spec/containers").and_then(Value::as_array);
+    let variables = containers
+        .into_iter()
+        .flatten()
+        .filter_map(|container| container.get("env")?.as_array())
+        .flatten();
+    let mut values = variables
+        .filter(|variable| variable["name"] == WATCH_NAMESPACE_VAR)
+        .filter_map(|variable| variable.get("value")?.as_str());
     values.next().map(parse_watch_namespaces).unwrap_or_default()
 }
 
@@ -76,7 +91,10 @@ fn failure_message(body: &Body) -> String {
     }
     let conditions = body.status["conditions"].as_array();
     let failed = conditions.into_iter().flatten().find(|condition| condition["status"] == "False");
-    failed.map(|condition| text(condition, "message")).filter(|message| !message.is_empty()).unwrap_or_else(|| text(&body.status, "reason"))
+    failed
+        .map(|condition| text(condition, "message"))
+        .filter(|message| !message.is_empty())
+        .unwrap_or_else(|| text(&body.status, "reason"))
 }
 
 fn annotation(meta: &ObjectMeta, key: &str) -> Option<String> {
@@ -99,7 +117,9 @@ fn action_row(cluster: &str, action: &Custom<MiddlewareAction>) -> ActionRow {
         baseline: text(spec, "baseline"),
         at: created_at(&action.metadata),
         state: text(status, "state"),
-        messages: steps.map(|step| format!("{}: {}", text(step, "type"), text(step, "message"))).collect(),
+        messages: steps
+            .map(|step| format!("{}: {}", text(step, "type"), text(step, "message")))
+            .collect(),
         is_collected: false,
     }
 }
@@ -117,10 +137,17 @@ mod tests {
     #[test]
     fn watched_namespaces_come_from_env() {
         let parse = |env: Value| {
-            watched_namespaces(&json!({"deployment": {"spec": {"template": {"spec": {"containers": [{"name": "x", "env": env}]}}}}}))
+            watched_namespaces(&json!({
+                "deployment": {
+                    "spec": {"template": {"spec": {"containers": [{"name": "x", "env": env}]}}},
+                },
+            }))
         };
         assert_eq!(
-            parse(json!([{"name": "TZ", "value": "UTC"}, {"name": "WATCH_NAMESPACE", "value": "orders, shop"}])),
+            parse(json!([
+                {"name": "TZ", "value": "UTC"},
+                {"name": "WATCH_NAMESPACE", "value": "orders, shop"},
+            ])),
             ["orders", "shop"]
         );
         assert!(
@@ -128,7 +155,8 @@ mod tests {
             "operators read an empty entry as all namespaces"
         );
         assert!(
-            parse(json!([{"name": "WATCH_NAMESPACE", "value": ""}])).is_empty() && watched_namespaces(&json!({})).is_empty(),
+            parse(json!([{"name": "WATCH_NAMESPACE", "value": ""}])).is_empty()
+                && watched_namespaces(&json!({})).is_empty(),
             "all namespaces"
         );
     }
@@ -137,8 +165,20 @@ mod tests {
     fn failure_is_reported_only_while_unavailable() {
         let body = |state: &str| Body {
             spec: Value::Null,
-            status: json!({"state": state, "conditions": [{"type": "Checked", "status": "True"}, {"type": "ApplyRBAC", "status": "False", "message": "no"}]}),
+            status: json!({
+                "state": state,
+                "conditions": [
+                    {"type": "Checked", "status": "True"},
+                    {"type": "ApplyRBAC", "status": "False", "message": "no"},
+                ],
+            }),
         };
-        assert_eq!((failure_message(&body("Unavailable")).as_str(), failure_message(&body("Available")).as_str()), ("no", ""));
+        assert_eq!(
+            (
+                failure_message(&body("Unavailable")).as_str(),
+                failure_message(&body("Available")).as_str()
+            ),
+            ("no", "")
+        );
     }
 }

@@ -23,7 +23,8 @@ pub struct PackageStatus {
 }
 
 impl Cluster {
-    /// Returns an ensemble's package from the cache, or `None` if the ensemble isn't a `Middleware`.
+    /// Returns an ensemble's package from the cache, or `None` if the ensemble isn't a
+    /// `Middleware`.
     pub fn ensemble_package(&self, name: &EnsembleName) -> Option<PackageStatus> {
         let middleware = self.objects.owners.middlewares.find(&name.namespace, &name.name)?;
         package_status(&middleware.metadata, &middleware.body)
@@ -38,11 +39,18 @@ impl Cluster {
 
 fn package_status(meta: &ObjectMeta, body: &Body) -> Option<PackageStatus> {
     let conditions = body.status.get("conditions").and_then(Value::as_array);
-    let mut failed = conditions.into_iter().flatten().filter(|condition| condition["type"] == "Updating" && condition["status"] == "False");
+    let mut failed = conditions
+        .into_iter()
+        .flatten()
+        .filter(|condition| condition["type"] == "Updating" && condition["status"] == "False");
     Some(PackageStatus {
         package: label(meta, PACKAGE_NAME)?,
         version: label(meta, PACKAGE_VERSION).unwrap_or_default(),
-        requested_version: meta.annotations.as_ref().and_then(|annotations| annotations.get(UPDATE)).cloned(),
+        requested_version: meta
+            .annotations
+            .as_ref()
+            .and_then(|annotations| annotations.get(UPDATE))
+            .cloned(),
         error: failed.find_map(|condition| condition["message"].as_str().map(str::to_owned)),
         resource_version: meta.resource_version.clone().unwrap_or_default(),
     })

@@ -1,4 +1,5 @@
-//! The Kubernetes permissions that each action needs. `deploy/kubernetes/act.yaml` grants exactly these; a test compares the two.
+//! The Kubernetes permissions that each action needs. `deploy/kubernetes/act.yaml` grants exactly
+//! these; a test compares the two.
 
 use std::collections::BTreeSet;
 
@@ -9,8 +10,8 @@ use menagerie_model::{
 };
 
 use crate::{
-    MANAGE_CERTIFICATES, chroots::LIST_CHROOTS, log::READ_LOG, metrics::MANAGE_SERVICE_MONITORS, namespace::GET_NAMESPACE,
-    preflight::PERMISSIONS,
+    MANAGE_CERTIFICATES, chroots::LIST_CHROOTS, log::READ_LOG, metrics::MANAGE_SERVICE_MONITORS,
+    namespace::GET_NAMESPACE, preflight::PERMISSIONS,
 };
 
 /// Reaches members to which there is no direct route.
@@ -60,8 +61,10 @@ const SCALE_PRAVEGA: &[Permission] = &[
     Permission::new("delete", "", "persistentvolumeclaims"),
 ];
 
-const SCALE_STACKABLE: &[Permission] =
-    &[Permission::new("get", STACKABLE, "zookeeperclusters"), Permission::new("patch", STACKABLE, "zookeeperclusters")];
+const SCALE_STACKABLE: &[Permission] = &[
+    Permission::new("get", STACKABLE, "zookeeperclusters"),
+    Permission::new("patch", STACKABLE, "zookeeperclusters"),
+];
 
 /// Deletes the volumes of former members, then sets the replicas, which OpenSaola passes down.
 const SCALE_OPEN_SAOLA: &[Permission] = &[
@@ -132,7 +135,10 @@ const DELETE: &[Permission] = &[
 ];
 
 /// Sets the replicas and records the previous count.
-const STOP: &[Permission] = &[Permission::new("get", "apps", "statefulsets"), Permission::new("patch", "apps", "statefulsets")];
+const STOP: &[Permission] = &[
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
+];
 
 /// Sets the image, then deletes the pods one at a time.
 const UPGRADE: &[Permission] = &[
@@ -142,8 +148,10 @@ const UPGRADE: &[Permission] = &[
 ];
 
 /// Sets the image tag of the `ZookeeperCluster`.
-const UPGRADE_PRAVEGA: &[Permission] =
-    &[Permission::new("get", PRAVEGA, "zookeeperclusters"), Permission::new("patch", PRAVEGA, "zookeeperclusters")];
+const UPGRADE_PRAVEGA: &[Permission] = &[
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters"),
+];
 
 /// Restores the previous template and settings, and replaces the pods that can't start.
 const REPAIR: &[Permission] = &[
@@ -155,8 +163,8 @@ const REPAIR: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
-/// Deletes a lost member's claim and pod. In Menagerie's layout, also records that the ensemble has formed, so that the empty member joins
-/// it.
+/// Deletes a lost member's claim and pod. In Menagerie's layout, also records that the ensemble has
+/// formed, so that the empty member joins it.
 const REPLACE: &[Permission] = &[
     Permission::new("get", "", "persistentvolumeclaims"),
     Permission::new("delete", "", "persistentvolumeclaims"),
@@ -170,9 +178,13 @@ const REPLACE_BY_OWNER: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
-/// Holds the members through the ConfigMap, and recreates their pods. Both actions also need [`EXEC`], which has a role of its own.
-const RESTORE: &[Permission] =
-    &[Permission::new("get", "", "configmaps"), Permission::new("patch", "", "configmaps"), Permission::new("delete", "", "pods")];
+/// Holds the members through the ConfigMap, and recreates their pods. Both actions also need
+/// [`EXEC`], which has a role of its own.
+const RESTORE: &[Permission] = &[
+    Permission::new("get", "", "configmaps"),
+    Permission::new("patch", "", "configmaps"),
+    Permission::new("delete", "", "pods"),
+];
 
 /// Also deletes the claims of lost members.
 const RECOVER: &[Permission] = &[
@@ -190,8 +202,9 @@ const EXPAND_VOLUMES: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
-/// Reads what the pods refer to, adds Menagerie's objects, rewrites or recreates the StatefulSet, and restarts the members.
-/// The way back has the same list, so that no adoption begins that couldn't be undone.
+/// Reads what the pods refer to, adds Menagerie's objects, rewrites or recreates the StatefulSet,
+/// and restarts the members. The way back has the same list, so that no adoption begins that
+/// couldn't be undone.
 const ADOPT: &[Permission] = &[
     Permission::new("get", "apps", "statefulsets"),
     Permission::new("patch", "apps", "statefulsets"),
@@ -216,7 +229,8 @@ const ADOPT: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
-/// Creates and deletes passwords, certificates and the TLS Service, updates the template, and recreates the pods one at a time.
+/// Creates and deletes passwords, certificates and the TLS Service, updates the template, and
+/// recreates the pods one at a time.
 const SECURITY: &[Permission] = &[
     Permission::new("get", "apps", "statefulsets"),
     Permission::new("patch", "apps", "statefulsets"),
@@ -283,13 +297,18 @@ const CONFIGURE_OPEN_SAOLA: &[Permission] = &[
 ];
 
 /// Annotates the template, which makes Kubernetes replace the pods.
-const TRIGGER: &[Permission] = &[Permission::new("get", "apps", "statefulsets"), Permission::new("patch", "apps", "statefulsets")];
+const TRIGGER: &[Permission] = &[
+    Permission::new("get", "apps", "statefulsets"),
+    Permission::new("patch", "apps", "statefulsets"),
+];
 
-const TRIGGER_PRAVEGA: &[Permission] =
-    &[Permission::new("get", PRAVEGA, "zookeeperclusters"), Permission::new("patch", PRAVEGA, "zookeeperclusters")];
+const TRIGGER_PRAVEGA: &[Permission] = &[
+    Permission::new("get", PRAVEGA, "zookeeperclusters"),
+    Permission::new("patch", PRAVEGA, "zookeeperclusters"),
+];
 
-/// Creates one action with the labels of the `Middleware`. If no operator reacts, removes the action's annotations from the
-/// `ZookeeperCluster`.
+/// Creates one action with the labels of the `Middleware`. If no operator reacts, removes the
+/// action's annotations from the `ZookeeperCluster`.
 const TRIGGER_OPEN_SAOLA: &[Permission] = &[
     Permission::new("get", "middleware.cn", "middlewares"),
     Permission::new("get", "middleware.cn", "middlewareactions"),
@@ -298,8 +317,10 @@ const TRIGGER_OPEN_SAOLA: &[Permission] = &[
     Permission::new("patch", PRAVEGA, "zookeeperclusters"),
 ];
 
-const PATCH_MIDDLEWARE: &[Permission] =
-    &[Permission::new("get", "middleware.cn", "middlewares"), Permission::new("patch", "middleware.cn", "middlewares")];
+const PATCH_MIDDLEWARE: &[Permission] = &[
+    Permission::new("get", "middleware.cn", "middlewares"),
+    Permission::new("patch", "middleware.cn", "middlewares"),
+];
 
 /// Returns the permissions needed to restart an ensemble with this method.
 pub const fn restart_permissions(method: RestartBy, driver: DriverKind) -> &'static [Permission] {
@@ -310,11 +331,13 @@ pub const fn restart_permissions(method: RestartBy, driver: DriverKind) -> &'sta
         (RestartBy::Annotation, DriverKind::OpenSaola) => PATCH_MIDDLEWARE,
         (RestartBy::Owner, DriverKind::StatefulSet | DriverKind::Stackable) => TRIGGER,
         // Blocked by another guard.
-        (RestartBy::Owner, DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) | (RestartBy::Annotation, _) => &[],
+        (RestartBy::Owner, DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant)
+        | (RestartBy::Annotation, _) => &[],
     }
 }
 
-/// Updates the template, checks whether the start script supports a log level, and recreates the pods one at a time.
+/// Updates the template, checks whether the start script supports a log level, and recreates the
+/// pods one at a time.
 const POD_TEMPLATE: &[Permission] = &[
     Permission::new("get", "apps", "statefulsets"),
     Permission::new("patch", "apps", "statefulsets"),
@@ -322,8 +345,8 @@ const POD_TEMPLATE: &[Permission] = &[
     Permission::new("delete", "", "pods"),
 ];
 
-/// Updates the custom resource; the operator replaces the pods. Menagerie deletes only an unschedulable pod, for which the controller would
-/// wait forever.
+/// Updates the custom resource; the operator replaces the pods. Menagerie deletes only an
+/// unschedulable pod, for which the controller would wait forever.
 const POD_TEMPLATE_PRAVEGA: &[Permission] = &[
     Permission::new("get", PRAVEGA, "zookeeperclusters"),
     Permission::new("patch", PRAVEGA, "zookeeperclusters"),
@@ -349,7 +372,13 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Scale, DriverKind::Pravega) => SCALE_PRAVEGA,
         (ActionKind::Scale, DriverKind::Stackable) => SCALE_STACKABLE,
         (ActionKind::Scale, DriverKind::OpenSaola) => SCALE_OPEN_SAOLA,
-        (ActionKind::Scale, DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => SCALE,
+        (
+            ActionKind::Scale,
+            DriverKind::StatefulSet
+            | DriverKind::Foreign
+            | DriverKind::Address
+            | DriverKind::Tenant,
+        ) => SCALE,
         (ActionKind::Create, DriverKind::Pravega) => CREATE_PRAVEGA,
         (ActionKind::Create, DriverKind::OpenSaola) => CREATE_OPEN_SAOLA,
         (ActionKind::Create, DriverKind::Stackable) => CREATE_STACKABLE,
@@ -357,7 +386,13 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Delete, DriverKind::Pravega) => DELETE_PRAVEGA,
         (ActionKind::Delete, DriverKind::Stackable) => DELETE_STACKABLE,
         (ActionKind::Delete, DriverKind::OpenSaola) => DELETE_OPEN_SAOLA,
-        (ActionKind::Delete, DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => DELETE,
+        (
+            ActionKind::Delete,
+            DriverKind::StatefulSet
+            | DriverKind::Foreign
+            | DriverKind::Address
+            | DriverKind::Tenant,
+        ) => DELETE,
         (ActionKind::Upgrade, DriverKind::Pravega) => UPGRADE_PRAVEGA,
         (ActionKind::Upgrade, DriverKind::StatefulSet) => UPGRADE,
         (ActionKind::Upgrade, DriverKind::OpenSaola) => PATCH_MIDDLEWARE,
@@ -367,7 +402,9 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::Repair, DriverKind::OpenSaola) => REPAIR_OPEN_SAOLA,
         (ActionKind::Repair, _) => &[],
         (ActionKind::Replace, DriverKind::StatefulSet) => REPLACE,
-        (ActionKind::Replace, DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => &[],
+        (ActionKind::Replace, DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => {
+            &[]
+        }
         (ActionKind::Replace, _) => REPLACE_BY_OWNER,
         (ActionKind::ExpandVolumes, _) => EXPAND_VOLUMES,
         (ActionKind::Restore, DriverKind::StatefulSet) => RESTORE,
@@ -389,12 +426,19 @@ pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'s
         (ActionKind::PodTemplate, DriverKind::OpenSaola) => POD_TEMPLATE_OPEN_SAOLA,
         (ActionKind::PodTemplate, DriverKind::StatefulSet) => POD_TEMPLATE,
         // Blocked by another guard.
-        (ActionKind::PodTemplate, DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => &[],
-        (ActionKind::Configure, DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant) => &[],
+        (
+            ActionKind::PodTemplate,
+            DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant,
+        ) => &[],
+        (
+            ActionKind::Configure,
+            DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant,
+        ) => &[],
     }
 }
 
-/// Manages a new ensemble's NetworkPolicy. Optional: without it, Menagerie creates the ensemble with no policy and says so.
+/// Manages a new ensemble's NetworkPolicy. Optional: without it, Menagerie creates the ensemble
+/// with no policy and says so.
 pub const MANAGE_NETWORK_POLICY: &[Permission] = &[
     Permission::new("get", "networking.k8s.io", "networkpolicies"),
     Permission::new("patch", "networking.k8s.io", "networkpolicies"),
@@ -402,7 +446,8 @@ pub const MANAGE_NETWORK_POLICY: &[Permission] = &[
     Permission::new("delete", "networking.k8s.io", "networkpolicies"),
 ];
 
-/// Locks an ensemble against other Menagerie servers during a change. Optional: without it, there is no such lock.
+/// Locks an ensemble against other Menagerie servers during a change. Optional: without it, there
+/// is no such lock.
 pub const MANAGE_LEASE: &[Permission] = &[
     Permission::new("get", "coordination.k8s.io", "leases"),
     Permission::new("create", "coordination.k8s.io", "leases"),
@@ -411,10 +456,16 @@ pub const MANAGE_LEASE: &[Permission] = &[
 
 /// Returns every permission that is checked.
 pub(super) fn all_permissions() -> BTreeSet<Permission> {
-    let for_action = |action| DriverKind::ALL.into_iter().flat_map(move |driver| required_permissions(action, driver));
-    let for_restart = |method| DriverKind::ALL.into_iter().flat_map(move |driver| restart_permissions(method, driver));
+    let for_action = |action| {
+        DriverKind::ALL.into_iter().flat_map(move |driver| required_permissions(action, driver))
+    };
+    let for_restart = |method| {
+        DriverKind::ALL.into_iter().flat_map(move |driver| restart_permissions(method, driver))
+    };
     let restarts = RestartBy::ALL.into_iter().flat_map(for_restart);
-    let others = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS, EXEC, GET_NAMESPACE].into_iter().chain(PERMISSIONS);
+    let others = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS, EXEC, GET_NAMESPACE]
+        .into_iter()
+        .chain(PERMISSIONS);
     ActionKind::ALL
         .into_iter()
         .flat_map(for_action)

@@ -1,9 +1,9 @@
-//! The two self-reviews that any Kubernetes identity may request: `SelfSubjectAccessReview` for one permission, and
-//! `SelfSubjectRulesReview` for all rules in a namespace.
+//! The two self-reviews that any Kubernetes identity may request: `SelfSubjectAccessReview` for one
+//! permission, and `SelfSubjectRulesReview` for all rules in a namespace.
 
 use k8s_openapi::api::authorization::v1::{
-    ResourceAttributes, ResourceRule, SelfSubjectAccessReview, SelfSubjectAccessReviewSpec, SelfSubjectRulesReview,
-    SelfSubjectRulesReviewSpec,
+    ResourceAttributes, ResourceRule, SelfSubjectAccessReview, SelfSubjectAccessReviewSpec,
+    SelfSubjectRulesReview, SelfSubjectRulesReviewSpec,
 };
 use kube::{Api, Client, api::PostParams};
 use menagerie_model::Permission;
@@ -12,13 +12,21 @@ use tracing::debug;
 use crate::write;
 
 /// Checks a permission in a namespace, or cluster-wide. Returns `None` if the request fails.
-pub(super) async fn is_allowed(client: &Client, permission: &Permission, namespace: Option<&str>) -> Option<bool> {
+pub(super) async fn is_allowed(
+    client: &Client,
+    permission: &Permission,
+    namespace: Option<&str>,
+) -> Option<bool> {
     let api: Api<SelfSubjectAccessReview> = Api::all(client.clone());
-    let response = send(api.create(&PostParams::default(), &access_review(permission, namespace))).await?;
+    let response =
+        send(api.create(&PostParams::default(), &access_review(permission, namespace))).await?;
     response.status.map(|status| status.allowed)
 }
 
-pub(crate) fn access_review(permission: &Permission, namespace: Option<&str>) -> SelfSubjectAccessReview {
+pub(crate) fn access_review(
+    permission: &Permission,
+    namespace: Option<&str>,
+) -> SelfSubjectAccessReview {
     let (resource, subresource) = match permission.resource.split_once('/') {
         Some((resource, subresource)) => (resource, Some(subresource.to_owned())),
         None => (&*permission.resource, None),
@@ -31,13 +39,17 @@ pub(crate) fn access_review(permission: &Permission, namespace: Option<&str>) ->
         subresource,
         ..ResourceAttributes::default()
     };
-    let spec = SelfSubjectAccessReviewSpec { resource_attributes: Some(attributes), ..SelfSubjectAccessReviewSpec::default() };
+    let spec = SelfSubjectAccessReviewSpec {
+        resource_attributes: Some(attributes),
+        ..SelfSubjectAccessReviewSpec::default()
+    };
     SelfSubjectAccessReview { spec, ..SelfSubjectAccessReview::default() }
 }
 
 pub(super) struct Rules(Vec<ResourceRule>);
 
-/// Fetches the rules of a namespace. Returns `None` if the request fails, and `Some(None)` if the API server's list is incomplete.
+/// Fetches the rules of a namespace. Returns `None` if the request fails, and `Some(None)` if the
+/// API server's list is incomplete.
 pub(super) async fn fetch_rules(client: &Client, namespace: &str) -> Option<Option<Rules>> {
     let spec = SelfSubjectRulesReviewSpec { namespace: Some(namespace.to_owned()) };
     let review = SelfSubjectRulesReview { spec, ..SelfSubjectRulesReview::default() };
@@ -49,8 +61,11 @@ pub(super) async fn fetch_rules(client: &Client, namespace: &str) -> Option<Opti
 impl Rules {
     /// Returns whether a rule grants the permission on every object of its kind.
     pub(super) fn allows(&self, permission: &Permission) -> bool {
-        let contains = |list: &Option<Vec<String>>, value: &str| list.iter().flatten().any(|item| item == "*" || item == value);
-        let covers_all_objects = |rule: &ResourceRule| rule.resource_names.iter().flatten().next().is_none();
+        let contains = |list: &Option<Vec<String>>, value: &str| {
+            list.iter().flatten().any(|item| item == "*" || item == value)
+        };
+        let covers_all_objects =
+            |rule: &ResourceRule| rule.resource_names.iter().flatten().next().is_none();
         self.0.iter().any(|rule| {
             let verb = rule.verbs.iter().any(|verb| verb == "*" || *verb == permission.verb);
             verb && contains(&rule.api_groups, &permission.group)
@@ -62,5 +77,7 @@ impl Rules {
 
 async fn send<T>(request: impl Future<Output = kube::Result<T>>) -> Option<T> {
     let response = write::with_timeout("Menagerie's permissions".into(), request).await;
-    response.inspect_err(|error| debug!(error = %error, "could not check Kubernetes permissions")).ok()
+    response
+        .inspect_err(|error| debug!(error = %error, "could not check Kubernetes permissions"))
+        .ok()
 }

@@ -1,4 +1,5 @@
-//! Gathers what decides whether a namespace admits the pods of one of Menagerie's own StatefulSets, and tries such a pod.
+//! Gathers what decides whether a namespace admits the pods of one of Menagerie's own StatefulSets,
+//! and tries such a pod.
 
 use std::collections::BTreeMap;
 
@@ -50,26 +51,45 @@ pub enum PodsChange<'a> {
 
 impl Cluster {
     /// Checks the pods and volumes of a new ensemble.
-    pub async fn check_new_pods(&self, name: &EnsembleName, spec: &CreateSpec) -> Option<Vec<Guard>> {
+    pub async fn check_new_pods(
+        &self,
+        name: &EnsembleName,
+        spec: &CreateSpec,
+    ) -> Option<Vec<Guard>> {
         self.check_admission(&name.namespace, self.new_stateful_set(name, spec).await?, None).await
     }
 
-    /// Checks the pods and volumes that a StatefulSet would have after a change. Returns `None` if that can't be told.
-    pub async fn check_changed_pods(&self, namespace: &str, name: &str, change: &PodsChange<'_>) -> Option<Vec<Guard>> {
+    /// Checks the pods and volumes that a StatefulSet would have after a change. Returns `None` if
+    /// that can't be told.
+    pub async fn check_changed_pods(
+        &self,
+        namespace: &str,
+        name: &str,
+        change: &PodsChange<'_>,
+    ) -> Option<Vec<Guard>> {
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let title = || format!("StatefulSet {name}");
         let patch = match change {
-            PodsChange::Template(object, changes) => {
-                pod_template_patch(object, &json!(try_request(title(), sets.get(name)).await?), changes)
-            }
+            PodsChange::Template(object, changes) => pod_template_patch(
+                object,
+                &json!(try_request(title(), sets.get(name)).await?),
+                changes,
+            ),
             PodsChange::Image(image) => image_patch(image),
             PodsChange::Replicas(replicas) => json!({"spec": {"replicas": replicas}}),
         };
-        let changed = try_request(title(), sets.patch(name, &patch_params(true), &Patch::Strategic(patch))).await?;
+        let changed =
+            try_request(title(), sets.patch(name, &patch_params(true), &Patch::Strategic(patch)))
+                .await?;
         self.check_admission(namespace, changed, Some(change)).await
     }
 
-    async fn check_admission(&self, namespace: &str, set: StatefulSet, change: Option<&PodsChange<'_>>) -> Option<Vec<Guard>> {
+    async fn check_admission(
+        &self,
+        namespace: &str,
+        set: StatefulSet,
+        change: Option<&PodsChange<'_>>,
+    ) -> Option<Vec<Guard>> {
         let spec = set.spec.as_ref()?;
         let template = spec.template.spec.as_ref()?;
         let (tried, quotas, limits, missing_account) = tokio::join!(
@@ -84,7 +104,11 @@ impl Cluster {
             Err(fact) => (fact, template.clone()),
         };
         let (mut quotas, mut has_other_quotas) = quotas;
-        let existing = if quotas.is_empty() { Some(Vec::new()) } else { self.existing_amounts(namespace, spec, &pod).await };
+        let existing = if quotas.is_empty() {
+            Some(Vec::new())
+        } else {
+            self.existing_amounts(namespace, spec, &pod).await
+        };
         if existing.is_none() {
             (quotas, has_other_quotas) = (Vec::new(), true);
         }
@@ -93,23 +117,38 @@ impl Cluster {
             let replicas = u16::try_from(spec.replicas?).ok()?;
             (replicas, self.new_claims(namespace, &set, replicas))
         } else {
-            // A pod that the quota refuses already doesn't keep the others from changing. A stopped ensemble tries the change on one.
-            (u16::try_from(existing.iter().filter(|amounts| amounts.contains_key("pods")).count()).ok()?.max(1), Vec::new())
+            // A pod that the quota refuses already doesn't keep the others from changing. A stopped
+            // ensemble tries the change on one.
+            (
+                u16::try_from(
+                    existing.iter().filter(|amounts| amounts.contains_key("pods")).count(),
+                )
+                .ok()?
+                .max(1),
+                Vec::new(),
+            )
         };
-        let changes_limit =
-            matches!(change, Some(PodsChange::Template(_, changes)) if changes.iter().any(|change| change.key == PodKey::CpuLimit));
+        let changes_limit = matches!(
+            change,
+            Some(PodsChange::Template(_, changes)) if changes.iter().any(|change| change.key == PodKey::CpuLimit)
+        );
         let admission = Admission {
             trial,
             replicas,
             containers: running_containers(&pod).map(container_amounts).collect(),
-            supplied_cpu_limit: if changes_limit { None } else { existing.iter().find_map(|amounts| amounts.get(CPU_LIMIT).copied()) },
+            supplied_cpu_limit: if changes_limit {
+                None
+            } else {
+                existing.iter().find_map(|amounts| amounts.get(CPU_LIMIT).copied())
+            },
             existing,
             new_claims,
             quotas,
             has_other_quotas,
             limits,
         };
-        let missing = missing_account.map(|object| Guard::blocks(PreflightFact::ObjectsMissing { objects: vec![object] }));
+        let missing = missing_account
+            .map(|object| Guard::blocks(PreflightFact::ObjectsMissing { objects: vec![object] }));
         Some(missing.into_iter().chain(admission.guards()).collect())
     }
 
@@ -118,12 +157,18 @@ impl Cluster {
         if !self.is_granted(&CREATE_PODS, namespace).await {
             return Err(AdmissionFact::PodUnchecked);
         }
-        let pod: Pod = serde_json::from_value(member_pod(set)).map_err(|_| AdmissionFact::PodUnchecked)?;
+        let pod: Pod =
+            serde_json::from_value(member_pod(set)).map_err(|_| AdmissionFact::PodUnchecked)?;
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         let params = post_params(true);
         match with_timeout("a member's pod".into(), pods.create(&params, &pod)).await {
-            Err(WriteError::Refused { message, .. }) if !is_inconclusive(&message) => Err(AdmissionFact::PodRefused { message }),
-            result => result.ok_or_debug("could not try a new pod").and_then(|admitted| admitted.spec).ok_or(AdmissionFact::PodUnchecked),
+            Err(WriteError::Refused { message, .. }) if !is_inconclusive(&message) => {
+                Err(AdmissionFact::PodRefused { message })
+            }
+            result => result
+                .ok_or_debug("could not try a new pod")
+                .and_then(|admitted| admitted.spec)
+                .ok_or(AdmissionFact::PodUnchecked),
         }
     }
 
@@ -132,23 +177,38 @@ impl Cluster {
             return None;
         }
         let api: Api<LimitRange> = Api::namespaced(self.client.clone(), namespace);
-        let ranges = try_request("the LimitRanges".into(), api.list(&ListParams::default())).await?;
+        let ranges =
+            try_request("the LimitRanges".into(), api.list(&ListParams::default())).await?;
         Some(ranges.iter().flat_map(limits_of).collect())
     }
 
     async fn missing_account(&self, namespace: &str, pod: &PodSpec) -> Option<String> {
         let name = pod.service_account_name.clone()?;
-        self.find_missing::<ServiceAccount>(namespace, &GET_SERVICE_ACCOUNTS, &[name].into()).await.pop()
+        self.find_missing::<ServiceAccount>(namespace, &GET_SERVICE_ACCOUNTS, &[name].into())
+            .await
+            .pop()
     }
 
-    /// Returns what the StatefulSet's pods count against a quota. Sidecars that the new pod isn't known to get are left out.
-    async fn existing_amounts(&self, namespace: &str, set: &StatefulSetSpec, new: &PodSpec) -> Option<Vec<Amounts>> {
+    /// Returns what the StatefulSet's pods count against a quota. Sidecars that the new pod isn't
+    /// known to get are left out.
+    async fn existing_amounts(
+        &self,
+        namespace: &str,
+        set: &StatefulSetSpec,
+        new: &PodSpec,
+    ) -> Option<Vec<Amounts>> {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
-        let params = ListParams::default().labels_from(&Selector::try_from(set.selector.clone()).ok()?);
+        let params =
+            ListParams::default().labels_from(&Selector::try_from(set.selector.clone()).ok()?);
         let mut amounts = Vec::new();
-        for pod in try_request("the members' pods".into(), pods.list(&params)).await?.into_iter().filter_map(|pod| pod.spec) {
+        for pod in try_request("the members' pods".into(), pods.list(&params))
+            .await?
+            .into_iter()
+            .filter_map(|pod| pod.spec)
+        {
             amounts.push(Amounts::from([("pods".to_owned(), Quantity::from_units(1))]));
-            let kept = running_containers(&pod).filter(|old| running_containers(new).any(|container| container.name == old.name));
+            let kept = running_containers(&pod)
+                .filter(|old| running_containers(new).any(|container| container.name == old.name));
             amounts.extend(kept.map(container_amounts));
         }
         Some(amounts)
@@ -159,8 +219,12 @@ impl Cluster {
         let mut claims = Vec::new();
         for template in claim_templates(set) {
             let prefix = template.metadata.name.as_deref().unwrap_or_default();
-            let missing =
-                (0..replicas).filter(|ordinal| self.objects.claims.find(namespace, &format!("{prefix}-{set_name}-{ordinal}")).is_none());
+            let missing = (0..replicas).filter(|ordinal| {
+                self.objects
+                    .claims
+                    .find(namespace, &format!("{prefix}-{set_name}-{ordinal}"))
+                    .is_none()
+            });
             claims.extend(missing.map(|_| claim_amounts(template)));
         }
         claims
@@ -178,25 +242,45 @@ fn member_pod(set: &StatefulSet) -> Value {
     pod["metadata"]["generateName"] = json!(format!("{name}-"));
     // Some policies refuse pods without a controller.
     let uid = set.metadata.uid.as_deref().unwrap_or("new");
-    pod["metadata"]["ownerReferences"] =
-        json!([{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": name, "uid": uid, "controller": true}]);
+    pod["metadata"]["ownerReferences"] = json!([{
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "name": name,
+        "uid": uid,
+        "controller": true,
+    }]);
     let claims = claim_templates(set).filter_map(|template| template.metadata.name.as_deref());
-    let claims = claims.map(|claim| json!({"name": claim, "persistentVolumeClaim": {"claimName": format!("{claim}-{name}-0")}}));
-    let volumes: Value = pod["spec"]["volumes"].as_array().into_iter().flatten().cloned().chain(claims).collect();
+    let claims = claims.map(|claim| {
+        json!({
+            "name": claim,
+            "persistentVolumeClaim": {"claimName": format!("{claim}-{name}-0")},
+        })
+    });
+    let volumes: Value =
+        pod["spec"]["volumes"].as_array().into_iter().flatten().cloned().chain(claims).collect();
     pod["spec"]["volumes"] = volumes;
     pod
 }
 
-/// Returns the containers that run beside each other, which includes init containers with a restart policy.
+/// Returns the containers that run beside each other, which includes init containers with a restart
+/// policy.
 fn running_containers(pod: &PodSpec) -> impl Iterator<Item = &Container> {
-    pod.containers.iter().chain(pod.init_containers.iter().flatten().filter(|init| init.restart_policy.is_some()))
+    pod.containers
+        .iter()
+        .chain(pod.init_containers.iter().flatten().filter(|init| init.restart_policy.is_some()))
 }
 
 fn container_amounts(container: &Container) -> Amounts {
-    let resources = container.resources.iter().flat_map(|resources| [("requests", &resources.requests), ("limits", &resources.limits)]);
+    let resources = container
+        .resources
+        .iter()
+        .flat_map(|resources| [("requests", &resources.requests), ("limits", &resources.limits)]);
     let mut amounts = Amounts::new();
     for (kind, quantities) in resources {
-        let parsed = quantities.iter().flatten().filter_map(|(name, text)| Some((format!("{kind}.{name}"), Quantity::parse(&text.0)?)));
+        let parsed = quantities
+            .iter()
+            .flatten()
+            .filter_map(|(name, text)| Some((format!("{kind}.{name}"), Quantity::parse(&text.0)?)));
         amounts.extend(parsed);
     }
     amounts
@@ -205,7 +289,9 @@ fn container_amounts(container: &Container) -> Amounts {
 fn claim_amounts(claim: &PersistentVolumeClaim) -> Amounts {
     let spec = claim.spec.as_ref();
     let size = spec.and_then(|spec| find(spec.resources.as_ref()?.requests.as_ref(), "storage"));
-    let class = spec.and_then(|spec| spec.storage_class_name.as_ref()).map(|class| format!("{class}.storageclass.storage.k8s.io/"));
+    let class = spec
+        .and_then(|spec| spec.storage_class_name.as_ref())
+        .map(|class| format!("{class}.storageclass.storage.k8s.io/"));
     let mut amounts = Amounts::new();
     for prefix in [String::new()].into_iter().chain(class) {
         amounts.insert(format!("{prefix}persistentvolumeclaims"), Quantity::from_units(1));
@@ -215,8 +301,10 @@ fn claim_amounts(claim: &PersistentVolumeClaim) -> Amounts {
 }
 
 fn limits_of(range: &LimitRange) -> Vec<ContainerLimit> {
-    let items = range.spec.iter().flat_map(|spec| &spec.limits).filter(|item| item.type_ == "Container");
-    let pairs = items.flat_map(|item| ["cpu", "memory", "ephemeral-storage"].map(|resource| (item, resource)));
+    let items =
+        range.spec.iter().flat_map(|spec| &spec.limits).filter(|item| item.type_ == "Container");
+    let pairs = items
+        .flat_map(|item| ["cpu", "memory", "ephemeral-storage"].map(|resource| (item, resource)));
     pairs
         .map(|(item, resource)| ContainerLimit {
             range: range.metadata.name.clone().unwrap_or_default(),

@@ -34,19 +34,25 @@ impl Cluster {
             return None;
         }
         let quotas: Api<ResourceQuota> = Api::namespaced(self.client.clone(), namespace);
-        try_request("the quotas".into(), quotas.list(&ListParams::default())).await.map(|list| list.items)
+        try_request("the quotas".into(), quotas.list(&ListParams::default()))
+            .await
+            .map(|list| list.items)
     }
 }
 
 fn is_scoped(quota: &ResourceQuota) -> bool {
-    quota.spec.as_ref().is_some_and(|spec| spec.scope_selector.is_some() || spec.scopes.as_ref().is_some_and(|scopes| !scopes.is_empty()))
+    quota.spec.as_ref().is_some_and(|spec| {
+        spec.scope_selector.is_some()
+            || spec.scopes.as_ref().is_some_and(|scopes| !scopes.is_empty())
+    })
 }
 
 fn pod_usage(quota: ResourceQuota) -> Vec<QuotaUsage> {
     usage(quota, is_pod_resource)
 }
 
-/// Returns a quota's usage of the wanted resources. Skips scoped quotas, because it is unknown which objects they count.
+/// Returns a quota's usage of the wanted resources. Skips scoped quotas, because it is unknown
+/// which objects they count.
 fn usage(quota: ResourceQuota, is_wanted: fn(&str) -> bool) -> Vec<QuotaUsage> {
     if is_scoped(&quota) {
         return Vec::new();
@@ -54,7 +60,8 @@ fn usage(quota: ResourceQuota, is_wanted: fn(&str) -> bool) -> Vec<QuotaUsage> {
     let name = quota.metadata.name.unwrap_or_default();
     let status = quota.status.unwrap_or_default();
     let used = status.used.unwrap_or_default();
-    let limits = status.hard.unwrap_or_default().into_iter().filter(|(resource, _)| is_wanted(resource));
+    let limits =
+        status.hard.unwrap_or_default().into_iter().filter(|(resource, _)| is_wanted(resource));
     limits
         .map(|(resource, hard)| {
             let used = used.get(&resource).map(|used| used.0.clone()).unwrap_or_default();
@@ -78,13 +85,29 @@ mod tests {
     #[test]
     fn only_unscoped_pod_quotas_are_read() {
         let quota = |spec: serde_json::Value| -> ResourceQuota {
-            let amounts = json!({"requests.memory": "2Gi", "persistentvolumeclaims": "3", "pods": "3"});
-            serde_json::from_value(json!({"metadata": {"name": "team"}, "spec": spec, "status": {"hard": amounts, "used": {"pods": "4"}}}))
-                .unwrap()
+            let amounts =
+                json!({"requests.memory": "2Gi", "persistentvolumeclaims": "3", "pods": "3"});
+            serde_json::from_value(json!({
+                "metadata": {"name": "team"},
+                "spec": spec,
+                "status": {"hard": amounts, "used": {"pods": "4"}},
+            }))
+            .unwrap()
         };
-        let usage = |spec| pod_usage(quota(spec)).into_iter().map(|quota| (quota.resource, quota.used, quota.hard)).collect::<Vec<_>>();
+        let usage = |spec| {
+            pod_usage(quota(spec))
+                .into_iter()
+                .map(|quota| (quota.resource, quota.used, quota.hard))
+                .collect::<Vec<_>>()
+        };
         let text = String::from;
-        assert_eq!(usage(json!({})), [(text("pods"), text("4"), text("3")), (text("requests.memory"), text(""), text("2Gi"))]);
+        assert_eq!(
+            usage(json!({})),
+            [
+                (text("pods"), text("4"), text("3")),
+                (text("requests.memory"), text(""), text("2Gi"))
+            ]
+        );
         assert_eq!(usage(json!({"scopes": ["BestEffort"]})), []);
     }
 }

@@ -1,4 +1,5 @@
-//! Checks that the Secrets, ConfigMaps and claims referenced by a pod template exist, since a pod can't start without them.
+//! Checks that the Secrets, ConfigMaps and claims referenced by a pod template exist, since a pod
+//! can't start without them.
 //!
 //! Optional references are ignored. Only the metadata of Secrets is read.
 
@@ -24,8 +25,12 @@ impl Cluster {
         let mut missing = self.find_missing::<Secret>(namespace, &GET_SECRETS, &secrets).await;
         missing.extend(self.find_missing::<ConfigMap>(namespace, &GET_CONFIG_MAPS, &maps).await);
         if self.objects.claims.status().ready {
-            let claims = pod.volumes.iter().flatten().filter_map(|volume| Some(&volume.persistent_volume_claim.as_ref()?.claim_name));
-            let absent = claims.filter(|claim| self.objects.claims.find(namespace, claim).is_none());
+            let claims =
+                pod.volumes.iter().flatten().filter_map(|volume| {
+                    Some(&volume.persistent_volume_claim.as_ref()?.claim_name)
+                });
+            let absent =
+                claims.filter(|claim| self.objects.claims.find(namespace, claim).is_none());
             missing.extend(absent.map(|claim| format!("PersistentVolumeClaim {claim}")));
         }
         missing
@@ -40,7 +45,8 @@ impl Cluster {
         if !self.missing_permissions(std::slice::from_ref(permission), namespace).is_empty() {
             return Vec::new();
         }
-        let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), namespace, &ApiResource::erase::<K>(&()));
+        let api: Api<DynamicObject> =
+            Api::namespaced_with(self.client.clone(), namespace, &ApiResource::erase::<K>(&()));
         let mut absent = Vec::new();
         for name in names {
             let object = format!("{} {name}", K::kind(&()));
@@ -70,7 +76,9 @@ pub(crate) fn required_references(pod: &PodSpec) -> (BTreeSet<String>, BTreeSet<
         if let Some(map) = &volume.config_map {
             add(false, Some(&map.name), map.optional);
         }
-        for source in volume.projected.iter().flat_map(|projected| projected.sources.iter().flatten()) {
+        for source in
+            volume.projected.iter().flat_map(|projected| projected.sources.iter().flatten())
+        {
             if let Some(secret) = &source.secret {
                 add(true, Some(&secret.name), secret.optional);
             }
@@ -83,7 +91,8 @@ pub(crate) fn required_references(pod: &PodSpec) -> (BTreeSet<String>, BTreeSet<
 }
 
 fn visit_env(container: &Container, add: &mut impl FnMut(bool, Option<&String>, Option<bool>)) {
-    for source in container.env.iter().flatten().filter_map(|variable| variable.value_from.as_ref()) {
+    for source in container.env.iter().flatten().filter_map(|variable| variable.value_from.as_ref())
+    {
         if let Some(secret) = &source.secret_key_ref {
             add(true, Some(&secret.name), secret.optional);
         }
@@ -111,22 +120,48 @@ mod tests {
     fn references_include_all_but_optional_ones() {
         let key = |name: &str| json!({"name": name, "key": "k"});
         let pod: PodSpec = serde_json::from_value(json!({
-            "containers": [{"name": "zookeeper", "env": [
-                {"name": "A", "valueFrom": {"secretKeyRef": key("s-env")}},
-                {"name": "B", "valueFrom": {"configMapKeyRef": key("m-env")}},
-                {"name": "C", "valueFrom": {"secretKeyRef": {"name": "s-optional", "key": "k", "optional": true}}},
-            ], "envFrom": [{"secretRef": {"name": "s-all"}}, {"configMapRef": {"name": "m-optional", "optional": true}}]}],
+            "containers": [{
+                "name": "zookeeper",
+                "env": [
+                    {"name": "A", "valueFrom": {"secretKeyRef": key("s-env")}},
+                    {"name": "B", "valueFrom": {"configMapKeyRef": key("m-env")}},
+                    {
+                        "name": "C",
+                        "valueFrom": {
+                            "secretKeyRef": {"name": "s-optional", "key": "k", "optional": true},
+                        },
+                    },
+                ],
+                "envFrom": [
+                    {"secretRef": {"name": "s-all"}},
+                    {"configMapRef": {"name": "m-optional", "optional": true}},
+                ],
+            }],
             "initContainers": [{"name": "init", "envFrom": [{"configMapRef": {"name": "m-init"}}]}],
             "volumes": [
                 {"name": "a", "secret": {"secretName": "s-volume"}},
                 {"name": "b", "configMap": {"name": "m-volume"}},
-                {"name": "c", "projected": {"sources": [{"secret": {"name": "s-projected"}}, {"configMap": {"name": "m-projected"}}]}},
+                {
+                    "name": "c",
+                    "projected": {
+                        "sources": [
+                            {"secret": {"name": "s-projected"}},
+                            {"configMap": {"name": "m-projected"}},
+                        ],
+                    },
+                },
                 {"name": "d", "emptyDir": {}},
             ],
         }))
         .unwrap();
         let (secrets, maps) = required_references(&pod);
-        assert_eq!(secrets.into_iter().collect::<Vec<_>>(), ["s-all", "s-env", "s-projected", "s-volume"]);
-        assert_eq!(maps.into_iter().collect::<Vec<_>>(), ["m-env", "m-init", "m-projected", "m-volume"]);
+        assert_eq!(
+            secrets.into_iter().collect::<Vec<_>>(),
+            ["s-all", "s-env", "s-projected", "s-volume"]
+        );
+        assert_eq!(
+            maps.into_iter().collect::<Vec<_>>(),
+            ["m-env", "m-init", "m-projected", "m-volume"]
+        );
     }
 }

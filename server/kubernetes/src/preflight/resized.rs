@@ -1,4 +1,5 @@
-//! Sizes that were changed on a claim or a pod but not in the StatefulSet's templates, so that new members lose them.
+//! Sizes that were changed on a claim or a pod but not in the StatefulSet's templates, so that new
+//! members lose them.
 
 use k8s_openapi::api::core::v1::{Container, PersistentVolumeClaim, Pod, PodSpec};
 use kube::Api;
@@ -13,7 +14,11 @@ use crate::{Cluster, claims::requested};
 
 impl Cluster {
     /// Returns, for each claim template, the largest of the members' claims if that was expanded.
-    pub async fn expanded_volumes(&self, observed: &ObservedEnsemble, stateful_set: &str) -> Vec<GuardFact> {
+    pub async fn expanded_volumes(
+        &self,
+        observed: &ObservedEnsemble,
+        stateful_set: &str,
+    ) -> Vec<GuardFact> {
         let namespace = &observed.name.namespace;
         let set = self.read_set(namespace, stateful_set).await;
         let templates = set.and_then(|set| set.spec?.volume_claim_templates).unwrap_or_default();
@@ -22,7 +27,9 @@ impl Cluster {
             let claims: Vec<_> = observed
                 .members
                 .iter()
-                .filter_map(|member| self.objects.claims.find(namespace, &format!("{prefix}-{}", member.pod)))
+                .filter_map(|member| {
+                    self.objects.claims.find(namespace, &format!("{prefix}-{}", member.pod))
+                })
                 .collect();
             largest_expansion(template, claims.iter().map(AsRef::as_ref))
         };
@@ -36,8 +43,14 @@ impl Cluster {
         for name in pods {
             let pod = try_request(format!("Pod {name}"), api.get_opt(name)).await.flatten();
             let Some(pod) = pod.filter(was_resized) else { continue };
-            let template = self.read_set(namespace, stateful_set_name(name)).await.and_then(|set| set.spec?.template.spec);
-            if template.zip(pod.spec).is_some_and(|(template, pod)| resources_differ(&template, &pod)) {
+            let template = self
+                .read_set(namespace, stateful_set_name(name))
+                .await
+                .and_then(|set| set.spec?.template.spec);
+            if template
+                .zip(pod.spec)
+                .is_some_and(|(template, pod)| resources_differ(&template, &pod))
+            {
                 resized.push(name.clone());
             }
         }
@@ -46,19 +59,32 @@ impl Cluster {
 }
 
 /// Compares requests, not capacities, because provisioners round up.
-fn largest_expansion<'a>(template: &PersistentVolumeClaim, claims: impl Iterator<Item = &'a PersistentVolumeClaim>) -> Option<GuardFact> {
+fn largest_expansion<'a>(
+    template: &PersistentVolumeClaim,
+    claims: impl Iterator<Item = &'a PersistentVolumeClaim>,
+) -> Option<GuardFact> {
     let request = |claim: &PersistentVolumeClaim| {
         let size = requested(claim)?;
         Some((Quantity::parse(size)?, size.to_owned()))
     };
     let (template_bytes, template) = request(template)?;
-    let ((bytes, size), claim) = claims.filter_map(|claim| request(claim).zip(claim.metadata.name.clone())).max()?;
-    (bytes > template_bytes).then_some(GuardFact::Preflight(PreflightFact::VolumeExpanded { claim, size, template }))
+    let ((bytes, size), claim) =
+        claims.filter_map(|claim| request(claim).zip(claim.metadata.name.clone())).max()?;
+    (bytes > template_bytes).then_some(GuardFact::Preflight(PreflightFact::VolumeExpanded {
+        claim,
+        size,
+        template,
+    }))
 }
 
-/// Distinguishes a resize from values set by a LimitRange or a webhook, which the next pod also gets.
+/// Distinguishes a resize from values set by a LimitRange or a webhook, which the next pod also
+/// gets.
 fn was_resized(pod: &Pod) -> bool {
-    pod.metadata.managed_fields.iter().flatten().any(|entry| entry.subresource.as_deref() == Some("resize"))
+    pod.metadata
+        .managed_fields
+        .iter()
+        .flatten()
+        .any(|entry| entry.subresource.as_deref() == Some("resize"))
 }
 
 fn resources_differ(template: &PodSpec, pod: &PodSpec) -> bool {
@@ -67,12 +93,17 @@ fn resources_differ(template: &PodSpec, pod: &PodSpec) -> bool {
         let requests = resources.requests.unwrap_or_default();
         let limits = resources.limits.unwrap_or_default();
         // A missing request defaults to the limit.
-        let request_and_limit =
-            |name: &str| [requests.get(name).or(limits.get(name)), limits.get(name)].map(|amount| Quantity::parse(&amount?.0));
+        let request_and_limit = |name: &str| {
+            [requests.get(name).or(limits.get(name)), limits.get(name)]
+                .map(|amount| Quantity::parse(&amount?.0))
+        };
         [request_and_limit("cpu"), request_and_limit("memory")]
     };
-    let differs =
-        |desired: &Container| pod.containers.iter().any(|running| running.name == desired.name && amounts(running) != amounts(desired));
+    let differs = |desired: &Container| {
+        pod.containers
+            .iter()
+            .any(|running| running.name == desired.name && amounts(running) != amounts(desired))
+    };
     template.containers.iter().any(differs)
 }
 
@@ -85,22 +116,37 @@ mod tests {
     #[test]
     fn claim_above_its_template_is_reported() {
         let claim = |size: &str| -> PersistentVolumeClaim {
-            serde_json::from_value(json!({"metadata": {"name": "data-zk-0"}, "spec": {"resources": {"requests": {"storage": size}}}}))
-                .unwrap()
+            serde_json::from_value(json!({
+                "metadata": {"name": "data-zk-0"},
+                "spec": {"resources": {"requests": {"storage": size}}},
+            }))
+            .unwrap()
         };
-        let expansion = |sizes: [&str; 2]| largest_expansion(&claim("2Gi"), sizes.map(claim).iter());
+        let expansion =
+            |sizes: [&str; 2]| largest_expansion(&claim("2Gi"), sizes.map(claim).iter());
         assert_eq!(expansion(["2048Mi", "1Gi"]), None);
-        let expected =
-            GuardFact::Preflight(PreflightFact::VolumeExpanded { claim: "data-zk-0".into(), size: "10Gi".into(), template: "2Gi".into() });
+        let expected = GuardFact::Preflight(PreflightFact::VolumeExpanded {
+            claim: "data-zk-0".into(),
+            size: "10Gi".into(),
+            template: "2Gi".into(),
+        });
         assert_eq!(expansion(["10Gi", "3Gi"]), Some(expected));
     }
 
     #[test]
     fn resources_are_compared_by_amount() {
-        let spec =
-            |resources| -> PodSpec { serde_json::from_value(json!({"containers": [{"name": "zk", "resources": resources}]})).unwrap() };
+        let spec = |resources| -> PodSpec {
+            serde_json::from_value(json!({"containers": [{"name": "zk", "resources": resources}]}))
+                .unwrap()
+        };
         let template = spec(json!({"limits": {"memory": "1Gi"}}));
-        assert!(!resources_differ(&template, &spec(json!({"requests": {"memory": "1Gi"}, "limits": {"memory": "1024Mi"}}))));
-        assert!(resources_differ(&template, &spec(json!({"requests": {"memory": "1Gi"}, "limits": {"memory": "2Gi"}}))));
+        assert!(!resources_differ(
+            &template,
+            &spec(json!({"requests": {"memory": "1Gi"}, "limits": {"memory": "1024Mi"}}))
+        ));
+        assert!(resources_differ(
+            &template,
+            &spec(json!({"requests": {"memory": "1Gi"}, "limits": {"memory": "2Gi"}}))
+        ));
     }
 }

@@ -1,4 +1,5 @@
-//! Compares the template of a running pod with the one it will be recreated from. Kubernetes stores both as ControllerRevisions.
+//! Compares the template of a running pod with the one it will be recreated from. Kubernetes stores
+//! both as ControllerRevisions.
 
 use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
 use kube::Api;
@@ -16,7 +17,8 @@ use crate::{Cluster, template_diff::diff_lines};
 const DATALESS_VOLUME_KINDS: [&str; 4] = ["configMap", "secret", "projected", "downwardAPI"];
 
 impl Cluster {
-    /// Returns how the recreated pod will differ. Returns `None` if it won't, or if the controller hasn't observed the template yet.
+    /// Returns how the recreated pod will differ. Returns `None` if it won't, or if the controller
+    /// hasn't observed the template yet.
     pub(super) async fn template_change(
         &self,
         observed: &ObservedEnsemble,
@@ -32,16 +34,27 @@ impl Cluster {
         }
         // If the revisions can't be read, report what the cached objects show.
         let from_cache = || {
-            let images = facts.image.clone().zip(observed.image.clone()).filter(|(before, after)| before != after);
-            let is_newest = set.status.as_ref().and_then(|status| status.update_revision.as_ref()) == Some(&next);
-            TemplateChange { image: if is_newest { images } else { None }, ..TemplateChange::default() }
+            let images = facts
+                .image
+                .clone()
+                .zip(observed.image.clone())
+                .filter(|(before, after)| before != after);
+            let is_newest = set.status.as_ref().and_then(|status| status.update_revision.as_ref())
+                == Some(&next);
+            TemplateChange {
+                image: if is_newest { images } else { None },
+                ..TemplateChange::default()
+            }
         };
         if !self.missing_permissions(&[GET_REVISIONS], namespace).is_empty() {
             return Some(from_cache());
         }
         let revisions: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
         let read = async |name: &str| {
-            let revision = try_request(format!("ControllerRevision {name}"), revisions.get_opt(name)).await.flatten()?;
+            let revision =
+                try_request(format!("ControllerRevision {name}"), revisions.get_opt(name))
+                    .await
+                    .flatten()?;
             revision.data.and_then(|data| data.0.pointer("/spec/template").cloned())
         };
         match (read(current).await, read(&next).await) {
@@ -51,13 +64,17 @@ impl Cluster {
     }
 }
 
-/// Returns the revision that the StatefulSet controller will use (see its `newVersionedStatefulSetPod`).
+/// Returns the revision that the StatefulSet controller will use (see its
+/// `newVersionedStatefulSetPod`).
 ///
-/// That is the current revision for a pod below the partition or not yet reached by a rollout, and otherwise the update revision.
+/// That is the current revision for a pod below the partition or not yet reached by a rollout, and
+/// otherwise the update revision.
 fn next_revision(set: &StatefulSet, pod: &str) -> Option<String> {
     let spec = set.spec.as_ref()?;
     let status = set.status.as_ref()?;
-    if set.metadata.generation.is_some_and(|generation| status.observed_generation.is_none_or(|observed| observed < generation)) {
+    if set.metadata.generation.is_some_and(|generation| {
+        status.observed_generation.is_none_or(|observed| observed < generation)
+    }) {
         return None;
     }
     let ordinal: i32 = pod.rsplit_once('-')?.1.parse().ok()?;
@@ -70,26 +87,42 @@ fn next_revision(set: &StatefulSet, pod: &str) -> Option<String> {
     if uses_current { status.current_revision.clone() } else { status.update_revision.clone() }
 }
 
-/// Diffs two templates line by line, returning `None` if they are equal. `image` is the running pod's ZooKeeper image.
+/// Diffs two templates line by line, returning `None` if they are equal. `image` is the running
+/// pod's ZooKeeper image.
 fn diff_templates(before: &Value, after: &Value, image: Option<&str>) -> Option<TemplateChange> {
-    let lines: Vec<DiffLine> = diff_lines(before, after, |name| format!("[{name}]")).into_iter().take(TemplateChange::MAX_LINES).collect();
+    let lines: Vec<DiffLine> = diff_lines(before, after, |name| format!("[{name}]"))
+        .into_iter()
+        .take(TemplateChange::MAX_LINES)
+        .collect();
     if lines.is_empty() {
         return None;
     }
     Some(TemplateChange {
         lines,
-        image: image.and_then(|image| Some((image.to_owned(), changed_image(before, after, image)?))),
+        image: image
+            .and_then(|image| Some((image.to_owned(), changed_image(before, after, image)?))),
         volumes: data_volumes(before) != data_volumes(after),
     })
 }
 
 /// Returns the new image of the container that runs `image`, if it changes.
 fn changed_image(before: &Value, after: &Value, image: &str) -> Option<String> {
-    let containers = |template: &Value| template.pointer("/spec/containers").and_then(Value::as_array).cloned().unwrap_or_default();
+    let containers = |template: &Value| {
+        template.pointer("/spec/containers").and_then(Value::as_array).cloned().unwrap_or_default()
+    };
     let earlier = containers(before);
-    let is_origin = |container: &&Value| container["image"].as_str().is_some_and(|declared| may_stand_for(image, declared));
-    let server = earlier.iter().find(|container| container["image"] == image).or_else(|| earlier.iter().find(is_origin))?;
-    let next = containers(after).into_iter().find(|container| container["name"] == server["name"])?["image"].as_str()?.to_owned();
+    let is_origin = |container: &&Value| {
+        container["image"].as_str().is_some_and(|declared| may_stand_for(image, declared))
+    };
+    let server = earlier
+        .iter()
+        .find(|container| container["image"] == image)
+        .or_else(|| earlier.iter().find(is_origin))?;
+    let next = containers(after)
+        .into_iter()
+        .find(|container| container["name"] == server["name"])?["image"]
+        .as_str()?
+        .to_owned();
     (server["image"] != next.as_str()).then_some(next)
 }
 
@@ -99,9 +132,14 @@ fn data_volumes(template: &Value) -> Vec<Value> {
     let spec = &template["spec"];
     let volumes = array(spec, "volumes");
     let is_dataless = |name: &Value| {
-        volumes.iter().any(|volume| volume["name"] == *name && DATALESS_VOLUME_KINDS.iter().any(|kind| !volume[*kind].is_null()))
+        volumes.iter().any(|volume| {
+            volume["name"] == *name
+                && DATALESS_VOLUME_KINDS.iter().any(|kind| !volume[*kind].is_null())
+        })
     };
-    let mounts = array(spec, "containers").into_iter().flat_map(|container| array(&container, "volumeMounts"));
+    let mounts = array(spec, "containers")
+        .into_iter()
+        .flat_map(|container| array(&container, "volumeMounts"));
     let mut entries: Vec<Value> = mounts.filter(|mount| !is_dataless(&mount["name"])).collect();
     entries.extend(volumes.iter().filter(|volume| !is_dataless(&volume["name"])).cloned());
     entries
@@ -114,15 +152,33 @@ mod tests {
     use super::*;
 
     fn set(strategy: Value) -> StatefulSet {
-        let spec = json!({"serviceName": "zk", "selector": {}, "template": {}, "updateStrategy": strategy});
-        let status =
-            json!({"replicas": 3, "currentReplicas": 2, "observedGeneration": 2, "currentRevision": "old", "updateRevision": "new"});
-        serde_json::from_value(json!({"metadata": {"name": "zk", "generation": 2}, "spec": spec, "status": status})).unwrap()
+        let spec = json!({
+            "serviceName": "zk",
+            "selector": {},
+            "template": {},
+            "updateStrategy": strategy,
+        });
+        let status = json!({
+            "replicas": 3,
+            "currentReplicas": 2,
+            "observedGeneration": 2,
+            "currentRevision": "old",
+            "updateRevision": "new",
+        });
+        serde_json::from_value(
+            json!({"metadata": {"name": "zk", "generation": 2}, "spec": spec, "status": status}),
+        )
+        .unwrap()
     }
 
     #[test]
     fn next_revision_matches_the_controller() {
-        let rolling = |partition: Value| json!({"type": "RollingUpdate", "rollingUpdate": {"partition": partition}});
+        let rolling = |partition: Value| {
+            json!({
+                "type": "RollingUpdate",
+                "rollingUpdate": {"partition": partition},
+            })
+        };
         for (strategy, expected) in [
             (json!({"type": "OnDelete"}), ["new", "new", "new"]),
             (rolling(json!(null)), ["old", "old", "new"]),
@@ -130,7 +186,8 @@ mod tests {
             (rolling(json!(1)), ["old", "new", "new"]),
             (rolling(json!(3)), ["old", "old", "old"]),
         ] {
-            let revisions = ["zk-0", "zk-1", "zk-2"].map(|pod| next_revision(&set(strategy.clone()), pod).unwrap());
+            let revisions = ["zk-0", "zk-1", "zk-2"]
+                .map(|pod| next_revision(&set(strategy.clone()), pod).unwrap());
             assert_eq!(revisions, expected, "{strategy}");
         }
         let mut unobserved = set(json!({"type": "OnDelete"}));
@@ -139,14 +196,25 @@ mod tests {
     }
 
     fn template(image: &str, volume: Value, password: &str) -> Value {
-        json!({"$patch": "replace", "metadata": {"labels": {"app": "zk"}}, "spec": {
-            "containers": [
-                {"name": "exporter", "image": "exporter:1"},
-                {"name": "zookeeper", "image": image, "env": [{"name": "PASSWORD", "value": password}],
-                    "volumeMounts": [{"name": "data", "mountPath": "/data"}, {"name": "config", "mountPath": "/conf"}]},
-            ],
-            "volumes": [{"name": "config", "configMap": {"name": "zk"}}, volume],
-        }})
+        json!({
+            "$patch": "replace",
+            "metadata": {"labels": {"app": "zk"}},
+            "spec": {
+                "containers": [
+                    {"name": "exporter", "image": "exporter:1"},
+                    {
+                        "name": "zookeeper",
+                        "image": image,
+                        "env": [{"name": "PASSWORD", "value": password}],
+                        "volumeMounts": [
+                            {"name": "data", "mountPath": "/data"},
+                            {"name": "config", "mountPath": "/conf"},
+                        ],
+                    },
+                ],
+                "volumes": [{"name": "config", "configMap": {"name": "zk"}}, volume],
+            },
+        })
     }
 
     #[test]
@@ -155,17 +223,40 @@ mod tests {
         let before = template("zookeeper:3.8.4", scratch(), "alpha");
         assert_eq!(diff_templates(&before, &before.clone(), None), None);
 
-        let upgraded = diff_templates(&before, &template("zookeeper:3.9.4", scratch(), "alpha"), Some("zookeeper:3.8.4")).unwrap();
+        let upgraded = diff_templates(
+            &before,
+            &template("zookeeper:3.9.4", scratch(), "alpha"),
+            Some("zookeeper:3.8.4"),
+        )
+        .unwrap();
         assert_eq!(upgraded.image, Some(("zookeeper:3.8.4".into(), "zookeeper:3.9.4".into())));
         let path = "spec.containers[zookeeper].image";
-        let lines = [DiffLine::Removed(format!("{path}: zookeeper:3.8.4")), DiffLine::Added(format!("{path}: zookeeper:3.9.4"))];
+        let lines = [
+            DiffLine::Removed(format!("{path}: zookeeper:3.8.4")),
+            DiffLine::Added(format!("{path}: zookeeper:3.9.4")),
+        ];
         assert_eq!((&upgraded.lines[..], upgraded.volumes), (&lines[..], false));
 
-        let moved =
-            diff_templates(&before, &template("zookeeper:3.8.4", json!({"name": "scratch", "hostPath": {"path": "/x"}}), "alpha"), None);
+        let moved = diff_templates(
+            &before,
+            &template(
+                "zookeeper:3.8.4",
+                json!({"name": "scratch", "hostPath": {"path": "/x"}}),
+                "alpha",
+            ),
+            None,
+        );
         assert!(moved.unwrap().volumes);
-        let secret = diff_templates(&before, &template("zookeeper:3.8.4", scratch(), "beta"), Some("zookeeper:3.8.4")).unwrap();
+        let secret = diff_templates(
+            &before,
+            &template("zookeeper:3.8.4", scratch(), "beta"),
+            Some("zookeeper:3.8.4"),
+        )
+        .unwrap();
         assert_eq!((secret.image.clone(), secret.volumes, secret.lines.len()), (None, false, 2));
-        assert!(!format!("{secret:?}").contains("alpha") && !format!("{secret:?}").contains("beta"), "{secret:?}");
+        assert!(
+            !format!("{secret:?}").contains("alpha") && !format!("{secret:?}").contains("beta"),
+            "{secret:?}"
+        );
     }
 }

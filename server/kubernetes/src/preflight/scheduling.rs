@@ -1,5 +1,5 @@
-//! Determines where a recreated pod can be scheduled, given its template, its volumes and the other members, and which pods must be Ready
-//! first.
+//! Determines where a recreated pod can be scheduled, given its template, its volumes and the other
+//! members, and which pods must be Ready first.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,11 @@ use crate::Cluster;
 
 impl Cluster {
     /// Returns the node affinity of each of the pod's volumes.
-    pub(super) async fn volume_affinities(&self, set: &SetContext<'_>, pod: &str) -> Vec<NodeTerms> {
+    pub(super) async fn volume_affinities(
+        &self,
+        set: &SetContext<'_>,
+        pod: &str,
+    ) -> Vec<NodeTerms> {
         let namespace = &set.request.observed.name.namespace;
         if !self.missing_permissions(&[GET_VOLUMES], namespace).is_empty() {
             return Vec::new();
@@ -24,11 +28,19 @@ impl Cluster {
         let volumes: Api<PersistentVolume> = Api::all(self.client.clone());
         let mut affinities = Vec::new();
         for claim in set.claims(pod) {
-            let bound = self.objects.claims.find(namespace, &claim).and_then(|claim| claim.spec.as_ref()?.volume_name.clone());
+            let bound = self
+                .objects
+                .claims
+                .find(namespace, &claim)
+                .and_then(|claim| claim.spec.as_ref()?.volume_name.clone());
             let Some(volume) = bound else { continue };
-            let object = try_request(format!("PersistentVolume {volume}"), volumes.get_opt(&volume)).await.flatten();
+            let object =
+                try_request(format!("PersistentVolume {volume}"), volumes.get_opt(&volume))
+                    .await
+                    .flatten();
             let required = object.and_then(|volume| volume.spec?.node_affinity?.required);
-            affinities.extend(required.map(|required| to_node_terms(&required.node_selector_terms)));
+            affinities
+                .extend(required.map(|required| to_node_terms(&required.node_selector_terms)));
         }
         affinities
     }
@@ -37,56 +49,98 @@ impl Cluster {
 impl SetContext<'_> {
     /// Returns the scheduling requirements of the recreated pod.
     pub(super) fn requirements(&self, pod: &str, volumes: Vec<NodeTerms>) -> PodRequirements {
-        let affinity = self.pod_spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
-        let required = affinity.and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
+        let affinity =
+            self.pod_spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
+        let required = affinity.and_then(|affinity| {
+            affinity.required_during_scheduling_ignored_during_execution.as_ref()
+        });
         // A plan that changes the affinity brings its own.
         let planned = &self.request.requirements.affinity;
         let current = required.map(|required| to_node_terms(&required.node_selector_terms));
         let keeps_current = planned.iter().all(|terms| *terms == NodeTerms::any_zone());
         let kept = if keeps_current { current } else { None };
         let node_affinity = planned.iter().cloned().chain(kept).collect();
-        let spread_by_zone = self.request.requirements.anti_affinity.and_then(AntiAffinity::required_by_zone);
-        let occupied = spread_by_zone
-            .zip(self.nodes.as_ref())
-            .map(|(by_zone, nodes)| occupied_nodes(nodes, &self.request.observed.members, pod, by_zone));
-        PodRequirements { affinity: node_affinity, volumes, occupied: occupied.unwrap_or_default(), ..self.request.requirements.clone() }
+        let spread_by_zone =
+            self.request.requirements.anti_affinity.and_then(AntiAffinity::required_by_zone);
+        let occupied = spread_by_zone.zip(self.nodes.as_ref()).map(|(by_zone, nodes)| {
+            occupied_nodes(nodes, &self.request.observed.members, pod, by_zone)
+        });
+        PodRequirements {
+            affinity: node_affinity,
+            volumes,
+            occupied: occupied.unwrap_or_default(),
+            ..self.request.requirements.clone()
+        }
     }
 
-    /// Returns the pod that would block this one's creation. Unless the policy is `Parallel`, the controller waits for all lower ordinals
-    /// to be Ready.
+    /// Returns the pod that would block this one's creation. Unless the policy is `Parallel`, the
+    /// controller waits for all lower ordinals to be Ready.
     pub(super) fn blocked_by(&self, pod: &str) -> Option<String> {
-        let in_parallel = self.stateful_set.spec.as_ref()?.pod_management_policy.as_deref() == Some("Parallel");
-        if in_parallel { None } else { unready_below(&self.request.observed.members, pod, self.request.pods) }
+        let in_parallel =
+            self.stateful_set.spec.as_ref()?.pod_management_policy.as_deref() == Some("Parallel");
+        if in_parallel {
+            None
+        } else {
+            unready_below(&self.request.observed.members, pod, self.request.pods)
+        }
     }
 
     /// Returns the pod's claims, from both the claim templates and the pod template.
     fn claims(&self, pod: &str) -> Vec<String> {
-        let templates = self.stateful_set.spec.iter().flat_map(|spec| spec.volume_claim_templates.iter().flatten());
-        let from_templates = templates.filter_map(|claim| Some(format!("{}-{pod}", claim.metadata.name.as_deref()?)));
+        let templates = self
+            .stateful_set
+            .spec
+            .iter()
+            .flat_map(|spec| spec.volume_claim_templates.iter().flatten());
+        let from_templates = templates
+            .filter_map(|claim| Some(format!("{}-{pod}", claim.metadata.name.as_deref()?)));
         let referenced =
-            self.pod_spec.volumes.iter().flatten().filter_map(|volume| Some(volume.persistent_volume_claim.as_ref()?.claim_name.clone()));
+            self.pod_spec.volumes.iter().flatten().filter_map(|volume| {
+                Some(volume.persistent_volume_claim.as_ref()?.claim_name.clone())
+            });
         from_templates.chain(referenced).collect()
     }
 }
 
-/// Returns a desired pod with a lower ordinal that isn't Ready. Ignores pods that are replaced earlier, because the operation waits for
-/// those first.
+/// Returns a desired pod with a lower ordinal that isn't Ready. Ignores pods that are replaced
+/// earlier, because the operation waits for those first.
 fn unready_below(members: &[ObservedMember], pod: &str, replaced: &[String]) -> Option<String> {
     let ordinal = members.iter().find(|member| member.pod == pod)?.ordinal;
-    let is_ready = |member: &ObservedMember| member.facts.as_ref().is_some_and(|facts| facts.ready && !facts.terminating);
-    let is_replaced_earlier =
-        |member: &ObservedMember| replaced.iter().take_while(|replaced| *replaced != pod).any(|replaced| *replaced == member.pod);
+    let is_ready = |member: &ObservedMember| {
+        member.facts.as_ref().is_some_and(|facts| facts.ready && !facts.terminating)
+    };
+    let is_replaced_earlier = |member: &ObservedMember| {
+        replaced
+            .iter()
+            .take_while(|replaced| *replaced != pod)
+            .any(|replaced| *replaced == member.pod)
+    };
     let mut below = members.iter().filter(|member| member.is_desired && member.ordinal < ordinal);
-    below.find(|member| !is_ready(member) && !is_replaced_earlier(member)).map(|member| member.pod.clone())
+    below
+        .find(|member| !is_ready(member) && !is_replaced_earlier(member))
+        .map(|member| member.pod.clone())
 }
 
 /// Returns the nodes that run another member or, with `by_zone`, share a zone with one.
-fn occupied_nodes(nodes: &[Node], members: &[ObservedMember], pod: &str, by_zone: bool) -> BTreeSet<String> {
+fn occupied_nodes(
+    nodes: &[Node],
+    members: &[ObservedMember],
+    pod: &str,
+    by_zone: bool,
+) -> BTreeSet<String> {
     let others = members.iter().filter(|member| member.pod != pod);
-    let member_nodes: BTreeSet<&str> = others.filter_map(|member| member.facts.as_ref()?.node.as_deref()).collect();
+    let member_nodes: BTreeSet<&str> =
+        others.filter_map(|member| member.facts.as_ref()?.node.as_deref()).collect();
     let hosts_member = |node: &&Node| member_nodes.contains(node.name.as_str());
-    let member_zones: BTreeSet<&String> = nodes.iter().filter(hosts_member).filter_map(Node::zone).collect();
-    let is_occupied = |node: &&Node| if by_zone { node.zone().is_some_and(|zone| member_zones.contains(zone)) } else { hosts_member(node) };
+    let member_zones: BTreeSet<&String> =
+        nodes.iter().filter(hosts_member).filter_map(Node::zone).collect();
+    let is_occupied = |node: &&Node| {
+        if by_zone {
+            node.zone().is_some_and(|zone| member_zones.contains(zone))
+        } else {
+            hosts_member(node)
+        }
+    };
     nodes.iter().filter(is_occupied).map(|node| node.name.clone()).collect()
 }
 
@@ -97,8 +151,11 @@ fn to_node_terms(selector_terms: &[NodeSelectorTerm]) -> NodeTerms {
         values: selector.values.clone().unwrap_or_default(),
     };
     let term = |term: &NodeSelectorTerm| {
-        let labels = term.match_expressions.iter().flatten().map(|selector| requirement(selector, true));
-        labels.chain(term.match_fields.iter().flatten().map(|selector| requirement(selector, false))).collect()
+        let labels =
+            term.match_expressions.iter().flatten().map(|selector| requirement(selector, true));
+        labels
+            .chain(term.match_fields.iter().flatten().map(|selector| requirement(selector, false)))
+            .collect()
     };
     NodeTerms(selector_terms.iter().map(term).collect())
 }
@@ -119,7 +176,11 @@ mod tests {
             pod: format!("zk-{ordinal}"),
             is_desired: true,
             peer_type: PeerType::Participant,
-            facts: Some(Arc::new(PodFacts { ready, node: Some(node.into()), ..PodFacts::default() })),
+            facts: Some(Arc::new(PodFacts {
+                ready,
+                node: Some(node.into()),
+                ..PodFacts::default()
+            })),
             volume: None,
             mounts: Default::default(),
             names: Default::default(),
@@ -129,8 +190,13 @@ mod tests {
     #[test]
     fn unready_lower_pod_blocks_unless_replaced_first() {
         let members = [member(0, "a", true), member(1, "b", false), member(2, "c", true)];
-        let blocker =
-            |pod: &str, replaced: &[&str]| unready_below(&members, pod, &replaced.iter().map(|pod| (*pod).to_owned()).collect::<Vec<_>>());
+        let blocker = |pod: &str, replaced: &[&str]| {
+            unready_below(
+                &members,
+                pod,
+                &replaced.iter().map(|pod| (*pod).to_owned()).collect::<Vec<_>>(),
+            )
+        };
         assert_eq!(blocker("zk-2", &["zk-2"]), Some("zk-1".into()));
         assert_eq!(blocker("zk-2", &["zk-1", "zk-2"]), None);
         assert_eq!(blocker("zk-2", &["zk-2", "zk-1"]), Some("zk-1".into()));
@@ -146,16 +212,34 @@ mod tests {
         };
         let nodes = [node("a", "1"), node("b", "1"), node("c", "2")];
         let members = [member(0, "a", true), member(1, "c", true)];
-        let occupied = |pod, by_zone| occupied_nodes(&nodes, &members, pod, by_zone).into_iter().collect::<Vec<_>>();
-        assert_eq!((occupied("zk-1", false), occupied("zk-1", true)), (vec!["a".into()], vec!["a".into(), "b".into()]));
+        let occupied = |pod, by_zone| {
+            occupied_nodes(&nodes, &members, pod, by_zone).into_iter().collect::<Vec<_>>()
+        };
+        assert_eq!(
+            (occupied("zk-1", false), occupied("zk-1", true)),
+            (vec!["a".into()], vec!["a".into(), "b".into()])
+        );
         assert_eq!(occupied("zk-0", true), ["c"]);
     }
 
     #[test]
     fn local_volume_node_terms_are_parsed() {
-        let host = json!({"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["a"]}]});
-        let field = json!({"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["b"]}]});
-        let terms = to_node_terms(&[serde_json::from_value(host).unwrap(), serde_json::from_value(field).unwrap()]);
-        assert_eq!(terms.0.iter().map(|term| term[0].label.as_deref()).collect::<Vec<_>>(), [Some("kubernetes.io/hostname"), None]);
+        let host = json!({
+            "matchExpressions": [{
+                "key": "kubernetes.io/hostname",
+                "operator": "In",
+                "values": ["a"],
+            }],
+        });
+        let field =
+            json!({"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["b"]}]});
+        let terms = to_node_terms(&[
+            serde_json::from_value(host).unwrap(),
+            serde_json::from_value(field).unwrap(),
+        ]);
+        assert_eq!(
+            terms.0.iter().map(|term| term[0].label.as_deref()).collect::<Vec<_>>(),
+            [Some("kubernetes.io/hostname"), None]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Prunes pods for the cache. Pods outside a StatefulSet are cached only if they run ZooKeeper, or might.
+//! Prunes pods for the cache. Pods outside a StatefulSet are cached only if they run ZooKeeper, or
+//! might.
 
 use k8s_openapi::api::core::v1::ContainerStateTerminated;
 
@@ -15,7 +16,9 @@ const REVISION: &str = "controller-revision-hash";
 
 impl Watched for Pod {
     fn is_relevant(&self) -> bool {
-        self.is_in_stateful_set() || driver::is_zookeeper_pod(self) || driver::is_candidate_pod(self)
+        self.is_in_stateful_set()
+            || driver::is_zookeeper_pod(self)
+            || driver::is_candidate_pod(self)
     }
 
     fn pruned(mut self) -> Self {
@@ -25,9 +28,15 @@ impl Watched for Pod {
             revision = self.metadata.labels.take().and_then(|mut labels| labels.remove(REVISION));
             self.spec.containers.iter_mut().for_each(|container| container.server = None);
         }
-        self.status.conditions.retain(|condition| condition.type_ == "PodScheduled" && condition.status == "False");
+        self.status
+            .conditions
+            .retain(|condition| condition.type_ == "PodScheduled" && condition.status == "False");
         drop_read_only_volumes(&mut self.spec);
-        self.status.container_statuses.iter_mut().chain(&mut self.status.init_container_statuses).for_each(prune_status);
+        self.status
+            .container_statuses
+            .iter_mut()
+            .chain(&mut self.status.init_container_statuses)
+            .for_each(prune_status);
         Pod { metadata: prune_metadata(self.metadata), revision, ..self }
     }
 }
@@ -36,7 +45,9 @@ impl Watched for Pod {
 fn drop_read_only_volumes(spec: &mut PodSpec) {
     spec.volumes.retain(|volume| volume.kind != VolumeKind::ReadOnly);
     for container in &mut spec.containers {
-        container.volume_mounts.retain(|mount| spec.volumes.iter().any(|volume| volume.name == mount.name));
+        container
+            .volume_mounts
+            .retain(|mount| spec.volumes.iter().any(|volume| volume.name == mount.name));
     }
 }
 
@@ -44,8 +55,15 @@ fn prune_status(status: &mut ContainerStatus) {
     for state in [&mut status.state, &mut status.last_state] {
         *state = state.take().filter(|state| **state != ContainerState::default());
         if let Some(terminated) = state.as_mut().and_then(|state| state.terminated.as_deref_mut()) {
-            let message = terminated.message.take().map(|message| message.chars().take(MAX_MESSAGE_CHARS).collect());
-            *terminated = ContainerStateTerminated { message, container_id: None, ..std::mem::take(terminated) };
+            let message = terminated
+                .message
+                .take()
+                .map(|message| message.chars().take(MAX_MESSAGE_CHARS).collect());
+            *terminated = ContainerStateTerminated {
+                message,
+                container_id: None,
+                ..std::mem::take(terminated)
+            };
         }
     }
 }

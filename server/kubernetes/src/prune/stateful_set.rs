@@ -1,15 +1,16 @@
 //! Prunes StatefulSets for the cache.
 //!
-//! Keeps the fields needed for recognition, layout, storage and scheduling. Environment variables lose their values unless they set
-//! members, ports, directories or the heap. An operator's StatefulSet also keeps the pod fields that its custom resource declares, so that
-//! drift can be detected.
+//! Keeps the fields needed for recognition, layout, storage and scheduling. Environment variables
+//! lose their values unless they set members, ports, directories or the heap. An operator's
+//! StatefulSet also keeps the pod fields that its custom resource declares, so that drift can be
+//! detected.
 
 use k8s_openapi::{
     api::{
         apps::v1::{StatefulSet, StatefulSetSpec, StatefulSetStatus},
         core::v1::{
-            Affinity, Container, EnvVar, PersistentVolumeClaim, PersistentVolumeClaimSpec, PodAntiAffinity, PodSpec, PodTemplateSpec,
-            Probe, ResourceRequirements,
+            Affinity, Container, EnvVar, PersistentVolumeClaim, PersistentVolumeClaimSpec,
+            PodAntiAffinity, PodSpec, PodTemplateSpec, Probe, ResourceRequirements,
         },
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
@@ -23,7 +24,8 @@ use crate::{
     pod::VolumeKind,
 };
 
-/// Variables whose values are cached: members, IDs, ports, directories and the heap. No known image puts secrets in them.
+/// Variables whose values are cached: members, IDs, ports, directories and the heap. No known image
+/// puts secrets in them.
 const SAFE_VARS: [&str; 13] = [
     "ZOO_SERVERS",
     "ZOO_MY_ID",
@@ -42,7 +44,11 @@ const SAFE_VARS: [&str; 13] = [
 
 impl Watched for StatefulSet {
     fn pruned(self) -> Self {
-        let template = if is_owned_by_pravega(&self.metadata) { prune_operator_template } else { prune_template };
+        let template = if is_owned_by_pravega(&self.metadata) {
+            prune_operator_template
+        } else {
+            prune_template
+        };
         StatefulSet {
             metadata: prune_metadata(self.metadata),
             spec: self.spec.map(|full| prune_spec(full, template)),
@@ -57,7 +63,10 @@ fn is_owned_by_pravega(meta: &ObjectMeta) -> bool {
     owners.any(|owner| owner.kind == Pravega::KIND && owner.api_version.starts_with(Pravega::GROUP))
 }
 
-fn prune_spec(spec: StatefulSetSpec, template: fn(PodTemplateSpec) -> PodTemplateSpec) -> StatefulSetSpec {
+fn prune_spec(
+    spec: StatefulSetSpec,
+    template: fn(PodTemplateSpec) -> PodTemplateSpec,
+) -> StatefulSetSpec {
     StatefulSetSpec {
         replicas: spec.replicas,
         min_ready_seconds: spec.min_ready_seconds,
@@ -67,7 +76,9 @@ fn prune_spec(spec: StatefulSetSpec, template: fn(PodTemplateSpec) -> PodTemplat
         pod_management_policy: spec.pod_management_policy,
         update_strategy: spec.update_strategy,
         persistent_volume_claim_retention_policy: spec.persistent_volume_claim_retention_policy,
-        volume_claim_templates: spec.volume_claim_templates.map(|claims| claims.into_iter().map(prune_claim_template).collect()),
+        volume_claim_templates: spec
+            .volume_claim_templates
+            .map(|claims| claims.into_iter().map(prune_claim_template).collect()),
         template: template(spec.template),
         ..StatefulSetSpec::default()
     }
@@ -83,9 +94,12 @@ fn prune_template(template: PodTemplateSpec) -> PodTemplateSpec {
             node_selector: pod.node_selector,
             tolerations: pod.tolerations,
             affinity: pod.affinity.and_then(prune_affinity),
-            volumes: pod
-                .volumes
-                .map(|volumes| volumes.into_iter().filter(|volume| VolumeKind::from_volume(volume) != VolumeKind::ReadOnly).collect()),
+            volumes: pod.volumes.map(|volumes| {
+                volumes
+                    .into_iter()
+                    .filter(|volume| VolumeKind::from_volume(volume) != VolumeKind::ReadOnly)
+                    .collect()
+            }),
             ..PodSpec::default()
         }),
     }
@@ -93,8 +107,12 @@ fn prune_template(template: PodTemplateSpec) -> PodTemplateSpec {
 
 /// Keeps only the required pod anti-affinity.
 fn prune_affinity(affinity: Affinity) -> Option<Affinity> {
-    let required = affinity.pod_anti_affinity?.required_during_scheduling_ignored_during_execution?;
-    let pods = PodAntiAffinity { required_during_scheduling_ignored_during_execution: Some(required), ..PodAntiAffinity::default() };
+    let required =
+        affinity.pod_anti_affinity?.required_during_scheduling_ignored_during_execution?;
+    let pods = PodAntiAffinity {
+        required_during_scheduling_ignored_during_execution: Some(required),
+        ..PodAntiAffinity::default()
+    };
     Some(Affinity { pod_anti_affinity: Some(pods), ..Affinity::default() })
 }
 
@@ -102,21 +120,34 @@ fn prune_affinity(affinity: Affinity) -> Option<Affinity> {
 fn prune_operator_template(mut full: PodTemplateSpec) -> PodTemplateSpec {
     let annotations = full.metadata.as_mut().and_then(|meta| meta.annotations.take());
     let pod = full.spec.as_ref();
-    let resources: Vec<_> = pod.iter().flat_map(|pod| &pod.containers).map(|container| container.resources.clone()).collect();
+    let resources: Vec<_> = pod
+        .iter()
+        .flat_map(|pod| &pod.containers)
+        .map(|container| container.resources.clone())
+        .collect();
     let affinity = pod.and_then(|pod| pod.affinity.clone());
     let mut pruned = prune_template(full);
     if let Some(meta) = &mut pruned.metadata {
         meta.annotations = annotations;
     }
     if let Some(pod) = &mut pruned.spec {
-        pod.affinity = affinity.map(|affinity| Affinity { pod_anti_affinity: affinity.pod_anti_affinity, ..Affinity::default() });
-        pod.containers.iter_mut().zip(resources).for_each(|(container, resources)| container.resources = resources);
+        pod.affinity = affinity.map(|affinity| Affinity {
+            pod_anti_affinity: affinity.pod_anti_affinity,
+            ..Affinity::default()
+        });
+        pod.containers
+            .iter_mut()
+            .zip(resources)
+            .for_each(|(container, resources)| container.resources = resources);
     }
     pruned
 }
 
 fn prune_claim_template(claim: PersistentVolumeClaim) -> PersistentVolumeClaim {
-    let spec = claim.spec.map(|spec| PersistentVolumeClaimSpec { resources: spec.resources, ..PersistentVolumeClaimSpec::default() });
+    let spec = claim.spec.map(|spec| PersistentVolumeClaimSpec {
+        resources: spec.resources,
+        ..PersistentVolumeClaimSpec::default()
+    });
     PersistentVolumeClaim { metadata: prune_metadata(claim.metadata), spec, status: None }
 }
 
@@ -137,11 +168,13 @@ fn prune_container(container: Container) -> Container {
     }
 }
 
-/// Keeps the CPU and memory requests and the memory limit. As in Kubernetes, a missing request defaults to the limit.
+/// Keeps the CPU and memory requests and the memory limit. As in Kubernetes, a missing request
+/// defaults to the limit.
 fn prune_resources(resources: ResourceRequirements) -> Option<ResourceRequirements> {
     let mut requests = resources.requests.unwrap_or_default();
     let limits = resources.limits.unwrap_or_default();
-    let memory_limit = limits.get_key_value("memory").map(|(name, limit)| [(name.clone(), limit.clone())].into());
+    let memory_limit =
+        limits.get_key_value("memory").map(|(name, limit)| [(name.clone(), limit.clone())].into());
     for (name, limit) in limits {
         requests.entry(name).or_insert(limit);
     }
@@ -155,7 +188,11 @@ fn prune_resources(resources: ResourceRequirements) -> Option<ResourceRequiremen
 
 /// Keeps the arguments that start ZooKeeper or list its members.
 fn prune_args(args: Vec<String>) -> Vec<String> {
-    args.into_iter().filter(|arg| COMMANDS.iter().any(|command| arg.contains(command)) || arg.contains("server.")).collect()
+    args.into_iter()
+        .filter(|arg| {
+            COMMANDS.iter().any(|command| arg.contains(command)) || arg.contains("server.")
+        })
+        .collect()
 }
 
 fn prune_env_var(variable: EnvVar) -> EnvVar {

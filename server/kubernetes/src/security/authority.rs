@@ -1,7 +1,7 @@
 //! The CA that Menagerie creates for one ensemble.
 //!
-//! The two private keys are in Secrets, and members mount only their own. The certificates are in a ConfigMap, so that renewing them needs
-//! no permission to modify Secrets.
+//! The two private keys are in Secrets, and members mount only their own. The certificates are in a
+//! ConfigMap, so that renewing them needs no permission to modify Secrets.
 
 use k8s_openapi::api::core::v1::{ConfigMap, Secret};
 use kube::{
@@ -11,7 +11,8 @@ use kube::{
 use menagerie_model::{EnsembleName, ensemble::security::CertificateSource};
 use rand::RngExt;
 use rcgen::{
-    BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair, KeyUsagePurpose,
+    BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa,
+    Issuer, KeyPair, KeyUsagePurpose,
 };
 use secrecy::ExposeSecret;
 use serde_json::{Value, json};
@@ -38,13 +39,20 @@ pub(super) fn member_key_secret(ensemble: &str) -> String {
     format!("{ensemble}-tls-key")
 }
 
-/// Signs the CA's certificate and the members'. The CA's key and name stay the same, so earlier copies of its certificate remain valid.
-pub(super) fn issue(parent: &Parent, ca_key: &KeyPair, member_key: &KeyPair) -> Result<Value, rcgen::Error> {
+/// Signs the CA's certificate and the members'. The CA's key and name stay the same, so earlier
+/// copies of its certificate remain valid.
+pub(super) fn issue(
+    parent: &Parent,
+    ca_key: &KeyPair,
+    member_key: &KeyPair,
+) -> Result<Value, rcgen::Error> {
     let now = parent.now.to_datetime();
     let params = |common_name: &str, names: Vec<String>, lifetime: Duration| {
         let mut params = CertificateParams::new(names)?;
         params.distinguished_name = DistinguishedName::new();
-        params.distinguished_name.push(DnType::OrganizationalUnitName, parent.ensemble.namespace.as_str());
+        params
+            .distinguished_name
+            .push(DnType::OrganizationalUnitName, parent.ensemble.namespace.as_str());
         params.distinguished_name.push(DnType::CommonName, common_name);
         // By default it follows from the key, and would repeat.
         params.serial_number = Some(rand::rng().random::<u64>().into());
@@ -56,10 +64,15 @@ pub(super) fn issue(parent: &Parent, ca_key: &KeyPair, member_key: &KeyPair) -> 
     ca.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     ca.key_usages = vec![KeyUsagePurpose::KeyCertSign];
     // `localhost` is for port-forwards.
-    let mut member = params(&parent.ensemble.name, [parent.dns_names(), vec!["localhost".into()]].concat(), MEMBER_LIFETIME)?;
+    let mut member = params(
+        &parent.ensemble.name,
+        [parent.dns_names(), vec!["localhost".into()]].concat(),
+        MEMBER_LIFETIME,
+    )?;
     member.is_ca = IsCa::ExplicitNoCa;
     member.key_usages = vec![KeyUsagePurpose::DigitalSignature];
-    member.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
+    member.extended_key_usages =
+        vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
     member.use_authority_key_identifier_extension = true;
     let ca_certificate = ca.self_signed(ca_key)?;
     let member_certificate = member.signed_by(member_key, &Issuer::new(ca, ca_key))?;
@@ -67,15 +80,22 @@ pub(super) fn issue(parent: &Parent, ca_key: &KeyPair, member_key: &KeyPair) -> 
 }
 
 impl Cluster {
-    pub(super) async fn create_authority(&self, parent: &Parent, dry_run: bool) -> Result<(), WriteError> {
+    pub(super) async fn create_authority(
+        &self,
+        parent: &Parent,
+        dry_run: bool,
+    ) -> Result<(), WriteError> {
         for name in key_secrets(&parent.ensemble) {
             let key = KeyPair::generate().map_err(|error| refused(&name, &error))?;
             let body = json!({"immutable": true, "stringData": {"tls.key": key.serialize_pem()}});
-            self.create_owned(parent, &ApiResource::erase::<Secret>(&()), &name, body, dry_run).await?;
+            self.create_owned(parent, &ApiResource::erase::<Secret>(&()), &name, body, dry_run)
+                .await?;
         }
         if dry_run {
             let name = CertificateSource::Menagerie.object_name(&parent.ensemble.name);
-            return self.create_owned(parent, &ApiResource::erase::<ConfigMap>(&()), &name, json!({}), true).await;
+            return self
+                .create_owned(parent, &ApiResource::erase::<ConfigMap>(&()), &name, json!({}), true)
+                .await;
         }
         self.write_certificates(parent).await
     }
@@ -94,11 +114,25 @@ impl Cluster {
         let [ca_secret, member_secret] = key_secrets(ensemble);
         let ca_key = read_key(ca_secret.clone()).await?;
         let member_key = read_key(member_secret).await?;
-        let body = json!({"data": issue(parent, &ca_key, &member_key).map_err(|error| refused(&ca_secret, &error))?});
+        let body = json!({
+            "data": issue(parent, &ca_key, &member_key).map_err(|error| refused(&ca_secret, &error))?,
+        });
         let name = CertificateSource::Menagerie.object_name(&ensemble.name);
-        self.create_owned(parent, &ApiResource::erase::<ConfigMap>(&()), &name, body.clone(), false).await?;
+        self.create_owned(
+            parent,
+            &ApiResource::erase::<ConfigMap>(&()),
+            &name,
+            body.clone(),
+            false,
+        )
+        .await?;
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &ensemble.namespace);
-        with_timeout(format!("ConfigMap {name}"), maps.patch_metadata(&name, &patch_params(false), &Patch::Merge(&body))).await.map(drop)
+        with_timeout(
+            format!("ConfigMap {name}"),
+            maps.patch_metadata(&name, &patch_params(false), &Patch::Merge(&body)),
+        )
+        .await
+        .map(drop)
     }
 }
 

@@ -32,22 +32,40 @@ type Files = BTreeMap<String, Vec<u8>>;
 
 impl Cluster {
     /// Reads the certificates of the source's CA, as PEM.
-    pub async fn read_ca(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<String>, WriteError> {
+    pub async fn read_ca(
+        &self,
+        name: &EnsembleName,
+        source: &CertificateSource,
+    ) -> Result<Option<String>, WriteError> {
         let files = self.certificate_files(name, source).await?;
         Ok(files.and_then(|mut files| String::from_utf8(files.remove("ca.crt")?).ok()))
     }
 
     /// Reads the certificates of the source's CA and the members' own, as PEM.
-    pub async fn read_ca_and_certificate(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<String>, WriteError> {
+    pub async fn read_ca_and_certificate(
+        &self,
+        name: &EnsembleName,
+        source: &CertificateSource,
+    ) -> Result<Option<String>, WriteError> {
         let Some(files) = self.certificate_files(name, source).await? else { return Ok(None) };
-        let texts: Vec<_> =
-            ["ca.crt", "tls.crt"].into_iter().filter_map(|key| files.get(key)).map(|text| String::from_utf8_lossy(text)).collect();
+        let texts: Vec<_> = ["ca.crt", "tls.crt"]
+            .into_iter()
+            .filter_map(|key| files.get(key))
+            .map(|text| String::from_utf8_lossy(text))
+            .collect();
         Ok(Some(texts.join("\n")))
     }
 
     /// Returns when the members' certificate is valid, or `None` if there is no readable one.
-    pub async fn certificate_validity(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<Validity>, WriteError> {
-        Ok(self.certificate_files(name, source).await?.and_then(|files| validity(certificates(&files, "tls.crt").ok()?.first()?)))
+    pub async fn certificate_validity(
+        &self,
+        name: &EnsembleName,
+        source: &CertificateSource,
+    ) -> Result<Option<Validity>, WriteError> {
+        Ok(self
+            .certificate_files(name, source)
+            .await?
+            .and_then(|files| validity(certificates(&files, "tls.crt").ok()?.first()?)))
     }
 
     /// Checks what can be known about a source before anything is created.
@@ -61,18 +79,27 @@ impl Cluster {
         match source {
             CertificateSource::Menagerie => Ok(None),
             CertificateSource::Issuer(_) | CertificateSource::ClusterIssuer(_) => {
-                Ok((!self.serves(&certificate_resource()).await?).then_some(SecurityFact::NoCertManager))
+                Ok((!self.serves(&certificate_resource()).await?)
+                    .then_some(SecurityFact::NoCertManager))
             }
             CertificateSource::Secret(secret) => {
                 let files = self.certificate_files(name, source).await?;
-                let hosts = [tls_service(&name.name), format!("{}-0.{headless_service}", name.name)];
+                let hosts =
+                    [tls_service(&name.name), format!("{}-0.{headless_service}", name.name)];
                 let hosts = hosts.map(|host| format!("{host}.{}.svc", name.namespace));
-                Ok(match files.ok_or(CertificateProblem::NoSecret).and_then(|files| check(&files, now)) {
-                    Ok(leaf) => Some(missing_names(&leaf, hosts))
-                        .filter(|names| !names.is_empty())
-                        .map(|names| SecurityFact::NamesMissing { names }),
-                    Err(problem) => Some(SecurityFact::Certificate { secret: secret.clone(), problem }),
-                })
+                Ok(
+                    match files
+                        .ok_or(CertificateProblem::NoSecret)
+                        .and_then(|files| check(&files, now))
+                    {
+                        Ok(leaf) => Some(missing_names(&leaf, hosts))
+                            .filter(|names| !names.is_empty())
+                            .map(|names| SecurityFact::NamesMissing { names }),
+                        Err(problem) => {
+                            Some(SecurityFact::Certificate { secret: secret.clone(), problem })
+                        }
+                    },
+                )
             }
         }
     }
@@ -90,32 +117,62 @@ impl Cluster {
         if let Some(files) = self.certificate_files(name, source).await? {
             return Ok(check(&files, now).err());
         }
-        let condition = if matches!(source, CertificateSource::Secret(_)) { None } else { self.issuing_condition(name, source).await? };
+        let condition = if matches!(source, CertificateSource::Secret(_)) {
+            None
+        } else {
+            self.issuing_condition(name, source).await?
+        };
         Ok(Some(condition.map_or(CertificateProblem::NoSecret, CertificateProblem::NotIssued)))
     }
 
-    /// Returns what cert-manager says about a Certificate that isn't ready. `Issuing` has the issuer's error, if there is one.
-    async fn issuing_condition(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<String>, WriteError> {
+    /// Returns what cert-manager says about a Certificate that isn't ready. `Issuing` has the
+    /// issuer's error, if there is one.
+    async fn issuing_condition(
+        &self,
+        name: &EnsembleName,
+        source: &CertificateSource,
+    ) -> Result<Option<String>, WriteError> {
         let object = source.object_name(&name.name);
-        let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), &name.namespace, &certificate_resource());
-        let Some(certificate) = with_timeout(format!("Certificate {object}"), api.get_opt(&object)).await? else { return Ok(None) };
-        let conditions = certificate.data["status"]["conditions"].as_array().map(Vec::as_slice).unwrap_or_default();
-        let find = |kind| conditions.iter().find(|condition| condition["type"] == kind && condition["status"] == "False");
-        let message = ["Issuing", "Ready"].into_iter().find_map(|kind| find(kind)?["message"].as_str());
+        let api: Api<DynamicObject> =
+            Api::namespaced_with(self.client.clone(), &name.namespace, &certificate_resource());
+        let Some(certificate) =
+            with_timeout(format!("Certificate {object}"), api.get_opt(&object)).await?
+        else {
+            return Ok(None);
+        };
+        let conditions = certificate.data["status"]["conditions"]
+            .as_array()
+            .map(Vec::as_slice)
+            .unwrap_or_default();
+        let find = |kind| {
+            conditions
+                .iter()
+                .find(|condition| condition["type"] == kind && condition["status"] == "False")
+        };
+        let message =
+            ["Issuing", "Ready"].into_iter().find_map(|kind| find(kind)?["message"].as_str());
         Ok(message.map(|message| message.chars().take(MAX_CONDITION_CHARS).collect()))
     }
 
-    async fn certificate_files(&self, name: &EnsembleName, source: &CertificateSource) -> Result<Option<Files>, WriteError> {
+    async fn certificate_files(
+        &self,
+        name: &EnsembleName,
+        source: &CertificateSource,
+    ) -> Result<Option<Files>, WriteError> {
         let object = source.object_name(&name.name);
         if *source == CertificateSource::Menagerie {
             let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &name.namespace);
             let map = with_timeout(format!("ConfigMap {object}"), maps.get_opt(&object)).await?;
-            return Ok(map.map(|map| map.data.into_iter().flatten().map(|(key, text)| (key, text.into_bytes())).collect()));
+            return Ok(map.map(|map| {
+                map.data.into_iter().flatten().map(|(key, text)| (key, text.into_bytes())).collect()
+            }));
         }
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), &name.namespace);
         let secret = with_timeout(format!("Secret {object}"), secrets.get_opt(&object)).await?;
-        // Any other Secret counts as missing, or a plan would tell a user without access to Secrets which ones exist.
-        let data = secret.and_then(|secret| secret.data).filter(|data| data.contains_key("tls.crt"));
+        // Any other Secret counts as missing, or a plan would tell a user without access to Secrets
+        // which ones exist.
+        let data =
+            secret.and_then(|secret| secret.data).filter(|data| data.contains_key("tls.crt"));
         Ok(data.map(|data| data.into_iter().map(|(key, bytes)| (key, bytes.0)).collect()))
     }
 }
@@ -127,10 +184,13 @@ fn check(files: &Files, now: Timestamp) -> Result<CertificateDer<'static>, Certi
     let trusted = certificates(files, "ca.crt")?;
     let key = files.get("tls.key").and_then(|text| PrivateKeyDer::from_pem_slice(text).ok());
     let key = key.ok_or_else(|| CertificateProblem::Missing("tls.key".into()))?;
-    let key = provider.key_provider.load_private_key(key).map_err(|_| CertificateProblem::WrongKey)?;
+    let key =
+        provider.key_provider.load_private_key(key).map_err(|_| CertificateProblem::WrongKey)?;
     let leaf = chain.remove(0);
-    let parsed = ParsedCertificate::try_from(&leaf).map_err(|_| CertificateProblem::Missing("tls.crt".into()))?;
-    let is_supported = matches!(key.algorithm(), SignatureAlgorithm::RSA | SignatureAlgorithm::ECDSA);
+    let parsed = ParsedCertificate::try_from(&leaf)
+        .map_err(|_| CertificateProblem::Missing("tls.crt".into()))?;
+    let is_supported =
+        matches!(key.algorithm(), SignatureAlgorithm::RSA | SignatureAlgorithm::ECDSA);
     if !is_supported || CertifiedKey::new(vec![leaf.clone()], key).keys_match().is_err() {
         return Err(CertificateProblem::WrongKey);
     }
@@ -142,35 +202,53 @@ fn check(files: &Files, now: Timestamp) -> Result<CertificateDer<'static>, Certi
         roots.add_parsable_certificates(trusted);
         let now = UnixTime::since_unix_epoch(Duration::from_millis(now.ms().unsigned_abs()));
         let algorithms = provider.signature_verification_algorithms.all;
-        verify_server_cert_signed_by_trust_anchor(&parsed, &roots, &chain, now, algorithms).map_err(classify)?;
+        verify_server_cert_signed_by_trust_anchor(&parsed, &roots, &chain, now, algorithms)
+            .map_err(classify)?;
         let verifier = WebPkiClientVerifier::builder_with_provider(roots.into(), provider).build();
-        verifier.map_err(|_| CertificateProblem::Untrusted)?.verify_client_cert(&leaf, &chain, now).map_err(classify)?;
+        verifier
+            .map_err(|_| CertificateProblem::Untrusted)?
+            .verify_client_cert(&leaf, &chain, now)
+            .map_err(classify)?;
     }
     Ok(leaf.clone())
 }
 
 fn classify(error: rustls::Error) -> CertificateProblem {
     match error {
-        rustls::Error::InvalidCertificate(CertificateError::InvalidPurpose | CertificateError::InvalidPurposeContext { .. }) => {
-            CertificateProblem::WrongUsage
-        }
+        rustls::Error::InvalidCertificate(
+            CertificateError::InvalidPurpose | CertificateError::InvalidPurposeContext { .. },
+        ) => CertificateProblem::WrongUsage,
         _ => CertificateProblem::Untrusted,
     }
 }
 
 /// Returns at least one certificate.
-fn certificates(files: &Files, key: &str) -> Result<Vec<CertificateDer<'static>>, CertificateProblem> {
-    let parsed = files.get(key).and_then(|text| CertificateDer::pem_slice_iter(text).collect::<Result<Vec<_>, _>>().ok());
-    parsed.filter(|parsed| !parsed.is_empty()).ok_or_else(|| CertificateProblem::Missing(key.into()))
+fn certificates(
+    files: &Files,
+    key: &str,
+) -> Result<Vec<CertificateDer<'static>>, CertificateProblem> {
+    let parsed = files
+        .get(key)
+        .and_then(|text| CertificateDer::pem_slice_iter(text).collect::<Result<Vec<_>, _>>().ok());
+    parsed
+        .filter(|parsed| !parsed.is_empty())
+        .ok_or_else(|| CertificateProblem::Missing(key.into()))
 }
 
 fn validity(certificate: &CertificateDer<'_>) -> Option<Validity> {
-    let to_timestamp = |time: Time| Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?));
+    let to_timestamp =
+        |time: Time| Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?));
     let validity = Certificate::from_der(certificate).ok()?.tbs_certificate().validity().to_owned();
-    Some(Validity { from: to_timestamp(validity.not_before)?, until: to_timestamp(validity.not_after)? })
+    Some(Validity {
+        from: to_timestamp(validity.not_before)?,
+        until: to_timestamp(validity.not_after)?,
+    })
 }
 
-fn missing_names(leaf: &CertificateDer<'_>, hosts: impl IntoIterator<Item = String>) -> Vec<String> {
+fn missing_names(
+    leaf: &CertificateDer<'_>,
+    hosts: impl IntoIterator<Item = String>,
+) -> Vec<String> {
     let is_named = |host: &str| {
         let parsed = ParsedCertificate::try_from(leaf).ok().zip(ServerName::try_from(host).ok());
         parsed.is_some_and(|(certificate, name)| verify_server_name(&certificate, &name).is_ok())
@@ -200,7 +278,12 @@ mod tests {
         let key = KeyPair::generate().unwrap();
         let mut files = issue(&parent, ca_key, &key).unwrap();
         files["tls.key"] = key.serialize_pem().into();
-        files.as_object().unwrap().iter().map(|(key, text)| (key.clone(), text.as_str().unwrap().into())).collect()
+        files
+            .as_object()
+            .unwrap()
+            .iter()
+            .map(|(key, text)| (key.clone(), text.as_str().unwrap().into()))
+            .collect()
     }
 
     #[test]
@@ -209,7 +292,8 @@ mod tests {
         let mut renewed = issued(&ca_key);
         renewed.insert("ca.crt".into(), issued(&ca_key)["ca.crt"].clone());
         let leaf = check(&renewed, NOW).unwrap();
-        let hosts = ["zk-tls.shop.svc", "zk-8.peers.shop.svc.cluster.local", "zk-tls.other.svc"].map(String::from);
+        let hosts = ["zk-tls.shop.svc", "zk-8.peers.shop.svc.cluster.local", "zk-tls.other.svc"]
+            .map(String::from);
         assert_eq!(missing_names(&leaf, hosts), ["zk-tls.other.svc"]);
     }
 
@@ -226,6 +310,9 @@ mod tests {
             files.insert(key.into(), content);
             assert_eq!(check(&files, NOW), Err(problem), "{key}");
         }
-        assert_eq!(check(&good, NOW.plus_ms(366 * 86_400_000)), Err(CertificateProblem::NotValidNow));
+        assert_eq!(
+            check(&good, NOW.plus_ms(366 * 86_400_000)),
+            Err(CertificateProblem::NotValidNow)
+        );
     }
 }

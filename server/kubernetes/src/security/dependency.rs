@@ -4,7 +4,9 @@ use k8s_openapi::api::core::v1::{ConfigMap, Secret, Service};
 use kube::api::{ApiResource, GroupVersionKind};
 use menagerie_model::{
     Permission,
-    ensemble::security::{CertificateSource, Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT, tls_service},
+    ensemble::security::{
+        CertificateSource, Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT, tls_service,
+    },
     plan::DiffLine,
 };
 use secrecy::ExposeSecret;
@@ -54,16 +56,26 @@ pub(crate) enum Dependency {
 }
 
 impl Parent {
-    /// Returns the host names that clients use: those of the TLS Service, and a wildcard for the members.
+    /// Returns the host names that clients use: those of the TLS Service, and a wildcard for the
+    /// members.
     pub(super) fn dns_names(&self) -> Vec<String> {
         let namespace = &self.ensemble.namespace;
         let service = tls_service(&self.ensemble.name);
         let short = [service.clone(), format!("{service}.{namespace}")];
-        let qualified = [service, format!("*.{}", self.headless_service)].map(|name| format!("{name}.{namespace}.svc"));
-        short.into_iter().chain(qualified.into_iter().flat_map(|name| [format!("{name}.{}", self.certificates.domain), name])).collect()
+        let qualified = [service, format!("*.{}", self.headless_service)]
+            .map(|name| format!("{name}.{namespace}.svc"));
+        short
+            .into_iter()
+            .chain(
+                qualified
+                    .into_iter()
+                    .flat_map(|name| [format!("{name}.{}", self.certificates.domain), name]),
+            )
+            .collect()
     }
 
-    /// Returns one of the [`Self::dns_names`] that fits into a common name, without which Vault's roles refuse a request.
+    /// Returns one of the [`Self::dns_names`] that fits into a common name, without which Vault's
+    /// roles refuse a request.
     fn common_name(&self) -> String {
         let service = tls_service(&self.ensemble.name);
         let qualified = format!("{service}.{}.svc", self.ensemble.namespace);
@@ -78,7 +90,11 @@ impl Dependency {
         if security.has_sasl() {
             all.extend(own_generations().map(Self::InternalPasswords));
         }
-        all.extend(security.passwords().map(|(user, generation)| Self::UserPassword(user.to_owned(), generation)));
+        all.extend(
+            security
+                .passwords()
+                .map(|(user, generation)| Self::UserPassword(user.to_owned(), generation)),
+        );
         all.extend(security.trusted_sources().cloned().map(Self::Certificate));
         all.extend(security.tls.as_ref().map(|_| Self::TlsService));
         all
@@ -86,7 +102,10 @@ impl Dependency {
 
     /// Returns those that a new ensemble doesn't have anyway.
     pub fn added_by(security: &Security) -> Vec<Self> {
-        Self::all_of(security).into_iter().filter(|dependency| *dependency != Self::SuperPassword(Generation::FIRST)).collect()
+        Self::all_of(security)
+            .into_iter()
+            .filter(|dependency| *dependency != Self::SuperPassword(Generation::FIRST))
+            .collect()
     }
 
     pub const fn is_password(&self) -> bool {
@@ -98,19 +117,31 @@ impl Dependency {
         let secret = |name: String| (ApiResource::erase::<Secret>(&()), name);
         match self {
             Self::UserPassword(user, generation) => vec![secret(generation.secret(ensemble, user))],
-            Self::SuperPassword(generation) => vec![secret(generation.secret(ensemble, SUPER_USER))],
-            Self::InternalPasswords(generation) => vec![secret(internal_secret(ensemble, *generation))],
+            Self::SuperPassword(generation) => {
+                vec![secret(generation.secret(ensemble, SUPER_USER))]
+            }
+            Self::InternalPasswords(generation) => {
+                vec![secret(internal_secret(ensemble, *generation))]
+            }
             Self::Certificate(source @ CertificateSource::Menagerie) => {
-                let certificates = (ApiResource::erase::<ConfigMap>(&()), source.object_name(ensemble));
-                vec![secret(ca_key_secret(ensemble)), secret(member_key_secret(ensemble)), certificates]
+                let certificates =
+                    (ApiResource::erase::<ConfigMap>(&()), source.object_name(ensemble));
+                vec![
+                    secret(ca_key_secret(ensemble)),
+                    secret(member_key_secret(ensemble)),
+                    certificates,
+                ]
             }
             Self::Certificate(CertificateSource::Secret(_)) => Vec::new(),
-            Self::Certificate(issuer) => vec![(certificate_resource(), issuer.object_name(ensemble))],
+            Self::Certificate(issuer) => {
+                vec![(certificate_resource(), issuer.object_name(ensemble))]
+            }
             Self::TlsService => vec![(ApiResource::erase::<Service>(&()), tls_service(ensemble))],
         }
     }
 
-    /// Builds its only object, with new passwords. Menagerie's CA has several, which depend on each other.
+    /// Builds its only object, with new passwords. Menagerie's CA has several, which depend on each
+    /// other.
     fn body(&self, parent: &Parent) -> Value {
         match self {
             Self::UserPassword(user, generation) => {
@@ -118,20 +149,34 @@ impl Dependency {
                 let password = secret::generate_password();
                 let password = password.expose_secret();
                 let jaas = jaas_config(&login, password);
-                json!({"immutable": true, "stringData": {"username": login, PASSWORD_KEY: password, "jaas.conf": jaas}})
+                json!({
+                    "immutable": true,
+                    "stringData": {"username": login, PASSWORD_KEY: password, "jaas.conf": jaas},
+                })
             }
             Self::SuperPassword(_) => secret::body(&secret::generate_password()),
             Self::InternalPasswords(_) => {
                 let [own, members] = [secret::generate_password(), secret::generate_password()];
-                json!({"immutable": true, "stringData": {MENAGERIE_USER: own.expose_secret(), MEMBERS_KEY: members.expose_secret()}})
+                json!({
+                    "immutable": true,
+                    "stringData": {
+                        MENAGERIE_USER: own.expose_secret(),
+                        MEMBERS_KEY: members.expose_secret(),
+                    },
+                })
             }
             Self::Certificate(source) => {
                 let issuers = &parent.certificates.issuers;
-                let kind = if matches!(source, CertificateSource::ClusterIssuer(_)) { &issuers.cluster_kind } else { &issuers.kind };
+                let kind = if matches!(source, CertificateSource::ClusterIssuer(_)) {
+                    &issuers.cluster_kind
+                } else {
+                    &issuers.kind
+                };
                 json!({"spec": {
                     "secretName": source.object_name(&parent.ensemble.name),
                     "issuerRef": {"group": issuers.group, "kind": kind, "name": source.name()},
-                    // Java rejects a certificate with an empty subject unless its names are marked as critical.
+                    // Java rejects a certificate with an empty subject unless its names are marked
+                    // as critical.
                     "subject": {"organizations": ["ZooKeeper"]},
                     "commonName": parent.common_name(),
                     "dnsNames": parent.dns_names(),
@@ -139,23 +184,48 @@ impl Dependency {
                 }})
             }
             Self::TlsService => {
-                json!({"spec": {"selector": parent.selector, "ports": [{"name": "secure-client", "port": TLS_PORT, "targetPort": TLS_PORT}]}})
+                json!({
+                    "spec": {
+                        "selector": parent.selector,
+                        "ports": [{
+                            "name": "secure-client",
+                            "port": TLS_PORT,
+                            "targetPort": TLS_PORT,
+                        }],
+                    },
+                })
             }
         }
     }
 
     /// Returns the title and content of each object, for review.
     pub fn describe(&self, parent: &Parent) -> Vec<(String, Vec<DiffLine>)> {
-        let is_generated = self.is_password() || *self == Self::Certificate(CertificateSource::Menagerie);
-        let lines = || yaml_lines(&if is_generated { json!({"data": "(generated)"}) } else { self.body(parent) });
+        let is_generated =
+            self.is_password() || *self == Self::Certificate(CertificateSource::Menagerie);
+        let lines = || {
+            yaml_lines(&if is_generated {
+                json!({"data": "(generated)"})
+            } else {
+                self.body(parent)
+            })
+        };
         let objects = self.objects(&parent.ensemble.name).into_iter();
-        objects.map(|(resource, name)| (format!("{} {}/{name}", resource.kind, parent.ensemble.namespace), lines())).collect()
+        objects
+            .map(|(resource, name)| {
+                (format!("{} {}/{name}", resource.kind, parent.ensemble.namespace), lines())
+            })
+            .collect()
     }
 }
 
 impl Cluster {
     /// Creates the objects that don't exist yet.
-    pub(crate) async fn create_dependency(&self, parent: &Parent, dependency: &Dependency, dry_run: bool) -> Result<(), WriteError> {
+    pub(crate) async fn create_dependency(
+        &self,
+        parent: &Parent,
+        dependency: &Dependency,
+        dry_run: bool,
+    ) -> Result<(), WriteError> {
         if *dependency == Dependency::Certificate(CertificateSource::Menagerie) {
             return self.create_authority(parent, dry_run).await;
         }
@@ -165,7 +235,11 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) async fn delete_dependency(&self, parent: &Parent, dependency: &Dependency) -> Result<(), WriteError> {
+    pub(super) async fn delete_dependency(
+        &self,
+        parent: &Parent,
+        dependency: &Dependency,
+    ) -> Result<(), WriteError> {
         for (resource, name) in dependency.objects(&parent.ensemble.name) {
             self.delete_owned(&parent.ensemble, &resource, &name).await?;
         }
@@ -183,8 +257,14 @@ mod tests {
 
     #[test]
     fn certificate_has_the_clusters_domain_and_issuer_and_a_common_name_that_fits() {
-        let issuers = IssuersConfig { group: "pca.example".into(), kind: "PcaIssuer".into(), cluster_kind: "PcaClusterIssuer".into() };
-        for (namespace, common_name) in [("shop".to_owned(), "zk-tls.shop.svc"), ("n".repeat(60), "zk-tls")] {
+        let issuers = IssuersConfig {
+            group: "pca.example".into(),
+            kind: "PcaIssuer".into(),
+            cluster_kind: "PcaClusterIssuer".into(),
+        };
+        for (namespace, common_name) in
+            [("shop".to_owned(), "zk-tls.shop.svc"), ("n".repeat(60), "zk-tls")]
+        {
             let parent = Parent {
                 ensemble: EnsembleName::new("alpha", &namespace, "zk"),
                 config_map_uid: String::new(),
@@ -192,13 +272,24 @@ mod tests {
                 headless_service: "peers".into(),
                 selector: Default::default(),
                 now: Timestamp::from_ms(0),
-                certificates: CertificateSettings { domain: "corp.internal".into(), issuers: issuers.clone() },
+                certificates: CertificateSettings {
+                    domain: "corp.internal".into(),
+                    issuers: issuers.clone(),
+                },
             };
-            let spec = Dependency::Certificate(CertificateSource::ClusterIssuer("root".into())).body(&parent)["spec"].take();
-            assert_eq!(spec["issuerRef"], json!({"group": "pca.example", "kind": "PcaClusterIssuer", "name": "root"}));
+            let spec = Dependency::Certificate(CertificateSource::ClusterIssuer("root".into()))
+                .body(&parent)["spec"]
+                .take();
+            assert_eq!(
+                spec["issuerRef"],
+                json!({"group": "pca.example", "kind": "PcaClusterIssuer", "name": "root"})
+            );
             assert_eq!(spec["commonName"], common_name);
             let names = spec["dnsNames"].as_array().unwrap();
-            assert!(names.contains(&json!(common_name)) && names.contains(&json!(format!("*.peers.{namespace}.svc.corp.internal"))));
+            assert!(
+                names.contains(&json!(common_name))
+                    && names.contains(&json!(format!("*.peers.{namespace}.svc.corp.internal")))
+            );
         }
     }
 }

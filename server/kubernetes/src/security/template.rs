@@ -1,8 +1,11 @@
-//! Renders a [`Security`] into a pod template: variables for `Launcher.java`, one volume with the credentials, and the TLS port.
+//! Renders a [`Security`] into a pod template: variables for `Launcher.java`, one volume with the
+//! credentials, and the TLS port.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use menagerie_model::{
-    ensemble::security::{CertificateSource, Enforcement, Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT},
+    ensemble::security::{
+        CertificateSource, Enforcement, Generation, MENAGERIE_USER, SUPER_USER, Security, TLS_PORT,
+    },
     plan::DiffLine,
 };
 use serde_json::{Value, json};
@@ -14,20 +17,28 @@ use super::{
 use crate::{bundle::secret::DIGEST_KEY, driver::pod_template::read::CONTAINER, mark};
 
 /// The variables that exist only with TLS or SASL.
-pub(super) const VARIABLES: [&str; 6] =
-    ["LAUNCHER", "SECURITY_DIR", "SECURITY_SETTINGS", "MEMBER_LOGIN", "OTHER_SUPER_DIGEST", "HAS_TENANTS"];
+pub(super) const VARIABLES: [&str; 6] = [
+    "LAUNCHER",
+    "SECURITY_DIR",
+    "SECURITY_SETTINGS",
+    "MEMBER_LOGIN",
+    "OTHER_SUPER_DIGEST",
+    "HAS_TENANTS",
+];
 const VOLUME: &str = "menagerie-security";
 const DIRECTORY: &str = "/menagerie-security";
 const PORT_NAME: &str = "secure-client";
 
-/// Each name, source and class. Compiled with `javac --release 8 -g:none -cp 'ZOOKEEPER/lib/*' *.java`.
+/// Each name, source and class. Compiled with
+/// `javac --release 8 -g:none -cp 'ZOOKEEPER/lib/*' *.java`.
 pub(super) const CLASSES: [(&str, &str, &[u8]); 3] = [
     ("Launcher", include_str!("Launcher.java"), include_bytes!("Launcher.class")),
     ("KeyStores", include_str!("KeyStores.java"), include_bytes!("KeyStores.class")),
     ("SuperDigests", include_str!("SuperDigests.java"), include_bytes!("SuperDigests.class")),
 ];
 
-/// Adds the launcher to a ConfigMap or a patch of one. Members don't read the sources, which document the classes.
+/// Adds the launcher to a ConfigMap or a patch of one. Members don't read the sources, which
+/// document the classes.
 pub(crate) fn add_classes(config_map: &mut Value) {
     for (name, source, class) in CLASSES {
         config_map["data"][format!("{name}.java")] = json!(source);
@@ -35,25 +46,42 @@ pub(crate) fn add_classes(config_map: &mut Value) {
     }
 }
 
-/// Replaces the template's configuration. The result is meant for a merge patch, in which a null annotation is a removed one.
+/// Replaces the template's configuration. The result is meant for a merge patch, in which a null
+/// annotation is a removed one.
 pub(crate) fn apply(template: &mut Value, ensemble: &str, security: &Security) {
-    template["metadata"]["annotations"][mark::SECURITY] = json!((!security.is_default()).then(|| json!(security).to_string()));
+    template["metadata"]["annotations"][mark::SECURITY] =
+        json!((!security.is_default()).then(|| json!(security).to_string()));
     let sources = volume_sources(ensemble, security);
-    let volume = (!sources.is_empty()).then(|| json!({"name": VOLUME, "projected": {"sources": sources}}));
-    let mount = volume.as_ref().map(|_| json!({"name": VOLUME, "mountPath": DIRECTORY, "readOnly": true}));
+    let volume =
+        (!sources.is_empty()).then(|| json!({"name": VOLUME, "projected": {"sources": sources}}));
+    let mount =
+        volume.as_ref().map(|_| json!({"name": VOLUME, "mountPath": DIRECTORY, "readOnly": true}));
     replace_named(&mut template["spec"]["volumes"], &[VOLUME], volume);
     let mut containers = template["spec"]["containers"].as_array_mut().into_iter().flatten();
     let Some(server) = containers.find(|container| container["name"] == CONTAINER) else { return };
     replace_named(&mut server["volumeMounts"], &[VOLUME], mount);
-    replace_named(&mut server["ports"], &[PORT_NAME], security.tls.as_ref().map(|_| json!({"name": PORT_NAME, "containerPort": TLS_PORT})));
+    replace_named(
+        &mut server["ports"],
+        &[PORT_NAME],
+        security.tls.as_ref().map(|_| json!({"name": PORT_NAME, "containerPort": TLS_PORT})),
+    );
     replace_named(&mut server["env"], &VARIABLES, variables(ensemble, security));
-    for variable in server["env"].as_array_mut().into_iter().flatten().filter(|variable| variable["name"] == "SUPER_DIGEST") {
+    for variable in server["env"]
+        .as_array_mut()
+        .into_iter()
+        .flatten()
+        .filter(|variable| variable["name"] == "SUPER_DIGEST")
+    {
         variable["valueFrom"] = super_digest(ensemble, security.super_user.current);
     }
 }
 
 fn replace_named(list: &mut Value, names: &[&str], entries: impl IntoIterator<Item = Value>) {
-    let others = list.as_array().into_iter().flatten().filter(|entry| !names.iter().any(|name| entry["name"] == *name));
+    let others = list
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter(|entry| !names.iter().any(|name| entry["name"] == *name));
     *list = others.cloned().chain(entries).collect();
 }
 
@@ -62,16 +90,25 @@ fn variables(ensemble: &str, security: &Security) -> Vec<Value> {
         return Vec::new();
     }
     let [launcher, directory, settings_name, member, other_digest, has_tenants] = VARIABLES;
-    let settings: String = settings(security).iter().flat_map(|line| [line.as_str(), "\n"]).collect();
+    let settings: String =
+        settings(security).iter().flat_map(|line| [line.as_str(), "\n"]).collect();
     let literal = [
         (launcher, "Launcher".to_owned()),
         (directory, DIRECTORY.to_owned()),
         (settings_name, settings),
         (member, member_login(security.super_user.current)),
     ];
-    let other = security.super_user.other.map(|other| json!({"name": other_digest, "valueFrom": super_digest(ensemble, other)}));
+    let other = security
+        .super_user
+        .other
+        .map(|other| json!({"name": other_digest, "valueFrom": super_digest(ensemble, other)}));
     let shared = security.is_shared.then(|| (has_tenants, "true".to_owned()));
-    literal.into_iter().chain(shared).map(|(name, value)| json!({"name": name, "value": value})).chain(other).collect()
+    literal
+        .into_iter()
+        .chain(shared)
+        .map(|(name, value)| json!({"name": name, "value": value}))
+        .chain(other)
+        .collect()
 }
 
 fn super_digest(ensemble: &str, generation: Generation) -> Value {
@@ -96,7 +133,8 @@ fn settings(security: &Security) -> Vec<String> {
         set("sslQuorum", &(tls.members >= Enforcement::Used));
         set("portUnification", &(tls.members < Enforcement::Required));
         set("sslQuorumReloadCertFiles", &true);
-        // It needs a reverse lookup of the peer, which for a pod returns any of its Services, or nothing yet.
+        // It needs a reverse lookup of the peer, which for a pod returns any of its Services, or
+        // nothing yet.
         set("ssl.quorum.hostnameVerification", &false);
         if !tls.allows_plaintext {
             // The probes still use the port.
@@ -146,39 +184,64 @@ fn mounted_files(ensemble: &str, security: &Security) -> Vec<Mounted> {
     let mut files = Vec::new();
     if let Some(tls) = &security.tls {
         let source = &tls.certificates.current;
-        let key_secret = if *source == CertificateSource::Menagerie { member_key_secret(ensemble) } else { source.object_name(ensemble) };
+        let key_secret = if *source == CertificateSource::Menagerie {
+            member_key_secret(ensemble)
+        } else {
+            source.object_name(ensemble)
+        };
         files.push(secret(key_secret, "tls.key", "tls.key".into()));
         files.extend(["tls.crt", "ca.crt"].map(|key| public(source, key, key)));
-        files.extend(tls.certificates.other.as_ref().map(|other| public(other, "ca.crt", "other-ca.crt")));
+        files.extend(
+            tls.certificates.other.as_ref().map(|other| public(other, "ca.crt", "other-ca.crt")),
+        );
     }
     for (user, generation) in security.passwords() {
-        files.push(secret(generation.secret(ensemble, user), PASSWORD_KEY, format!("users/{}", generation.login(user))));
+        files.push(secret(
+            generation.secret(ensemble, user),
+            PASSWORD_KEY,
+            format!("users/{}", generation.login(user)),
+        ));
     }
     for &generation in security.super_user.all() {
         let internal = |key, path| secret(internal_secret(ensemble, generation), key, path);
-        files.extend(security.has_client_sasl().then(|| internal(MENAGERIE_USER, format!("users/{}", generation.login(MENAGERIE_USER)))));
+        files.extend(security.has_client_sasl().then(|| {
+            internal(MENAGERIE_USER, format!("users/{}", generation.login(MENAGERIE_USER)))
+        }));
         files.extend(
-            (security.member_sasl != Enforcement::Off).then(|| internal(MEMBERS_KEY, format!("members/{}", member_login(generation)))),
+            (security.member_sasl != Enforcement::Off)
+                .then(|| internal(MEMBERS_KEY, format!("members/{}", member_login(generation)))),
         );
     }
     files
 }
 
 fn volume_sources(ensemble: &str, security: &Security) -> Vec<Value> {
-    let source = |file: Mounted| json!({file.kind: {"name": file.object, "items": [{"key": file.key, "path": file.path}]}});
+    let source = |file: Mounted| {
+        json!({
+            file.kind: {"name": file.object, "items": [{"key": file.key, "path": file.path}]},
+        })
+    };
     mounted_files(ensemble, security).into_iter().map(source).collect()
 }
 
 /// Describes how the template changes between two configurations.
 pub(super) fn diff(ensemble: &str, from: &Security, to: &Security) -> Vec<DiffLine> {
     let describe = |security: &Security| -> Vec<String> {
-        let files = mounted_files(ensemble, security).into_iter().map(|file| format!("{}: {} {}", file.path, file.kind, file.object));
-        let super_user = format!("SUPER_DIGEST: secret {}", security.super_user.current.secret(ensemble, SUPER_USER));
+        let files = mounted_files(ensemble, security)
+            .into_iter()
+            .map(|file| format!("{}: {} {}", file.path, file.kind, file.object));
+        let super_user = format!(
+            "SUPER_DIGEST: secret {}",
+            security.super_user.current.secret(ensemble, SUPER_USER)
+        );
         settings(security).into_iter().chain(files).chain([super_user]).collect()
     };
     let [before, after] = [from, to].map(describe);
-    let removed = before.iter().filter(|line| !after.contains(line)).cloned().map(DiffLine::Removed);
-    removed.chain(after.iter().filter(|line| !before.contains(line)).cloned().map(DiffLine::Added)).collect()
+    let removed =
+        before.iter().filter(|line| !after.contains(line)).cloned().map(DiffLine::Removed);
+    removed
+        .chain(after.iter().filter(|line| !before.contains(line)).cloned().map(DiffLine::Added))
+        .collect()
 }
 
 #[cfg(test)]
@@ -198,7 +261,10 @@ mod tests {
     fn turning_everything_off_restores_the_template() {
         let server = json!({
             "name": CONTAINER,
-            "env": [{"name": "SUPER_DIGEST", "valueFrom": super_digest("zk", Generation::FIRST)}, {"name": "TZ", "value": "UTC"}],
+            "env": [
+                {"name": "SUPER_DIGEST", "valueFrom": super_digest("zk", Generation::FIRST)},
+                {"name": "TZ", "value": "UTC"},
+            ],
             "ports": [{"containerPort": 2181}],
             "volumeMounts": [{"name": "data"}],
         });
@@ -206,13 +272,23 @@ mod tests {
             "metadata": {"annotations": {mark::SECURITY: null}},
             "spec": {"containers": [{"name": "sidecar"}, server], "volumes": [{"name": "config"}]},
         });
-        let form = SecurityForm { tls: "menagerie".into(), add_users: "app".into(), rotate: "app super".into(), ..SecurityForm::default() };
+        let form = SecurityForm {
+            tls: "menagerie".into(),
+            add_users: "app".into(),
+            rotate: "app super".into(),
+            ..SecurityForm::default()
+        };
         let security = form.to_change().unwrap().apply_to(&Security::default()).unwrap();
 
         let mut template = original.clone();
         apply(&mut template, "zk", &security);
         let text = template.to_string();
-        assert!(["users/app@2", "users/menagerie@2", "zk-super-2", "zk-certificates"].iter().all(|part| text.contains(part)), "{text}");
+        assert!(
+            ["users/app@2", "users/menagerie@2", "zk-super-2", "zk-certificates"]
+                .iter()
+                .all(|part| text.contains(part)),
+            "{text}"
+        );
         apply(&mut template, "zk", &Security::default());
         assert_eq!(template, original);
     }

@@ -3,7 +3,8 @@
 use kube::core::Status;
 
 /// Messages that the API server (1.34) returns for an object that it can't decode.
-const DECODE_ERRORS: [&str; 2] = ["failed to create typed patch object", "unable to convert unstructured object"];
+const DECODE_ERRORS: [&str; 2] =
+    ["failed to create typed patch object", "unable to convert unstructured object"];
 
 /// A failed request to the API server.
 #[derive(Debug, thiserror::Error)]
@@ -40,8 +41,13 @@ impl WriteError {
             (409, Some((field, manager))) => WriteError::FieldConflict { object, field, manager },
             (409, None) => WriteError::Conflict { object, message },
             // A value with the wrong type or format gets a 500, but is really a rejection.
-            (500, _) if DECODE_ERRORS.iter().any(|text| message.contains(text)) => WriteError::Refused { object, message },
-            (429 | 500.., _) => WriteError::Unreachable { object, source: Some(Box::new(kube::Error::Api(status.clone().boxed()))) },
+            (500, _) if DECODE_ERRORS.iter().any(|text| message.contains(text)) => {
+                WriteError::Refused { object, message }
+            }
+            (429 | 500.., _) => WriteError::Unreachable {
+                object,
+                source: Some(Box::new(kube::Error::Api(status.clone().boxed()))),
+            },
             _ => WriteError::Refused { object, message },
         }
     }
@@ -52,7 +58,8 @@ impl WriteError {
     }
 }
 
-/// Parses the field and manager of a server-side apply conflict: `conflict with "argocd-controller" using apps/v1`.
+/// Parses the field and manager of a server-side apply conflict:
+/// `conflict with "argocd-controller" using apps/v1`.
 fn field_conflict(status: &Status) -> Option<(String, String)> {
     let causes = &status.details.as_ref()?.causes;
     let cause = causes.iter().find(|cause| cause.reason == "FieldManagerConflict")?;
@@ -67,21 +74,36 @@ mod tests {
     use super::*;
 
     fn api_error(code: u16, message: &str) -> WriteError {
-        WriteError::from_kube("Pod zk-0".into(), kube::Error::Api(Status::failure(message, "").with_code(code).boxed()))
+        WriteError::from_kube(
+            "Pod zk-0".into(),
+            kube::Error::Api(Status::failure(message, "").with_code(code).boxed()),
+        )
     }
 
     #[test]
     fn status_codes_map_to_error_variants() {
         assert!(matches!(api_error(404, "not found"), WriteError::NotFound { .. }));
-        assert!(matches!(api_error(409, "the object has been modified"), WriteError::Conflict { .. }));
-        assert!(matches!(api_error(403, "pods is forbidden"), WriteError::Refused { .. }));
-        assert!(matches!(api_error(422, "spec.replicas: Invalid value"), WriteError::Refused { .. }));
         assert!(matches!(
-            api_error(500, "failed to create typed patch object (…): .spec.replicas: expected numeric"),
+            api_error(409, "the object has been modified"),
+            WriteError::Conflict { .. }
+        ));
+        assert!(matches!(api_error(403, "pods is forbidden"), WriteError::Refused { .. }));
+        assert!(matches!(
+            api_error(422, "spec.replicas: Invalid value"),
             WriteError::Refused { .. }
         ));
         assert!(matches!(
-            api_error(500, "failed to convert new object (…): unable to convert unstructured object to apps/v1"),
+            api_error(
+                500,
+                "failed to create typed patch object (…): .spec.replicas: expected numeric"
+            ),
+            WriteError::Refused { .. }
+        ));
+        assert!(matches!(
+            api_error(
+                500,
+                "failed to convert new object (…): unable to convert unstructured object to apps/v1"
+            ),
             WriteError::Refused { .. }
         ));
         assert!(api_error(500, "etcdserver: request timed out").is_unreachable());
@@ -96,9 +118,13 @@ mod tests {
             "message": "conflict with \"argocd-controller\" using apps/v1",
             "field": ".spec.replicas",
         });
-        let details: StatusDetails = serde_json::from_value(serde_json::json!({"causes": [cause]})).unwrap();
-        let status = Status::failure("Apply failed with 1 conflict", "Conflict").with_code(409).with_details(details);
-        let error = WriteError::from_kube("StatefulSet zk".into(), kube::Error::Api(status.boxed()));
+        let details: StatusDetails =
+            serde_json::from_value(serde_json::json!({"causes": [cause]})).unwrap();
+        let status = Status::failure("Apply failed with 1 conflict", "Conflict")
+            .with_code(409)
+            .with_details(details);
+        let error =
+            WriteError::from_kube("StatefulSet zk".into(), kube::Error::Api(status.boxed()));
         assert_eq!(error.to_string(), "argocd-controller owns .spec.replicas of StatefulSet zk");
     }
 }

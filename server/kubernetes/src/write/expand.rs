@@ -23,7 +23,8 @@ pub enum Expansion {
 }
 
 impl Cluster {
-    /// Requests `storage` for a claim unless that has been done, and returns the progress before this call.
+    /// Requests `storage` for a claim unless that has been done, and returns the progress before
+    /// this call.
     pub async fn expand_claim(
         &self,
         namespace: &str,
@@ -34,9 +35,15 @@ impl Cluster {
         let api: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         let object = format!("PersistentVolumeClaim {}", planned.name);
         let live = with_timeout(object.clone(), api.get_opt(&planned.name)).await?;
-        let Some(live) = live.filter(|live| live.metadata.uid.as_deref() == Some(planned.uid.as_str())) else { return Ok(Expansion::Gone) };
+        let Some(live) =
+            live.filter(|live| live.metadata.uid.as_deref() == Some(planned.uid.as_str()))
+        else {
+            return Ok(Expansion::Gone);
+        };
         let progress = progress(&live, storage);
-        if progress == Expansion::Done || !planned.needs_write(claims::requested(&live).unwrap_or_default(), storage) {
+        if progress == Expansion::Done
+            || !planned.needs_write(claims::requested(&live).unwrap_or_default(), storage)
+        {
             return Ok(progress);
         }
         let patch = json!({
@@ -44,7 +51,12 @@ impl Cluster {
             "spec": {"resources": {"requests": {"storage": storage}}},
         });
         let params = patch_params(dry_run);
-        match with_timeout(object, api.patch_metadata(&planned.name, &params, &Patch::Merge(&patch))).await {
+        match with_timeout(
+            object,
+            api.patch_metadata(&planned.name, &params, &Patch::Merge(&patch)),
+        )
+        .await
+        {
             // After a conflict the claim stays pending, so the caller tries again.
             Ok(_) | Err(WriteError::Conflict { .. }) => Ok(progress),
             Err(WriteError::NotFound { .. }) => Ok(Expansion::Gone),
@@ -62,15 +74,23 @@ fn progress(claim: &PersistentVolumeClaim, storage: &str) -> Expansion {
     }
     let status = claim.status.clone().unwrap_or_default();
     let mut parts = vec![capacity.to_owned()];
-    for condition in status.conditions.into_iter().flatten().filter(|condition| condition.status == "True") {
+    for condition in
+        status.conditions.into_iter().flatten().filter(|condition| condition.status == "True")
+    {
         let error = if condition.type_.ends_with("Error") { condition.message } else { None };
         parts.push(error.unwrap_or(condition.type_));
     }
     // The state may still be that of an earlier, larger request.
-    let attempted = status.allocated_resources.and_then(|sizes| Quantity::parse(&sizes.get("storage")?.0));
-    let is_infeasible = status.allocated_resource_statuses.iter().flatten().any(|(_, state)| state.ends_with("ResizeInfeasible"));
+    let attempted =
+        status.allocated_resources.and_then(|sizes| Quantity::parse(&sizes.get("storage")?.0));
+    let is_infeasible = status
+        .allocated_resource_statuses
+        .iter()
+        .flatten()
+        .any(|(_, state)| state.ends_with("ResizeInfeasible"));
     let text = parts.join(", ");
-    let awaits_node = parts.iter().any(|part| part == "FileSystemResizePending") && (attempted.is_none() || attempted == wanted);
+    let awaits_node = parts.iter().any(|part| part == "FileSystemResizePending")
+        && (attempted.is_none() || attempted == wanted);
     match (is_infeasible && attempted == wanted, awaits_node) {
         (true, _) => Expansion::Infeasible(text),
         (false, true) => Expansion::AwaitsNode(text),

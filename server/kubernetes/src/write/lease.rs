@@ -1,7 +1,8 @@
-//! A Lease per StatefulSet. It coordinates Menagerie servers that don't share a database, and a server that knows one cluster under two
-//! names.
+//! A Lease per StatefulSet. It coordinates Menagerie servers that don't share a database, and a
+//! server that knows one cluster under two names.
 //!
-//! Callers detect a dead holder by reading the Lease twice. A takeover never compares the clocks of two machines.
+//! Callers detect a dead holder by reading the Lease twice. A takeover never compares the clocks of
+//! two machines.
 
 use std::time::Duration;
 
@@ -25,7 +26,8 @@ pub enum LeaseState {
     Free,
     /// Another holder has the Lease, as of this resource version.
     HeldByOther { holder: String, version: String },
-    /// Menagerie lacks permission to write Leases in the namespace, as with a role from an earlier release.
+    /// Menagerie lacks permission to write Leases in the namespace, as with a role from an earlier
+    /// release.
     Unknown,
 }
 
@@ -38,16 +40,29 @@ pub struct LeaseHolder<'a> {
 }
 
 impl Cluster {
-    /// Fetches the state for planning. A Lease that has expired according to its own timestamps counts as free.
-    pub async fn lease_state(&self, namespace: &str, set: &str, now: Timestamp) -> Result<LeaseState, WriteError> {
-        let Some(lease) = self.fetch_lease(namespace, set).await? else { return Ok(LeaseState::Free) };
+    /// Fetches the state for planning. A Lease that has expired according to its own timestamps
+    /// counts as free.
+    pub async fn lease_state(
+        &self,
+        namespace: &str,
+        set: &str,
+        now: Timestamp,
+    ) -> Result<LeaseState, WriteError> {
+        let Some(lease) = self.fetch_lease(namespace, set).await? else {
+            return Ok(LeaseState::Free);
+        };
         let spec = lease.spec.clone().unwrap_or_default();
         let duration_ms = i64::from(spec.lease_duration_seconds.unwrap_or_default()) * 1_000;
         let renewed_ms = spec.renew_time.map_or(0, |MicroTime(at)| at.as_millisecond());
-        Ok(if renewed_ms + duration_ms < now.ms() { LeaseState::Free } else { state_for(&lease, "") })
+        Ok(if renewed_ms + duration_ms < now.ms() {
+            LeaseState::Free
+        } else {
+            state_for(&lease, "")
+        })
     }
 
-    /// Acquires or renews the Lease. Takes it over if it is still at `stale_version`, a version that has gone unrenewed for too long.
+    /// Acquires or renews the Lease. Takes it over if it is still at `stale_version`, a version
+    /// that has gone unrenewed for too long.
     pub async fn acquire_lease(
         &self,
         namespace: &str,
@@ -62,12 +77,28 @@ impl Cluster {
         let name = lease_name(set);
         let object = || format!("Lease {name}");
         let result = match self.fetch_lease(namespace, set).await? {
-            None => with_timeout(object(), api.create(&post_params(false), &self.new_lease(namespace, set, requester))).await,
+            None => {
+                with_timeout(
+                    object(),
+                    api.create(&post_params(false), &self.new_lease(namespace, set, requester)),
+                )
+                .await
+            }
             Some(lease) => match state_for(&lease, requester.id) {
                 LeaseState::HeldByOther { holder, version } if stale_version != Some(&version) => {
                     return Ok(LeaseState::HeldByOther { holder, version });
                 }
-                _ => with_timeout(object(), api.replace(&name, &post_params(false), &with_holder(lease, Some(requester)))).await,
+                _ => {
+                    with_timeout(
+                        object(),
+                        api.replace(
+                            &name,
+                            &post_params(false),
+                            &with_holder(lease, Some(requester)),
+                        ),
+                    )
+                    .await
+                }
             },
         };
         match result {
@@ -80,17 +111,35 @@ impl Cluster {
     }
 
     /// Renews the Lease if `holder` still has it, and returns its state.
-    pub async fn renew_lease(&self, namespace: &str, set: &str, holder: LeaseHolder<'_>) -> Result<LeaseState, WriteError> {
+    pub async fn renew_lease(
+        &self,
+        namespace: &str,
+        set: &str,
+        holder: LeaseHolder<'_>,
+    ) -> Result<LeaseState, WriteError> {
         self.update_lease(namespace, set, holder.id, Some(holder)).await
     }
 
     /// Releases the Lease if `id` still holds it.
-    pub async fn release_lease(&self, namespace: &str, set: &str, id: &str) -> Result<LeaseState, WriteError> {
+    pub async fn release_lease(
+        &self,
+        namespace: &str,
+        set: &str,
+        id: &str,
+    ) -> Result<LeaseState, WriteError> {
         self.update_lease(namespace, set, id, None).await
     }
 
-    async fn update_lease(&self, namespace: &str, set: &str, id: &str, holder: Option<LeaseHolder<'_>>) -> Result<LeaseState, WriteError> {
-        let Some(mut lease) = self.fetch_lease(namespace, set).await? else { return Ok(LeaseState::Free) };
+    async fn update_lease(
+        &self,
+        namespace: &str,
+        set: &str,
+        id: &str,
+        holder: Option<LeaseHolder<'_>>,
+    ) -> Result<LeaseState, WriteError> {
+        let Some(mut lease) = self.fetch_lease(namespace, set).await? else {
+            return Ok(LeaseState::Free);
+        };
         // Recreating the StatefulSet orphans the Lease.
         if holder.is_none() && lease.metadata.owner_references.is_none() {
             lease.metadata.owner_references = self.lease_owners(namespace, set);
@@ -99,7 +148,11 @@ impl Cluster {
         if state == LeaseState::Acquired {
             let api: Api<Lease> = Api::namespaced(self.client.clone(), namespace);
             let name = lease_name(set);
-            with_timeout(format!("Lease {name}"), api.replace(&name, &post_params(false), &with_holder(lease, holder))).await?;
+            with_timeout(
+                format!("Lease {name}"),
+                api.replace(&name, &post_params(false), &with_holder(lease, holder)),
+            )
+            .await?;
         }
         Ok(state)
     }
@@ -118,8 +171,11 @@ impl Cluster {
 
     /// Builds a Lease that is garbage-collected with its StatefulSet.
     fn new_lease(&self, namespace: &str, set: &str, holder: LeaseHolder<'_>) -> Lease {
-        let metadata =
-            ObjectMeta { name: Some(lease_name(set)), owner_references: self.lease_owners(namespace, set), ..ObjectMeta::default() };
+        let metadata = ObjectMeta {
+            name: Some(lease_name(set)),
+            owner_references: self.lease_owners(namespace, set),
+            ..ObjectMeta::default()
+        };
         with_holder(Lease { metadata, spec: None }, Some(holder))
     }
 
@@ -144,14 +200,19 @@ fn state_for(lease: &Lease, id: &str) -> LeaseState {
     match lease.spec.as_ref().and_then(|spec| spec.holder_identity.as_deref()).unwrap_or_default() {
         "" => LeaseState::Free,
         holder if holder == id => LeaseState::Acquired,
-        holder => LeaseState::HeldByOther { holder: holder.into(), version: lease.metadata.resource_version.clone().unwrap_or_default() },
+        holder => LeaseState::HeldByOther {
+            holder: holder.into(),
+            version: lease.metadata.resource_version.clone().unwrap_or_default(),
+        },
     }
 }
 
 /// Assigns the Lease to `holder`, or releases it for `None`.
 fn with_holder(lease: Lease, holder: Option<LeaseHolder<'_>>) -> Lease {
     let previous = lease.spec.unwrap_or_default();
-    let Some(holder) = holder else { return Lease { spec: Some(LeaseSpec { holder_identity: None, ..previous }), ..lease } };
+    let Some(holder) = holder else {
+        return Lease { spec: Some(LeaseSpec { holder_identity: None, ..previous }), ..lease };
+    };
     let now = jiff::Timestamp::from_millisecond(holder.now.ms()).ok().map(MicroTime);
     let is_same = previous.holder_identity.as_deref() == Some(holder.id);
     let transitions = previous.lease_transitions.unwrap_or_default();
@@ -179,14 +240,23 @@ mod tests {
         let acquired = with_holder(Lease::default(), Some(holder("a", 1_000)));
         assert_eq!(
             (state_for(&acquired, "a"), state_for(&acquired, "")),
-            (LeaseState::Acquired, LeaseState::HeldByOther { holder: "a".into(), version: String::new() })
+            (
+                LeaseState::Acquired,
+                LeaseState::HeldByOther { holder: "a".into(), version: String::new() }
+            )
         );
         let renewed = with_holder(acquired.clone(), Some(holder("a", 6_000))).spec.unwrap();
         let previous = acquired.spec.clone().unwrap();
-        assert_eq!((renewed.acquire_time, renewed.lease_transitions), (previous.acquire_time, Some(1)));
+        assert_eq!(
+            (renewed.acquire_time, renewed.lease_transitions),
+            (previous.acquire_time, Some(1))
+        );
         assert_ne!(renewed.renew_time, previous.renew_time);
         let released = with_holder(acquired, None);
         assert_eq!(state_for(&released, "a"), LeaseState::Free);
-        assert_eq!(with_holder(released, Some(holder("b", 9_000))).spec.unwrap().lease_transitions, Some(2));
+        assert_eq!(
+            with_holder(released, Some(holder("b", 9_000))).spec.unwrap().lease_transitions,
+            Some(2)
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Creates, updates and deletes OpenSaola's MiddlewareOperators, and restores their overrides after an update. Every patch has the resource
-//! version as a precondition.
+//! Creates, updates and deletes OpenSaola's MiddlewareOperators, and restores their overrides after
+//! an update. Every patch has the resource version as a precondition.
 
 use std::collections::BTreeMap;
 
@@ -21,10 +21,12 @@ use crate::{
     opensaola::{COMPONENT, PACKAGE_NAME, PACKAGE_VERSION, UPDATE},
 };
 
-/// The container's unrendered name in the baseline. OpenSaola merges lists by name before it renders templates.
+/// The container's unrendered name in the baseline. OpenSaola merges lists by name before it
+/// renders templates.
 const CONTAINER: &str = "{{ .Globe.Name }}";
 
-/// An operator just fetched from the API server. Its overrides aren't redacted, so don't store or display them as they are.
+/// An operator just fetched from the API server. Its overrides aren't redacted, so don't store or
+/// display them as they are.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LiveOperator {
     pub uid: Uid,
@@ -38,14 +40,24 @@ pub struct LiveOperator {
 }
 
 impl Cluster {
-    pub async fn find_operator(&self, namespace: &str, name: &str) -> Result<Option<LiveOperator>, WriteError> {
-        let operator = with_timeout(title(name), self.operators_api(namespace).get_opt(name)).await?;
+    pub async fn find_operator(
+        &self,
+        namespace: &str,
+        name: &str,
+    ) -> Result<Option<LiveOperator>, WriteError> {
+        let operator =
+            with_timeout(title(name), self.operators_api(namespace).get_opt(name)).await?;
         Ok(operator.map(|operator| {
-            let mut annotations: BTreeMap<String, String> = operator.metadata.annotations.unwrap_or_default();
+            let mut annotations: BTreeMap<String, String> =
+                operator.metadata.annotations.unwrap_or_default();
             LiveOperator {
                 uid: operator.metadata.uid.unwrap_or_default().into(),
                 resource_version: operator.metadata.resource_version.unwrap_or_default(),
-                deployment: operator.data.pointer("/spec/deployment").filter(|deployment| !is_empty(deployment)).cloned(),
+                deployment: operator
+                    .data
+                    .pointer("/spec/deployment")
+                    .filter(|deployment| !is_empty(deployment))
+                    .cloned(),
                 saved_deployment: annotations
                     .remove(SAVED_DEPLOYMENT)
                     .and_then(|saved| serde_json::from_str(&saved).ok())
@@ -56,24 +68,57 @@ impl Cluster {
     }
 
     /// Creates an operator from the enabled package.
-    pub async fn create_operator(&self, spec: &OperatorSpec, package: &EnabledPackage) -> Result<(), WriteError> {
-        let object: DynamicObject = serde_json::from_value(build_manifest(spec, package))
-            .map_err(|error| WriteError::from_kube(title(&spec.name), kube::Error::SerdeError(error)))?;
+    pub async fn create_operator(
+        &self,
+        spec: &OperatorSpec,
+        package: &EnabledPackage,
+    ) -> Result<(), WriteError> {
+        let object: DynamicObject =
+            serde_json::from_value(build_manifest(spec, package)).map_err(|error| {
+                WriteError::from_kube(title(&spec.name), kube::Error::SerdeError(error))
+            })?;
         let params = post_params(false);
-        with_timeout(title(&spec.name), self.operators_api(&spec.namespace).create(&params, &object)).await.map(drop)
+        with_timeout(
+            title(&spec.name),
+            self.operators_api(&spec.namespace).create(&params, &object),
+        )
+        .await
+        .map(drop)
     }
 
-    /// Requests another package version. Saves `spec.deployment` in an annotation, because OpenSaola drops it during the update.
-    pub async fn request_operator_update(&self, namespace: &str, name: &str, version: &str, live: &LiveOperator) -> Result<(), WriteError> {
+    /// Requests another package version. Saves `spec.deployment` in an annotation, because
+    /// OpenSaola drops it during the update.
+    pub async fn request_operator_update(
+        &self,
+        namespace: &str,
+        name: &str,
+        version: &str,
+        live: &LiveOperator,
+    ) -> Result<(), WriteError> {
         let saved = live.deployment.as_ref().map(Value::to_string);
         let annotations = json!({UPDATE: version, SAVED_DEPLOYMENT: saved});
-        self.patch_operator(namespace, name, json!({"metadata": {"resourceVersion": live.resource_version, "annotations": annotations}}))
-            .await
+        self.patch_operator(
+            namespace,
+            name,
+            json!({
+                "metadata": {"resourceVersion": live.resource_version, "annotations": annotations},
+            }),
+        )
+        .await
     }
 
-    /// Removes the update request, if it is still present, and restores the saved `spec.deployment`.
-    pub async fn finish_operator_update(&self, namespace: &str, name: &str, live: &LiveOperator) -> Result<(), WriteError> {
-        let meta = json!({"resourceVersion": live.resource_version, "annotations": {UPDATE: null, SAVED_DEPLOYMENT: null}});
+    /// Removes the update request, if it is still present, and restores the saved
+    /// `spec.deployment`.
+    pub async fn finish_operator_update(
+        &self,
+        namespace: &str,
+        name: &str,
+        live: &LiveOperator,
+    ) -> Result<(), WriteError> {
+        let meta = json!({
+            "resourceVersion": live.resource_version,
+            "annotations": {UPDATE: null, SAVED_DEPLOYMENT: null},
+        });
         let patch = match &live.saved_deployment {
             Some(saved) => json!({"metadata": meta, "spec": {"deployment": saved}}),
             None => json!({"metadata": meta}),
@@ -81,14 +126,30 @@ impl Cluster {
         self.patch_operator(namespace, name, patch).await
     }
 
-    /// Deletes the operator if it has this UID. OpenSaola removes everything created for it except the CRD.
-    pub async fn delete_operator(&self, namespace: &str, name: &str, uid: &Uid) -> Result<DeleteOutcome, WriteError> {
+    /// Deletes the operator if it has this UID. OpenSaola removes everything created for it except
+    /// the CRD.
+    pub async fn delete_operator(
+        &self,
+        namespace: &str,
+        name: &str,
+        uid: &Uid,
+    ) -> Result<DeleteOutcome, WriteError> {
         delete_by_uid(&self.operators_api(namespace), title(name), name, uid, false, None).await
     }
 
-    async fn patch_operator(&self, namespace: &str, name: &str, patch: Value) -> Result<(), WriteError> {
+    async fn patch_operator(
+        &self,
+        namespace: &str,
+        name: &str,
+        patch: Value,
+    ) -> Result<(), WriteError> {
         let params = patch_params(false);
-        with_timeout(title(name), self.operators_api(namespace).patch_metadata(name, &params, &Patch::Merge(&patch))).await.map(drop)
+        with_timeout(
+            title(name),
+            self.operators_api(namespace).patch_metadata(name, &params, &Patch::Merge(&patch)),
+        )
+        .await
+        .map(drop)
     }
 
     fn operators_api(&self, namespace: &str) -> Api<DynamicObject> {
@@ -97,24 +158,34 @@ impl Cluster {
     }
 }
 
-/// Builds the resource. OpenSaola finds the package by the labels. Fields whose defaults are known to be bad are set explicitly.
+/// Builds the resource. OpenSaola finds the package by the labels. Fields whose defaults are known
+/// to be bad are set explicitly.
 fn build_manifest(spec: &OperatorSpec, package: &EnabledPackage) -> Value {
     let baseline = spec.topology.baseline();
     let mut object = json!({
         "apiVersion": format!("{}/{}", MiddlewareOperator::GROUP, MiddlewareOperator::VERSION),
         "kind": MiddlewareOperator::KIND,
-        "metadata": {"name": spec.name, "namespace": spec.namespace, "labels": {
-            COMPONENT: "ZooKeeper",
-            PACKAGE_NAME: package.name,
-            PACKAGE_VERSION: package.version,
-            "middleware.cn/definition": baseline,
-            mark::MANAGED_BY: mark::MANAGER,
-        }},
-        "spec": {"baseline": baseline, "globe": {"repository": spec.repository, "project": spec.project}},
+        "metadata": {
+            "name": spec.name,
+            "namespace": spec.namespace,
+            "labels": {
+                COMPONENT: "ZooKeeper",
+                PACKAGE_NAME: package.name,
+                PACKAGE_VERSION: package.version,
+                "middleware.cn/definition": baseline,
+                mark::MANAGED_BY: mark::MANAGER,
+            },
+        },
+        "spec": {
+            "baseline": baseline,
+            "globe": {"repository": spec.repository, "project": spec.project},
+        },
     });
     if let Some(watch) = &spec.watch {
-        let containers = json!([{"name": CONTAINER, "env": [{"name": WATCH_NAMESPACE_VAR, "value": watch}]}]);
-        object["spec"]["deployment"] = json!({"spec": {"template": {"spec": {"containers": containers}}}});
+        let containers =
+            json!([{"name": CONTAINER, "env": [{"name": WATCH_NAMESPACE_VAR, "value": watch}]}]);
+        object["spec"]["deployment"] =
+            json!({"spec": {"template": {"spec": {"containers": containers}}}});
     }
     object
 }
@@ -149,14 +220,29 @@ mod tests {
     fn new_operator_names_package_and_registry() {
         let manifest = object(None);
         assert_eq!(manifest["metadata"]["labels"]["middleware.cn/packagename"], "zookeeper-1");
-        assert_eq!(manifest["metadata"]["labels"]["middleware.cn/definition"], manifest["spec"]["baseline"]);
+        assert_eq!(
+            manifest["metadata"]["labels"]["middleware.cn/definition"],
+            manifest["spec"]["baseline"]
+        );
         let globe = json!({"repository": "saola.local", "project": "middleware"});
-        assert_eq!(manifest["spec"], json!({"baseline": "zookeeper-operator-highly-available", "globe": globe}));
+        assert_eq!(
+            manifest["spec"],
+            json!({"baseline": "zookeeper-operator-highly-available", "globe": globe})
+        );
     }
 
     #[test]
     fn watch_namespace_is_set_on_baseline_container() {
-        let container = object(Some("orders"))["spec"]["deployment"]["spec"]["template"]["spec"]["containers"][0].clone();
-        assert_eq!(container, json!({"name": "{{ .Globe.Name }}", "env": [{"name": "WATCH_NAMESPACE", "value": "orders"}]}));
+        let container =
+            object(Some("orders"))["spec"]["deployment"]["spec"]["template"]["spec"]["containers"]
+                [0]
+            .clone();
+        assert_eq!(
+            container,
+            json!({
+                "name": "{{ .Globe.Name }}",
+                "env": [{"name": "WATCH_NAMESPACE", "value": "orders"}],
+            })
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Sets the member count in an operator's custom resource, with the resource version as a precondition. No other field is changed.
+//! Sets the member count in an operator's custom resource, with the resource version as a
+//! precondition. No other field is changed.
 
 use kube::{Api, api::DynamicObject};
 use menagerie_model::{
@@ -20,8 +21,16 @@ pub struct LiveSize {
 
 impl Cluster {
     /// Fetches the declared member count. Returns `None` if the resource doesn't exist.
-    pub async fn fetch_owner_size(&self, namespace: &str, size: &OwnerSize) -> Result<Option<LiveSize>, WriteError> {
-        let owner = with_timeout(size.object.clone(), self.owners_api(namespace, size.driver).get_opt(&size.name)).await?;
+    pub async fn fetch_owner_size(
+        &self,
+        namespace: &str,
+        size: &OwnerSize,
+    ) -> Result<Option<LiveSize>, WriteError> {
+        let owner = with_timeout(
+            size.object.clone(),
+            self.owners_api(namespace, size.driver).get_opt(&size.name),
+        )
+        .await?;
         Ok(owner.map(|object| LiveSize {
             declared: size
                 .path
@@ -44,7 +53,14 @@ impl Cluster {
         dry_run: bool,
     ) -> Result<(), WriteError> {
         let patch = nest(&size.path, json!(members));
-        self.patch_target(namespace, &PatchTarget::Owner(size.clone()), patch, resource_version, dry_run).await
+        self.patch_target(
+            namespace,
+            &PatchTarget::Owner(size.clone()),
+            patch,
+            resource_version,
+            dry_run,
+        )
+        .await
     }
 
     pub(super) fn owners_api(&self, namespace: &str, kind: DriverKind) -> Api<DynamicObject> {

@@ -1,6 +1,7 @@
 //! Reads and replaces the SASL password in a `Middleware`, which holds it as plain text.
 //!
-//! A rotation first stores both passwords in a Secret. Another replica then writes the same new one, and the old one can be restored.
+//! A rotation first stores both passwords in a Secret. Another replica then writes the same new
+//! one, and the old one can be restored.
 
 use k8s_openapi::{api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::OwnerReference};
 use kube::{
@@ -68,11 +69,23 @@ impl LiveLogin {
 }
 
 impl Cluster {
-    /// Fetches the user of the `Middleware` with this UID. Whatever it leaves out has the package's default.
-    pub async fn fetch_login(&self, namespace: &str, middleware: &str, uid: &Uid) -> Result<LiveLogin, WriteError> {
+    /// Fetches the user of the `Middleware` with this UID. Whatever it leaves out has the package's
+    /// default.
+    pub async fn fetch_login(
+        &self,
+        namespace: &str,
+        middleware: &str,
+        uid: &Uid,
+    ) -> Result<LiveLogin, WriteError> {
         let object = format!("Middleware {middleware}");
-        let live = with_timeout(object.clone(), self.owners_api(namespace, DriverKind::OpenSaola).get(middleware)).await?;
-        let owner = live.owner_ref(&ApiResource::erase::<Custom<Middleware>>(&())).filter(|owner| owner.uid == uid.as_str());
+        let live = with_timeout(
+            object.clone(),
+            self.owners_api(namespace, DriverKind::OpenSaola).get(middleware),
+        )
+        .await?;
+        let owner = live
+            .owner_ref(&ApiResource::erase::<Custom<Middleware>>(&()))
+            .filter(|owner| owner.uid == uid.as_str());
         let sasl = &live.data["spec"]["parameters"]["sasl"];
         Ok(LiveLogin {
             user: sasl["user"].as_str().unwrap_or(SUPER_USER).into(),
@@ -84,12 +97,22 @@ impl Cluster {
         })
     }
 
-    /// Returns the unfinished rotation. There is none any more if the `Middleware` has since got a third password.
+    /// Returns the unfinished rotation. There is none any more if the `Middleware` has since got a
+    /// third password.
     pub async fn fetch_rotation(&self, login: &LiveLogin) -> Result<Option<Rotation>, WriteError> {
-        let data = self.fetch_rotation_secret(login).await?.and_then(|secret| secret.data).unwrap_or_default();
-        let password = |key: &str| Some(SecretString::from(std::str::from_utf8(&data.get(key)?.0).ok()?));
-        let rotation = password(PREVIOUS_KEY).zip(password(NEXT_KEY)).map(|(previous, next)| Rotation { previous, next });
-        Ok(rotation.filter(|rotation| login.has_password(&rotation.previous) || login.has_password(&rotation.next)))
+        let data = self
+            .fetch_rotation_secret(login)
+            .await?
+            .and_then(|secret| secret.data)
+            .unwrap_or_default();
+        let password =
+            |key: &str| Some(SecretString::from(std::str::from_utf8(&data.get(key)?.0).ok()?));
+        let rotation = password(PREVIOUS_KEY)
+            .zip(password(NEXT_KEY))
+            .map(|(previous, next)| Rotation { previous, next });
+        Ok(rotation.filter(|rotation| {
+            login.has_password(&rotation.previous) || login.has_password(&rotation.next)
+        }))
     }
 
     /// Stores the current password and a new one, in place of those of an abandoned rotation.
@@ -103,25 +126,42 @@ impl Cluster {
                 owner_references: Some(vec![login.owner.clone()]),
                 ..ObjectMeta::default()
             },
-            string_data: Some(passwords.map(|(key, password)| (key.into(), password.expose_secret().into())).into()),
+            string_data: Some(
+                passwords
+                    .map(|(key, password)| (key.into(), password.expose_secret().into()))
+                    .into(),
+            ),
             ..Secret::default()
         };
         let params = post_params(false);
-        with_timeout(login.secret_title(), self.secrets_beside(login).create(&params, &secret)).await.map(drop)
+        with_timeout(login.secret_title(), self.secrets_beside(login).create(&params, &secret))
+            .await
+            .map(drop)
     }
 
     /// Sets the password if the resource version still matches.
-    pub async fn write_password(&self, login: &LiveLogin, password: &SecretString, dry_run: bool) -> Result<(), WriteError> {
+    pub async fn write_password(
+        &self,
+        login: &LiveLogin,
+        password: &SecretString,
+        dry_run: bool,
+    ) -> Result<(), WriteError> {
         let patch = Patch::Merge(json!({
             "metadata": {"resourceVersion": login.resource_version},
             "spec": {"parameters": {"sasl": {"password": password.expose_secret()}}},
         }));
         let api = self.owners_api(&login.namespace, DriverKind::OpenSaola);
-        match with_timeout(login.title(), api.patch_metadata(&login.middleware, &patch_params(dry_run), &patch)).await {
+        match with_timeout(
+            login.title(),
+            api.patch_metadata(&login.middleware, &patch_params(dry_run), &patch),
+        )
+        .await
+        {
             // An admission policy may quote the value that it refuses.
-            Err(WriteError::Refused { object, message }) => {
-                Err(WriteError::Refused { object, message: message.replace(password.expose_secret(), "(set)") })
-            }
+            Err(WriteError::Refused { object, message }) => Err(WriteError::Refused {
+                object,
+                message: message.replace(password.expose_secret(), "(set)"),
+            }),
             result => result.map(drop),
         }
     }
@@ -129,14 +169,34 @@ impl Cluster {
     pub async fn end_rotation(&self, login: &LiveLogin) -> Result<(), WriteError> {
         let Some(secret) = self.fetch_rotation_secret(login).await? else { return Ok(()) };
         let uid = secret.uid().unwrap_or_default();
-        delete_by_uid(&self.secrets_beside(login), login.secret_title(), &secret.name_any(), &uid, false, None).await.map(drop)
+        delete_by_uid(
+            &self.secrets_beside(login),
+            login.secret_title(),
+            &secret.name_any(),
+            &uid,
+            false,
+            None,
+        )
+        .await
+        .map(drop)
     }
 
     /// Fails if a Secret that doesn't belong to the `Middleware` has the name.
     async fn fetch_rotation_secret(&self, login: &LiveLogin) -> Result<Option<Secret>, WriteError> {
-        match with_timeout(login.secret_title(), self.secrets_beside(login).get_opt(&rotation_secret(&login.middleware))).await? {
-            Some(secret) if secret.owner_references().iter().all(|owner| owner.uid != login.owner.uid) => {
-                let message = format!("{} exists, and doesn't belong to {}", login.secret_title(), login.title());
+        match with_timeout(
+            login.secret_title(),
+            self.secrets_beside(login).get_opt(&rotation_secret(&login.middleware)),
+        )
+        .await?
+        {
+            Some(secret)
+                if secret.owner_references().iter().all(|owner| owner.uid != login.owner.uid) =>
+            {
+                let message = format!(
+                    "{} exists, and doesn't belong to {}",
+                    login.secret_title(),
+                    login.title()
+                );
                 Err(WriteError::Refused { object: login.secret_title(), message })
             }
             secret => Ok(secret),

@@ -1,5 +1,5 @@
-//! Repairs the status of pravega's `ZookeeperCluster` after a failed upgrade, or when existing data is adopted. The operator never recovers
-//! by itself: after `UpgradeFailed` it stops reconciling.
+//! Repairs the status of pravega's `ZookeeperCluster` after a failed upgrade, or when existing data
+//! is adopted. The operator never recovers by itself: after `UpgradeFailed` it stops reconciling.
 
 use kube::api::Patch;
 use menagerie_model::{Uid, ensemble::driver::DriverKind};
@@ -24,7 +24,11 @@ pub struct LiveUpgrade {
 
 impl Cluster {
     /// Fetches the upgrade status. Returns `None` if the resource doesn't exist.
-    pub async fn fetch_upgrade(&self, namespace: &str, cluster: &str) -> Result<Option<LiveUpgrade>, WriteError> {
+    pub async fn fetch_upgrade(
+        &self,
+        namespace: &str,
+        cluster: &str,
+    ) -> Result<Option<LiveUpgrade>, WriteError> {
         let api = self.owners_api(namespace, DriverKind::Pravega);
         let object = with_timeout(title(cluster), api.get_opt(cluster)).await?;
         Ok(object.map(|object| LiveUpgrade {
@@ -45,9 +49,13 @@ impl Cluster {
 
     /// Sets `status.metaRootCreated`. Returns `false` if the resource doesn't exist yet.
     ///
-    /// Adopted data already contains the operator's metadata znode. Without the flag, the operator would keep failing to create it and
-    /// reconcile nothing.
-    pub async fn mark_meta_root_created(&self, namespace: &str, cluster: &str) -> Result<bool, WriteError> {
+    /// Adopted data already contains the operator's metadata znode. Without the flag, the operator
+    /// would keep failing to create it and reconcile nothing.
+    pub async fn mark_meta_root_created(
+        &self,
+        namespace: &str,
+        cluster: &str,
+    ) -> Result<bool, WriteError> {
         let params = patch_params(false);
         let api = self.owners_api(namespace, DriverKind::Pravega);
         let patch = Patch::Merge(json!({"status": {"metaRootCreated": true}}));
@@ -59,12 +67,20 @@ impl Cluster {
     }
 
     /// Clears the failed or running upgrade from the status if the resource version still matches.
-    pub async fn clear_upgrade(&self, namespace: &str, cluster: &str, live: &LiveUpgrade, dry_run: bool) -> Result<(), WriteError> {
+    pub async fn clear_upgrade(
+        &self,
+        namespace: &str,
+        cluster: &str,
+        live: &LiveUpgrade,
+        dry_run: bool,
+    ) -> Result<(), WriteError> {
         let params = patch_params(dry_run);
         let mut patch = clear_upgrade_patch(&live.status);
         patch["metadata"] = json!({"resourceVersion": live.resource_version});
         let api = self.owners_api(namespace, DriverKind::Pravega);
-        with_timeout(title(cluster), api.patch_status(cluster, &params, &Patch::Merge(&patch))).await.map(|_| ())
+        with_timeout(title(cluster), api.patch_status(cluster, &params, &Patch::Merge(&patch)))
+            .await
+            .map(|_| ())
     }
 }
 

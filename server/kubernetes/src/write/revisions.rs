@@ -1,5 +1,6 @@
-//! Finds, compares and restores earlier templates of a StatefulSet from its ControllerRevisions, as `kubectl rollout undo` does. Also
-//! writes the annotations that record the last known good template and settings.
+//! Finds, compares and restores earlier templates of a StatefulSet from its ControllerRevisions, as
+//! `kubectl rollout undo` does. Also writes the annotations that record the last known good
+//! template and settings.
 
 use k8s_openapi::api::apps::v1::{ControllerRevision, StatefulSet};
 use kube::{
@@ -26,12 +27,23 @@ pub struct EarlierTemplate {
 }
 
 impl Cluster {
-    /// Fetches the template of the `target` revision, by default the one before the newest. Returns `None` if the revision no longer
-    /// exists.
-    pub async fn earlier_template(&self, namespace: &str, set: &str, target: Option<&str>) -> Result<Option<EarlierTemplate>, WriteError> {
+    /// Fetches the template of the `target` revision, by default the one before the newest. Returns
+    /// `None` if the revision no longer exists.
+    pub async fn earlier_template(
+        &self,
+        namespace: &str,
+        set: &str,
+        target: Option<&str>,
+    ) -> Result<Option<EarlierTemplate>, WriteError> {
         let Some(revisions) = self.revisions(namespace, set).await? else { return Ok(None) };
-        let newest = revisions.all.iter().find(|revision| name(revision) == revisions.newest.as_deref());
-        let older = || revisions.all.iter().filter(|revision| newest.is_some_and(|newest| revision.revision < newest.revision));
+        let newest =
+            revisions.all.iter().find(|revision| name(revision) == revisions.newest.as_deref());
+        let older = || {
+            revisions
+                .all
+                .iter()
+                .filter(|revision| newest.is_some_and(|newest| revision.revision < newest.revision))
+        };
         let earlier = match target {
             Some(target) => revisions.all.iter().find(|revision| name(revision) == Some(target)),
             None => older().max_by_key(|revision| revision.revision),
@@ -52,41 +64,84 @@ impl Cluster {
         dry_run: bool,
     ) -> Result<(), WriteError> {
         let title = format!("StatefulSet {set}");
-        let revisions = self.revisions(namespace, set).await?.ok_or_else(|| WriteError::NotFound { object: title.clone() })?;
+        let revisions = self
+            .revisions(namespace, set)
+            .await?
+            .ok_or_else(|| WriteError::NotFound { object: title.clone() })?;
         let earlier = revisions.all.iter().find(|earlier| name(earlier) == Some(revision));
         let data = earlier.and_then(|earlier| earlier.data.as_ref()).map(|data| data.0.clone());
-        let missing_revision =
-            || WriteError::Refused { object: title.clone(), message: format!("its ControllerRevision {revision} no longer exists") };
+        let missing_revision = || WriteError::Refused {
+            object: title.clone(),
+            message: format!("its ControllerRevision {revision} no longer exists"),
+        };
         let patch = restore_patch(data.ok_or_else(missing_revision)?, resource_version);
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let params = patch_params(dry_run);
-        with_timeout(title, sets.patch_metadata(set, &params, &Patch::Strategic(&patch))).await.map(|_| ())
+        with_timeout(title, sets.patch_metadata(set, &params, &Patch::Strategic(&patch)))
+            .await
+            .map(|_| ())
     }
 
     /// Records on the topmost resource the configuration with which the members are serving.
-    pub async fn record_last_known_good(&self, namespace: &str, object: &ObjectRef, update: &LastGoodUpdate) -> Result<(), WriteError> {
+    pub async fn record_last_known_good(
+        &self,
+        namespace: &str,
+        object: &ObjectRef,
+        update: &LastGoodUpdate,
+    ) -> Result<(), WriteError> {
         let mut annotations = serde_json::Map::new();
-        annotations.extend(update.revision.iter().map(|revision| (mark::LAST_GOOD_REVISION.to_owned(), json!(revision))));
-        annotations.extend(update.settings.then(|| (mark::SETTINGS_BEFORE.to_owned(), Value::Null)));
+        annotations.extend(
+            update
+                .revision
+                .iter()
+                .map(|revision| (mark::LAST_GOOD_REVISION.to_owned(), json!(revision))),
+        );
+        annotations
+            .extend(update.settings.then(|| (mark::SETTINGS_BEFORE.to_owned(), Value::Null)));
         self.annotate(namespace, object, Value::Object(annotations)).await
     }
 
     /// Records unverified setting changes, with their previous values, on the topmost resource.
-    pub async fn record_settings_before(&self, namespace: &str, object: &ObjectRef, changes: &[SettingChange]) -> Result<(), WriteError> {
+    pub async fn record_settings_before(
+        &self,
+        namespace: &str,
+        object: &ObjectRef,
+        changes: &[SettingChange],
+    ) -> Result<(), WriteError> {
         let annotation = serde_json::to_string(changes).unwrap_or_default();
         self.annotate(namespace, object, json!({mark::SETTINGS_BEFORE: annotation})).await
     }
 
     /// Removes the annotations that record a settings change from a StatefulSet.
-    pub async fn clear_settings_annotations(&self, namespace: &str, set: &str) -> Result<(), WriteError> {
-        let object = ObjectRef { api_version: "apps/v1".into(), kind: "StatefulSet".into(), name: set.to_owned() };
-        self.annotate(namespace, &object, json!({mark::SETTINGS_WRITTEN: null, mark::SETTINGS_BEFORE: null})).await
+    pub async fn clear_settings_annotations(
+        &self,
+        namespace: &str,
+        set: &str,
+    ) -> Result<(), WriteError> {
+        let object = ObjectRef {
+            api_version: "apps/v1".into(),
+            kind: "StatefulSet".into(),
+            name: set.to_owned(),
+        };
+        self.annotate(
+            namespace,
+            &object,
+            json!({mark::SETTINGS_WRITTEN: null, mark::SETTINGS_BEFORE: null}),
+        )
+        .await
     }
 
-    async fn annotate(&self, namespace: &str, object: &ObjectRef, annotations: Value) -> Result<(), WriteError> {
+    async fn annotate(
+        &self,
+        namespace: &str,
+        object: &ObjectRef,
+        annotations: Value,
+    ) -> Result<(), WriteError> {
         let title = format!("{} {}", object.kind, object.name);
-        let resource = resource(object).ok_or_else(|| WriteError::NotFound { object: title.clone() })?;
-        let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), namespace, &resource);
+        let resource =
+            resource(object).ok_or_else(|| WriteError::NotFound { object: title.clone() })?;
+        let api: Api<DynamicObject> =
+            Api::namespaced_with(self.client.clone(), namespace, &resource);
         let params = patch_params(false);
         let patch = Patch::Merge(json!({"metadata": {"annotations": annotations}}));
         with_timeout(title, api.patch_metadata(&object.name, &params, &patch)).await.map(|_| ())
@@ -95,7 +150,11 @@ impl Cluster {
     async fn revisions(&self, namespace: &str, set: &str) -> Result<Option<Revisions>, WriteError> {
         let Some(stateful_set) = self.fetch_set(namespace, set).await? else { return Ok(None) };
         let api: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
-        let all = with_timeout(format!("ControllerRevisions of StatefulSet {set}"), api.list(&ListParams::default())).await?;
+        let all = with_timeout(
+            format!("ControllerRevisions of StatefulSet {set}"),
+            api.list(&ListParams::default()),
+        )
+        .await?;
         let is_owned = |revision: &ControllerRevision| {
             let mut owners = revision.metadata.owner_references.iter().flatten();
             owners.any(|owner| Some(&owner.uid) == stateful_set.metadata.uid.as_ref())
@@ -118,11 +177,12 @@ fn template(revision: &ControllerRevision) -> Option<&Value> {
     revision.data.as_ref()?.0.pointer("/spec/template")
 }
 
-/// Completes a ControllerRevision's data, which is already the patch that restores its template, with the precondition and the image's
-/// version label.
+/// Completes a ControllerRevision's data, which is already the patch that restores its template,
+/// with the precondition and the image's version label.
 fn restore_patch(mut patch: Value, resource_version: &str) -> Value {
     let containers = patch.pointer("/spec/template/spec/containers").and_then(Value::as_array);
-    let server = containers.and_then(|all| all.iter().find(|container| container["name"] == "zookeeper"));
+    let server =
+        containers.and_then(|all| all.iter().find(|container| container["name"] == "zookeeper"));
     let image = server.and_then(|server| server["image"].as_str());
     let version = image.filter(|image| !image.contains('@')).map(|image| split(image).1.to_owned());
     patch["metadata"] = json!({"resourceVersion": resource_version});
@@ -151,16 +211,30 @@ mod tests {
 
     fn revision_data(image: &str, heap: &str) -> Value {
         let env = json!([{"name": "HEAP_MB", "value": heap}]);
-        json!({"spec": {"template": {"$patch": "replace", "spec": {"containers": [{"name": "zookeeper", "image": image, "env": env}]}}}})
+        json!({
+            "spec": {
+                "template": {
+                    "$patch": "replace",
+                    "spec": {"containers": [{"name": "zookeeper", "image": image, "env": env}]},
+                },
+            },
+        })
     }
 
     #[test]
     fn restore_patch_has_template_and_precondition() {
         let patch = restore_patch(revision_data("registry:5000/zookeeper:3.8.4", "256"), "7");
         assert_eq!(patch["spec"], revision_data("registry:5000/zookeeper:3.8.4", "256")["spec"]);
-        assert_eq!(patch["metadata"], json!({"resourceVersion": "7", "labels": {"app.kubernetes.io/version": "3.8.4"}}));
+        assert_eq!(
+            patch["metadata"],
+            json!({"resourceVersion": "7", "labels": {"app.kubernetes.io/version": "3.8.4"}})
+        );
         let by_digest = restore_patch(revision_data("zookeeper@sha256:00", "256"), "7");
-        assert_eq!(by_digest["metadata"], json!({"resourceVersion": "7"}), "a digest gives no version label");
+        assert_eq!(
+            by_digest["metadata"],
+            json!({"resourceVersion": "7"}),
+            "a digest gives no version label"
+        );
     }
 
     #[test]
@@ -182,6 +256,9 @@ mod tests {
         };
         let lines = diff_templates(Some(&template("alpha")), &template("beta"));
         let output = format!("{lines:?}");
-        assert!(lines.len() == 2 && !output.contains("alpha") && !output.contains("beta"), "{output}");
+        assert!(
+            lines.len() == 2 && !output.contains("alpha") && !output.contains("beta"),
+            "{output}"
+        );
     }
 }

@@ -1,5 +1,6 @@
-//! Stops and starts an ensemble, with the resource version as a precondition. A Menagerie-managed StatefulSet is scaled to zero and
-//! annotated with its previous size. A custom resource may have a flag.
+//! Stops and starts an ensemble, with the resource version as a precondition. A Menagerie-managed
+//! StatefulSet is scaled to zero and annotated with its previous size. A custom resource may have a
+//! flag.
 
 use menagerie_model::Uid;
 use serde_json::json;
@@ -25,17 +26,28 @@ pub struct LiveStopState {
 
 impl Cluster {
     /// Fetches the stopped state. Returns `None` if the object doesn't exist.
-    pub async fn fetch_stop_state(&self, namespace: &str, target: &PatchTarget) -> Result<Option<LiveStopState>, WriteError> {
+    pub async fn fetch_stop_state(
+        &self,
+        namespace: &str,
+        target: &PatchTarget,
+    ) -> Result<Option<LiveStopState>, WriteError> {
         match target {
-            PatchTarget::StatefulSet(name) => Ok(self.fetch_replicas(namespace, name).await?.map(|live| LiveStopState {
-                is_stopped: live.replicas == 0,
-                replicas: Some(live.replicas),
-                uid: live.uid,
-                resource_version: live.resource_version,
-            })),
+            PatchTarget::StatefulSet(name) => {
+                Ok(self.fetch_replicas(namespace, name).await?.map(|live| LiveStopState {
+                    is_stopped: live.replicas == 0,
+                    replicas: Some(live.replicas),
+                    uid: live.uid,
+                    resource_version: live.resource_version,
+                }))
+            }
             PatchTarget::Owner(owner) => {
-                let stopped = driver(owner.driver).stop_patch(true).ok_or_else(|| target.unsupported())?;
-                let live = with_timeout(target.title(), self.owners_api(namespace, owner.driver).get_opt(&owner.name)).await?;
+                let stopped =
+                    driver(owner.driver).stop_patch(true).ok_or_else(|| target.unsupported())?;
+                let live = with_timeout(
+                    target.title(),
+                    self.owners_api(namespace, owner.driver).get_opt(&owner.name),
+                )
+                .await?;
                 Ok(live.map(|object| LiveStopState {
                     is_stopped: contains(&object.data["spec"], &stopped),
                     replicas: None,
@@ -59,7 +71,9 @@ impl Cluster {
             PatchTarget::StatefulSet(_) => stop_patch(command),
             PatchTarget::Owner(owner) => {
                 let is_stopped = matches!(command, StopCommand::Stop { .. });
-                json!({"spec": driver(owner.driver).stop_patch(is_stopped).ok_or_else(|| target.unsupported())?})
+                json!({
+                    "spec": driver(owner.driver).stop_patch(is_stopped).ok_or_else(|| target.unsupported())?,
+                })
             }
         };
         self.patch_target(namespace, target, patch, resource_version, dry_run).await

@@ -23,7 +23,9 @@ impl PatchTarget {
     pub fn from_ensemble(observed: &ObservedEnsemble) -> Option<Self> {
         match (observed.driver, observed.scaling, &observed.size) {
             (_, _, Some(owner)) => Some(PatchTarget::Owner(owner.clone())),
-            (DriverKind::StatefulSet, ScalingMethod::Menagerie, None) => observed.stateful_set.clone().map(PatchTarget::StatefulSet),
+            (DriverKind::StatefulSet, ScalingMethod::Menagerie, None) => {
+                observed.stateful_set.clone().map(PatchTarget::StatefulSet)
+            }
             _ => None,
         }
     }
@@ -38,7 +40,10 @@ impl PatchTarget {
 
     /// Returns the error for a change that the resource has no field for. No plan gets this far.
     pub(super) fn unsupported(&self) -> WriteError {
-        WriteError::Refused { object: self.title(), message: "the resource has no field for this change".into() }
+        WriteError::Refused {
+            object: self.title(),
+            message: "the resource has no field for this change".into(),
+        }
     }
 }
 
@@ -57,12 +62,23 @@ impl Cluster {
         match target {
             PatchTarget::StatefulSet(name) => {
                 let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-                // A strategic merge patch matches containers by name. A plain merge patch would replace the entire list.
-                with_timeout(target.title(), sets.patch_metadata(name, &params, &Patch::Strategic(patch))).await.map(drop)
+                // A strategic merge patch matches containers by name. A plain merge patch would
+                // replace the entire list.
+                with_timeout(
+                    target.title(),
+                    sets.patch_metadata(name, &params, &Patch::Strategic(patch)),
+                )
+                .await
+                .map(drop)
             }
             PatchTarget::Owner(owner) => {
                 let api = self.owners_api(namespace, owner.driver);
-                with_timeout(target.title(), api.patch_metadata(&owner.name, &params, &Patch::Merge(patch))).await.map(drop)
+                with_timeout(
+                    target.title(),
+                    api.patch_metadata(&owner.name, &params, &Patch::Merge(patch)),
+                )
+                .await
+                .map(drop)
             }
         }
     }
@@ -70,7 +86,10 @@ impl Cluster {
 
 /// Returns whether a merge patch would leave the value unchanged.
 pub(super) fn contains(value: &Value, patch: &Value) -> bool {
-    patch.as_object().map_or_else(|| value == patch, |fields| fields.iter().all(|(key, field)| contains(&value[key], field)))
+    patch.as_object().map_or_else(
+        || value == patch,
+        |fields| fields.iter().all(|(key, field)| contains(&value[key], field)),
+    )
 }
 
 #[cfg(test)]
@@ -81,8 +100,10 @@ mod tests {
     #[test]
     fn middleware_patch_also_updates_an_overriding_tag() {
         let image = "registry:443/middleware/zookeeper:3.7.1-2";
-        let image_patch = |spec: &Value| driver(DriverKind::OpenSaola).image_patch(spec, image).unwrap();
-        let mut spec = json!({"necessary": {"version": "3.7.1", "repository": "registry:443/middleware"}});
+        let image_patch =
+            |spec: &Value| driver(DriverKind::OpenSaola).image_patch(spec, image).unwrap();
+        let mut spec =
+            json!({"necessary": {"version": "3.7.1", "repository": "registry:443/middleware"}});
         assert_eq!(image_patch(&spec), spec);
         spec["parameters"] = json!({"image": {"tag": "3.7.1-hotfix"}});
         let patch = image_patch(&spec);
@@ -92,15 +113,22 @@ mod tests {
 
     #[test]
     fn pravega_patch_sets_repository_and_tag() {
-        let image_patch = |image| driver(DriverKind::Pravega).image_patch(&Value::Null, image).unwrap();
+        let image_patch =
+            |image| driver(DriverKind::Pravega).image_patch(&Value::Null, image).unwrap();
         let spec = image_patch("registry:5000/zookeeper:3.9.4");
-        assert_eq!(spec, json!({"image": {"repository": "registry:5000/zookeeper", "tag": "3.9.4"}}));
+        assert_eq!(
+            spec,
+            json!({"image": {"repository": "registry:5000/zookeeper", "tag": "3.9.4"}})
+        );
         assert!(contains(&spec, &spec));
         assert!(!contains(&spec, &image_patch("registry:5000/zookeeper:3.8.4")));
     }
 
     #[test]
     fn stackable_patch_sets_only_stopped_flag() {
-        assert_eq!(driver(DriverKind::Stackable).stop_patch(false), Some(json!({"clusterOperation": {"stopped": false}})));
+        assert_eq!(
+            driver(DriverKind::Stackable).stop_patch(false),
+            Some(json!({"clusterOperation": {"stopped": false}}))
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! Triggers that make an ensemble's owner restart its members.
 //!
-//! A trigger is written once and identifies its operation, so an engine that takes over can tell what has been done. It can be withdrawn if
-//! no operator reacts.
+//! A trigger is written once and identifies its operation, so an engine that takes over can tell
+//! what has been done. It can be withdrawn if no operator reacts.
 //!
 //! # Invariants
 //!
@@ -24,7 +24,10 @@ use serde_json::json;
 use super::{WriteError, patch_params, post_params, with_timeout};
 use crate::{
     Cluster,
-    driver::{Withdrawal, opensaola::restart as opensaola, pravega::restart as pravega, stateful_set::patch as stateful_set},
+    driver::{
+        Withdrawal, opensaola::restart as opensaola, pravega::restart as pravega,
+        stateful_set::patch as stateful_set,
+    },
 };
 
 /// The operation that requested a restart, and the time of the request.
@@ -61,11 +64,20 @@ impl Cluster {
                 live_trigger(set.metadata, is_written)
             }));
         }
-        let Some(current) = with_timeout(object, self.owners_api(namespace, driver(trigger)).get_opt(name)).await? else { return Ok(None) };
+        let Some(current) =
+            with_timeout(object, self.owners_api(namespace, driver(trigger)).get_opt(name)).await?
+        else {
+            return Ok(None);
+        };
         let is_written = match trigger {
             RestartTrigger::Action { middleware, .. } => {
                 let action = opensaola::action_name(middleware, &request.id);
-                with_timeout(format!("MiddlewareAction {action}"), self.actions_api(namespace).get_metadata_opt(&action)).await?.is_some()
+                with_timeout(
+                    format!("MiddlewareAction {action}"),
+                    self.actions_api(namespace).get_metadata_opt(&action),
+                )
+                .await?
+                .is_some()
             }
             RestartTrigger::Parameter { .. } => opensaola::has_parameter_of(&current, &request.id),
             _ => pravega::is_flagged_by(&current, &request.id),
@@ -73,7 +85,8 @@ impl Cluster {
         Ok(Some(live_trigger(current.metadata, is_written)))
     }
 
-    /// Writes the trigger if the resource version still matches. An action is a new object, so it has no precondition.
+    /// Writes the trigger if the resource version still matches. An action is a new object, so it
+    /// has no precondition.
     pub async fn set_trigger(
         &self,
         namespace: &str,
@@ -85,7 +98,9 @@ impl Cluster {
         let params = patch_params(dry_run);
         let mut patch = match trigger {
             RestartTrigger::Action { middleware, .. } => {
-                return self.create_restart_action(namespace, middleware, request, live, dry_run).await;
+                return self
+                    .create_restart_action(namespace, middleware, request, live, dry_run)
+                    .await;
             }
             RestartTrigger::Parameter { .. } => opensaola::parameter_patch(Some(&request.id)),
             RestartTrigger::Flag { .. } => pravega::flag_patch(&request.id),
@@ -97,9 +112,16 @@ impl Cluster {
         let patch = Patch::Merge(&patch);
         if let RestartTrigger::Template { .. } = trigger {
             let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
-            return with_timeout(object, sets.patch_metadata(name, &params, &patch)).await.map(|_| ());
+            return with_timeout(object, sets.patch_metadata(name, &params, &patch))
+                .await
+                .map(|_| ());
         }
-        with_timeout(object, self.owners_api(namespace, driver(trigger)).patch_metadata(name, &params, &patch)).await.map(|_| ())
+        with_timeout(
+            object,
+            self.owners_api(namespace, driver(trigger)).patch_metadata(name, &params, &patch),
+        )
+        .await
+        .map(|_| ())
     }
 
     /// Fetches OpenSaola's message if this operation's action has failed.
@@ -111,11 +133,16 @@ impl Cluster {
     ) -> Result<Option<String>, WriteError> {
         let RestartTrigger::Action { middleware, .. } = trigger else { return Ok(None) };
         let name = opensaola::action_name(middleware, &request.id);
-        let action = with_timeout(format!("MiddlewareAction {name}"), self.actions_api(namespace).get_opt(&name)).await?;
+        let action = with_timeout(
+            format!("MiddlewareAction {name}"),
+            self.actions_api(namespace).get_opt(&name),
+        )
+        .await?;
         Ok(action.and_then(|action| opensaola::action_error(&action.data["status"])))
     }
 
-    /// Removes a trigger that had no effect, and returns the removed fields. Returns none if it is already gone.
+    /// Removes a trigger that had no effect, and returns the removed fields. Returns none if it is
+    /// already gone.
     pub async fn withdraw_trigger(
         &self,
         namespace: &str,
@@ -123,14 +150,22 @@ impl Cluster {
         request: &RestartRequest,
     ) -> Result<Vec<String>, WriteError> {
         let (object, name) = match trigger {
-            // The StatefulSet controller acts on this as soon as it can, so the trigger never lingers.
+            // The StatefulSet controller acts on this as soon as it can, so the trigger never
+            // lingers.
             RestartTrigger::Template { .. } => return Ok(Vec::new()),
-            RestartTrigger::Action { cluster, .. } => (format!("ZookeeperCluster {cluster}"), cluster.as_str()),
+            RestartTrigger::Action { cluster, .. } => {
+                (format!("ZookeeperCluster {cluster}"), cluster.as_str())
+            }
             other => (other.object(), target_name(other)),
         };
         let marks_cluster = !matches!(trigger, RestartTrigger::Parameter { .. });
-        let api = self.owners_api(namespace, if marks_cluster { DriverKind::Pravega } else { DriverKind::OpenSaola });
-        let Some(owner) = with_timeout(object.clone(), api.get_opt(name)).await? else { return Ok(Vec::new()) };
+        let api = self.owners_api(
+            namespace,
+            if marks_cluster { DriverKind::Pravega } else { DriverKind::OpenSaola },
+        );
+        let Some(owner) = with_timeout(object.clone(), api.get_opt(name)).await? else {
+            return Ok(Vec::new());
+        };
         let withdrawal = match trigger {
             RestartTrigger::Action { .. } => opensaola::withdraw_action(&owner),
             RestartTrigger::Parameter { .. } => opensaola::withdraw_parameter(&owner, &request.id),
@@ -139,7 +174,8 @@ impl Cluster {
         let Some(Withdrawal { mut patch, fields }) = withdrawal else { return Ok(Vec::new()) };
         patch["metadata"]["resourceVersion"] = json!(owner.metadata.resource_version);
         let params = patch_params(false);
-        with_timeout(object.clone(), api.patch_metadata(name, &params, &Patch::Merge(&patch))).await?;
+        with_timeout(object.clone(), api.patch_metadata(name, &params, &Patch::Merge(&patch)))
+            .await?;
         Ok(fields.iter().map(|field| format!("{field} of {object}")).collect())
     }
 
@@ -184,7 +220,9 @@ fn live_trigger(meta: kube::core::ObjectMeta, is_written: bool) -> LiveTrigger {
 fn target_name(trigger: &RestartTrigger) -> &str {
     match trigger {
         RestartTrigger::Flag { cluster } => cluster,
-        RestartTrigger::Action { middleware, .. } | RestartTrigger::Parameter { middleware } => middleware,
+        RestartTrigger::Action { middleware, .. } | RestartTrigger::Parameter { middleware } => {
+            middleware
+        }
         RestartTrigger::Template { stateful_set } => stateful_set,
     }
 }

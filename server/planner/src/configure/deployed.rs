@@ -1,6 +1,7 @@
 //! Settings of a StatefulSet that stays with Helm, Argo CD or Flux.
 //!
-//! The plan hands out the values to commit, waits until new pods would start with them, and then restarts the members.
+//! The plan hands out the values to commit, waits until new pods would start with them, and then
+//! restarts the members.
 
 use menagerie_model::{
     actions::{deployment::DeploymentFact, intent::Intent, settings::SettingChange},
@@ -36,7 +37,12 @@ pub fn applies(cx: &PlanContext<'_>) -> bool {
 }
 
 /// Plans the change. The error of `inputs` says why the settings can't be read.
-pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool, inputs: &Result<DeployedInputs, DeploymentFact>) -> Plan {
+pub fn plan(
+    cx: &PlanContext<'_>,
+    changes: &[SettingChange],
+    later: bool,
+    inputs: &Result<DeployedInputs, DeploymentFact>,
+) -> Plan {
     let mut guards = guards_for(cx, changes, later);
     let mut sim = QuorumSimulation::new(cx);
     let changed = inputs.as_ref().ok().and_then(|inputs| inputs.changed_config_map.clone());
@@ -45,7 +51,12 @@ pub fn plan(cx: &PlanContext<'_>, changes: &[SettingChange], later: bool, inputs
         Err(fact) => guards = vec![Guard::blocks(fact.clone())],
         Ok(_) if changes.is_empty() => {}
         Ok(inputs) => {
-            guards.extend(check_timing(SOURCE, &inputs.running.values, changes, cx.status.data_size));
+            guards.extend(check_timing(
+                SOURCE,
+                &inputs.running.values,
+                changes,
+                cx.status.data_size,
+            ));
             guards.extend(simulate_deployment(&mut sim, cx, changes, inputs));
             if !later {
                 restart::simulate_all(&mut sim, cx);
@@ -71,7 +82,10 @@ fn simulate_deployment(
         return None;
     }
     let deployer = cx.status.deployer.as_ref()?;
-    sim.record_write(deployer.to_string(), inputs.fragment.iter().cloned().map(DiffLine::Added).collect());
+    sim.record_write(
+        deployer.to_string(),
+        inputs.fragment.iter().cloned().map(DiffLine::Added).collect(),
+    );
     Some(Guard::warns(DeploymentFact::AwaitsSettings { settings }))
 }
 
@@ -92,7 +106,11 @@ mod tests {
     }
 
     fn sync_limit() -> [SettingChange; 1] {
-        [SettingChange { key: SettingKey::SyncLimit, before: Some("5".into()), after: Some("8".into()) }]
+        [SettingChange {
+            key: SettingKey::SyncLimit,
+            before: Some("5".into()),
+            after: Some("8".into()),
+        }]
     }
 
     fn plan_for(example: &Example, template: &str) -> Plan {
@@ -116,26 +134,43 @@ mod tests {
         for (template, hands_out_values) in [("syncLimit=5", true), ("syncLimit=8", false)] {
             let plan = plan_for(&ensemble(3).deployed_by_helm().on_delete(), template);
             assert_eq!(plan.blocker(), None);
-            assert_eq!(plan.writes.iter().any(|write| write.object == "Helm release shop"), hands_out_values);
-            assert_eq!(plan.steps.iter().filter(|planned| matches!(planned.step, Step::RestartMember { .. })).count(), 3);
+            assert_eq!(
+                plan.writes.iter().any(|write| write.object == "Helm release shop"),
+                hands_out_values
+            );
+            assert_eq!(
+                plan.steps
+                    .iter()
+                    .filter(|planned| matches!(planned.step, Step::RestartMember { .. }))
+                    .count(),
+                3
+            );
         }
     }
 
     #[test]
     fn other_settings_and_lost_flags_are_unplanned() {
-        let before = DeployedSettings { others: [("JVMFLAGS".into(), "1f".into())].into(), ..settings("syncLimit=5\nsnapCount=100") };
-        assert_eq!(before.unplanned(&settings("syncLimit=8\nsnapCount=200"), &sync_limit()), ["snapCount", "JVMFLAGS"]);
+        let before = DeployedSettings {
+            others: [("JVMFLAGS".into(), "1f".into())].into(),
+            ..settings("syncLimit=5\nsnapCount=100")
+        };
+        assert_eq!(
+            before.unplanned(&settings("syncLimit=8\nsnapCount=200"), &sync_limit()),
+            ["snapCount", "JVMFLAGS"]
+        );
     }
 
     #[test]
     fn largest_buffer_of_any_member_counts() {
-        let running = settings("syncLimit=5\njute.maxbuffer=1048575").allowing_data_of(settings("syncLimit=8\njute.maxbuffer=4000000"));
+        let running = settings("syncLimit=5\njute.maxbuffer=1048575")
+            .allowing_data_of(settings("syncLimit=8\njute.maxbuffer=4000000"));
         assert_eq!(running, settings("syncLimit=5\njute.maxbuffer=4000000"));
     }
 
     #[test]
     fn deployment_that_loses_two_flags_has_both_blockers() {
-        let blockers = settings("jute.maxbuffer=4000000\nextendedTypesEnabled=true").blockers(&settings("jute.maxbuffer=1048575"));
+        let blockers = settings("jute.maxbuffer=4000000\nextendedTypesEnabled=true")
+            .blockers(&settings("jute.maxbuffer=1048575"));
         for risk in [SettingRisk::MaxBufferLowered, SettingRisk::TtlZnodesDeleted] {
             assert!(blockers.contains(&GuardFact::Setting(risk)), "{blockers:?}");
         }

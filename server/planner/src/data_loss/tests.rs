@@ -15,19 +15,39 @@ use crate::example::{Example, ensemble};
 
 const CLAIM: &str = "data-orders-0";
 
-/// Returns each storage location: a claim, a claim being deleted, a share, the node, the pod, and unknown.
+/// Returns each storage location: a claim, a claim being deleted, a share, the node, the pod, and
+/// unknown.
 fn locations() -> [StorageLocation; 6] {
     let claim = |deleting| StorageLocation::Claim { claim: CLAIM.into(), deleting };
-    [claim(false), claim(true), StorageLocation::External, StorageLocation::Node, StorageLocation::Pod, StorageLocation::Unknown]
+    [
+        claim(false),
+        claim(true),
+        StorageLocation::External,
+        StorageLocation::Node,
+        StorageLocation::Pod,
+        StorageLocation::Unknown,
+    ]
 }
 
 /// Builds an ensemble whose members have all responded and store their data in `location`.
 fn stored_in(voters: u16, location: &StorageLocation) -> Example {
-    let srvr =
-        Srvr { version: String::new(), zxid: Zxid(1), latency_avg_ms: 0.0, latency_max_ms: 0.0, connections: 0, outstanding: 0, znodes: 5 };
-    let mut example = (1..=voters).fold(ensemble(voters), |example, myid| example.with_storage(myid, location));
+    let srvr = Srvr {
+        version: String::new(),
+        zxid: Zxid(1),
+        latency_avg_ms: 0.0,
+        latency_max_ms: 0.0,
+        connections: 0,
+        outstanding: 0,
+        znodes: 5,
+    };
+    let mut example =
+        (1..=voters).fold(ensemble(voters), |example, myid| example.with_storage(myid, location));
     for member in &mut example.status.members {
-        member.srvr = Some(Observation { value: srvr.clone(), at: Timestamp::from_ms(0), from: Source::Srvr });
+        member.srvr = Some(Observation {
+            value: srvr.clone(),
+            at: Timestamp::from_ms(0),
+            from: Source::Srvr,
+        });
     }
     example
 }
@@ -68,15 +88,27 @@ fn no_action_destroys_last_copy() {
         ("scale up", |e| e.scale(5), "------", "------"),
     ];
     for (name, action, expected_one, expected_three) in cases {
-        let table = |voters| -> String { locations().iter().map(|location| outcome(&action(&stored_in(voters, location)))).collect() };
-        assert_eq!((table(1).as_str(), table(3).as_str()), (expected_one, expected_three), "{name}");
+        let table = |voters| -> String {
+            locations()
+                .iter()
+                .map(|location| outcome(&action(&stored_in(voters, location))))
+                .collect()
+        };
+        assert_eq!(
+            (table(1).as_str(), table(3).as_str()),
+            (expected_one, expected_three),
+            "{name}"
+        );
     }
 }
 
 #[test]
 fn ephemeral_rollout_needs_quorum_aware_operator() {
     let table = |with_owner: fn(Example) -> Example, action: fn(&Example) -> Plan| -> String {
-        locations().iter().map(|location| outcome(&action(&with_owner(stored_in(3, location))))).collect()
+        locations()
+            .iter()
+            .map(|location| outcome(&action(&with_owner(stored_in(3, location)))))
+            .collect()
     };
     assert_eq!(table(Example::run_by_pravega, |e| e.pod_template(&[])), "-w-wwp");
     assert_eq!(table(Example::run_by_pravega, |e| e.upgrade("3.9.4")), "-w-wwp");
@@ -87,11 +119,14 @@ fn ephemeral_rollout_needs_quorum_aware_operator() {
 #[test]
 fn deleting_declared_ephemeral_data_only_warns() {
     let declared = || {
-        stored_in(3, &StorageLocation::Pod)
-            .run_by_pravega()
-            .with_problem(OperatorProblem::EphemeralData { object: "ZookeeperCluster orders".into() })
+        stored_in(3, &StorageLocation::Pod).run_by_pravega().with_problem(
+            OperatorProblem::EphemeralData { object: "ZookeeperCluster orders".into() },
+        )
     };
-    assert_eq!((outcome(&declared().delete(false)), outcome(&declared().restart_by(RestartBy::Owner))), ('w', 'B'));
+    assert_eq!(
+        (outcome(&declared().delete(false)), outcome(&declared().restart_by(RestartBy::Owner))),
+        ('w', 'B')
+    );
 }
 
 #[test]
@@ -99,9 +134,20 @@ fn scale_down_must_retain_durable_copy() {
     let [durable, deleting, ..] = locations();
     assert_eq!(outcome(&ensemble(3).scale(1)), '-');
     assert_eq!(outcome(&stored_in(3, &durable).with_storage(1, &deleting).scale(1)), 'B');
-    assert_eq!(outcome(&stored_in(3, &durable).with_storage(1, &StorageLocation::Pod).scale(1)), 'B');
-    assert_eq!(outcome(&stored_in(3, &StorageLocation::Pod).scale(1)), '-', "no durable copy existed before");
-    assert_eq!(outcome(&stored_in(5, &durable).with_storage(1, &deleting).scale(3)), '-', "two others stay");
+    assert_eq!(
+        outcome(&stored_in(3, &durable).with_storage(1, &StorageLocation::Pod).scale(1)),
+        'B'
+    );
+    assert_eq!(
+        outcome(&stored_in(3, &StorageLocation::Pod).scale(1)),
+        '-',
+        "no durable copy existed before"
+    );
+    assert_eq!(
+        outcome(&stored_in(5, &durable).with_storage(1, &deleting).scale(3)),
+        '-',
+        "two others stay"
+    );
 }
 
 #[test]
@@ -115,11 +161,16 @@ fn pending_or_stopped_members_risk_no_data() {
 #[test]
 fn lost_data_is_not_reported_as_retained() {
     let reports_retained = |example: Example| {
-        example.delete(false).guards.into_iter().any(|guard| matches!(guard.fact, GuardFact::Delete(DeleteFact::VolumesRetained { .. })))
+        example.delete(false).guards.into_iter().any(|guard| {
+            matches!(guard.fact, GuardFact::Delete(DeleteFact::VolumesRetained { .. }))
+        })
     };
     let [durable, deleting, ..] = locations();
     assert!(reports_retained(stored_in(3, &durable)));
-    assert!(!reports_retained(stored_in(3, &StorageLocation::Pod)), "the retained claims hold no data");
+    assert!(
+        !reports_retained(stored_in(3, &StorageLocation::Pod)),
+        "the retained claims hold no data"
+    );
     assert!(!reports_retained(stored_in(1, &deleting)));
 }
 
@@ -129,7 +180,11 @@ fn deleting_volumes_share_one_guard() {
     let plan = stored_in(3, &deleting).stop();
     let claims = vec![CLAIM.to_owned(); 3];
     let pods = ["orders-0", "orders-1", "orders-2"].map(str::to_owned).to_vec();
-    let at_risk =
-        DataAtRisk { pods, storage: VolatileStorage::OnDeletedVolumes { claims }, termination: Termination::Stop, is_replicated: false };
+    let at_risk = DataAtRisk {
+        pods,
+        storage: VolatileStorage::OnDeletedVolumes { claims },
+        termination: Termination::Stop,
+        is_replicated: false,
+    };
     assert_eq!(plan.blocker(), Some(&GuardFact::DataAtRisk(at_risk)));
 }

@@ -3,16 +3,22 @@
 use menagerie_model::plan::{Plan, Step};
 
 fn voters(step: &Step) -> String {
-    step.vote_change().map(|(_, myids)| myids.iter().map(ToString::to_string).collect::<Vec<_>>().join("+")).unwrap_or_default()
+    step.vote_change()
+        .map(|(_, myids)| myids.iter().map(ToString::to_string).collect::<Vec<_>>().join("+"))
+        .unwrap_or_default()
 }
 
 pub fn step_labels(plan: &Plan) -> Vec<String> {
     let label = |step: &Step| match step {
         Step::Recheck => "check".to_owned(),
-        Step::RestartMember { myid, leads, .. } => format!("restart {myid}{}", if *leads { " leader" } else { "" }),
+        Step::RestartMember { myid, leads, .. } => {
+            format!("restart {myid}{}", if *leads { " leader" } else { "" })
+        }
         Step::StartMember { myid, .. } => format!("start {myid}"),
         Step::GiveVote { .. } => format!("give {}", voters(step)),
-        Step::TakeVote { leads, .. } => format!("take {}{}", voters(step), if *leads { " with the leader" } else { "" }),
+        Step::TakeVote { leads, .. } => {
+            format!("take {}{}", voters(step), if *leads { " with the leader" } else { "" })
+        }
         Step::StopMember { myid, .. } => format!("stop {myid}"),
         Step::SetObservers { myids } => format!("observers {myids:?}"),
         Step::GrowByOwner { members, .. } => format!("grow to {members}"),
@@ -20,7 +26,9 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::DeleteVolume { claim } => format!("delete {claim}"),
         Step::DeleteObject { object, .. } => format!("end {} {}", object.kind, object.name),
         Step::RemoveFinalizer { finalizer, .. } => format!("without {finalizer}"),
-        Step::DeleteAuxiliary { secret } => format!("beside{}", if *secret { " and secret" } else { "" }),
+        Step::DeleteAuxiliary { secret } => {
+            format!("beside{}", if *secret { " and secret" } else { "" })
+        }
         Step::WriteObjects { count } => format!("write {count}"),
         Step::AwaitServing { voters } => format!("await {voters}"),
         Step::WritePodTemplate { object } => format!("template in {}", object.title()),
@@ -40,7 +48,9 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::SaveMemberData { myid, .. } => format!("save {myid}"),
         Step::ReplaceMember { lost } => format!("replace {}", lost.myid),
         Step::ExpandClaims { claims, .. } => format!("expand {} claims", claims.len()),
-        Step::TryChange { myid, .. } | Step::TrySettings { myid, .. } | Step::TryWhileStopped { myid, .. } => format!("try on {myid}"),
+        Step::TryChange { myid, .. }
+        | Step::TrySettings { myid, .. }
+        | Step::TryWhileStopped { myid, .. } => format!("try on {myid}"),
         Step::RecoverMembers { pods } => format!("recover {} pods", pods.len()),
         Step::RecreateStatefulSet { .. } => "recreate".into(),
         Step::AwaitDeployment { .. } | Step::AwaitSettings { .. } => "await deployment".into(),

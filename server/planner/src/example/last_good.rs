@@ -1,4 +1,5 @@
-//! Builder methods for the last known good template, image and settings, and for later changes that failed.
+//! Builder methods for the last known good template, image and settings, and for later changes that
+//! failed.
 
 use menagerie_model::{Member, MyId, Timestamp, actions::settings::SettingChange};
 
@@ -51,9 +52,11 @@ impl Example {
         self
     }
 
-    /// Adds settings with which this member fails to start. They were written after all other members had started.
+    /// Adds settings with which this member fails to start. They were written after all other
+    /// members had started.
     pub fn failing_on_settings(self, myid: MyId, changes: Vec<SettingChange>) -> Self {
-        let mut this = self.down(myid).started(|_| true, NOW).started(|m| m.myid == myid, NOW.plus_ms(9_000));
+        let mut this =
+            self.down(myid).started(|_| true, NOW).started(|m| m.myid == myid, NOW.plus_ms(9_000));
         this.last_good.settings = changes;
         this.last_good.settings_at = Some(NOW.plus_ms(5_000));
         this

@@ -17,15 +17,28 @@ impl Example {
             |m| m.state == MemberState::Leader && m.myid != leader,
             |m| (m.state, m.voter_state) = (MemberState::Follower, VoterState::Follower),
         )
-        .update_members(|m| m.myid == leader, |m| (m.state, m.voter_state) = (MemberState::Leader, VoterState::Leader))
+        .update_members(
+            |m| m.myid == leader,
+            |m| (m.state, m.voter_state) = (MemberState::Leader, VoterState::Leader),
+        )
         .recompute()
     }
 
     pub fn down(self, myid: MyId) -> Self {
-        let cause = DownCause::Crashing { reason: "CrashLoopBackOff".into(), message: None, restarts: 4 };
-        let mut this = self.update_members(|m| m.myid == myid, |m| (m.state, m.voter_state) = (MemberState::Down, VoterState::Down));
+        let cause =
+            DownCause::Crashing { reason: "CrashLoopBackOff".into(), message: None, restarts: 4 };
+        let mut this = self.update_members(
+            |m| m.myid == myid,
+            |m| (m.state, m.voter_state) = (MemberState::Down, VoterState::Down),
+        );
         let pod = format!("orders-{}", myid - 1);
-        this.status.findings.push(Finding::MemberDown { myid, pod, votes: true, since: None, cause });
+        this.status.findings.push(Finding::MemberDown {
+            myid,
+            pod,
+            votes: true,
+            since: None,
+            cause,
+        });
         this.recompute()
     }
 
@@ -48,15 +61,27 @@ impl Example {
     }
 
     pub fn not_serving(self, myid: MyId) -> Self {
-        self.update_members(|m| m.myid == myid, |m| (m.state, m.voter_state) = (MemberState::NotServing, VoterState::Electing)).recompute()
+        self.update_members(
+            |m| m.myid == myid,
+            |m| (m.state, m.voter_state) = (MemberState::NotServing, VoterState::Electing),
+        )
+        .recompute()
     }
 
     pub fn unreachable(self, myid: MyId) -> Self {
-        self.update_members(|m| m.myid == myid, |m| (m.state, m.voter_state) = (MemberState::Unknown, VoterState::Unknown)).recompute()
+        self.update_members(
+            |m| m.myid == myid,
+            |m| (m.state, m.voter_state) = (MemberState::Unknown, VoterState::Unknown),
+        )
+        .recompute()
     }
 
     pub fn observer(self, myid: MyId) -> Self {
-        self.update_members(|m| m.myid == myid, |m| (m.peer_type, m.state) = (PeerType::Observer, MemberState::Observer)).recompute()
+        self.update_members(
+            |m| m.myid == myid,
+            |m| (m.peer_type, m.state) = (PeerType::Observer, MemberState::Observer),
+        )
+        .recompute()
     }
 
     pub fn standalone(self) -> Self {
@@ -73,7 +98,10 @@ impl Example {
             outstanding: 0,
             znodes: 5,
         };
-        self.update_members(|m| m.myid == myid, |m| m.srvr = Some(Observation { value: srvr.clone(), at: NOW, from: Source::Srvr }))
+        self.update_members(
+            |m| m.myid == myid,
+            |m| m.srvr = Some(Observation { value: srvr.clone(), at: NOW, from: Source::Srvr }),
+        )
     }
 
     pub fn unschedulable(self, myid: MyId) -> Self {
@@ -103,16 +131,32 @@ impl Example {
     }
 
     pub fn without_volume(self, myid: MyId) -> Self {
-        self.update_members(|m| m.myid == myid, |m| m.volume = None).with_storage(myid, &StorageLocation::Pod)
+        self.update_members(|m| m.myid == myid, |m| m.volume = None)
+            .with_storage(myid, &StorageLocation::Pod)
     }
 
     pub fn with_storage(self, myid: MyId, location: &StorageLocation) -> Self {
-        self.update_members(|m| m.myid == myid, |m| (m.storage.data, m.storage.log) = (location.clone(), location.clone()))
+        self.update_members(
+            |m| m.myid == myid,
+            |m| (m.storage.data, m.storage.log) = (location.clone(), location.clone()),
+        )
     }
 
     pub fn spare_claim(mut self, claim: &str) -> Self {
-        let volume = Volume { claim: claim.into(), phase: "Bound".into(), size: None, storage_class: None, deleting: false };
-        self.status.spare_volumes.push(SpareVolume { volume, pod: String::new(), members: None, created_at: None, is_inherited: false });
+        let volume = Volume {
+            claim: claim.into(),
+            phase: "Bound".into(),
+            size: None,
+            storage_class: None,
+            deleting: false,
+        };
+        self.status.spare_volumes.push(SpareVolume {
+            volume,
+            pod: String::new(),
+            members: None,
+            created_at: None,
+            is_inherited: false,
+        });
         self
     }
 }

@@ -1,4 +1,5 @@
-//! Builder methods for the ensemble's owner, its declared size, and the lifecycle of pods and volumes.
+//! Builder methods for the ensemble's owner, its declared size, and the lifecycle of pods and
+//! volumes.
 
 use menagerie_model::{
     Health, MemberState, MyId, VoterState,
@@ -39,12 +40,19 @@ impl Example {
     }
 
     pub fn deployed_by_helm(self) -> Self {
-        self.third_party().deployed_by(Deployer { kind: DeployerKind::HelmRelease, namespace: None, name: "shop".into() })
+        self.third_party().deployed_by(Deployer {
+            kind: DeployerKind::HelmRelease,
+            namespace: None,
+            name: "shop".into(),
+        })
     }
 
     /// Spreads the members over `count` StatefulSets.
     pub fn in_stateful_sets(mut self, count: u16) -> Self {
-        let set = |number| Layer { is_watched: true, ..Layer::unwatched("StatefulSet", "apps/v1", &format!("orders-{number}")) };
+        let set = |number| Layer {
+            is_watched: true,
+            ..Layer::unwatched("StatefulSet", "apps/v1", &format!("orders-{number}"))
+        };
         self.status.chain = (1..=count).map(set).collect();
         self.third_party()
     }
@@ -72,7 +80,8 @@ impl Example {
     pub fn run_by_stackable(self) -> Self {
         let mut this = self.run_by_pravega();
         this.status.driver = DriverKind::Stackable;
-        let path = ["spec", "servers", "roleGroups", "default", "replicas"].map(str::to_owned).to_vec();
+        let path =
+            ["spec", "servers", "roleGroups", "default", "replicas"].map(str::to_owned).to_vec();
         this.size = this.size.map(|size| OwnerSize { driver: DriverKind::Stackable, path, ..size });
         this
     }
@@ -140,18 +149,29 @@ impl Example {
         self
     }
 
-    /// Scales the StatefulSet down outside Menagerie. The excess pods are gone, but their votes and volumes remain.
+    /// Scales the StatefulSet down outside Menagerie. The excess pods are gone, but their votes and
+    /// volumes remain.
     pub fn scaled_externally(self, replicas: u16) -> Self {
         let is_removed = |myid: MyId| myid > replicas;
         let mut this = self.update_members(
             |m| is_removed(m.myid),
-            |m| (m.state, m.voter_state, m.facts, m.volume) = (MemberState::Down, VoterState::Down, None, None),
+            |m| {
+                (m.state, m.voter_state, m.facts, m.volume) =
+                    (MemberState::Down, VoterState::Down, None, None)
+            },
         );
-        let claims: Vec<String> =
-            this.status.members.iter().filter(|m| is_removed(m.myid)).map(|m| format!("data-orders-{}", m.myid - 1)).collect();
+        let claims: Vec<String> = this
+            .status
+            .members
+            .iter()
+            .filter(|m| is_removed(m.myid))
+            .map(|m| format!("data-orders-{}", m.myid - 1))
+            .collect();
         if usize::from(replicas) <= this.status.members.len() / 2 {
-            this = this
-                .update_members(|m| !is_removed(m.myid), |m| (m.state, m.voter_state) = (MemberState::NotServing, VoterState::Electing));
+            this = this.update_members(
+                |m| !is_removed(m.myid),
+                |m| (m.state, m.voter_state) = (MemberState::NotServing, VoterState::Electing),
+            );
             this.status.health = Health::NoQuorum;
         }
         this.status.replicas = replicas;
@@ -162,7 +182,13 @@ impl Example {
     pub fn stopped(self, recorded: bool) -> Self {
         let members = self.status.members.len() as u16;
         let mut this = self
-            .update_members(|_| true, |m| (m.state, m.voter_state, m.facts) = (MemberState::Stopped, VoterState::Stopped, None))
+            .update_members(
+                |_| true,
+                |m| {
+                    (m.state, m.voter_state, m.facts) =
+                        (MemberState::Stopped, VoterState::Stopped, None)
+                },
+            )
             .recompute();
         this.status.replicas = 0;
         this.status.health = Health::Stopped;

@@ -39,7 +39,11 @@ impl Example {
 
     /// Plans the replacement of a member whose claim and pod still exist.
     pub fn replace(&self, myid: MyId) -> Plan {
-        let resources = MemberResources { claim_uid: Some("claim".into()), can_export: true, ..MemberResources::default() };
+        let resources = MemberResources {
+            claim_uid: Some("claim".into()),
+            can_export: true,
+            ..MemberResources::default()
+        };
         replace::plan(&self.context(), myid, &resources)
     }
 
@@ -63,7 +67,12 @@ impl Example {
         let image = format!("docker.io/library/zookeeper:{version}");
         upgrade::plan(
             &self.context(),
-            &Target { version: version.into(), image: Some(image), image_seen: true, has_sasl_in_fips_mode: false },
+            &Target {
+                version: version.into(),
+                image: Some(image),
+                image_seen: true,
+                has_sasl_in_fips_mode: false,
+            },
         )
     }
 

@@ -51,11 +51,13 @@ pub enum Action {
     Security(Template),
     /// A setting that the user deploys, with a template that works or doesn't.
     Deploy(Template),
-    /// A version whose image works or doesn't. Where pravega's operator runs the pods, it goes through a `Middleware`.
+    /// A version whose image works or doesn't. Where pravega's operator runs the pods, it goes
+    /// through a `Middleware`.
     Upgrade(Template),
     /// A new password in a `Middleware`, whose operator leaves the restarts to Menagerie.
     RotatePassword,
-    /// An expansion that was planned while every disk was full. Any member may have recovered since.
+    /// An expansion that was planned while every disk was full. Any member may have recovered
+    /// since.
     ExpandVolumes,
 }
 
@@ -79,7 +81,8 @@ pub enum Effect {
     AwaitServing,
     /// Sets the operator's size, so that it adds or removes members.
     SetOperatorSize(usize),
-    /// Waits until the owner has replaced all pods for a new template. `AwaitRestart` also does, but deletes no stuck pod.
+    /// Waits until the owner has replaced all pods for a new template. `AwaitRestart` also does,
+    /// but deletes no stuck pod.
     AwaitPods,
     AwaitRestart,
     /// Enters a stage of an adoption, with its template.
@@ -89,19 +92,45 @@ pub enum Effect {
 }
 
 impl Action {
-    /// Returns every modelled action. Create and Delete aren't modelled, nor are settings that Menagerie writes itself.
+    /// Returns every modelled action. Create and Delete aren't modelled, nor are settings that
+    /// Menagerie writes itself.
     pub fn all(max_servers: usize) -> impl Iterator<Item = Self> {
-        let sizes = [1, 3, 5].into_iter().filter(move |to| usize::from(*to) <= max_servers).map(Self::Scale);
-        let members = (1..=max_servers as MyId).flat_map(|myid| [Self::Replace(myid), Self::RestartMember(myid)]);
+        let sizes = [1, 3, 5]
+            .into_iter()
+            .filter(move |to| usize::from(*to) <= max_servers)
+            .map(Self::Scale);
+        let members = (1..=max_servers as MyId)
+            .flat_map(|myid| [Self::Replace(myid), Self::RestartMember(myid)]);
         let templates = [Self::Template(Template::New), Self::Template(Template::Bad)];
-        let others =
-            [Self::Restart, Self::RestartByOwner, Self::Repair, Self::Stop, Self::Start, Self::RotatePassword, Self::ExpandVolumes];
-        let adoptions = [Self::Adopt(Template::New), Self::Adopt(Template::Bad), Self::UndoAdoption];
+        let others = [
+            Self::Restart,
+            Self::RestartByOwner,
+            Self::Repair,
+            Self::Stop,
+            Self::Start,
+            Self::RotatePassword,
+            Self::ExpandVolumes,
+        ];
+        let adoptions =
+            [Self::Adopt(Template::New), Self::Adopt(Template::Bad), Self::UndoAdoption];
         let security = [Self::Security(Template::New), Self::Security(Template::Bad)];
-        let deployments = [Template::New, Template::Bad].into_iter().flat_map(|template| [Self::Deploy(template), Self::Upgrade(template)]);
+        let deployments = [Template::New, Template::Bad]
+            .into_iter()
+            .flat_map(|template| [Self::Deploy(template), Self::Upgrade(template)]);
         let fits = move |(to, observers): &(u16, u16)| usize::from(to + observers) <= max_servers;
-        let observers = [(1, 0), (1, 2), (3, 0), (3, 1)].into_iter().filter(fits).map(|(to, observers)| Self::Observers(to, observers));
-        others.into_iter().chain(observers).chain(adoptions).chain(security).chain(deployments).chain(templates).chain(sizes).chain(members)
+        let observers = [(1, 0), (1, 2), (3, 0), (3, 1)]
+            .into_iter()
+            .filter(fits)
+            .map(|(to, observers)| Self::Observers(to, observers));
+        others
+            .into_iter()
+            .chain(observers)
+            .chain(adoptions)
+            .chain(security)
+            .chain(deployments)
+            .chain(templates)
+            .chain(sizes)
+            .chain(members)
     }
 
     pub fn plan(self, example: &Example) -> Plan {
@@ -109,9 +138,15 @@ impl Action {
             Self::Restart => example.restart(),
             Self::RestartByOwner => example.restart_by(RestartBy::Owner),
             Self::RestartMember(myid) => restart::member::plan(&example.context(), myid),
-            Self::Template(_) => example.pod_template(&[PodChange { key: PodKey::HeapMb, before: None, after: Some("300".into()) }]),
+            Self::Template(_) => example.pod_template(&[PodChange {
+                key: PodKey::HeapMb,
+                before: None,
+                after: Some("300".into()),
+            }]),
             Self::Scale(to) => example.scale(to),
-            Self::Observers(to, observers) => scale::plan_with_observers(&example.context(), to, observers),
+            Self::Observers(to, observers) => {
+                scale::plan_with_observers(&example.context(), to, observers)
+            }
             Self::Repair => example.repair(),
             Self::Replace(myid) => example.replace(myid),
             Self::Stop => example.stop(),
@@ -119,12 +154,22 @@ impl Action {
             Self::Adopt(_) => {
                 let cx = example.context();
                 let conversion = cx.adoption.is_none().then(PlannedConversion::default);
-                let is_reverted = cx.adoption.is_some_and(|adoption| adoption.stage == AdoptionStage::Undoing);
-                adopt::plan(&cx, &AdoptionInputs { conversion, is_reverted, has_second_round: true, ..AdoptionInputs::default() })
+                let is_reverted =
+                    cx.adoption.is_some_and(|adoption| adoption.stage == AdoptionStage::Undoing);
+                adopt::plan(
+                    &cx,
+                    &AdoptionInputs {
+                        conversion,
+                        is_reverted,
+                        has_second_round: true,
+                        ..AdoptionInputs::default()
+                    },
+                )
             }
             Self::RotatePassword => {
                 let mut inputs = SecurityInputs::default();
-                inputs.password.accepting = example.status.members.iter().map(|member| member.pod.clone()).collect();
+                inputs.password.accepting =
+                    example.status.members.iter().map(|member| member.pod.clone()).collect();
                 under_opensaola(example, |cx| security::plan(cx, &rotation(), &inputs))
             }
             Self::Upgrade(template) => {
@@ -138,20 +183,36 @@ impl Action {
                 with_versions(example, |cx| upgrade::plan(cx, &target))
             }
             Self::Deploy(_) => {
-                let changes = [SettingChange { key: SettingKey::SnapCount, before: None, after: Some("500".into()) }];
-                configure::deployed::plan(&example.context(), &changes, false, &Ok(DeployedInputs::default()))
+                let changes = [SettingChange {
+                    key: SettingKey::SnapCount,
+                    before: None,
+                    after: Some("500".into()),
+                }];
+                configure::deployed::plan(
+                    &example.context(),
+                    &changes,
+                    false,
+                    &Ok(DeployedInputs::default()),
+                )
             }
             Self::ExpandVolumes => {
                 let mut status = example.status.clone();
                 let members = status.members.iter().map(|member| member.myid).collect();
-                status.findings.push(Finding::Faulty { members, fault: ServerFault::DiskFull { volumes: Vec::new() } });
-                let inputs = ExpansionInputs { template: TemplateState::Smaller("1Gi".into()), ..ExpansionInputs::default() };
+                status.findings.push(Finding::Faulty {
+                    members,
+                    fault: ServerFault::DiskFull { volumes: Vec::new() },
+                });
+                let inputs = ExpansionInputs {
+                    template: TemplateState::Smaller("1Gi".into()),
+                    ..ExpansionInputs::default()
+                };
                 let cx = PlanContext { status: &status, ..example.context() };
                 expand_volumes::plan(&cx, VolumePurpose::Data, "2Gi", &claims(example), &inputs)
             }
             Self::UndoAdoption => adopt::plan_undo(&example.context(), &AdoptionInputs::default()),
             Self::Security(_) => {
-                let change = SecurityChange { member_sasl: Some(true), ..SecurityChange::default() };
+                let change =
+                    SecurityChange { member_sasl: Some(true), ..SecurityChange::default() };
                 security::plan(&example.context(), &change, &SecurityInputs::default())
             }
         }
@@ -161,7 +222,9 @@ impl Action {
     pub fn blocker(self, example: &Example) -> Option<GuardFact> {
         let cx = example.context();
         match self {
-            Self::Restart | Self::RestartByOwner | Self::RestartMember(_) => self.plan(example).blocker().cloned(),
+            Self::Restart | Self::RestartByOwner | Self::RestartMember(_) => {
+                self.plan(example).blocker().cloned()
+            }
             Self::Template(_) => pod_template::blocker(&cx),
             Self::Scale(to) | Self::Observers(to, _) => scale::blocker_for_size(&cx, to),
             Self::RotatePassword => under_opensaola(example, security::blocker),
@@ -188,7 +251,10 @@ impl Action {
             | Step::ExpandClaims { .. }
             | Step::RecreateStatefulSet { .. }
             | Step::Security(
-                SecurityStep::CloseRoot | SecurityStep::CleanUp { .. } | SecurityStep::WritePassword { .. } | SecurityStep::EndRotation,
+                SecurityStep::CloseRoot
+                | SecurityStep::CleanUp { .. }
+                | SecurityStep::WritePassword { .. }
+                | SecurityStep::EndRotation,
             ) => return None,
             Step::RestartMember { myid, .. } => Effect::Restart(*myid),
             Step::StartMember { myid, .. } => Effect::StartMember(*myid),
@@ -201,21 +267,35 @@ impl Action {
             | Step::AwaitSettings { .. }
             | Step::WriteImage { .. }
             | Step::AwaitDeployment { .. }
-            | Step::Security(SecurityStep::BeginRound { .. }) => Effect::WriteTemplate(self.template()),
+            | Step::Security(SecurityStep::BeginRound { .. }) => {
+                Effect::WriteTemplate(self.template())
+            }
             Step::TriggerRestart { .. } => Effect::WriteTemplate(Template::New),
             Step::RestoreTemplate { .. } => Effect::WriteTemplate(Template::Verified),
-            Step::ReplacePods { pods } => Effect::ReplacePods(pods.iter().map(|planned| ordinal(&planned.pod)).collect()),
-            Step::RecoverMembers { pods } => Effect::SkipBackOff(pods.iter().map(|planned| ordinal(&planned.pod)).collect()),
+            Step::ReplacePods { pods } => {
+                Effect::ReplacePods(pods.iter().map(|planned| ordinal(&planned.pod)).collect())
+            }
+            Step::RecoverMembers { pods } => {
+                Effect::SkipBackOff(pods.iter().map(|planned| ordinal(&planned.pod)).collect())
+            }
             Step::ReplaceMember { lost } => Effect::ReplaceMember(lost.myid),
             Step::StopAll { members, .. } => Effect::StopAll(usize::from(*members)),
             Step::StartAll { members, .. } => Effect::StartAll(usize::from(*members)),
             Step::AwaitServing { .. } => Effect::AwaitServing,
-            Step::GrowByOwner { members, .. } | Step::ShrinkByOwner { members, .. } => Effect::SetOperatorSize(usize::from(*members)),
+            Step::GrowByOwner { members, .. } | Step::ShrinkByOwner { members, .. } => {
+                Effect::SetOperatorSize(usize::from(*members))
+            }
             Step::AwaitPods { .. } => Effect::AwaitPods,
             Step::AwaitRestart { .. } | Step::AwaitRollout { .. } => Effect::AwaitRestart,
-            Step::Adoption(AdoptionStep::Begin { .. } | AdoptionStep::Reapply) => Effect::EnterStage(AdoptionStage::Begun, self.template()),
-            Step::Adoption(AdoptionStep::Commit) => Effect::EnterStage(AdoptionStage::Committed, Template::New),
-            Step::Adoption(AdoptionStep::RestoreTemplate) => Effect::EnterStage(AdoptionStage::Undoing, Template::Verified),
+            Step::Adoption(AdoptionStep::Begin { .. } | AdoptionStep::Reapply) => {
+                Effect::EnterStage(AdoptionStage::Begun, self.template())
+            }
+            Step::Adoption(AdoptionStep::Commit) => {
+                Effect::EnterStage(AdoptionStage::Committed, Template::New)
+            }
+            Step::Adoption(AdoptionStep::RestoreTemplate) => {
+                Effect::EnterStage(AdoptionStage::Undoing, Template::Verified)
+            }
             Step::Adoption(AdoptionStep::Finish) => Effect::EndAdoption(Owner::Menagerie),
             Step::Adoption(AdoptionStep::CleanUp) => Effect::EndAdoption(Owner::Plain),
             other => unreachable!("no plan for these ensembles has {other:?}"),
@@ -237,7 +317,11 @@ impl Action {
 
 /// Decides for OpenSaola in place of pravega. Their pods behave alike, so they share a world.
 fn under_opensaola<T>(example: &Example, decide: impl Fn(&PlanContext<'_>) -> T) -> T {
-    let driver = if example.status.driver == DriverKind::Pravega { DriverKind::OpenSaola } else { example.status.driver };
+    let driver = if example.status.driver == DriverKind::Pravega {
+        DriverKind::OpenSaola
+    } else {
+        example.status.driver
+    };
     let status = EnsembleStatus { driver, ..example.status.clone() };
     decide(&PlanContext { status: &status, ..example.context() })
 }
@@ -246,7 +330,8 @@ fn under_opensaola<T>(example: &Example, decide: impl Fn(&PlanContext<'_>) -> T)
 fn with_versions<T>(example: &Example, decide: impl Fn(&PlanContext<'_>) -> T) -> T {
     let image = |revision: Option<&str>| Some(format!("zookeeper:{}", version(revision?)));
     under_opensaola(example, |cx| {
-        let mut status = EnsembleStatus { image: image(cx.last_good.newest.as_deref()), ..cx.status.clone() };
+        let mut status =
+            EnsembleStatus { image: image(cx.last_good.newest.as_deref()), ..cx.status.clone() };
         for facts in status.members.iter_mut().filter_map(Member::facts_mut) {
             facts.image = image(facts.revision.as_deref());
         }
@@ -278,5 +363,8 @@ fn claims(example: &Example) -> Vec<ClaimState> {
 }
 
 fn ordinal(name: &str) -> usize {
-    name.rsplit('-').next().and_then(|ordinal| ordinal.parse().ok()).expect("names end with the ordinal")
+    name.rsplit('-')
+        .next()
+        .and_then(|ordinal| ordinal.parse().ok())
+        .expect("names end with the ordinal")
 }

@@ -1,6 +1,8 @@
-//! Explores replacements while members diverge, stop, and pass their data on, and while comparisons are late or incomplete.
+//! Explores replacements while members diverge, stop, and pass their data on, and while comparisons
+//! are late or incomplete.
 //!
-//! The real record of differences and the real plan decide. Any serving member may lead, so any may be the source of a full sync.
+//! The real record of differences and the real plan decide. Any serving member may lead, so any may
+//! be the source of a full sync.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -36,7 +38,8 @@ struct World {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Violation {
-    /// After a difference was seen, a member was replaced although those that stay differ or are no majority.
+    /// After a difference was seen, a member was replaced although those that stay differ or are no
+    /// majority.
     StayersDisagree,
     /// Data that was seen to differ was deleted without a copy.
     DataDiscarded,
@@ -58,8 +61,15 @@ const CORRECT: Product = Product { ignores_guard: |_| false, trusts_silence: fal
 
 impl World {
     fn new(voters: MyId, stop_budget: u8) -> Self {
-        let servers = (1..=voters).map(|myid| Server { myid, is_up: true, has_diverged: false }).collect();
-        Self { servers, stop_budget, may_diverge: true, difference: Difference::default(), agreeing: Vec::new() }
+        let servers =
+            (1..=voters).map(|myid| Server { myid, is_up: true, has_diverged: false }).collect();
+        Self {
+            servers,
+            stop_budget,
+            may_diverge: true,
+            difference: Difference::default(),
+            agreeing: Vec::new(),
+        }
     }
 
     fn ids(&self, filter: impl Fn(&Server) -> bool) -> Vec<MyId> {
@@ -84,11 +94,17 @@ impl World {
     }
 
     fn compare(&self, is_complete: bool) -> Self {
-        let mut groups = [false, true].map(|copy| self.ids(|server| server.is_up && server.has_diverged == copy)).to_vec();
+        let mut groups = [false, true]
+            .map(|copy| self.ids(|server| server.is_up && server.has_diverged == copy))
+            .to_vec();
         groups.retain(|group| !group.is_empty());
         let mut next = self.clone();
         if is_complete {
-            next.agreeing = groups.iter().find(|group| is_majority(group, &self.voters())).cloned().unwrap_or_default();
+            next.agreeing = groups
+                .iter()
+                .find(|group| is_majority(group, &self.voters()))
+                .cloned()
+                .unwrap_or_default();
         }
         next.difference.update(&Comparison { groups, is_complete }, &self.voters());
         next
@@ -108,51 +124,108 @@ impl World {
             if !server.is_up {
                 next.push(self.with(Server { is_up: true, ..server }));
                 next.extend(self.synced_in_full(server.myid));
-                let diverged = Self { may_diverge: false, ..self.with(Server { is_up: true, has_diverged: true, ..server }) };
+                let diverged = Self {
+                    may_diverge: false,
+                    ..self.with(Server { is_up: true, has_diverged: true, ..server })
+                };
                 next.extend(self.may_diverge.then_some(diverged));
-            } else if self.stop_budget > 0 && is_majority(&self.ids(|other| other.is_up && other.myid != server.myid), &self.voters()) {
-                next.push(Self { stop_budget: self.stop_budget - 1, ..self.with(Server { is_up: false, ..server }) });
+            } else if self.stop_budget > 0
+                && is_majority(
+                    &self.ids(|other| other.is_up && other.myid != server.myid),
+                    &self.voters(),
+                )
+            {
+                next.push(Self {
+                    stop_budget: self.stop_budget - 1,
+                    ..self.with(Server { is_up: false, ..server })
+                });
             }
         }
         next
     }
 
     fn observe(&self, product: Product) -> Example {
-        let example = self.ids(|server| !server.is_up).into_iter().fold(ensemble(self.servers.len() as MyId), Example::down);
-        let example = self.difference.findings(&self.voters()).into_iter().fold(example, Example::with_finding);
-        let silent = self.ids(|server| server.is_up && self.difference.members().all(|myid| myid != server.myid));
-        example.led_by(self.ids(|server| server.is_up)[0]).agreeing(if product.trusts_silence { &silent } else { &self.agreeing })
+        let example = self
+            .ids(|server| !server.is_up)
+            .into_iter()
+            .fold(ensemble(self.servers.len() as MyId), Example::down);
+        let example = self
+            .difference
+            .findings(&self.voters())
+            .into_iter()
+            .fold(example, Example::with_finding);
+        let silent = self.ids(|server| {
+            server.is_up && self.difference.members().all(|myid| myid != server.myid)
+        });
+        example.led_by(self.ids(|server| server.is_up)[0]).agreeing(if product.trusts_silence {
+            &silent
+        } else {
+            &self.agreeing
+        })
     }
 
     /// Returns what replacing this member violates, or `None` if that is blocked.
-    fn replace(&self, example: &Example, myid: MyId, are_volumes_retained: bool, product: Product) -> Option<Vec<Violation>> {
-        let volume_fate = if are_volumes_retained { VolumeFate::Retained } else { VolumeFate::Deleted };
-        let resources = MemberResources { claim_uid: Some("claim".into()), volume_fate, can_export: true, ..MemberResources::default() };
+    fn replace(
+        &self,
+        example: &Example,
+        myid: MyId,
+        are_volumes_retained: bool,
+        product: Product,
+    ) -> Option<Vec<Violation>> {
+        let volume_fate =
+            if are_volumes_retained { VolumeFate::Retained } else { VolumeFate::Deleted };
+        let resources = MemberResources {
+            claim_uid: Some("claim".into()),
+            volume_fate,
+            can_export: true,
+            ..MemberResources::default()
+        };
         let plan = replace::plan(&example.context(), myid, &resources);
-        if plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Blocks && !(product.ignores_guard)(&guard.fact)) {
+        if plan.guards.iter().any(|guard| {
+            guard.outcome == GuardOutcome::Blocks && !(product.ignores_guard)(&guard.fact)
+        }) {
             return None;
         }
         let stayers = self.ids(|server| server.is_up && server.myid != myid);
-        let is_saved = plan.steps.iter().any(|planned| matches!(planned.step, Step::SaveMemberData { .. }));
-        let claims_agreement = plan.guards.iter().all(|guard| guard.fact != GuardFact::Agreement(AgreementFact::Unknown));
+        let is_saved =
+            plan.steps.iter().any(|planned| matches!(planned.step, Step::SaveMemberData { .. }));
+        let claims_agreement = plan
+            .guards
+            .iter()
+            .all(|guard| guard.fact != GuardFact::Agreement(AgreementFact::Unknown));
         let do_stayers_agree = self.are_equal(&stayers) && is_majority(&stayers, &self.voters());
         let checks = [
             (!self.difference.is_empty() && !do_stayers_agree, Violation::StayersDisagree),
-            (self.difference.members().any(|other| other == myid) && !is_saved && !are_volumes_retained, Violation::DataDiscarded),
+            (
+                self.difference.members().any(|other| other == myid)
+                    && !is_saved
+                    && !are_volumes_retained,
+                Violation::DataDiscarded,
+            ),
             (claims_agreement && !do_stayers_agree, Violation::FalseAgreement),
         ];
-        Some(checks.into_iter().filter_map(|(is_violated, violation)| is_violated.then_some(violation)).collect())
+        Some(
+            checks
+                .into_iter()
+                .filter_map(|(is_violated, violation)| is_violated.then_some(violation))
+                .collect(),
+        )
     }
 
-    /// Returns the only diverged member, if all serve, it is named, and the others are proven to agree.
+    /// Returns the only diverged member, if all serve, it is named, and the others are proven to
+    /// agree.
     fn curable_member(&self) -> Option<MyId> {
         let [myid] = self.ids(|server| server.has_diverged)[..] else { return None };
         let is_named_alone = self.difference.members().eq([myid]);
-        (is_named_alone && self.servers.iter().all(|server| server.is_up) && self.agreeing.len() + 1 == self.servers.len()).then_some(myid)
+        (is_named_alone
+            && self.servers.iter().all(|server| server.is_up)
+            && self.agreeing.len() + 1 == self.servers.len())
+        .then_some(myid)
     }
 }
 
-/// Returns the violations in all reachable worlds, and the number of worlds in which a diverged member can be cured.
+/// Returns the violations in all reachable worlds, and the number of worlds in which a diverged
+/// member can be cured.
 fn explore(start: World, product: Product) -> (BTreeSet<Violation>, usize) {
     let mut violations = BTreeSet::new();
     let mut curable = 0;
@@ -169,7 +242,9 @@ fn explore(start: World, product: Product) -> (BTreeSet<Violation>, usize) {
                         violations.extend(found);
                         next.extend(world.synced_in_full(myid));
                     }
-                    None => violations.extend((world.curable_member() == Some(myid)).then_some(Violation::NoWayBack)),
+                    None => violations.extend(
+                        (world.curable_member() == Some(myid)).then_some(Violation::NoWayBack),
+                    ),
                 }
             }
         }
@@ -183,7 +258,10 @@ fn replacements_are_safe_while_members_diverge() {
     for (voters, stop_budget) in [(3, 4), (5, 2)] {
         let (violations, curable) = explore(World::new(voters, stop_budget), CORRECT);
         assert_eq!(violations, BTreeSet::new(), "{voters} voters");
-        assert!(curable >= usize::from(voters), "{voters} voters: only {curable} worlds with a curable member");
+        assert!(
+            curable >= usize::from(voters),
+            "{voters} voters: only {curable} worlds with a curable member"
+        );
     }
 }
 
@@ -193,9 +271,18 @@ fn checker_detects_each_bug_with_diverged_members() {
     let cases = [
         (Product { trusts_silence: true, ..CORRECT }, Violation::FalseAgreement),
         (without(|fact| matches!(fact, GuardFact::DataDiffers { .. })), Violation::StayersDisagree),
-        (without(|fact| matches!(fact, GuardFact::Agreement(AgreementFact::Disputed { .. }))), Violation::StayersDisagree),
-        (without(|fact| matches!(fact, GuardFact::Agreement(AgreementFact::Unproven))), Violation::StayersDisagree),
-        (without(|fact| matches!(fact, GuardFact::Agreement(AgreementFact::DataUnkept { .. }))), Violation::DataDiscarded),
+        (
+            without(|fact| matches!(fact, GuardFact::Agreement(AgreementFact::Disputed { .. }))),
+            Violation::StayersDisagree,
+        ),
+        (
+            without(|fact| matches!(fact, GuardFact::Agreement(AgreementFact::Unproven))),
+            Violation::StayersDisagree,
+        ),
+        (
+            without(|fact| matches!(fact, GuardFact::Agreement(AgreementFact::DataUnkept { .. }))),
+            Violation::DataDiscarded,
+        ),
     ];
     for (index, (product, expected)) in cases.into_iter().enumerate() {
         assert!(explore(World::new(3, 3), product).0.contains(&expected), "case {index}");

@@ -13,24 +13,39 @@ const fn to_ordinal(id: MyId) -> usize {
 }
 
 impl Effect {
-    /// Applies the effect. Returns `None` if the state that it was planned on was changed externally, which fails the operation.
+    /// Applies the effect. Returns `None` if the state that it was planned on was changed
+    /// externally, which fails the operation.
     pub fn apply(&self, world: &World) -> Option<World> {
         let mut next = world.clone();
-        let is_rolled_out = world.servers.iter().all(|server| server.pod == Pod::Running && server.template == world.newest);
+        let is_rolled_out = world
+            .servers
+            .iter()
+            .all(|server| server.pod == Pod::Running && server.template == world.newest);
         match self {
             Self::Restart(id) => next.terminate(to_ordinal(*id)),
-            Self::StartMember(id) => next.replicas = write_replicas(world.replicas, to_ordinal(*id), usize::from(*id))?,
-            Self::StopMember(id) => next.replicas = write_replicas(world.replicas, usize::from(*id), to_ordinal(*id))?,
-            Self::GiveVotes(members) => members.iter().for_each(|id| next.servers[to_ordinal(*id)].votes = true),
-            Self::TakeVotes(members) => members.iter().for_each(|id| next.servers[to_ordinal(*id)].votes = false),
+            Self::StartMember(id) => {
+                next.replicas = write_replicas(world.replicas, to_ordinal(*id), usize::from(*id))?
+            }
+            Self::StopMember(id) => {
+                next.replicas = write_replicas(world.replicas, usize::from(*id), to_ordinal(*id))?
+            }
+            Self::GiveVotes(members) => {
+                members.iter().for_each(|id| next.servers[to_ordinal(*id)].votes = true)
+            }
+            Self::TakeVotes(members) => {
+                members.iter().for_each(|id| next.servers[to_ordinal(*id)].votes = false)
+            }
             Self::SetObservers(members) => next.observers.clone_from(members),
             Self::DeleteVolume(ordinal) => wipe_data(&mut next.servers[*ordinal]),
             Self::WriteTemplate(template) => next.write_template(*template),
             Self::ReplacePods(members) => {
-                let stuck = members.iter().filter(|ordinal| world.servers[**ordinal].pod == Pod::Stuck);
+                let stuck =
+                    members.iter().filter(|ordinal| world.servers[**ordinal].pod == Pod::Stuck);
                 stuck.for_each(|ordinal| next.terminate(*ordinal));
             }
-            Self::SkipBackOff(members) => members.iter().for_each(|ordinal| next.terminate(*ordinal)),
+            Self::SkipBackOff(members) => {
+                members.iter().for_each(|ordinal| next.terminate(*ordinal))
+            }
             Self::ReplaceMember(id) => {
                 next.terminate(to_ordinal(*id));
                 wipe_data(&mut next.servers[to_ordinal(*id)]);
@@ -46,7 +61,11 @@ impl Effect {
             }
             Self::SetOperatorSize(members) => next.replicas = *members,
             Self::EnterStage(stage, _) if world.adoption == Some(*stage) => {}
-            Self::EnterStage(AdoptionStage::Committed, _) | Self::EndAdoption(_) if !is_rolled_out => return None,
+            Self::EnterStage(AdoptionStage::Committed, _) | Self::EndAdoption(_)
+                if !is_rolled_out =>
+            {
+                return None;
+            }
             Self::EnterStage(stage, template) => {
                 if *stage == AdoptionStage::Committed {
                     next.write_template(*template);
@@ -64,7 +83,8 @@ impl Effect {
         Some(next)
     }
 
-    /// Returns `Some(true)` once the effect is complete, `Some(false)` if it never will be, and `None` while it is pending.
+    /// Returns `Some(true)` once the effect is complete, `Some(false)` if it never will be, and
+    /// `None` while it is pending.
     pub fn is_done(&self, world: &World) -> Option<bool> {
         let runs = |server: &Server| server.pod == Pod::Running && world.has_quorum(true);
         let is_gone = |server: &Server| server.pod == Pod::Missing;
@@ -76,7 +96,9 @@ impl Effect {
             }
             Self::StopMember(id) => (is_gone(&world.servers[to_ordinal(*id)]), false),
             Self::StopAll(_) => (excess.iter().all(is_gone), false),
-            Self::AwaitServing => (desired.iter().all(runs), desired.iter().any(|server| server.pod == Pod::Stuck)),
+            Self::AwaitServing => {
+                (desired.iter().all(runs), desired.iter().any(|server| server.pod == Pod::Stuck))
+            }
             Self::AwaitPods | Self::AwaitRestart => {
                 let is_new = |server: &Server| server.template == world.newest;
                 (
@@ -96,14 +118,19 @@ impl Effect {
         (is_done || has_failed).then_some(is_done)
     }
 
-    /// Does what the engine does while it waits: removes a vote left by a departed member, or deletes a stuck old pod that blocks a
-    /// rollout.
+    /// Does what the engine does while it waits: removes a vote left by a departed member, or
+    /// deletes a stuck old pod that blocks a rollout.
     pub fn unblock(&self, world: &World) -> Option<World> {
         let mut next = world.clone();
-        let has_orphaned_vote =
-            |ordinal: &usize| *ordinal >= world.replicas && world.servers[*ordinal].votes && world.servers[*ordinal].pod == Pod::Missing;
-        let blocks_rollout =
-            |ordinal: &usize| world.servers[*ordinal].pod == Pod::Stuck && world.servers[*ordinal].template != world.newest;
+        let has_orphaned_vote = |ordinal: &usize| {
+            *ordinal >= world.replicas
+                && world.servers[*ordinal].votes
+                && world.servers[*ordinal].pod == Pod::Missing
+        };
+        let blocks_rollout = |ordinal: &usize| {
+            world.servers[*ordinal].pod == Pod::Stuck
+                && world.servers[*ordinal].template != world.newest
+        };
         match self {
             Self::SetOperatorSize(_) if world.has_quorum(true) => {
                 next.servers[(0..world.servers.len()).find(has_orphaned_vote)?].votes = false
@@ -115,7 +142,8 @@ impl Effect {
     }
 }
 
-/// Changes the replicas from `from` to `to`, unless the target is already reached. Returns `None` on a conflict.
+/// Changes the replicas from `from` to `to`, unless the target is already reached. Returns `None`
+/// on a conflict.
 fn write_replicas(current: usize, from: usize, to: usize) -> Option<usize> {
     let is_reached = if to > from { current >= to } else { current <= to };
     if is_reached { Some(current) } else { (current == from).then_some(to) }

@@ -94,7 +94,8 @@ impl Engine {
             && (self.restarts_single_members || !matches!(action, Action::RestartMember(_)))
             && (self.adopts || !matches!(action, Action::Adopt(_) | Action::UndoAdoption))
             && (self.changes_security || !matches!(action, Action::Security(_)))
-            && (self.waits_for_others || !matches!(action, Action::Deploy(_) | Action::RotatePassword))
+            && (self.waits_for_others
+                || !matches!(action, Action::Deploy(_) | Action::RotatePassword))
             && (self.expands_volumes || action != Action::ExpandVolumes)
             && (self.upgrades || !matches!(action, Action::Upgrade(_)))
             && (self.has_observers || !matches!(action, Action::Observers(..)))
@@ -104,7 +105,10 @@ impl Engine {
     pub fn perceive(&self, mut world: World) -> World {
         match self.bug {
             Some(Bug::IgnoresWeights) => world.weights = &[],
-            Some(Bug::CountsPods) => world.servers.iter_mut().for_each(|server| server.votes &= server.pod != Pod::Missing),
+            Some(Bug::CountsPods) => world
+                .servers
+                .iter_mut()
+                .for_each(|server| server.votes &= server.pod != Pod::Missing),
             _ => {}
         }
         world
@@ -112,41 +116,75 @@ impl Engine {
 
     /// Returns the actions that users may request, each with the operation that it starts.
     pub fn allowed_operations(&self, view: &View, example: &Example) -> Vec<(Action, Operation)> {
-        let is_offered = |(_, blocker): &&(Action, Option<GuardFact>)| blocker.as_ref().is_none_or(self.ignores_guard);
-        view.blockers.iter().filter(is_offered).filter_map(|(action, _)| Some((*action, self.start(*action, example)?))).collect()
+        let is_offered = |(_, blocker): &&(Action, Option<GuardFact>)| {
+            blocker.as_ref().is_none_or(self.ignores_guard)
+        };
+        view.blockers
+            .iter()
+            .filter(is_offered)
+            .filter_map(|(action, _)| Some((*action, self.start(*action, example)?)))
+            .collect()
     }
 
     fn start(&self, action: Action, example: &Example) -> Option<Operation> {
         let plan = action.plan(example);
-        if plan.guards.iter().any(|guard| guard.outcome == GuardOutcome::Blocks && !(self.ignores_guard)(&guard.fact)) {
+        if plan.guards.iter().any(|guard| {
+            guard.outcome == GuardOutcome::Blocks && !(self.ignores_guard)(&guard.fact)
+        }) {
             return None;
         }
-        let accepted_outages =
-            example.status.members.iter().filter(|member| plan.expects_outage_for(member)).map(|member| member.myid).collect();
-        let remaining =
-            plan.steps.iter().filter_map(|planned| action.effect(&planned.step)).flat_map(|effect| self.apply_bug(effect)).collect();
+        let accepted_outages = example
+            .status
+            .members
+            .iter()
+            .filter(|member| plan.expects_outage_for(member))
+            .map(|member| member.myid)
+            .collect();
+        let remaining = plan
+            .steps
+            .iter()
+            .filter_map(|planned| action.effect(&planned.step))
+            .flat_map(|effect| self.apply_bug(effect))
+            .collect();
         Some(Operation { action, remaining, has_begun: false, accepted_outages })
     }
 
     fn apply_bug(&self, effect: Effect) -> Vec<Effect> {
         match (self.bug, effect) {
-            (Some(Bug::VotesOneByOne), Effect::GiveVotes(myids)) => myids.into_iter().map(|myid| Effect::GiveVotes(vec![myid])).collect(),
-            (Some(Bug::LeavesVotes), Effect::TakeVotes(_)) | (Some(Bug::KeepsTemplate), Effect::WriteTemplate(Template::Verified)) => {
+            (Some(Bug::VotesOneByOne), Effect::GiveVotes(myids)) => {
+                myids.into_iter().map(|myid| Effect::GiveVotes(vec![myid])).collect()
+            }
+            (Some(Bug::LeavesVotes), Effect::TakeVotes(_))
+            | (Some(Bug::KeepsTemplate), Effect::WriteTemplate(Template::Verified)) => {
                 vec![]
             }
             (_, effect) => vec![effect],
         }
     }
 
-    /// Advances the operation based on `view`. Returns `None` while it is waiting or a guard blocks it.
-    pub fn advance(&self, world: &World, operation: &Operation, view: &View) -> Option<(World, Option<Operation>)> {
+    /// Advances the operation based on `view`. Returns `None` while it is waiting or a guard blocks
+    /// it.
+    pub fn advance(
+        &self,
+        world: &World,
+        operation: &Operation,
+        view: &View,
+    ) -> Option<(World, Option<Operation>)> {
         let Some(effect) = operation.remaining.first() else { return Some((world.clone(), None)) };
         if !operation.has_begun {
-            let next = self.guards_pass(view, operation, effect).then(|| self.narrow(effect, view).apply(world))?;
-            let started = next.is_some().then(|| Operation { has_begun: true, ..operation.clone() });
+            let next = self
+                .guards_pass(view, operation, effect)
+                .then(|| self.narrow(effect, view).apply(world))?;
+            let started =
+                next.is_some().then(|| Operation { has_begun: true, ..operation.clone() });
             return Some((next.unwrap_or_else(|| world.clone()), started));
         }
-        let only_waits = self.bug == Some(if matches!(effect, Effect::SetOperatorSize(_)) { Bug::LeavesVotes } else { Bug::LeavesPods });
+        let only_waits = self.bug
+            == Some(if matches!(effect, Effect::SetOperatorSize(_)) {
+                Bug::LeavesVotes
+            } else {
+                Bug::LeavesPods
+            });
         if let Some(next) = effect.unblock(world)
             && !only_waits
             && self.guards_pass(view, operation, effect)
@@ -154,14 +192,27 @@ impl Engine {
             return Some((next, Some(operation.clone())));
         }
         let remaining = effect.is_done(&view.world)?.then(|| operation.remaining[1..].to_vec());
-        Some((world.clone(), remaining.map(|remaining| Operation { remaining, has_begun: false, ..operation.clone() })))
+        Some((
+            world.clone(),
+            remaining.map(|remaining| Operation {
+                remaining,
+                has_begun: false,
+                ..operation.clone()
+            }),
+        ))
     }
 
     /// Leaves out the pods that the engine decides not to delete when it looks at them again.
     fn narrow(&self, effect: &Effect, view: &View) -> Effect {
         match effect {
             Effect::SkipBackOff(members) if self.bug != Some(Bug::TrustsFullDisks) => {
-                Effect::SkipBackOff(members.iter().copied().filter(|ordinal| view.backing_off.contains(ordinal)).collect())
+                Effect::SkipBackOff(
+                    members
+                        .iter()
+                        .copied()
+                        .filter(|ordinal| view.backing_off.contains(ordinal))
+                        .collect(),
+                )
             }
             _ => effect.clone(),
         }
@@ -169,16 +220,26 @@ impl Engine {
 
     fn guards_pass(&self, view: &View, operation: &Operation, effect: &Effect) -> bool {
         let runs = |id: &MyId| view.world.servers[usize::from(*id) - 1].pod == Pod::Running;
-        let is_in_use = |ordinal: usize| ordinal < view.world.replicas || view.world.servers[ordinal].votes;
+        let is_in_use =
+            |ordinal: usize| ordinal < view.world.replicas || view.world.servers[ordinal].votes;
         let Quorum { voters, serving } = view.quorum;
         let extra = match effect {
-            Effect::AwaitServing | Effect::AwaitPods | Effect::AwaitRestart | Effect::StopMember(_) => return true,
+            Effect::AwaitServing
+            | Effect::AwaitPods
+            | Effect::AwaitRestart
+            | Effect::StopMember(_) => return true,
             Effect::DeleteVolume(_) if self.bug == Some(Bug::TrustsStalePlans) => return true,
             Effect::DeleteVolume(ordinal) if is_in_use(*ordinal) => return false,
-            Effect::GiveVotes(myids) if self.bug != Some(Bug::TrustsJoiners) && !myids.iter().all(runs) => return false,
-            // A serving member is only stopped if the others have a quorum without it and none of them is down.
+            Effect::GiveVotes(myids)
+                if self.bug != Some(Bug::TrustsJoiners) && !myids.iter().all(runs) =>
+            {
+                return false;
+            }
+            // A serving member is only stopped if the others have a quorum without it and none of
+            // them is down.
             Effect::Restart(id) | Effect::ReplaceMember(id)
-                if view.critical_voters.contains(id) && !operation.accepted_outages.contains(id) =>
+                if view.critical_voters.contains(id)
+                    && !operation.accepted_outages.contains(id) =>
             {
                 Some(GuardFact::Restart(RestartFact::QuorumStops { pods: vec![] }))
             }

@@ -6,7 +6,8 @@ use super::{
 };
 
 impl World {
-    /// Drains a node, if the PodDisruptionBudget allows it, which requires all other pods to be running.
+    /// Drains a node, if the PodDisruptionBudget allows it, which requires all other pods to be
+    /// running.
     pub fn drain_node(&self, ordinal: usize) -> Option<Self> {
         let others_run = (0..self.replicas).all(|other| self.servers[other].pod == Pod::Running);
         let mut evicted = self.clone();
@@ -15,7 +16,8 @@ impl World {
         next.servers[ordinal].pod = Pod::Terminating;
         // Skip drains that would by themselves destroy the only copy of ephemeral data.
         let keeps_data = self.servers[ordinal].disk == Disk::Durable || evicted.has_quorum(false);
-        (ordinal < self.replicas && others_run && keeps_data && evicted.survives_rollout()).then_some(next)
+        (ordinal < self.replicas && others_run && keeps_data && evicted.survives_rollout())
+            .then_some(next)
     }
 
     /// Loses a node together with its volume. A pod with ephemeral data is recreated elsewhere.
@@ -34,7 +36,8 @@ impl World {
 
     /// Deletes a claim, whose volume disappears as soon as no pod uses it.
     ///
-    /// This only matters if all pods can terminate at once, as in a stop, and a stop requires the newest template to be verified.
+    /// This only matters if all pods can terminate at once, as in a stop, and a stop requires the
+    /// newest template to be verified.
     pub fn delete_claim(&self, ordinal: usize) -> Option<Self> {
         let mut next = self.clone();
         let server = self.servers[ordinal];
@@ -44,10 +47,14 @@ impl World {
             next.terminate(ordinal);
         }
         let mut eventually = next.clone();
-        let is_terminating = |index: &usize| *index >= self.replicas || self.servers[*index].pod == Pod::Terminating;
-        (0..self.servers.len()).filter(is_terminating).for_each(|index| eventually.terminate(index));
+        let is_terminating =
+            |index: &usize| *index >= self.replicas || self.servers[*index].pod == Pod::Terminating;
+        (0..self.servers.len())
+            .filter(is_terminating)
+            .for_each(|index| eventually.terminate(index));
         let may_matter = self.owner == Owner::Menagerie && self.newest == Template::Verified;
-        (may_matter && has_volume && eventually.is_majority(|server| server.data != Data::Empty)).then_some(next)
+        (may_matter && has_volume && eventually.is_majority(|server| server.data != Data::Empty))
+            .then_some(next)
     }
 
     /// Scales down by one outside Menagerie. An operator doesn't go below its minimum.
@@ -65,7 +72,11 @@ impl World {
 
     fn accept_if_survivable(&self, ordinal: usize, next: Self) -> Option<Self> {
         let runs = ordinal < self.replicas && self.servers[ordinal].pod == Pod::Running;
-        (runs && next.has_quorum(false) && next.survives_rollout() && !next.clone().settle().has_lost_data).then_some(next)
+        (runs
+            && next.has_quorum(false)
+            && next.survives_rollout()
+            && !next.clone().settle().has_lost_data)
+            .then_some(next)
     }
 
     /// Returns whether the quorum survives the next pod deletion of a running rollout.

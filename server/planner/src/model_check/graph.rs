@@ -25,8 +25,18 @@ impl StateGraph {
     fn new(world: World, fault_budget: u8, engine: Engine) -> Self {
         let mut transitions = Transitions::new(engine);
         let mut states = Interner::new();
-        states.intern(State { world: transitions.worlds.intern(world), operation: None, fault_budget });
-        Self { transitions, states, reached_by: vec![None], predecessors: vec![vec![]], violation: None }
+        states.intern(State {
+            world: transitions.worlds.intern(world),
+            operation: None,
+            fault_budget,
+        });
+        Self {
+            transitions,
+            states,
+            reached_by: vec![None],
+            predecessors: vec![vec![]],
+            violation: None,
+        }
     }
 
     /// Explores every state reachable from `world`, up to the first violation.
@@ -47,13 +57,21 @@ impl StateGraph {
     }
 
     /// Follows one random path, for ensembles with too many states to explore.
-    pub fn random_walk(world: World, fault_budget: u8, engine: Engine, mut seed: u64, steps: usize) -> Self {
+    pub fn random_walk(
+        world: World,
+        fault_budget: u8,
+        engine: Engine,
+        mut seed: u64,
+        steps: usize,
+    ) -> Self {
         let mut graph = Self::new(world, fault_budget, engine);
         let mut id = 0;
         for _ in 0..steps {
             let successors = graph.transitions.successors(graph.states[id]);
             // A linear congruential generator, whose high bits are the most random.
-            seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            seed = seed
+                .wrapping_mul(6_364_136_223_846_793_005)
+                .wrapping_add(1_442_695_040_888_963_407);
             if successors.is_empty() {
                 break;
             }
@@ -75,9 +93,12 @@ impl StateGraph {
         }
         let before = &self.transitions.worlds[state.world];
         let after = &self.transitions.worlds[next.world];
-        let has_acted = matches!(transition, Transition::Advanced | Transition::AdvancedStale) && state.world != next.world;
+        let has_acted = matches!(transition, Transition::Advanced | Transition::AdvancedStale)
+            && state.world != next.world;
         let acting = if has_acted { state.operation } else { None };
-        let violation = acting.and_then(|operation| violation::check(before, after, &self.transitions.operations[operation]));
+        let violation = acting.and_then(|operation| {
+            violation::check(before, after, &self.transitions.operations[operation])
+        });
         let violation = after.has_lost_data.then_some(Violation::DataLost).or(violation);
         self.violation = self.violation.or(violation.map(|violation| (to, violation)));
         to
@@ -93,7 +114,9 @@ impl StateGraph {
 
     /// Returns the first violation, including unrecoverable states, with its trace.
     pub fn violation(&self) -> Option<(Violation, String)> {
-        let (id, violation) = self.violation.or_else(|| Some((self.find_unrecoverable()?, Violation::Unrecoverable)))?;
+        let (id, violation) = self
+            .violation
+            .or_else(|| Some((self.find_unrecoverable()?, Violation::Unrecoverable)))?;
         Some((violation, self.trace(id) + &self.blockers(id)))
     }
 
@@ -108,7 +131,8 @@ impl StateGraph {
 
     fn find_unrecoverable(&self) -> Option<usize> {
         let is_idle = |id: &usize| self.states[*id].operation.is_none();
-        let mut can_recover: Vec<bool> = (0..self.len()).map(|id| is_idle(&id) && self.world(id).is_healthy()).collect();
+        let mut can_recover: Vec<bool> =
+            (0..self.len()).map(|id| is_idle(&id) && self.world(id).is_healthy()).collect();
         let mut pending: Vec<usize> = (0..self.len()).filter(|id| can_recover[*id]).collect();
         while let Some(id) = pending.pop() {
             for predecessor in &self.predecessors[id] {
@@ -118,12 +142,21 @@ impl StateGraph {
             }
         }
         let has_data = |server: &Server| server.data != Data::Empty;
-        let should_recover = |world: &World| world.has_quorum(false) || world.stopped.is_some() && world.is_majority(has_data);
-        (0..self.len()).filter(is_idle).find(|id| should_recover(self.world(*id)) && !can_recover[*id])
+        let should_recover = |world: &World| {
+            world.has_quorum(false) || world.stopped.is_some() && world.is_majority(has_data)
+        };
+        (0..self.len())
+            .filter(is_idle)
+            .find(|id| should_recover(self.world(*id)) && !can_recover[*id])
     }
 
     fn trace(&self, mut id: usize) -> String {
-        let describe = |id: usize| (self.world(id), self.states[id].operation.map(|operation| &self.transitions.operations[operation]));
+        let describe = |id: usize| {
+            (
+                self.world(id),
+                self.states[id].operation.map(|operation| &self.transitions.operations[operation]),
+            )
+        };
         let mut lines = vec![];
         while let Some((before, transition)) = self.reached_by[id] {
             lines.push(format!("{transition:?}: {:?}", describe(id)));
@@ -138,6 +171,8 @@ impl StateGraph {
     fn blockers(&self, id: usize) -> String {
         let world = self.world(id);
         let example = observe(self.world(id));
-        Action::all(world.servers.len()).map(|action| format!("\n{action:?}: {:?}", action.plan(&example).blocker())).collect()
+        Action::all(world.servers.len())
+            .map(|action| format!("\n{action:?}: {:?}", action.plan(&example).blocker()))
+            .collect()
     }
 }

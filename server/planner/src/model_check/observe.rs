@@ -13,26 +13,43 @@ use super::{
     world::{Owner, World, myid},
 };
 
-/// Returns Menagerie's view of the world. A server is a member if it is within the replicas, votes or has a pod.
+/// Returns Menagerie's view of the world. A server is a member if it is within the replicas, votes
+/// or has a pod.
 pub fn observe(world: &World) -> Example {
-    let is_member = |(ordinal, server): (usize, &Server)| ordinal < world.replicas || server.votes || server.pod != Pod::Missing;
+    let is_member = |(ordinal, server): (usize, &Server)| {
+        ordinal < world.replicas || server.votes || server.pod != Pod::Missing
+    };
     let membership = world.servers.iter().enumerate().map(is_member).collect::<Vec<_>>();
-    let members = world.stopped.unwrap_or_else(|| membership.iter().rposition(|present| *present).map_or(1, |last| last + 1));
-    let leader =
-        if world.has_quorum(true) { world.servers.iter().position(|server| server.votes && server.pod == Pod::Running) } else { None };
+    let members = world.stopped.unwrap_or_else(|| {
+        membership.iter().rposition(|present| *present).map_or(1, |last| last + 1)
+    });
+    let leader = if world.has_quorum(true) {
+        world.servers.iter().position(|server| server.votes && server.pod == Pod::Running)
+    } else {
+        None
+    };
     let mut example = ensemble(members as u16).with_observers(&world.observers);
     for (ordinal, server) in world.servers.iter().enumerate().take(members) {
         example = apply_server(example, world, ordinal, *server);
     }
     for (ordinal, server) in world.servers.iter().enumerate().skip(world.replicas) {
-        if server.data != Data::Empty && server.pod == Pod::Missing && server.disk == Disk::Durable && world.stopped.is_none() {
+        if server.data != Data::Empty
+            && server.pod == Pod::Missing
+            && server.disk == Disk::Durable
+            && world.stopped.is_none()
+        {
             example = example.spare_claim(&format!("data-orders-{ordinal}"));
         }
     }
-    example = apply_owner(world, example.with_newest_revision(revision(world.newest)).with_replicas(world.replicas as u16));
+    example = apply_owner(
+        world,
+        example.with_newest_revision(revision(world.newest)).with_replicas(world.replicas as u16),
+    );
     if !world.weights.is_empty() {
         let weight = |(ordinal, weight): (usize, &u64)| (myid(ordinal), *weight);
-        example = example.with_weights(Votes::weighted(vec![world.weights.iter().enumerate().map(weight).collect()]));
+        example = example.with_weights(Votes::weighted(vec![
+            world.weights.iter().enumerate().map(weight).collect(),
+        ]));
     }
     if world.stopped.is_some() {
         return example.stopped(true);
@@ -49,7 +66,9 @@ fn apply_owner(world: &World, example: Example) -> Example {
         return example.third_party().on_delete().adopting(stage, revision(Template::Verified));
     }
     let example = match world.owner {
-        Owner::Menagerie => return example.on_delete().with_recorded_revision(revision(Template::Verified)),
+        Owner::Menagerie => {
+            return example.on_delete().with_recorded_revision(revision(Template::Verified));
+        }
         Owner::Helm => return example.deployed_by_helm().on_delete(),
         Owner::Pravega => example.run_by_pravega(),
         Owner::Stackable => example.run_by_stackable(),
@@ -58,7 +77,8 @@ fn apply_owner(world: &World, example: Example) -> Example {
     if world.newest == Template::Verified {
         example
     } else {
-        example.with_finding(Finding::RolloutRunning { updated: 0, replicas: world.replicas as u16 })
+        example
+            .with_finding(Finding::RolloutRunning { updated: 0, replicas: world.replicas as u16 })
     }
 }
 
@@ -89,13 +109,16 @@ fn apply_server(example: Example, world: &World, ordinal: usize, server: Server)
                     member.state = MemberState::Down;
                     member.voter_state = VoterState::Down;
                 }
-                Some(facts) => Arc::make_mut(facts).revision = Some(revision(server.template).into()),
+                Some(facts) => {
+                    Arc::make_mut(facts).revision = Some(revision(server.template).into())
+                }
                 None => {}
             }
             if server.pod == Pod::Starting {
                 member.state = MemberState::Starting;
             }
-            let is_spare = world.stopped.is_none() && server.pod == Pod::Missing && ordinal >= world.replicas;
+            let is_spare =
+                world.stopped.is_none() && server.pod == Pod::Missing && ordinal >= world.replicas;
             if is_spare || server.data == Data::Empty && server.pod == Pod::Missing {
                 member.volume = None;
             }
@@ -104,7 +127,10 @@ fn apply_server(example: Example, world: &World, ordinal: usize, server: Server)
             }
             let location = match server.disk {
                 Disk::InPod => StorageLocation::Pod,
-                disk => StorageLocation::Claim { claim: format!("data-orders-{ordinal}"), deleting: disk == Disk::Deleting },
+                disk => StorageLocation::Claim {
+                    claim: format!("data-orders-{ordinal}"),
+                    deleting: disk == Disk::Deleting,
+                },
             };
             member.storage.data = location.clone();
             member.storage.log = location;

@@ -1,6 +1,7 @@
 //! Checks changes without a quorum, from every mix of crashing and waiting members.
 //!
-//! At any time a crashing member may recover by itself or read newly written settings, those that wait may elect a leader, and Menagerie may lose sight of one.
+//! At any time a crashing member may recover by itself or read newly written settings, those that
+//! wait may elect a leader, and Menagerie may lose sight of one.
 
 use std::collections::HashSet;
 
@@ -61,7 +62,9 @@ enum Disabled {
 
 impl World {
     fn is_quorum(&self, counts: impl Fn(usize, Server) -> bool) -> bool {
-        self.members.iter().enumerate().filter(|(index, pod)| counts(*index, pod.server)).count() * 2 > self.members.len()
+        self.members.iter().enumerate().filter(|(index, pod)| counts(*index, pod.server)).count()
+            * 2
+            > self.members.len()
     }
 
     fn has_quorum(&self) -> bool {
@@ -78,13 +81,19 @@ impl World {
                 Server::Waiting => example.not_serving(myid),
                 Server::Serving => example,
             };
-            example =
-                example.update_members(|member| member.myid == myid && *is_new, |member| member.facts_mut().unwrap().uid = "new".into());
+            example = example.update_members(
+                |member| member.myid == myid && *is_new,
+                |member| member.facts_mut().unwrap().uid = "new".into(),
+            );
         }
         let is_seen = |index| self.unseen != Some(index);
-        example.status.health = match self.is_quorum(|index, server| server == Server::Serving || !is_seen(index)) {
+        example.status.health = match self
+            .is_quorum(|index, server| server == Server::Serving || !is_seen(index))
+        {
             false => Health::NoQuorum,
-            true if self.is_quorum(|index, server| server == Server::Serving && is_seen(index)) => Health::Degraded,
+            true if self.is_quorum(|index, server| server == Server::Serving && is_seen(index)) => {
+                Health::Degraded
+            }
             true => Health::Unknown,
         };
         example.status.since = example.status.since.plus_ms(-60_000);
@@ -98,12 +107,20 @@ impl World {
             next
         };
         let indexes = || 0..self.members.len();
-        let crashing = || indexes().filter(|index| self.members[*index].server == Server::Crashing && !self.members[*index].has_change);
-        let mut next: Vec<Self> = crashing().map(|index| changed(&|world| world.members[index].server = Server::Waiting)).collect();
+        let crashing = || {
+            indexes().filter(|index| {
+                self.members[*index].server == Server::Crashing && !self.members[*index].has_change
+            })
+        };
+        let mut next: Vec<Self> = crashing()
+            .map(|index| changed(&|world| world.members[index].server = Server::Waiting))
+            .collect();
         if self.are_settings_written {
             next.extend(crashing().map(|index| changed(&|world| world.give_change(index))));
         }
-        next.extend(indexes().map(Some).chain([None]).map(|unseen| changed(&|world| world.unseen = unseen)));
+        next.extend(
+            indexes().map(Some).chain([None]).map(|unseen| changed(&|world| world.unseen = unseen)),
+        );
         if self.is_quorum(|_, server| server != Server::Crashing) {
             next.push(changed(&|world| {
                 world
@@ -121,7 +138,8 @@ impl World {
     }
 
     fn has_bad_change_spread(&self) -> bool {
-        self.outcome == Server::Crashing && self.members.iter().filter(|pod| pod.has_change).count() > 1
+        self.outcome == Server::Crashing
+            && self.members.iter().filter(|pod| pod.has_change).count() > 1
     }
 
     fn replace(&mut self, index: usize) -> Result<(), Violation> {
@@ -133,19 +151,26 @@ impl World {
 
     /// Returns the world after the engine's next act, or `None` if it waits or has finished.
     fn act(&self, plan: &Plan, disabled: Disabled) -> Result<Option<Self>, Violation> {
-        let Some(step) = plan.steps.get(self.step).map(|planned| &planned.step) else { return Ok(None) };
+        let Some(step) = plan.steps.get(self.step).map(|planned| &planned.step) else {
+            return Ok(None);
+        };
         let view = self.view();
         let (cx, mut next) = (view.context(), Self { step: self.step + 1, ..self.clone() });
         let tries_settings = matches!(step, Step::TrySettings { .. });
         let trial = step.trial().map(|(myid, replaced)| (usize::from(myid) - 1, replaced));
         match (step, trial) {
             (_, Some((index, replaced))) if self.members[index].is_new => {
-                let has_loaded = outage::has_loaded(cx.last_good, &view.status.members[index], replaced);
+                let has_loaded =
+                    outage::has_loaded(cx.last_good, &view.status.members[index], replaced);
                 next.are_settings_written |= tries_settings;
                 return Ok((has_loaded || disabled == Disabled::Trial).then_some(next));
             }
-            (Step::AwaitServing { .. } | Step::Watch { .. }, _) => return Ok(self.has_quorum().then_some(next)),
-            _ if disabled != Disabled::Guards && outage::step_blocker(&cx, step).is_some() => return Ok(None),
+            (Step::AwaitServing { .. } | Step::Watch { .. }, _) => {
+                return Ok(self.has_quorum().then_some(next));
+            }
+            _ if disabled != Disabled::Guards && outage::step_blocker(&cx, step).is_some() => {
+                return Ok(None);
+            }
             (_, Some((index, _))) => {
                 next.step = self.step;
                 next.are_settings_written |= tries_settings && disabled == Disabled::SeparateFile;
@@ -154,7 +179,10 @@ impl World {
             (Step::WriteSettings { .. }, _) => next.are_settings_written = true,
             (Step::ReplacePods { pods }, _) => {
                 for (index, member) in view.status.members.iter().enumerate() {
-                    if pods.iter().any(|planned| planned.pod == member.pod) && !self.members[index].is_new && !member.state.is_serving() {
+                    if pods.iter().any(|planned| planned.pod == member.pod)
+                        && !self.members[index].is_new
+                        && !member.state.is_serving()
+                    {
                         // The step looks again after each pass that has replaced a pod.
                         next.step = self.step;
                         next.replace(index)?;
@@ -168,19 +196,39 @@ impl World {
 }
 
 fn more_heap(example: &Example) -> Plan {
-    example.pod_template(&[PodChange { key: PodKey::HeapMb, before: Some("128".into()), after: Some("512".into()) }])
+    example.pod_template(&[PodChange {
+        key: PodKey::HeapMb,
+        before: Some("128".into()),
+        after: Some("512".into()),
+    }])
 }
 
 fn larger_buffer(example: &Example) -> Plan {
-    example.configure(&[SettingChange { key: SettingKey::MaxBuffer, before: None, after: Some("4194304".into()) }], false)
+    example.configure(
+        &[SettingChange {
+            key: SettingKey::MaxBuffer,
+            before: None,
+            after: Some("4194304".into()),
+        }],
+        false,
+    )
 }
 
 /// Returns how many of the reachable states have the operation finished.
-fn explore(size: usize, change: fn(&Example) -> Plan, disabled: Disabled) -> Result<usize, Violation> {
+fn explore(
+    size: usize,
+    change: fn(&Example) -> Plan,
+    disabled: Disabled,
+) -> Result<usize, Violation> {
     let mut finished = 0;
-    for (crashing, outcome) in (0..1 << size).flat_map(|crashing| [(crashing, Server::Waiting), (crashing, Server::Crashing)]) {
-        let servers = (0..size).map(|index| if crashing >> index & 1 == 1 { Server::Crashing } else { Server::Waiting });
-        let members = servers.map(|server| Pod { server, is_new: false, has_change: false }).collect();
+    for (crashing, outcome) in (0..1 << size)
+        .flat_map(|crashing| [(crashing, Server::Waiting), (crashing, Server::Crashing)])
+    {
+        let servers = (0..size).map(|index| {
+            if crashing >> index & 1 == 1 { Server::Crashing } else { Server::Waiting }
+        });
+        let members =
+            servers.map(|server| Pod { server, is_new: false, has_change: false }).collect();
         let start = World { members, are_settings_written: false, outcome, unseen: None, step: 0 };
         let view = start.view();
         let plan = outage::plan(&view.context(), change(&view), None);
@@ -212,5 +260,8 @@ fn change_without_a_quorum_never_spreads_untried_or_costs_a_quorum() {
 fn checker_notices_a_missing_safeguard() {
     assert_eq!(explore(3, more_heap, Disabled::Guards), Err(Violation::QuorumLost));
     assert_eq!(explore(3, more_heap, Disabled::Trial), Err(Violation::UntriedChangeSpread));
-    assert_eq!(explore(3, larger_buffer, Disabled::SeparateFile), Err(Violation::UntriedChangeSpread));
+    assert_eq!(
+        explore(3, larger_buffer, Disabled::SeparateFile),
+        Err(Violation::UntriedChangeSpread)
+    );
 }

@@ -27,23 +27,30 @@ impl World {
         let pod = self.servers[ordinal].pod;
         match pod {
             Pod::Terminating => next.terminate(ordinal),
-            Pod::Missing if ordinal < self.replicas && self.are_ready(ordinal) => next.start(ordinal)?,
+            Pod::Missing if ordinal < self.replicas && self.are_ready(ordinal) => {
+                next.start(ordinal)?
+            }
             Pod::Missing => return None,
             Pod::Starting => next.servers[ordinal].pod = Pod::Running,
             _ if self.can_scale_away(ordinal) => {
                 next.terminate(ordinal);
-                next.servers[ordinal].votes &= self.owner != Owner::Pravega || pod != Pod::Running || !self.has_quorum(true);
+                next.servers[ordinal].votes &=
+                    self.owner != Owner::Pravega || pod != Pod::Running || !self.has_quorum(true);
             }
             _ => return None,
         }
         Some(next)
     }
 
-    /// Removes a pod before its server has given up its vote, as happens if clients stay connected beyond the grace period.
+    /// Removes a pod before its server has given up its vote, as happens if clients stay connected
+    /// beyond the grace period.
     pub fn kill(&self, ordinal: usize) -> Option<Self> {
         let mut next = self.clone();
         next.terminate(ordinal);
-        (self.owner == Owner::Pravega && self.servers[ordinal].pod == Pod::Running && self.can_scale_away(ordinal)).then_some(next)
+        (self.owner == Owner::Pravega
+            && self.servers[ordinal].pod == Pod::Running
+            && self.can_scale_away(ordinal))
+        .then_some(next)
     }
 
     /// Deletes the next pod of the owner's rollout, the highest ordinal first.
@@ -53,17 +60,24 @@ impl World {
         let ordinal = match self.owner {
             _ if self.adoption.is_some() => return None,
             Owner::Menagerie | Owner::Helm => return None,
-            Owner::Stackable => (0..self.replicas).rev().find(|index| is_old(index) || !self.servers[*index].is_ready()).filter(is_old)?,
-            Owner::Pravega | Owner::Plain if self.are_ready(self.replicas) => (0..self.replicas).rev().find(is_old)?,
+            Owner::Stackable => (0..self.replicas)
+                .rev()
+                .find(|index| is_old(index) || !self.servers[*index].is_ready())
+                .filter(is_old)?,
+            Owner::Pravega | Owner::Plain if self.are_ready(self.replicas) => {
+                (0..self.replicas).rev().find(is_old)?
+            }
             Owner::Pravega | Owner::Plain => return None,
         };
         next.terminate(ordinal);
         (!matches!(self.servers[ordinal].pod, Pod::Missing | Pod::Terminating)).then_some(next)
     }
 
-    /// Sets a new template. The previous one becomes verified if a server has started with it, and bad otherwise.
+    /// Sets a new template. The previous one becomes verified if a server has started with it, and
+    /// bad otherwise.
     pub fn write_template(&mut self, template: Template) {
-        let has_started = self.servers.iter().any(|server| server.is_ready() && server.template == Template::New);
+        let has_started =
+            self.servers.iter().any(|server| server.is_ready() && server.template == Template::New);
         for server in self.servers.iter_mut().filter(|server| server.template == Template::New) {
             server.template = if has_started { Template::Verified } else { Template::Bad };
         }
@@ -72,8 +86,15 @@ impl World {
 
     /// Marks the newest template as verified once members serve with it and no rollout is pending.
     pub fn verify_template(&mut self) {
-        let runs = |ordinal: usize| self.servers[ordinal].pod == Pod::Running && self.servers[ordinal].template == Template::New;
-        let is_verified = if self.owner == Owner::Menagerie { (0..self.replicas).any(runs) } else { (0..self.replicas).all(runs) };
+        let runs = |ordinal: usize| {
+            self.servers[ordinal].pod == Pod::Running
+                && self.servers[ordinal].template == Template::New
+        };
+        let is_verified = if self.owner == Owner::Menagerie {
+            (0..self.replicas).any(runs)
+        } else {
+            (0..self.replicas).all(runs)
+        };
         if self.newest == Template::New && is_verified && self.adoption.is_none() {
             self.write_template(Template::Verified);
         }
@@ -85,8 +106,10 @@ impl World {
         let newest = self.newest;
         let server = &mut self.servers[ordinal];
         server.template = newest;
-        server.pod = if matches!(owner, Owner::Plain | Owner::Helm) { Pod::Starting } else { Pod::Running };
-        let refuses_volume = self.adoption == Some(AdoptionStage::Begun) && server.data == Data::Empty;
+        server.pod =
+            if matches!(owner, Owner::Plain | Owner::Helm) { Pod::Starting } else { Pod::Running };
+        let refuses_volume =
+            self.adoption == Some(AdoptionStage::Begun) && server.data == Data::Empty;
         if newest == Template::Bad || refuses_volume || server.disk == Disk::Lost {
             server.pod = Pod::Stuck;
         } else if owner == Owner::Pravega && (!server.votes || server.data == Data::Empty) {
@@ -101,13 +124,17 @@ impl World {
         self.is_parallel() || self.servers[..below].iter().all(Server::is_ready)
     }
 
-    /// Returns whether the pod is beyond the replicas and next to terminate. With ordered pod management, the highest goes first.
+    /// Returns whether the pod is beyond the replicas and next to terminate. With ordered pod
+    /// management, the highest goes first.
     fn can_scale_away(&self, ordinal: usize) -> bool {
-        let are_gone = || self.servers[ordinal + 1..].iter().all(|server| server.pod == Pod::Missing);
-        ordinal >= self.replicas && (self.is_parallel() || self.are_ready(self.replicas) && are_gone())
+        let are_gone =
+            || self.servers[ordinal + 1..].iter().all(|server| server.pod == Pod::Missing);
+        ordinal >= self.replicas
+            && (self.is_parallel() || self.are_ready(self.replicas) && are_gone())
     }
 
     const fn is_parallel(&self) -> bool {
-        matches!(self.owner, Owner::Menagerie | Owner::Stackable | Owner::Helm) || self.adoption.is_some()
+        matches!(self.owner, Owner::Menagerie | Owner::Stackable | Owner::Helm)
+            || self.adoption.is_some()
     }
 }

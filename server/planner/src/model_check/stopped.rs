@@ -1,4 +1,5 @@
-//! Checks changes to a stopped ensemble: whichever of them are bad, and wherever each ends, a start uses only what a member has loaded.
+//! Checks changes to a stopped ensemble: whichever of them are bad, and wherever each ends, a start
+//! uses only what a member has loaded.
 
 use menagerie_model::{
     actions::{
@@ -24,22 +25,46 @@ struct World {
 
 impl World {
     fn can_load(&self) -> bool {
-        self.setting == GOOD && self.record.newest.as_ref().is_some_and(|revision| revision.ends_with(GOOD))
+        self.setting == GOOD
+            && self.record.newest.as_ref().is_some_and(|revision| revision.ends_with(GOOD))
     }
 
-    /// Returns the world after each step of a change. `is_trial_trusted` lets a trial pass whether or not its member loads the data.
+    /// Returns the world after each step of a change. `is_trial_trusted` lets a trial pass whether
+    /// or not its member loads the data.
     fn change(&self, is_setting: bool, value: &'static str, is_trial_trusted: bool) -> Vec<Self> {
         let example = ensemble(3).stopped(true);
-        let setting = [SettingChange { key: SettingKey::InitLimit, before: Some(self.setting.into()), after: Some(value.into()) }];
-        let heap = [PodChange { key: PodKey::HeapMb, before: Some("128".into()), after: Some("512".into()) }];
-        let ordinary = if is_setting { example.configure(&setting, false) } else { example.pod_template(&heap) };
-        let plan = outage::plan(&PlanContext { last_good: &self.record, ..example.context() }, ordinary, None);
+        let setting = [SettingChange {
+            key: SettingKey::InitLimit,
+            before: Some(self.setting.into()),
+            after: Some(value.into()),
+        }];
+        let heap = [PodChange {
+            key: PodKey::HeapMb,
+            before: Some("128".into()),
+            after: Some("512".into()),
+        }];
+        let ordinary = if is_setting {
+            example.configure(&setting, false)
+        } else {
+            example.pod_template(&heap)
+        };
+        let plan = outage::plan(
+            &PlanContext { last_good: &self.record, ..example.context() },
+            ordinary,
+            None,
+        );
         assert!(plan.is_for_outage() && plan.blocker().is_none(), "{self:?}");
         let (mut world, mut reached) = (self.clone(), Vec::new());
         for planned in &plan.steps {
             match planned.step {
-                Step::WriteSettings { .. } => (world.record.settings, world.setting) = (world.record.merge_settings(&setting), value),
-                Step::WritePodTemplate { .. } => world.record.newest = world.record.newest.map(|revision| format!("{revision}-{value}")),
+                Step::WriteSettings { .. } => {
+                    (world.record.settings, world.setting) =
+                        (world.record.merge_settings(&setting), value)
+                }
+                Step::WritePodTemplate { .. } => {
+                    world.record.newest =
+                        world.record.newest.map(|revision| format!("{revision}-{value}"))
+                }
                 Step::TryWhileStopped { .. } if world.can_load() || is_trial_trusted => {
                     world.record.recorded.clone_from(&world.record.newest);
                     world.record.settings.clear();
@@ -53,13 +78,23 @@ impl World {
 
     fn starts_with_what_loads(&self) -> bool {
         let example = ensemble(3).stopped(true);
-        let revert = |change: &SettingChange| SettingChange { key: change.key, before: change.after.clone(), after: change.before.clone() };
+        let revert = |change: &SettingChange| SettingChange {
+            key: change.key,
+            before: change.after.clone(),
+            after: change.before.clone(),
+        };
         let reverts: Vec<SettingChange> = self.record.settings.iter().map(revert).collect();
         let mut world = self.clone();
-        for planned in start::plan(&PlanContext { last_good: &self.record, ..example.context() }, &reverts).steps {
+        for planned in
+            start::plan(&PlanContext { last_good: &self.record, ..example.context() }, &reverts)
+                .steps
+        {
             match planned.step {
                 Step::RestoreTemplate { revision, .. } => world.record.newest = Some(revision),
-                Step::RestoreSettings { changes, .. } => world.setting = if changes[0].after.as_deref() == Some(GOOD) { GOOD } else { BAD },
+                Step::RestoreSettings { changes, .. } => {
+                    world.setting =
+                        if changes[0].after.as_deref() == Some(GOOD) { GOOD } else { BAD }
+                }
                 Step::StartAll { .. } => return world.can_load(),
                 _ => {}
             }
@@ -69,13 +104,21 @@ impl World {
 }
 
 fn explore(is_trial_trusted: bool) -> Vec<World> {
-    let record = LastKnownGood { newest: Some(GOOD.into()), recorded: Some(GOOD.into()), ..LastKnownGood::default() };
+    let record = LastKnownGood {
+        newest: Some(GOOD.into()),
+        recorded: Some(GOOD.into()),
+        ..LastKnownGood::default()
+    };
     let mut worlds = vec![World { record, setting: GOOD }];
     for _ in 0..MAX_CHANGES {
         for world in worlds.clone() {
             let other_setting = if world.setting == GOOD { BAD } else { GOOD };
             let changes = [(true, other_setting), (false, GOOD), (false, BAD)];
-            worlds.extend(changes.into_iter().flat_map(|(is_setting, value)| world.change(is_setting, value, is_trial_trusted)));
+            worlds.extend(
+                changes.into_iter().flat_map(|(is_setting, value)| {
+                    world.change(is_setting, value, is_trial_trusted)
+                }),
+            );
         }
     }
     worlds

@@ -38,7 +38,10 @@ impl Transition {
     }
 
     const fn uses_fault_budget(self) -> bool {
-        matches!(self, Self::Drained(_) | Self::NodeLost(_) | Self::ClaimDeleted(_) | Self::ScaledExternally)
+        matches!(
+            self,
+            Self::Drained(_) | Self::NodeLost(_) | Self::ClaimDeleted(_) | Self::ScaledExternally
+        )
     }
 }
 
@@ -67,28 +70,47 @@ struct WorldAnalysis {
 
 impl Transitions {
     pub fn new(engine: Engine) -> Self {
-        Self { engine, worlds: Interner::new(), operations: Interner::new(), analyses: HashMap::new() }
+        Self {
+            engine,
+            worlds: Interner::new(),
+            operations: Interner::new(),
+            analyses: HashMap::new(),
+        }
     }
 
     pub fn successors(&mut self, state: State) -> Vec<(Transition, State)> {
         let analysis = self.analyse(state.world);
-        let possible = analysis.external.iter().filter(|(transition, _)| state.fault_budget > 0 || !transition.uses_fault_budget());
+        let possible = analysis
+            .external
+            .iter()
+            .filter(|(transition, _)| state.fault_budget > 0 || !transition.uses_fault_budget());
         let to_successor = |(transition, world): &(Transition, usize)| {
-            (*transition, State { world: *world, fault_budget: state.fault_budget - u8::from(transition.uses_fault_budget()), ..state })
+            (
+                *transition,
+                State {
+                    world: *world,
+                    fault_budget: state.fault_budget - u8::from(transition.uses_fault_budget()),
+                    ..state
+                },
+            )
         };
         let mut all: Vec<(Transition, State)> = possible.map(to_successor).collect();
         if state.operation.is_some() {
-            all.extend(self.advance(state, &analysis.view).map(|next| (Transition::Advanced, next)));
+            all.extend(
+                self.advance(state, &analysis.view).map(|next| (Transition::Advanced, next)),
+            );
             all.push((Transition::Abandoned, State { operation: None, ..state }));
         } else {
-            let start =
-                |(action, operation): &(Action, usize)| (Transition::Requested(*action), State { operation: Some(*operation), ..state });
+            let start = |(action, operation): &(Action, usize)| {
+                (Transition::Requested(*action), State { operation: Some(*operation), ..state })
+            };
             all.extend(analysis.requests.iter().map(start));
         }
         all
     }
 
-    /// Advances the operation using the poll results of state `before`. Only applies with `Bug::TrustsStalePolls`.
+    /// Advances the operation using the poll results of state `before`. Only applies with
+    /// `Bug::TrustsStalePolls`.
     pub fn advance_stale(&mut self, before: State, state: State) -> Option<State> {
         if self.engine.bug != Some(Bug::TrustsStalePolls) {
             return None;
@@ -101,7 +123,11 @@ impl Transitions {
     }
 
     fn advance(&mut self, state: State, view: &View) -> Option<State> {
-        let (world, operation) = self.engine.advance(&self.worlds[state.world], &self.operations[state.operation?], view)?;
+        let (world, operation) = self.engine.advance(
+            &self.worlds[state.world],
+            &self.operations[state.operation?],
+            view,
+        )?;
         let operation = operation.map(|operation| self.operations.intern(operation));
         Some(State { world: self.worlds.intern(world.settle()), operation, ..state })
     }
@@ -117,11 +143,16 @@ impl Transitions {
             all.extend(world.kill(index).map(|next| (Transition::Killed(index), next)));
             all.extend(world.drain_node(index).map(|next| (Transition::Drained(index), next)));
             all.extend(world.lose_node(index).map(|next| (Transition::NodeLost(index), next)));
-            all.extend(world.delete_claim(index).map(|next| (Transition::ClaimDeleted(index), next)));
+            all.extend(
+                world.delete_claim(index).map(|next| (Transition::ClaimDeleted(index), next)),
+            );
         }
         all.extend(world.roll_next().map(|next| (Transition::Rolled, next)));
         all.extend(world.scale_externally().map(|next| (Transition::ScaledExternally, next)));
-        let external = all.into_iter().map(|(transition, next)| (transition, self.worlds.intern(next.settle()))).collect();
+        let external = all
+            .into_iter()
+            .map(|(transition, next)| (transition, self.worlds.intern(next.settle())))
+            .collect();
         let world = self.engine.perceive(world);
         let example = observe(&world);
         let view = View::new(world, &example, &self.engine);

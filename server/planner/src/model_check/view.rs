@@ -24,11 +24,22 @@ impl View {
         let offered = Action::all(world.servers.len()).filter(|action| engine.offers(*action));
         let blockers = offered.map(|action| (action, action.blocker(example))).collect();
         let cx = example.context();
-        let backing_off = (0..cx.status.members.len()).filter(|ordinal| can_skip_back_off(&cx, &cx.status.members[*ordinal])).collect();
-        Self { world, backing_off, quorum: example.status.quorum, critical_voters: example.status.critical_voters(), blockers }
+        let backing_off = (0..cx.status.members.len())
+            .filter(|ordinal| can_skip_back_off(&cx, &cx.status.members[*ordinal]))
+            .collect();
+        Self {
+            world,
+            backing_off,
+            quorum: example.status.quorum,
+            critical_voters: example.status.critical_voters(),
+            blockers,
+        }
     }
 
     pub fn blocker(&self, requested: Action) -> Option<&GuardFact> {
-        self.blockers.iter().find(|(action, _)| *action == requested).and_then(|(_, blocker)| blocker.as_ref())
+        self.blockers
+            .iter()
+            .find(|(action, _)| *action == requested)
+            .and_then(|(_, blocker)| blocker.as_ref())
     }
 }

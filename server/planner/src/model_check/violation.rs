@@ -23,7 +23,8 @@ pub enum Violation {
     DataNotRetained,
     /// A volume that a member may need was deleted.
     VolumeDeleted,
-    /// A majority is serving, or is stopped with its data, but no sequence of actions restores full health.
+    /// A majority is serving, or is stopped with its data, but no sequence of actions restores full
+    /// health.
     Unrecoverable,
 }
 
@@ -36,17 +37,29 @@ pub fn check(before: &World, after: &World, operation: &Operation) -> Option<Vio
         let ordinal = usize::from(*id) - 1;
         before.servers[ordinal].pod == Pod::Running && next.servers[ordinal].pod != Pod::Running
     };
-    // A volume may only be deleted while there is a quorum, and if its member is being replaced or is scaled away without a vote.
-    let may_delete =
-        |ordinal: usize| operation.action == Action::Replace(myid(ordinal)) || ordinal >= after.replicas && !after.servers[ordinal].votes;
+    // A volume may only be deleted while there is a quorum, and if its member is being replaced or
+    // is scaled away without a vote.
+    let may_delete = |ordinal: usize| {
+        operation.action == Action::Replace(myid(ordinal))
+            || ordinal >= after.replicas && !after.servers[ordinal].votes
+    };
     let is_wrongly_deleted = |ordinal: usize| {
         let old = before.servers[ordinal];
         let new = after.servers[ordinal];
-        old.disk == Disk::Durable && old.data != new.data && new.data == Data::Empty && !(after.has_quorum(false) && may_delete(ordinal))
+        old.disk == Disk::Durable
+            && old.data != new.data
+            && new.data == Data::Empty
+            && !(after.has_quorum(false) && may_delete(ordinal))
     };
-    if before.has_quorum(false) && !next.has_quorum(false) && !operation.accepted_outages.iter().any(is_stopped) {
+    if before.has_quorum(false)
+        && !next.has_quorum(false)
+        && !operation.accepted_outages.iter().any(is_stopped)
+    {
         Some(Violation::QuorumLost)
-    } else if before.owner == Owner::Menagerie && after.voters().is_multiple_of(2) && !before.voters().is_multiple_of(2) {
+    } else if before.owner == Owner::Menagerie
+        && after.voters().is_multiple_of(2)
+        && !before.voters().is_multiple_of(2)
+    {
         Some(Violation::EvenVoters)
     } else if count_unverified(after) > count_unverified(before).max(1) {
         Some(Violation::UnverifiedRollout)
@@ -70,5 +83,8 @@ fn count_unverified(world: &World) -> usize {
 
 /// Returns whether the data of every voter outlives its pod.
 pub fn is_durable(world: &World) -> bool {
-    world.servers.iter().all(|server| !server.votes || server.data == Data::Empty || server.disk == Disk::Durable)
+    world
+        .servers
+        .iter()
+        .all(|server| !server.votes || server.data == Data::Empty || server.disk == Disk::Durable)
 }

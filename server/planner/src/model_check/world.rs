@@ -1,4 +1,5 @@
-//! The true state of the modelled ensemble: its servers, their pods and data, and ZooKeeper's replication.
+//! The true state of the modelled ensemble: its servers, their pods and data, and ZooKeeper's
+//! replication.
 //!
 //! The model is minimal, so that every state can be explored.
 
@@ -11,10 +12,11 @@ use super::server::{Data, Disk, Pod, Server, Template};
 pub enum Owner {
     /// Kubernetes creates the pods in parallel, and doesn't replace them for a new template.
     Menagerie,
-    /// Pods are handled one at a time, and only while all others are Ready. A server requests its vote at startup and gives it up when it
-    /// is scaled away.
+    /// Pods are handled one at a time, and only while all others are Ready. A server requests its
+    /// vote at startup and gives it up when it is scaled away.
     Pravega,
-    /// Pods are created in parallel. A rollout starts with the highest ordinal, even if others are down.
+    /// Pods are created in parallel. A rollout starts with the highest ordinal, even if others are
+    /// down.
     Stackable,
     /// A third-party StatefulSet, whose pods are Ready as soon as their port is open.
     Plain,
@@ -79,7 +81,12 @@ impl World {
 
     fn total_weight(&self, filter: impl Fn(&Server) -> bool) -> u64 {
         let weight = |ordinal: usize| self.weights.get(ordinal).copied().unwrap_or(1);
-        self.servers.iter().enumerate().filter(|(_, server)| server.votes && filter(server)).map(|(ordinal, _)| weight(ordinal)).sum()
+        self.servers
+            .iter()
+            .enumerate()
+            .filter(|(_, server)| server.votes && filter(server))
+            .map(|(ordinal, _)| weight(ordinal))
+            .sum()
     }
 
     /// Returns whether the selected servers have more than half of the voting weight.
@@ -89,26 +96,38 @@ impl World {
 
     /// Returns whether the running servers form a quorum.
     pub fn has_quorum(&self, include_terminating: bool) -> bool {
-        let runs = |server: &Server| server.pod == Pod::Running || include_terminating && server.pod == Pod::Terminating;
-        self.is_majority(|server| runs(server) && (self.empty_can_elect || server.data != Data::Empty))
+        let runs = |server: &Server| {
+            server.pod == Pod::Running || include_terminating && server.pod == Pod::Terminating
+        };
+        self.is_majority(|server| {
+            runs(server) && (self.empty_can_elect || server.data != Data::Empty)
+        })
     }
 
     /// Returns whether all desired servers serve as voters or observers, and no others do.
     pub fn is_healthy(&self) -> bool {
         let is_as_desired = |(ordinal, server): (usize, &Server)| match ordinal < self.replicas {
-            true => (server.votes || self.observers.contains(&myid(ordinal))) && server.pod == Pod::Running,
+            true => {
+                (server.votes || self.observers.contains(&myid(ordinal)))
+                    && server.pod == Pod::Running
+            }
             false => !server.votes && server.pod == Pod::Missing,
         };
         self.has_quorum(false) && self.servers.iter().enumerate().all(is_as_desired)
     }
 
-    /// Simulates ZooKeeper: a quorum elects its most up-to-date member, which syncs every running server. Clients keep writing, so the
-    /// others fall behind.
+    /// Simulates ZooKeeper: a quorum elects its most up-to-date member, which syncs every running
+    /// server. Clients keep writing, so the others fall behind.
     pub fn settle(mut self) -> Self {
         self.verify_template();
         if self.has_quorum(true) {
             let runs = |server: &Server| matches!(server.pod, Pod::Running | Pod::Terminating);
-            let leader_data = self.servers.iter().filter(|server| server.votes && runs(server)).map(|server| server.data).max();
+            let leader_data = self
+                .servers
+                .iter()
+                .filter(|server| server.votes && runs(server))
+                .map(|server| server.data)
+                .max();
             self.has_lost_data |= leader_data != Some(Data::Current);
             for server in &mut self.servers {
                 server.data = match server.data {

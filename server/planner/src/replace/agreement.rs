@@ -1,4 +1,5 @@
-//! The guards that keep a replacement from discarding the good copy, or the only copy of data that differs.
+//! The guards that keep a replacement from discarding the good copy, or the only copy of data that
+//! differs.
 
 use menagerie_model::{
     EnsembleStatus, Member, MyId,
@@ -24,9 +25,11 @@ pub(super) fn check_others(status: &EnsembleStatus, myid: MyId) -> Option<Guard>
     if !status.differs(myid) && status.others_agree(myid) {
         return None;
     }
-    let concerns_other_voter =
-        |finding: &&Finding| others().any(|other| other.votes() && finding.differing_members().contains(&other.myid));
-    let blocker = status.findings.iter().filter(concerns_other_voter).find_map(guards::difference_blocker);
+    let concerns_other_voter = |finding: &&Finding| {
+        others().any(|other| other.votes() && finding.differing_members().contains(&other.myid))
+    };
+    let blocker =
+        status.findings.iter().filter(concerns_other_voter).find_map(guards::difference_blocker);
     blocker.or(Some(Guard::blocks(AgreementFact::Unproven)))
 }
 
@@ -51,10 +54,12 @@ pub enum Safeguard {
 }
 
 impl Safeguard {
-    /// Prefers the volumes, which also hold what an export lacks: versions, ephemeral znodes, and what ACLs hide.
+    /// Prefers the volumes, which also hold what an export lacks: versions, ephemeral znodes, and
+    /// what ACLs hide.
     pub fn choose(status: &EnsembleStatus, member: &Member, resources: &MemberResources) -> Self {
         let is_serving = member.state.is_serving();
-        let has_volume = resources.claim_uid.is_some() && member.volume.as_ref().is_some_and(|volume| volume.phase == "Bound");
+        let has_volume = resources.claim_uid.is_some()
+            && member.volume.as_ref().is_some_and(|volume| volume.phase == "Bound");
         if !status.differs(member.myid) || !is_serving && !has_volume {
             Self::NotNeeded
         } else if has_volume && resources.volume_fate == VolumeFate::Retained {
@@ -70,7 +75,9 @@ impl Safeguard {
         let volumes = resources.volumes.clone();
         match self {
             Self::NotNeeded | Self::Export => None,
-            Self::RetainedVolumes => Some(Guard::passes(AgreementFact::VolumesRetained { volumes })),
+            Self::RetainedVolumes => {
+                Some(Guard::passes(AgreementFact::VolumesRetained { volumes }))
+            }
             Self::Missing if resources.volume_fate == VolumeFate::Unknown => {
                 Some(Guard::blocks(AgreementFact::ReclaimPolicyUnread { myid }))
             }

@@ -1,7 +1,8 @@
 //! Plans a restart that the owner performs.
 //!
-//! The owner is triggered once and restarts by ordinal, regardless of the leader. It waits for pod readiness rather than for a quorum, and
-//! can't be paused. Every voter must therefore be serving beforehand.
+//! The owner is triggered once and restarts by ordinal, regardless of the leader. It waits for pod
+//! readiness rather than for a quorum, and can't be paused. Every voter must therefore be serving
+//! beforehand.
 //!
 //! # Invariants
 //!
@@ -12,20 +13,28 @@ use menagerie_model::{
         intent::Intent,
         restart::{PlannedPod, RestartBy, RestartFact, RestartTrigger},
     },
-    ensemble::{driver::ScalingMethod, member::Member, operator_problem::OperatorProblem, storage::Termination},
+    ensemble::{
+        driver::ScalingMethod, member::Member, operator_problem::OperatorProblem,
+        storage::Termination,
+    },
     plan::{DiffLine, Guard, GuardFact, Plan, Step},
 };
 
 use super::{quorum_stops, rejoin_s, writes_pause};
-use crate::{assemble, context::PlanContext, data_loss, guards, restart::trigger::triggers, simulation::QuorumSimulation};
+use crate::{
+    assemble, context::PlanContext, data_loss, guards, restart::trigger::triggers,
+    simulation::QuorumSimulation,
+};
 
-/// Time from the trigger until the first pod terminates (measured: under a second if an operator reacts, and a minute to establish that
-/// none does).
+/// Time from the trigger until the first pod terminates (measured: under a second if an operator
+/// reacts, and a minute to establish that none does).
 const TRIGGER_S: u16 = 2;
-/// The longest election in such a restart (measured: 1 to 6 s, because the next pod terminated before the previous one had rejoined).
+/// The longest election in such a restart (measured: 1 to 6 s, because the next pod terminated
+/// before the previous one had rejoined).
 const ELECTION_S: u16 = 6;
-/// The election time if Ready may only mean an open port, as in third-party StatefulSets. A second member then stops before the first
-/// serves (measured: 28 s without a leader for three members on a busy machine).
+/// The election time if Ready may only mean an open port, as in third-party StatefulSets. A second
+/// member then stops before the first serves (measured: 28 s without a leader for three members on
+/// a busy machine).
 const UNKNOWN_PROBE_ELECTION_S: u16 = 15;
 
 pub(super) fn plan(cx: &PlanContext<'_>, by: RestartBy) -> Plan {
@@ -54,34 +63,49 @@ fn limitations(cx: &PlanContext<'_>, triggers: &[RestartTrigger]) -> Vec<Guard> 
         0..=2 => writes_pause(cx),
         _ if quorum_stops(cx).is_some() => quorum_stops(cx),
         _ => {
-            let per_election_s = if cx.status.scaling == ScalingMethod::Other { UNKNOWN_PROBE_ELECTION_S } else { ELECTION_S };
+            let per_election_s = if cx.status.scaling == ScalingMethod::Other {
+                UNKNOWN_PROBE_ELECTION_S
+            } else {
+                ELECTION_S
+            };
             Some(Guard::warns(RestartFact::WritesPause { seconds: per_election_s * (voters - 1) }))
         }
     };
     let ignored = triggers.iter().find_map(|trigger| match trigger {
         RestartTrigger::Action { cluster, .. } => {
-            Some(GuardFact::Restart(RestartFact::TriggerIgnored { object: format!("ZookeeperCluster {cluster}") }))
+            Some(GuardFact::Restart(RestartFact::TriggerIgnored {
+                object: format!("ZookeeperCluster {cluster}"),
+            }))
         }
         _ => None,
     });
-    let by_ordinal = (voters > 1).then_some(GuardFact::Restart(RestartFact::LeaderNotLast { elections: voters }));
-    let warnings = [ignored, by_ordinal, Some(GuardFact::Restart(RestartFact::CannotPause))].into_iter().flatten().map(Guard::warns);
+    let by_ordinal = (voters > 1)
+        .then_some(GuardFact::Restart(RestartFact::LeaderNotLast { elections: voters }));
+    let warnings = [ignored, by_ordinal, Some(GuardFact::Restart(RestartFact::CannotPause))]
+        .into_iter()
+        .flatten()
+        .map(Guard::warns);
     warnings.chain(pause).collect()
 }
 
 fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, triggers: &[RestartTrigger]) {
     sim.push(Step::Recheck, 1);
     for trigger in triggers {
-        let members: Vec<&Member> = cx.status.members.iter().filter(|member| trigger.restarts(member)).collect();
-        let planned = |member: &&Member| Some(PlannedPod { pod: member.pod.clone(), uid: member.facts.as_ref()?.uid.clone() });
+        let members: Vec<&Member> =
+            cx.status.members.iter().filter(|member| trigger.restarts(member)).collect();
+        let planned = |member: &&Member| {
+            Some(PlannedPod { pod: member.pod.clone(), uid: member.facts.as_ref()?.uid.clone() })
+        };
         let pods: Vec<PlannedPod> = members.iter().filter_map(planned).collect();
         sim.push(Step::TriggerRestart { trigger: trigger.clone(), pods: pods.clone() }, TRIGGER_S);
         let (object, lines) = trigger_diff(trigger);
         let (kind, name) = object.split_once(' ').unwrap_or((&object, ""));
         sim.record_write(format!("{kind} {}/{name}", cx.status.name.namespace), lines);
-        // Show the highest ordinal as restarting, because the owner starts there. The others follow within the same step.
+        // Show the highest ordinal as restarting, because the owner starts there. The others follow
+        // within the same step.
         let first = members.iter().map(|member| member.myid).max().unwrap_or(1);
-        let estimate_s = (pods.len() as u16).saturating_mul(rejoin_s(cx)).saturating_add(cx.pace.steady_s);
+        let estimate_s =
+            (pods.len() as u16).saturating_mul(rejoin_s(cx)).saturating_add(cx.pace.steady_s);
         sim.restart(Step::AwaitRestart { object: trigger.object(), pods }, first, estimate_s);
     }
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
@@ -90,19 +114,29 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, triggers: &[Restar
 /// Returns the object that the trigger writes, and the diff.
 fn trigger_diff(trigger: &RestartTrigger) -> (String, Vec<DiffLine>) {
     let nested = |keys: &[&str], line: &str| -> Vec<DiffLine> {
-        let key = |(depth, key): (usize, &&str)| DiffLine::Same(format!("{}{key}:", "  ".repeat(depth)));
+        let key =
+            |(depth, key): (usize, &&str)| DiffLine::Same(format!("{}{key}:", "  ".repeat(depth)));
         let added = DiffLine::Added(format!("{}{line}", "  ".repeat(keys.len())));
         keys.iter().enumerate().map(key).chain([added]).collect()
     };
     match trigger {
         RestartTrigger::Flag { .. } => {
             let annotation = nested(&["metadata", "annotations"], "menagerie.dev/restart: …");
-            (trigger.object(), annotation.into_iter().chain(nested(&["spec"], "triggerRollingRestart: true")).collect())
+            (
+                trigger.object(),
+                annotation
+                    .into_iter()
+                    .chain(nested(&["spec"], "triggerRollingRestart: true"))
+                    .collect(),
+            )
         }
         RestartTrigger::Action { middleware, .. } => {
             let name = format!("MiddlewareAction {middleware}-restart-…");
             let spec = nested(&["spec"], "baseline: zookeeper-restart").into_iter();
-            (name, spec.chain([DiffLine::Added(format!("  middlewareName: {middleware}"))]).collect())
+            (
+                name,
+                spec.chain([DiffLine::Added(format!("  middlewareName: {middleware}"))]).collect(),
+            )
         }
         RestartTrigger::Parameter { .. } => {
             let line = "menagerie.dev/restart: …";

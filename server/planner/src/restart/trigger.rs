@@ -7,8 +7,12 @@ use menagerie_model::{
 
 use crate::context::PlanContext;
 
-/// Returns the triggers to write. If Kubernetes itself performs the restart, there is one for each StatefulSet.
-pub(crate) fn triggers(cx: &PlanContext<'_>, by: RestartBy) -> Result<Vec<RestartTrigger>, TriggerBlocker> {
+/// Returns the triggers to write. If Kubernetes itself performs the restart, there is one for each
+/// StatefulSet.
+pub(crate) fn triggers(
+    cx: &PlanContext<'_>,
+    by: RestartBy,
+) -> Result<Vec<RestartTrigger>, TriggerBlocker> {
     if cx.is_foreign() {
         return Err(TriggerBlocker::Unsupported);
     }
@@ -20,20 +24,29 @@ pub(crate) fn triggers(cx: &PlanContext<'_>, by: RestartBy) -> Result<Vec<Restar
     let trigger = match (by, cx.status.driver) {
         (RestartBy::Owner, DriverKind::Pravega) => RestartTrigger::Flag { cluster: top },
         (RestartBy::Owner, DriverKind::OpenSaola) => {
-            let cluster = layers(cx, "ZookeeperCluster").next().map(|layer| layer.name.clone()).ok_or(TriggerBlocker::NoCluster)?;
+            let cluster = layers(cx, "ZookeeperCluster")
+                .next()
+                .map(|layer| layer.name.clone())
+                .ok_or(TriggerBlocker::NoCluster)?;
             if !is_shell_safe(&top) || !is_shell_safe(&cluster) {
                 return Err(TriggerBlocker::Name { name: top });
             }
             RestartTrigger::Action { middleware: top, cluster }
         }
-        (RestartBy::Annotation, DriverKind::OpenSaola) => RestartTrigger::Parameter { middleware: top },
+        (RestartBy::Annotation, DriverKind::OpenSaola) => {
+            RestartTrigger::Parameter { middleware: top }
+        }
         (RestartBy::Owner, DriverKind::StatefulSet | DriverKind::Stackable) => {
             if cx.status.driver == DriverKind::StatefulSet && sets.len() > 1 {
                 // Each StatefulSet would stop a member at the same time.
-                return Err(TriggerBlocker::Rollout(RolloutBlocker::Parallel { at_once: sets.len().to_string() }));
+                return Err(TriggerBlocker::Rollout(RolloutBlocker::Parallel {
+                    at_once: sets.len().to_string(),
+                }));
             }
-            let template = |layer: &&Layer| RestartTrigger::Template { stateful_set: layer.name.clone() };
-            return rollout_blocker(cx).map_or_else(|| Ok(sets.iter().map(template).collect()), Err);
+            let template =
+                |layer: &&Layer| RestartTrigger::Template { stateful_set: layer.name.clone() };
+            return rollout_blocker(cx)
+                .map_or_else(|| Ok(sets.iter().map(template).collect()), Err);
         }
         _ => return Err(TriggerBlocker::Unsupported),
     };

@@ -11,9 +11,11 @@ use super::{
     HANDOVER_S, find_member, recovery,
 };
 
-/// Time from writing `spec.replicas` until the leader counts the new server as synced (measured: 3 to 9 s if the image is present).
+/// Time from writing `spec.replicas` until the leader counts the new server as synced (measured: 3
+/// to 9 s if the image is present).
 const JOIN_S: u16 = 12;
-/// Time for the members to agree on a `reconfig` (measured: 0.03 to 0.2 s, with no leader change unless the leader is removed).
+/// Time for the members to agree on a `reconfig` (measured: 0.03 to 0.2 s, with no leader change
+/// unless the leader is removed).
 const RECONFIG_S: u16 = 1;
 /// Time for a pod to terminate.
 const STOP_S: u16 = 4;
@@ -22,11 +24,18 @@ const DELETE_S: u16 = 2;
 
 /// Returns the claims of former members that new members would reuse.
 ///
-/// A server that starts on one fails with "My id N not in the peer list". A member that still has its vote keeps its claim.
+/// A server that starts on one fails with "My id N not in the peer list". A member that still has
+/// its vote keeps its claim.
 pub(super) fn stale_claims(cx: &PlanContext<'_>, to: u16) -> Vec<String> {
-    let will_rejoin = |ordinal: u16| cx.size.is_none() && cx.voters().any(|voter| cx.status.position(voter.myid) == ordinal + 1);
-    let would_be_reused = |ordinal: u16| (cx.status.replicas..to).contains(&ordinal) && !will_rejoin(ordinal);
-    cx.spare_claims().filter(|claim| claim_ordinal(claim).is_some_and(would_be_reused)).cloned().collect()
+    let will_rejoin = |ordinal: u16| {
+        cx.size.is_none() && cx.voters().any(|voter| cx.status.position(voter.myid) == ordinal + 1)
+    };
+    let would_be_reused =
+        |ordinal: u16| (cx.status.replicas..to).contains(&ordinal) && !will_rejoin(ordinal);
+    cx.spare_claims()
+        .filter(|claim| claim_ordinal(claim).is_some_and(would_be_reused))
+        .cloned()
+        .collect()
 }
 
 /// Adds steps that delete stale volumes, before any member can start on them.
@@ -36,27 +45,48 @@ pub(super) fn delete_volumes(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, s
     }
 }
 
-/// Removes the votes that an operator left behind. This comes first, because they count towards the quorum but have no server.
+/// Removes the votes that an operator left behind. This comes first, because they count towards the
+/// quorum but have no server.
 pub(super) fn remove_orphaned_votes(sim: &mut QuorumSimulation, cx: &PlanContext<'_>) {
     let orphaned = recovery::orphaned_votes(cx);
     take_votes(sim, cx, &orphaned);
     orphaned.into_iter().for_each(|myid| sim.forget(myid));
 }
 
-/// Starts servers without a vote until there are `members`, then promotes the first `to` in one `reconfig`.
+/// Starts servers without a vote until there are `members`, then promotes the first `to` in one
+/// `reconfig`.
 ///
 /// The number of voters stays odd, and an operation that stops halfway leaves the original voters.
-pub(super) fn grow(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16, members: u16, observers: &[MyId]) {
+pub(super) fn grow(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    to: u16,
+    members: u16,
+    observers: &[MyId],
+) {
     let is_voter = |myid: MyId| find_member(cx, myid).is_some_and(|member| member.votes());
     let all = (1..=members).filter_map(|position| cx.status.id_at(position));
     let has_role = |myid: MyId| is_voter(myid) || observers.contains(&myid);
-    for myid in all.clone().filter(|myid| !has_role(*myid) || cx.status.position(*myid) > cx.status.replicas) {
+    for myid in all
+        .clone()
+        .filter(|myid| !has_role(*myid) || cx.status.position(*myid) > cx.status.replicas)
+    {
         start(sim, cx, myid);
     }
     let joiners: Vec<MyId> = all.take(to.into()).filter(|myid| !is_voter(*myid)).collect();
     if let Some((first, rest)) = joiners.split_first() {
-        sim.give_votes(Step::GiveVote { myid: *first, others: rest.to_vec() }, &joiners, RECONFIG_S);
-        sim.record_write("reconfig".into(), joiners.iter().map(|myid| DiffLine::Added(format!("server.{myid} participant"))).collect());
+        sim.give_votes(
+            Step::GiveVote { myid: *first, others: rest.to_vec() },
+            &joiners,
+            RECONFIG_S,
+        );
+        sim.record_write(
+            "reconfig".into(),
+            joiners
+                .iter()
+                .map(|myid| DiffLine::Added(format!("server.{myid} participant")))
+                .collect(),
+        );
     }
 }
 
@@ -76,13 +106,19 @@ pub(super) fn shrink(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, members: 
 
 /// Goes from the highest ordinal down, as a StatefulSet does.
 fn members_after(cx: &PlanContext<'_>, count: u16) -> Vec<MyId> {
-    let mut later: Vec<MyId> =
-        cx.status.members.iter().map(|member| member.myid).filter(|myid| cx.status.position(*myid) > count).collect();
+    let mut later: Vec<MyId> = cx
+        .status
+        .members
+        .iter()
+        .map(|member| member.myid)
+        .filter(|myid| cx.status.position(*myid) > count)
+        .collect();
     later.sort_unstable_by(|a, b| b.cmp(a));
     later
 }
 
-/// Adds a step that starts a member. If an interrupted operation left it running without a vote, the step only waits for it.
+/// Adds a step that starts a member. If an interrupted operation left it running without a vote,
+/// the step only waits for it.
 fn start(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, myid: MyId) {
     let replicas = cx.status.position(myid);
     sim.start(Step::StartMember { myid, pod: pod_name(cx, myid) }, myid, JOIN_S);
@@ -95,12 +131,19 @@ fn take_votes(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, voters: &[MyId])
     let Some((first, rest)) = voters.split_first() else { return };
     let leads = cx.leader().is_some_and(|leader| voters.contains(&leader));
     let estimate_s = if leads { RECONFIG_S + HANDOVER_S } else { RECONFIG_S };
-    sim.take_votes(Step::TakeVote { myid: *first, leads, others: rest.to_vec() }, voters, estimate_s);
-    sim.record_write("reconfig".into(), voters.iter().map(|myid| DiffLine::Removed(format!("server.{myid} participant"))).collect());
+    sim.take_votes(
+        Step::TakeVote { myid: *first, leads, others: rest.to_vec() },
+        voters,
+        estimate_s,
+    );
+    sim.record_write(
+        "reconfig".into(),
+        voters.iter().map(|myid| DiffLine::Removed(format!("server.{myid} participant"))).collect(),
+    );
 }
 
-/// Adds steps that stop a member and delete its volumes. A member that was scaled away externally has no pod, and its volume is a spare
-/// one.
+/// Adds steps that stop a member and delete its volumes. A member that was scaled away externally
+/// has no pod, and its volume is a spare one.
 fn stop(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, myid: MyId) {
     let replicas = cx.status.position(myid);
     let existing = find_member(cx, myid);
@@ -112,9 +155,13 @@ fn stop(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, myid: MyId) {
     if replicas <= cx.status.replicas {
         write_replicas(sim, cx, replicas, replicas - 1);
     }
-    let volumes = existing.and_then(|member| member.volume.as_ref()).into_iter().chain(cx.spare_volumes_of(myid));
+    let volumes = existing
+        .and_then(|member| member.volume.as_ref())
+        .into_iter()
+        .chain(cx.spare_volumes_of(myid));
     let mut claims: Vec<String> = volumes.map(|volume| volume.claim.clone()).collect();
-    claims.extend(existing.and_then(replace::log_claim).filter(|log| !claims.contains(log)).cloned());
+    claims
+        .extend(existing.and_then(replace::log_claim).filter(|log| !claims.contains(log)).cloned());
     delete_volumes(sim, cx, claims);
 }
 

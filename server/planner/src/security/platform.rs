@@ -1,6 +1,7 @@
 //! Plans a new password for the SASL user of OpenSaola's package.
 //!
-//! The operator that applies it is closed source. It may replace the pods itself or leave that to Menagerie, so logins judge each member.
+//! The operator that applies it is closed source. It may replace the pods itself or leave that to
+//! Menagerie, so logins judge each member.
 
 use menagerie_model::{
     EnsembleStatus,
@@ -13,9 +14,13 @@ use menagerie_model::{
 };
 
 use super::{SecurityInputs, WRITE_S, guard};
-use crate::{assemble, context::PlanContext, data_loss, guards, restart, rollback, simulation::QuorumSimulation, upgrade::operator_pause};
+use crate::{
+    assemble, context::PlanContext, data_loss, guards, restart, rollback,
+    simulation::QuorumSimulation, upgrade::operator_pause,
+};
 
-/// The time that the operator gets to react. pravega's, from which it descends, reconciles at least every 30 s.
+/// The time that the operator gets to react. pravega's, from which it descends, reconciles at least
+/// every 30 s.
 pub const OPERATOR_S: u16 = 35;
 
 /// The state of the password, as logins to the serving members show it.
@@ -34,13 +39,16 @@ pub fn applies(status: &EnsembleStatus) -> bool {
 pub(super) fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &SecurityInputs) -> Plan {
     let PasswordState { is_rotating, accepting } = &inputs.password;
     let serving = cx.status.members.iter().filter(|member| member.state.is_serving());
-    let refusing: Vec<String> = serving.map(|member| member.pod.clone()).filter(|pod| !accepting.contains(pod)).collect();
+    let refusing: Vec<String> =
+        serving.map(|member| member.pod.clone()).filter(|pod| !accepting.contains(pod)).collect();
     let is_new = *change == rotation();
     let fact = match (is_new, is_rotating) {
         (false, _) if *change != SecurityChange::default() => SecurityFact::PlatformOnly,
         (false, false) => SecurityFact::NoChange,
         (true, true) => SecurityFact::FinishRotationFirst,
-        (true, false) if !refusing.is_empty() => SecurityFact::PasswordNotAccepted { pods: refusing },
+        (true, false) if !refusing.is_empty() => {
+            SecurityFact::PasswordNotAccepted { pods: refusing }
+        }
         (false, true) if accepting.is_empty() => SecurityFact::RestoresPassword,
         (true, false) | (false, true) => SecurityFact::NoOverlap,
     };
@@ -55,7 +63,8 @@ pub(super) fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &Secur
     assemble(cx, Intent::Security(Box::new(change.clone())), guards, sim.finish())
 }
 
-/// Returns the guards of every step. During a rotation one voter may be down, because the new password may have broken it.
+/// Returns the guards of every step. During a rotation one voter may be down, because the new
+/// password may have broken it.
 pub(super) fn preconditions(cx: &PlanContext<'_>, is_rotating: bool) -> Vec<Guard> {
     let tolerated = match rollback::sole_down_voter(cx) {
         Some(voter) if is_rotating => vec![voter.myid],
@@ -78,7 +87,8 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, restores: bool) {
     if !restores {
         sim.record_write(secret.clone(), keys().map(DiffLine::Added).into());
     }
-    let line = format!("spec.parameters.sasl.password: ({})", if restores { "previous" } else { "next" });
+    let line =
+        format!("spec.parameters.sasl.password: ({})", if restores { "previous" } else { "next" });
     sim.record_write(format!("Middleware {namespace}/{middleware}"), vec![DiffLine::Added(line)]);
     restart::simulate_all(sim, cx);
     sim.push(Step::Security(SecurityStep::EndRotation), WRITE_S);
@@ -95,7 +105,10 @@ mod tests {
 
     fn inputs(is_rotating: bool, accepting: u8) -> SecurityInputs {
         let accepting = (0..accepting).map(|ordinal| format!("orders-{ordinal}")).collect();
-        SecurityInputs { password: PasswordState { is_rotating, accepting }, ..SecurityInputs::default() }
+        SecurityInputs {
+            password: PasswordState { is_rotating, accepting },
+            ..SecurityInputs::default()
+        }
     }
 
     #[test]
@@ -103,12 +116,20 @@ mod tests {
         let finish = SecurityChange::default;
         for (change, inputs, expected) in [
             (rotation(), inputs(false, 3), SecurityFact::NoOverlap),
-            (rotation(), inputs(false, 2), SecurityFact::PasswordNotAccepted { pods: vec!["orders-2".into()] }),
+            (
+                rotation(),
+                inputs(false, 2),
+                SecurityFact::PasswordNotAccepted { pods: vec!["orders-2".into()] },
+            ),
             (rotation(), inputs(true, 1), SecurityFact::FinishRotationFirst),
             (finish(), inputs(true, 1), SecurityFact::NoOverlap),
             (finish(), inputs(true, 0), SecurityFact::RestoresPassword),
             (finish(), inputs(false, 3), SecurityFact::NoChange),
-            (SecurityChange { member_sasl: Some(true), ..rotation() }, inputs(false, 3), SecurityFact::PlatformOnly),
+            (
+                SecurityChange { member_sasl: Some(true), ..rotation() },
+                inputs(false, 3),
+                SecurityFact::PlatformOnly,
+            ),
         ] {
             let plan = plan(&ensemble(3).run_by_opensaola().context(), &change, &inputs);
             assert!(plan.guards.contains(&guard(expected)), "{:?}", plan.guards);
@@ -119,7 +140,13 @@ mod tests {
     #[test]
     fn down_voter_blocks_a_rotation_but_not_the_way_back() {
         let example = ensemble(3).run_by_opensaola().not_serving(2);
-        assert!(matches!(plan(&example.context(), &rotation(), &inputs(false, 3)).blocker(), Some(GuardFact::VoterDown { .. })));
-        assert_eq!(plan(&example.context(), &SecurityChange::default(), &inputs(true, 0)).blocker(), None);
+        assert!(matches!(
+            plan(&example.context(), &rotation(), &inputs(false, 3)).blocker(),
+            Some(GuardFact::VoterDown { .. })
+        ));
+        assert_eq!(
+            plan(&example.context(), &SecurityChange::default(), &inputs(true, 0)).blocker(),
+            None
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! Upgrades of a StatefulSet that stays with Helm, Argo CD or Flux.
 //!
-//! Its deployer would undo a patch. So the plan hands out the value to commit, waits for the new template, and then restarts the members.
+//! Its deployer would undo a patch. So the plan hands out the value to commit, waits for the new
+//! template, and then restarts the members.
 
 use menagerie_model::{
     EnsembleStatus, Member,
@@ -20,28 +21,46 @@ use crate::{
 /// The label that charts derive from the image.
 const VERSION_LABEL: &str = "metadata.labels.app.kubernetes.io/version";
 
-/// Returns the ensemble's image with another tag, or `None` unless a deployer owns it and its tags are ZooKeeper's versions.
+/// Returns the ensemble's image with another tag, or `None` unless a deployer owns it and its tags
+/// are ZooKeeper's versions.
 pub fn image_for(status: &EnsembleStatus, version: &str) -> Option<String> {
-    let image = status.image.as_deref().filter(|image| deployment::is_deployed(status) && !image.contains('@'))?;
+    let image = status
+        .image
+        .as_deref()
+        .filter(|image| deployment::is_deployed(status) && !image.contains('@'))?;
     let (repository, tag) = split(image);
-    let is_versioned = repository.rsplit('/').next() == Some("zookeeper") && parse_version(release(tag)).is_some();
+    let is_versioned =
+        repository.rsplit('/').next() == Some("zookeeper") && parse_version(release(tag)).is_some();
     is_versioned.then(|| format!("{repository}:{version}"))
 }
 
 /// Returns whether the image's tag is this version, with any suffix such as `-debian-12-r21`.
 pub fn has_version(image: Option<&str>, version: &str) -> bool {
-    image.is_some_and(|image| release(menagerie_model::kubernetes::image::tag(image)) == release(version))
+    image.is_some_and(|image| {
+        release(menagerie_model::kubernetes::image::tag(image)) == release(version)
+    })
 }
 
 /// Lists the fields in which a new template differs by more than the server's tag.
 pub fn unplanned_fields(change: &TemplateChange) -> Vec<String> {
-    let tags = change.image.iter().filter(|(before, after)| split(before).0 == split(after).0).flat_map(|(before, after)| [before, after]);
-    let entries =
-        change.lines.iter().filter_map(|(DiffLine::Added(line) | DiffLine::Removed(line) | DiffLine::Same(line))| line.split_once(": "));
-    let is_planned =
-        |(field, value): &(&str, &str)| *field == VERSION_LABEL || field.ends_with("].image") && tags.clone().any(|image| image == value);
+    let tags = change
+        .image
+        .iter()
+        .filter(|(before, after)| split(before).0 == split(after).0)
+        .flat_map(|(before, after)| [before, after]);
+    let entries = change.lines.iter().filter_map(
+        |(DiffLine::Added(line) | DiffLine::Removed(line) | DiffLine::Same(line))| {
+            line.split_once(": ")
+        },
+    );
+    let is_planned = |(field, value): &(&str, &str)| {
+        *field == VERSION_LABEL
+            || field.ends_with("].image") && tags.clone().any(|image| image == value)
+    };
     let fields = entries.filter(|entry| !is_planned(entry)).map(|(field, _)| field.to_owned());
-    fields.chain((change.lines.len() >= TemplateChange::MAX_LINES).then(|| "…".to_owned())).collect()
+    fields
+        .chain((change.lines.len() >= TemplateChange::MAX_LINES).then(|| "…".to_owned()))
+        .collect()
 }
 
 pub(crate) fn applies(cx: &PlanContext<'_>) -> bool {
@@ -50,23 +69,39 @@ pub(crate) fn applies(cx: &PlanContext<'_>) -> bool {
 
 /// Returns whether a deployed version is waiting for members to restart.
 pub(crate) fn has_pending_version(cx: &PlanContext<'_>) -> bool {
-    applies(cx) && cx.status.image.as_deref().is_some_and(|image| !is_complete(cx.status, split(image).1))
+    applies(cx)
+        && cx.status.image.as_deref().is_some_and(|image| !is_complete(cx.status, split(image).1))
 }
 
-/// Returns whether the template and all pods have the version. The value may have been deployed before the plan.
+/// Returns whether the template and all pods have the version. The value may have been deployed
+/// before the plan.
 pub fn is_complete(status: &EnsembleStatus, version: &str) -> bool {
-    has_version(status.image.as_deref(), version) && status.members.iter().all(|member| runs_version(member, version))
+    has_version(status.image.as_deref(), version)
+        && status.members.iter().all(|member| runs_version(member, version))
 }
 
 /// Adds the steps, and returns the reminder to deploy the value if that is still to do.
-pub(super) fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, version: &str, image: &str) -> Option<Guard> {
+pub(super) fn simulate(
+    sim: &mut QuorumSimulation,
+    cx: &PlanContext<'_>,
+    version: &str,
+    image: &str,
+) -> Option<Guard> {
     let is_pending = !has_version(cx.status.image.as_deref(), version);
     sim.push(Step::Recheck, 1);
-    sim.push(Step::AwaitDeployment { version: version.to_owned(), replicas: cx.status.replicas }, if is_pending { DEPLOY_S } else { 1 });
+    sim.push(
+        Step::AwaitDeployment { version: version.to_owned(), replicas: cx.status.replicas },
+        if is_pending { DEPLOY_S } else { 1 },
+    );
     if is_pending && let Some(deployer) = cx.status.deployer.as_ref() {
-        sim.record_write(deployer.to_string(), vec![DiffLine::Same("image:".into()), DiffLine::Added(format!("  tag: \"{version}\""))]);
+        sim.record_write(
+            deployer.to_string(),
+            vec![DiffLine::Same("image:".into()), DiffLine::Added(format!("  tag: \"{version}\""))],
+        );
     }
-    simulate_matching(sim, cx, |member| !(member.state.is_serving() && runs_version(member, version)));
+    simulate_matching(sim, cx, |member| {
+        !(member.state.is_serving() && runs_version(member, version))
+    });
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
     is_pending.then(|| Guard::warns(DeploymentFact::AwaitsImage { image: image.to_owned() }))
 }
@@ -98,9 +133,17 @@ mod tests {
         let bitnami = || with_template("bitnami/zookeeper:3.8.6-debian-12-r1");
         assert_eq!(blocker(bitnami()), Some(GuardFact::Deployment(DeploymentFact::NeedsOnDelete)));
         assert_eq!(blocker(bitnami().on_delete()), None);
-        for image in ["confluentinc/cp-zookeeper:7.6.0", "apachepulsar/pulsar:3.0.0", "zookeeper:latest", "zookeeper:3.8.6@sha256:00"] {
+        for image in [
+            "confluentinc/cp-zookeeper:7.6.0",
+            "apachepulsar/pulsar:3.0.0",
+            "zookeeper:latest",
+            "zookeeper:3.8.6@sha256:00",
+        ] {
             assert!(
-                matches!(blocker(with_template(image).on_delete()), Some(GuardFact::Upgrade(UpgradeFact::UpgradeUnsupported { .. }))),
+                matches!(
+                    blocker(with_template(image).on_delete()),
+                    Some(GuardFact::Upgrade(UpgradeFact::UpgradeUnsupported { .. }))
+                ),
                 "{image}"
             );
         }
@@ -110,13 +153,20 @@ mod tests {
     fn value_deployed_beforehand_still_restarts_every_member() {
         let plan = with_template("docker.io/library/zookeeper:3.9.4").on_delete().upgrade("3.9.4");
         assert_eq!(plan.blocker(), None);
-        assert_eq!(plan.steps.iter().filter(|planned| matches!(planned.step, Step::RestartMember { .. })).count(), 3);
+        assert_eq!(
+            plan.steps
+                .iter()
+                .filter(|planned| matches!(planned.step, Step::RestartMember { .. }))
+                .count(),
+            3
+        );
     }
 
     #[test]
     fn another_repository_is_unplanned() {
         let fields = |after: &str| {
-            let lines = [format!("spec.containers[zk].image: {after}"), format!("{VERSION_LABEL}: 3.9.4")];
+            let lines =
+                [format!("spec.containers[zk].image: {after}"), format!("{VERSION_LABEL}: 3.9.4")];
             unplanned_fields(&TemplateChange {
                 lines: lines.map(DiffLine::Added).into(),
                 image: Some(("a/zookeeper:3.8.6".into(), after.into())),

@@ -74,7 +74,8 @@ pub struct User {
     /// The client address from which the session was started.
     #[serde(default)]
     pub origin: String,
-    /// Whether the session began with a password that someone else has set. Its pages stay closed until that is changed.
+    /// Whether the session began with a password that someone else has set. Its pages stay closed
+    /// until that is changed.
     #[serde(default)]
     pub must_change_password: bool,
 }
@@ -99,7 +100,13 @@ pub struct Accounts {
 }
 
 impl Accounts {
-    pub fn new(store: Store, clock: Clock, session_config: SessionConfig, oidc: Option<OidcProvider>, denials: Denials) -> Self {
+    pub fn new(
+        store: Store,
+        clock: Clock,
+        session_config: SessionConfig,
+        oidc: Option<OidcProvider>,
+        denials: Denials,
+    ) -> Self {
         let sessions = WebSessions::new(store.clone(), clock, &session_config);
         let cache = watch::Sender::new(Arc::default());
         Self {
@@ -130,9 +137,14 @@ impl Accounts {
 
     /// Verifies a name and password. Fails while Postgres is unavailable.
     ///
-    /// Every attempt is counted before the password is checked, refusals are audited, and an unknown name takes as long as a wrong
-    /// password.
-    pub async fn sign_in(&self, visitor: &Visitor, name: &str, password: SecretString) -> Result<User> {
+    /// Every attempt is counted before the password is checked, refusals are audited, and an
+    /// unknown name takes as long as a wrong password.
+    pub async fn sign_in(
+        &self,
+        visitor: &Visitor,
+        name: &str,
+        password: SecretString,
+    ) -> Result<User> {
         let now = self.clock.now();
         let intent = sign_in_intent(visitor, name, now);
         match self.store.begin_attempt(name, &rate_limit_key(&visitor.origin), now).await? {
@@ -140,15 +152,24 @@ impl Accounts {
                 if is_first {
                     self.store.record_refused(&intent, "sign_in_slowed").await?;
                 }
-                Err(Error::new(AppError::SignInThrottled { wait_s }, "could not sign in so soon after failures"))
+                Err(Error::new(
+                    AppError::SignInThrottled { wait_s },
+                    "could not sign in so soon after failures",
+                ))
             }
             Attempt::Allowed { tries_left } => {
                 let Some(account) = self.authenticate(name, password).await? else {
                     if !self.store.has_accounts().await? {
-                        return Err(Error::new(AppError::SetupRequired, "could not sign in: there is no account yet"));
+                        return Err(Error::new(
+                            AppError::SetupRequired,
+                            "could not sign in: there is no account yet",
+                        ));
                     }
                     self.store.record_refused(&intent, "sign_in_refused").await?;
-                    return Err(Error::new(AppError::SignInRefused { tries_left }, "could not sign in: name and password do not match"));
+                    return Err(Error::new(
+                        AppError::SignInRefused { tries_left },
+                        "could not sign in: name and password do not match",
+                    ));
                 };
                 let intent = AuditIntent { actor: account.name.clone(), ..intent };
                 self.store.record_audit(&intent, &AuditOutcome::done(now)).await?;
@@ -176,11 +197,20 @@ impl Accounts {
     }
 
     /// Returns whether this is the caller's password. Attempts are rate-limited like sign-ins.
-    pub async fn verify_password(&self, cx: &RequestContext, password: SecretString) -> Result<bool> {
+    pub async fn verify_password(
+        &self,
+        cx: &RequestContext,
+        password: SecretString,
+    ) -> Result<bool> {
         let origin = rate_limit_key(&cx.origin);
         let now = self.clock.now();
-        if let Attempt::Throttled { wait_s, .. } = self.store.begin_attempt(&cx.actor, &origin, now).await? {
-            return Err(Error::new(AppError::SignInThrottled { wait_s }, "could not verify a password so soon after failures"));
+        if let Attempt::Throttled { wait_s, .. } =
+            self.store.begin_attempt(&cx.actor, &origin, now).await?
+        {
+            return Err(Error::new(
+                AppError::SignInThrottled { wait_s },
+                "could not verify a password so soon after failures",
+            ));
         }
         let hash = self.store.password_hash(cx.account()).await?;
         let is_match = self.passwords.matches(hash, password).await?;
@@ -190,13 +220,18 @@ impl Accounts {
         Ok(is_match)
     }
 
-    /// Audits a sign-out. A failure is only logged, because a database outage must not keep a user signed in.
+    /// Audits a sign-out. A failure is only logged, because a database outage must not keep a user
+    /// signed in.
     pub async fn sign_out(&self, cx: &RequestContext) {
         let now = self.clock.now();
         let intent = AuditIntent::new(cx, AuditAction::SignOut, now);
         if let Err(error) = self.store.record_audit(&intent, &AuditOutcome::done(now)).await {
             let error = Error::from(error);
-            warn!(request.id = cx.request_id, "signed out without an audit record: {}", error.chain());
+            warn!(
+                request.id = cx.request_id,
+                "signed out without an audit record: {}",
+                error.chain()
+            );
         }
     }
 
@@ -205,8 +240,9 @@ impl Accounts {
         if self.store.has_accounts().await? {
             return self.refresh().await;
         }
-        let password =
-            config.read_password().map_err(|e| Error::internal("could not read the first administrator's password").with_source(e))?;
+        let password = config.read_password().map_err(|e| {
+            Error::internal("could not read the first administrator's password").with_source(e)
+        })?;
         validate::password(password.expose_secret())?;
         let hash = self.passwords.hash(password).await?;
         if self.store.ensure_first_admin(&config.name, &hash, self.clock.now()).await? {
@@ -215,33 +251,53 @@ impl Accounts {
         self.refresh().await
     }
 
-    /// Stores a link for creating the first administrator, and returns its secret. Returns `None` if an account exists.
+    /// Stores a link for creating the first administrator, and returns its secret. Returns `None`
+    /// if an account exists.
     pub async fn create_setup_link(&self) -> Result<Option<String>> {
         self.refresh().await?;
         if self.store.has_accounts().await? {
             return Ok(None);
         }
         let link_secret = secret::generate_url_safe();
-        self.store.add_setup_link(&secret::sha256(&link_secret), self.clock.now().plus_ms(SETUP_LINK_TTL_MS)).await?;
+        self.store
+            .add_setup_link(
+                &secret::sha256(&link_secret),
+                self.clock.now().plus_ms(SETUP_LINK_TTL_MS),
+            )
+            .await?;
         Ok(Some(link_secret))
     }
 
     /// Creates the first administrator through a setup link. They then sign in as usual.
-    pub async fn redeem_setup_link(&self, visitor: &Visitor, secret: &str, name: &str, password: SecretString) -> Result<()> {
+    pub async fn redeem_setup_link(
+        &self,
+        visitor: &Visitor,
+        secret: &str,
+        name: &str,
+        password: SecretString,
+    ) -> Result<()> {
         let name = validate::name(name)?;
         validate::password(password.expose_secret())?;
         let hash = self.passwords.hash(password).await?;
-        let after =
-            json!({ "account": name, "kind": AccountKind::User, "binding": Binding { role: Role::Admin, scope: Scope::Everything } });
+        let after = json!({
+            "account": name,
+            "kind": AccountKind::User,
+            "binding": Binding { role: Role::Admin, scope: Scope::Everything },
+        });
         let intent = sign_in_intent(visitor, &name, self.clock.now());
-        let intent = AuditIntent { action: AuditAction::AddAccount, ..intent }.with_change(None, Some(after));
+        let intent = AuditIntent { action: AuditAction::AddAccount, ..intent }
+            .with_change(None, Some(after));
         match self.store.redeem_setup_link(&secret::sha256(secret), &hash, &intent).await? {
             true => self.refresh().await,
-            false => Err(Error::new(AppError::TokenRefused, "could not create the first administrator: link expired or account exists")),
+            false => Err(Error::new(
+                AppError::TokenRefused,
+                "could not create the first administrator: link expired or account exists",
+            )),
         }
     }
 
-    /// Creates a one-time secret that signs in as the first administrator, in single-user mode. Waits until that account exists.
+    /// Creates a one-time secret that signs in as the first administrator, in single-user mode.
+    /// Waits until that account exists.
     pub async fn create_sign_in_secret(&self) -> String {
         while !self.is_loaded() || self.cache.borrow().accounts.is_empty() {
             tokio::time::sleep(POLL_INTERVAL).await;
@@ -253,20 +309,35 @@ impl Accounts {
 
     /// Signs in with a secret from [`Self::create_sign_in_secret`].
     pub async fn sign_in_with_secret(&self, visitor: &Visitor, secret: &str) -> Result<User> {
-        let is_valid = self.sign_in_secret.lock().take_if(|hash| *hash == secret::sha256(secret)).is_some();
-        let refused = || Error::new(AppError::TokenRefused, "could not sign in: the link is invalid or has been used");
-        let first = self.cache.borrow().accounts.iter().min_by_key(|(id, _)| **id).map(|(id, account)| (*id, account.name.clone()));
+        let is_valid =
+            self.sign_in_secret.lock().take_if(|hash| *hash == secret::sha256(secret)).is_some();
+        let refused = || {
+            Error::new(
+                AppError::TokenRefused,
+                "could not sign in: the link is invalid or has been used",
+            )
+        };
+        let first = self
+            .cache
+            .borrow()
+            .accounts
+            .iter()
+            .min_by_key(|(id, _)| **id)
+            .map(|(id, account)| (*id, account.name.clone()));
         if !is_valid {
             return Err(refused());
         }
         let (account, name) = first.ok_or_else(refused)?;
         let now = self.clock.now();
-        self.store.record_audit(&sign_in_intent(visitor, &name, now), &AuditOutcome::done(now)).await?;
+        self.store
+            .record_audit(&sign_in_intent(visitor, &name, now), &AuditOutcome::done(now))
+            .await?;
         Ok(User { account, name, origin: visitor.origin.clone(), must_change_password: false })
     }
 
-    /// Removes expired data: sessions, responses stored for idempotency keys, failed sign-in counts, old OpenSaola actions, records of
-    /// long-deleted ensembles, and the undo data of old znode changes.
+    /// Removes expired data: sessions, responses stored for idempotency keys, failed sign-in
+    /// counts, old OpenSaola actions, records of long-deleted ensembles, and the undo data of old
+    /// znode changes.
     pub async fn sweep(&self) -> Result<()> {
         self.sessions.sweep().await?;
         self.store.sweep_idempotency_keys(self.clock.now()).await?;
@@ -298,12 +369,16 @@ fn sign_in_intent(visitor: &Visitor, name: &str, at: Timestamp) -> AuditIntent {
     }
 }
 
-/// Returns the key by which failed sign-ins and unauthenticated requests are rate-limited: the address, or its /64 network for IPv6.
+/// Returns the key by which failed sign-ins and unauthenticated requests are rate-limited: the
+/// address, or its /64 network for IPv6.
 ///
-/// An IPv6 customer owns a whole /64 network, and must not get a separate allowance for each address.
+/// An IPv6 customer owns a whole /64 network, and must not get a separate allowance for each
+/// address.
 pub fn rate_limit_key(origin: &str) -> String {
     match origin.parse::<IpAddr>().map(|address| address.to_canonical()) {
-        Ok(IpAddr::V6(address)) => Ipv6Addr::from(u128::from(address) & !u128::from(u64::MAX)).to_string(),
+        Ok(IpAddr::V6(address)) => {
+            Ipv6Addr::from(u128::from(address) & !u128::from(u64::MAX)).to_string()
+        }
         Ok(address) => address.to_string(),
         Err(_) => origin.to_owned(),
     }

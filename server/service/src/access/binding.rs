@@ -18,16 +18,28 @@ use super::{AccessService, validate};
 
 impl AccessService {
     /// Binds a role to an account permanently.
-    pub async fn bind_role(&self, cx: &RequestContext, id: &AccountId, role: &str, scope: &str) -> Result<(BindingId, Binding)> {
+    pub async fn bind_role(
+        &self,
+        cx: &RequestContext,
+        id: &AccountId,
+        role: &str,
+        scope: &str,
+    ) -> Result<(BindingId, Binding)> {
         let form = RoleForm { role: role.into(), scope: scope.into(), duration: String::new() };
         self.add_binding(cx, id, &form).await.map(|row| (row.id, row.binding))
     }
 
     /// Binds a role to an account. It expires if the form has a duration.
-    pub async fn add_binding(&self, cx: &RequestContext, id: &AccountId, form: &RoleForm) -> Result<BindingRow> {
+    pub async fn add_binding(
+        &self,
+        cx: &RequestContext,
+        id: &AccountId,
+        form: &RoleForm,
+    ) -> Result<BindingRow> {
         cx.authorize_somewhere(Verb::Admin)?;
         let binding = validate::binding(&form.role, &form.scope)?;
-        let duration = if form.duration.is_empty() { None } else { Some(validate::duration(&form.duration)?) };
+        let duration =
+            if form.duration.is_empty() { None } else { Some(validate::duration(&form.duration)?) };
         cx.authorize_grant(&binding.scope)?;
         let (account, name) = self.resolve_account(id).await?;
         let expires_at = duration.map(|duration| self.clock.now().plus_ms(duration.ms()));
@@ -37,16 +49,29 @@ impl AccessService {
             None => AccessChange::Bind { id, account, binding: binding.clone() },
             Some(expires_at) => {
                 after["expires_at"] = expires_at.rfc3339().into();
-                AccessChange::BindTemporarily { id, account, temporary: TemporaryBinding { binding: binding.clone(), expires_at } }
+                AccessChange::BindTemporarily {
+                    id,
+                    account,
+                    temporary: TemporaryBinding { binding: binding.clone(), expires_at },
+                }
             }
         };
         self.change_access(cx, AuditAction::BindRole, &change, None, Some(after)).await?;
-        Ok(BindingRow { id: BindingId(id.to_string()), binding, group: None, expires_at, removable: true })
+        Ok(BindingRow {
+            id: BindingId(id.to_string()),
+            binding,
+            group: None,
+            expires_at,
+            removable: true,
+        })
     }
 
     /// Deletes and audits expired bindings. They grant nothing even before this runs.
     pub async fn sweep_expired_bindings(&self) -> Result<()> {
-        Ok(self.store.sweep_temporary_bindings(&self.audit().internal_intent(AuditAction::ExpireRole)).await?)
+        Ok(self
+            .store
+            .sweep_temporary_bindings(&self.audit().internal_intent(AuditAction::ExpireRole))
+            .await?)
     }
 
     /// Removes a binding and returns the account that had it.
@@ -59,7 +84,14 @@ impl AccessService {
         let account = AccountId(account.to_string());
         let (_, name) = self.resolve_account(&account).await?;
         let before = json!({ "account": name, "role": binding.role, "scope": binding.scope });
-        self.change_access(cx, AuditAction::UnbindRole, &AccessChange::Unbind { id }, Some(before), None).await?;
+        self.change_access(
+            cx,
+            AuditAction::UnbindRole,
+            &AccessChange::Unbind { id },
+            Some(before),
+            None,
+        )
+        .await?;
         Ok(account)
     }
 }

@@ -1,6 +1,7 @@
 //! Credentials for ensembles whose ACLs require authentication.
 //!
-//! An administrator of a scope manages its credentials. Passwords are stored encrypted, and decrypted only to start a session.
+//! An administrator of a scope manages its credentials. Passwords are stored encrypted, and
+//! decrypted only to start a session.
 //!
 //! # Invariants
 //!
@@ -41,7 +42,8 @@ pub struct Secrets {
     pub certificates: SecretString,
 }
 
-/// A cache of the fleet's credentials, with the cipher for their passwords if an encryption key is configured.
+/// A cache of the fleet's credentials, with the cipher for their passwords if an encryption key is
+/// configured.
 pub struct Credentials {
     cached: watch::Sender<Arc<Vec<EncryptedCredential>>>,
     cipher: Option<Cipher>,
@@ -62,15 +64,21 @@ impl Credentials {
 
     /// Decrypts a credential's password or certificates.
     ///
-    /// Returns `None` if another key encrypted them, or if the ciphertext was moved to a row with another scope or user.
+    /// Returns `None` if another key encrypted them, or if the ciphertext was moved to a row with
+    /// another scope or user.
     pub fn password(&self, encrypted: &EncryptedCredential) -> Option<SecretString> {
-        let (scope, user, password) = self.cipher.as_ref()?.decrypt::<(Scope, String, String)>(encrypted.password.as_deref()?)?;
-        (scope == encrypted.credential.scope && user == encrypted.credential.user).then(|| password.into())
+        let (scope, user, password) = self
+            .cipher
+            .as_ref()?
+            .decrypt::<(Scope, String, String)>(encrypted.password.as_deref()?)?;
+        (scope == encrypted.credential.scope && user == encrypted.credential.user)
+            .then(|| password.into())
     }
 }
 
 impl AccessService {
-    /// Reloads the credentials. This replica's changes apply immediately, another replica's at the next periodic refresh.
+    /// Reloads the credentials. This replica's changes apply immediately, another replica's at the
+    /// next periodic refresh.
     pub async fn refresh_credentials(&self) -> Result<()> {
         self.access.credentials.cached.send_replace(Arc::new(self.store.credentials().await?));
         Ok(())
@@ -92,9 +100,12 @@ impl AccessService {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
         let cached = self.access.credentials.all();
-        let managed = cached.iter().filter(|encrypted| rights.may_within(Verb::Admin, &encrypted.credential.scope));
+        let managed = cached
+            .iter()
+            .filter(|encrypted| rights.may_within(Verb::Admin, &encrypted.credential.scope));
         let row = |encrypted: &EncryptedCredential| {
-            let names = self.ensembles_in(&encrypted.credential.scope).into_iter().map(|(name, _)| name);
+            let names =
+                self.ensembles_in(&encrypted.credential.scope).into_iter().map(|(name, _)| name);
             CredentialRow {
                 credential: encrypted.credential.clone(),
                 unconfirmed: names.filter(|name| !self.is_confirmed(encrypted, name)).collect(),
@@ -103,14 +114,22 @@ impl AccessService {
         Ok(managed.map(row).collect())
     }
 
-    /// Returns the credentials that may be sent to the ensemble that has this name now, the narrowest scopes last.
+    /// Returns the credentials that may be sent to the ensemble that has this name now, the
+    /// narrowest scopes last.
     pub(crate) fn usable_credentials(&self, name: &EnsembleName) -> Vec<EncryptedCredential> {
-        // A credential would let a member's snapshot or a daily measurement show another ensemble's znodes.
+        // A credential would let a member's snapshot or a daily measurement show another ensemble's
+        // znodes.
         if is_temporary(name) {
             return Vec::new();
         }
         let cached = self.access.credentials.all();
-        cached.iter().filter(|encrypted| encrypted.credential.scope.covers(name) && self.is_confirmed(encrypted, name)).cloned().collect()
+        cached
+            .iter()
+            .filter(|encrypted| {
+                encrypted.credential.scope.covers(name) && self.is_confirmed(encrypted, name)
+            })
+            .cloned()
+            .collect()
     }
 
     fn is_confirmed(&self, encrypted: &EncryptedCredential, name: &EnsembleName) -> bool {
@@ -118,8 +137,12 @@ impl AccessService {
         let has_password = matches!(encrypted.credential.scheme, Scheme::Digest | Scheme::Sasl);
         let is_ensemble_scoped = matches!(encrypted.credential.scope, Scope::Ensemble(_));
         let Some(observed) = self.state.observed(name) else { return false };
-        let is_older = encrypted.confirmed_before.is_some_and(|before| observed.started_at().is_none_or(|started_at| started_at <= before));
-        !(has_password || is_ensemble_scoped) || is_older || encrypted.confirmed_uids.contains(&qualified_uid(name, &observed.uid))
+        let is_older = encrypted.confirmed_before.is_some_and(|before| {
+            observed.started_at().is_none_or(|started_at| started_at <= before)
+        });
+        !(has_password || is_ensemble_scoped)
+            || is_older
+            || encrypted.confirmed_uids.contains(&qualified_uid(name, &observed.uid))
     }
 
     /// Returns the name and qualified UID of each ensemble in the scope.
@@ -133,38 +156,75 @@ impl AccessService {
     }
 
     /// Lets a credential be used for an ensemble that appeared after it was added.
-    pub async fn confirm_credential(&self, cx: &RequestContext, id: &CredentialId, ensemble: &str) -> Result<()> {
+    pub async fn confirm_credential(
+        &self,
+        cx: &RequestContext,
+        id: &CredentialId,
+        ensemble: &str,
+    ) -> Result<()> {
         let credential = self.find_credential(cx, id)?;
         cx.authorize_grant(&credential.scope)?;
-        let found = self.ensembles_in(&credential.scope).into_iter().find(|(name, _)| name.to_string() == ensemble.trim());
+        let found = self
+            .ensembles_in(&credential.scope)
+            .into_iter()
+            .find(|(name, _)| name.to_string() == ensemble.trim());
         let (name, uid) = found.ok_or_else(|| validate::not_offered(Field::Scope, ensemble))?;
         let mut after = audit_json(&credential);
         after["confirmed_uid"] = uid.as_str().into();
         let intent = AuditIntent::new(cx, AuditAction::AddCredential, self.clock.now())
             .with_ensemble(&name)
             .with_change(Some(audit_json(&credential)), Some(after));
-        self.store.confirm_credential(validate::id(&id.0, AppError::NoSuchGrant)?, &uid, &intent).await?;
+        self.store
+            .confirm_credential(validate::id(&id.0, AppError::NoSuchGrant)?, &uid, &intent)
+            .await?;
         self.refresh_credentials().await
     }
 
     fn find_credential(&self, cx: &RequestContext, id: &CredentialId) -> Result<Credential> {
         cx.authorize_somewhere(Verb::Admin)?;
         let cached = self.access.credentials.all();
-        let found = cached.iter().map(|encrypted| &encrypted.credential).find(|credential| credential.id == *id);
-        found.filter(|credential| cx.rights().may_within(Verb::Admin, &credential.scope)).cloned().ok_or_else(not_found)
+        let found = cached
+            .iter()
+            .map(|encrypted| &encrypted.credential)
+            .find(|credential| credential.id == *id);
+        found
+            .filter(|credential| cx.rights().may_within(Verb::Admin, &credential.scope))
+            .cloned()
+            .ok_or_else(not_found)
     }
 
-    /// Stores a credential for the ensembles that are in its scope now. Replaces one with the same scheme, name and scope.
-    pub async fn add_credential(&self, cx: &RequestContext, form: &CredentialForm, secrets: &Secrets) -> Result<CredentialId> {
+    /// Stores a credential for the ensembles that are in its scope now. Replaces one with the same
+    /// scheme, name and scope.
+    pub async fn add_credential(
+        &self,
+        cx: &RequestContext,
+        form: &CredentialForm,
+        secrets: &Secrets,
+    ) -> Result<CredentialId> {
         cx.authorize_somewhere(Verb::Admin)?;
         let credential = parse_form(form)?;
         cx.authorize_grant(&credential.scope)?;
-        let password = if credential.scheme.needs_secret() { Some(self.encrypt_secret(&credential, secrets)?) } else { None };
+        let password = if credential.scheme.needs_secret() {
+            Some(self.encrypt_secret(&credential, secrets)?)
+        } else {
+            None
+        };
         let id = Uuid::now_v7();
-        let intent = AuditIntent::new(cx, AuditAction::AddCredential, self.clock.now()).with_change(None, Some(audit_json(&credential)));
-        let confirmed_uids = self.ensembles_in(&credential.scope).into_iter().map(|(_, uid)| uid).collect();
+        let intent = AuditIntent::new(cx, AuditAction::AddCredential, self.clock.now())
+            .with_change(None, Some(audit_json(&credential)));
+        let confirmed_uids =
+            self.ensembles_in(&credential.scope).into_iter().map(|(_, uid)| uid).collect();
         self.store
-            .add_credential(id, &EncryptedCredential { credential, password, confirmed_uids, confirmed_before: None }, &intent)
+            .add_credential(
+                id,
+                &EncryptedCredential {
+                    credential,
+                    password,
+                    confirmed_uids,
+                    confirmed_before: None,
+                },
+                &intent,
+            )
             .await?;
         self.refresh_credentials().await?;
         Ok(CredentialId(id.to_string()))
@@ -173,8 +233,13 @@ impl AccessService {
     /// Removes a credential. Sessions that used it are not reused.
     pub async fn remove_credential(&self, cx: &RequestContext, id: &CredentialId) -> Result<()> {
         let credential = self.find_credential(cx, id)?;
-        let intent = AuditIntent::new(cx, AuditAction::RemoveCredential, self.clock.now()).with_change(Some(audit_json(&credential)), None);
-        if !self.store.remove_credential(validate::id(&id.0, AppError::NoSuchGrant)?, &intent).await? {
+        let intent = AuditIntent::new(cx, AuditAction::RemoveCredential, self.clock.now())
+            .with_change(Some(audit_json(&credential)), None);
+        if !self
+            .store
+            .remove_credential(validate::id(&id.0, AppError::NoSuchGrant)?, &intent)
+            .await?
+        {
             return Err(not_found());
         }
         self.refresh_credentials().await
@@ -182,7 +247,11 @@ impl AccessService {
 
     fn encrypt_secret(&self, credential: &Credential, secrets: &Secrets) -> Result<String> {
         let is_tls = credential.scheme == Scheme::Tls;
-        let (field, secret) = if is_tls { (Field::Certificates, &secrets.certificates) } else { (Field::Password, &secrets.password) };
+        let (field, secret) = if is_tls {
+            (Field::Certificates, &secrets.certificates)
+        } else {
+            (Field::Password, &secrets.password)
+        };
         let secret = secret.expose_secret();
         if secret.is_empty() {
             return Err(invalid(field, FieldError::Missing));
@@ -190,12 +259,18 @@ impl AccessService {
         if is_tls {
             Certificates::parse(secret).map_err(|error| invalid(field, FieldError::Pem(error)))?;
         }
-        let cipher = self.access.credentials.cipher.as_ref().ok_or_else(|| invalid(field, FieldError::NoEncryptionKey))?;
+        let cipher = self
+            .access
+            .credentials
+            .cipher
+            .as_ref()
+            .ok_or_else(|| invalid(field, FieldError::NoEncryptionKey))?;
         Ok(cipher.encrypt(&(&credential.scope, &credential.user, secret)))
     }
 }
 
-/// Prefixes a UID with the ensemble's name. Pods without a StatefulSet use their name as the UID, which may recur in another namespace.
+/// Prefixes a UID with the ensemble's name. Pods without a StatefulSet use their name as the UID,
+/// which may recur in another namespace.
 fn qualified_uid(name: &EnsembleName, uid: &Uid) -> String {
     format!("{name}/{uid}")
 }
@@ -205,10 +280,12 @@ fn not_found() -> Error {
 }
 
 fn parse_form(form: &CredentialForm) -> Result<Credential> {
-    let scheme = Scheme::from_key(form.kind.trim()).ok_or_else(|| validate::not_offered(Field::Kind, &form.kind))?;
+    let scheme = Scheme::from_key(form.kind.trim())
+        .ok_or_else(|| validate::not_offered(Field::Kind, &form.kind))?;
     let verb = Verb::from_key(form.used_for.trim()).filter(|verb| Credential::VERBS.contains(verb));
     let verb = verb.ok_or_else(|| validate::not_offered(Field::UsedFor, &form.used_for))?;
-    let user = if scheme.needs_secret() { validate::name(&form.name)? } else { scheme.key().to_owned() };
+    let user =
+        if scheme.needs_secret() { validate::name(&form.name)? } else { scheme.key().to_owned() };
     // A colon separates the name from the password.
     if user.contains(':') {
         return Err(invalid(Field::Name, FieldError::NoColon));
@@ -221,5 +298,10 @@ fn parse_form(form: &CredentialForm) -> Result<Credential> {
 }
 
 fn audit_json(credential: &Credential) -> Value {
-    json!({ "credential": credential.user, "scheme": credential.scheme, "scope": credential.scope, "used_for": credential.verb })
+    json!({
+        "credential": credential.user,
+        "scheme": credential.scheme,
+        "scope": credential.scope,
+        "used_for": credential.verb,
+    })
 }

@@ -24,12 +24,18 @@ impl AccessService {
     }
 
     /// Saves the caller's settings. An empty address returns to the one from the sign-in.
-    pub async fn save_own_email(&self, cx: &RequestContext, form: &EmailForm) -> Result<EmailSettings> {
+    pub async fn save_own_email(
+        &self,
+        cx: &RequestContext,
+        form: &EmailForm,
+    ) -> Result<EmailSettings> {
         let old = self.own_email(cx).await?;
         let typed = match (form.address.trim(), &self.config.mail) {
             ("", _) => Ok(None),
             // Turning mail off must work after its domain was removed from the list.
-            (address, _) if !form.wanted && old.typed.as_deref() == Some(address) => Ok(old.typed.clone()),
+            (address, _) if !form.wanted && old.typed.as_deref() == Some(address) => {
+                Ok(old.typed.clone())
+            }
             (address, Some(mail)) => mail.check_recipient(address).map(Some),
             (_, None) => Err(ReceiverError::NoMailServer),
         };
@@ -41,12 +47,18 @@ impl AccessService {
         let new = AccountEmail { typed, is_wanted: form.wanted, language, ..old.clone() };
         if new != old {
             let intent = AuditIntent::new(cx, AuditAction::SetEmail, self.clock.now());
-            self.store.save_account_email(&new, &intent.with_change(Some(audit_state(cx, &old)), Some(audit_state(cx, &new)))).await?;
+            self.store
+                .save_account_email(
+                    &new,
+                    &intent.with_change(Some(audit_state(cx, &old)), Some(audit_state(cx, &new))),
+                )
+                .await?;
         }
         Ok(self.describe_email(new))
     }
 
-    /// Refuses tokens, because a leaked narrow one must not send the news of all its owner's requests elsewhere.
+    /// Refuses tokens, because a leaked narrow one must not send the news of all its owner's
+    /// requests elsewhere.
     async fn own_email(&self, cx: &RequestContext) -> Result<AccountEmail> {
         if cx.access.token().is_some() {
             return Err(Error::forbidden(Verb::Admin));
@@ -59,7 +71,9 @@ impl AccessService {
         let mail = self.config.mail.as_ref();
         let address = email.address().filter(|_| email.is_wanted);
         EmailSettings {
-            recipient: mail.zip(address).and_then(|(mail, address)| mail.check_recipient(address).ok()),
+            recipient: mail
+                .zip(address)
+                .and_then(|(mail, address)| mail.check_recipient(address).ok()),
             allowed_domains: mail.map(|mail| mail.allowed_domains.clone()).unwrap_or_default(),
             typed: email.typed.unwrap_or_default(),
             from_sign_in: email.from_sign_in,
@@ -70,5 +84,10 @@ impl AccessService {
 }
 
 fn audit_state(cx: &RequestContext, email: &AccountEmail) -> Value {
-    json!({ "account": cx.actor, "address": email.typed, "wanted": email.is_wanted, "language": email.language.tag() })
+    json!({
+        "account": cx.actor,
+        "address": email.typed,
+        "wanted": email.is_wanted,
+        "language": email.language.tag(),
+    })
 }

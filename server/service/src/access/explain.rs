@@ -10,21 +10,37 @@ use super::AccessService;
 const MAX_ADMINISTRATORS: usize = 10;
 
 impl AccessService {
-    /// Explains the caller's own access, which needs no permission. An unknown verb defaults to `view`, and an invalid scope to the whole
-    /// fleet.
+    /// Explains the caller's own access, which needs no permission. An unknown verb defaults to
+    /// `view`, and an invalid scope to the whole fleet.
     pub fn explain_access(&self, cx: &RequestContext, query: &AccessQuery) -> AccessExplanation {
         let verb = Verb::from_key(&query.verb).unwrap_or(Verb::View);
         let scope: Scope = query.on.parse().unwrap_or(Scope::Everything);
         let rights = cx.rights();
-        let bindings = rights.bindings().iter().map(|binding| (binding.clone(), binding.role_match(verb, &scope))).collect();
+        let bindings = rights
+            .bindings()
+            .iter()
+            .map(|binding| (binding.clone(), binding.role_match(verb, &scope)))
+            .collect();
         let cache = cx.access.subscribe().borrow().clone();
         let users = cache.accounts.values().filter(|account| account.kind == AccountKind::User);
-        let admin_accounts =
-            users.filter(|account| account.bindings.iter().any(|binding| binding.role_match(Verb::Admin, &scope) == RoleMatch::Grants));
-        let mut administrators: Vec<String> = admin_accounts.map(|account| account.name.clone()).collect();
+        let admin_accounts = users.filter(|account| {
+            account
+                .bindings
+                .iter()
+                .any(|binding| binding.role_match(Verb::Admin, &scope) == RoleMatch::Grants)
+        });
+        let mut administrators: Vec<String> =
+            admin_accounts.map(|account| account.name.clone()).collect();
         administrators.sort();
         administrators.truncate(MAX_ADMINISTRATORS);
         let roles = Role::ALL.into_iter().filter(|role| role.may(verb)).collect();
-        AccessExplanation { allowed: rights.may_within(verb, &scope), verb, scope, bindings, roles, administrators }
+        AccessExplanation {
+            allowed: rights.may_within(verb, &scope),
+            verb,
+            scope,
+            bindings,
+            roles,
+            administrators,
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! Rules that grant roles to OIDC groups. As with role bindings, administrators manage them within their own scopes.
+//! Rules that grant roles to OIDC groups. As with role bindings, administrators manage them within
+//! their own scopes.
 
 use menagerie_core::{
     context::RequestContext,
@@ -17,7 +18,8 @@ use uuid::Uuid;
 use super::{AccessService, validate};
 
 impl AccessService {
-    /// Loads the OIDC page: the provider's status, the group rules and the users who signed in through it.
+    /// Loads the OIDC page: the provider's status, the group rules and the users who signed in
+    /// through it.
     pub async fn get_oidc(&self, cx: &RequestContext, query: &OidcQuery) -> Result<OidcPage> {
         cx.authorize_somewhere(Verb::Admin)?;
         let can_manage = cx.rights().may_everywhere(Verb::Admin);
@@ -26,7 +28,8 @@ impl AccessService {
             groups_claim: oidc.config().groups_claim.clone(),
             failure: oidc.last_failure(),
         });
-        let (users, matched) = if can_manage { self.store.oidc_users(&query.q).await? } else { Default::default() };
+        let (users, matched) =
+            if can_manage { self.store.oidc_users(&query.q).await? } else { Default::default() };
         Ok(OidcPage {
             provider,
             rules: self.list_group_rules(cx).await?,
@@ -42,12 +45,21 @@ impl AccessService {
     pub async fn list_group_rules(&self, cx: &RequestContext) -> Result<Vec<GroupRule>> {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
-        let rules = self.store.group_rules().await?.into_iter().filter(|rule| rights.may_within(Verb::Admin, &rule.binding.scope));
+        let rules = self
+            .store
+            .group_rules()
+            .await?
+            .into_iter()
+            .filter(|rule| rights.may_within(Verb::Admin, &rule.binding.scope));
         Ok(rules.map(|rule| GroupRule { removable: true, ..rule }).collect())
     }
 
     /// Adds a rule. It grants nothing until it is enabled.
-    pub async fn add_group_rule(&self, cx: &RequestContext, form: &GroupRuleForm) -> Result<GroupRuleId> {
+    pub async fn add_group_rule(
+        &self,
+        cx: &RequestContext,
+        form: &GroupRuleForm,
+    ) -> Result<GroupRuleId> {
         cx.authorize_somewhere(Verb::Admin)?;
         let group = validate::group(&form.group)?;
         let binding = validate::binding(&form.role, &form.scope)?;
@@ -60,7 +72,12 @@ impl AccessService {
     }
 
     /// Enables or disables a rule. Writes and audits nothing if the rule is already in that state.
-    pub async fn set_group_rule_enabled(&self, cx: &RequestContext, id: &GroupRuleId, is_enabled: bool) -> Result<()> {
+    pub async fn set_group_rule_enabled(
+        &self,
+        cx: &RequestContext,
+        id: &GroupRuleId,
+        is_enabled: bool,
+    ) -> Result<()> {
         let (id, rule) = self.find_group_rule(cx, id).await?;
         if is_enabled {
             cx.authorize_grant(&rule.binding.scope)?;
@@ -70,8 +87,14 @@ impl AccessService {
         }
         let action = if is_enabled { AuditAction::BindRole } else { AuditAction::UnbindRole };
         let audit_json = |is_enabled| Some(audit_json(&rule.group, &rule.binding, is_enabled));
-        self.change_access(cx, action, &AccessChange::SetRuleEnabled { id, is_enabled }, audit_json(rule.enforced), audit_json(is_enabled))
-            .await
+        self.change_access(
+            cx,
+            action,
+            &AccessChange::SetRuleEnabled { id, is_enabled },
+            audit_json(rule.enforced),
+            audit_json(is_enabled),
+        )
+        .await
     }
 
     pub async fn remove_group_rule(&self, cx: &RequestContext, id: &GroupRuleId) -> Result<()> {
@@ -86,10 +109,18 @@ impl AccessService {
         .await
     }
 
-    async fn find_group_rule(&self, cx: &RequestContext, id: &GroupRuleId) -> Result<(Uuid, GroupRule)> {
+    async fn find_group_rule(
+        &self,
+        cx: &RequestContext,
+        id: &GroupRuleId,
+    ) -> Result<(Uuid, GroupRule)> {
         cx.authorize_somewhere(Verb::Admin)?;
         let id = validate::id(&id.0, AppError::NoSuchGrant)?;
-        let rule = self.store.group_rule(id).await?.ok_or_else(|| Error::new(AppError::NoSuchGrant, "could not find a rule"))?;
+        let rule = self
+            .store
+            .group_rule(id)
+            .await?
+            .ok_or_else(|| Error::new(AppError::NoSuchGrant, "could not find a rule"))?;
         cx.authorize_within(Verb::Admin, &rule.binding.scope)?;
         Ok((id, rule))
     }

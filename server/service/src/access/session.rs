@@ -1,4 +1,5 @@
-//! Lists and ends web sessions. Users manage their own, and global administrators manage everyone's.
+//! Lists and ends web sessions. Users manage their own, and global administrators manage
+//! everyone's.
 
 use menagerie_core::{
     context::{AuthMethod, RequestContext},
@@ -22,14 +23,22 @@ impl AccessService {
         Ok(SessionsPage {
             rows: self.load_sessions(cx, cx.account()).await?,
             account: AccountId(cx.account().to_string()),
-            email: if self.config.mail.is_some() { Some(self.get_own_email(cx).await?) } else { None },
+            email: if self.config.mail.is_some() {
+                Some(self.get_own_email(cx).await?)
+            } else {
+                None
+            },
             can_admin: cx.rights().may_somewhere(Verb::Admin),
             now: self.clock.now(),
         })
     }
 
     /// Lists an account's web sessions, for its owner or a global administrator.
-    pub async fn list_account_sessions(&self, cx: &RequestContext, account: &AccountId) -> Result<Vec<SessionRow>> {
+    pub async fn list_account_sessions(
+        &self,
+        cx: &RequestContext,
+        account: &AccountId,
+    ) -> Result<Vec<SessionRow>> {
         let id = validate::id(&account.0, AppError::NoAccount)?;
         self.authorize_session_access(cx, id)?;
         let (id, _) = self.resolve_account(account).await?;
@@ -37,25 +46,44 @@ impl AccessService {
     }
 
     /// Ends a web session, for its owner or a global administrator.
-    pub async fn end_session(&self, cx: &RequestContext, account: &AccountId, key: &str) -> Result<()> {
+    pub async fn end_session(
+        &self,
+        cx: &RequestContext,
+        account: &AccountId,
+        key: &str,
+    ) -> Result<()> {
         let id = validate::id(&account.0, AppError::NoAccount)?;
         self.authorize_session_access(cx, id)?;
         let (_, name) = self.resolve_account(account).await?;
-        let not_found = || Error::new(AppError::NoSuchGrant, "could not read the key of a web session");
-        let key = hex::decode(key).ok().and_then(|bytes| bytes.try_into().ok()).ok_or_else(not_found)?;
+        let not_found =
+            || Error::new(AppError::NoSuchGrant, "could not read the key of a web session");
+        let key =
+            hex::decode(key).ok().and_then(|bytes| bytes.try_into().ok()).ok_or_else(not_found)?;
         let change = AccessChange::EndSession { account: id, key };
-        self.change_access(cx, AuditAction::EndSession, &change, Some(json!({ "account": name })), None).await
+        self.change_access(
+            cx,
+            AuditAction::EndSession,
+            &change,
+            Some(json!({ "account": name })),
+            None,
+        )
+        .await
     }
 
     /// Allows the account's owner and global administrators.
     ///
-    /// A token doesn't count as its owner: a leaked narrow token must neither reveal where the owner works nor end their sessions.
+    /// A token doesn't count as its owner: a leaked narrow token must neither reveal where the
+    /// owner works nor end their sessions.
     fn authorize_session_access(&self, cx: &RequestContext, account: Uuid) -> Result<()> {
         let is_own = account == cx.account() && cx.access.token().is_none();
         if is_own { Ok(()) } else { self.authorize_global_admin(cx) }
     }
 
-    pub(super) async fn load_sessions(&self, cx: &RequestContext, account: Uuid) -> Result<Vec<SessionRow>> {
+    pub(super) async fn load_sessions(
+        &self,
+        cx: &RequestContext,
+        account: Uuid,
+    ) -> Result<Vec<SessionRow>> {
         let current_key = match cx.access.auth_method() {
             AuthMethod::Session(key) => Some(*key),
             AuthMethod::Token(..) | AuthMethod::Deferred => None,

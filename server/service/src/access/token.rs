@@ -1,4 +1,5 @@
-//! API tokens. Users manage their own. Global administrators also manage those of service accounts, and can list everyone's.
+//! API tokens. Users manage their own. Global administrators also manage those of service accounts,
+//! and can list everyone's.
 
 use menagerie_core::{
     context::RequestContext,
@@ -25,7 +26,8 @@ const DAY_MS: i64 = 86_400_000;
 impl AccessService {
     /// Lists the caller's tokens, or all tokens for a global administrator.
     ///
-    /// A token with narrower permissions sees only itself, so that a leaked one doesn't reveal its owner's other tokens.
+    /// A token with narrower permissions sees only itself, so that a leaked one doesn't reveal its
+    /// owner's other tokens.
     pub async fn list_tokens(&self, cx: &RequestContext) -> Result<TokensPage> {
         let rights = cx.rights();
         let now = self.clock.now();
@@ -48,7 +50,11 @@ impl AccessService {
     /// Creates a token and returns its secret, which cannot be retrieved again.
     ///
     /// A token cannot create tokens, because a leaked one could then outlive its expiry.
-    pub async fn create_token(&self, cx: &RequestContext, form: &TokenForm) -> Result<(TokenId, OneTimeSecret)> {
+    pub async fn create_token(
+        &self,
+        cx: &RequestContext,
+        form: &TokenForm,
+    ) -> Result<(TokenId, OneTimeSecret)> {
         if cx.access.token().is_some() {
             return Err(Error::forbidden(Verb::Admin));
         }
@@ -65,10 +71,18 @@ impl AccessService {
             // A token never grants more than its owner has, so this one would only mislead.
             return Err(invalid(Field::Scope, FieldError::NotGranted));
         }
-        let (_, owner) = self.resolve_account(&menagerie_model::access::AccountId(account.to_string())).await?;
+        let (_, owner) =
+            self.resolve_account(&menagerie_model::access::AccountId(account.to_string())).await?;
         let token = secret::generate_token();
         let expires_at = self.clock.now().plus_ms(i64::from(days) * DAY_MS);
-        let after = json!({ "account": owner, "token": name, "hint": token.hint, "role": limit.role, "scope": limit.scope, "expires_at": expires_at.rfc3339() });
+        let after = json!({
+            "account": owner,
+            "token": name,
+            "hint": token.hint,
+            "role": limit.role,
+            "scope": limit.scope,
+            "expires_at": expires_at.rfc3339(),
+        });
         let id = Uuid::now_v7();
         let new = NewToken {
             id,
@@ -80,11 +94,19 @@ impl AccessService {
             expires_at,
             issued_by: Some(cx.account()),
         };
-        self.change_access(cx, AuditAction::CreateToken, &AccessChange::CreateToken(new), None, Some(after)).await?;
+        self.change_access(
+            cx,
+            AuditAction::CreateToken,
+            &AccessChange::CreateToken(new),
+            None,
+            Some(after),
+        )
+        .await?;
         Ok((TokenId(id.to_string()), OneTimeSecret { name, secret: token.secret }))
     }
 
-    /// Revokes a token, for its owner or a global administrator. A token with narrower permissions can revoke only itself.
+    /// Revokes a token, for its owner or a global administrator. A token with narrower permissions
+    /// can revoke only itself.
     pub async fn revoke_token(&self, cx: &RequestContext, id: &TokenId) -> Result<()> {
         let id = validate::id(&id.0, AppError::NoSuchGrant)?;
         let not_found = || Error::new(AppError::NoSuchGrant, "could not find a token");
@@ -94,11 +116,20 @@ impl AccessService {
             return Err(not_found());
         }
         let before = json!({ "token": name });
-        self.change_access(cx, AuditAction::RevokeToken, &AccessChange::RevokeToken { id }, Some(before), None).await
+        self.change_access(
+            cx,
+            AuditAction::RevokeToken,
+            &AccessChange::RevokeToken { id },
+            Some(before),
+            None,
+        )
+        .await
     }
 }
 
-/// Returns whether the caller may access one of their own tokens. A web session may access all of them, a token only itself.
+/// Returns whether the caller may access one of their own tokens. A web session may access all of
+/// them, a token only itself.
 fn may_access_token(cx: &RequestContext, id: &str) -> bool {
-    cx.access.token().is_none() || cx.access.token_id().is_some_and(|current| current.to_string() == id)
+    cx.access.token().is_none()
+        || cx.access.token_id().is_some_and(|current| current.to_string() == id)
 }

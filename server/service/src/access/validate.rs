@@ -16,7 +16,8 @@ const MAX_NAME_LEN: u16 = 100;
 const MAX_GROUP_LEN: u16 = 300;
 /// Minimum and maximum lifetime of a token.
 const TOKEN_DAYS_RANGE: RangeInclusive<u16> = 1..=365;
-/// Length bounds for user-chosen passwords. NIST SP 800-63B requires at least 8 characters and favours length over other rules.
+/// Length bounds for user-chosen passwords. NIST SP 800-63B requires at least 8 characters and
+/// favours length over other rules.
 const PASSWORD_LEN_RANGE: (u16, u16) = (12, 200);
 
 pub fn name(input: &str) -> Result<String> {
@@ -31,7 +32,9 @@ pub(super) fn group(input: &str) -> Result<String> {
 fn text(field: Field, limit: u16, input: &str) -> Result<String> {
     match input.trim() {
         "" => Err(invalid(field, FieldError::Missing)),
-        text if text.chars().count() > usize::from(limit) => Err(invalid(field, FieldError::TooLong { limit })),
+        text if text.chars().count() > usize::from(limit) => {
+            Err(invalid(field, FieldError::TooLong { limit }))
+        }
         text => Ok(text.to_owned()),
     }
 }
@@ -47,7 +50,11 @@ pub fn binding(role: &str, scope: &str) -> Result<Binding> {
 
 pub fn scope(input: &str) -> Result<Scope> {
     let not_a_scope = |_| invalid(Field::Scope, FieldError::NotAScope { value: truncate(input) });
-    if input.trim().is_empty() { Err(invalid(Field::Scope, FieldError::Missing)) } else { input.parse().map_err(not_a_scope) }
+    if input.trim().is_empty() {
+        Err(invalid(Field::Scope, FieldError::Missing))
+    } else {
+        input.parse().map_err(not_a_scope)
+    }
 }
 
 pub fn duration(input: &str) -> Result<RoleDuration> {
@@ -60,18 +67,28 @@ pub fn days(input: &str) -> Result<u16> {
 
 /// Parses an integer within bounds.
 pub fn number(field: Field, bounds: RangeInclusive<u16>, input: &str) -> Result<u16> {
-    let number: u64 = input.trim().parse().map_err(|_| invalid(field, FieldError::NotANumber { value: truncate(input) }))?;
+    let number: u64 = input
+        .trim()
+        .parse()
+        .map_err(|_| invalid(field, FieldError::NotANumber { value: truncate(input) }))?;
     match u16::try_from(number) {
         Ok(number) if bounds.contains(&number) => Ok(number),
-        _ => Err(invalid(field, FieldError::OutOfBounds { min: *bounds.start(), max: *bounds.end() })),
+        _ => Err(invalid(
+            field,
+            FieldError::OutOfBounds { min: *bounds.start(), max: *bounds.end() },
+        )),
     }
 }
 
 pub fn password(input: &str) -> Result<()> {
     let (min, limit) = PASSWORD_LEN_RANGE;
     match input.chars().count() {
-        length if length < usize::from(min) => Err(invalid(Field::Password, FieldError::TooShort { min })),
-        length if length > usize::from(limit) => Err(invalid(Field::Password, FieldError::TooLong { limit })),
+        length if length < usize::from(min) => {
+            Err(invalid(Field::Password, FieldError::TooShort { min }))
+        }
+        length if length > usize::from(limit) => {
+            Err(invalid(Field::Password, FieldError::TooLong { limit }))
+        }
         _ => Ok(()),
     }
 }

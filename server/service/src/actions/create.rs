@@ -1,4 +1,5 @@
-//! The create form: its options, its validation, and the review of every object that would be written. This module writes nothing.
+//! The create form: its options, its validation, and the review of every object that would be
+//! written. This module writes nothing.
 
 use std::sync::Arc;
 
@@ -20,7 +21,10 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError, InvalidField},
     name,
-    plan::{Guard, GuardOutcome, Plan, PlanVerdict, setting_risk::check as check_risk, setting_timing::check_timing},
+    plan::{
+        Guard, GuardOutcome, Plan, PlanVerdict, setting_risk::check as check_risk,
+        setting_timing::check_timing,
+    },
     self_service::policy::{Policy, PolicyAction, Rule},
 };
 use menagerie_planner::create::{self, CreateContext};
@@ -35,12 +39,17 @@ use super::{
 };
 
 impl ActionService {
-    /// Loads the form. With `review=yes`, adds its errors or, if it is valid, the plan. The first visit shows no errors.
+    /// Loads the form. With `review=yes`, adds its errors or, if it is valid, the plan. The first
+    /// visit shows no errors.
     pub async fn get_create(&self, cx: &RequestContext, form: CreateForm) -> Result<CreatePage> {
         let scopes = cx.authorize_somewhere(Verb::Create)?;
         let options = self.create_options_within(&scopes);
         let form = match scopes.as_slice() {
-            [first, others @ ..] if form == CreateForm::default() && others.iter().all(|other| other == first) => form.located_in(first),
+            [first, others @ ..]
+                if form == CreateForm::default() && others.iter().all(|other| other == first) =>
+            {
+                form.located_in(first)
+            }
             _ => form.apply_preset(),
         };
         let (errors, plan) = if form.review {
@@ -51,7 +60,8 @@ impl ActionService {
         } else {
             (Vec::new(), None)
         };
-        // These only narrow the form's choices. The plan enforces them, and reports if they can't be read.
+        // These only narrow the form's choices. The plan enforces them, and reports if they can't
+        // be read.
         let policies = match plan {
             Some(_) => Vec::new(),
             None => self
@@ -61,7 +71,12 @@ impl ActionService {
                 .ok_or_warn("could not read the policies for the create form")
                 .unwrap_or_default(),
         };
-        Ok(CreatePage { errors, plan, permitted_namespaces: permitted_namespaces(&scopes), ..form_page(form, options, &policies) })
+        Ok(CreatePage {
+            errors,
+            plan,
+            permitted_namespaces: permitted_namespaces(&scopes),
+            ..form_page(form, options, &policies)
+        })
     }
 
     /// Returns the form's options within the scopes where the caller may create ensembles.
@@ -74,7 +89,8 @@ impl ActionService {
         Ok(CreateForm::first_ensemble(&self.get_create_options(cx)?))
     }
 
-    /// Returns whether the caller should get the form instead of the one-click ensemble, whose namespace and size ignore roles and policies.
+    /// Returns whether the caller should get the form instead of the one-click ensemble, whose
+    /// namespace and size ignore roles and policies.
     pub async fn needs_create_form(&self, cx: &RequestContext) -> bool {
         let Ok(form) = self.first_ensemble_form(cx) else { return false };
         let name = requested_name(&form);
@@ -83,7 +99,11 @@ impl ActionService {
 
     /// Returns none if they can't be read. The plan then says so, and can't start.
     async fn policies_for_form(&self, name: &EnsembleName) -> Vec<Policy> {
-        self.self_service().covering_policies(name).await.ok_or_warn("could not read the policies of a new ensemble").unwrap_or_default()
+        self.self_service()
+            .covering_policies(name)
+            .await
+            .ok_or_warn("could not read the policies of a new ensemble")
+            .unwrap_or_default()
     }
 
     /// Plans the creation from a complete form. Fails with the first validation error.
@@ -94,20 +114,33 @@ impl ActionService {
     }
 
     /// Like [`Self::plan_creation`], but accepts the names that are reserved for rehearsals.
-    pub(crate) async fn plan_creation_with_any_name(&self, cx: &RequestContext, form: &CreateForm) -> Result<Plan> {
+    pub(crate) async fn plan_creation_with_any_name(
+        &self,
+        cx: &RequestContext,
+        form: &CreateForm,
+    ) -> Result<Plan> {
         match self.validate_create(form, &self.create_options()).await {
             Ok((name, spec)) => self.plan_create(cx, name, spec).await,
             Err(errors) => {
-                let first = errors.into_iter().next().map(|InvalidField { field, error }| AppError::Invalid { field, error });
-                Err(Error::new(first.unwrap_or(AppError::BadRequest), "could not accept the create form"))
+                let first = errors
+                    .into_iter()
+                    .next()
+                    .map(|InvalidField { field, error }| AppError::Invalid { field, error });
+                Err(Error::new(
+                    first.unwrap_or(AppError::BadRequest),
+                    "could not accept the create form",
+                ))
             }
         }
     }
 
-    /// Returns the reachable clusters with their namespaces and storage classes, and the configured versions.
+    /// Returns the reachable clusters with their namespaces and storage classes, and the configured
+    /// versions.
     fn create_options(&self) -> CreateOffer {
-        let is_reachable = |cluster: &Arc<Cluster>| cluster.state().ready && cluster.unreachable_since().is_none();
-        let clusters = self.clusters.iter().filter(is_reachable).map(|cluster| cluster.offer()).collect();
+        let is_reachable =
+            |cluster: &Arc<Cluster>| cluster.state().ready && cluster.unreachable_since().is_none();
+        let clusters =
+            self.clusters.iter().filter(is_reachable).map(|cluster| cluster.offer()).collect();
         CreateOffer { clusters, versions: self.config.versions.clone() }
     }
 
@@ -118,7 +151,9 @@ impl ActionService {
         options.clusters.retain(|cluster| overlaps(Scope::Cluster(cluster.name.clone())));
         for cluster in &mut options.clusters {
             let cluster_name = cluster.name.clone();
-            cluster.namespaces.retain(|namespace| overlaps(Scope::Namespace(cluster_name.clone(), namespace.clone())));
+            cluster.namespaces.retain(|namespace| {
+                overlaps(Scope::Namespace(cluster_name.clone(), namespace.clone()))
+            });
         }
         options
     }
@@ -131,27 +166,50 @@ impl ActionService {
         scopes: &[Scope],
     ) -> Result<(EnsembleName, CreateSpec), Vec<InvalidField>> {
         let name = requested_name(form);
-        let is_complete = ![&name.cluster, &name.namespace, &name.name].iter().any(|part| part.is_empty());
+        let is_complete =
+            ![&name.cluster, &name.namespace, &name.name].iter().any(|part| part.is_empty());
         if is_complete && !scopes.iter().any(|scope| scope.covers(&name)) {
-            return Err(vec![InvalidField { field: Field::Namespace, error: FieldError::NotGranted }]);
+            return Err(vec![InvalidField {
+                field: Field::Namespace,
+                error: FieldError::NotGranted,
+            }]);
         }
         check_not_reserved(&name).map_err(|error| vec![error])?;
         self.validate_create(form, options).await
     }
 
-    async fn validate_create(&self, form: &CreateForm, options: &CreateOffer) -> Result<(EnsembleName, CreateSpec), Vec<InvalidField>> {
+    async fn validate_create(
+        &self,
+        form: &CreateForm,
+        options: &CreateOffer,
+    ) -> Result<(EnsembleName, CreateSpec), Vec<InvalidField>> {
         let taken_by = |name: &EnsembleName| {
             let cluster = self.clusters.find(&name.cluster)?;
-            if form.reuse_volumes { cluster.name_conflict_ignoring_volumes(name) } else { cluster.name_conflict(name) }
+            if form.reuse_volumes {
+                cluster.name_conflict_ignoring_volumes(name)
+            } else {
+                cluster.name_conflict(name)
+            }
         };
         let policies = self.policies_for_form(&requested_name(form)).await;
-        let result = check_form(&form.clone().with_defaults_of(&policies), options, taken_by, |cluster| self.nodes(cluster));
-        let (name, mut spec) = result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
-        self.check_retained_volumes(&name, &mut spec).await.map_or(Ok((name, spec)), |error| Err(vec![error]))
+        let result =
+            check_form(&form.clone().with_defaults_of(&policies), options, taken_by, |cluster| {
+                self.nodes(cluster)
+            });
+        let (name, mut spec) =
+            result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
+        self.check_retained_volumes(&name, &mut spec)
+            .await
+            .map_or(Ok((name, spec)), |error| Err(vec![error]))
     }
 
-    /// Returns the reason, if any, why the retained volumes cannot be adopted. Gives `spec` the observers that their server lists have.
-    pub(crate) async fn check_retained_volumes(&self, name: &EnsembleName, spec: &mut CreateSpec) -> Option<InvalidField> {
+    /// Returns the reason, if any, why the retained volumes cannot be adopted. Gives `spec` the
+    /// observers that their server lists have.
+    pub(crate) async fn check_retained_volumes(
+        &self,
+        name: &EnsembleName,
+        spec: &mut CreateSpec,
+    ) -> Option<InvalidField> {
         if !spec.reuses_volumes {
             return None;
         }
@@ -160,7 +218,10 @@ impl ActionService {
         retained.last_size = roles.map(|(voters, _)| voters);
         let members = retained.members();
         if !retained.is_usable_by(spec.driver) {
-            return Some(InvalidField { field: Field::Driver, error: FieldError::RetainedDriverMismatch });
+            return Some(InvalidField {
+                field: Field::Driver,
+                error: FieldError::RetainedDriverMismatch,
+            });
         }
         let roles = if retained.by_operator { None } else { roles };
         let fits = match roles {
@@ -174,17 +235,27 @@ impl ActionService {
             }
             // Nothing records the roles, so only the number of volumes can be checked.
             _ if spec.observers > 0 => {
-                let is_at = |(ordinal, volume): (usize, &Volume)| volume.claim.ends_with(&format!("-{ordinal}"));
-                retained.volumes.len() == usize::from(spec.replicas()) && retained.volumes.iter().enumerate().all(is_at)
+                let is_at = |(ordinal, volume): (usize, &Volume)| {
+                    volume.claim.ends_with(&format!("-{ordinal}"))
+                };
+                retained.volumes.len() == usize::from(spec.replicas())
+                    && retained.volumes.iter().enumerate().all(is_at)
             }
             _ => retained.fits(spec.members),
         };
-        (!fits).then_some(InvalidField { field: Field::Members, error: FieldError::RetainedSizeMismatch { members } })
+        (!fits).then_some(InvalidField {
+            field: Field::Members,
+            error: FieldError::RetainedSizeMismatch { members },
+        })
     }
 
-    /// Refines a "name taken" error if only the leftovers of an earlier ensemble hold the name, so that it lists them and says how to
-    /// remove them.
-    fn explain_leftovers(&self, name: &EnsembleName, mut errors: Vec<InvalidField>) -> Vec<InvalidField> {
+    /// Refines a "name taken" error if only the leftovers of an earlier ensemble hold the name, so
+    /// that it lists them and says how to remove them.
+    fn explain_leftovers(
+        &self,
+        name: &EnsembleName,
+        mut errors: Vec<InvalidField>,
+    ) -> Vec<InvalidField> {
         let cluster = self.clusters.find(&name.cluster);
         let retained = cluster
             .as_ref()
@@ -192,7 +263,8 @@ impl ActionService {
             .and_then(|cluster| cluster.retained_volumes_for(name));
         if let Some(retained) = retained {
             let volumes = retained.volumes.len() as u16;
-            let conflicts = errors.iter_mut().filter(|entry| matches!(entry.error, FieldError::Taken { .. }));
+            let conflicts =
+                errors.iter_mut().filter(|entry| matches!(entry.error, FieldError::Taken { .. }));
             conflicts.for_each(|entry| entry.error = FieldError::VolumesRetained { volumes });
             return errors;
         }
@@ -200,14 +272,22 @@ impl ActionService {
         if !objects.is_empty() {
             for InvalidField { error, .. } in errors.iter_mut() {
                 if matches!(error, FieldError::Taken { .. }) {
-                    *error = FieldError::LeftBehind { namespace: name.namespace.clone(), objects: objects.clone() };
+                    *error = FieldError::LeftBehind {
+                        namespace: name.namespace.clone(),
+                        objects: objects.clone(),
+                    };
                 }
             }
         }
         errors
     }
 
-    pub(crate) async fn plan_create(&self, cx: &RequestContext, name: EnsembleName, mut spec: CreateSpec) -> Result<Plan> {
+    pub(crate) async fn plan_create(
+        &self,
+        cx: &RequestContext,
+        name: EnsembleName,
+        mut spec: CreateSpec,
+    ) -> Result<Plan> {
         self.authorize_intent(cx, &name, &Intent::Create(Box::new(spec.clone())))?;
         let takeover_guards = Box::pin(self.check_takeover(&name, &mut spec)).await;
         let cluster = self.cluster(&name.cluster)?;
@@ -218,24 +298,44 @@ impl ActionService {
         let retained = if spec.reuses_volumes { cluster.retained_volumes_for(&name) } else { None };
         // If the lookup fails, assume that the volumes belong to something else.
         let owns_volumes = match spec.driver {
-            DriverKind::StatefulSet if retained.is_some() => {
-                cluster.owns_volumes(&name).await.ok_or_debug("could not find out who owns the retained volumes").unwrap_or(false)
-            }
+            DriverKind::StatefulSet if retained.is_some() => cluster
+                .owns_volumes(&name)
+                .await
+                .ok_or_debug("could not find out who owns the retained volumes")
+                .unwrap_or(false),
             _ => true,
         };
-        let retained = retained
-            .map(|retained| (retained.volumes.into_iter().take(spec.replicas().into()).map(|volume| volume.claim).collect(), owns_volumes));
+        let retained = retained.map(|retained| {
+            (
+                retained
+                    .volumes
+                    .into_iter()
+                    .take(spec.replicas().into())
+                    .map(|volume| volume.claim)
+                    .collect(),
+                owns_volumes,
+            )
+        });
         let context = CreateContext {
-            taken_by: if spec.reuses_volumes { cluster.name_conflict_ignoring_volumes(&name) } else { cluster.name_conflict(&name) },
+            taken_by: if spec.reuses_volumes {
+                cluster.name_conflict_ignoring_volumes(&name)
+            } else {
+                cluster.name_conflict(&name)
+            },
             adopted_claims: retained,
             namespace_exists: options.namespaces.contains(&name.namespace),
-            watched_elsewhere: spec.package.as_ref().and_then(|_| options.watched_elsewhere(&name.namespace)),
+            watched_elsewhere: spec
+                .package
+                .as_ref()
+                .and_then(|_| options.watched_elsewhere(&name.namespace)),
             is_restricted: cluster.is_restricted(&name.namespace).await,
             image_seen: self.is_image_in_use(&name.cluster, &spec.image),
             nodes: self.nodes(&name.cluster),
             running: self.running_operation(&name),
             missing: self.missing_permissions(&name, ActionKind::Create, spec.driver),
-            policy_refused: !cluster.missing_permissions(MANAGE_NETWORK_POLICY, &name.namespace).is_empty(),
+            policy_refused: !cluster
+                .missing_permissions(MANAGE_NETWORK_POLICY, &name.namespace)
+                .is_empty(),
             objects: cluster.render_bundle(&name, &spec, self.clock.now()).await,
             pace: self.pace(),
             now: self.clock.now(),
@@ -247,8 +347,14 @@ impl ActionService {
             plan.add_guard(guard);
         }
         if let Some(source) = spec.security.certificate_source()
-            && let Some(guard) =
-                self.check_certificate_source(&cluster, &plan.ensemble, &format!("{}-headless", plan.ensemble.name), source).await
+            && let Some(guard) = self
+                .check_certificate_source(
+                    &cluster,
+                    &plan.ensemble,
+                    &format!("{}-headless", plan.ensemble.name),
+                    source,
+                )
+                .await
         {
             plan.add_guard(guard);
         }
@@ -259,13 +365,17 @@ impl ActionService {
             if !can_dry_run {
                 return self.admission_guards(&plan).await;
             }
-            let (applied, mut guards) =
-                tokio::join!(cluster.apply_bundle(&plan.ensemble, &spec, plan.planned_at, true), self.admission_guards(&plan));
+            let (applied, mut guards) = tokio::join!(
+                cluster.apply_bundle(&plan.ensemble, &spec, plan.planned_at, true),
+                self.admission_guards(&plan)
+            );
             guards.insert(0, dry_run_guard(applied.map(drop)));
             guards
         };
-        // Ceilings take a second query and a sum over their scope, which fit into the wait for Kubernetes.
-        let (guards, decision) = tokio::join!(Box::pin(dry_run), Box::pin(self.self_service().decide_plan(&plan)));
+        // Ceilings take a second query and a sum over their scope, which fit into the wait for
+        // Kubernetes.
+        let (guards, decision) =
+            tokio::join!(Box::pin(dry_run), Box::pin(self.self_service().decide_plan(&plan)));
         for guard in guards {
             plan.add_guard(guard);
         }
@@ -277,30 +387,42 @@ impl ActionService {
 
     /// Returns whether an ensemble in the cluster runs the image, in which case some node has it.
     pub(crate) fn is_image_in_use(&self, cluster: &str, image: &str) -> bool {
-        self.state.all_observed().iter().any(|observed| observed.name.cluster == cluster && observed.image.as_deref() == Some(image))
+        self.state.all_observed().iter().any(|observed| {
+            observed.name.cluster == cluster && observed.image.as_deref() == Some(image)
+        })
     }
 }
 
 /// Refuses the name of a rehearsal's ensemble, which is neither backed up nor open to any role.
 pub(crate) fn check_not_reserved(name: &EnsembleName) -> Result<(), InvalidField> {
     if name::is_temporary(name) {
-        return Err(InvalidField { field: Field::Name, error: FieldError::Reserved { value: name.name.clone() } });
+        return Err(InvalidField {
+            field: Field::Name,
+            error: FieldError::Reserved { value: name.name.clone() },
+        });
     }
     Ok(())
 }
 
-/// Blocks settings with which no member would start, or that would cost retained volumes their TTL znodes.
+/// Blocks settings with which no member would start, or that would cost retained volumes their TTL
+/// znodes.
 fn check_new_settings(spec: &CreateSpec) -> Vec<Guard> {
     let initial = initial_settings(spec.reuses_volumes);
-    let against_initial = |change: &SettingChange| SettingChange { before: initial.get(&change.key).cloned(), ..change.clone() };
+    let against_initial = |change: &SettingChange| SettingChange {
+        before: initial.get(&change.key).cloned(),
+        ..change.clone()
+    };
     let changes: Vec<SettingChange> = spec.settings.iter().map(against_initial).collect();
-    let guards = check_timing(SettingsSource::ConfigMap, &initial, &changes, None).into_iter().chain(changes.iter().filter_map(check_risk));
+    let guards = check_timing(SettingsSource::ConfigMap, &initial, &changes, None)
+        .into_iter()
+        .chain(changes.iter().filter_map(check_risk));
     guards.filter(|guard| !changes.is_empty() && guard.outcome == GuardOutcome::Blocks).collect()
 }
 
 /// Returns the namespaces of the scopes, or `None` if one of them covers a whole cluster.
 fn permitted_namespaces(scopes: &[Scope]) -> Option<Vec<String>> {
-    let mut namespaces: Vec<String> = scopes.iter().map(|scope| scope.parts()[1].map(str::to_owned)).collect::<Option<_>>()?;
+    let mut namespaces: Vec<String> =
+        scopes.iter().map(|scope| scope.parts()[1].map(str::to_owned)).collect::<Option<_>>()?;
     namespaces.sort();
     namespaces.dedup();
     Some(namespaces)
@@ -309,15 +431,24 @@ fn permitted_namespaces(scopes: &[Scope]) -> Option<Vec<String>> {
 /// Returns the narrowest scope that the form names, as far as it overlaps `permitted`.
 fn known_location(form: &CreateForm, permitted: &[Scope]) -> Scope {
     let parts = [form.cluster.trim(), form.namespace.trim(), form.name.trim()];
-    let mut scopes = (1..=parts.len()).rev().filter_map(|depth| parts[..depth].join("/").parse::<Scope>().ok());
-    scopes.find(|scope| permitted.iter().any(|permitted| permitted.intersect(scope).is_some())).unwrap_or(Scope::Everything)
+    let mut scopes =
+        (1..=parts.len()).rev().filter_map(|depth| parts[..depth].join("/").parse::<Scope>().ok());
+    scopes
+        .find(|scope| permitted.iter().any(|permitted| permitted.intersect(scope).is_some()))
+        .unwrap_or(Scope::Everything)
 }
 
 /// Limits the form's choices to what the policies allow, and preselects among them.
 fn form_page(mut form: CreateForm, mut offer: CreateOffer, policies: &[Policy]) -> CreatePage {
-    let presets: Vec<_> =
-        Preset::ALL.into_iter().filter(|preset| policies.iter().all(|policy| policy.allowed_presets().contains(preset))).collect();
-    let custom_size = policies.iter().map(|policy| policy.rule(PolicyAction::CustomSize)).max().unwrap_or_default();
+    let presets: Vec<_> = Preset::ALL
+        .into_iter()
+        .filter(|preset| policies.iter().all(|policy| policy.allowed_presets().contains(preset)))
+        .collect();
+    let custom_size = policies
+        .iter()
+        .map(|policy| policy.rule(PolicyAction::CustomSize))
+        .max()
+        .unwrap_or_default();
     if custom_size != Rule::Free
         && form.is_untouched()
         && let Some(preset) = presets.first()
@@ -327,13 +458,23 @@ fn form_page(mut form: CreateForm, mut offer: CreateOffer, policies: &[Policy]) 
     // If no version is allowed, all stay, so that the review can name the rule.
     let is_allowed = |version: &str| policies.iter().all(|policy| policy.allows_version(version));
     if offer.versions.iter().any(|offered| is_allowed(&offered.version)) {
-        offer.versions.retain(|offered| is_allowed(&offered.version) || offered.version == form.version);
+        offer
+            .versions
+            .retain(|offered| is_allowed(&offered.version) || offered.version == form.version);
     }
     if form.version.is_empty() {
         let newest = offer.versions.iter().find(|offered| offered.driver.key() == form.driver);
         form.version = newest.map(|offered| offered.version.clone()).unwrap_or_default();
     }
-    CreatePage { offer, permitted_namespaces: None, presets, custom_size, form, errors: Vec::new(), plan: None }
+    CreatePage {
+        offer,
+        permitted_namespaces: None,
+        presets,
+        custom_size,
+        form,
+        errors: Vec::new(),
+        plan: None,
+    }
 }
 
 pub(crate) fn requested_name(form: &CreateForm) -> EnsembleName {

@@ -1,4 +1,5 @@
-//! Plans changes without writing anything: runs the pure planner on the latest status, then a Kubernetes dry run of the first write.
+//! Plans changes without writing anything: runs the pure planner on the latest status, then a
+//! Kubernetes dry run of the first write.
 
 mod abilities;
 mod admission;
@@ -48,14 +49,21 @@ const CACHE_SYNC_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl ActionService {
     /// Plans a change to an existing ensemble. For a creation, see [`Services::get_create`].
-    pub async fn plan(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<Plan> {
+    pub async fn plan(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        intent: &Intent,
+    ) -> Result<Plan> {
         self.authorize_intent(cx, name, intent)?;
         require_pods(name)?;
         self.sync_ended_operation(name).await;
         let inputs = self.fetch_plan_inputs(cx, name, intent).await?;
         let mut plan = self.compute_plan(name, intent, &inputs)?;
         self.self_service().apply_policies(&mut plan).await?;
-        if plan.verdict != PlanVerdict::Blocked && !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable) {
+        if plan.verdict != PlanVerdict::Blocked
+            && !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable)
+        {
             Box::pin(self.tenants().protect_tenants(cx, &mut plan)).await?;
         }
         if plan.verdict != PlanVerdict::Blocked {
@@ -64,10 +72,15 @@ impl ActionService {
             self.dry_run(&mut plan).await?;
         }
         if plan.verdict != PlanVerdict::Blocked {
-            Box::pin(self.admission_guards(&plan)).await.into_iter().for_each(|guard| plan.add_guard(guard));
+            Box::pin(self.admission_guards(&plan))
+                .await
+                .into_iter()
+                .for_each(|guard| plan.add_guard(guard));
         }
         // Only informative, so the plan neither fails without Postgres nor waits for it twice.
-        if !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable) && !matches!(intent, Intent::RestartMember { .. }) {
+        if !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable)
+            && !matches!(intent, Intent::RestartMember { .. })
+        {
             plan.last = self
                 .store
                 .last_successful_run(name, intent.action())
@@ -78,17 +91,32 @@ impl ActionService {
         Ok(with_fingerprint(plan))
     }
 
-    /// Plans a restart of one member, or of all with the given method. Only the latter has other methods to list.
-    pub async fn get_restart(&self, cx: &RequestContext, name: &EnsembleName, by: RestartBy, member: Option<MyId>) -> Result<RestartPage> {
+    /// Plans a restart of one member, or of all with the given method. Only the latter has other
+    /// methods to list.
+    pub async fn get_restart(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        by: RestartBy,
+        member: Option<MyId>,
+    ) -> Result<RestartPage> {
         let plan = self.plan(cx, name, &Intent::restart(by, member)).await?;
         let (status, observed) = self.ensemble_state(name)?;
-        let methods =
-            if member.is_some() { Vec::new() } else { planner::restart::methods(&self.plan_context(&status, &observed, None, &[])) };
+        let methods = if member.is_some() {
+            Vec::new()
+        } else {
+            planner::restart::methods(&self.plan_context(&status, &observed, None, &[]))
+        };
         Ok(RestartPage { driver: status.driver, plan, methods })
     }
 
     /// Runs the pure planner on the in-memory state and the fetched inputs.
-    fn compute_plan(&self, name: &EnsembleName, intent: &Intent, inputs: &PlanInputs) -> Result<Plan> {
+    fn compute_plan(
+        &self,
+        name: &EnsembleName,
+        intent: &Intent,
+        inputs: &PlanInputs,
+    ) -> Result<Plan> {
         let (status, observed) = self.ensemble_state(name)?;
         let running = self.running_operation(name);
         let missing = self.missing_for_intent(name, intent, status.driver);
@@ -96,40 +124,79 @@ impl ActionService {
         match intent {
             Intent::Restart { by } => Ok(planner::restart::plan(&context, *by)),
             Intent::RestartMember { myid } => Ok(planner::restart::member::plan(&context, *myid)),
-            Intent::Upgrade { version, .. } => {
-                Ok(planner::upgrade::plan(&context, &self.upgrade_target(&status, version, inputs.has_sasl_in_fips_mode)))
-            }
+            Intent::Upgrade { version, .. } => Ok(planner::upgrade::plan(
+                &context,
+                &self.upgrade_target(&status, version, inputs.has_sasl_in_fips_mode),
+            )),
             Intent::Scale { to } => Ok(planner::scale::plan(&context, *to)),
-            Intent::ScaleWithObservers { to, observers } => Ok(planner::scale::plan_with_observers(&context, *to, *observers)),
+            Intent::ScaleWithObservers { to, observers } => {
+                Ok(planner::scale::plan_with_observers(&context, *to, *observers))
+            }
             Intent::Stop => Ok(planner::stop::plan(&context)),
             Intent::Adopt => Ok(planner::adopt::plan(&context, &inputs.adoption)),
             Intent::UndoAdoption => Ok(planner::adopt::plan_undo(&context, &inputs.adoption)),
-            Intent::Security(change) => Ok(planner::security::plan(&context, change, &inputs.security)),
+            Intent::Security(change) => {
+                Ok(planner::security::plan(&context, change, &inputs.security))
+            }
             Intent::Start => Ok(planner::start::plan(&context, &inputs.rollback.settings)),
-            Intent::Restore { source, at, zxid } => {
-                Ok(planner::restore::plan(&context, source, *at, *zxid, self.backups().is_enabled(), &inputs.restore))
-            }
-            Intent::Recover { lost } => Ok(planner::restore::plan_recovery(&context, lost, self.backups().is_enabled(), &inputs.restore)),
+            Intent::Restore { source, at, zxid } => Ok(planner::restore::plan(
+                &context,
+                source,
+                *at,
+                *zxid,
+                self.backups().is_enabled(),
+                &inputs.restore,
+            )),
+            Intent::Recover { lost } => Ok(planner::restore::plan_recovery(
+                &context,
+                lost,
+                self.backups().is_enabled(),
+                &inputs.restore,
+            )),
             Intent::Repair => Ok(planner::repair::plan(&context, &inputs.rollback)),
-            Intent::Replace { myid } => Ok(planner::replace::plan(&context, *myid, &inputs.resources)),
-            Intent::ExpandVolumes { volume, storage } => {
-                Ok(planner::expand_volumes::plan(&context, *volume, storage, &self.member_claims(&status), &inputs.expansion))
+            Intent::Replace { myid } => {
+                Ok(planner::replace::plan(&context, *myid, &inputs.resources))
             }
+            Intent::ExpandVolumes { volume, storage } => Ok(planner::expand_volumes::plan(
+                &context,
+                *volume,
+                storage,
+                &self.member_claims(&status),
+                &inputs.expansion,
+            )),
             Intent::Delete { volumes } => Ok(planner::delete::plan(&context, *volumes)),
             Intent::Configure { changes, later } => Ok(match &inputs.deployed {
-                Some(deployed) => planner::configure::deployed::plan(&context, changes, *later, deployed),
-                None => planner::outage::plan(&context, planner::configure::plan(&context, changes, *later), None),
+                Some(deployed) => {
+                    planner::configure::deployed::plan(&context, changes, *later, deployed)
+                }
+                None => planner::outage::plan(
+                    &context,
+                    planner::configure::plan(&context, changes, *later),
+                    None,
+                ),
             }),
             Intent::PodTemplate { changes } => {
                 let nodes = self.nodes(&name.cluster);
-                Ok(planner::outage::plan(&context, planner::pod_template::plan(&context, changes, nodes.as_deref()), nodes.as_deref()))
+                Ok(planner::outage::plan(
+                    &context,
+                    planner::pod_template::plan(&context, changes, nodes.as_deref()),
+                    nodes.as_deref(),
+                ))
             }
-            Intent::Create(_) => Err(Error::new(AppError::BadRequest, "could not plan a creation on an ensemble that exists")),
+            Intent::Create(_) => Err(Error::new(
+                AppError::BadRequest,
+                "could not plan a creation on an ensemble that exists",
+            )),
         }
     }
 
     /// Returns what blocks a running operation, ignoring its own lock on the ensemble.
-    pub fn blocker(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, intent: &Intent) -> Option<GuardFact> {
+    pub fn blocker(
+        &self,
+        status: &EnsembleStatus,
+        observed: &ObservedEnsemble,
+        intent: &Intent,
+    ) -> Option<GuardFact> {
         let missing = self.missing_for_intent(&status.name, intent, status.driver);
         self.intent_blocker(&self.plan_context(status, observed, None, &missing), intent)
     }
@@ -149,24 +216,42 @@ impl ActionService {
     fn intent_blocker(&self, context: &PlanContext<'_>, intent: &Intent) -> Option<GuardFact> {
         match intent {
             Intent::Restart { by } => planner::restart::plan(context, *by).blocker().cloned(),
-            Intent::RestartMember { myid } => planner::restart::member::plan(context, *myid).blocker().cloned(),
+            Intent::RestartMember { myid } => {
+                planner::restart::member::plan(context, *myid).blocker().cloned()
+            }
             Intent::Upgrade { .. } => planner::upgrade::blocker(context),
-            Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } => planner::scale::blocker_for_size(context, *to),
+            Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } => {
+                planner::scale::blocker_for_size(context, *to)
+            }
             Intent::Stop => planner::stop::blocker(context),
             Intent::Adopt => planner::adopt::blocker(context),
             Intent::UndoAdoption => planner::adopt::undo_blocker(context),
             Intent::Security(_) => planner::security::blocker(context),
             Intent::Start => planner::start::blocker(context),
-            Intent::Restore { .. } => planner::restore::blocker(context, self.backups().is_enabled()),
-            Intent::Recover { .. } => planner::restore::recovery_blocker(context, self.backups().is_enabled()),
+            Intent::Restore { .. } => {
+                planner::restore::blocker(context, self.backups().is_enabled())
+            }
+            Intent::Recover { .. } => {
+                planner::restore::recovery_blocker(context, self.backups().is_enabled())
+            }
             Intent::Repair => planner::repair::blocker(context),
             Intent::Replace { myid } => planner::replace::blocker(context, *myid),
-            Intent::ExpandVolumes { .. } => planner::expand_volumes::blocker(context, &self.member_claims(context.status)),
-            Intent::Delete { volumes } => planner::delete::plan(context, *volumes).blocker().cloned(),
-            Intent::Configure { changes, later } => planner::configure::plan(context, changes, *later).blocker().cloned(),
-            Intent::PodTemplate { changes } => {
-                planner::pod_template::plan(context, changes, self.nodes(&context.status.name.cluster).as_deref()).blocker().cloned()
+            Intent::ExpandVolumes { .. } => {
+                planner::expand_volumes::blocker(context, &self.member_claims(context.status))
             }
+            Intent::Delete { volumes } => {
+                planner::delete::plan(context, *volumes).blocker().cloned()
+            }
+            Intent::Configure { changes, later } => {
+                planner::configure::plan(context, changes, *later).blocker().cloned()
+            }
+            Intent::PodTemplate { changes } => planner::pod_template::plan(
+                context,
+                changes,
+                self.nodes(&context.status.name.cluster).as_deref(),
+            )
+            .blocker()
+            .cloned(),
             Intent::Create(_) => None,
         }
     }
@@ -177,16 +262,34 @@ impl ActionService {
     }
 
     /// Returns the Kubernetes permissions that an action needs and that Menagerie is known to lack.
-    pub(crate) fn missing_permissions(&self, name: &EnsembleName, action: ActionKind, driver: DriverKind) -> Vec<Permission> {
-        self.clusters.find(&name.cluster).map(|cluster| cluster.missing_for_action(action, driver, &name.namespace)).unwrap_or_default()
+    pub(crate) fn missing_permissions(
+        &self,
+        name: &EnsembleName,
+        action: ActionKind,
+        driver: DriverKind,
+    ) -> Vec<Permission> {
+        self.clusters
+            .find(&name.cluster)
+            .map(|cluster| cluster.missing_for_action(action, driver, &name.namespace))
+            .unwrap_or_default()
     }
 
     /// Like [`Self::missing_permissions`], but accounts for the restart method.
-    fn missing_for_intent(&self, name: &EnsembleName, intent: &Intent, driver: DriverKind) -> Vec<Permission> {
+    fn missing_for_intent(
+        &self,
+        name: &EnsembleName,
+        intent: &Intent,
+        driver: DriverKind,
+    ) -> Vec<Permission> {
         match intent {
             Intent::Restart { by: by @ (RestartBy::Owner | RestartBy::Annotation) } => {
                 let cluster = self.clusters.find(&name.cluster);
-                cluster.map(|cluster| cluster.missing_permissions(restart_permissions(*by, driver), &name.namespace)).unwrap_or_default()
+                cluster
+                    .map(|cluster| {
+                        cluster
+                            .missing_permissions(restart_permissions(*by, driver), &name.namespace)
+                    })
+                    .unwrap_or_default()
             }
             intent => self.missing_permissions(name, intent.action(), driver),
         }
@@ -226,21 +329,34 @@ impl ActionService {
         }
     }
 
-    /// Waits until a finished operation has left the cache, so that it no longer blocks its ensemble.
+    /// Waits until a finished operation has left the cache, so that it no longer blocks its
+    /// ensemble.
     ///
-    /// The cache lags Postgres by up to a second. An API client may see its operation end and plan the next one within that time.
+    /// The cache lags Postgres by up to a second. An API client may see its operation end and plan
+    /// the next one within that time.
     async fn sync_ended_operation(&self, name: &EnsembleName) {
         let Some(id) = self.running_operation(name) else { return };
-        let newest = self.store.recent_operations(name, 1).await.ok_or_warn("could not read the last operation").unwrap_or_default();
+        let newest = self
+            .store
+            .recent_operations(name, 1)
+            .await
+            .ok_or_warn("could not read the last operation")
+            .unwrap_or_default();
         if newest.iter().any(|row| row.id == id && row.ended_at.is_some()) {
             self.notify_operations_changed();
-            let is_cleared = |open: &OpenOperations| open.as_ref().and_then(|open| open.get(name)).is_none_or(|row| row.id != id);
-            drop(timeout(CACHE_SYNC_TIMEOUT, self.open_operations.subscribe().wait_for(is_cleared)).await);
+            let is_cleared = |open: &OpenOperations| {
+                open.as_ref().and_then(|open| open.get(name)).is_none_or(|row| row.id != id)
+            };
+            drop(
+                timeout(CACHE_SYNC_TIMEOUT, self.open_operations.subscribe().wait_for(is_cleared))
+                    .await,
+            );
         }
     }
 }
 
-/// Sets the fingerprint: a SHA-256 hash of everything in the plan that matters to the user who confirms it.
+/// Sets the fingerprint: a SHA-256 hash of everything in the plan that matters to the user who
+/// confirms it.
 pub(crate) fn with_fingerprint(mut plan: Plan) -> Plan {
     let input = serde_json::to_vec(&plan.fingerprint_input()).unwrap_or_default();
     plan.fingerprint = hex::encode(Sha256::digest(input));
@@ -254,7 +370,12 @@ mod tests {
     /// During a rolling upgrade one version shows a plan and another confirms it.
     #[test]
     fn fingerprint_matches_released_build() {
-        let released: Plan = serde_json::from_str(&std::fs::read_to_string("../tests/golden/plan.json").unwrap()).unwrap();
-        assert_eq!(with_fingerprint(Plan { fingerprint: String::new(), ..released.clone() }).fingerprint, released.fingerprint);
+        let released: Plan =
+            serde_json::from_str(&std::fs::read_to_string("../tests/golden/plan.json").unwrap())
+                .unwrap();
+        assert_eq!(
+            with_fingerprint(Plan { fingerprint: String::new(), ..released.clone() }).fingerprint,
+            released.fingerprint
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Reads an ensemble's pod template on demand, validates changes field by field, and plans and requests them.
+//! Reads an ensemble's pod template on demand, validates changes field by field, and plans and
+//! requests them.
 
 use menagerie_core::{
     context::RequestContext,
@@ -22,29 +23,53 @@ use menagerie_view::actions::{
 use super::ActionService;
 
 impl ActionService {
-    /// Reads the current pod template. The page is empty if Menagerie doesn't change it for this kind of ensemble.
-    pub async fn read_pod_template(&self, cx: &RequestContext, name: &EnsembleName) -> Result<PodTemplatePage> {
+    /// Reads the current pod template. The page is empty if Menagerie doesn't change it for this
+    /// kind of ensemble.
+    pub async fn read_pod_template(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<PodTemplatePage> {
         cx.authorize(Verb::View, name)?;
         self.pod_template_page(name, PodForm::default()).await.map(|(page, _)| page)
     }
 
-    /// Loads the form. With `review=yes`, adds its errors or its plan. If the template cannot be changed, adds a blocked plan that says
-    /// why.
-    pub async fn get_pod_template(&self, cx: &RequestContext, name: &EnsembleName, form: PodForm) -> Result<PodTemplatePage> {
+    /// Loads the form. With `review=yes`, adds its errors or its plan. If the template cannot be
+    /// changed, adds a blocked plan that says why.
+    pub async fn get_pod_template(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: PodForm,
+    ) -> Result<PodTemplatePage> {
         cx.authorize(Verb::Configure, name)?;
         let (mut page, current) = self.pod_template_page(name, form).await?;
         match current {
-            None => page.plan = Some(self.plan(cx, name, &Intent::PodTemplate { changes: Vec::new() }).await?),
-            Some(_) if !page.form.review => page.blocked_by = self.form_blocker(name, ActionKind::PodTemplate),
-            Some((object, live)) => match page.form.changes(object.source, &live.values, &live.unsupported) {
-                Ok(changes) => page.plan = Some(self.plan(cx, name, &Intent::PodTemplate { changes }).await?),
-                Err(errors) => page.errors = errors,
-            },
+            None => {
+                page.plan =
+                    Some(self.plan(cx, name, &Intent::PodTemplate { changes: Vec::new() }).await?)
+            }
+            Some(_) if !page.form.review => {
+                page.blocked_by = self.form_blocker(name, ActionKind::PodTemplate)
+            }
+            Some((object, live)) => {
+                match page.form.changes(object.source, &live.values, &live.unsupported) {
+                    Ok(changes) => {
+                        page.plan =
+                            Some(self.plan(cx, name, &Intent::PodTemplate { changes }).await?)
+                    }
+                    Err(errors) => page.errors = errors,
+                }
+            }
         }
         Ok(page)
     }
 
-    pub(super) async fn pod_template_changes(&self, name: &EnsembleName, form: &PodForm) -> Result<Vec<PodChange>> {
+    pub(super) async fn pod_template_changes(
+        &self,
+        name: &EnsembleName,
+        form: &PodForm,
+    ) -> Result<Vec<PodChange>> {
         let Some((object, _)) = self.pod_object(name)? else { return Ok(Vec::new()) };
         let live = self.fetch_pod_template(name, &object).await?;
         Ok(form.changes(object.source, &live.values, &live.unsupported)?)
@@ -77,18 +102,31 @@ impl ActionService {
     fn pod_object(&self, name: &EnsembleName) -> Result<Option<(PodObject, CurrentVolume)>> {
         let (status, observed) = self.ensemble_state(name)?;
         let set = observed.stateful_set.as_deref().unwrap_or(&name.name);
-        Ok(PodObject::for_ensemble(&status, set, observed.size.as_ref()).map(|object| (object, common_volume(&status))))
+        Ok(PodObject::for_ensemble(&status, set, observed.size.as_ref())
+            .map(|object| (object, common_volume(&status))))
     }
 
-    async fn fetch_pod_template(&self, name: &EnsembleName, object: &PodObject) -> Result<LivePodTemplate> {
+    async fn fetch_pod_template(
+        &self,
+        name: &EnsembleName,
+        object: &PodObject,
+    ) -> Result<LivePodTemplate> {
         let message = format!("could not read the pod template of {name} in {}", object.title());
         match self.cluster(&name.cluster)?.pod_template(&name.namespace, object).await {
             Ok(Some(live)) => Ok(live),
-            Ok(None) | Err(WriteError::NotFound { .. }) => Err(Error::new(AppError::NoObject { object: object.title() }, message)),
-            Err(error @ WriteError::Refused { .. }) => {
-                Err(Error::new(AppError::ServerForbidden { permission: read_permission(object.source) }, message).with_source(error))
+            Ok(None) | Err(WriteError::NotFound { .. }) => {
+                Err(Error::new(AppError::NoObject { object: object.title() }, message))
             }
-            Err(error) => Err(Error::new(AppError::ClusterUnreachable { cluster: name.cluster.clone() }, message).with_source(error)),
+            Err(error @ WriteError::Refused { .. }) => Err(Error::new(
+                AppError::ServerForbidden { permission: read_permission(object.source) },
+                message,
+            )
+            .with_source(error)),
+            Err(error) => Err(Error::new(
+                AppError::ClusterUnreachable { cluster: name.cluster.clone() },
+                message,
+            )
+            .with_source(error)),
         }
     }
 }
@@ -110,8 +148,12 @@ fn common_volume(status: &EnsembleStatus) -> CurrentVolume {
 fn read_permission(source: PodTemplateSource) -> Permission {
     match source {
         PodTemplateSource::StatefulSet => Permission::new("get", "apps", "statefulsets"),
-        PodTemplateSource::Pravega => Permission::new("get", "zookeeper.pravega.io", "zookeeperclusters"),
+        PodTemplateSource::Pravega => {
+            Permission::new("get", "zookeeper.pravega.io", "zookeeperclusters")
+        }
         PodTemplateSource::OpenSaola => Permission::new("get", "middleware.cn", "middlewares"),
-        PodTemplateSource::Stackable => Permission::new("get", "zookeeper.stackable.tech", "zookeeperclusters"),
+        PodTemplateSource::Stackable => {
+            Permission::new("get", "zookeeper.stackable.tech", "zookeeperclusters")
+        }
     }
 }

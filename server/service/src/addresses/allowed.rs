@@ -25,7 +25,10 @@ impl AddressService {
         let listed = self.store.allowed_addresses().await?;
         if !listed.contains(&entry) {
             if listed.len() >= MAX_ALLOWED_ADDRESSES.into() {
-                return Err(invalid(Field::AllowedAddress, FieldError::TooMany { limit: MAX_ALLOWED_ADDRESSES }));
+                return Err(invalid(
+                    Field::AllowedAddress,
+                    FieldError::TooMany { limit: MAX_ALLOWED_ADDRESSES },
+                ));
             }
             let intent = AuditIntent::new(cx, AuditAction::AllowAddress, self.clock.now())
                 .with_change(None, Some(json!({ "pattern": entry.to_string() })));
@@ -34,7 +37,8 @@ impl AddressService {
         Ok(entry.to_string())
     }
 
-    /// Removes an entry. Ensembles that depend on it stay in the fleet, but are no longer contacted.
+    /// Removes an entry. Ensembles that depend on it stay in the fleet, but are no longer
+    /// contacted.
     pub async fn disallow_address(&self, cx: &RequestContext, pattern: &str) -> Result<()> {
         authorize(cx)?;
         let entry = parse(pattern)?;

@@ -17,8 +17,14 @@ pub(super) enum TreeProof {
 }
 
 impl AddressService {
-    /// Giving up TLS is never proven harmless, because the stored passwords would then go out in clear.
-    pub(super) async fn compare_trees(&self, before: &EnsembleAddress, after: &EnsembleAddress, hosts: &[ResolvedHost]) -> TreeProof {
+    /// Giving up TLS is never proven harmless, because the stored passwords would then go out in
+    /// clear.
+    pub(super) async fn compare_trees(
+        &self,
+        before: &EnsembleAddress,
+        after: &EnsembleAddress,
+        hosts: &[ResolvedHost],
+    ) -> TreeProof {
         if before.uses_tls && !after.uses_tls {
             return TreeProof::Unknown;
         }
@@ -35,7 +41,8 @@ impl AddressService {
             }
             for ip in ips {
                 let label = HostPort { host: ip.to_string(), port: entry.port }.to_string();
-                let endpoint = Endpoint { label, host: entry.host.clone(), port: entry.port, ip: Ok(*ip) };
+                let endpoint =
+                    Endpoint { label, host: entry.host.clone(), port: entry.port, ip: Ok(*ip) };
                 if known.iter().any(|known| known.address() == endpoint.address()) {
                     has_known_host = true;
                 } else {
@@ -43,8 +50,11 @@ impl AddressService {
                 }
             }
         }
-        let answers = self.znodes().check_quorum((before, &known), (after, &added)).await.unwrap_or_default();
-        let have_all_answered = |is_shared| added.iter().all(|endpoint| answers.get(&endpoint.label) == Some(&is_shared));
+        let answers =
+            self.znodes().check_quorum((before, &known), (after, &added)).await.unwrap_or_default();
+        let have_all_answered = |is_shared| {
+            added.iter().all(|endpoint| answers.get(&endpoint.label) == Some(&is_shared))
+        };
         if have_all_answered(true) {
             TreeProof::Same
         } else if have_all_answered(false) && !has_known_host {
@@ -54,12 +64,19 @@ impl AddressService {
         }
     }
 
-    /// Returns the given hosts and proven members of this address, if this replica follows it already.
+    /// Returns the given hosts and proven members of this address, if this replica follows it
+    /// already.
     fn known_endpoints(&self, address: &EnsembleAddress) -> Vec<Endpoint> {
         let Some(observed) = self.state.observed(&address.name) else { return Vec::new() };
         if observed.client_endpoint != Some(address.connect_string.to_string()) {
             return Vec::new();
         }
-        observed.addresses.iter().flat_map(|addresses| addresses.endpoints()).filter(|endpoint| endpoint.ip.is_ok()).cloned().collect()
+        observed
+            .addresses
+            .iter()
+            .flat_map(|addresses| addresses.endpoints())
+            .filter(|endpoint| endpoint.ip.is_ok())
+            .cloned()
+            .collect()
     }
 }

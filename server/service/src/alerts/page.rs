@@ -26,11 +26,19 @@ use crate::timeline::{time_param::bad_parameter, time_window::page_window};
 const DEFAULT_FLEET_RANGE: &str = "24h";
 
 impl AlertService {
-    /// Loads the alerts page. The time range selects resolved alerts, and never hides one that is firing.
-    pub async fn get_alerts_page(&self, cx: &RequestContext, query: &AlertQuery, mut time: TimeQuery) -> Result<AlertsPage> {
+    /// Loads the alerts page. The time range selects resolved alerts, and never hides one that is
+    /// firing.
+    pub async fn get_alerts_page(
+        &self,
+        cx: &RequestContext,
+        query: &AlertQuery,
+        mut time: TimeQuery,
+    ) -> Result<AlertsPage> {
         let is_tab = !query.ensemble.is_empty();
         if is_tab {
-            let name = query.ensemble_name().ok_or_else(|| bad_parameter("ensemble", "Expected cluster/namespace/name."))?;
+            let name = query
+                .ensemble_name()
+                .ok_or_else(|| bad_parameter("ensemble", "Expected cluster/namespace/name."))?;
             cx.authorize(Verb::View, &name)?;
         } else if time.range.is_empty() {
             time.range = DEFAULT_FLEET_RANGE.into();
@@ -38,17 +46,32 @@ impl AlertService {
         let scope = if is_tab { &query.ensemble } else { &query.scope };
         let window = page_window(&time, self.clock.now())?;
         let scopes = visible_scopes(cx, scope);
-        let stored =
-            self.store.resolved_alerts_within(&scopes, &(window.from..window.to)).await.ok_or_warn("could not list the resolved alerts");
+        let stored = self
+            .store
+            .resolved_alerts_within(&scopes, &(window.from..window.to))
+            .await
+            .ok_or_warn("could not list the resolved alerts");
         let is_truncated = stored.as_ref().is_some_and(|stored| stored.is_truncated);
-        let resolved_row = |alert| AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() };
-        let resolved: Option<Vec<AlertRow>> = stored.map(|stored| stored.alerts.into_iter().map(resolved_row).collect());
+        let resolved_row =
+            |alert| AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() };
+        let resolved: Option<Vec<AlertRow>> =
+            stored.map(|stored| stored.alerts.into_iter().map(resolved_row).collect());
         let firing = self.list_alerts(cx, scope);
         let has_findings = !is_tab && matches!(query.page.as_str(), "" | "1");
-        let findings = if has_findings { self.unreported_findings(cx, &scopes, query, &firing) } else { FleetFindings::default() };
+        let findings = if has_findings {
+            self.unreported_findings(cx, &scopes, query, &firing)
+        } else {
+            FleetFindings::default()
+        };
 
-        let counts = Rule::ALL.into_iter().map(|rule| (rule, firing.iter().filter(|row| row.alert.rule == rule).count()));
-        let rules = counts.filter(|(rule, count)| *count > 0 || resolved.iter().flatten().any(|row| row.alert.rule == *rule)).collect();
+        let counts = Rule::ALL
+            .into_iter()
+            .map(|rule| (rule, firing.iter().filter(|row| row.alert.rule == rule).count()));
+        let rules = counts
+            .filter(|(rule, count)| {
+                *count > 0 || resolved.iter().flatten().any(|row| row.alert.rule == *rule)
+            })
+            .collect();
         let grouping = if query.group == BY_ENSEMBLE { Grouping::Scope } else { Grouping::Rule };
         let list = |mut rows: Vec<AlertRow>, grouping: Grouping, page: &str| {
             rows.retain(|row| query.matches(row));
@@ -68,15 +91,24 @@ impl AlertService {
             findings,
             rules,
             mutes: self.list_mutes(cx, scope),
-            resolved: resolved.map(|rows| list(rows, if is_tab { Grouping::Incident } else { grouping }, &query.resolved_page)),
+            resolved: resolved.map(|rows| {
+                list(rows, if is_tab { Grouping::Incident } else { grouping }, &query.resolved_page)
+            }),
             is_truncated,
             window,
             frame: self.alerts_frame(cx),
         })
     }
 
-    /// Lists the findings that no firing alert reports. One whose alert is muted is listed if it can be accepted.
-    fn unreported_findings(&self, cx: &RequestContext, scopes: &[Scope], query: &AlertQuery, firing: &[AlertRow]) -> FleetFindings {
+    /// Lists the findings that no firing alert reports. One whose alert is muted is listed if it
+    /// can be accepted.
+    fn unreported_findings(
+        &self,
+        cx: &RequestContext,
+        scopes: &[Scope],
+        query: &AlertQuery,
+        firing: &[AlertRow],
+    ) -> FleetFindings {
         let mut by_ensemble: HashMap<&EnsembleName, Vec<&AlertRow>> = HashMap::new();
         for row in firing {
             if let Scope::Ensemble(name) = &row.alert.scope {
@@ -84,13 +116,25 @@ impl AlertService {
             }
         }
         self.fleet().select_findings(cx, scopes, |name, finding| {
-            let reports = |row: &&AlertRow| row.alert.reports(finding) && (row.muted_until.is_none() || !finding.can_be_accepted());
-            query.matches_finding(name, finding) && !by_ensemble.get(name).is_some_and(|rows| rows.iter().any(reports))
+            let reports = |row: &&AlertRow| {
+                row.alert.reports(finding)
+                    && (row.muted_until.is_none() || !finding.can_be_accepted())
+            };
+            query.matches_finding(name, finding)
+                && !by_ensemble.get(name).is_some_and(|rows| rows.iter().any(reports))
         })
     }
 
     fn alerting_member(&self, alert: &Alert) -> Option<MyId> {
-        let (Scope::Ensemble(name), Evidence::Number { pod, .. }) = (&alert.scope, &alert.evidence) else { return None };
-        self.status_of(name).ok()?.members.iter().find(|member| member.pod == *pod).map(|member| member.myid)
+        let (Scope::Ensemble(name), Evidence::Number { pod, .. }) = (&alert.scope, &alert.evidence)
+        else {
+            return None;
+        };
+        self.status_of(name)
+            .ok()?
+            .members
+            .iter()
+            .find(|member| member.pod == *pod)
+            .map(|member| member.myid)
     }
 }

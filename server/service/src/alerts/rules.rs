@@ -35,24 +35,37 @@ impl AlertService {
         let scopes = visible_scopes(cx, scope);
         let thresholds = self.list_thresholds(cx, scope);
         let now = self.clock.now();
-        let selected = scope.parse().ok().filter(|selected| overlaps(&scopes, selected)).unwrap_or(Scope::Everything);
+        let selected = scope
+            .parse()
+            .ok()
+            .filter(|selected| overlaps(&scopes, selected))
+            .unwrap_or(Scope::Everything);
         let name = if let Scope::Ensemble(name) = &selected { Some(name) } else { None };
         let status = name.and_then(|name| self.status_of(name).ok());
         let observed = name.and_then(|name| self.state.observed(name));
         let labels = observed.map(|observed| observed.labels.clone()).unwrap_or_default();
-        let has_source =
-            selected.parts()[0].map_or(!self.config.prometheus.is_empty(), |cluster| self.config.prometheus_for(cluster).is_some());
+        let has_source = selected.parts()[0]
+            .map_or(!self.config.prometheus.is_empty(), |cluster| {
+                self.config.prometheus_for(cluster).is_some()
+            });
         let alerts = self.alerts.cache.alerts.borrow().clone();
         let overrides = self.alerts.cache.thresholds.borrow().clone();
         let firing: Vec<Rule> = super::firing(&alerts, &scopes).map(|alert| alert.rule).collect();
         let row = |rule: Rule| RuleRow {
             rule,
             effective: rule.effective_settings(&overrides, &selected, &labels),
-            value: rule.gauge().and_then(|gauge| Some(gauge.round(gauge.worst(&status.as_ref()?.members, now)?.1))),
-            is_source_missing: !has_source && rule.gauge().is_some_and(|gauge| gauge.needs_prometheus()),
+            value: rule.gauge().and_then(|gauge| {
+                Some(gauge.round(gauge.worst(&status.as_ref()?.members, now)?.1))
+            }),
+            is_source_missing: !has_source
+                && rule.gauge().is_some_and(|gauge| gauge.needs_prometheus()),
             firing: firing.iter().filter(|other| **other == rule).count() as u32,
         };
-        let rules = Rule::ALL.into_iter().filter(|rule| name.is_none() || rule.is_ensemble_rule()).map(row).collect();
+        let rules = Rule::ALL
+            .into_iter()
+            .filter(|rule| name.is_none() || rule.is_ensemble_rule())
+            .map(row)
+            .collect();
         RulesPage { rules, has_values: status.is_some(), thresholds, frame: self.alerts_frame(cx) }
     }
 
@@ -74,29 +87,55 @@ impl AlertService {
     pub async fn set_threshold(&self, cx: &RequestContext, form: &ThresholdForm) -> Result<String> {
         let scope = parse_configurable_scope(cx, &form.scope)?;
         let rule = parse_rule(&form.rule, &scope)?;
-        let labels: Selector = form.labels.parse().map_err(|_| invalid(Field::Labels, FieldError::NotASelector))?;
+        let labels: Selector =
+            form.labels.parse().map_err(|_| invalid(Field::Labels, FieldError::NotASelector))?;
         let number = |field, bounds, input: &str| {
-            (!input.trim().is_empty()).then(|| validate::number(field, bounds, input).map(u32::from)).transpose()
+            (!input.trim().is_empty())
+                .then(|| validate::number(field, bounds, input).map(u32::from))
+                .transpose()
         };
         let limit = number(Field::Limit, 0..=u16::MAX, &form.limit)?;
         let for_s = number(Field::Seconds, FOR_SECONDS_RANGE, &form.seconds)?;
         match (limit, rule.limit()) {
             (Some(_), None) => return Err(invalid(Field::Limit, FieldError::NoLimit)),
-            _ if !labels.is_empty() && !rule.is_ensemble_rule() => return Err(invalid(Field::Labels, FieldError::ScopeTooNarrow)),
+            _ if !labels.is_empty() && !rule.is_ensemble_rule() => {
+                return Err(invalid(Field::Labels, FieldError::ScopeTooNarrow));
+            }
             _ => {}
         }
-        let settings = RuleSettings { limit: limit.or(rule.limit()), for_s: for_s.unwrap_or(rule.for_s()), is_off: form.off };
-        let threshold = Threshold { id: Uuid::now_v7().to_string(), scope, labels, rule, settings, by: cx.actor.clone() };
-        let intent = self.alert_intent(cx, AuditAction::SetThreshold, &threshold.scope).with_change(None, Some(threshold_json(&threshold)));
-        self.change_alerts(AlertChange::SetThreshold(&threshold), &intent).await.map(|()| threshold.id)
+        let settings = RuleSettings {
+            limit: limit.or(rule.limit()),
+            for_s: for_s.unwrap_or(rule.for_s()),
+            is_off: form.off,
+        };
+        let threshold = Threshold {
+            id: Uuid::now_v7().to_string(),
+            scope,
+            labels,
+            rule,
+            settings,
+            by: cx.actor.clone(),
+        };
+        let intent = self
+            .alert_intent(cx, AuditAction::SetThreshold, &threshold.scope)
+            .with_change(None, Some(threshold_json(&threshold)));
+        self.change_alerts(AlertChange::SetThreshold(&threshold), &intent)
+            .await
+            .map(|()| threshold.id)
     }
 
     pub async fn remove_threshold(&self, cx: &RequestContext, id: &str) -> Result<()> {
         self.refresh_alerts().await?;
-        let threshold = self.list_thresholds(cx, "").into_iter().find(|row| row.threshold.id == id).ok_or_else(not_found)?.threshold;
+        let threshold = self
+            .list_thresholds(cx, "")
+            .into_iter()
+            .find(|row| row.threshold.id == id)
+            .ok_or_else(not_found)?
+            .threshold;
         cx.authorize_within(Verb::Configure, &threshold.scope)?;
-        let intent =
-            self.alert_intent(cx, AuditAction::RemoveThreshold, &threshold.scope).with_change(Some(threshold_json(&threshold)), None);
+        let intent = self
+            .alert_intent(cx, AuditAction::RemoveThreshold, &threshold.scope)
+            .with_change(Some(threshold_json(&threshold)), None);
         self.change_alerts(AlertChange::RemoveThreshold(id), &intent).await
     }
 }

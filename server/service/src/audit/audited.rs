@@ -1,6 +1,7 @@
 //! Audits changes that are not ensemble operations.
 //!
-//! Nothing runs without an audit record, and the outcome is recorded even if the client disconnects.
+//! Nothing runs without an audit record, and the outcome is recorded even if the client
+//! disconnects.
 
 use std::{future::Future, time::Duration};
 
@@ -39,8 +40,9 @@ pub struct Change<'a> {
 
 impl Change<'_> {
     fn intent(&self, cx: &RequestContext, services: &Services) -> AuditIntent {
-        let intent =
-            AuditIntent::new(cx, self.action, services.clock.now()).with_reason(self.reason).with_change(None, Some(self.details.clone()));
+        let intent = AuditIntent::new(cx, self.action, services.clock.now())
+            .with_reason(self.reason)
+            .with_change(None, Some(self.details.clone()));
         self.ensemble.map_or(intent.clone(), |ensemble| intent.with_ensemble(ensemble))
     }
 }
@@ -64,16 +66,30 @@ impl AuditService {
         }
     }
 
-    /// Validates the reason, audits `result` if it is a refusal, and returns it. Permission denials are audited by the authorisation check
-    /// instead.
-    pub(crate) async fn audit_refused_change<T>(&self, cx: &RequestContext, change: &Change<'_>, result: Result<T>) -> Result<T> {
-        let result = result.and_then(|result| operations::validate_reason(change.reason).map(|_| result));
-        let refusal = result.as_ref().err().filter(|refusal| !matches!(refusal.kind, AppError::Forbidden { .. }));
+    /// Validates the reason, audits `result` if it is a refusal, and returns it. Permission denials
+    /// are audited by the authorisation check instead.
+    pub(crate) async fn audit_refused_change<T>(
+        &self,
+        cx: &RequestContext,
+        change: &Change<'_>,
+        result: Result<T>,
+    ) -> Result<T> {
+        let result =
+            result.and_then(|result| operations::validate_reason(change.reason).map(|_| result));
+        let refusal = result
+            .as_ref()
+            .err()
+            .filter(|refusal| !matches!(refusal.kind, AppError::Forbidden { .. }));
         if let Some(refusal) = refusal
-            && let Err(error) = self.store.record_refused(&change.intent(cx, self), refusal.kind.key()).await
+            && let Err(error) =
+                self.store.record_refused(&change.intent(cx, self), refusal.kind.key()).await
         {
             // Nothing was changed, so a missing record is harmless.
-            error!(request.id = cx.request_id, error = %error, "could not record that a change was refused");
+            error!(
+                request.id = cx.request_id,
+                error = %error,
+                "could not record that a change was refused"
+            );
         }
         result
     }
@@ -102,7 +118,9 @@ impl AuditService {
         to_outcome: fn(&T, Timestamp) -> AuditOutcome,
     ) -> Result<T> {
         let handle = self.spawn_and_record(cx, number, task, to_outcome);
-        handle.await.unwrap_or_else(|error| Err(Error::internal("could not finish a change").with_source(error)))
+        handle.await.unwrap_or_else(|error| {
+            Err(Error::internal("could not finish a change").with_source(error))
+        })
     }
 
     /// Runs a change in its own task, then writes the outcome to audit record `number`.
@@ -134,9 +152,12 @@ impl AuditService {
         tokio::spawn(run_and_record.in_current_span())
     }
 
-    /// Writes something about change `number`, which has already been made. While Postgres is unavailable, the write is repeated, also
-    /// after this has failed with [`AppError::NotRecorded`].
-    pub(crate) async fn record_afterwards<F: Future<Output = menagerie_store::Result<()>> + Send>(
+    /// Writes something about change `number`, which has already been made. While Postgres is
+    /// unavailable, the write is repeated, also after this has failed with
+    /// [`AppError::NotRecorded`].
+    pub(crate) async fn record_afterwards<
+        F: Future<Output = menagerie_store::Result<()>> + Send,
+    >(
         &self,
         cx: &RequestContext,
         number: i64,
@@ -150,10 +171,16 @@ impl AuditService {
                 let attempt = write(store.clone());
                 match attempt.await {
                     Ok(()) => return true,
-                    Err(error) if error.is_unavailable() && start.elapsed() < RECORD_RETRY_PERIOD => {}
+                    Err(error)
+                        if error.is_unavailable() && start.elapsed() < RECORD_RETRY_PERIOD => {}
                     Err(_) if start.elapsed() < RECORD_ERROR_RETRY_PERIOD => {}
                     Err(error) => {
-                        error!(request.id = request_id, error = %error, audit.number = number, "could not record how a change ended");
+                        error!(
+                            request.id = request_id,
+                            error = %error,
+                            audit.number = number,
+                            "could not record how a change ended"
+                        );
                         return false;
                     }
                 }
@@ -162,7 +189,10 @@ impl AuditService {
         };
         match timeout(RECORD_TIMEOUT, tokio::spawn(retries.in_current_span())).await {
             Ok(Ok(true)) => Ok(()),
-            _ => Err(Error::new(AppError::NotRecorded, format!("could not record how change {number} ended"))),
+            _ => Err(Error::new(
+                AppError::NotRecorded,
+                format!("could not record how change {number} ended"),
+            )),
         }
     }
 }

@@ -10,16 +10,25 @@ use super::{
 };
 
 impl BackupService {
-    /// Reads the unchecked backups of one ensemble, or of all. Returns the times of those that stay unchecked, because their files
-    /// can't be read.
+    /// Reads the unchecked backups of one ensemble, or of all. Returns the times of those that stay
+    /// unchecked, because their files can't be read.
     pub async fn check_older_backups(&self, only: Option<&EnsembleName>) -> Result<Vec<Timestamp>> {
         let mut still_unchecked = Vec::new();
         let unchecked = self.store.unchecked_backups().await?;
-        for (name, at) in unchecked.into_iter().filter(|(name, _)| only.is_none_or(|only| only == name)) {
+        for (name, at) in
+            unchecked.into_iter().filter(|(name, _)| only.is_none_or(|only| only == name))
+        {
             match self.count_hidden_digests(&name, at).await {
-                Ok(hidden_digests) => self.store.mark_backup_checked(&name, at, hidden_digests).await?,
+                Ok(hidden_digests) => {
+                    self.store.mark_backup_checked(&name, at, hidden_digests).await?
+                }
                 Err(error) => {
-                    warn!(ensemble = %name, backup = at.rfc3339(), error = error.chain(), "could not check an older backup");
+                    warn!(
+                        ensemble = %name,
+                        backup = at.rfc3339(),
+                        error = error.chain(),
+                        "could not check an older backup"
+                    );
                     still_unchecked.push(at);
                 }
             }

@@ -1,4 +1,5 @@
-//! Finds the backup and the way that fit a time, a path and a target, so that users needn't know the kinds of backups.
+//! Finds the backup and the way that fit a time, a path and a target, so that users needn't know
+//! the kinds of backups.
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
@@ -21,7 +22,8 @@ use menagerie_view::{
 use super::{BackupService, blocked};
 use crate::{operations::invalid, timeline::time_param::parse_time};
 
-/// Both kinds of backups are due at the same time. Within this margin, the kind that suits the restore wins over the later one.
+/// Both kinds of backups are due at the same time. Within this margin, the kind that suits the
+/// restore wins over the later one.
 const SAME_ROUND_MS: i64 = 10 * MINUTE;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,8 +37,14 @@ enum Moment {
 }
 
 impl BackupService {
-    /// Returns where a restore is previewed. It changes nothing, and each preview authorizes its own target again.
-    pub async fn choose_restore(&self, cx: &RequestContext, name: &EnsembleName, choice: &RestoreChoice) -> Result<RestorePreview> {
+    /// Returns where a restore is previewed. It changes nothing, and each preview authorizes its
+    /// own target again.
+    pub async fn choose_restore(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        choice: &RestoreChoice,
+    ) -> Result<RestorePreview> {
         self.authorize_reading(cx, name)?;
         let target = match choice.target.trim().parse() {
             _ if choice.target.trim().is_empty() => name.clone(),
@@ -44,7 +52,9 @@ impl BackupService {
             _ => return Err(blocked(BackupBlocker::NoTarget)),
         };
         cx.authorize(Verb::View, &target)?;
-        let status = self.status_of(&target).map_err(|error| blocked(BackupBlocker::NoTarget).with_source(error))?;
+        let status = self
+            .status_of(&target)
+            .map_err(|error| blocked(BackupBlocker::NoTarget).with_source(error))?;
         let path = choice.one_path.then(|| parse_chosen_path(&choice.path)).transpose()?;
         let mut subtree = BringBackQuery {
             path: path.clone().unwrap_or_else(ZnodePath::root).to_string(),
@@ -53,22 +63,36 @@ impl BackupService {
             ..BringBackQuery::default()
         };
         // A tenant's count has none of ZooKeeper's own znodes.
-        let is_empty = status.tenant.is_none() && status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);
+        let is_empty = status.tenant.is_none()
+            && status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);
         let can_fill = path.is_none() && (target != *name || is_empty);
         if let Some(zxid) = Zxid::parse_hex(&choice.point.to_ascii_lowercase()) {
             subtree.at = zxid.to_string();
             subtree.backup.clone_from(&choice.backup);
         } else {
-            match self.find_moment(cx, name, &choice.point, status.is_native() || !can_fill).await? {
-                Moment::Portable { at, .. } if can_fill => return Ok(RestorePreview::FillEmpty(target, at)),
+            match self.find_moment(cx, name, &choice.point, status.is_native() || !can_fill).await?
+            {
+                Moment::Portable { at, .. } if can_fill => {
+                    return Ok(RestorePreview::FillEmpty(target, at));
+                }
                 Moment::Portable { at, is_partial } => {
-                    subtree = BringBackQuery { at: at.rfc3339(), portable: true, partial: is_partial, ..subtree }
+                    subtree = BringBackQuery {
+                        at: at.rfc3339(),
+                        portable: true,
+                        partial: is_partial,
+                        ..subtree
+                    }
                 }
                 Moment::Exact(at) => subtree.at = at.rfc3339(),
             }
         }
         if path.is_none() && status.is_native() && !subtree.portable {
-            let form = RestorePointForm { source: name.to_string(), time: subtree.at, backup: subtree.backup, review: true };
+            let form = RestorePointForm {
+                source: name.to_string(),
+                time: subtree.at,
+                backup: subtree.backup,
+                review: true,
+            };
             return Ok(RestorePreview::ReplaceFiles(target, form));
         }
         Ok(RestorePreview::BringBack(target, subtree))
@@ -76,29 +100,62 @@ impl BackupService {
 
     /// Finds the last moment up to `point` that can be restored.
     ///
-    /// While the ensemble exists, a deleted one's data counts only if its very time is asked for. So does what a restore has set aside.
-    /// Assigned and uploaded backups also count if nothing else is that old.
-    async fn find_moment(&self, cx: &RequestContext, name: &EnsembleName, point: &str, prefers_exact: bool) -> Result<Moment> {
-        let wanted = parse_time("point", point).map_err(|error| blocked(BackupBlocker::NotATime).with_source(error))?;
+    /// While the ensemble exists, a deleted one's data counts only if its very time is asked for.
+    /// So does what a restore has set aside. Assigned and uploaded backups also count if nothing
+    /// else is that old.
+    async fn find_moment(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        point: &str,
+        prefers_exact: bool,
+    ) -> Result<Moment> {
+        let wanted = parse_time("point", point)
+            .map_err(|error| blocked(BackupBlocker::NotATime).with_source(error))?;
         let wanted = wanted.map_or_else(|| self.clock.now(), Timestamp::from);
-        let (portable, exact) = tokio::try_join!(self.visible_backups(cx, name), self.get_exact_backups(cx, name))?;
+        let (portable, exact) =
+            tokio::try_join!(self.visible_backups(cx, name), self.get_exact_backups(cx, name))?;
         let is_gone = self.state.observed(name).is_none();
-        let portable = portable.iter().filter(|backup| backup.state == BackupState::Done && backup.at <= wanted);
-        let portable = portable.filter(|backup| backup.at == wanted || is_gone || self.is_backup_of_current(name, backup));
+        let portable = portable
+            .iter()
+            .filter(|backup| backup.state == BackupState::Done && backup.at <= wanted);
+        let portable = portable.filter(|backup| {
+            backup.at == wanted || is_gone || self.is_backup_of_current(name, backup)
+        });
         let portable = portable.map(|backup| (backup.at, backup.denied > 0)).max();
         let backups = exact.backups.iter().filter(|backup| backup.is_done() && backup.at <= wanted);
-        let is_own = |backup: &ExactBackup| backup.is_committed() && (is_gone || backup.ownership == Ownership::Own);
-        let own = backups.clone().filter(|backup| backup.at == wanted || is_own(backup)).map(|backup| backup.at);
+        let is_own = |backup: &ExactBackup| {
+            backup.is_committed() && (is_gone || backup.ownership == Ownership::Own)
+        };
+        let own = backups
+            .clone()
+            .filter(|backup| backup.at == wanted || is_own(backup))
+            .map(|backup| backup.at);
         let own_since = self.ensembles().lifetime_start(name);
-        let ranges = exact.ranges.iter().filter(|range| range.from <= wanted && (wanted <= range.until || own_since <= range.from));
+        let ranges = exact.ranges.iter().filter(|range| {
+            range.from <= wanted && (wanted <= range.until || own_since <= range.from)
+        });
         let latest = own.chain(ranges.map(|range| range.until.min(wanted))).max();
-        let assigned = || backups.filter(|backup| backup.ownership == Ownership::Assigned).map(|backup| backup.at).max().map(Moment::Exact);
-        choose_moment(latest, portable, wanted, prefers_exact).or_else(assigned).ok_or_else(|| blocked(BackupBlocker::NothingBefore))
+        let assigned = || {
+            backups
+                .filter(|backup| backup.ownership == Ownership::Assigned)
+                .map(|backup| backup.at)
+                .max()
+                .map(Moment::Exact)
+        };
+        choose_moment(latest, portable, wanted, prefers_exact)
+            .or_else(assigned)
+            .ok_or_else(|| blocked(BackupBlocker::NothingBefore))
     }
 }
 
 /// Chooses between the latest of each kind. `portable` also says whether that backup is partial.
-fn choose_moment(exact: Option<Timestamp>, portable: Option<(Timestamp, bool)>, wanted: Timestamp, prefers_exact: bool) -> Option<Moment> {
+fn choose_moment(
+    exact: Option<Timestamp>,
+    portable: Option<(Timestamp, bool)>,
+    wanted: Timestamp,
+    prefers_exact: bool,
+) -> Option<Moment> {
     let Some((at, is_partial)) = portable else { return exact.map(Moment::Exact) };
     let is_better = |exact: &Timestamp| match (*exact == wanted, at == wanted) {
         (true, true) => prefers_exact,
@@ -115,7 +172,8 @@ fn parse_chosen_path(text: &str) -> Result<ZnodePath> {
     if text.trim().is_empty() {
         return Err(invalid(Field::Path, FieldError::Missing));
     }
-    ZnodePath::parse_input(text).map_err(|error| invalid(Field::Path, FieldError::Znode(ZnodeInputError::Path(error))))
+    ZnodePath::parse_input(text)
+        .map_err(|error| invalid(Field::Path, FieldError::Znode(ZnodeInputError::Path(error))))
 }
 
 #[cfg(test)]
@@ -126,7 +184,11 @@ mod tests {
     fn asked_time_wins_then_the_later_round_then_the_suitable_kind() {
         let at = |minute: i64| Timestamp::from_ms(minute * MINUTE);
         let whole = |at| Portable { at, is_partial: false };
-        assert_eq!(choose_moment(Some(at(10)), Some((at(50), true)), at(100), false), Some(Exact(at(10))), "a partial backup loses");
+        assert_eq!(
+            choose_moment(Some(at(10)), Some((at(50), true)), at(100), false),
+            Some(Exact(at(10))),
+            "a partial backup loses"
+        );
         for (exact, portable, prefers_exact, expected) in [
             (None, None, true, None),
             (None, Some(5), true, Some(whole(at(5)))),
@@ -139,7 +201,12 @@ mod tests {
             (Some(50), Some(10), false, Some(Exact(at(50)))),
         ] {
             assert_eq!(
-                choose_moment(exact.map(at), portable.map(|minute| (at(minute), false)), at(100), prefers_exact),
+                choose_moment(
+                    exact.map(at),
+                    portable.map(|minute| (at(minute), false)),
+                    at(100),
+                    prefers_exact
+                ),
                 expected,
                 "{exact:?} {portable:?}"
             );

@@ -1,4 +1,5 @@
-//! Creates a backup by writing a compressed export to the archive. Old backups are removed only after a new one succeeds.
+//! Creates a backup by writing a compressed export to the archive. Old backups are removed only
+//! after a new one succeeds.
 
 use std::{
     io::{self, Write},
@@ -33,7 +34,12 @@ impl BackupService {
     /// Runs the scheduled backup, unless another replica has claimed it.
     pub async fn back_up_when_due(&self, name: &EnsembleName) -> Result<()> {
         let at = self.clock.now().floor_to_second();
-        let claim = BackupClaim { name: name.clone(), uid: self.status_of(name)?.uid.clone(), slot_ms: self.period_start(name, at), at };
+        let claim = BackupClaim {
+            name: name.clone(),
+            uid: self.status_of(name)?.uid.clone(),
+            slot_ms: self.period_start(name, at),
+            at,
+        };
         if self.claim_backup(&claim).await? { self.create_backup(&claim).await } else { Ok(()) }
     }
 
@@ -49,19 +55,29 @@ impl BackupService {
         if !self.claim_backup(&claim).await? {
             return Err(blocked(BackupBlocker::Running));
         }
-        let intent = AuditIntent::new(cx, AuditAction::BackUp, self.clock.now()).with_ensemble(name);
+        let intent =
+            AuditIntent::new(cx, AuditAction::BackUp, self.clock.now()).with_ensemble(name);
         let audited = self.store.begin_audit(&intent).await;
         if audited.is_err() {
             // A running backup blocks all others until it counts as interrupted.
             let state = BackupState::Failed { reason: "could not write the audit entry".into() };
-            if let Err(error) = self.store.update_backup(&claim, self.clock.now(), &Backup { state, ..Backup::started(at) }).await {
+            if let Err(error) = self
+                .store
+                .update_backup(&claim, self.clock.now(), &Backup { state, ..Backup::started(at) })
+                .await
+            {
                 warn!(ensemble = %name, %error, "could not mark a backup as failed");
             }
         }
         let number = audited?;
         let services = self.clone();
         let backup = Backup::started(at);
-        self.audit().spawn_and_record(cx, number, async move { services.create_backup(&claim).await }, |(), now| AuditOutcome::done(now));
+        self.audit().spawn_and_record(
+            cx,
+            number,
+            async move { services.create_backup(&claim).await },
+            |(), now| AuditOutcome::done(now),
+        );
         Ok(backup)
     }
 
@@ -85,16 +101,27 @@ impl BackupService {
             tokio::time::sleep(Duration::from_secs(1)).await;
         };
         self.write_backup(&claim, export).await?;
-        self.store.backups(name).await?.into_iter().find(|backup| backup.at == claim.at).ok_or_else(|| blocked(BackupBlocker::NoBackup))
+        self.store
+            .backups(name)
+            .await?
+            .into_iter()
+            .find(|backup| backup.at == claim.at)
+            .ok_or_else(|| blocked(BackupBlocker::NoBackup))
     }
 
-    /// Tries to claim a backup. Only one may run per ensemble, to limit the load, and only one may start per second, because that names the
-    /// file.
+    /// Tries to claim a backup. Only one may run per ensemble, to limit the load, and only one may
+    /// start per second, because that names the file.
     async fn claim_backup(&self, claim: &BackupClaim) -> Result<bool> {
-        let conflicts = |backup: &Backup| backup.state == BackupState::Running || backup.at == claim.at;
+        let conflicts =
+            |backup: &Backup| backup.state == BackupState::Running || backup.at == claim.at;
         let backups = self.store.backups(&claim.name).await?;
-        let delay_ms = if backups.first().is_some_and(|last| last.is_over_limit) { RETRY_DELAY_AFTER_LIMIT_MS } else { RETRY_DELAY_MS };
-        Ok(!backups.iter().any(conflicts) && self.store.begin_backup(claim, claim.at.plus_ms(-delay_ms)).await?)
+        let delay_ms = if backups.first().is_some_and(|last| last.is_over_limit) {
+            RETRY_DELAY_AFTER_LIMIT_MS
+        } else {
+            RETRY_DELAY_MS
+        };
+        Ok(!backups.iter().any(conflicts)
+            && self.store.begin_backup(claim, claim.at.plus_ms(-delay_ms)).await?)
     }
 
     async fn create_backup(&self, claim: &BackupClaim) -> Result<()> {
@@ -105,8 +132,18 @@ impl BackupService {
         let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
         let backup = Backup { is_encrypted: self.encrypts_files(), ..Backup::started(claim.at) };
         let key = archive_key(&claim.name, &backup);
-        let mut writer = BackupWriter { services: self, claim, export, encoder, backup, reported_at: Instant::now() };
-        let content = stream::try_unfold(&mut writer, |writer| async { Ok(writer.next().await?.map(|bytes| (bytes, writer))) }).boxed();
+        let mut writer = BackupWriter {
+            services: self,
+            claim,
+            export,
+            encoder,
+            backup,
+            reported_at: Instant::now(),
+        };
+        let content = stream::try_unfold(&mut writer, |writer| async {
+            Ok(writer.next().await?.map(|bytes| (bytes, writer)))
+        })
+        .boxed();
         let result = match self.put_file(&key, content).await {
             Ok(()) => writer.verify().await,
             Err(error) => Err(error),
@@ -116,25 +153,43 @@ impl BackupService {
         if let Some(error) = backup.state.failure_reason() {
             warn!(ensemble = %claim.name, error, "could not create a backup");
         } else {
-            info!(ensemble = %claim.name, znodes = backup.znodes, bytes = backup.bytes, denied = backup.denied, "created a backup");
+            info!(
+                ensemble = %claim.name,
+                znodes = backup.znodes,
+                bytes = backup.bytes,
+                denied = backup.denied,
+                "created a backup"
+            );
             if let Err(error) = self.remove_old_backups(&claim.name).await {
-                warn!(ensemble = %claim.name, error = error.chain(), "could not remove old backups");
+                warn!(
+                    ensemble = %claim.name,
+                    error = error.chain(),
+                    "could not remove old backups"
+                );
             }
         }
         result
     }
 
-    /// Applies the retention policy. If a file cannot be removed, its record stays, so removal is retried after the next backup.
+    /// Applies the retention policy. If a file cannot be removed, its record stays, so removal is
+    /// retried after the next backup.
     async fn remove_old_backups(&self, name: &EnsembleName) -> Result<()> {
         // An incomplete backup must not be mistaken for the last complete one.
         let unchecked = self.check_older_backups(Some(name)).await?;
         let keep = self.load_schedule(name).await?.effective().keep.into();
-        for at in retention::before_drops(&retention::facts(&self.current_backups(name).await?), keep) {
+        for at in
+            retention::before_drops(&retention::facts(&self.current_backups(name).await?), keep)
+        {
             self.store.mark_backup_before_drop(name, at).await?;
         }
         let mut in_use = self.store.requested_backups(name).await?;
         let restores = self.store.restores(name).await?;
-        in_use.extend(restores.iter().filter(|restore| restore.state == BackupState::Running).map(|restore| restore.backup_at));
+        in_use.extend(
+            restores
+                .iter()
+                .filter(|restore| restore.state == BackupState::Running)
+                .map(|restore| restore.backup_at),
+        );
         let backups = self.current_backups(name).await?;
         let expired = retention::expired(&retention::facts(&backups), keep, &unchecked);
         for backup in &backups {
@@ -160,21 +215,32 @@ struct BackupWriter<'a> {
 impl BackupWriter<'_> {
     async fn next(&mut self) -> io::Result<Option<Bytes>> {
         let Some(mut encoder) = self.encoder.take() else { return Ok(None) };
-        let bytes = match self.export.next_backup_batch(self.services).await.map_err(io::Error::other)? {
-            None => {
-                let quotas = self.export.read_quotas(self.services).await.map_err(io::Error::other)?;
-                self.backup.denied += quotas.missing;
-                self.services.store.save_backup_quotas(&self.claim.name, self.claim.at, &quotas.saved).await.map_err(io::Error::other)?;
-                encoder.finish()?
-            }
-            Some(batch) => {
-                batch.records.iter().try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
-                self.backup.znodes += batch.records.len() as u64;
-                self.backup.denied += batch.denied.len() as u64;
-                self.backup.hidden_digests += batch.records.iter().filter(|record| record.has_hidden_digests()).count() as u64;
-                std::mem::take(self.encoder.insert(encoder).get_mut())
-            }
-        };
+        let bytes =
+            match self.export.next_backup_batch(self.services).await.map_err(io::Error::other)? {
+                None => {
+                    let quotas =
+                        self.export.read_quotas(self.services).await.map_err(io::Error::other)?;
+                    self.backup.denied += quotas.missing;
+                    self.services
+                        .store
+                        .save_backup_quotas(&self.claim.name, self.claim.at, &quotas.saved)
+                        .await
+                        .map_err(io::Error::other)?;
+                    encoder.finish()?
+                }
+                Some(batch) => {
+                    batch
+                        .records
+                        .iter()
+                        .try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
+                    self.backup.znodes += batch.records.len() as u64;
+                    self.backup.denied += batch.denied.len() as u64;
+                    self.backup.hidden_digests +=
+                        batch.records.iter().filter(|record| record.has_hidden_digests()).count()
+                            as u64;
+                    std::mem::take(self.encoder.insert(encoder).get_mut())
+                }
+            };
         self.backup.bytes += bytes.len() as u64;
         self.check_limits().inspect_err(|_| self.backup.is_over_limit = true)?;
         self.report_progress().await?;
@@ -184,10 +250,18 @@ impl BackupWriter<'_> {
     fn check_limits(&self) -> io::Result<()> {
         let config = &self.services.config.backup;
         if self.backup.bytes > u64::from(config.max_mib) << 20 {
-            return Err(io::Error::other(format!("it is larger than {} MiB (backup.max_mib)", config.max_mib)));
+            return Err(io::Error::other(format!(
+                "it is larger than {} MiB (backup.max_mib)",
+                config.max_mib
+            )));
         }
-        if self.claim.at.seconds_until(self.services.clock.now()) > i64::from(config.max_minutes) * 60 {
-            return Err(io::Error::other(format!("it took more than {} minutes (backup.max_minutes)", config.max_minutes)));
+        if self.claim.at.seconds_until(self.services.clock.now())
+            > i64::from(config.max_minutes) * 60
+        {
+            return Err(io::Error::other(format!(
+                "it took more than {} minutes (backup.max_minutes)",
+                config.max_minutes
+            )));
         }
         Ok(())
     }
@@ -195,15 +269,26 @@ impl BackupWriter<'_> {
     /// Reads the stored file as a restore would, and removes it if that fails.
     async fn verify(&mut self) -> Result<()> {
         let Err(error) = self.read_back().await else { return Ok(()) };
-        if let Err(error) = self.services.backups().archive()?.remove(&archive_key(&self.claim.name, &self.backup)).await {
+        if let Err(error) = self
+            .services
+            .backups()
+            .archive()?
+            .remove(&archive_key(&self.claim.name, &self.backup))
+            .await
+        {
             warn!(ensemble = %self.claim.name, %error, "could not remove an unreadable backup");
         }
         Err(Error::internal("could not read the backup back").with_source(error))
     }
 
     async fn read_back(&mut self) -> io::Result<()> {
-        let mut file =
-            RecordReader::new(self.services.backups().backup_content(&self.claim.name, &self.backup).await.map_err(io::Error::other)?);
+        let mut file = RecordReader::new(
+            self.services
+                .backups()
+                .backup_content(&self.claim.name, &self.backup)
+                .await
+                .map_err(io::Error::other)?,
+        );
         let mut znodes = 0;
         while let Some(records) = file.next().await? {
             znodes += records.len() as u64;
@@ -219,7 +304,11 @@ impl BackupWriter<'_> {
     async fn report_progress(&mut self) -> io::Result<()> {
         if self.reported_at.elapsed() > PROGRESS_INTERVAL {
             // A brief database outage doesn't abort the backup.
-            let is_running = self.services.store.update_backup(self.claim, self.services.clock.now(), &self.backup).await;
+            let is_running = self
+                .services
+                .store
+                .update_backup(self.claim, self.services.clock.now(), &self.backup)
+                .await;
             if is_running.ok_or_warn("could not record the progress of a backup") == Some(false) {
                 return Err(io::Error::other("it was marked as interrupted"));
             }

@@ -1,4 +1,5 @@
-//! Writes and opens portable files in the archive. With a key, they are encrypted like exact backups.
+//! Writes and opens portable files in the archive. With a key, they are encrypted like exact
+//! backups.
 
 use std::{
     io::{self, Write},
@@ -26,18 +27,26 @@ impl BackupService {
     /// Reads the keys anew, so that they rotate without a restart.
     pub(super) async fn current_keys(&self) -> Result<Keys> {
         let config = self.config.backup.exact.clone();
-        spawn_blocking(move || read_keys(&config)).await.map_err(|error| Error::internal("could not read the keys").with_source(error))?
+        spawn_blocking(move || read_keys(&config))
+            .await
+            .map_err(|error| Error::internal("could not read the keys").with_source(error))?
     }
 
     /// Stores a file. Stores nothing if a configured key can't be read.
     pub(super) async fn put_file(&self, key: &str, content: Content<'_>) -> Result<()> {
-        let failed = |error: io::Error| Error::internal("could not write the backup").with_source(error);
+        let failed =
+            |error: io::Error| Error::internal("could not write the backup").with_source(error);
         let keys = self.current_keys().await?;
         self.archive()?.put(key, encrypt(content, &keys).map_err(failed)?).await.map_err(failed)
     }
 
-    /// Returns a file's plain content. The caller says whether it is encrypted, so that a plain file can't be put in its place.
-    pub(super) async fn open_file(&self, key: &str, is_encrypted: bool) -> Result<Content<'static>> {
+    /// Returns a file's plain content. The caller says whether it is encrypted, so that a plain
+    /// file can't be put in its place.
+    pub(super) async fn open_file(
+        &self,
+        key: &str,
+        is_encrypted: bool,
+    ) -> Result<Content<'static>> {
         let content = self.archive()?.get(key).await.map_err(unreadable)?;
         if !is_encrypted {
             return Ok(content);
@@ -57,7 +66,9 @@ fn encrypt<'a>(content: Content<'a>, keys: &Keys) -> io::Result<Content<'a>> {
     let encryptor = Encryptor::new(Vec::new(), keys)?;
     let chunks = stream::try_unfold(Some((content, encryptor)), |state| async move {
         let Some((mut content, mut encryptor)) = state else { return Ok(None) };
-        let Some(plain) = content.try_next().await? else { return Ok(Some((Bytes::from(encryptor.finish()?), None))) };
+        let Some(plain) = content.try_next().await? else {
+            return Ok(Some((Bytes::from(encryptor.finish()?), None)));
+        };
         encryptor.write_all(&plain)?;
         Ok(Some((Bytes::from(mem::take(encryptor.get_mut())), Some((content, encryptor)))))
     });

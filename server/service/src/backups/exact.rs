@@ -1,6 +1,7 @@
 //! Lists and downloads exact backups, and tells which are due.
 //!
-//! Their files hold every znode whatever its ACL, so only the ensemble's administrators may download or restore them.
+//! Their files hold every znode whatever its ACL, so only the ensemble's administrators may
+//! download or restore them.
 //!
 //! # Invariants
 //!
@@ -99,22 +100,37 @@ impl Default for ExactCache {
 /// Reads the configured secrets.
 pub fn read_keys(config: &ExactBackupConfig) -> Result<Keys> {
     let failed = || Error::internal("could not read `backup.exact.key`");
-    let Some(text) = config.read_key().map_err(|error| failed().with_source(error))? else { return Ok(Keys::default()) };
-    Keys::parse(text.expose_secret()).map_err(|problem| failed().with_source(format!("it {problem}")))
+    let Some(text) = config.read_key().map_err(|error| failed().with_source(error))? else {
+        return Ok(Keys::default());
+    };
+    Keys::parse(text.expose_secret())
+        .map_err(|problem| failed().with_source(format!("it {problem}")))
 }
 
 impl BackupService {
-    /// Lists an ensemble's exact backups, and what its logs cover. Cluster administrators also get those of deleted ensembles.
-    pub async fn get_exact_backups(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ExactBackups> {
+    /// Lists an ensemble's exact backups, and what its logs cover. Cluster administrators also get
+    /// those of deleted ensembles.
+    pub async fn get_exact_backups(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<ExactBackups> {
         cx.authorize(Verb::View, name)?;
         let rights = cx.rights();
         let backups = self.visible_exact_backups(&rights, name).await?;
         let is_on = self.has_exact_backups(name) && self.status_of(name).is_ok();
         let lacks_permission = is_on && self.lacks_exec(name);
-        let can_upload =
-            self.backups.archive.is_some() && self.status_of(name).is_ok() && !is_temporary(name) && rights.may(Verb::Admin, name);
+        let can_upload = self.backups.archive.is_some()
+            && self.status_of(name).is_ok()
+            && !is_temporary(name)
+            && rights.may(Verb::Admin, name);
         if backups.is_empty() {
-            return Ok(ExactBackups { is_on, lacks_permission, can_upload, ..ExactBackups::default() });
+            return Ok(ExactBackups {
+                is_on,
+                lacks_permission,
+                can_upload,
+                ..ExactBackups::default()
+            });
         }
         let mut chains = self.store.log_chains(name).await?;
         for chain in &mut chains {
@@ -126,37 +142,59 @@ impl BackupService {
     }
 
     /// Opens the file of the exact backup taken at `at`, or of the newest one, as it is stored.
-    pub async fn download_exact_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<Download> {
+    pub async fn download_exact_backup(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        at: &str,
+    ) -> Result<Download> {
         cx.authorize(Verb::Admin, name)?;
         let at = parse_time("at", at)?.map(Timestamp::from);
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
-        let backup = backups.iter().find(|backup| backup.is_done() && at.is_none_or(|at| at == backup.at));
+        let backup =
+            backups.iter().find(|backup| backup.is_done() && at.is_none_or(|at| at == backup.at));
         let backup = backup.ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
         self.audit_backup_read(cx, name, json!({ "backup": backup.at.rfc3339() })).await?;
         let content = self.archive()?.get(&backup_key(name, backup)).await.map_err(unreadable)?;
-        Ok(Download { name: format!("{}-{}", name.name, file_name(backup.at, backup.is_encrypted)), bytes: Some(backup.bytes), content })
+        Ok(Download {
+            name: format!("{}-{}", name.name, file_name(backup.at, backup.is_encrypted)),
+            bytes: Some(backup.bytes),
+            content,
+        })
     }
 
-    /// Returns the serving ensembles that have no exact backup for the current period, or whose log shipping needs a new one.
+    /// Returns the serving ensembles that have no exact backup for the current period, or whose log
+    /// shipping needs a new one.
     pub fn due_exact_backups(&self) -> Vec<EnsembleName> {
         if !self.may_have_exact_backups() {
             return Vec::new();
         }
-        let serving = self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
+        let serving =
+            self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
         let is_due = |name: &EnsembleName, uid: &Uid| {
-            let is_shipping = self.newest_exact_backup(uid).is_some_and(|(_, shipped)| shipped.is_some());
+            let is_shipping =
+                self.newest_exact_backup(uid).is_some_and(|(_, shipped)| shipped.is_some());
             let kinds = self.coverage(name).kinds();
             kinds.exact && (self.lacks_scheduled_backup(name, uid) || kinds.logs && !is_shipping)
         };
-        serving.filter(|status| is_due(&status.name, &status.uid)).map(|status| status.name.clone()).collect()
+        serving
+            .filter(|status| is_due(&status.name, &status.uid))
+            .map(|status| status.name.clone())
+            .collect()
     }
 
-    /// Returns the state of each ensemble that should have exact backups, also while a lost permission prevents them.
+    /// Returns the state of each ensemble that should have exact backups, also while a lost
+    /// permission prevents them.
     pub fn last_exact_backups(&self) -> Vec<LastExactBackup> {
         if !self.may_have_exact_backups() {
             return Vec::new();
         }
-        self.state.statuses.statuses().iter().filter_map(|status| self.last_exact_backup(&status.name, &status.uid)).collect()
+        self.state
+            .statuses
+            .statuses()
+            .iter()
+            .filter_map(|status| self.last_exact_backup(&status.name, &status.uid))
+            .collect()
     }
 
     fn last_exact_backup(&self, name: &EnsembleName, uid: &Uid) -> Option<LastExactBackup> {
@@ -179,20 +217,43 @@ impl BackupService {
     pub(super) async fn refresh_exact_backups(&self) -> Result<()> {
         if self.may_have_exact_backups() {
             let newest = self.store.newest_exact_backups().await?;
-            self.backups.cache.exact.newest.send_replace(newest.into_iter().map(|(uid, at, shipped)| (uid, (at, shipped))).collect());
-            self.backups.cache.exact.proven.send_replace(self.store.last_proven_rehearsals().await?.into_iter().collect());
+            self.backups.cache.exact.newest.send_replace(
+                newest.into_iter().map(|(uid, at, shipped)| (uid, (at, shipped))).collect(),
+            );
+            self.backups
+                .cache
+                .exact
+                .proven
+                .send_replace(self.store.last_proven_rehearsals().await?.into_iter().collect());
         }
         Ok(())
     }
 
     /// Records that someone gets znodes regardless of their ACLs.
-    pub(super) async fn audit_backup_read(&self, cx: &RequestContext, name: &EnsembleName, details: Value) -> Result<()> {
-        self.store.record_audit(&self.backup_read_intent(cx, name, details), &AuditOutcome::done(self.clock.now())).await?;
+    pub(super) async fn audit_backup_read(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        details: Value,
+    ) -> Result<()> {
+        self.store
+            .record_audit(
+                &self.backup_read_intent(cx, name, details),
+                &AuditOutcome::done(self.clock.now()),
+            )
+            .await?;
         Ok(())
     }
 
-    pub(crate) fn backup_read_intent(&self, cx: &RequestContext, name: &EnsembleName, details: Value) -> AuditIntent {
-        AuditIntent::new(cx, AuditAction::DownloadBackup, self.clock.now()).with_ensemble(name).with_change(None, Some(details))
+    pub(crate) fn backup_read_intent(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        details: Value,
+    ) -> AuditIntent {
+        AuditIntent::new(cx, AuditAction::DownloadBackup, self.clock.now())
+            .with_ensemble(name)
+            .with_change(None, Some(details))
     }
 
     pub(super) fn newest_exact_backup(&self, uid: &Uid) -> Option<(Timestamp, Option<Timestamp>)> {
@@ -200,7 +261,8 @@ impl BackupService {
     }
 
     fn lacks_scheduled_backup(&self, name: &EnsembleName, uid: &Uid) -> bool {
-        self.newest_exact_backup(uid).is_none_or(|(at, _)| at.ms() < self.period_start(name, self.clock.now()))
+        self.newest_exact_backup(uid)
+            .is_none_or(|(at, _)| at.ms() < self.period_start(name, self.clock.now()))
     }
 
     pub(super) fn has_exact_backups(&self, name: &EnsembleName) -> bool {
@@ -220,19 +282,29 @@ impl BackupService {
         !self.config.backup.exact.ensembles.is_empty() || self.has_any_mode()
     }
 
-    pub(super) async fn visible_exact_backups(&self, rights: &Rights, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
+    pub(super) async fn visible_exact_backups(
+        &self,
+        rights: &Rights,
+        name: &EnsembleName,
+    ) -> Result<Vec<ExactBackup>> {
         let mut backups = self.store.exact_backups(name).await?;
         for backup in &mut backups {
             backup.ownership = self.ownership(name, backup);
         }
-        backups.retain(|backup| may_see_deleted(rights, name) || backup.ownership != Ownership::Earlier);
+        backups.retain(|backup| {
+            may_see_deleted(rights, name) || backup.ownership != Ownership::Earlier
+        });
         Ok(backups)
     }
 
     fn ownership(&self, name: &EnsembleName, backup: &ExactBackup) -> Ownership {
         if self.is_exact_backup_of_current(name, backup) {
             Ownership::Own
-        } else if backup.assigned_uid.as_ref().is_some_and(|uid| self.ensembles().belongs_to_current(name, Some(uid), backup.at)) {
+        } else if backup
+            .assigned_uid
+            .as_ref()
+            .is_some_and(|uid| self.ensembles().belongs_to_current(name, Some(uid), backup.at))
+        {
             Ownership::Assigned
         } else {
             Ownership::Earlier
@@ -250,19 +322,30 @@ impl BackupService {
         self.ensembles().belongs_to_current(name, Some(&backup.ensemble_uid), backup.at)
     }
 
-    pub(crate) fn exact_restore_targets(&self, rights: &Rights, source: &EnsembleName) -> Vec<EnsembleName> {
+    pub(crate) fn exact_restore_targets(
+        &self,
+        rights: &Rights,
+        source: &EnsembleName,
+    ) -> Vec<EnsembleName> {
         let mut statuses = self.state.statuses.statuses();
-        statuses.retain(|status| status.name == *source || status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY));
+        statuses.retain(|status| {
+            status.name == *source
+                || status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY)
+        });
         statuses.retain(|status| status.is_native() && rights.may(Verb::Admin, &status.name));
-        let mut names: Vec<EnsembleName> = statuses.iter().map(|status| status.name.clone()).collect();
-        names.sort_by_cached_key(|name| (name != source, name.namespace != source.namespace, name.clone()));
+        let mut names: Vec<EnsembleName> =
+            statuses.iter().map(|status| status.name.clone()).collect();
+        names.sort_by_cached_key(|name| {
+            (name != source, name.namespace != source.namespace, name.clone())
+        });
         names.truncate(MAX_OFFERED_TARGETS);
         names
     }
 
     /// Returns the storage and the keys for the files.
     async fn exact_store(&self) -> Result<(Arc<dyn Archive>, Keys)> {
-        let archive = self.backups.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?;
+        let archive =
+            self.backups.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?;
         Ok((archive, self.current_keys().await?))
     }
 }

@@ -24,13 +24,19 @@ pub struct RecordReader {
 
 impl RecordReader {
     pub fn new(content: Content<'static>) -> Self {
-        Self { content: Some(content), compressed: Bytes::new(), decoder: GzDecoder::new(Vec::new()) }
+        Self {
+            content: Some(content),
+            compressed: Bytes::new(),
+            decoder: GzDecoder::new(Vec::new()),
+        }
     }
 
     /// Returns the next batch, or `None` at the end. A batch is empty in the middle of a long line.
     pub async fn next(&mut self) -> io::Result<Option<Vec<Record>>> {
         let damaged = || io::Error::other("it is damaged");
-        let Some(content) = &mut self.content else { return if self.decoder.get_ref().is_empty() { Ok(None) } else { Err(damaged()) } };
+        let Some(content) = &mut self.content else {
+            return if self.decoder.get_ref().is_empty() { Ok(None) } else { Err(damaged()) };
+        };
         // The buffer holds at most an unfinished line, which needs no second scan.
         let unfinished = self.decoder.get_ref().len();
         let target_len = unfinished + BATCH_BYTES;
@@ -62,7 +68,11 @@ impl RecordReader {
 }
 
 pub fn unreadable(error: io::Error) -> Error {
-    Error::new(AppError::BackupBlocked { blocker: BackupBlocker::Unreadable }, "could not read the backup's file").with_source(error)
+    Error::new(
+        AppError::BackupBlocked { blocker: BackupBlocker::Unreadable },
+        "could not read the backup's file",
+    )
+    .with_source(error)
 }
 
 #[cfg(test)]
@@ -74,7 +84,8 @@ mod tests {
     use super::*;
 
     async fn read(file: &[u8], chunk_size: usize) -> io::Result<Vec<Record>> {
-        let chunks: Vec<_> = file.chunks(chunk_size).map(|chunk| Ok(Bytes::copy_from_slice(chunk))).collect();
+        let chunks: Vec<_> =
+            file.chunks(chunk_size).map(|chunk| Ok(Bytes::copy_from_slice(chunk))).collect();
         let mut reader = RecordReader::new(stream::iter(chunks).boxed());
         let mut all = Vec::new();
         while let Some(chunk) = reader.next().await? {
@@ -85,7 +96,14 @@ mod tests {
 
     #[tokio::test]
     async fn reader_accepts_any_chunking_but_not_corruption() {
-        let record = |data: Vec<u8>| Record::new(ZnodePath::parse("/\"ü").unwrap(), data, Some(true), vec!["ip:::1:r".parse().unwrap()]);
+        let record = |data: Vec<u8>| {
+            Record::new(
+                ZnodePath::parse("/\"ü").unwrap(),
+                data,
+                Some(true),
+                vec!["ip:::1:r".parse().unwrap()],
+            )
+        };
         let records = [Vec::new(), vec![0xff; 600_000], b"two\nlines".to_vec()].map(record);
         let mut file = GzEncoder::new(Vec::new(), Compression::fast());
         file.write_all(records.iter().map(Record::to_line).collect::<String>().as_bytes()).unwrap();

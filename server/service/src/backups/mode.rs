@@ -23,7 +23,11 @@ use super::{BackupService, blocked};
 use crate::{access::validate::not_offered, operations::validate_optional_reason};
 
 impl BackupService {
-    pub async fn get_backup_coverage(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Coverage> {
+    pub async fn get_backup_coverage(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Coverage> {
         cx.authorize(Verb::View, name)?;
         self.status_of(name)?;
         self.refresh_modes().await?;
@@ -31,7 +35,12 @@ impl BackupService {
     }
 
     /// Returns what [`Self::save_backup_mode`] would lead to.
-    pub async fn plan_backup_mode(&self, cx: &RequestContext, name: &EnsembleName, mode: &str) -> Result<Coverage> {
+    pub async fn plan_backup_mode(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        mode: &str,
+    ) -> Result<Coverage> {
         cx.authorize(Verb::Admin, name)?;
         let key = mode.trim();
         let own = BackupMode::parse_own(key).map_err(|_| not_offered(Field::Mode, key))?;
@@ -45,13 +54,22 @@ impl BackupService {
         Ok(Coverage { own, ..current })
     }
 
-    /// Sets an ensemble's own mode. Stored backups stay if that turns backups off. The reason may be empty.
-    pub async fn save_backup_mode(&self, cx: &RequestContext, name: &EnsembleName, mode: &str, reason: &str) -> Result<Coverage> {
+    /// Sets an ensemble's own mode. Stored backups stay if that turns backups off. The reason may
+    /// be empty.
+    pub async fn save_backup_mode(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        mode: &str,
+        reason: &str,
+    ) -> Result<Coverage> {
         let planned = self.plan_backup_mode(cx, name, mode).await?;
         let reason = validate_optional_reason(reason)?;
         let before = self.backups.cache.modes.borrow().ensembles.get(name).copied();
         if before != planned.own {
-            let audit_state = |mode: Option<BackupMode>| Some(json!({ "mode": mode.map_or(BackupMode::INHERITED, BackupMode::key) }));
+            let audit_state = |mode: Option<BackupMode>| {
+                Some(json!({ "mode": mode.map_or(BackupMode::INHERITED, BackupMode::key) }))
+            };
             let intent = AuditIntent::new(cx, AuditAction::SetBackupMode, self.clock.now())
                 .with_ensemble(name)
                 .with_reason(reason)
@@ -78,9 +96,16 @@ impl BackupService {
         let covers = |scopes: &[Scope]| scopes.iter().any(|scope| scope.covers(name));
         let exact = covers(&config.exact.ensembles) && name.has_pods();
         let is_fixed = !covers(&config.allow_modes);
-        let modes = if is_fixed { Arc::default() } else { self.backups.cache.modes.borrow().clone() };
-        let scopes = if modes.policies.is_empty() { Vec::new() } else { enclosing_scopes(&Scope::Ensemble(name.clone())) };
-        let policies = scopes.into_iter().filter_map(|scope| modes.policies.get(&scope).map(|mode| (scope, *mode)));
+        let modes =
+            if is_fixed { Arc::default() } else { self.backups.cache.modes.borrow().clone() };
+        let scopes = if modes.policies.is_empty() {
+            Vec::new()
+        } else {
+            enclosing_scopes(&Scope::Ensemble(name.clone()))
+        };
+        let policies = scopes
+            .into_iter()
+            .filter_map(|scope| modes.policies.get(&scope).map(|mode| (scope, *mode)));
         Coverage {
             has_storage: true,
             configured: BackupKinds {

@@ -1,6 +1,7 @@
 //! Saves the znodes of a member whose data differs, before it is replaced.
 //!
-//! The file has the format of a backup, but isn't listed as one: a restore of the newest backup must not bring that data back.
+//! The file has the format of a backup, but isn't listed as one: a restore of the newest backup
+//! must not bring that data back.
 
 use std::io::{self, Write};
 
@@ -14,20 +15,48 @@ use super::{BackupService, file::RecordReader, key_suffix};
 use crate::{Services, znodes::Export};
 
 impl BackupService {
-    /// Exports the member in `pod`, reads the file back, and returns its key. Fails if an ACL hides any znode.
-    pub async fn export_member(&self, name: &EnsembleName, pod: &str, operation: &OperationId) -> Result<String> {
-        let session =
-            self.znodes().member_session(name, pod).await.map_err(|error| Error::internal("could not connect").with_source(error))?;
-        let key = format!("{name}/replaced/{pod}-{operation}.jsonl.gz{}", key_suffix(self.encrypts_files()));
+    /// Exports the member in `pod`, reads the file back, and returns its key. Fails if an ACL hides
+    /// any znode.
+    pub async fn export_member(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        operation: &OperationId,
+    ) -> Result<String> {
+        let session = self
+            .znodes()
+            .member_session(name, pod)
+            .await
+            .map_err(|error| Error::internal("could not connect").with_source(error))?;
+        let key = format!(
+            "{name}/replaced/{pod}-{operation}.jsonl.gz{}",
+            key_suffix(self.encrypts_files())
+        );
         let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
-        let mut writer = MemberWriter { services: self, export: Export::of_member(name.clone(), session), encoder, znodes: 0, bytes: 0 };
-        let content = stream::try_unfold(&mut writer, |writer| async { Ok(writer.next().await?.map(|bytes| (bytes, writer))) }).boxed();
+        let mut writer = MemberWriter {
+            services: self,
+            export: Export::of_member(name.clone(), session),
+            encoder,
+            znodes: 0,
+            bytes: 0,
+        };
+        let content = stream::try_unfold(&mut writer, |writer| async {
+            Ok(writer.next().await?.map(|bytes| (bytes, writer)))
+        })
+        .boxed();
         self.put_file(&key, content).await?;
         let failed = || Error::internal("could not read the file back");
-        let content = self.open_file(&key, self.encrypts_files()).await.map_err(|error| failed().with_source(error))?;
-        let znodes = count_records(RecordReader::new(content)).await.map_err(|error| failed().with_source(error))?;
+        let content = self
+            .open_file(&key, self.encrypts_files())
+            .await
+            .map_err(|error| failed().with_source(error))?;
+        let znodes = count_records(RecordReader::new(content))
+            .await
+            .map_err(|error| failed().with_source(error))?;
         if znodes != writer.znodes {
-            return Err(failed().with_source(format!("it has {znodes} of {} znodes", writer.znodes)));
+            return Err(
+                failed().with_source(format!("it has {znodes} of {} znodes", writer.znodes))
+            );
         }
         Ok(key)
     }
@@ -53,19 +82,29 @@ struct MemberWriter<'a> {
 impl MemberWriter<'_> {
     async fn next(&mut self) -> io::Result<Option<Bytes>> {
         let Some(mut encoder) = self.encoder.take() else { return Ok(None) };
-        let bytes = match self.export.next_backup_batch(self.services).await.map_err(io::Error::other)? {
-            None => encoder.finish()?,
-            Some(batch) if !batch.denied.is_empty() => return Err(io::Error::other("an ACL hides znodes from Menagerie's credentials")),
-            Some(batch) => {
-                batch.records.iter().try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
-                self.znodes += batch.records.len();
-                std::mem::take(self.encoder.insert(encoder).get_mut())
-            }
-        };
+        let bytes =
+            match self.export.next_backup_batch(self.services).await.map_err(io::Error::other)? {
+                None => encoder.finish()?,
+                Some(batch) if !batch.denied.is_empty() => {
+                    return Err(io::Error::other(
+                        "an ACL hides znodes from Menagerie's credentials",
+                    ));
+                }
+                Some(batch) => {
+                    batch
+                        .records
+                        .iter()
+                        .try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
+                    self.znodes += batch.records.len();
+                    std::mem::take(self.encoder.insert(encoder).get_mut())
+                }
+            };
         self.bytes += bytes.len() as u64;
         let max_mib = self.services.config.backup.max_mib;
         if self.bytes > u64::from(max_mib) << 20 {
-            return Err(io::Error::other(format!("it is larger than {max_mib} MiB (backup.max_mib)")));
+            return Err(io::Error::other(format!(
+                "it is larger than {max_mib} MiB (backup.max_mib)"
+            )));
         }
         Ok(Some(bytes.into()))
     }

@@ -1,4 +1,5 @@
-//! Restores a backup. The target must be empty, so that a restore destroys no data and can be rehearsed at any time.
+//! Restores a backup. The target must be empty, so that a restore destroys no data and can be
+//! rehearsed at any time.
 //!
 //! # Invariants
 //!
@@ -33,9 +34,13 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::{BackupService, blocked, state_after};
-use crate::{audit::audited::Change, operations::validate_reason, requests::direct_change::Handling, znodes::parse_substitute_acl};
+use crate::{
+    audit::audited::Change, operations::validate_reason, requests::direct_change::Handling,
+    znodes::parse_substitute_acl,
+};
 
-/// The number of candidate targets at which the page tests authentication, each within `SIGN_IN_TIMEOUT`.
+/// The number of candidate targets at which the page tests authentication, each within
+/// `SIGN_IN_TIMEOUT`.
 const MAX_TRIED_TARGETS: usize = 16;
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -48,24 +53,40 @@ pub(crate) struct CheckedRestore {
 }
 
 impl BackupService {
-    /// Lists the latest restores of an ensemble's backups, omitting targets that are hidden from the caller.
-    pub async fn list_restores(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<Restore>> {
+    /// Lists the latest restores of an ensemble's backups, omitting targets that are hidden from
+    /// the caller.
+    pub async fn list_restores(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Vec<Restore>> {
         cx.authorize(Verb::View, name)?;
         let rights = cx.rights();
         let since = self.ensembles().visible_since(&rights, name);
-        let is_visible = |restore: &Restore| rights.may(Verb::View, &restore.into) && restore.backup_at >= since;
+        let is_visible =
+            |restore: &Restore| rights.may(Verb::View, &restore.into) && restore.backup_at >= since;
         Ok(self.store.restores(name).await?.into_iter().filter(is_visible).collect())
     }
 
-    /// Starts a restore, or files a request if the target's policies ask for one. Repeating a failed restore resumes it.
-    pub async fn restore_backup(&self, cx: &RequestContext, name: &EnsembleName, form: &RestoreForm) -> Result<Submitted<Restore>> {
+    /// Starts a restore, or files a request if the target's policies ask for one. Repeating a
+    /// failed restore resumes it.
+    pub async fn restore_backup(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &RestoreForm,
+    ) -> Result<Submitted<Restore>> {
         cx.authorize(Verb::Admin, name)?;
         let backup = self.find_backup(cx, name, &form.at).await?;
-        if form.at.is_empty() && Backup::last_before_emptied(&self.visible_backups(cx, name).await?).is_some() {
+        if form.at.is_empty()
+            && Backup::last_before_emptied(&self.visible_backups(cx, name).await?).is_some()
+        {
             return Err(blocked(BackupBlocker::NewestIsEmpty));
         }
         let backup_at = backup.at;
-        let Ok(Scope::Ensemble(target)) = form.into.trim().parse() else { return Err(blocked(BackupBlocker::NoTarget)) };
+        let Ok(Scope::Ensemble(target)) = form.into.trim().parse() else {
+            return Err(blocked(BackupBlocker::NoTarget));
+        };
         cx.authorize(Verb::Admin, &target)?;
         let reason = validate_reason(&form.reason)?;
         let substitute = parse_substitute_acl(&form.acl)?;
@@ -74,20 +95,35 @@ impl BackupService {
         }
         let restore = self.check_restore(cx, name, backup, target.clone()).await?;
         let decision = self.requests().restore_decision(&target).await?;
-        let change =
-            Change { action: AuditAction::RestoreBackup, reason, ensemble: Some(&target), details: audit_details(name, backup_at) };
+        let change = Change {
+            action: AuditAction::RestoreBackup,
+            reason,
+            ensemble: Some(&target),
+            details: audit_details(name, backup_at),
+        };
         match self.requests().admit_change(cx, &change, decision.as_ref()).await? {
-            Handling::Run => self.start_restore(cx, name, restore, substitute, reason).await.map(Submitted::Started),
+            Handling::Run => self
+                .start_restore(cx, name, restore, substitute, reason)
+                .await
+                .map(Submitted::Started),
             Handling::Request => {
                 let effect = Effect::Restore { source: name.clone(), backup_at };
                 self.requests()
-                    .request_effect(cx, &target, effect, decision.as_ref(), reason, Some(self.requests().encode_payload(&substitute)?))
+                    .request_effect(
+                        cx,
+                        &target,
+                        effect,
+                        decision.as_ref(),
+                        reason,
+                        Some(self.requests().encode_payload(&substitute)?),
+                    )
                     .await
             }
         }
     }
 
-    /// Adds the substitute ACL to `preview`, and the backup's size if the caller can see its ensemble.
+    /// Adds the substitute ACL to `preview`, and the backup's size if the caller can see its
+    /// ensemble.
     pub(crate) async fn preview_restore(
         &self,
         cx: &RequestContext,
@@ -98,9 +134,11 @@ impl BackupService {
     ) -> Result<DirectPreview> {
         if cx.rights().may(Verb::View, source) {
             let backups = self.visible_backups(cx, source).await?;
-            preview.backup_znodes = backups.iter().find(|backup| backup.at == backup_at).map(|backup| backup.znodes);
+            preview.backup_znodes =
+                backups.iter().find(|backup| backup.at == backup_at).map(|backup| backup.znodes);
         }
-        preview.substitute_acl = substitute.into_iter().map(|entry| entry.masked().to_string()).collect();
+        preview.substitute_acl =
+            substitute.into_iter().map(|entry| entry.masked().to_string()).collect();
         Ok(preview)
     }
 
@@ -113,12 +151,16 @@ impl BackupService {
         target: &EnsembleName,
     ) -> Result<CheckedRestore> {
         let backup = self.find_backup(cx, source, &backup_at.rfc3339()).await?;
-        self.check_restore(cx, source, backup, target.clone()).await.map_err(|error| match error.kind {
-            // The target is known to exist, so the request can wait for it.
-            AppError::BackupBlocked { blocker: BackupBlocker::NoTarget } => {
-                Error::new(AppError::EnsembleUnreachable { name: target.clone() }, "could not start a restore").with_source(error)
+        self.check_restore(cx, source, backup, target.clone()).await.map_err(|error| {
+            match error.kind {
+                // The target is known to exist, so the request can wait for it.
+                AppError::BackupBlocked { blocker: BackupBlocker::NoTarget } => Error::new(
+                    AppError::EnsembleUnreachable { name: target.clone() },
+                    "could not start a restore",
+                )
+                .with_source(error),
+                _ => error,
             }
-            _ => error,
         })
     }
 
@@ -130,14 +172,21 @@ impl BackupService {
         target: EnsembleName,
     ) -> Result<CheckedRestore> {
         let is_empty = self.znodes().is_empty(cx, &target).await.map_err(|error| {
-            blocked(if requires_sign_in(&error) { BackupBlocker::NeedsCredential } else { BackupBlocker::NoTarget }).with_source(error)
+            blocked(if requires_sign_in(&error) {
+                BackupBlocker::NeedsCredential
+            } else {
+                BackupBlocker::NoTarget
+            })
+            .with_source(error)
         })?;
         if self.store.is_restoring_into(&target).await? {
             return Err(blocked(BackupBlocker::Running));
         }
         let mut earlier = self.store.restores(name).await?;
         earlier.retain(|earlier| earlier.into == target);
-        let is_continued = |earlier: &Restore| !is_empty && is_unfinished(earlier) && earlier.backup_at == backup.at;
+        let is_continued = |earlier: &Restore| {
+            !is_empty && is_unfinished(earlier) && earlier.backup_at == backup.at
+        };
         let attempts: Vec<Restore> = earlier.into_iter().take_while(is_continued).collect();
         if !is_empty && self.resumable_targets(&attempts).await?.is_empty() {
             return Err(blocked(BackupBlocker::NotEmpty));
@@ -145,7 +194,8 @@ impl BackupService {
         Ok(CheckedRestore { backup, target, attempts })
     }
 
-    /// Starts a restore that the policies have admitted. A freeze that begins later doesn't stop it.
+    /// Starts a restore that the policies have admitted. A freeze that begins later doesn't stop
+    /// it.
     pub(crate) async fn start_restore(
         &self,
         cx: &RequestContext,
@@ -157,8 +207,10 @@ impl BackupService {
         let CheckedRestore { backup, target, .. } = &checked;
         let at = self.clock.now();
         let details = audit_details(name, backup.at);
-        let intent =
-            AuditIntent::new(cx, AuditAction::RestoreBackup, at).with_ensemble(target).with_reason(reason).with_change(None, Some(details));
+        let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at)
+            .with_ensemble(target)
+            .with_reason(reason)
+            .with_change(None, Some(details));
         let number = self.store.begin_audit(&intent).await?;
         let initial = Restore {
             number,
@@ -176,7 +228,9 @@ impl BackupService {
         };
         if !self.store.begin_restore(name, &initial).await? {
             let refusal = blocked(BackupBlocker::Running);
-            self.store.complete_audit(number, &AuditOutcome::failed(at, refusal.kind.key())).await?;
+            self.store
+                .complete_audit(number, &AuditOutcome::failed(at, refusal.kind.key()))
+                .await?;
             return Err(refusal);
         }
         let services = self.clone();
@@ -185,19 +239,34 @@ impl BackupService {
         let reason = reason.to_owned();
         let mut restore = initial.clone();
         let task = async move {
-            let result = passes::run(&services, &actor, &name, &reason, &substitute, &checked, &mut restore).await;
-            services.store.save_restore(&Restore { state: state_after(&result), at: services.clock.now(), ..restore }).await?;
+            let result =
+                passes::run(&services, &actor, &name, &reason, &substitute, &checked, &mut restore)
+                    .await;
+            services
+                .store
+                .save_restore(&Restore {
+                    state: state_after(&result),
+                    at: services.clock.now(),
+                    ..restore
+                })
+                .await?;
             result
         };
         self.audit().spawn_and_record(cx, number, task, |(), now| AuditOutcome::done(now));
         Ok(initial)
     }
 
-    /// Returns the targets of the restores that can resume. Such a restore failed, was the last to write to its target, and the target
-    /// hasn't been recreated since.
-    async fn resumable_targets<'a>(&self, restores: &'a [Restore]) -> Result<Vec<&'a EnsembleName>> {
-        let targets: Vec<String> =
-            restores.iter().filter(|restore| is_unfinished(restore)).map(|restore| restore.into.to_string()).collect();
+    /// Returns the targets of the restores that can resume. Such a restore failed, was the last to
+    /// write to its target, and the target hasn't been recreated since.
+    async fn resumable_targets<'a>(
+        &self,
+        restores: &'a [Restore],
+    ) -> Result<Vec<&'a EnsembleName>> {
+        let targets: Vec<String> = restores
+            .iter()
+            .filter(|restore| is_unfinished(restore))
+            .map(|restore| restore.into.to_string())
+            .collect();
         if targets.is_empty() {
             return Ok(Vec::new());
         }
@@ -205,30 +274,52 @@ impl BackupService {
         let is_resumable = |restore: &&Restore| {
             is_unfinished(restore)
                 && last.contains(&restore.number)
-                && self.ensembles().belongs_to_current(&restore.into, restore.target_uid.as_ref(), restore.at)
+                && self.ensembles().belongs_to_current(
+                    &restore.into,
+                    restore.target_uid.as_ref(),
+                    restore.at,
+                )
         };
         Ok(restores.iter().filter(is_resumable).map(|restore| &restore.into).collect())
     }
 
-    /// Returns the targets to offer: ensembles that look empty or hold an unfinished restore, unless they refuse Menagerie.
-    pub(super) async fn restore_targets(&self, cx: &RequestContext, restores: &[Restore]) -> Result<Vec<String>> {
+    /// Returns the targets to offer: ensembles that look empty or hold an unfinished restore,
+    /// unless they refuse Menagerie.
+    pub(super) async fn restore_targets(
+        &self,
+        cx: &RequestContext,
+        restores: &[Restore],
+    ) -> Result<Vec<String>> {
         let rights = cx.rights();
         let resumable = self.resumable_targets(restores).await?;
         let mut all = self.state.statuses.statuses();
-        all.retain(|status| status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY) || resumable.contains(&&status.name));
+        all.retain(|status| {
+            status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY)
+                || resumable.contains(&&status.name)
+        });
         all.retain(|status| rights.may(Verb::Admin, &status.name));
         let mut names: Vec<EnsembleName> = all.iter().map(|status| status.name.clone()).collect();
         names.sort_by_cached_key(ToString::to_string);
         let mut probes = Vec::new();
         for (index, name) in names.iter().enumerate() {
-            probes.push(async move { index < MAX_TRIED_TARGETS && self.refuses_sign_in(cx, name).await });
+            probes.push(async move {
+                index < MAX_TRIED_TARGETS && self.refuses_sign_in(cx, name).await
+            });
         }
         let refusals = join_all(probes).await;
-        Ok(names.iter().zip(refusals).filter(|(_, is_refused)| !is_refused).map(|(name, _)| name.to_string()).collect())
+        Ok(names
+            .iter()
+            .zip(refusals)
+            .filter(|(_, is_refused)| !is_refused)
+            .map(|(name, _)| name.to_string())
+            .collect())
     }
 
     async fn refuses_sign_in(&self, cx: &RequestContext, name: &EnsembleName) -> bool {
-        matches!(timeout(SIGN_IN_TIMEOUT, self.znodes().is_empty(cx, name)).await, Ok(Err(error)) if requires_sign_in(&error))
+        matches!(
+            timeout(SIGN_IN_TIMEOUT, self.znodes().is_empty(cx, name)).await,
+            Ok(Err(error)) if requires_sign_in(&error)
+        )
     }
 }
 

@@ -1,4 +1,5 @@
-//! The retention policy. A series of empty or incomplete backups must never push out the last good one.
+//! The retention policy. A series of empty or incomplete backups must never push out the last good
+//! one.
 
 use std::cmp::Reverse;
 
@@ -36,25 +37,31 @@ pub fn facts(all: &[Backup]) -> Vec<Facts> {
     all.iter().map(to_facts).collect()
 }
 
-/// Returns the unmarked backups whose successor has at most half their znodes or bytes, more denied branches, or is incomplete
-/// while they are complete. `all` is newest first.
+/// Returns the unmarked backups whose successor has at most half their znodes or bytes, more denied
+/// branches, or is incomplete while they are complete. `all` is newest first.
 ///
-/// Marks are stored, because the successor may be removed first. Only the newest `keep` and the one before them are still neighbours.
+/// Marks are stored, because the successor may be removed first. Only the newest `keep` and the one
+/// before them are still neighbours.
 pub fn before_drops(all: &[Facts], keep: usize) -> Vec<Timestamp> {
-    let done: Vec<&Facts> = all.iter().filter(|backup| backup.state == BackupState::Done).take(keep + 1).collect();
+    let done: Vec<&Facts> =
+        all.iter().filter(|backup| backup.state == BackupState::Done).take(keep + 1).collect();
     let is_drop = |newer: &Facts, older: &Facts| {
         (older.znodes > 1 && newer.znodes * 2 <= older.znodes)
             || (older.bytes >= MIN_COMPARED_BYTES && newer.bytes * 2 <= older.bytes)
             || newer.denied > older.denied
             || (older.is_complete && !newer.is_complete)
     };
-    done.windows(2).filter(|pair| !pair[1].precedes_drop && is_drop(pair[0], pair[1])).map(|pair| pair[1].at).collect()
+    done.windows(2)
+        .filter(|pair| !pair[1].precedes_drop && is_drop(pair[0], pair[1]))
+        .map(|pair| pair[1].at)
+        .collect()
 }
 
 /// Returns the backups to remove. `all` is newest first.
 ///
-/// Retains the newest `keep`, the newest complete one and, among those before a drop, the newest `keep` and the largest. If the newest
-/// complete one is in `unchecked`, also retains the newest that is known to be complete.
+/// Retains the newest `keep`, the newest complete one and, among those before a drop, the newest
+/// `keep` and the largest. If the newest complete one is in `unchecked`, also retains the newest
+/// that is known to be complete.
 pub fn expired(all: &[Facts], keep: usize, unchecked: &[Timestamp]) -> Vec<Timestamp> {
     let done = || all.iter().filter(|backup| backup.state == BackupState::Done);
     let Some(first_old) = done().nth(keep) else { return Vec::new() };
@@ -62,19 +69,30 @@ pub fn expired(all: &[Facts], keep: usize, unchecked: &[Timestamp]) -> Vec<Times
     let largest = before_drop().min_by_key(|backup| Reverse(backup.znodes));
     let complete = || done().filter(|backup| backup.is_complete);
     let known_complete = complete().find(|backup| !unchecked.contains(&backup.at));
-    let protected = before_drop().take(keep).chain(largest).chain(complete().next()).chain(known_complete);
+    let protected =
+        before_drop().take(keep).chain(largest).chain(complete().next()).chain(known_complete);
     let protected: Vec<Timestamp> = protected.map(|backup| backup.at).collect();
-    let old = all.iter().filter(|backup| backup.at <= first_old.at && backup.state != BackupState::Running);
+    let old = all
+        .iter()
+        .filter(|backup| backup.at <= first_old.at && backup.state != BackupState::Running);
     old.map(|backup| backup.at).filter(|at| !protected.contains(at)).collect()
 }
 
-/// Returns the finished backups that the next one removes with `new_keep`, but not with `old_keep`. `all` is newest first.
+/// Returns the finished backups that the next one removes with `new_keep`, but not with `old_keep`.
+/// `all` is newest first.
 ///
 /// Assumes that the next backup is complete and as large as the last, which protects the fewest.
 pub fn lost_by_change(all: &[Facts], old_keep: usize, new_keep: usize) -> Vec<Timestamp> {
-    let mut done: Vec<Facts> = all.iter().filter(|backup| backup.state == BackupState::Done).cloned().collect();
+    let mut done: Vec<Facts> =
+        all.iter().filter(|backup| backup.state == BackupState::Done).cloned().collect();
     let Some(last) = done.first() else { return Vec::new() };
-    let next = Facts { at: last.at.plus_ms(1), denied: 0, is_complete: true, precedes_drop: false, ..last.clone() };
+    let next = Facts {
+        at: last.at.plus_ms(1),
+        denied: 0,
+        is_complete: true,
+        precedes_drop: false,
+        ..last.clone()
+    };
     done.insert(0, next);
     let lost_anyway = expired(&done, old_keep, &[]);
     expired(&done, new_keep, &[]).into_iter().filter(|at| !lost_anyway.contains(at)).collect()
@@ -84,11 +102,20 @@ pub fn lost_by_change(all: &[Facts], old_keep: usize, new_keep: usize) -> Vec<Ti
 mod tests {
     use super::*;
 
-    /// Simulates backups with these numbers of znodes and hidden digests, keeping two. Returns the positions of the retained ones.
+    /// Simulates backups with these numbers of znodes and hidden digests, keeping two. Returns the
+    /// positions of the retained ones.
     fn retained_after(series: &[(u64, u64)]) -> Vec<i64> {
         let mut all: Vec<Backup> = Vec::new();
         for (position, &(znodes, hidden_digests)) in (0..).zip(series) {
-            all.insert(0, Backup { state: BackupState::Done, znodes, hidden_digests, ..Backup::started(Timestamp::from_ms(position)) });
+            all.insert(
+                0,
+                Backup {
+                    state: BackupState::Done,
+                    znodes,
+                    hidden_digests,
+                    ..Backup::started(Timestamp::from_ms(position))
+                },
+            );
             let marked = before_drops(&facts(&all), 2);
             all.iter_mut().for_each(|backup| backup.precedes_drop |= marked.contains(&backup.at));
             let expired = expired(&facts(&all), 2, &[]);
@@ -100,7 +127,11 @@ mod tests {
     #[test]
     fn unchecked_backup_does_not_displace_complete_one() {
         let at = Timestamp::from_ms;
-        let backup = |(ms, hidden_digests)| Backup { state: BackupState::Done, hidden_digests, ..Backup::started(at(ms)) };
+        let backup = |(ms, hidden_digests)| Backup {
+            state: BackupState::Done,
+            hidden_digests,
+            ..Backup::started(at(ms))
+        };
         let all = [(3, 1), (2, 0), (1, 0), (0, 0)].map(backup);
         assert_eq!(expired(&facts(&all), 1, &[]), [at(1), at(0)]);
         assert_eq!(expired(&facts(&all), 1, &[at(2)]), [at(0)]);
@@ -108,10 +139,23 @@ mod tests {
 
     #[test]
     fn lower_retention_lists_only_additional_losses() {
-        let backup = |ms| Backup { state: BackupState::Done, precedes_drop: ms == 30, ..Backup::started(Timestamp::from_ms(ms)) };
+        let backup = |ms| Backup {
+            state: BackupState::Done,
+            precedes_drop: ms == 30,
+            ..Backup::started(Timestamp::from_ms(ms))
+        };
         let all = [50, 40, 30, 20, 10].map(backup);
-        for (old_keep, new_keep, expected) in [(14, 6, vec![]), (14, 5, vec![10]), (5, 2, vec![40, 20]), (5, 5, vec![]), (2, 5, vec![])] {
-            let lost: Vec<i64> = lost_by_change(&facts(&all), old_keep, new_keep).into_iter().map(Timestamp::ms).collect();
+        for (old_keep, new_keep, expected) in [
+            (14, 6, vec![]),
+            (14, 5, vec![10]),
+            (5, 2, vec![40, 20]),
+            (5, 5, vec![]),
+            (2, 5, vec![]),
+        ] {
+            let lost: Vec<i64> = lost_by_change(&facts(&all), old_keep, new_keep)
+                .into_iter()
+                .map(Timestamp::ms)
+                .collect();
             assert_eq!(lost, expected, "{old_keep} to {new_keep}");
         }
         assert!(lost_by_change(&[], 14, 1).is_empty());
@@ -135,7 +179,10 @@ mod tests {
 
     #[test]
     fn repeated_drops_retain_newest_and_largest() {
-        assert_eq!(retained_after(&sizes(&[900, 1, 10, 1, 10, 1, 10, 1, 10, 1, 1, 1])), [0, 6, 8, 10, 11]);
+        assert_eq!(
+            retained_after(&sizes(&[900, 1, 10, 1, 10, 1, 10, 1, 10, 1, 1, 1])),
+            [0, 6, 8, 10, 11]
+        );
     }
 
     #[test]

@@ -16,7 +16,8 @@ const PARALLEL_EXPORTS: usize = 2;
 
 type ByAccount = Mutex<HashMap<Uuid, Arc<Semaphore>>>;
 
-/// An export lasts as long as its client takes, so it must not hold the slot of a history or a comparison.
+/// An export lasts as long as its client takes, so it must not hold the slot of a history or a
+/// comparison.
 pub struct ExportSlots {
     all: Arc<Semaphore>,
     by_account: ByAccount,
@@ -35,13 +36,23 @@ impl ExportSlots {
 }
 
 /// Waits for the account's only slot, and then for one of `all`.
-pub(super) async fn acquire(all: &Arc<Semaphore>, by_account: &ByAccount, account: Uuid) -> Result<[OwnedSemaphorePermit; 2]> {
+pub(super) async fn acquire(
+    all: &Arc<Semaphore>,
+    by_account: &ByAccount,
+    account: Uuid,
+) -> Result<[OwnedSemaphorePermit; 2]> {
     let own = {
         let mut by_account = by_account.lock();
         by_account.retain(|_, semaphore| Arc::strong_count(semaphore) > 1);
         by_account.entry(account).or_insert_with(|| Arc::new(Semaphore::new(1))).clone()
     };
-    let acquire = async { Some([own.acquire_owned().await.ok()?, all.clone().acquire_owned().await.ok()?]) };
-    let busy = || Error::new(AppError::RateLimited { wait_s: WAIT_S }, "could not read a backup while others are being read");
+    let acquire =
+        async { Some([own.acquire_owned().await.ok()?, all.clone().acquire_owned().await.ok()?]) };
+    let busy = || {
+        Error::new(
+            AppError::RateLimited { wait_s: WAIT_S },
+            "could not read a backup while others are being read",
+        )
+    };
     timeout(Duration::from_secs(WAIT_S.into()), acquire).await.ok().flatten().ok_or_else(busy)
 }

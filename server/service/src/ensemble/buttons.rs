@@ -11,7 +11,12 @@ pub fn action_buttons(abilities: &[ActionAvailability]) -> Vec<ActionButton> {
         reasons: Language::ALL.map(|language| (Messages::for_language(language).plan.guard)(fact)),
     };
     let offered = abilities.iter().filter(|ability| ability.is_offered());
-    offered.map(|ability| ActionButton { action: ability.action, blocker: ability.blocked_by.as_ref().map(blocker) }).collect()
+    offered
+        .map(|ability| ActionButton {
+            action: ability.action,
+            blocker: ability.blocked_by.as_ref().map(blocker),
+        })
+        .collect()
 }
 
 #[cfg(test)]
@@ -29,10 +34,17 @@ mod tests {
             ability(ActionKind::Start, Some(GuardFact::IsStopped { stopped: false })),
             ability(ActionKind::Scale, Some(GuardFact::StateUnknown)),
         ]);
-        let [ActionButton { blocker: None, .. }, ActionButton { action: ActionKind::Scale, blocker: Some(blocker) }] = &buttons[..] else {
+        let [
+            ActionButton { blocker: None, .. },
+            ActionButton { action: ActionKind::Scale, blocker: Some(blocker) },
+        ] = &buttons[..]
+        else {
             panic!("{buttons:?}")
         };
         assert_eq!(blocker.kind, BlockerKind::Temporary);
-        assert!(Language::English.select(&blocker.reasons).is_ascii() && !Language::Chinese.select(&blocker.reasons).is_ascii());
+        assert!(
+            Language::English.select(&blocker.reasons).is_ascii()
+                && !Language::Chinese.select(&blocker.reasons).is_ascii()
+        );
     }
 }

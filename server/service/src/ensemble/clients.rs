@@ -30,7 +30,9 @@ use menagerie_core::{
     error::{Error, LogError, Result},
 };
 use menagerie_kubernetes::PodPort;
-use menagerie_model::{EnsembleName, Member, Timestamp, Verb, ensemble::client::KnownClient, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Member, Timestamp, Verb, ensemble::client::KnownClient, znodes::ZnodePath,
+};
 use menagerie_view::ensemble::{
     client::{ClientSession, Clients},
     client_load::{ClientLoad, LoadFigures, LoadQuery, Watches},
@@ -53,7 +55,8 @@ use super::EnsembleService;
 const MAX_PATHS: usize = 10;
 /// The maximum age of a cached list.
 const MAX_AGE: Duration = Duration::from_secs(2);
-/// The same for a page's periodic refresh. Otherwise one busy lock has every member list all its sessions and ephemerals at each.
+/// The same for a page's periodic refresh. Otherwise one busy lock has every member list all its
+/// sessions and ephemerals at each.
 const MAX_REFRESH_AGE: Duration = Duration::from_secs(30);
 /// How often members with many watches list them at most, and for how long the result is shown.
 const MIN_COUNT_INTERVAL: Duration = Duration::from_secs(60);
@@ -96,7 +99,8 @@ impl EnsembleService {
         Ok(Box::pin(self.clients_with_watches(&self.readable(cx, name)?, false)).await.0)
     }
 
-    /// Groups the clients by workload, and adds the busiest paths. A refresh accepts older lists of watches and ephemeral znodes.
+    /// Groups the clients by workload, and adds the busiest paths. A refresh accepts older lists of
+    /// watches and ephemeral znodes.
     pub async fn get_client_load(
         &self,
         cx: &RequestContext,
@@ -111,29 +115,59 @@ impl EnsembleService {
         {
             Box::pin(self.count_all_watches(cx, name, Timestamp::from_ms(offered_ms))).await?;
         }
-        let counters = async { if is_tenant { None } else { Some(Box::pin(self.read_counters(name)).await) } };
+        let counters =
+            async { if is_tenant { None } else { Some(Box::pin(self.read_counters(name)).await) } };
         let ((Clients { sessions, unreachable, max_per_address, at }, watches), counters) =
             tokio::join!(Box::pin(self.clients_with_watches(&readable, is_refresh)), counters);
         let paths = counters.as_ref().and_then(|counters| counters.paths.as_ref());
-        let paths = paths.map(|paths| paths.iter().filter(|load| readable.contains(load.path.as_str())).take(MAX_PATHS).cloned().collect());
+        let paths = paths.map(|paths| {
+            paths
+                .iter()
+                .filter(|load| readable.contains(load.path.as_str()))
+                .take(MAX_PATHS)
+                .cloned()
+                .collect()
+        });
         let total = LoadFigures::sum(sessions.iter().filter(|session| !session.is_own));
         let (workloads, more_workloads) = workloads::group(sessions, query);
         let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
-        let watches = counters.map_or_else(Watches::default, |counters| Watches { total: counters.watches, can_count, ..watches });
-        Ok(ClientLoad { total, workloads, more_workloads, paths, watches, unreachable, max_per_address, at })
+        let watches = counters.map_or_else(Watches::default, |counters| Watches {
+            total: counters.watches,
+            can_count,
+            ..watches
+        });
+        Ok(ClientLoad {
+            total,
+            workloads,
+            more_workloads,
+            paths,
+            watches,
+            unreachable,
+            max_per_address,
+            at,
+        })
     }
 
     /// Lists the other clients that aren't known to use the TLS port, with their pods.
-    pub(crate) async fn plaintext_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
+    pub(crate) async fn plaintext_clients(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;
         self.status_of(name)?;
-        let mut clients = self.to_clients(name, &*self.read_sessions(name, MAX_AGE).await, |_, _| {});
+        let mut clients =
+            self.to_clients(name, &*self.read_sessions(name, MAX_AGE).await, |_, _| {});
         clients.sessions.retain(|session| !session.is_own && session.uses_tls != Some(true));
         self.resolve_client_pods(name, &mut clients.sessions).await;
         Ok(clients)
     }
 
-    async fn clients_with_watches(&self, readable: &Readable, is_refresh: bool) -> (Clients, Watches) {
+    async fn clients_with_watches(
+        &self,
+        readable: &Readable,
+        is_refresh: bool,
+    ) -> (Clients, Watches) {
         let name = &readable.host;
         let reading = self.read_session_rates(name).await;
         let max_age = accepted_age(is_refresh);
@@ -142,7 +176,8 @@ impl EnsembleService {
             self.read_watches(name, max_age),
             Box::pin(self.read_write_rates(name, readable))
         );
-        let is_crowded = listed.values().any(|watches| matches!(watches, MemberWatches::Crowded(_)));
+        let is_crowded =
+            listed.values().any(|watches| matches!(watches, MemberWatches::Crowded(_)));
         let requested = if is_crowded && readable.is_everything() {
             self.ensemble.client_cache.requested_watches.0.peek(name, MAX_COUNT_AGE).await
         } else {
@@ -150,11 +185,14 @@ impl EnsembleService {
         };
         let mut clients = self.to_clients(name, &reading, |id, session| {
             add_ephemerals(session, id, Option::as_ref(&ephemerals), readable);
-            session.write_rate = Option::as_ref(&write_rates).map(|rates| rates.get(&id).copied().unwrap_or_default());
+            session.write_rate = Option::as_ref(&write_rates)
+                .map(|rates| rates.get(&id).copied().unwrap_or_default());
             session.watches = match listed.get(&session.member) {
                 Some(MemberWatches::Listed(paths)) => readable.count(paths.get(id)),
                 Some(MemberWatches::Crowded(_)) => {
-                    let counts = requested.as_ref().and_then(|requested| requested.members.get(&session.member));
+                    let counts = requested
+                        .as_ref()
+                        .and_then(|requested| requested.members.get(&session.member));
                     counts.map(|counts| counts.get(&id).copied().unwrap_or_default())
                 }
                 Some(MemberWatches::Unlisted) | None => None,
@@ -165,10 +203,17 @@ impl EnsembleService {
         (clients, describe_watches(&listed, requested.as_deref()))
     }
 
-    /// Has the members with many watches list them. That disturbs their clients, so it takes the right to restart a member.
+    /// Has the members with many watches list them. That disturbs their clients, so it takes the
+    /// right to restart a member.
     ///
-    /// A count since `offered_at` suffices, and an old offer has lapsed. So a link that is reloaded or shared disturbs them only once.
-    async fn count_all_watches(&self, cx: &RequestContext, name: &EnsembleName, offered_at: Timestamp) -> Result<()> {
+    /// A count since `offered_at` suffices, and an old offer has lapsed. So a link that is reloaded
+    /// or shared disturbs them only once.
+    async fn count_all_watches(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        offered_at: Timestamp,
+    ) -> Result<()> {
         let age = Duration::from_millis(self.clock.now().ms().abs_diff(offered_at.ms()));
         if age >= MAX_COUNT_AGE {
             return Ok(());
@@ -177,7 +222,8 @@ impl EnsembleService {
         cx.authorize(Verb::Restart, name)?;
         let listed = self.read_watches(name, MAX_AGE).await;
         let mut crowded = self.client_sources(name);
-        crowded.retain(|source| matches!(listed.get(source.pod()), Some(MemberWatches::Crowded(_))));
+        crowded
+            .retain(|source| matches!(listed.get(source.pod()), Some(MemberWatches::Crowded(_))));
         if crowded.is_empty() {
             return Ok(());
         }
@@ -187,31 +233,62 @@ impl EnsembleService {
         let count = async move {
             let take = |_| async {
                 let requested = RequestedCount::take(&crowded, services.clock.now()).await;
-                info!(ensemble = %name, took_ms = requested.count.took_ms, "listed all watches on request");
+                info!(
+                    ensemble = %name,
+                    took_ms = requested.count.took_ms,
+                    "listed all watches on request"
+                );
                 requested
             };
-            services.ensemble.client_cache.requested_watches.0.get(&name, age.max(MIN_COUNT_INTERVAL), take).await;
+            services
+                .ensemble
+                .client_cache
+                .requested_watches
+                .0
+                .get(&name, age.max(MIN_COUNT_INTERVAL), take)
+                .await;
         };
-        tokio::spawn(count.in_current_span()).await.map_err(|error| Error::internal("could not count the watches").with_source(error))
+        tokio::spawn(count.in_current_span())
+            .await
+            .map_err(|error| Error::internal("could not count the watches").with_source(error))
     }
 
-    /// Lists all clients of the members without resolving their pods, which would cost a Kubernetes request per address.
+    /// Lists all clients of the members without resolving their pods, which would cost a Kubernetes
+    /// request per address.
     async fn connected_clients(&self, readable: &Readable, max_age: Duration) -> Clients {
         let name = &readable.host;
-        let (reading, ephemerals) =
-            tokio::join!(Box::pin(self.read_sessions(name, max_age)), Box::pin(self.read_ephemerals(name, max_age)));
-        self.to_clients(name, &reading, |id, session| add_ephemerals(session, id, Option::as_ref(&ephemerals), readable))
+        let (reading, ephemerals) = tokio::join!(
+            Box::pin(self.read_sessions(name, max_age)),
+            Box::pin(self.read_ephemerals(name, max_age))
+        );
+        self.to_clients(name, &reading, |id, session| {
+            add_ephemerals(session, id, Option::as_ref(&ephemerals), readable)
+        })
     }
 
-    fn to_clients(&self, name: &EnsembleName, reading: &Reading, complete: impl Fn(i64, &mut ClientSession)) -> Clients {
+    fn to_clients(
+        &self,
+        name: &EnsembleName,
+        reading: &Reading,
+        complete: impl Fn(i64, &mut ClientSession),
+    ) -> Clients {
         let mut sessions = Vec::with_capacity(reading.sessions.len());
         for (id, session) in &reading.sessions {
-            let mut session = ClientSession { is_own: self.znodes().is_own_session(name, *id), ..session.clone() };
+            let mut session = ClientSession {
+                is_own: self.znodes().is_own_session(name, *id),
+                ..session.clone()
+            };
             complete(*id, &mut session);
             sessions.push(session);
         }
-        sessions.sort_by(|a, b| b.requests.cmp(&a.requests).then_with(|| a.session.cmp(&b.session)));
-        Clients { sessions, unreachable: reading.unreachable.clone(), max_per_address: reading.max_per_address, at: reading.at }
+        sessions
+            .sort_by(|a, b| b.requests.cmp(&a.requests).then_with(|| a.session.cmp(&b.session)));
+        Clients {
+            sessions,
+            unreachable: reading.unreachable.clone(),
+            max_per_address: reading.max_per_address,
+            at: reading.at,
+        }
     }
 
     async fn read_sessions(&self, name: &EnsembleName, max_age: Duration) -> Arc<Reading> {
@@ -230,13 +307,19 @@ impl EnsembleService {
     /// Reads twice unless there is a recent reading to compare with.
     async fn read_counters(&self, name: &EnsembleName) -> Arc<Counters> {
         let cache = &self.ensemble.client_cache.counters;
-        let take = |previous: Option<Arc<Counters>>| async move { Counters::take(&self.client_sources(name), previous.as_deref()).await };
+        let take = |previous: Option<Arc<Counters>>| async move {
+            Counters::take(&self.client_sources(name), previous.as_deref()).await
+        };
         let counters = cache.get(name, MAX_AGE, take).await;
         if counters.is_first { cache.get(name, Duration::ZERO, take).await } else { counters }
     }
 
     /// Asks one member, because each knows the ephemeral znodes of all sessions.
-    async fn read_ephemerals(&self, name: &EnsembleName, max_age: Duration) -> Arc<Option<PathsBySession>> {
+    async fn read_ephemerals(
+        &self,
+        name: &EnsembleName,
+        max_age: Duration,
+    ) -> Arc<Option<PathsBySession>> {
         let list = |_| async move {
             for source in self.client_sources(name) {
                 if let Some(paths) = source.ephemerals().await {
@@ -249,33 +332,53 @@ impl EnsembleService {
     }
 
     /// They aren't counted by path, so only a viewer who may read everything gets them.
-    async fn read_write_rates(&self, name: &EnsembleName, readable: &Readable) -> Arc<Option<HashMap<i64, f64>>> {
+    async fn read_write_rates(
+        &self,
+        name: &EnsembleName,
+        readable: &Readable,
+    ) -> Arc<Option<HashMap<i64, f64>>> {
         if !readable.is_everything() {
             return Arc::new(None);
         }
         let read = |_| async move {
-            let rates =
-                timeout(WRITES_TIMEOUT, self.backups().recent_write_rates(name)).await.ok_or_debug("could not count writes in time")?;
+            let rates = timeout(WRITES_TIMEOUT, self.backups().recent_write_rates(name))
+                .await
+                .ok_or_debug("could not count writes in time")?;
             rates.ok_or_debug("could not count the recent writes")?
         };
         self.ensemble.client_cache.write_rates.get(name, MAX_REFRESH_AGE, read).await
     }
 
-    async fn read_watches(&self, name: &EnsembleName, max_age: Duration) -> Arc<HashMap<String, MemberWatches>> {
+    async fn read_watches(
+        &self,
+        name: &EnsembleName,
+        max_age: Duration,
+    ) -> Arc<HashMap<String, MemberWatches>> {
         self.ensemble
             .client_cache
             .watches
-            .get(name, max_age, |_| async move { watches::list_if_few(&self.client_sources(name)).await })
+            .get(name, max_age, |_| async move {
+                watches::list_if_few(&self.client_sources(name)).await
+            })
             .await
     }
 
-    pub(crate) fn member_ports(&self, name: &EnsembleName, members: &[Member]) -> Vec<(PodPort, Option<u16>)> {
+    pub(crate) fn member_ports(
+        &self,
+        name: &EnsembleName,
+        members: &[Member],
+    ) -> Vec<(PodPort, Option<u16>)> {
         let Some(observed) = self.state.observed(name) else { return Vec::new() };
         let serving = members.iter().filter(|member| member.state.is_serving());
         let target = |member: &Member| {
             let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
             (
-                PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port: observed.client_port_of(&member.pod) },
+                PodPort {
+                    namespace: name.namespace.clone(),
+                    pod: member.pod.clone(),
+                    ip,
+                    port: observed.client_port_of(&member.pod),
+                },
                 observed.admin_port,
             )
         };
@@ -284,7 +387,8 @@ impl EnsembleService {
 
     async fn resolve_client_pods(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
         let Some(cluster) = self.clusters.find(&name.cluster) else { return };
-        let mut hosts: Vec<String> = sessions.iter().map(|session| session.host().to_owned()).collect();
+        let mut hosts: Vec<String> =
+            sessions.iter().map(|session| session.host().to_owned()).collect();
         hosts.sort();
         hosts.dedup();
         let pods = cluster.pods_at(hosts.clone()).await;
@@ -295,15 +399,24 @@ impl EnsembleService {
     }
 }
 
-fn add_ephemerals(session: &mut ClientSession, id: i64, ephemerals: Option<&PathsBySession>, readable: &Readable) {
+fn add_ephemerals(
+    session: &mut ClientSession,
+    id: i64,
+    ephemerals: Option<&PathsBySession>,
+    readable: &Readable,
+) {
     if let Some(ephemerals) = ephemerals {
         session.ephemerals = readable.count(ephemerals.get(id));
         session.znodes = readable.first(ephemerals.get(id));
     }
 }
 
-fn describe_watches(listed: &HashMap<String, MemberWatches>, requested: Option<&RequestedCount>) -> Watches {
-    let mut watches = Watches { counted: requested.map(|requested| requested.count), ..Watches::default() };
+fn describe_watches(
+    listed: &HashMap<String, MemberWatches>,
+    requested: Option<&RequestedCount>,
+) -> Watches {
+    let mut watches =
+        Watches { counted: requested.map(|requested| requested.count), ..Watches::default() };
     for (pod, member) in listed {
         match member {
             MemberWatches::Listed(_) => {}

@@ -17,7 +17,9 @@ use menagerie_core::{
 };
 use menagerie_integrations::archive::Content;
 use menagerie_kubernetes::READ_LOG;
-use menagerie_model::{EnsembleName, EnsembleStatus, Verb, ensemble::log::LogEntry, error::AppError};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Verb, ensemble::log::LogEntry, error::AppError,
+};
 use menagerie_view::{
     ensemble::logs::{LogPage, LogQuery, LogsInRange},
     timeline::range::TimeQuery,
@@ -61,14 +63,28 @@ impl EnsembleService {
     }
 
     /// Returns the newest matching entries.
-    pub async fn read_logs(&self, cx: &RequestContext, name: &EnsembleName, query: &LogQuery) -> Result<LogPage> {
+    pub async fn read_logs(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &LogQuery,
+    ) -> Result<LogPage> {
         cx.authorize(Verb::LogRead, name)?;
         let status = self.status_of(name)?;
         let filter = Filter::from_query(query)?;
         let read_at = self.clock.now();
         let sources = self.log_sources(&status, &query.pod)?;
-        let read = join_all(sources.iter().map(|source| timeout(READ_TIMEOUT, source.read_newest(&filter)))).await;
-        let mut page = LogPage { ensemble: name.clone(), entries: Vec::new(), has_older: false, unread: Vec::new(), read_at };
+        let read = join_all(
+            sources.iter().map(|source| timeout(READ_TIMEOUT, source.read_newest(&filter))),
+        )
+        .await;
+        let mut page = LogPage {
+            ensemble: name.clone(),
+            entries: Vec::new(),
+            has_older: false,
+            unread: Vec::new(),
+            read_at,
+        };
         for (source, read) in sources.iter().zip(read) {
             match read.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
                 Ok(entries) => page.add(entries),
@@ -83,18 +99,29 @@ impl EnsembleService {
         Ok(page)
     }
 
-    /// Exports all matching entries as a file, oldest first. Its first lines name the logs that could not be read.
-    pub async fn export_logs(&self, cx: &RequestContext, name: &EnsembleName, query: &LogQuery) -> Result<Download> {
+    /// Exports all matching entries as a file, oldest first. Its first lines name the logs that
+    /// could not be read.
+    pub async fn export_logs(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &LogQuery,
+    ) -> Result<Download> {
         cx.authorize(Verb::LogRead, name)?;
         let status = self.status_of(name)?;
         let filter = Filter::from_query(query)?;
         let sources = self.log_sources(&status, &query.pod)?;
         let mut readers = Vec::new();
         let mut missing = Vec::new();
-        for (source, opened) in sources.iter().zip(join_all(sources.iter().map(|source| source.open(&filter, MAX_TAIL_LINES))).await) {
+        for (source, opened) in sources
+            .iter()
+            .zip(join_all(sources.iter().map(|source| source.open(&filter, MAX_TAIL_LINES))).await)
+        {
             match opened {
                 Ok(reader) => readers.push(reader),
-                Err(error) => missing.push(Ok(format!("# {}: {error}\n", source.member.pod).into())),
+                Err(error) => {
+                    missing.push(Ok(format!("# {}: {error}\n", source.member.pod).into()))
+                }
             }
         }
         Ok(Download {
@@ -108,21 +135,36 @@ impl EnsembleService {
     fn log_sources<'a>(&self, status: &'a EnsembleStatus, pod: &str) -> Result<Vec<Source<'a>>> {
         let cluster = self.cluster(&status.name.cluster)?;
         let namespace = &status.name.namespace;
-        let refuse = |kind| Err(Error::new(kind, format!("could not read the logs of {}", status.name)));
+        let refuse =
+            |kind| Err(Error::new(kind, format!("could not read the logs of {}", status.name)));
         if !cluster.has_permissions(&[READ_LOG], namespace) {
             return refuse(AppError::ServerForbidden { permission: READ_LOG });
         }
         let mut sources = Vec::new();
         for member in status.members.iter().filter(|member| pod.is_empty() || member.pod == pod) {
             if member.facts.as_ref().is_some_and(|facts| facts.restarts > 0) {
-                sources.push(Source { cluster: cluster.clone(), namespace, member, previous: true });
+                sources.push(Source {
+                    cluster: cluster.clone(),
+                    namespace,
+                    member,
+                    previous: true,
+                });
             }
             if member.facts.is_some() {
-                sources.push(Source { cluster: cluster.clone(), namespace, member, previous: false });
+                sources.push(Source {
+                    cluster: cluster.clone(),
+                    namespace,
+                    member,
+                    previous: false,
+                });
             }
         }
         let is_known = pod.is_empty() || status.members.iter().any(|member| member.pod == pod);
-        if is_known { Ok(sources) } else { refuse(AppError::NoObject { object: format!("Pod {pod}") }) }
+        if is_known {
+            Ok(sources)
+        } else {
+            refuse(AppError::NoObject { object: format!("Pod {pod}") })
+        }
     }
 }
 
@@ -146,8 +188,8 @@ fn merge_by_time(mut readers: Vec<Reader>, filter: Filter) -> Content<'static> {
     })
 }
 
-/// Takes the oldest entry and drops its duplicates. While a container waits to restart, Kubernetes serves its log as both the current and
-/// the previous one.
+/// Takes the oldest entry and drops its duplicates. While a container waits to restart, Kubernetes
+/// serves its log as both the current and the previous one.
 fn take_oldest(heads: &mut [Option<LogEntry>]) -> Option<LogEntry> {
     let oldest = heads.iter().flatten().min_by_key(|entry| entry.key())?.clone();
     for head in heads {

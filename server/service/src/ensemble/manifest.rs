@@ -19,17 +19,29 @@ use super::EnsembleService;
 
 impl EnsembleService {
     /// Returns one object as YAML, with secrets masked.
-    pub async fn get_manifest(&self, cx: &RequestContext, name: &EnsembleName, query: &ManifestQuery) -> Result<Manifest> {
+    pub async fn get_manifest(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &ManifestQuery,
+    ) -> Result<Manifest> {
         cx.authorize(Verb::View, name)?;
         let status = self.status_of(name)?;
         let monitoring = match ObjectRef::top(&status) {
             Some(middleware) if status.driver == DriverKind::OpenSaola => {
-                self.cluster(&name.cluster)?.monitoring_objects(&name.namespace, &middleware.name, &status.uid).await
+                self.cluster(&name.cluster)?
+                    .monitoring_objects(&name.namespace, &middleware.name, &status.uid)
+                    .await
             }
             _ => Vec::new(),
         };
         let mut objects = ObjectRef::all(&status);
-        objects.extend(monitoring.iter().filter(|(_, presence)| *presence == Presence::Present).map(|(object, _)| object.clone()));
+        objects.extend(
+            monitoring
+                .iter()
+                .filter(|(_, presence)| *presence == Presence::Present)
+                .map(|(object, _)| object.clone()),
+        );
         let object = select_object(&objects, query)?;
         let live = self.read_object(name, &object).await?;
         let yaml = serde_saphyr::to_string(&live.value).unwrap_or_else(|_| live.value.to_string());
@@ -44,29 +56,50 @@ impl EnsembleService {
         })
     }
 
-    async fn read_object(&self, name: &EnsembleName, object: &ObjectRef) -> Result<manifest::LiveObject> {
+    async fn read_object(
+        &self,
+        name: &EnsembleName,
+        object: &ObjectRef,
+    ) -> Result<manifest::LiveObject> {
         let message = format!("could not read {} {} of {name}", object.kind, object.name);
         match self.cluster(&name.cluster)?.manifest(&name.namespace, object).await {
             Ok(Some(mut live)) => {
                 secrets::mask(&mut live.value);
                 Ok(live)
             }
-            Ok(None) | Err(WriteError::NotFound { .. }) => {
-                Err(Error::new(AppError::NoObject { object: format!("{} {}", object.kind, object.name) }, message))
-            }
+            Ok(None) | Err(WriteError::NotFound { .. }) => Err(Error::new(
+                AppError::NoObject { object: format!("{} {}", object.kind, object.name) },
+                message,
+            )),
             Err(error @ WriteError::Refused { .. }) => {
                 let (group, resource) = manifest::group_and_plural(object).unwrap_or_default();
-                let permission = Permission { verb: "get".into(), group: group.into(), resource: resource.into() };
-                Err(Error::new(AppError::ServerForbidden { permission }, message).with_source(error))
+                let permission = Permission {
+                    verb: "get".into(),
+                    group: group.into(),
+                    resource: resource.into(),
+                };
+                Err(Error::new(AppError::ServerForbidden { permission }, message)
+                    .with_source(error))
             }
-            Err(error) => Err(Error::new(AppError::ClusterUnreachable { cluster: name.cluster.clone() }, message).with_source(error)),
+            Err(error) => Err(Error::new(
+                AppError::ClusterUnreachable { cluster: name.cluster.clone() },
+                message,
+            )
+            .with_source(error)),
         }
     }
 }
 
 /// Returns the requested object, which defaults to the first.
 fn select_object(objects: &[ObjectRef], query: &ManifestQuery) -> Result<ObjectRef> {
-    let is_requested = |object: &&ObjectRef| query.kind.is_empty() || (object.kind == query.kind && object.name == query.object);
-    let not_found = || Error::new(AppError::NoObject { object: format!("{} {}", query.kind, query.object) }, "could not find object");
+    let is_requested = |object: &&ObjectRef| {
+        query.kind.is_empty() || (object.kind == query.kind && object.name == query.object)
+    };
+    let not_found = || {
+        Error::new(
+            AppError::NoObject { object: format!("{} {}", query.kind, query.object) },
+            "could not find object",
+        )
+    };
     objects.iter().find(is_requested).cloned().ok_or_else(not_found)
 }

@@ -1,7 +1,9 @@
 //! Reads an ensemble's settings, pod template, volumes and security for one page.
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, EnsembleStatus, Verb, ensemble::diagnostics::REPORTED_SETTINGS, error::AppError};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Verb, ensemble::diagnostics::REPORTED_SETTINGS, error::AppError,
+};
 use menagerie_planner::security;
 use menagerie_view::ensemble::settings::SettingsPage;
 use tracing::debug;
@@ -9,14 +11,26 @@ use tracing::debug;
 use super::{EnsembleService, buttons::action_buttons};
 
 impl EnsembleService {
-    pub async fn get_settings_page(&self, cx: &RequestContext, name: &EnsembleName) -> Result<SettingsPage> {
+    pub async fn get_settings_page(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<SettingsPage> {
         let status = self.get_status(cx, name)?;
         let name = &status.name;
         let actions = self.actions();
-        let read_security =
-            async { if security::is_offered(&status) { actions.read_security(cx, name).await.map(Some) } else { Ok(None) } };
-        let (settings, pod_template, security) =
-            tokio::join!(Box::pin(actions.get_settings(cx, name)), Box::pin(actions.read_pod_template(cx, name)), Box::pin(read_security));
+        let read_security = async {
+            if security::is_offered(&status) {
+                actions.read_security(cx, name).await.map(Some)
+            } else {
+                Ok(None)
+            }
+        };
+        let (settings, pod_template, security) = tokio::join!(
+            Box::pin(actions.get_settings(cx, name)),
+            Box::pin(actions.read_pod_template(cx, name)),
+            Box::pin(read_security)
+        );
         let abilities = self.permitted_abilities(&cx.rights(), &status);
         Ok(SettingsPage {
             can_share: status.is_native() && cx.rights().may(Verb::Admin, name),
@@ -39,7 +53,8 @@ fn to_part<T>(result: Result<T>) -> Result<T, AppError> {
 fn reported_settings(status: &EnsembleStatus) -> Vec<(String, Vec<u32>)> {
     let mut reported = Vec::new();
     for (index, key) in REPORTED_SETTINGS.into_iter().enumerate() {
-        let mut values: Vec<u32> = status.members.iter().filter_map(|member| member.diagnostics.settings[index]).collect();
+        let mut values: Vec<u32> =
+            status.members.iter().filter_map(|member| member.diagnostics.settings[index]).collect();
         values.sort_unstable();
         values.dedup();
         if !values.is_empty() {

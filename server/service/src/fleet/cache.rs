@@ -1,7 +1,8 @@
 //! A short-lived cache of fleet responses.
 //!
-//! A change wakes every open stream at once, and most of them show the same page to users with the same permissions. API clients also poll
-//! the same list repeatedly. Each response is built once for all of them.
+//! A change wakes every open stream at once, and most of them show the same page to users with the
+//! same permissions. API clients also poll the same list repeatedly. Each response is built once
+//! for all of them.
 
 use std::{collections::HashMap, hash::Hash, sync::Arc};
 
@@ -13,7 +14,8 @@ use crate::OpenOperations;
 
 /// The lifetime of a response while only counters change. Streams send counters far less often.
 const TTL_MS: i64 = 200;
-/// The size at which the cache is cleared. More distinct responses are rarely needed at once, and each holds up to 500 rows.
+/// The size at which the cache is cleared. More distinct responses are rarely needed at once, and
+/// each holds up to 500 rows.
 const MAX_ENTRIES: usize = 32;
 
 /// A request, with the scopes that its caller may view.
@@ -40,7 +42,10 @@ impl Inputs {
             (Some(a), Some(b)) => Arc::ptr_eq(a, b),
             (a, b) => a.is_none() && b.is_none(),
         };
-        same_operations && self.changed == current.changed && self.clusters == current.clusters && current.now < self.now.plus_ms(TTL_MS)
+        same_operations
+            && self.changed == current.changed
+            && self.clusters == current.clusters
+            && current.now < self.now.plus_ms(TTL_MS)
     }
 }
 
@@ -58,12 +63,21 @@ impl<K: Eq + Hash, V: Clone> ResponseCache<K, V> {
     /// Returns the cached response, if it is valid for these inputs.
     pub fn find(&self, key: &CacheKey<K>, inputs: &Inputs) -> Option<V> {
         self.with_entries(|entries| {
-            entries.get(key).filter(|(built_from, _)| built_from.is_valid_for(inputs)).map(|(_, response)| response.clone())
+            entries
+                .get(key)
+                .filter(|(built_from, _)| built_from.is_valid_for(inputs))
+                .map(|(_, response)| response.clone())
         })
     }
 
-    /// Returns the cached response, or builds it. Concurrent callers may each build it instead of waiting.
-    pub fn get(&self, key: CacheKey<K>, inputs: Inputs, build: impl FnOnce(&CacheKey<K>, &Inputs) -> V) -> V {
+    /// Returns the cached response, or builds it. Concurrent callers may each build it instead of
+    /// waiting.
+    pub fn get(
+        &self,
+        key: CacheKey<K>,
+        inputs: Inputs,
+        build: impl FnOnce(&CacheKey<K>, &Inputs) -> V,
+    ) -> V {
         if let Some(response) = self.find(&key, &inputs) {
             return response;
         }
@@ -90,10 +104,15 @@ mod tests {
         Inputs { changed, open: None, clusters: vec![], now: Timestamp::from_ms(ms) }
     }
 
-    /// Returns whether a request misses a cache that holds a response for the whole fleet, built at revision 7 and time 0.
+    /// Returns whether a request misses a cache that holds a response for the whole fleet, built at
+    /// revision 7 and time 0.
     fn is_rebuilt(scopes: Vec<Scope>, current: Inputs) -> bool {
         let cache = ResponseCache::default();
-        cache.get(CacheKey { scopes: vec![Scope::Everything], request: "fleet" }, inputs(7, 0), |_, _| false);
+        cache.get(
+            CacheKey { scopes: vec![Scope::Everything], request: "fleet" },
+            inputs(7, 0),
+            |_, _| false,
+        );
         cache.get(CacheKey { scopes, request: "fleet" }, current, |_, _| true)
     }
 
@@ -106,7 +125,10 @@ mod tests {
     #[test]
     fn new_revision_or_operations_invalidate_response() {
         assert!(is_rebuilt(vec![Scope::Everything], inputs(8, 1)));
-        assert!(is_rebuilt(vec![Scope::Everything], Inputs { open: Some(Arc::default()), ..inputs(7, 1) }));
+        assert!(is_rebuilt(
+            vec![Scope::Everything],
+            Inputs { open: Some(Arc::default()), ..inputs(7, 1) }
+        ));
     }
 
     #[test]

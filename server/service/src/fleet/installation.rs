@@ -1,4 +1,5 @@
-//! Describes the installation itself: which settings a user has, what is left to set up, and what the configuration file says.
+//! Describes the installation itself: which settings a user has, what is left to set up, and what
+//! the configuration file says.
 
 use menagerie_core::{config::BackupConfig, context::RequestContext};
 use menagerie_model::{
@@ -6,11 +7,14 @@ use menagerie_model::{
     access::{Rights, Scope},
     timestamp::DAY,
 };
-use menagerie_view::fleet::installation::{BackupSettings, Checklist, InstallationPage, SettingsSection, SetupStep};
+use menagerie_view::fleet::installation::{
+    BackupSettings, Checklist, InstallationPage, SettingsSection, SetupStep,
+};
 
 use super::FleetService;
 
-/// For how long the fleet's page shows the checklist. An installation may have reasons to skip a step.
+/// For how long the fleet's page shows the checklist. An installation may have reasons to skip a
+/// step.
 const NEW_FOR_MS: i64 = 14 * DAY;
 
 impl FleetService {
@@ -21,8 +25,10 @@ impl FleetService {
         InstallationPage {
             sections: self.settings_sections(&rights),
             checklist: if is_admin { self.checklist(has_ensembles) } else { Vec::new() },
-            backups: is_admin
-                .then(|| BackupSettings { has_storage: self.backups().is_enabled(), values: backup_values(&self.config.backup) }),
+            backups: is_admin.then(|| BackupSettings {
+                has_storage: self.backups().is_enabled(),
+                values: backup_values(&self.config.backup),
+            }),
             versions: rights.may_somewhere(Verb::View).then(|| self.config.versions.clone()),
         }
     }
@@ -38,17 +44,28 @@ impl FleetService {
             (SettingsSection::Receivers, rights.may_somewhere(Verb::Configure)),
             (SettingsSection::Packages, self.has_opensaola(&rights.scopes(Verb::View))),
         ];
-        sections.into_iter().filter_map(|(section, is_offered)| is_offered.then_some(section)).collect()
+        sections
+            .into_iter()
+            .filter_map(|(section, is_offered)| is_offered.then_some(section))
+            .collect()
     }
 
     /// Returns whether OpenSaola is installed on a cluster that overlaps one of `scopes`.
     pub(super) fn has_opensaola(&self, scopes: &[Scope]) -> bool {
-        let is_visible = |cluster: &str| scopes.iter().any(|scope| scope.intersect(&Scope::Cluster(cluster.to_owned())).is_some());
+        let is_visible = |cluster: &str| {
+            scopes
+                .iter()
+                .any(|scope| scope.intersect(&Scope::Cluster(cluster.to_owned())).is_some())
+        };
         self.clusters.iter().any(|cluster| cluster.has_opensaola() && is_visible(cluster.name()))
     }
 
     pub(super) fn is_new_installation(&self) -> bool {
-        self.fleet.notes.installed_at.get().is_some_and(|at| self.clock.now() < at.plus_ms(NEW_FOR_MS))
+        self.fleet
+            .notes
+            .installed_at
+            .get()
+            .is_some_and(|at| self.clock.now() < at.plus_ms(NEW_FOR_MS))
     }
 
     pub(super) fn checklist(&self, has_ensembles: bool) -> Checklist {
@@ -71,8 +88,16 @@ fn backup_values(config: &BackupConfig) -> Vec<(String, String)> {
     }
     if let Some(s3) = &config.s3 {
         // The path or the query of an endpoint could hold a secret.
-        let host = s3.url().unwrap_or_default().map(|url| url.origin().ascii_serialization()).unwrap_or_default();
-        values.extend([("s3.endpoint", host), ("s3.bucket", s3.bucket.clone()), ("s3.prefix", s3.prefix.clone())]);
+        let host = s3
+            .url()
+            .unwrap_or_default()
+            .map(|url| url.origin().ascii_serialization())
+            .unwrap_or_default();
+        values.extend([
+            ("s3.endpoint", host),
+            ("s3.bucket", s3.bucket.clone()),
+            ("s3.prefix", s3.prefix.clone()),
+        ]);
     }
     if let Some(gcs) = &config.gcs {
         values.extend([("gcs.bucket", gcs.bucket.clone()), ("gcs.prefix", gcs.prefix.clone())]);
@@ -84,7 +109,8 @@ fn backup_values(config: &BackupConfig) -> Vec<(String, String)> {
             ("azure.prefix", azure.prefix.clone()),
         ]);
     }
-    let list = |scopes: &[Scope]| scopes.iter().map(Scope::to_string).collect::<Vec<_>>().join(", ");
+    let list =
+        |scopes: &[Scope]| scopes.iter().map(Scope::to_string).collect::<Vec<_>>().join(", ");
     values.extend([
         ("ensembles", list(&config.ensembles)),
         ("every_hours", config.every_hours.to_string()),
@@ -103,9 +129,14 @@ mod tests {
     #[test]
     fn backup_values_name_the_bucket_but_no_credential() {
         let s3 = serde_json::json!({
-            "endpoint": "https://s3.example:9000/?token=hunter2", "bucket": "backups", "access_key_id": "hunter2", "secret_access_key": "hunter2",
+            "endpoint": "https://s3.example:9000/?token=hunter2",
+            "bucket": "backups",
+            "access_key_id": "hunter2",
+            "secret_access_key": "hunter2",
         });
-        let config = serde_json::from_value(serde_json::json!({ "s3": s3, "exact": { "key": "hunter2" } })).unwrap();
+        let config =
+            serde_json::from_value(serde_json::json!({ "s3": s3, "exact": { "key": "hunter2" } }))
+                .unwrap();
         let values = format!("{:?}", backup_values(&config));
         assert!(values.contains(r#"("backup.s3.endpoint", "https://s3.example:9000"), ("backup.s3.bucket", "backups")"#), "{values}");
         assert!(!values.contains("hunter2"), "{values}");

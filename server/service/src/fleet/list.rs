@@ -1,5 +1,5 @@
-//! Builds the fleet page from ensemble statuses: counts, filters, sorts and paginates. Invalid query values are ignored and never cause an
-//! error.
+//! Builds the fleet page from ensemble statuses: counts, filters, sorts and paginates. Invalid
+//! query values are ignored and never cause an error.
 
 mod filter;
 mod order;
@@ -8,7 +8,8 @@ use std::{collections::HashMap, hash::Hash, sync::Arc};
 
 use menagerie_i18n::Messages;
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, Language, Timestamp, clusters::ClusterState, ensemble::finding::Finding, operations::OperationRow,
+    EnsembleName, EnsembleStatus, Health, Language, Timestamp, clusters::ClusterState,
+    ensemble::finding::Finding, operations::OperationRow,
 };
 use menagerie_view::fleet::{Choice, Facets, FleetPage, FleetQuery, FleetRow, PAGE_ROWS, Tally};
 
@@ -17,7 +18,8 @@ use filter::Filter;
 /// Open operations by ensemble; `None` when they could not be read.
 pub type Operations<'a> = Option<&'a HashMap<EnsembleName, OperationRow>>;
 
-/// Builds one page of the fleet from the ensembles that a user may view. The user's other permissions aren't known here.
+/// Builds one page of the fleet from the ensembles that a user may view. The user's other
+/// permissions aren't known here.
 pub fn page(
     statuses: &[Arc<EnsembleStatus>],
     query: &FleetQuery,
@@ -26,15 +28,21 @@ pub fn page(
     now: Timestamp,
 ) -> FleetPage {
     let filter = Filter::from_query(query);
-    let mut matched: Vec<&EnsembleStatus> =
-        statuses.iter().map(AsRef::as_ref).filter(|status| filter.matches_on_page(status, operations)).collect();
+    let mut matched: Vec<&EnsembleStatus> = statuses
+        .iter()
+        .map(AsRef::as_ref)
+        .filter(|status| filter.matches_on_page(status, operations))
+        .collect();
     order::sort(&mut matched, query);
     let (page, visible) = paginate(&matched, &query.page);
     FleetPage {
         tally: tally(statuses, operations),
         clusters: with_ensemble_counts(clusters, statuses),
         facets: facets(statuses),
-        rows: visible.iter().map(|status| with_explanation(row(status, operations), status, now)).collect(),
+        rows: visible
+            .iter()
+            .map(|status| with_explanation(row(status, operations), status, now))
+            .collect(),
         matched: matched.len() as u32,
         page,
         nearest: if matched.is_empty() { filter.nearest(statuses) } else { None },
@@ -92,9 +100,16 @@ fn with_explanation(row: FleetRow, status: &EnsembleStatus, now: Timestamp) -> F
     if !row.needs_attention() && row.health != Health::Stopped {
         return row;
     }
-    let explains = |finding: &&Finding| matches!(row.health, Health::Unknown | Health::Stopped) || finding.severity().needs_attention();
+    let explains = |finding: &&Finding| {
+        matches!(row.health, Health::Unknown | Health::Stopped)
+            || finding.severity().needs_attention()
+    };
     let worst: Vec<_> = status.findings.iter().filter(explains).take(2).collect();
-    FleetRow { summary: Language::ALL.map(|language| Messages::for_language(language).finding.join_facts(&worst, now)), ..row }
+    FleetRow {
+        summary: Language::ALL
+            .map(|language| Messages::for_language(language).finding.join_facts(&worst, now)),
+        ..row
+    }
 }
 
 /// Counts all ensembles by health, ignoring filters.
@@ -110,14 +125,19 @@ pub fn tally(statuses: &[Arc<EnsembleStatus>], operations: Operations<'_>) -> Ta
 }
 
 /// Fills in the number of ensembles in each cluster.
-pub fn with_ensemble_counts(mut clusters: Vec<ClusterState>, statuses: &[Arc<EnsembleStatus>]) -> Vec<ClusterState> {
+pub fn with_ensemble_counts(
+    mut clusters: Vec<ClusterState>,
+    statuses: &[Arc<EnsembleStatus>],
+) -> Vec<ClusterState> {
     for cluster in &mut clusters {
-        cluster.ensembles = statuses.iter().filter(|status| status.name.cluster == cluster.name).count() as u32;
+        cluster.ensembles =
+            statuses.iter().filter(|status| status.name.cluster == cluster.name).count() as u32;
     }
     clusters
 }
 
-/// Returns how many voters the ensemble can lose, or `None` if it has no quorum or its health is unknown.
+/// Returns how many voters the ensemble can lose, or `None` if it has no quorum or its health is
+/// unknown.
 fn fault_tolerance(status: &EnsembleStatus) -> Option<u16> {
     match status.health {
         Health::Unknown | Health::NoQuorum | Health::Stopped => None,
@@ -129,12 +149,19 @@ fn is_changing(status: &EnsembleStatus, operations: Operations<'_>) -> bool {
     status.maintenance.is_some() || operation_of(status, operations).is_some()
 }
 
-fn operation_of<'a>(status: &EnsembleStatus, operations: Operations<'a>) -> Option<&'a OperationRow> {
+fn operation_of<'a>(
+    status: &EnsembleStatus,
+    operations: Operations<'a>,
+) -> Option<&'a OperationRow> {
     operations?.get(&status.name)
 }
 
-/// Returns the requested page, clamped to the last one. Anything but a positive number selects the first.
-fn paginate<'a, 'b>(matched: &'b [&'a EnsembleStatus], page: &str) -> (u32, &'b [&'a EnsembleStatus]) {
+/// Returns the requested page, clamped to the last one. Anything but a positive number selects the
+/// first.
+fn paginate<'a, 'b>(
+    matched: &'b [&'a EnsembleStatus],
+    page: &str,
+) -> (u32, &'b [&'a EnsembleStatus]) {
     let size = PAGE_ROWS as usize;
     let last = matched.len().div_ceil(size).max(1);
     let page = page.parse::<usize>().unwrap_or(1).clamp(1, last);
@@ -152,13 +179,18 @@ fn facets(statuses: &[Arc<EnsembleStatus>]) -> Facets {
     }
 }
 
-/// Returns each distinct value with its count. Values are counted before they are copied, because there are thousands and few are distinct.
-fn choices<T: Eq + Hash>(values: impl Iterator<Item = T>, to_label: impl Fn(T) -> String) -> Vec<Choice> {
+/// Returns each distinct value with its count. Values are counted before they are copied, because
+/// there are thousands and few are distinct.
+fn choices<T: Eq + Hash>(
+    values: impl Iterator<Item = T>,
+    to_label: impl Fn(T) -> String,
+) -> Vec<Choice> {
     let mut counts: HashMap<T, u32> = HashMap::new();
     for value in values {
         *counts.entry(value).or_default() += 1;
     }
-    let mut choices: Vec<Choice> = counts.into_iter().map(|(value, count)| Choice { value: to_label(value), count }).collect();
+    let mut choices: Vec<Choice> =
+        counts.into_iter().map(|(value, count)| Choice { value: to_label(value), count }).collect();
     choices.sort_by(|a, b| order::cmp_natural(&a.value, &b.value));
     choices
 }

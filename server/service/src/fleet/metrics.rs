@@ -1,6 +1,7 @@
 //! Exports the current state as Prometheus metrics.
 //!
-//! They are meant for those who operate Menagerie. No permissions are checked, so no user-facing endpoint may serve them.
+//! They are meant for those who operate Menagerie. No permissions are checked, so no user-facing
+//! endpoint may serve them.
 
 use menagerie_state::metrics::Snapshot;
 

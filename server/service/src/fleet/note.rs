@@ -1,4 +1,5 @@
-//! Users' notes: accepted findings and saved fleet views. They are cached, so that no page queries Postgres for them.
+//! Users' notes: accepted findings and saved fleet views. They are cached, so that no page queries
+//! Postgres for them.
 
 mod finding;
 pub mod finding_groups;
@@ -23,10 +24,13 @@ pub struct Notes {
 }
 
 impl FleetService {
-    /// Reloads the cache. This replica's changes apply immediately, another replica's at the next periodic refresh.
+    /// Reloads the cache. This replica's changes apply immediately, another replica's at the next
+    /// periodic refresh.
     pub async fn refresh_notes(&self) -> Result<()> {
         let accepted = self.store.accepted_findings(self.clock.now()).await?.into_iter();
-        let current = accepted.filter(|(accepted, written_at)| *written_at >= self.ensembles().lifetime_start(&accepted.ensemble));
+        let current = accepted.filter(|(accepted, written_at)| {
+            *written_at >= self.ensembles().lifetime_start(&accepted.ensemble)
+        });
         let accepted = current.map(|(accepted, _)| accepted).collect();
         let views = self.store.saved_views().await?;
         self.fleet.notes.accepted.send_replace(Arc::new(accepted));

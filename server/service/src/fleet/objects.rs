@@ -1,4 +1,5 @@
-//! ZooKeeper objects outside the listed ensembles, and the actions on them. Each change is audited before it is made.
+//! ZooKeeper objects outside the listed ensembles, and the actions on them. Each change is audited
+//! before it is made.
 
 use std::sync::Arc;
 
@@ -59,13 +60,18 @@ impl FleetService {
     /// Adds the backups of deleted ensembles to [`Self::list_objects`], unless Postgres fails.
     pub async fn get_objects_page(&self, cx: &RequestContext) -> ObjectsPage {
         let store = self.backups().store_overview(cx).await.unwrap_or_else(|error| {
-            tracing::warn!(request.id = cx.request_id, error = error.chain(), "could not list the backups of deleted ensembles");
+            tracing::warn!(
+                request.id = cx.request_id,
+                error = error.chain(),
+                "could not list the backups of deleted ensembles"
+            );
             None
         });
         ObjectsPage { store, ..self.list_objects(cx).await }
     }
 
-    /// Lists the retained volumes of deleted ensembles and the hidden StatefulSets, within the caller's scopes.
+    /// Lists the retained volumes of deleted ensembles and the hidden StatefulSets, within the
+    /// caller's scopes.
     pub async fn list_objects(&self, cx: &RequestContext) -> ObjectsPage {
         let rights = cx.rights();
         let retained = self
@@ -79,14 +85,18 @@ impl FleetService {
             let deletion = self.last_deletion(&retained).await;
             retained.last_size = deletion.as_ref().and_then(roles_at).map(|(voters, _)| voters);
             rows.push(RetainedRow {
-                can_reuse: retained.members().is_some() && rights.may(Verb::Create, &retained.ensemble),
+                can_reuse: retained.members().is_some()
+                    && rights.may(Verb::Create, &retained.ensemble),
                 can_remove: rights.may(required_verb(ObjectAction::Remove), &retained.ensemble),
                 last_run: deletion.and_then(run_at),
                 retained,
             });
         }
-        let hidden =
-            self.clusters.iter().flat_map(|cluster| cluster.hidden_stateful_sets()).filter(|set| rights.may(Verb::View, &set.name));
+        let hidden = self
+            .clusters
+            .iter()
+            .flat_map(|cluster| cluster.hidden_stateful_sets())
+            .filter(|set| rights.may(Verb::View, &set.name));
         let hidden = hidden.map(|set| HiddenRow {
             can_show: rights.may(required_verb(ObjectAction::Show), &set.name),
             name: set.name,
@@ -105,17 +115,30 @@ impl FleetService {
         run_at(self.last_deletion(retained).await?)
     }
 
-    /// Reads the deletion that left these volumes. `None` if that isn't the name's last operation, or can't be read.
+    /// Reads the deletion that left these volumes. `None` if that isn't the name's last operation,
+    /// or can't be read.
     async fn last_deletion(&self, retained: &RetainedVolumes) -> Option<Operation> {
-        let last = self.store.recent_operations(&retained.ensemble, 1).await.ok_or_warn("could not read the last operation")?.pop()?;
-        if last.action != ActionKind::Delete || retained.created_at.is_some_and(|created_at| created_at > last.requested_at) {
+        let last = self
+            .store
+            .recent_operations(&retained.ensemble, 1)
+            .await
+            .ok_or_warn("could not read the last operation")?
+            .pop()?;
+        if last.action != ActionKind::Delete
+            || retained.created_at.is_some_and(|created_at| created_at > last.requested_at)
+        {
             return None;
         }
         self.store.find_operation(&last.id).await.ok_or_warn("could not read the last operation")?
     }
 
     /// Lists the objects that an action would change.
-    pub fn plan_object(&self, cx: &RequestContext, name: &EnsembleName, action: ObjectAction) -> Result<ObjectPlan> {
+    pub fn plan_object(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        action: ObjectAction,
+    ) -> Result<ObjectPlan> {
         cx.authorize(required_verb(action), name)?;
         let objects = self.affected_objects(name, action);
         if objects.is_empty() {
@@ -128,25 +151,44 @@ impl FleetService {
     }
 
     /// Returns the plan of an action together with what the policies say about it.
-    pub async fn review_object(&self, cx: &RequestContext, name: &EnsembleName, action: ObjectAction) -> Result<ObjectPlan> {
+    pub async fn review_object(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        action: ObjectAction,
+    ) -> Result<ObjectPlan> {
         let plan = self.plan_object(cx, name, action)?;
-        Ok(ObjectPlan { policy: self.requests().object_decision_for(cx, name, action).await?, ..plan })
+        Ok(ObjectPlan {
+            policy: self.requests().object_decision_for(cx, name, action).await?,
+            ..plan
+        })
     }
 
-    pub(crate) fn affected_objects(&self, name: &EnsembleName, action: ObjectAction) -> Vec<String> {
+    pub(crate) fn affected_objects(
+        &self,
+        name: &EnsembleName,
+        action: ObjectAction,
+    ) -> Vec<String> {
         let cluster = self.clusters.find(&name.cluster);
         let retained = || cluster.as_ref()?.retained_volumes_for(name);
         match action {
-            ObjectAction::Remove => retained().into_iter().flat_map(|retained| retained.volumes).map(|volume| volume.claim).collect(),
+            ObjectAction::Remove => retained()
+                .into_iter()
+                .flat_map(|retained| retained.volumes)
+                .map(|volume| volume.claim)
+                .collect(),
             ObjectAction::Show => {
                 let hidden = cluster.iter().flat_map(|cluster| cluster.hidden_stateful_sets());
                 hidden.filter(|set| set.name == *name).map(|set| set.name.name).collect()
             }
-            ObjectAction::Hide => self.status_of(name).map(|status| hideable_sets(&status)).unwrap_or_default(),
+            ObjectAction::Hide => {
+                self.status_of(name).map(|status| hideable_sets(&status)).unwrap_or_default()
+            }
         }
     }
 
-    /// Runs the action, or files a request for it. To delete data, a confirmation must match the ensemble's name.
+    /// Runs the action, or files a request for it. To delete data, a confirmation must match the
+    /// ensemble's name.
     pub async fn change_object(
         &self,
         cx: &RequestContext,
@@ -155,30 +197,69 @@ impl FleetService {
         reason: &str,
         confirmation: Option<&str>,
     ) -> Result<Submitted<ChangeOutcome>> {
-        let change = Change { action: audit_action(action), reason, ensemble: Some(name), details: json!({}) };
-        let plan = self.audit().audit_refused_change(cx, &change, self.validate_object_change(cx, name, action, confirmation)).await?;
-        let decision = self.requests().object_decision_for(cx, name, action).await?;
-        let effect = match (action, self.requests().admit_change(cx, &change, decision.as_ref()).await?) {
-            (ObjectAction::Remove, handling) => {
-                let claims = self.audit().audit_refused_change(cx, &change, self.identify_claims(name, plan.objects).await).await?;
-                if handling == Handling::Run {
-                    return self.remove_volumes(cx, name, claims, reason).await.map(Submitted::Started);
-                }
-                Effect::RemoveVolumes { claims }
-            }
-            (_, Handling::Run) => return self.label_sets(cx, name, action, plan.objects, reason).await.map(Submitted::Started),
-            (ObjectAction::Hide, Handling::Request) => Effect::Hide { stateful_sets: plan.objects },
-            (ObjectAction::Show, Handling::Request) => return Err(not_schedulable("showing a StatefulSet")),
+        let change = Change {
+            action: audit_action(action),
+            reason,
+            ensemble: Some(name),
+            details: json!({}),
         };
+        let plan = self
+            .audit()
+            .audit_refused_change(
+                cx,
+                &change,
+                self.validate_object_change(cx, name, action, confirmation),
+            )
+            .await?;
+        let decision = self.requests().object_decision_for(cx, name, action).await?;
+        let effect =
+            match (action, self.requests().admit_change(cx, &change, decision.as_ref()).await?) {
+                (ObjectAction::Remove, handling) => {
+                    let claims = self
+                        .audit()
+                        .audit_refused_change(
+                            cx,
+                            &change,
+                            self.identify_claims(name, plan.objects).await,
+                        )
+                        .await?;
+                    if handling == Handling::Run {
+                        return self
+                            .remove_volumes(cx, name, claims, reason)
+                            .await
+                            .map(Submitted::Started);
+                    }
+                    Effect::RemoveVolumes { claims }
+                }
+                (_, Handling::Run) => {
+                    return self
+                        .label_sets(cx, name, action, plan.objects, reason)
+                        .await
+                        .map(Submitted::Started);
+                }
+                (ObjectAction::Hide, Handling::Request) => {
+                    Effect::Hide { stateful_sets: plan.objects }
+                }
+                (ObjectAction::Show, Handling::Request) => {
+                    return Err(not_schedulable("showing a StatefulSet"));
+                }
+            };
         self.requests().request_effect(cx, name, effect, decision.as_ref(), reason, None).await
     }
 
     /// Looks up the UIDs of volume claims. Omits those that are gone.
-    pub(crate) async fn identify_claims(&self, name: &EnsembleName, claims: Vec<String>) -> Result<Vec<Claim>> {
+    pub(crate) async fn identify_claims(
+        &self,
+        name: &EnsembleName,
+        claims: Vec<String>,
+    ) -> Result<Vec<Claim>> {
         let cluster = self.cluster(&name.cluster)?;
         let mut found = Vec::new();
         for claim in claims {
-            let uid = cluster.claim_uid(&name.namespace, &claim).await.map_err(|error| map_write_error(name, error))?;
+            let uid = cluster
+                .claim_uid(&name.namespace, &claim)
+                .await
+                .map_err(|error| map_write_error(name, error))?;
             found.extend(uid.map(|uid| Claim { name: claim, uid }));
         }
         Ok(found)
@@ -192,8 +273,19 @@ impl FleetService {
         reason: &str,
     ) -> Result<ChangeOutcome> {
         let objects: Vec<&str> = claims.iter().map(|claim| claim.name.as_str()).collect();
-        let change = Change { action: AuditAction::RemoveVolumes, reason, ensemble: Some(name), details: json!({"objects": objects}) };
-        self.audit().run_audited(cx, &change, delete_claims(self.cluster(&name.cluster)?, name.clone(), claims)).await
+        let change = Change {
+            action: AuditAction::RemoveVolumes,
+            reason,
+            ensemble: Some(name),
+            details: json!({"objects": objects}),
+        };
+        self.audit()
+            .run_audited(
+                cx,
+                &change,
+                delete_claims(self.cluster(&name.cluster)?, name.clone(), claims),
+            )
+            .await
     }
 
     /// Shows or hides StatefulSets.
@@ -205,9 +297,20 @@ impl FleetService {
         sets: Vec<String>,
         reason: &str,
     ) -> Result<ChangeOutcome> {
-        let change = Change { action: audit_action(action), reason, ensemble: Some(name), details: json!({"objects": sets}) };
+        let change = Change {
+            action: audit_action(action),
+            reason,
+            ensemble: Some(name),
+            details: json!({"objects": sets}),
+        };
         let cluster = self.cluster(&name.cluster)?;
-        self.audit().run_audited(cx, &change, set_labels(cluster, name.clone(), sets, action == ObjectAction::Show)).await
+        self.audit()
+            .run_audited(
+                cx,
+                &change,
+                set_labels(cluster, name.clone(), sets, action == ObjectAction::Show),
+            )
+            .await
     }
 
     fn validate_object_change(
@@ -218,46 +321,76 @@ impl FleetService {
         confirmation: Option<&str>,
     ) -> Result<ObjectPlan> {
         let plan = self.plan_object(cx, name, action)?;
-        if confirmation.is_some_and(|confirmation| action == ObjectAction::Remove && confirmation.trim() != name.name) {
+        if confirmation.is_some_and(|confirmation| {
+            action == ObjectAction::Remove && confirmation.trim() != name.name
+        }) {
             return Err(invalid(Field::Name, FieldError::NameMismatch { name: name.name.clone() }));
         }
         match self.running_operation(name) {
-            Some(operation) => Err(Error::new(AppError::Busy { operation }, format!("could not {} `{name}`", action.key()))),
+            Some(operation) => Err(Error::new(
+                AppError::Busy { operation },
+                format!("could not {} `{name}`", action.key()),
+            )),
             None => Ok(plan),
         }
     }
 }
 
-/// Returns the StatefulSets of an ensemble that was detected heuristically. An ensemble declared by an operator or created by Menagerie
-/// cannot be hidden.
+/// Returns the StatefulSets of an ensemble that was detected heuristically. An ensemble declared by
+/// an operator or created by Menagerie cannot be hidden.
 pub(crate) fn hideable_sets(status: &EnsembleStatus) -> Vec<String> {
-    let sets = status.chain.iter().filter(|layer| layer.kind == "StatefulSet" && status.scaling == ScalingMethod::Other);
+    let sets = status
+        .chain
+        .iter()
+        .filter(|layer| layer.kind == "StatefulSet" && status.scaling == ScalingMethod::Other);
     sets.map(|layer| layer.name.clone()).collect()
 }
 
-async fn delete_claims(cluster: Arc<Cluster>, name: EnsembleName, claims: Vec<Claim>) -> Result<ChangeOutcome> {
+async fn delete_claims(
+    cluster: Arc<Cluster>,
+    name: EnsembleName,
+    claims: Vec<Claim>,
+) -> Result<ChangeOutcome> {
     let map_error = |error: WriteError| map_write_error(&name, error);
     for claim in &claims {
         cluster.delete_claim(&name.namespace, &claim.name, &claim.uid).await.map_err(map_error)?;
     }
     // Without the volumes, the ensemble's Secret and other remaining objects are useless.
-    cluster.delete_auxiliary(&name, cluster.missing_permissions(&[DELETE_SECRET], &name.namespace).is_empty()).await.map_err(map_error)?;
+    cluster
+        .delete_auxiliary(
+            &name,
+            cluster.missing_permissions(&[DELETE_SECRET], &name.namespace).is_empty(),
+        )
+        .await
+        .map_err(map_error)?;
     Ok(ChangeOutcome::Done)
 }
 
-async fn set_labels(cluster: Arc<Cluster>, name: EnsembleName, sets: Vec<String>, is_zookeeper: bool) -> Result<ChangeOutcome> {
+async fn set_labels(
+    cluster: Arc<Cluster>,
+    name: EnsembleName,
+    sets: Vec<String>,
+    is_zookeeper: bool,
+) -> Result<ChangeOutcome> {
     for set in &sets {
-        cluster.set_zookeeper_label(&name.namespace, set, is_zookeeper).await.map_err(|error| map_write_error(&name, error))?;
+        cluster
+            .set_zookeeper_label(&name.namespace, set, is_zookeeper)
+            .await
+            .map_err(|error| map_write_error(&name, error))?;
     }
     Ok(ChangeOutcome::Done)
 }
 
 fn map_write_error(name: &EnsembleName, error: WriteError) -> Error {
     let kind = match &error {
-        WriteError::Unreachable { .. } => AppError::ClusterUnreachable { cluster: name.cluster.clone() },
+        WriteError::Unreachable { .. } => {
+            AppError::ClusterUnreachable { cluster: name.cluster.clone() }
+        }
         WriteError::NotFound { object } => AppError::NoObject { object: object.clone() },
         WriteError::Conflict { .. } => AppError::PlanOutdated,
-        WriteError::FieldConflict { .. } | WriteError::Refused { .. } => AppError::KubernetesRefused { message: error.to_string() },
+        WriteError::FieldConflict { .. } | WriteError::Refused { .. } => {
+            AppError::KubernetesRefused { message: error.to_string() }
+        }
     };
     Error::new(kind, format!("could not change the objects of `{name}`")).with_source(error)
 }

@@ -27,10 +27,10 @@ impl FleetService {
         let inputs = self.fleet_inputs(&scopes);
         let can_record = inputs.open.is_some();
         let is_admin = rights.may_everywhere(Verb::Admin);
-        let counts = self
-            .fleet
-            .count_cache
-            .get(CacheKey { scopes, request: () }, inputs, |key, inputs| Arc::new(self.compute_counts(&key.scopes, inputs)));
+        let counts =
+            self.fleet.count_cache.get(CacheKey { scopes, request: () }, inputs, |key, inputs| {
+                Arc::new(self.compute_counts(&key.scopes, inputs))
+            });
         Ok(Viewer {
             name: cx.actor.clone(),
             bindings: rights.bindings().to_vec(),
@@ -42,7 +42,11 @@ impl FleetService {
             clusters: counts.clusters.clone(),
             views: self.saved_views(cx),
             settings: self.settings_sections(&rights),
-            checklist: if is_admin && self.is_new_installation() { self.checklist(counts.ensembles > 0) } else { Vec::new() },
+            checklist: if is_admin && self.is_new_installation() {
+                self.checklist(counts.ensembles > 0)
+            } else {
+                Vec::new()
+            },
             can_record,
             database_fault: if is_admin { self.database_error.borrow().clone() } else { None },
             unreadable_rows: if is_admin { self.unreadable_rows() } else { Vec::new() },
@@ -50,7 +54,12 @@ impl FleetService {
     }
 
     fn unreadable_rows(&self) -> Vec<(String, u32)> {
-        self.store.unreadable.counts().into_iter().map(|(table, rows)| (table.to_owned(), rows as u32)).collect()
+        self.store
+            .unreadable
+            .counts()
+            .into_iter()
+            .map(|(table, rows)| (table.to_owned(), rows as u32))
+            .collect()
     }
 
     fn compute_counts(&self, scopes: &[Scope], inputs: &Inputs) -> Counts {

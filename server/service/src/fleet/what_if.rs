@@ -1,5 +1,5 @@
-//! Simulates how the loss of nodes, zones or pods would affect the ensembles visible to the caller. Never reveals nodes that host none of
-//! their members.
+//! Simulates how the loss of nodes, zones or pods would affect the ensembles visible to the caller.
+//! Never reveals nodes that host none of their members.
 
 pub mod analysis;
 
@@ -20,10 +20,23 @@ use super::FleetService;
 impl FleetService {
     /// Runs the simulation on the in-memory state.
     pub fn what_if(&self, cx: &RequestContext, query: &WhatIfQuery) -> WhatIfPage {
-        let describe = |node: Node| (node.name.clone(), (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)));
-        let nodes =
-            self.clusters.iter().map(|cluster| (cluster.name().to_owned(), cluster.nodes().into_iter().flatten().map(describe).collect()));
-        analysis::simulate(&self.visible_statuses(&cx.rights().scopes(Verb::View)), &nodes.collect(), query)
+        let describe = |node: Node| {
+            (
+                node.name.clone(),
+                (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)),
+            )
+        };
+        let nodes = self.clusters.iter().map(|cluster| {
+            (
+                cluster.name().to_owned(),
+                cluster.nodes().into_iter().flatten().map(describe).collect(),
+            )
+        });
+        analysis::simulate(
+            &self.visible_statuses(&cx.rights().scopes(Verb::View)),
+            &nodes.collect(),
+            query,
+        )
     }
 
     /// Returns the cordoned nodes that host members of these ensembles, by cluster.
@@ -31,8 +44,12 @@ impl FleetService {
         let by_cluster = self.clusters.iter().map(|cluster| {
             let mut nodes = cluster.cordoned_nodes();
             if !nodes.is_empty() {
-                let members = statuses.iter().filter(|status| status.name.cluster == cluster.name()).flat_map(|status| &status.members);
-                let used: HashSet<_> = members.filter_map(|member| member.facts.as_ref()?.node.as_ref()).collect();
+                let members = statuses
+                    .iter()
+                    .filter(|status| status.name.cluster == cluster.name())
+                    .flat_map(|status| &status.members);
+                let used: HashSet<_> =
+                    members.filter_map(|member| member.facts.as_ref()?.node.as_ref()).collect();
                 nodes.retain(|node| used.contains(node));
             }
             nodes.sort();

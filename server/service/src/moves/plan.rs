@@ -33,12 +33,18 @@ pub(crate) struct CheckedMove {
 }
 
 impl MoveService {
-    pub async fn plan_move(&self, cx: &RequestContext, source: &EnsembleName, form: &MoveForm) -> Result<MovePlan> {
+    pub async fn plan_move(
+        &self,
+        cx: &RequestContext,
+        source: &EnsembleName,
+        form: &MoveForm,
+    ) -> Result<MovePlan> {
         cx.authorize(Verb::Admin, source)?;
         Ok(self.inspect_move(cx, source, &parse_target(form)?, form.counters).await?.plan)
     }
 
-    /// Fails unless the caller could begin this move now, as far as the two ensembles are concerned.
+    /// Fails unless the caller could begin this move now, as far as the two ensembles are
+    /// concerned.
     pub(crate) async fn check_move(
         &self,
         cx: &RequestContext,
@@ -67,7 +73,10 @@ impl MoveService {
         cx.authorize(Verb::Admin, target)?;
         let (source, target) = (self.status_of(source)?, self.status_of(target)?);
         // No role may read the znodes of a rehearsal's ensemble.
-        if !is_suitable(&target, &source.name) || is_temporary(&source.name) || source.tenant.is_some() {
+        if !is_suitable(&target, &source.name)
+            || is_temporary(&source.name)
+            || source.tenant.is_some()
+        {
             return Err(blocked(MoveBlocker::UnsuitableTarget));
         }
         let open = self.store.open_moves([&source.uid, &target.uid]).await?;
@@ -75,7 +84,9 @@ impl MoveService {
             return Err(blocked(MoveBlocker::AlreadyMoving));
         }
         // The mark of a large tree would take long.
-        if target.znodes.is_some_and(|znodes| znodes > MAX_ZNODES_WHEN_EMPTY) && !self.znodes().is_empty(cx, &target.name).await? {
+        if target.znodes.is_some_and(|znodes| znodes > MAX_ZNODES_WHEN_EMPTY)
+            && !self.znodes().is_empty(cx, &target.name).await?
+        {
             return Err(blocked(MoveBlocker::TargetNotEmpty));
         }
         let mark = self.znodes().open_tree(&target.name).await?.mark().await?;
@@ -91,31 +102,51 @@ impl MoveService {
         let method = obstacle.map_or(MoveMethod::Exact, MoveMethod::Counters);
         let mut checks = check_target(&source, &target);
         if method != MoveMethod::Exact {
-            checks.push(check_counters(&source, &target, Box::pin(self.read_counter_log_bytes(&source.name)).await));
+            checks.push(check_counters(
+                &source,
+                &target,
+                Box::pin(self.read_counter_log_bytes(&source.name)).await,
+            ));
             checks.sort_by_key(|check| check.outcome);
         }
         let plan = MovePlan { target: target.name.clone(), method, checks, policy };
         let abandoned = open.into_iter().map(|open| open.source_uid).collect();
-        Ok(CheckedMove { source, target, plan, target_mark: to_target_mark(&mark, method), abandoned })
+        Ok(CheckedMove {
+            source,
+            target,
+            plan,
+            target_mark: to_target_mark(&mark, method),
+            abandoned,
+        })
     }
 
     async fn read_counter_log_bytes(&self, source: &EnsembleName) -> Option<u64> {
         let read = async { self.znodes().open_tree(source).await?.mark().await };
-        let mark = timeout(COUNTERS_TIMEOUT, read).await.ok_or_debug("could not read the counters of a move's source in time")?;
+        let mark = timeout(COUNTERS_TIMEOUT, read)
+            .await
+            .ok_or_debug("could not read the counters of a move's source in time")?;
         Some(mark.ok_or_debug("could not read the counters of a move's source")?.counter_log_bytes)
     }
 
     fn is_abandoned(&self, stored: &StoredMove) -> bool {
-        [(&stored.state.source, &stored.source_uid), (&stored.state.target, &stored.target_uid)].into_iter().any(|(name, uid)| {
-            let is_cluster_removed = self.clusters.is_complete() && !self.watches(&name.cluster);
-            is_cluster_removed || (self.is_listing_current(&name.cluster) && !self.status_of(name).is_ok_and(|status| status.uid == *uid))
-        })
+        [(&stored.state.source, &stored.source_uid), (&stored.state.target, &stored.target_uid)]
+            .into_iter()
+            .any(|(name, uid)| {
+                let is_cluster_removed =
+                    self.clusters.is_complete() && !self.watches(&name.cluster);
+                is_cluster_removed
+                    || (self.is_listing_current(&name.cluster)
+                        && !self.status_of(name).is_ok_and(|status| status.uid == *uid))
+            })
     }
 
     /// Lists the caller's ensembles that look empty.
     pub(super) fn likely_targets(&self, cx: &RequestContext, source: &EnsembleName) -> Vec<String> {
         let targets = self.backups().exact_restore_targets(&cx.rights(), source).into_iter();
-        targets.filter(|target| target != source && !is_temporary(target)).map(|target| target.to_string()).collect()
+        targets
+            .filter(|target| target != source && !is_temporary(target))
+            .map(|target| target.to_string())
+            .collect()
     }
 }
 

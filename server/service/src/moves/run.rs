@@ -1,6 +1,7 @@
 //! Rehearses or copies a move that this replica has claimed.
 //!
-//! Both can be repeated from their start, so another replica takes over once the claim of a dead one has expired.
+//! Both can be repeated from their start, so another replica takes over once the claim of a dead
+//! one has expired.
 
 use std::{
     sync::atomic::{AtomicU64, Ordering},
@@ -17,8 +18,8 @@ use menagerie_model::{
     backups::BackupBlocker,
     error::AppError,
     moves::{
-        ComparedZnodes, ListedPaths, MoveBlocker, MoveCheck, MoveFact, MoveMethod, MoveStage, OwnWrites, SourceMark, TimedCopy,
-        check_counters,
+        ComparedZnodes, ListedPaths, MoveBlocker, MoveCheck, MoveFact, MoveMethod, MoveStage,
+        OwnWrites, SourceMark, TimedCopy, check_counters,
     },
     operations::OperationState,
     plan::{GuardFact, GuardOutcome},
@@ -62,14 +63,16 @@ struct Run<'a> {
 }
 
 impl MoveService {
-    /// Claims a move that has a rehearsal or a copy to do, between clusters that this replica knows.
+    /// Claims a move that has a rehearsal or a copy to do, between clusters that this replica
+    /// knows.
     pub async fn claim_move(&self) -> Result<Option<StoredMove>> {
         let clusters = self.state.listed_clusters();
         let now = self.clock.now();
         Ok(self.store.claim_move(now, now.plus_ms(CLAIM_MS), &clusters).await?)
     }
 
-    /// Does the work of a claimed move, and records its result. Returns early if the move is cancelled or the claim is lost.
+    /// Does the work of a claimed move, and records its result. Returns early if the move is
+    /// cancelled or the claim is lost.
     pub async fn run_move(&self, mut stored: StoredMove) -> Result<()> {
         let progress = AtomicU64::new(0);
         let revision = stored.revision;
@@ -83,12 +86,19 @@ impl MoveService {
         match result {
             Ok(rehearsal) if was_rehearsal => state.rehearsal = Some(rehearsal),
             Ok(copy) => {
-                info!(ensemble = %state.source, into = %state.target, copy.znodes, copy.duration_ms, "copied the znodes of a move");
+                info!(
+                    ensemble = %state.source,
+                    into = %state.target,
+                    copy.znodes,
+                    copy.duration_ms,
+                    "copied the znodes of a move"
+                );
                 state.copy = Some(copy);
                 state.stage = MoveStage::Switching;
             }
             Err(cause) => {
-                // `claim_target` clears `copy` before the first write. If it is still set, the target has the earlier copy intact.
+                // `claim_target` clears `copy` before the first write. If it is still set, the
+                // target has the earlier copy intact.
                 if state.copy.is_some() {
                     state.stage = MoveStage::Switching;
                 }
@@ -99,10 +109,17 @@ impl MoveService {
         Ok(())
     }
 
-    async fn run_stage(&self, stored: &mut StoredMove, progress: &AtomicU64) -> Result<TimedCopy, Cause> {
+    async fn run_stage(
+        &self,
+        stored: &mut StoredMove,
+        progress: &AtomicU64,
+    ) -> Result<TimedCopy, Cause> {
         let cx = self.access().context_for(stored.account, stored.token).await.map_err(to_cause)?;
-        let may_move =
-            |cx: &RequestContext| [&stored.state.source, &stored.state.target].iter().all(|name| cx.rights().may(Verb::Admin, name));
+        let may_move = |cx: &RequestContext| {
+            [&stored.state.source, &stored.state.target]
+                .iter()
+                .all(|name| cx.rights().may(Verb::Admin, name))
+        };
         let mut cx = cx.filter(may_move).ok_or(Cause::RequesterLostRights)?;
         // A restore that waited as a request would later run without the move's checks.
         cx.submit.allow_request = false;
@@ -116,19 +133,30 @@ impl MoveService {
             Err(AppError::MoveBlocked { blocker: MoveBlocker::TargetDeleted { .. } }) => true,
             _ => false,
         };
-        // The user resolves a conflict by changing the target. If its mark were saved, the next copy would refuse that change too.
+        // The user resolves a conflict by changing the target. If its mark were saved, the next
+        // copy would refuse that change too.
         if run.is_writing && !has_conflict {
             run.note_own_writes().await.ok_or_warn("could not read what a failed copy has written");
         }
         result
-            .inspect_err(|error| warn!(ensemble = %run.stored.state.source, error = error.chain(), "could not copy a move"))
+            .inspect_err(|error| {
+                warn!(
+                    ensemble = %run.stored.state.source,
+                    error = error.chain(),
+                    "could not copy a move"
+                )
+            })
             .map_err(to_cause)
     }
 
     /// Returns once the claim has ended.
     async fn renew_claim(&self, revision: Uuid, progress: &AtomicU64) {
         let renew = || async {
-            let renewal = self.store.renew_move(revision, self.clock.now().plus_ms(CLAIM_MS), progress.load(Ordering::Relaxed));
+            let renewal = self.store.renew_move(
+                revision,
+                self.clock.now().plus_ms(CLAIM_MS),
+                progress.load(Ordering::Relaxed),
+            );
             renewal.await.ok_or_warn("could not renew the claim of a move")
         };
         renew_until_lost(RENEWAL_TIMEOUT, renew).await;
@@ -140,9 +168,15 @@ impl Run<'_> {
     async fn copy(&mut self) -> Result<TimedCopy> {
         let is_rehearsal = self.stored.state.stage == MoveStage::Rehearsing;
         self.wait_for_operation().await;
-        let clients = self.moves.ensembles().list_connected(&self.cx, &self.stored.state.source).await.clients;
+        let clients = self
+            .moves
+            .ensembles()
+            .list_connected(&self.cx, &self.stored.state.source)
+            .await
+            .clients;
         self.stored.state.remember_clients(clients.into_iter().map(|client| client.name));
-        // Two untimed passes shorten the stop: the first copies the tree, and the second records which ACLs are equal.
+        // Two untimed passes shorten the stop: the first copies the tree, and the second records
+        // which ACLs are equal.
         if is_rehearsal && self.stored.state.method != MoveMethod::Exact {
             let (source, target) = self.open_trees().await?;
             self.catch_up(&source, &target).await?;
@@ -160,14 +194,16 @@ impl Run<'_> {
             (before, true)
         } else {
             let (before, has_written) = self.catch_up(&source, &target).await?;
-            // A rehearsal always compares, so that its duration is that of a copy which has something to write.
+            // A rehearsal always compares, so that its duration is that of a copy which has
+            // something to write.
             (before, has_written || is_rehearsal)
         };
         let mut differences = Differences::default();
         if must_compare {
             let known_acls = KnownAcls::after_pass(self.stored.state.compared);
             let own_writes = self.own_writes().clone();
-            differences = source.compare(&target, &known_acls, &own_writes, None, self.progress).await?;
+            differences =
+                source.compare(&target, &known_acls, &own_writes, None, self.progress).await?;
             check_deletions(&differences)?;
         }
         let (after, ()) = tokio::try_join!(source.mark(), self.note_own_writes())?;
@@ -178,37 +214,54 @@ impl Run<'_> {
         } else {
             let (zxid, path) = after.newest_write;
             if after.digest != before.digest {
-                return Err(blocked(MoveBlocker::SourceChanged { path: (zxid > before.newest_write.0).then_some(path) }));
+                return Err(blocked(MoveBlocker::SourceChanged {
+                    path: (zxid > before.newest_write.0).then_some(path),
+                }));
             }
             if let Some(path) = differences.first {
                 return Err(blocked(MoveBlocker::TreesDiffer { path }));
             }
-            self.stored.state.source_mark = Some(SourceMark { newest_write: zxid, digest: before.digest_with_counters() });
+            self.stored.state.source_mark =
+                Some(SourceMark { newest_write: zxid, digest: before.digest_with_counters() });
         }
         let duration_ms = u64::try_from(started_at.elapsed().as_millis()).unwrap_or(u64::MAX);
         Ok(TimedCopy { ended_at: self.moves.clock.now(), duration_ms, znodes: after.znodes })
     }
 
-    /// Writes what the target lacks. Returns the source's mark from before that, and whether anything differed.
+    /// Writes what the target lacks. Returns the source's mark from before that, and whether
+    /// anything differed.
     async fn catch_up(&mut self, source: &Tree, target: &Tree) -> Result<(Mark, bool)> {
-        let mut checksums = Checksums::new(self.stored.state.compared.map(|compared| compared.source));
-        let (before, target_before) = tokio::try_join!(source.mark_with(Some(&mut checksums)), self.claim_target(target))?;
+        let mut checksums =
+            Checksums::new(self.stored.state.compared.map(|compared| compared.source));
+        let (before, target_before) =
+            tokio::try_join!(source.mark_with(Some(&mut checksums)), self.claim_target(target))?;
         self.check_room(before.counter_log_bytes.saturating_sub(target_before.counter_log_bytes))?;
-        let present = before.creations.zip(target_before.creations).map(|(source, target)| ComparedZnodes { source, target });
-        let compared = self.stored.state.compared.filter(|earlier| present.is_some_and(|present| earlier.is_continued_by(&present)));
+        let present = before
+            .creations
+            .zip(target_before.creations)
+            .map(|(source, target)| ComparedZnodes { source, target });
+        let compared = self
+            .stored
+            .state
+            .compared
+            .filter(|earlier| present.is_some_and(|present| earlier.is_continued_by(&present)));
         let known_acls = KnownAcls::since(compared, &self.stored.state.checksums, &checksums);
         let own_writes = self.own_writes().clone();
         let progress = self.progress;
         let (sender, receiver) = mpsc::channel(QUEUED_BATCHES);
-        // If the comparison fails, the writer must still record its batch. Otherwise the next copy takes it for a client's writes.
-        let (differences, written) =
-            tokio::join!(source.compare(target, &known_acls, &own_writes, Some(sender), progress), self.write_changes(target, receiver));
+        // If the comparison fails, the writer must still record its batch. Otherwise the next copy
+        // takes it for a client's writes.
+        let (differences, written) = tokio::join!(
+            source.compare(target, &known_acls, &own_writes, Some(sender), progress),
+            self.write_changes(target, receiver)
+        );
         let differences = written.and(differences)?;
         check_deletions(&differences)?;
         if !differences.foreign.is_empty() {
             return Err(blocked(MoveBlocker::TargetWritten { znodes: differences.foreign }));
         }
-        // The pass met no client's write that differs from the source, so later passes may replace all that is older than it.
+        // The pass met no client's write that differs from the source, so later passes may replace
+        // all that is older than it.
         self.own_writes().extend_to(target_before.newest_write.0);
         self.own_writes().end_pass(before.creations);
         self.stored.state.compared = present;
@@ -217,7 +270,11 @@ impl Run<'_> {
     }
 
     /// Saves the transactions of each batch, so that the next run knows them if this replica dies.
-    async fn write_changes(&mut self, target: &Tree, mut batches: mpsc::Receiver<Changes>) -> Result<()> {
+    async fn write_changes(
+        &mut self,
+        target: &Tree,
+        mut batches: mpsc::Receiver<Changes>,
+    ) -> Result<()> {
         let znodes = self.moves.znodes();
         while let Some(Changes { writes, counters }) = batches.recv().await {
             znodes.write_to_tree(target, &writes, self.own_writes()).await?;
@@ -230,18 +287,23 @@ impl Run<'_> {
     /// Fails if the logs of the counters' steps wouldn't fit on the target's volumes.
     fn check_room(&self, log_bytes: u64) -> Result<()> {
         let state = &self.stored.state;
-        let (source, target) = (self.moves.status_of(&state.source)?, self.moves.status_of(&state.target)?);
+        let (source, target) =
+            (self.moves.status_of(&state.source)?, self.moves.status_of(&state.target)?);
         match check_counters(&source, &target, Some(log_bytes)) {
-            MoveCheck { outcome: GuardOutcome::Blocks, fact: MoveFact::Counters { log_mb: Some(log_mb), free_mb: Some(free_mb) } } => {
-                Err(blocked(MoveBlocker::CountersTooHigh { log_mb, free_mb }))
-            }
+            MoveCheck {
+                outcome: GuardOutcome::Blocks,
+                fact: MoveFact::Counters { log_mb: Some(log_mb), free_mb: Some(free_mb) },
+            } => Err(blocked(MoveBlocker::CountersTooHigh { log_mb, free_mb })),
             _ => Ok(()),
         }
     }
 
     async fn open_trees(&self) -> Result<(Tree, Tree)> {
         let StoredMove { state, source_uid, target_uid, .. } = &*self.stored;
-        tokio::try_join!(self.moves.open_end(&state.source, source_uid), self.moves.open_end(&state.target, target_uid))
+        tokio::try_join!(
+            self.moves.open_end(&state.source, source_uid),
+            self.moves.open_end(&state.target, target_uid)
+        )
     }
 
     fn own_writes(&mut self) -> &mut OwnWrites {
@@ -258,7 +320,8 @@ impl Run<'_> {
         Err(blocked(MoveBlocker::TargetWritten { znodes: ListedPaths::of(path.clone()) }))
     }
 
-    /// Checks that the target has no clients and hasn't changed, and records that the move's writes will follow.
+    /// Checks that the target has no clients and hasn't changed, and records that the move's writes
+    /// will follow.
     async fn claim_target(&mut self, target: &Tree) -> Result<Mark> {
         let is_in_use = self.is_target_in_use(LISTING_TIMEOUT).await;
         let mark = target.mark().await?;
@@ -266,15 +329,18 @@ impl Run<'_> {
         let (method, has_copy) = (self.stored.state.method, self.stored.state.copy.is_some());
         let present = to_target_mark(&mark, method);
         let has_changed = self.stored.target_mark.is_some_and(|own| match method {
-            // Before the first successful copy, a missing znode may be a TTL znode that has expired, and is ignored. The restore backs up
-            // the target first.
-            MoveMethod::Exact => mark.acl_changes > own_acl_changes || (has_copy && present.digest != own.digest),
+            // Before the first successful copy, a missing znode may be a TTL znode that has
+            // expired, and is ignored. The restore backs up the target first.
+            MoveMethod::Exact => {
+                mark.acl_changes > own_acl_changes || (has_copy && present.digest != own.digest)
+            }
             MoveMethod::Counters(_) => present != own,
         });
         if has_changed {
             return Err(blocked(MoveBlocker::TargetChanged));
         }
-        // A restore replaces the whole tree, so any client's write stops it. A copy with counters checks znode by znode instead.
+        // A restore replaces the whole tree, so any client's write stops it. A copy with counters
+        // checks znode by znode instead.
         if self.stored.state.method == MoveMethod::Exact {
             self.check_newest_write(&mark)?;
             self.own_writes().extend_to(mark.newest_write.0);
@@ -303,7 +369,8 @@ impl Run<'_> {
         self.save().await
     }
 
-    /// Returns `None` if that is still unknown after `timeout`. A session counts once it has outlasted a canary.
+    /// Returns `None` if that is still unknown after `timeout`. A session counts once it has
+    /// outlasted a canary.
     async fn is_target_in_use(&self, timeout: Duration) -> Option<bool> {
         let target = &self.stored.state.target;
         let started_at = Instant::now();
@@ -312,7 +379,9 @@ impl Run<'_> {
             let is_in_use = Box::pin(self.moves.ensembles().has_other_clients(target)).await;
             let is_settled = match is_in_use {
                 Some(false) => true,
-                Some(true) => in_use_since.get_or_insert_with(Instant::now).elapsed() >= CANARY_TIMEOUT,
+                Some(true) => {
+                    in_use_since.get_or_insert_with(Instant::now).elapsed() >= CANARY_TIMEOUT
+                }
                 None => started_at.elapsed() >= timeout,
             };
             if is_settled {
@@ -328,19 +397,30 @@ impl Run<'_> {
         let at = loop {
             match Box::pin(self.moves.backups().back_up_for_move(&source)).await {
                 Ok(at) => break at,
-                Err(error) if error.kind == (AppError::BackupBlocked { blocker: BackupBlocker::Running }) => sleep(POLL_INTERVAL).await,
+                Err(error)
+                    if error.kind
+                        == (AppError::BackupBlocked { blocker: BackupBlocker::Running }) =>
+                {
+                    sleep(POLL_INTERVAL).await
+                }
                 Err(error) => return Err(blocked(MoveBlocker::BackupFailed).with_source(error)),
             }
         };
         // The backup may have taken minutes.
         let (source_tree, target) = self.open_trees().await?;
-        // No restored znode is newer than the source's mark. A client's write after the restore is, because it has a later epoch.
+        // No restored znode is newer than the source's mark. A client's write after the restore is,
+        // because it has a later epoch.
         let (saved, _) = tokio::try_join!(source_tree.mark(), self.claim_target(&target))?;
         self.own_writes().begin_restore(saved.newest_write.0);
         self.stored.state.operation = None;
         self.save().await?;
-        let Submitted::Started(id) = Box::pin(self.request_restore(Intent::Restore { source, at, zxid: None })).await? else {
-            return Err(Error::new(AppError::ApprovalRequired, "could not start the restore of a move"));
+        let Submitted::Started(id) =
+            Box::pin(self.request_restore(Intent::Restore { source, at, zxid: None })).await?
+        else {
+            return Err(Error::new(
+                AppError::ApprovalRequired,
+                "could not start the restore of a move",
+            ));
         };
         self.stored.state.operation = Some(id.clone());
         if let Err(error) = self.save().await {
@@ -348,10 +428,15 @@ impl Run<'_> {
             self.moves.abort_restore(&self.cx, &self.stored.state.target, &id).await?;
             return Err(error);
         }
-        if self.wait_for_restore(&id).await { Ok(()) } else { Err(blocked(MoveBlocker::RestoreFailed)) }
+        if self.wait_for_restore(&id).await {
+            Ok(())
+        } else {
+            Err(blocked(MoveBlocker::RestoreFailed))
+        }
     }
 
-    /// Confirms the plan's doubts about the backup, because the move compares both trees afterwards. Any other loss stops it.
+    /// Confirms the plan's doubts about the backup, because the move compares both trees
+    /// afterwards. Any other loss stops it.
     async fn request_restore(&self, intent: Intent) -> Result<Submitted<OperationId>> {
         let (operations, state) = (self.moves.operations(), &self.stored.state);
         let request = async {
@@ -361,10 +446,13 @@ impl Run<'_> {
             operations.begin_operation(&self.cx, plan, &state.reason, fingerprint.as_deref()).await
         };
         let result = request.await;
-        operations.audit_refused_request(&self.cx, intent.action(), &state.target, &state.reason, result).await
+        operations
+            .audit_refused_request(&self.cx, intent.action(), &state.target, &state.reason, result)
+            .await
     }
 
-    /// Waits for the restore that an interrupted run has started, and for any other operation on the target.
+    /// Waits for the restore that an interrupted run has started, and for any other operation on
+    /// the target.
     async fn wait_for_operation(&mut self) {
         if let Some(id) = self.stored.state.operation.clone() {
             self.wait_for_restore(&id).await;
@@ -386,7 +474,13 @@ impl Run<'_> {
     /// Returns `None` if there is no such operation.
     async fn wait_for_end(&self, id: &OperationId) -> Option<OperationState> {
         loop {
-            if let Some(found) = self.moves.store.find_operation(id).await.ok_or_debug("could not read the operation of a move") {
+            if let Some(found) = self
+                .moves
+                .store
+                .find_operation(id)
+                .await
+                .ok_or_debug("could not read the operation of a move")
+            {
                 let row = found?.row;
                 if row.ended_at.is_some() {
                     return Some(row.state);
@@ -397,16 +491,34 @@ impl Run<'_> {
     }
 
     async fn save(&self) -> Result<()> {
-        if self.moves.store.save_move(self.stored).await? { Ok(()) } else { Err(blocked(MoveBlocker::WrongStage)) }
+        if self.moves.store.save_move(self.stored).await? {
+            Ok(())
+        } else {
+            Err(blocked(MoveBlocker::WrongStage))
+        }
     }
 }
 
 fn check_deletions(differences: &Differences) -> Result<()> {
-    if differences.deleted.is_empty() { Ok(()) } else { Err(blocked(MoveBlocker::TargetDeleted { znodes: differences.deleted.clone() })) }
+    if differences.deleted.is_empty() {
+        Ok(())
+    } else {
+        Err(blocked(MoveBlocker::TargetDeleted { znodes: differences.deleted.clone() }))
+    }
 }
 
-/// Returns a znode that differs after a rehearsal although the source hasn't changed it since `before`, so that the copy would fail too.
-fn find_lasting_difference(differences: Differences, before: &Mark, after: &Mark) -> Option<ZnodePath> {
+/// Returns a znode that differs after a rehearsal although the source hasn't changed it since
+/// `before`, so that the copy would fail too.
+fn find_lasting_difference(
+    differences: Differences,
+    before: &Mark,
+    after: &Mark,
+) -> Option<ZnodePath> {
     let acl = if after.acl_changes == before.acl_changes { differences.oldest_acl } else { None };
-    differences.oldest_data.into_iter().chain(acl).find(|(zxid, _)| *zxid <= before.newest_write.0).map(|(_, path)| path)
+    differences
+        .oldest_data
+        .into_iter()
+        .chain(acl)
+        .find(|(zxid, _)| *zxid <= before.newest_write.0)
+        .map(|(_, path)| path)
 }

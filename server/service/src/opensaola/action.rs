@@ -1,5 +1,5 @@
-//! Enables, disables, removes and heals packages. An action is planned from the current Secret, and refused if it would remove something in
-//! use.
+//! Enables, disables, removes and heals packages. An action is planned from the current Secret, and
+//! refused if it would remove something in use.
 
 use std::sync::Arc;
 
@@ -40,7 +40,11 @@ pub struct Confirmation<'a> {
 
 impl OpenSaolaService {
     /// Plans an action without writing anything.
-    pub async fn plan_package(&self, cx: &RequestContext, request: PackageRequest<'_>) -> Result<PackagePlan> {
+    pub async fn plan_package(
+        &self,
+        cx: &RequestContext,
+        request: PackageRequest<'_>,
+    ) -> Result<PackagePlan> {
         let cluster = self.package_cluster(cx, request.cluster)?;
         build_plan(&cluster, request).await.map(|(plan, _)| plan)
     }
@@ -56,9 +60,19 @@ impl OpenSaolaService {
         let details = json!({"cluster": request.cluster, "package": request.package});
         let change = Change { action, reason: confirmation.reason, ensemble: None, details };
         let validated = self.validate_package_change(cx, request, confirmation).await;
-        let (cluster, plan, live) = self.audit().audit_refused_change(cx, &change, validated).await?;
-        let details = json!({"cluster": plan.cluster, "package": plan.package, "enables": plan.fallback(), "replaces": plan.replaces});
-        self.audit().run_audited(cx, &Change { details, ..change }, async move { execute(&cluster, &plan, &live).await }).await
+        let (cluster, plan, live) =
+            self.audit().audit_refused_change(cx, &change, validated).await?;
+        let details = json!({
+            "cluster": plan.cluster,
+            "package": plan.package,
+            "enables": plan.fallback(),
+            "replaces": plan.replaces,
+        });
+        self.audit()
+            .run_audited(cx, &Change { details, ..change }, async move {
+                execute(&cluster, &plan, &live).await
+            })
+            .await
     }
 
     /// Plans the action, and checks that the plan is unblocked and matches the confirmation.
@@ -70,7 +84,8 @@ impl OpenSaolaService {
     ) -> Result<(Arc<Cluster>, PackagePlan, LivePackage)> {
         let cluster = self.package_cluster(cx, request.cluster)?;
         let (plan, live) = build_plan(&cluster, request).await?;
-        let message = || format!("could not {} package `{}`", request.action.key(), request.package);
+        let message =
+            || format!("could not {} package `{}`", request.action.key(), request.package);
         if let Some(blocker) = plan.blocker.clone() {
             return Err(Error::new(AppError::PackageBlocked { blocker }, message()));
         }
@@ -78,22 +93,44 @@ impl OpenSaolaService {
             return Err(Error::new(AppError::PlanOutdated, message()));
         }
         let needs_typed_name = request.action == PackageAction::Remove;
-        if confirmation.typed_name.is_some_and(|typed_name| needs_typed_name && typed_name.trim() != request.package) {
-            return Err(invalid(Field::Name, FieldError::NameMismatch { name: request.package.to_owned() }));
+        if confirmation
+            .typed_name
+            .is_some_and(|typed_name| needs_typed_name && typed_name.trim() != request.package)
+        {
+            return Err(invalid(
+                Field::Name,
+                FieldError::NameMismatch { name: request.package.to_owned() },
+            ));
         }
         Ok((cluster, plan, live))
     }
 }
 
-async fn build_plan(cluster: &Cluster, PackageRequest { package, action, .. }: PackageRequest<'_>) -> Result<(PackagePlan, LivePackage)> {
-    let not_found = || Error::new(AppError::NoPackage { package: package.to_owned() }, format!("could not find package `{package}`"));
-    let live = cluster.find_package(package).await.map_err(|error| map_write_error(cluster, package, error))?.ok_or_else(not_found)?;
+async fn build_plan(
+    cluster: &Cluster,
+    PackageRequest { package, action, .. }: PackageRequest<'_>,
+) -> Result<(PackagePlan, LivePackage)> {
+    let not_found = || {
+        Error::new(
+            AppError::NoPackage { package: package.to_owned() },
+            format!("could not find package `{package}`"),
+        )
+    };
+    let live = cluster
+        .find_package(package)
+        .await
+        .map_err(|error| map_write_error(cluster, package, error))?
+        .ok_or_else(not_found)?;
     let all = cluster.packages();
     let row = all.packages.iter().find(|row| row.name == package).ok_or_else(not_found)?;
     Ok((PackagePlan::new(&all, row, action, live.resource_version.clone()), live))
 }
 
-async fn execute(cluster: &Cluster, plan: &PackagePlan, live: &LivePackage) -> Result<ChangeOutcome> {
+async fn execute(
+    cluster: &Cluster,
+    plan: &PackagePlan,
+    live: &LivePackage,
+) -> Result<ChangeOutcome> {
     let package = plan.package.as_str();
     let others: Vec<&str> = plan.cancelled_installs().filter(|other| *other != package).collect();
     match plan.action {
@@ -102,8 +139,10 @@ async fn execute(cluster: &Cluster, plan: &PackagePlan, live: &LivePackage) -> R
             enable(cluster, package, &live.resource_version).await
         }
         PackageAction::Disable => {
-            let annotations = json!({"middleware.cn/uninstall": "true", "middleware.cn/uninstallError": null});
-            let result = cluster.annotate_package(package, annotations, &live.resource_version).await;
+            let annotations =
+                json!({"middleware.cn/uninstall": "true", "middleware.cn/uninstallError": null});
+            let result =
+                cluster.annotate_package(package, annotations, &live.resource_version).await;
             result.map_err(|error| map_write_error(cluster, package, error))?;
             wait::until_uninstalled(cluster, package).await
         }
@@ -120,19 +159,32 @@ async fn execute(cluster: &Cluster, plan: &PackagePlan, live: &LivePackage) -> R
                 return Ok(outcome);
             }
             let Some(successor) = plan.fallback() else { return Ok(outcome) };
-            let found = cluster.find_package(successor).await.map_err(|error| map_write_error(cluster, successor, error))?;
-            let not_found =
-                || Error::new(AppError::NoPackage { package: successor.to_owned() }, format!("could not find package `{successor}`"));
+            let found = cluster
+                .find_package(successor)
+                .await
+                .map_err(|error| map_write_error(cluster, successor, error))?;
+            let not_found = || {
+                Error::new(
+                    AppError::NoPackage { package: successor.to_owned() },
+                    format!("could not find package `{successor}`"),
+                )
+            };
             enable(cluster, successor, &found.ok_or_else(not_found)?.resource_version).await
         }
     }
 }
 
-/// Removes the install annotation from packages that failed to install. Otherwise OpenSaola would retry at its next start, and disable the
-/// package enabled at that time.
+/// Removes the install annotation from packages that failed to install. Otherwise OpenSaola would
+/// retry at its next start, and disable the package enabled at that time.
 pub(crate) async fn cancel_installs(cluster: &Cluster, packages: &[&str]) -> Result<()> {
     for package in packages {
-        let Some(live) = cluster.find_package(package).await.map_err(|error| map_write_error(cluster, package, error))? else { continue };
+        let Some(live) = cluster
+            .find_package(package)
+            .await
+            .map_err(|error| map_write_error(cluster, package, error))?
+        else {
+            continue;
+        };
         let annotations = json!({"middleware.cn/install": null});
         cluster
             .annotate_package(package, annotations, &live.resource_version)
@@ -142,22 +194,41 @@ pub(crate) async fn cancel_installs(cluster: &Cluster, packages: &[&str]) -> Res
     Ok(())
 }
 
-/// Cancels the installation and clears the error of a package that must stay because it is still referenced.
+/// Cancels the installation and clears the error of a package that must stay because it is still
+/// referenced.
 async fn disable(cluster: &Cluster, package: &str, version: &str) -> Result<ChangeOutcome> {
-    let annotations = json!({"middleware.cn/install": null, "middleware.cn/installError": null, "middleware.cn/installDigest": null});
-    cluster.annotate_package(package, annotations, version).await.map_err(|error| map_write_error(cluster, package, error))?;
+    let annotations = json!({
+        "middleware.cn/install": null,
+        "middleware.cn/installError": null,
+        "middleware.cn/installDigest": null,
+    });
+    cluster
+        .annotate_package(package, annotations, version)
+        .await
+        .map_err(|error| map_write_error(cluster, package, error))?;
     wait::until_disabled(cluster, package).await
 }
 
-/// Requests installation. Clears the annotations of an earlier attempt, which would stop OpenSaola from retrying.
+/// Requests installation. Clears the annotations of an earlier attempt, which would stop OpenSaola
+/// from retrying.
 async fn enable(cluster: &Cluster, package: &str, version: &str) -> Result<ChangeOutcome> {
-    let annotations = json!({"middleware.cn/install": "true", "middleware.cn/installError": null, "middleware.cn/installDigest": null});
-    cluster.annotate_package(package, annotations, version).await.map_err(|error| map_write_error(cluster, package, error))?;
+    let annotations = json!({
+        "middleware.cn/install": "true",
+        "middleware.cn/installError": null,
+        "middleware.cn/installDigest": null,
+    });
+    cluster
+        .annotate_package(package, annotations, version)
+        .await
+        .map_err(|error| map_write_error(cluster, package, error))?;
     wait::until_installed(cluster, package).await
 }
 
 async fn remove(cluster: &Cluster, package: &str, uid: &Uid) -> Result<ChangeOutcome> {
-    cluster.delete_package(package, uid).await.map_err(|error| map_write_error(cluster, package, error))?;
+    cluster
+        .delete_package(package, uid)
+        .await
+        .map_err(|error| map_write_error(cluster, package, error))?;
     wait::until_removed(cluster, package).await
 }
 

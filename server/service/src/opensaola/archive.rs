@@ -1,6 +1,7 @@
 //! Unpacks an uploaded tar archive, plain or compressed with gzip or zstd.
 //!
-//! The upload is untrusted. Its decompressed size, file count and zstd window are limited, and no path may escape the package.
+//! The upload is untrusted. Its decompressed size, file count and zstd window are limited, and no
+//! path may escape the package.
 
 use std::{collections::BTreeMap, io::Read};
 
@@ -31,7 +32,8 @@ pub fn unpack(archive: &[u8]) -> Result<Files, PackageError> {
     strip_root(read_files(&tar)?)
 }
 
-/// Builds the archive that OpenSaola expects: a zstd-compressed tar with one folder, named after the component and version.
+/// Builds the archive that OpenSaola expects: a zstd-compressed tar with one folder, named after
+/// the component and version.
 pub fn pack(root: &str, files: &Files) -> std::io::Result<Vec<u8>> {
     let mut tar = tar::Builder::new(Vec::new());
     for (path, bytes) in files {
@@ -47,7 +49,8 @@ fn decompress(archive: &[u8]) -> Result<Vec<u8>, PackageErrorKind> {
     if archive.starts_with(&GZIP_MAGIC) {
         read_limited(MultiGzDecoder::new(archive))
     } else if archive.starts_with(&ZSTD_MAGIC) {
-        if window_size(&archive[ZSTD_MAGIC.len()..]).is_none_or(|window| window > MAX_WINDOW_BYTES) {
+        if window_size(&archive[ZSTD_MAGIC.len()..]).is_none_or(|window| window > MAX_WINDOW_BYTES)
+        {
             return Err(PackageErrorKind::TooLarge { max: MAX_WINDOW_BYTES });
         }
         read_limited(StreamingDecoder::new(archive).map_err(unreadable)?)
@@ -60,10 +63,15 @@ fn decompress(archive: &[u8]) -> Result<Vec<u8>, PackageErrorKind> {
 fn read_limited(archive: impl Read) -> Result<Vec<u8>, PackageErrorKind> {
     let mut tar = Vec::new();
     archive.take(MAX_UNPACKED_BYTES as u64 + 1).read_to_end(&mut tar).map_err(unreadable)?;
-    if tar.len() > MAX_UNPACKED_BYTES { Err(PackageErrorKind::TooLarge { max: MAX_UNPACKED_BYTES as u64 }) } else { Ok(tar) }
+    if tar.len() > MAX_UNPACKED_BYTES {
+        Err(PackageErrorKind::TooLarge { max: MAX_UNPACKED_BYTES as u64 })
+    } else {
+        Ok(tar)
+    }
 }
 
-/// Reads a frame's window size from its header (RFC 8878, 3.1.1.1). The decoder would buffer that much before producing output.
+/// Reads a frame's window size from its header (RFC 8878, 3.1.1.1). The decoder would buffer that
+/// much before producing output.
 fn window_size(header: &[u8]) -> Option<u64> {
     let descriptor = *header.first()?;
     let is_single = descriptor & 0x20 != 0;
@@ -84,7 +92,9 @@ fn window_size(header: &[u8]) -> Option<u64> {
 fn read_files(tar: &[u8]) -> Result<Files, PackageError> {
     let archive_error = |kind| PackageError { file: String::new(), kind };
     let mut files = Files::new();
-    for entry in tar::Archive::new(tar).entries().map_err(|error| archive_error(unreadable(error)))? {
+    for entry in
+        tar::Archive::new(tar).entries().map_err(|error| archive_error(unreadable(error)))?
+    {
         let mut entry = entry.map_err(|error| archive_error(unreadable(error)))?;
         let kind = entry.header().entry_type();
         if kind.is_dir() || kind.is_pax_global_extensions() {
@@ -95,7 +105,9 @@ fn read_files(tar: &[u8]) -> Result<Files, PackageError> {
         if !kind.is_file() {
             return Err(file_error(PackageErrorKind::NotAFile));
         }
-        let Some(relative) = sanitize_path(&path) else { return Err(file_error(PackageErrorKind::Path)) };
+        let Some(relative) = sanitize_path(&path) else {
+            return Err(file_error(PackageErrorKind::Path));
+        };
         if relative.split('/').any(|part| part.starts_with('.')) {
             continue; // OpenSaola ignores hidden files.
         }
@@ -104,9 +116,15 @@ fn read_files(tar: &[u8]) -> Result<Files, PackageError> {
         }
         let mut bytes = Vec::new();
         // A sparse file can be longer than the archive.
-        entry.by_ref().take(MAX_UNPACKED_BYTES as u64 + 1).read_to_end(&mut bytes).map_err(|error| file_error(unreadable(error)))?;
+        entry
+            .by_ref()
+            .take(MAX_UNPACKED_BYTES as u64 + 1)
+            .read_to_end(&mut bytes)
+            .map_err(|error| file_error(unreadable(error)))?;
         if files.values().map(Vec::len).sum::<usize>() + bytes.len() > MAX_UNPACKED_BYTES {
-            return Err(archive_error(PackageErrorKind::TooLarge { max: MAX_UNPACKED_BYTES as u64 }));
+            return Err(archive_error(PackageErrorKind::TooLarge {
+                max: MAX_UNPACKED_BYTES as u64,
+            }));
         }
         files.insert(relative, bytes);
     }
@@ -116,7 +134,9 @@ fn read_files(tar: &[u8]) -> Result<Files, PackageError> {
 /// Strips a leading `./`. Returns `None` if the path could escape the package.
 fn sanitize_path(path: &str) -> Option<String> {
     let path = path.strip_prefix("./").unwrap_or(path);
-    let is_plain = |part: &str| !matches!(part, "" | "." | "..") && !part.contains(['\\', '\0', ':', '\u{fffd}']);
+    let is_plain = |part: &str| {
+        !matches!(part, "" | "." | "..") && !part.contains(['\\', '\0', ':', '\u{fffd}'])
+    };
     path.split('/').all(is_plain).then(|| path.to_owned())
 }
 
@@ -126,7 +146,10 @@ fn strip_root(files: Files) -> Result<Files, PackageError> {
         return Ok(files);
     }
     let missing = || PackageError { file: METADATA.into(), kind: PackageErrorKind::Missing };
-    let root = files.keys().find_map(|path| path.strip_suffix(METADATA)?.strip_suffix('/')).filter(|root| !root.contains('/'));
+    let root = files
+        .keys()
+        .find_map(|path| path.strip_suffix(METADATA)?.strip_suffix('/'))
+        .filter(|root| !root.contains('/'));
     let folder = format!("{}/", root.ok_or_else(missing)?);
     let strip_folder = |(path, bytes): (String, Vec<u8>)| match path.strip_prefix(&folder) {
         Some(relative) => Ok((relative.to_owned(), bytes)),

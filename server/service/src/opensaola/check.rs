@@ -1,6 +1,7 @@
 //! Validates a package offline, and reports every error with its file.
 //!
-//! OpenSaola has no such check. It disables the current package before it reads the new one, which may then prove unreadable.
+//! OpenSaola has no such check. It disables the current package before it reads the new one, which
+//! may then prove unreadable.
 
 mod metadata;
 mod objects;
@@ -14,7 +15,8 @@ use objects::Object;
 /// A Secret holds 1 MiB, and its names need a little of that.
 const MAX_SECRET_BYTES: usize = 1_000_000;
 
-/// The result of a check, with the archive for the Secret. The archive is empty if it could not be built.
+/// The result of a check, with the archive for the Secret. The archive is empty if it could not be
+/// built.
 pub struct CheckedPackage {
     pub check: PackageCheck,
     pub archive: Vec<u8>,
@@ -24,7 +26,11 @@ pub struct CheckedPackage {
 
 /// Checks an archive in isolation, without regard to the packages already on a cluster.
 pub fn check(archive: &[u8]) -> CheckedPackage {
-    let mut checked = CheckedPackage { check: PackageCheck::default(), archive: Vec::new(), baselines: Vec::new() };
+    let mut checked = CheckedPackage {
+        check: PackageCheck::default(),
+        archive: Vec::new(),
+        baselines: Vec::new(),
+    };
     match archive::unpack(archive) {
         Ok(files) => checked.inspect(&files),
         Err(error) => checked.check.errors.push(error),
@@ -39,8 +45,13 @@ impl CheckedPackage {
         let metadata = metadata::read(files, &mut check.errors);
         let objects = objects::read(files, &mut check.errors);
         objects::compare(&objects, &mut check.errors);
-        self.baselines = objects.iter().filter(|object| object.kind == objects::BASELINE).map(|object| object.name.clone()).collect();
-        check.objects = objects.iter().filter(|object| !object.is_crd()).map(Object::title).collect();
+        self.baselines = objects
+            .iter()
+            .filter(|object| object.kind == objects::BASELINE)
+            .map(|object| object.name.clone())
+            .collect();
+        check.objects =
+            objects.iter().filter(|object| !object.is_crd()).map(Object::title).collect();
         check.definitions = objects.iter().filter_map(Object::crd_name).collect();
         if let Some(metadata) = metadata {
             let root = format!("{}-{}", metadata.component, metadata.version);
@@ -60,8 +71,13 @@ impl CheckedPackage {
                 self.check.sha256 = hex::encode(Sha256::digest(&packed));
                 self.archive = packed;
             }
-            Ok(_) => self.check.errors.push(archive_error(PackageErrorKind::TooLargeForASecret { max: MAX_SECRET_BYTES })),
-            Err(error) => self.check.errors.push(archive_error(PackageErrorKind::Unreadable { reason: error.to_string() })),
+            Ok(_) => self.check.errors.push(archive_error(PackageErrorKind::TooLargeForASecret {
+                max: MAX_SECRET_BYTES,
+            })),
+            Err(error) => self
+                .check
+                .errors
+                .push(archive_error(PackageErrorKind::Unreadable { reason: error.to_string() })),
         }
     }
 }
@@ -72,7 +88,9 @@ fn parse_yaml(path: &str, bytes: &[u8]) -> Result<(String, serde_json::Value), P
     let text = std::str::from_utf8(bytes).map_err(|_| file_error(PackageErrorKind::NotText))?;
     let value = serde_saphyr::from_str(text).map_err(|error| {
         let message = error.to_string();
-        file_error(PackageErrorKind::NotYaml { reason: message.lines().next().unwrap_or_default().chars().take(200).collect() })
+        file_error(PackageErrorKind::NotYaml {
+            reason: message.lines().next().unwrap_or_default().chars().take(200).collect(),
+        })
     })?;
     Ok((text.to_owned(), value))
 }

@@ -26,8 +26,15 @@ impl StoredActions {
 
     /// Merges the live and stored actions that pass `filter`, newest first.
     ///
-    /// `is_complete` says that `live` has every existing action, so the others have been garbage-collected.
-    fn merge(&self, cluster: &str, mut live: Vec<ActionRow>, is_complete: bool, filter: impl Fn(&ActionRow) -> bool) -> Vec<ActionRow> {
+    /// `is_complete` says that `live` has every existing action, so the others have been
+    /// garbage-collected.
+    fn merge(
+        &self,
+        cluster: &str,
+        mut live: Vec<ActionRow>,
+        is_complete: bool,
+        filter: impl Fn(&ActionRow) -> bool,
+    ) -> Vec<ActionRow> {
         live.retain(&filter);
         let stored = self.0.read().get(cluster).cloned().unwrap_or_default();
         let live_uids: HashSet<_> = live.iter().map(|row| row.uid.clone()).collect();
@@ -40,8 +47,17 @@ impl StoredActions {
 
 impl OpenSaolaService {
     /// Returns a cluster's actions that pass `filter`, newest first.
-    pub(super) fn opensaola_actions(&self, cluster: &Cluster, filter: impl Fn(&ActionRow) -> bool) -> Vec<ActionRow> {
-        self.opensaola.stored_actions.merge(cluster.name(), cluster.actions(), cluster.are_actions_synced(), filter)
+    pub(super) fn opensaola_actions(
+        &self,
+        cluster: &Cluster,
+        filter: impl Fn(&ActionRow) -> bool,
+    ) -> Vec<ActionRow> {
+        self.opensaola.stored_actions.merge(
+            cluster.name(),
+            cluster.actions(),
+            cluster.are_actions_synced(),
+            filter,
+        )
     }
 
     /// Returns the latest OpenSaola actions on an ensemble, newest first.
@@ -78,13 +94,20 @@ mod tests {
         stored.set("alpha", vec![action("b", 2), action("a", 1)]);
         let merged = |is_complete| {
             let live = vec![action("a", 1), action("c", 3)];
-            stored.merge("alpha", live, is_complete, |_| true).into_iter().map(|row| (row.uid, row.is_collected)).collect::<Vec<_>>()
+            stored
+                .merge("alpha", live, is_complete, |_| true)
+                .into_iter()
+                .map(|row| (row.uid, row.is_collected))
+                .collect::<Vec<_>>()
         };
         assert_eq!(merged(true), [("c".into(), false), ("b".into(), true), ("a".into(), false)]);
         assert_eq!(merged(false)[1], ("b".into(), false));
         let elsewhere = stored.merge("beta", vec![action("z", 1)], true, |_| true);
         assert_eq!(elsewhere.len(), 1);
-        let filtered = stored.merge("alpha", vec![action("c", 3), action("a", 1)], true, |action| action.uid == "b");
+        let filtered =
+            stored.merge("alpha", vec![action("c", 3), action("a", 1)], true, |action| {
+                action.uid == "b"
+            });
         assert_eq!(filtered.iter().map(|row| row.uid.as_str()).collect::<Vec<_>>(), ["b"]);
     }
 }

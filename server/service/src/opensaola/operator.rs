@@ -1,5 +1,5 @@
-//! Creates and changes MiddlewareOperators. A change is planned from the current object and its dependants, confirmed, and audited before
-//! and after.
+//! Creates and changes MiddlewareOperators. A change is planned from the current object and its
+//! dependants, confirmed, and audited before and after.
 
 mod execute;
 mod overrides;
@@ -40,11 +40,20 @@ pub struct OperatorRequest<'a> {
 
 impl OpenSaolaService {
     /// Loads the form for a new operator. With `review=yes`, adds its errors or its plan.
-    pub async fn get_operator(&self, cx: &RequestContext, form: OperatorForm) -> Result<OperatorPage> {
+    pub async fn get_operator(
+        &self,
+        cx: &RequestContext,
+        form: OperatorForm,
+    ) -> Result<OperatorPage> {
         let cluster = self.opensaola_cluster(cx, &form.cluster)?;
         let namespaces = cluster.offer().namespaces;
         if !form.review {
-            return Ok(OperatorPage { namespaces, form: self.prefill_operator_form(form), errors: Vec::new(), plan: None });
+            return Ok(OperatorPage {
+                namespaces,
+                form: self.prefill_operator_form(form),
+                errors: Vec::new(),
+                plan: None,
+            });
         }
         let (errors, plan) = match check(&form, &namespaces) {
             Ok(spec) => (Vec::new(), Some(plan::create(&cluster, &spec).await?)),
@@ -54,24 +63,63 @@ impl OpenSaolaService {
     }
 
     /// Plans a new operator without writing anything. Fails with the form's first error.
-    pub async fn plan_new_operator(&self, cx: &RequestContext, form: &OperatorForm) -> Result<OperatorPlan> {
+    pub async fn plan_new_operator(
+        &self,
+        cx: &RequestContext,
+        form: &OperatorForm,
+    ) -> Result<OperatorPlan> {
         let cluster = self.opensaola_cluster(cx, &form.cluster)?;
         plan::create(&cluster, &plan::parse_form(&cluster, form)?).await
     }
 
-    /// Creates an operator. Here the confirmation's reviewed version is the name of the package that the user saw.
-    pub async fn create_operator(&self, cx: &RequestContext, form: &OperatorForm, confirmation: Confirmation<'_>) -> Result<ChangeOutcome> {
-        let details = json!({"cluster": form.cluster, "operator": qualified_name(&form.namespace, &form.name)});
-        let change = Change { action: AuditAction::CreateOperator, reason: confirmation.reason, ensemble: None, details };
-        let (cluster, spec, plan) =
-            self.audit().audit_refused_change(cx, &change, self.validate_new_operator(cx, form, confirmation).await).await?;
-        let details = json!({"cluster": plan.cluster, "operator": qualified_name(&spec.namespace, &spec.name), "package": plan.to, "baseline": plan.baseline,
-            "repository": spec.repository, "project": spec.project, "watches": spec.watch});
-        self.audit().run_audited(cx, &Change { details, ..change }, async move { execute::create(&cluster, &spec).await }).await
+    /// Creates an operator. Here the confirmation's reviewed version is the name of the package
+    /// that the user saw.
+    pub async fn create_operator(
+        &self,
+        cx: &RequestContext,
+        form: &OperatorForm,
+        confirmation: Confirmation<'_>,
+    ) -> Result<ChangeOutcome> {
+        let details = json!({
+            "cluster": form.cluster,
+            "operator": qualified_name(&form.namespace, &form.name),
+        });
+        let change = Change {
+            action: AuditAction::CreateOperator,
+            reason: confirmation.reason,
+            ensemble: None,
+            details,
+        };
+        let (cluster, spec, plan) = self
+            .audit()
+            .audit_refused_change(
+                cx,
+                &change,
+                self.validate_new_operator(cx, form, confirmation).await,
+            )
+            .await?;
+        let details = json!({
+            "cluster": plan.cluster,
+            "operator": qualified_name(&spec.namespace, &spec.name),
+            "package": plan.to,
+            "baseline": plan.baseline,
+            "repository": spec.repository,
+            "project": spec.project,
+            "watches": spec.watch,
+        });
+        self.audit()
+            .run_audited(cx, &Change { details, ..change }, async move {
+                execute::create(&cluster, &spec).await
+            })
+            .await
     }
 
     /// Plans a change to an operator without writing anything.
-    pub async fn plan_operator(&self, cx: &RequestContext, request: OperatorRequest<'_>) -> Result<OperatorPlan> {
+    pub async fn plan_operator(
+        &self,
+        cx: &RequestContext,
+        request: OperatorRequest<'_>,
+    ) -> Result<OperatorPlan> {
         let cluster = self.package_cluster(cx, request.cluster)?;
         plan::change(&cluster, request).await.map(|(plan, _)| plan)
     }
@@ -83,13 +131,38 @@ impl OpenSaolaService {
         request: OperatorRequest<'_>,
         confirmation: Confirmation<'_>,
     ) -> Result<ChangeOutcome> {
-        let details = json!({"cluster": request.cluster, "operator": qualified_name(request.namespace, request.name)});
-        let change = Change { action: audit_action(request.action), reason: confirmation.reason, ensemble: None, details };
-        let (cluster, plan, live) =
-            self.audit().audit_refused_change(cx, &change, self.validate_operator_change(cx, request, confirmation).await).await?;
-        let overridden: Vec<&str> = plan.overrides.iter().map(|field| field.path.as_str()).collect();
-        let details = json!({"cluster": plan.cluster, "operator": qualified_name(&plan.namespace, &plan.name), "from": plan.from, "to": plan.to, "own": overridden});
-        self.audit().run_audited(cx, &Change { details, ..change }, async move { execute::change(&cluster, &plan, &live).await }).await
+        let details = json!({
+            "cluster": request.cluster,
+            "operator": qualified_name(request.namespace, request.name),
+        });
+        let change = Change {
+            action: audit_action(request.action),
+            reason: confirmation.reason,
+            ensemble: None,
+            details,
+        };
+        let (cluster, plan, live) = self
+            .audit()
+            .audit_refused_change(
+                cx,
+                &change,
+                self.validate_operator_change(cx, request, confirmation).await,
+            )
+            .await?;
+        let overridden: Vec<&str> =
+            plan.overrides.iter().map(|field| field.path.as_str()).collect();
+        let details = json!({
+            "cluster": plan.cluster,
+            "operator": qualified_name(&plan.namespace, &plan.name),
+            "from": plan.from,
+            "to": plan.to,
+            "own": overridden,
+        });
+        self.audit()
+            .run_audited(cx, &Change { details, ..change }, async move {
+                execute::change(&cluster, &plan, &live).await
+            })
+            .await
     }
 
     async fn validate_new_operator(
@@ -115,20 +188,30 @@ impl OpenSaolaService {
         let cluster = self.package_cluster(cx, request.cluster)?;
         let (plan, live) = plan::change(&cluster, request).await?;
         plan::validate(&plan, confirmation)?;
-        if confirmation.typed_name.is_some_and(|typed_name| request.action == OperatorAction::Remove && typed_name.trim() != request.name) {
-            return Err(invalid(Field::Name, FieldError::NameMismatch { name: request.name.to_owned() }));
+        if confirmation.typed_name.is_some_and(|typed_name| {
+            request.action == OperatorAction::Remove && typed_name.trim() != request.name
+        }) {
+            return Err(invalid(
+                Field::Name,
+                FieldError::NameMismatch { name: request.name.to_owned() },
+            ));
         }
         Ok((cluster, plan, live))
     }
 
     /// Fills an empty repository and project from the configured OpenSaola images.
     fn prefill_operator_form(&self, form: OperatorForm) -> OperatorForm {
-        let versions = self.config.versions.iter().filter(|offer| offer.driver == DriverKind::OpenSaola);
-        let defaults = versions.filter_map(|offer| repository(&offer.version, &offer.image)?.split_once('/')).next();
+        let versions =
+            self.config.versions.iter().filter(|offer| offer.driver == DriverKind::OpenSaola);
+        let defaults = versions
+            .filter_map(|offer| repository(&offer.version, &offer.image)?.split_once('/'))
+            .next();
         match defaults {
-            Some((repository, project)) if form.repository.is_empty() => {
-                OperatorForm { repository: repository.to_owned(), project: project.to_owned(), ..form }
-            }
+            Some((repository, project)) if form.repository.is_empty() => OperatorForm {
+                repository: repository.to_owned(),
+                project: project.to_owned(),
+                ..form
+            },
             _ => form,
         }
     }
@@ -148,7 +231,10 @@ fn qualified_name(namespace: &str, name: &str) -> String {
 }
 
 fn not_found(operator: &str) -> Error {
-    Error::new(AppError::NoOperator { operator: operator.to_owned() }, format!("could not find operator `{operator}`"))
+    Error::new(
+        AppError::NoOperator { operator: operator.to_owned() },
+        format!("could not find operator `{operator}`"),
+    )
 }
 
 fn map_write_error(cluster: &Cluster, operator: &str, error: WriteError) -> Error {

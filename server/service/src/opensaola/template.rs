@@ -1,4 +1,5 @@
-//! Checks the syntax of Go templates: every action is closed and every block has its `end`. Only OpenSaola can evaluate them.
+//! Checks the syntax of Go templates: every action is closed and every block has its `end`. Only
+//! OpenSaola can evaluate them.
 
 use menagerie_model::opensaola::TemplateError;
 
@@ -18,8 +19,12 @@ pub fn find_error(text: &str) -> Option<TemplateError> {
         let keyword = action.split(|c: char| !c.is_ascii_alphabetic()).next().unwrap_or_default();
         match keyword {
             block if BLOCKS.contains(&block) => open.push(block),
-            "end" if open.pop().is_none() => return Some(TemplateError::Stray { keyword: keyword.to_owned() }),
-            "else" if open.is_empty() => return Some(TemplateError::Stray { keyword: keyword.to_owned() }),
+            "end" if open.pop().is_none() => {
+                return Some(TemplateError::Stray { keyword: keyword.to_owned() });
+            }
+            "else" if open.is_empty() => {
+                return Some(TemplateError::Stray { keyword: keyword.to_owned() });
+            }
             _ => {}
         }
         rest = &after[length + 2..];

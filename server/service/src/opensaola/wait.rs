@@ -41,16 +41,25 @@ pub(crate) async fn until_installed(cluster: &Cluster, package: &str) -> Result<
     .await
 }
 
-/// Waits until the package is disabled. Cancels the request if OpenSaola refuses it, because it would otherwise take effect unexpectedly
-/// later.
+/// Waits until the package is disabled. Cancels the request if OpenSaola refuses it, because it
+/// would otherwise take effect unexpectedly later.
 pub(crate) async fn until_uninstalled(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
     until(|| async move {
         if find_package(cluster, package).is_some_and(|row| row.state == PackageState::Disabled) {
             return Ok(true);
         }
-        let live = cluster.find_package(package).await.map_err(|error| map_write_error(cluster, package, error))?;
-        let Some((message, version)) = live.and_then(|live| Some((live.uninstall_error?, live.resource_version))) else { return Ok(false) };
-        let cancelled = cluster.annotate_package(package, json!({"middleware.cn/uninstall": null}), &version).await;
+        let live = cluster
+            .find_package(package)
+            .await
+            .map_err(|error| map_write_error(cluster, package, error))?;
+        let Some((message, version)) =
+            live.and_then(|live| Some((live.uninstall_error?, live.resource_version)))
+        else {
+            return Ok(false);
+        };
+        let cancelled = cluster
+            .annotate_package(package, json!({"middleware.cn/uninstall": null}), &version)
+            .await;
         cancelled.map_err(|error| map_write_error(cluster, package, error))?;
         Err(package_refusal(package, message))
     })
@@ -59,7 +68,10 @@ pub(crate) async fn until_uninstalled(cluster: &Cluster, package: &str) -> Resul
 
 /// Waits until the package is known to be disabled.
 pub(crate) async fn until_disabled(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
-    until(|| async move { Ok(find_package(cluster, package).is_none_or(|row| row.state == PackageState::Disabled)) }).await
+    until(|| async move {
+        Ok(find_package(cluster, package).is_none_or(|row| row.state == PackageState::Disabled))
+    })
+    .await
 }
 
 /// Waits until the package is gone.
@@ -67,15 +79,20 @@ pub(crate) async fn until_removed(cluster: &Cluster, package: &str) -> Result<Ch
     until(|| async move { Ok(find_package(cluster, package).is_none()) }).await
 }
 
-/// Waits until an ensemble uses this package version. Cancels a failed update immediately, because until then OpenSaola ignores every other
-/// change.
-pub(crate) async fn until_updated(cluster: &Cluster, name: &EnsembleName, version: &str) -> Result<ChangeOutcome> {
+/// Waits until an ensemble uses this package version. Cancels a failed update immediately, because
+/// until then OpenSaola ignores every other change.
+pub(crate) async fn until_updated(
+    cluster: &Cluster,
+    name: &EnsembleName,
+    version: &str,
+) -> Result<ChangeOutcome> {
     until(|| async move {
         let Some(current) = cluster.ensemble_package(name) else { return Ok(false) };
         match (current.requested_version.as_deref(), current.error) {
             (None, _) => Ok(current.version == version),
             (Some(requested), Some(message)) if requested == version => {
-                let cancelled = cluster.request_package_update(name, None, &current.resource_version).await;
+                let cancelled =
+                    cluster.request_package_update(name, None, &current.resource_version).await;
                 cancelled.map_err(|error| map_write_error(cluster, &current.package, error))?;
                 Err(package_refusal(&current.package, message))
             }
@@ -86,11 +103,19 @@ pub(crate) async fn until_updated(cluster: &Cluster, name: &EnsembleName, versio
 }
 
 /// Waits until the ensemble has no pending update.
-pub(crate) async fn until_cancelled(cluster: &Cluster, name: &EnsembleName) -> Result<ChangeOutcome> {
-    until(|| async move { Ok(cluster.ensemble_package(name).is_none_or(|current| current.requested_version.is_none())) }).await
+pub(crate) async fn until_cancelled(
+    cluster: &Cluster,
+    name: &EnsembleName,
+) -> Result<ChangeOutcome> {
+    until(|| async move {
+        Ok(cluster.ensemble_package(name).is_none_or(|current| current.requested_version.is_none()))
+    })
+    .await
 }
 
-async fn until<F: Future<Output = Result<bool>>>(condition: impl Fn() -> F) -> Result<ChangeOutcome> {
+async fn until<F: Future<Output = Result<bool>>>(
+    condition: impl Fn() -> F,
+) -> Result<ChangeOutcome> {
     let deadline = Instant::now() + TIMEOUT;
     loop {
         if condition().await? {
@@ -108,11 +133,20 @@ fn find_package(cluster: &Cluster, package: &str) -> Option<PackageRow> {
 }
 
 fn package_refusal(package: &str, message: String) -> Error {
-    Error::new(AppError::PlatformRefused { message }, format!("could not change package `{package}`: the platform refused"))
+    Error::new(
+        AppError::PlatformRefused { message },
+        format!("could not change package `{package}`: the platform refused"),
+    )
 }
 
-/// Waits until the operator uses this package and its pods are ready with the current spec. Its own status reports readiness too early.
-pub(crate) async fn until_operator_ready(cluster: &Cluster, namespace: &str, name: &str, package: &str) -> Result<ChangeOutcome> {
+/// Waits until the operator uses this package and its pods are ready with the current spec. Its own
+/// status reports readiness too early.
+pub(crate) async fn until_operator_ready(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &str,
+    package: &str,
+) -> Result<ChangeOutcome> {
     until(|| async move {
         let Some(row) = find_operator(cluster, namespace, name) else { return Ok(false) };
         if !row.failure.is_empty() && !row.is_ready {
@@ -134,7 +168,9 @@ pub(crate) async fn until_operator_updated(
         let Some(current) = cluster.operator_package(namespace, name) else { return Ok(false) };
         match (current.requested_version.as_deref(), current.error) {
             (None, _) => Ok(current.package == package.name),
-            (Some(requested), Some(message)) if requested == package.version => Err(operator_refusal(name, message)),
+            (Some(requested), Some(message)) if requested == package.version => {
+                Err(operator_refusal(name, message))
+            }
             _ => Ok(false),
         }
     })
@@ -142,14 +178,25 @@ pub(crate) async fn until_operator_updated(
 }
 
 /// Waits until the operator is gone.
-pub(crate) async fn until_operator_removed(cluster: &Cluster, namespace: &str, name: &str) -> Result<ChangeOutcome> {
+pub(crate) async fn until_operator_removed(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &str,
+) -> Result<ChangeOutcome> {
     until(|| async move { Ok(find_operator(cluster, namespace, name).is_none()) }).await
 }
 
 fn find_operator(cluster: &Cluster, namespace: &str, name: &str) -> Option<OperatorRow> {
-    cluster.packages().operators.into_iter().find(|row| row.namespace == namespace && row.name == name)
+    cluster
+        .packages()
+        .operators
+        .into_iter()
+        .find(|row| row.namespace == namespace && row.name == name)
 }
 
 fn operator_refusal(name: &str, message: String) -> Error {
-    Error::new(AppError::PlatformRefused { message }, format!("could not change operator `{name}`: the platform refused"))
+    Error::new(
+        AppError::PlatformRefused { message },
+        format!("could not change operator `{name}`: the platform refused"),
+    )
 }

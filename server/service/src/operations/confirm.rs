@@ -1,5 +1,5 @@
-//! Confirms a plan. The plan is recomputed, must match the confirmed one and must not be blocked. It is stored with its audit record before
-//! anything is changed.
+//! Confirms a plan. The plan is recomputed, must match the confirmed one and must not be blocked.
+//! It is stored with its audit record before anything is changed.
 
 use menagerie_core::{
     context::RequestContext,
@@ -32,15 +32,21 @@ impl OperationService {
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
         let planned = self.actions().plan(cx, name, intent).await;
-        // The user saw the ensemble when planning, so its disappearance is a conflict, not a wrong URL.
+        // The user saw the ensemble when planning, so its disappearance is a conflict, not a wrong
+        // URL.
         let map_not_found = |error: Error| match error.kind {
-            AppError::NoEnsemble { .. } if fingerprint.is_some_and(|expected| !expected.is_empty()) => outdated(name),
+            AppError::NoEnsemble { .. }
+                if fingerprint.is_some_and(|expected| !expected.is_empty()) =>
+            {
+                outdated(name)
+            }
             _ => error,
         };
         self.begin_operation(cx, planned.map_err(map_not_found)?, reason, fingerprint).await
     }
 
-    /// Runs the checks that every confirmed plan must pass, most informative first, then stores the operation or files a request.
+    /// Runs the checks that every confirmed plan must pass, most informative first, then stores the
+    /// operation or files a request.
     pub(crate) async fn begin_operation(
         &self,
         cx: &RequestContext,
@@ -56,7 +62,10 @@ impl OperationService {
         if let Some(check) = plan.policy.as_ref().and_then(PolicyDecision::blocker)
             && matches!(check.fact, PolicyFact::Action { .. })
         {
-            return Err(Error::new(check.clone().into_error(), format!("could not change ensemble `{name}`: a policy forbids it")));
+            return Err(Error::new(
+                check.clone().into_error(),
+                format!("could not change ensemble `{name}`: a policy forbids it"),
+            ));
         }
         if let Some(fact) = plan.blocker() {
             return Err(Error::new(
@@ -64,9 +73,13 @@ impl OperationService {
                 format!("could not change ensemble `{name}`: blocked"),
             ));
         }
-        // Without Postgres the policies are unknown, so the fingerprint may differ for no other reason.
+        // Without Postgres the policies are unknown, so the fingerprint may differ for no other
+        // reason.
         if let Some(Err(kind)) = plan.policy.as_ref().map(PolicyDecision::ensure_allowed) {
-            return Err(Error::new(kind, format!("could not check the policies of ensemble `{name}`")));
+            return Err(Error::new(
+                kind,
+                format!("could not check the policies of ensemble `{name}`"),
+            ));
         }
         if fingerprint.is_some_and(|expected| expected != plan.fingerprint) {
             return Err(outdated(&name));
@@ -75,11 +88,25 @@ impl OperationService {
         ensure_emergency_declared(&plan, cx.submit.emergency.as_deref())?;
         let reason = validate_reason(reason)?;
         let events = match self.requests().admit(cx, plan.policy.as_ref())? {
-            Admission::Request => return self.requests().file_operation(cx, &plan, reason).await.map(Submitted::Requested),
-            Admission::Emergency => vec![self.requests().emergency_event(cx, &name, plan.intent.action().descriptor().audit_action)],
+            Admission::Request => {
+                return self
+                    .requests()
+                    .file_operation(cx, &plan, reason)
+                    .await
+                    .map(Submitted::Requested);
+            }
+            Admission::Emergency => vec![self.requests().emergency_event(
+                cx,
+                &name,
+                plan.intent.action().descriptor().audit_action,
+            )],
             Admission::Now => Vec::new(),
         };
-        let options = BeginOptions { claim: self.self_service().capacity_claim(&plan).await?, request: None, events };
+        let options = BeginOptions {
+            claim: self.self_service().capacity_claim(&plan).await?,
+            request: None,
+            events,
+        };
         self.record_operation(cx, plan, reason, &options).await.map(Submitted::Started)
     }
 
@@ -105,8 +132,11 @@ impl OperationService {
         };
         let action = new.plan.intent.action();
         let intent = self.operation_audit_intent(cx, action, &name, reason, Some(&new.plan));
-        let requested_emergency = options.request.as_ref().and_then(|stored| stored.request.emergency.as_ref());
-        let emergency = requested_emergency.map(|decision| decision.comment.as_str()).or(cx.submit.emergency.as_deref());
+        let requested_emergency =
+            options.request.as_ref().and_then(|stored| stored.request.emergency.as_ref());
+        let emergency = requested_emergency
+            .map(|decision| decision.comment.as_str())
+            .or(cx.submit.emergency.as_deref());
         // A request may have been filed when it needed none.
         ensure_emergency_declared(&new.plan, emergency)?;
         let mut options = options.clone();
@@ -120,7 +150,11 @@ impl OperationService {
                 .backup_read_intent(
                     cx,
                     source,
-                    json!({ "backup": at.rfc3339(), "zxid": zxid.map(|zxid| zxid.to_string()), "into": name.to_string() }),
+                    json!({
+                        "backup": at.rfc3339(),
+                        "zxid": zxid.map(|zxid| zxid.to_string()),
+                        "into": name.to_string(),
+                    }),
                 )
                 .with_reason(reason);
             options.events.push(AuditedNotice { audit, notices: Vec::new() });
@@ -128,7 +162,9 @@ impl OperationService {
         let id = match self.store.begin_operation_with(&new, &intent, &options).await {
             Ok(id) => id,
             Err(BeginError::Busy(operation)) => return Err(busy(&name, operation)),
-            Err(BeginError::Ceiling(exceeded)) => return Err(self.self_service().ceiling_error(*exceeded).await),
+            Err(BeginError::Ceiling(exceeded)) => {
+                return Err(self.self_service().ceiling_error(*exceeded).await);
+            }
             Err(BeginError::RequestChanged) => return Err(outdated(&name)),
             Err(BeginError::Database(error)) => return Err(error.into()),
         };
@@ -138,7 +174,8 @@ impl OperationService {
     }
 }
 
-/// Fails with the plan's first loss, unless a fingerprint shows that the user has read the plan. The caller has compared the fingerprint.
+/// Fails with the plan's first loss, unless a fingerprint shows that the user has read the plan.
+/// The caller has compared the fingerprint.
 pub(crate) fn ensure_losses_confirmed(plan: &Plan, fingerprint: Option<&str>) -> Result<()> {
     match (plan.losses().next(), fingerprint) {
         (Some(loss), None) => Err(unconfirmed(plan, loss.clone())),
@@ -155,7 +192,8 @@ fn ensure_emergency_declared(plan: &Plan, emergency: Option<&str>) -> Result<()>
 }
 
 fn unconfirmed(plan: &Plan, fact: GuardFact) -> Error {
-    let message = format!("could not change ensemble `{}`: a warning is unconfirmed", plan.ensemble);
+    let message =
+        format!("could not change ensemble `{}`: a warning is unconfirmed", plan.ensemble);
     Error::new(AppError::Blocked { fact: Box::new(fact) }, message)
 }
 
@@ -165,7 +203,10 @@ fn busy(name: &EnsembleName, operation: OperationId) -> Error {
 }
 
 fn outdated(name: &EnsembleName) -> Error {
-    Error::new(AppError::PlanOutdated, format!("could not confirm a plan for ensemble `{name}`: the plan is outdated"))
+    Error::new(
+        AppError::PlanOutdated,
+        format!("could not confirm a plan for ensemble `{name}`: the plan is outdated"),
+    )
 }
 
 pub(crate) fn invalid(field: Field, error: FieldError) -> Error {
@@ -205,7 +246,13 @@ mod tests {
     fn reason_is_required_and_never_truncated() {
         assert_eq!(validate_reason("  CHG-1: new CA  ").unwrap(), "CHG-1: new CA");
         assert_eq!(validate_reason(&"ü".repeat(500)).unwrap().chars().count(), 500);
-        assert_eq!(error_kind(" \n"), AppError::Invalid { field: Field::Reason, error: FieldError::Missing });
-        assert_eq!(error_kind(&"x".repeat(501)), AppError::Invalid { field: Field::Reason, error: FieldError::TooLong { limit: 500 } });
+        assert_eq!(
+            error_kind(" \n"),
+            AppError::Invalid { field: Field::Reason, error: FieldError::Missing }
+        );
+        assert_eq!(
+            error_kind(&"x".repeat(501)),
+            AppError::Invalid { field: Field::Reason, error: FieldError::TooLong { limit: 500 } }
+        );
     }
 }

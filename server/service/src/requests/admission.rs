@@ -30,17 +30,24 @@ pub(crate) enum Admission {
 
 impl RequestService {
     /// Applies the policies' decision to the caller's options.
-    pub(crate) fn admit(&self, cx: &RequestContext, decision: Option<&PolicyDecision>) -> Result<Admission> {
+    pub(crate) fn admit(
+        &self,
+        cx: &RequestContext,
+        decision: Option<&PolicyDecision>,
+    ) -> Result<Admission> {
         validate(&cx.submit, self.clock.now())?;
         let admission = match decision {
-            Some(decision) => decision.ensure_allowed().and_then(|()| choose(&cx.submit, decision.needs_approval(), decision.timing())),
+            Some(decision) => decision
+                .ensure_allowed()
+                .and_then(|()| choose(&cx.submit, decision.needs_approval(), decision.timing())),
             None => choose(&cx.submit, false, Timing::Open),
         };
         admission.map_err(|kind| Error::new(kind, "could not start a change under its policies"))
     }
 }
 
-/// Parses the `startAt` parameter. An empty one is an error, because a script's unset variable must not start a change at once.
+/// Parses the `startAt` parameter. An empty one is an error, because a script's unset variable must
+/// not start a change at once.
 pub fn parse_start(text: &str) -> Result<StartTime> {
     let name = Field::StartAt.key();
     match parse_time(name, text) {
@@ -67,12 +74,19 @@ fn validate(options: &SubmitOptions, now: Timestamp) -> Result<()> {
     }
     let range = now..=now.plus_ms(i64::from(MAX_DAYS_AHEAD) * DAY);
     if options.start.time().is_some_and(|at| !range.contains(&at)) {
-        return Err(invalid(Field::StartAt, FieldError::StartOutOfRange { max_days: MAX_DAYS_AHEAD }));
+        return Err(invalid(
+            Field::StartAt,
+            FieldError::StartOutOfRange { max_days: MAX_DAYS_AHEAD },
+        ));
     }
     Ok(())
 }
 
-fn choose(options: &SubmitOptions, needs_approval: bool, timing: Timing) -> Result<Admission, AppError> {
+fn choose(
+    options: &SubmitOptions,
+    needs_approval: bool,
+    timing: Timing,
+) -> Result<Admission, AppError> {
     if needs_approval && !options.accepts_request() {
         return Err(AppError::ApprovalRequired);
     }
@@ -101,16 +115,35 @@ mod tests {
         use Admission::{Emergency, Now, Request};
         let approval = Err("approval_required");
         let window = Err("outside_window");
-        let policies = [(false, Timing::Open), (false, Timing::WaitsUntil(LATER)), (false, Timing::NoOpening), (true, Timing::Open)];
+        let policies = [
+            (false, Timing::Open),
+            (false, Timing::WaitsUntil(LATER)),
+            (false, Timing::NoOpening),
+            (true, Timing::Open),
+        ];
         for (options, expected) in [
             (SubmitOptions::default(), [Ok(Now), window, window, approval]),
             (options(true, StartTime::Now, None), [Ok(Now), Ok(Request), window, Ok(Request)]),
-            (options(false, StartTime::NextWindow, None), [Ok(Now), Ok(Request), window, Ok(Request)]),
-            (options(false, StartTime::At(LATER), None), [Ok(Request), Ok(Request), window, Ok(Request)]),
-            (options(false, StartTime::Now, Some("INC-1")), [Ok(Emergency), Ok(Emergency), Ok(Emergency), approval]),
-            (options(true, StartTime::Now, Some("INC-1")), [Ok(Emergency), Ok(Emergency), Ok(Emergency), Ok(Request)]),
+            (
+                options(false, StartTime::NextWindow, None),
+                [Ok(Now), Ok(Request), window, Ok(Request)],
+            ),
+            (
+                options(false, StartTime::At(LATER), None),
+                [Ok(Request), Ok(Request), window, Ok(Request)],
+            ),
+            (
+                options(false, StartTime::Now, Some("INC-1")),
+                [Ok(Emergency), Ok(Emergency), Ok(Emergency), approval],
+            ),
+            (
+                options(true, StartTime::Now, Some("INC-1")),
+                [Ok(Emergency), Ok(Emergency), Ok(Emergency), Ok(Request)],
+            ),
         ] {
-            let actual = policies.map(|(needs_approval, timing)| choose(&options, needs_approval, timing).map_err(|error| error.key()));
+            let actual = policies.map(|(needs_approval, timing)| {
+                choose(&options, needs_approval, timing).map_err(|error| error.key())
+            });
             assert_eq!(actual, expected, "{options:?}");
         }
     }
@@ -122,9 +155,17 @@ mod tests {
             (StartTime::At(LATER.plus_ms(-1)), None, Field::StartAt, out_of_range.clone()),
             (StartTime::At(LATER.plus_ms(90 * DAY + 1)), None, Field::StartAt, out_of_range),
             (StartTime::Now, Some(" "), Field::Emergency, FieldError::Missing),
-            (StartTime::NextWindow, Some("INC-1"), Field::Emergency, FieldError::ScheduledEmergency),
+            (
+                StartTime::NextWindow,
+                Some("INC-1"),
+                Field::Emergency,
+                FieldError::ScheduledEmergency,
+            ),
         ] {
-            assert_eq!(validate(&options(true, start, emergency), LATER).unwrap_err().kind, AppError::Invalid { field, error });
+            assert_eq!(
+                validate(&options(true, start, emergency), LATER).unwrap_err().kind,
+                AppError::Invalid { field, error }
+            );
         }
     }
 

@@ -1,4 +1,5 @@
-//! Files, approves and controls bulk changes. Each is a request, even if it needs no approval and starts at once.
+//! Files, approves and controls bulk changes. Each is a request, even if it needs no approval and
+//! starts at once.
 
 mod plan;
 mod run;
@@ -36,16 +37,32 @@ const MAX_CONTROL_ATTEMPTS: usize = 20;
 
 impl RequestService {
     /// Files the bulk change that was reviewed with this fingerprint. Refusals are audited too.
-    pub async fn request_bulk(&self, cx: &RequestContext, form: &BulkForm, reason: &str, fingerprint: Option<&str>) -> Result<RequestId> {
+    pub async fn request_bulk(
+        &self,
+        cx: &RequestContext,
+        form: &BulkForm,
+        reason: &str,
+        fingerprint: Option<&str>,
+    ) -> Result<RequestId> {
         let spec = authorize_form(cx, form)?;
         let cx = cx.with_submit(SubmitOptions { allow_request: true, ..cx.submit.clone() });
         let result = self.file_bulk(&cx, &spec, reason, fingerprint).await;
         if let Err(refusal) = &result {
             let ensembles: Vec<String> = spec.ensembles.iter().map(ToString::to_string).collect();
-            let attempt = AuditIntent::new(&cx, spec.action.kind().descriptor().audit_action, self.clock.now());
-            let attempt = attempt.with_reason(reason).with_change(None, Some(json!({"ensembles": ensembles})));
+            let attempt = AuditIntent::new(
+                &cx,
+                spec.action.kind().descriptor().audit_action,
+                self.clock.now(),
+            );
+            let attempt = attempt
+                .with_reason(reason)
+                .with_change(None, Some(json!({"ensembles": ensembles})));
             if let Err(error) = self.store.record_refused(&attempt, refusal.kind.key()).await {
-                error!(request_id = cx.request_id, error = %error, "could not record that a bulk change was refused");
+                error!(
+                    request_id = cx.request_id,
+                    error = %error,
+                    "could not record that a bulk change was refused"
+                );
             }
         }
         result
@@ -57,12 +74,20 @@ impl RequestService {
         let bulk = request.subject.bulk_mut().ok_or_else(not_bulk)?;
         let operations = self.observe_bulk(bulk).await?;
         let mut controls = bulk.controls();
-        controls.retain(|control| request.state == RequestState::Started && bulk.may_control(&cx.rights(), *control));
+        controls.retain(|control| {
+            request.state == RequestState::Started && bulk.may_control(&cx.rights(), *control)
+        });
         Ok(BulkProgress { request, operations, controls, now: self.clock.now() })
     }
 
-    /// Holds back, releases or cancels the ensembles that haven't started. Running operations have their own controls.
-    pub async fn control_bulk(&self, cx: &RequestContext, id: &RequestId, control: ControlRequest) -> Result<()> {
+    /// Holds back, releases or cancels the ensembles that haven't started. Running operations have
+    /// their own controls.
+    pub async fn control_bulk(
+        &self,
+        cx: &RequestContext,
+        id: &RequestId,
+        control: ControlRequest,
+    ) -> Result<()> {
         for _ in 0..MAX_CONTROL_ATTEMPTS {
             let mut stored = self.visible_request(cx, id).await?;
             let intent = self.apply_control(cx, &mut stored, control)?;
@@ -74,10 +99,16 @@ impl RequestService {
         Err(refused(AppError::InvalidState))
     }
 
-    fn apply_control(&self, cx: &RequestContext, stored: &mut StoredRequest, control: ControlRequest) -> Result<AuditIntent> {
+    fn apply_control(
+        &self,
+        cx: &RequestContext,
+        stored: &mut StoredRequest,
+        control: ControlRequest,
+    ) -> Result<AuditIntent> {
         let request = &mut stored.request;
         let rights = cx.rights();
-        let may_control = request.subject.bulk().is_some_and(|bulk| bulk.may_control(&rights, control));
+        let may_control =
+            request.subject.bulk().is_some_and(|bulk| bulk.may_control(&rights, control));
         if !may_control && let Some(verb) = request.subject.missing_verb(&rights) {
             // This fails too, and audits the denial.
             cx.authorize_within(verb, &request.scope)?;
@@ -105,10 +136,17 @@ impl RequestService {
             }
         };
         stored.due_at = Some(now);
-        Ok(AuditIntent::new(cx, action, now).with_change(None, Some(json!({"request": request.id, "scope": request.scope}))))
+        Ok(AuditIntent::new(cx, action, now)
+            .with_change(None, Some(json!({"request": request.id, "scope": request.scope}))))
     }
 
-    async fn file_bulk(&self, cx: &RequestContext, spec: &BulkSpec, reason: &str, fingerprint: Option<&str>) -> Result<RequestId> {
+    async fn file_bulk(
+        &self,
+        cx: &RequestContext,
+        spec: &BulkSpec,
+        reason: &str,
+        fingerprint: Option<&str>,
+    ) -> Result<RequestId> {
         let plan = self.plan_spec(cx, spec).await?;
         if let Some(blocker) = plan.blocker() {
             return Err(invalid_field(blocker.into()));
@@ -123,7 +161,11 @@ impl RequestService {
         }
         let canary = plan.plans().next();
         if let (Some(at), Some(canary)) = (cx.submit.start.time(), canary) {
-            ensure_schedulable(self.self_service().policy_timing(&canary.ensemble, &[plan.action.into()], canary.estimate_s(), at).await?)?;
+            ensure_schedulable(
+                self.self_service()
+                    .policy_timing(&canary.ensemble, &[plan.action.into()], canary.estimate_s(), at)
+                    .await?,
+            )?;
         }
         let mut stored = self.pending_request(cx, Subject::Bulk(plan.to_change()), reason).await?;
         if !decision.as_ref().is_some_and(PolicyDecision::needs_approval) {
@@ -134,8 +176,13 @@ impl RequestService {
         Ok(id)
     }
 
-    /// Moves a pending bulk change to its state after an approval, or ends it if one of its changes is no longer possible.
-    pub(super) async fn approve_bulk(&self, stored: &mut StoredRequest, fingerprint: Option<&str>) -> Result<()> {
+    /// Moves a pending bulk change to its state after an approval, or ends it if one of its changes
+    /// is no longer possible.
+    pub(super) async fn approve_bulk(
+        &self,
+        stored: &mut StoredRequest,
+        fingerprint: Option<&str>,
+    ) -> Result<()> {
         let mut bulk = stored.request.subject.bulk().ok_or_else(not_bulk)?.clone();
         let plan = match self.review_bulk(stored, &bulk).await {
             Ok(plan) => plan,
@@ -145,12 +192,18 @@ impl RequestService {
         if let Some(decision) = &decision {
             decision.ensure_allowed().map_err(refused)?;
         }
-        let lasting = plan.items.iter().filter_map(|(_, item)| item.blocker()).find(|cause| !cause.is_temporary());
+        let lasting = plan
+            .items
+            .iter()
+            .filter_map(|(_, item)| item.blocker())
+            .find(|cause| !cause.is_temporary());
         if let Some(cause) = lasting {
             return self.refuse_approval(stored, cause).await;
         }
         let new_warnings = bulk.new_warnings(&plan);
-        if !new_warnings.is_empty() && fingerprint != Some(warnings_fingerprint(stored.id, &new_warnings).as_str()) {
+        if !new_warnings.is_empty()
+            && fingerprint != Some(warnings_fingerprint(stored.id, &new_warnings).as_str())
+        {
             return Err(refused(AppError::PlanOutdated));
         }
         bulk.accept_warnings(&new_warnings);

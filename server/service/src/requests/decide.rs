@@ -27,7 +27,8 @@ use crate::operations::validate_reason;
 impl RequestService {
     /// Acts on an open request. Refusals are audited too.
     ///
-    /// An approval accepts the warnings that the requester saw. If there are more now, it needs the `fingerprint` of the request's page.
+    /// An approval accepts the warnings that the requester saw. If there are more now, it needs the
+    /// `fingerprint` of the request's page.
     pub async fn decide_request(
         &self,
         cx: &RequestContext,
@@ -37,12 +38,19 @@ impl RequestService {
         fingerprint: Option<&str>,
     ) -> Result<()> {
         let stored = self.visible_request(cx, id).await?;
-        let attempt = event::by_user(cx, &stored.request, notice_kind(action), comment, self.clock.now()).audit;
+        let attempt =
+            event::by_user(cx, &stored.request, notice_kind(action), comment, self.clock.now())
+                .audit;
         let result = self.apply_decision(cx, stored, action, comment, fingerprint).await;
         if let Err(refusal) = &result
             && let Err(error) = self.store.record_refused(&attempt, refusal.kind.key()).await
         {
-            error!(request_id = cx.request_id, error = %error, "could not record that a decision was refused ({})", refusal.kind.key());
+            error!(
+                request_id = cx.request_id,
+                error = %error,
+                "could not record that a decision was refused ({})",
+                refusal.kind.key()
+            );
         }
         result
     }
@@ -60,8 +68,13 @@ impl RequestService {
         if now >= stored.request.expires_at {
             return Err(refused(AppError::WrongRequestState { state: RequestState::Expired }));
         }
-        let comment = if action.needs_reason() || !comment.trim().is_empty() { validate_reason(comment)? } else { "" };
-        let decision = Some(Decision { by: cx.actor.clone(), at: now, comment: comment.to_owned() });
+        let comment = if action.needs_reason() || !comment.trim().is_empty() {
+            validate_reason(comment)?
+        } else {
+            ""
+        };
+        let decision =
+            Some(Decision { by: cx.actor.clone(), at: now, comment: comment.to_owned() });
         let mut effect = None;
         match action {
             RequestAction::Approve => {
@@ -70,7 +83,15 @@ impl RequestService {
                 stored.request.approval = decision;
             }
             RequestAction::Decline | RequestAction::Withdraw => {
-                stored.end(if action == RequestAction::Decline { RequestState::Declined } else { RequestState::Withdrawn }, None, now);
+                stored.end(
+                    if action == RequestAction::Decline {
+                        RequestState::Declined
+                    } else {
+                        RequestState::Withdrawn
+                    },
+                    None,
+                    now,
+                );
                 stored.request.closure = decision;
             }
             RequestAction::Override => {
@@ -112,7 +133,8 @@ impl RequestService {
         if let Subject::Role(role) = stored.request.subject.clone() {
             cx.authorize_grant(&role.scope)?;
             stored.end(RequestState::Done, None, now);
-            let audit = AuditIntent::new(cx, AuditAction::BindRole, now).with_reason(&stored.request.reason);
+            let audit = AuditIntent::new(cx, AuditAction::BindRole, now)
+                .with_reason(&stored.request.reason);
             return Ok(Some(RequestEffect::Grant(role, Box::new(audit))));
         }
         self.ensure_opening(&stored.request, &review).await?;
@@ -122,7 +144,9 @@ impl RequestService {
             cx.authorize_within(stored.request.subject.approve_verb(), scope)?;
         }
         let new_warnings = stored.request.subject.new_warnings(plan);
-        if !new_warnings.is_empty() && fingerprint != Some(review::fingerprint(stored.id, &new_warnings).as_str()) {
+        if !new_warnings.is_empty()
+            && fingerprint != Some(review::fingerprint(stored.id, &new_warnings).as_str())
+        {
             return Err(refused(AppError::PlanOutdated));
         }
         // The request's emergency was confirmed for the tenants that its plan named then.
@@ -150,7 +174,8 @@ impl RequestService {
 
     /// Reviews a pending request, and ends it if it no longer describes a possible change.
     ///
-    /// A busy or unhealthy ensemble doesn't prevent the approval. A policy or ceiling does, but the request stays, because they can be changed.
+    /// A busy or unhealthy ensemble doesn't prevent the approval. A policy or ceiling does, but the
+    /// request stays, because they can be changed.
     async fn review_for_approval(&self, stored: &mut StoredRequest) -> Result<Review> {
         let cause = match self.review_request(stored).await {
             Ok(review) => {

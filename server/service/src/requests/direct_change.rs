@@ -20,7 +20,10 @@ use menagerie_model::{
     requests::direct_change::{DirectChange, Effect},
     self_service::{
         capacity::Ceilings,
-        policy::{CheckResult, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange, Timing},
+        policy::{
+            CheckResult, PolicyAction, PolicyCheck, PolicyDecision, PolicyFact, ProposedChange,
+            Timing,
+        },
     },
     tenants::TenantChange,
 };
@@ -33,7 +36,8 @@ use uuid::Uuid;
 use super::RequestService;
 use crate::{audit::audited::Change, opensaola::ChangeOutcome, requests::Admission};
 
-/// The time that an operator is assumed to take for each member after a package update, which has no plan to estimate it.
+/// The time that an operator is assumed to take for each member after a package update, which has
+/// no plan to estimate it.
 const MEMBER_RESTART_S: u32 = 60;
 
 /// The next step for a change that the policies don't refuse.
@@ -56,7 +60,9 @@ impl RequestService {
             Ok(Admission::Now) => Ok(Handling::Run),
             Ok(Admission::Request) => Ok(Handling::Request),
             Ok(Admission::Emergency) => {
-                let name = change.ensemble.ok_or_else(|| Error::internal("could not record an emergency without an ensemble"))?;
+                let name = change.ensemble.ok_or_else(|| {
+                    Error::internal("could not record an emergency without an ensemble")
+                })?;
                 self.record_emergency(cx, name, change.action).await?;
                 Ok(Handling::Run)
             }
@@ -84,7 +90,10 @@ impl RequestService {
     }
 
     /// Returns what the policies say about a requested change now.
-    pub(crate) async fn direct_decision(&self, change: &DirectChange) -> Result<Option<PolicyDecision>> {
+    pub(crate) async fn direct_decision(
+        &self,
+        change: &DirectChange,
+    ) -> Result<Option<PolicyDecision>> {
         let name = &change.ensemble;
         match &change.effect {
             Effect::Znodes(znodes) => {
@@ -100,35 +109,66 @@ impl RequestService {
     }
 
     /// Returns when a change could start, from `at` on.
-    pub(crate) async fn direct_timing(&self, change: &DirectChange, at: Timestamp) -> Result<Timing> {
+    pub(crate) async fn direct_timing(
+        &self,
+        change: &DirectChange,
+        at: Timestamp,
+    ) -> Result<Timing> {
         let name = &change.ensemble;
-        let estimate_s = if matches!(change.effect, Effect::UpdatePackage { .. }) { self.package_estimate_s(name)? } else { 0 };
-        self.self_service().policy_timing(name, &ProposedChange::from_effect(&change.effect).actions, estimate_s, at).await
+        let estimate_s = if matches!(change.effect, Effect::UpdatePackage { .. }) {
+            self.package_estimate_s(name)?
+        } else {
+            0
+        };
+        self.self_service()
+            .policy_timing(
+                name,
+                &ProposedChange::from_effect(&change.effect).actions,
+                estimate_s,
+                at,
+            )
+            .await
     }
 
     /// Decides on writes that need these verbs.
-    pub(crate) async fn znode_decision(&self, name: &EnsembleName, verbs: &[Verb]) -> Result<Option<PolicyDecision>> {
-        let actions: &[PolicyAction] = match (verbs.contains(&Verb::ZnodeWrite), verbs.contains(&Verb::ZnodeDelete)) {
-            (true, true) => &[PolicyAction::ZnodeWrite, PolicyAction::ZnodeDelete],
-            (false, true) => &[PolicyAction::ZnodeDelete],
-            (_, false) => &[PolicyAction::ZnodeWrite],
-        };
+    pub(crate) async fn znode_decision(
+        &self,
+        name: &EnsembleName,
+        verbs: &[Verb],
+    ) -> Result<Option<PolicyDecision>> {
+        let actions: &[PolicyAction] =
+            match (verbs.contains(&Verb::ZnodeWrite), verbs.contains(&Verb::ZnodeDelete)) {
+                (true, true) => &[PolicyAction::ZnodeWrite, PolicyAction::ZnodeDelete],
+                (false, true) => &[PolicyAction::ZnodeDelete],
+                (_, false) => &[PolicyAction::ZnodeWrite],
+            };
         self.self_service().policy_decision(name, actions, None).await
     }
 
-    pub(crate) async fn restore_decision(&self, target: &EnsembleName) -> Result<Option<PolicyDecision>> {
+    pub(crate) async fn restore_decision(
+        &self,
+        target: &EnsembleName,
+    ) -> Result<Option<PolicyDecision>> {
         self.self_service().policy_decision(target, &[PolicyAction::Restore], None).await
     }
 
-    /// Decides on an object. Hiding counts as deleting, because it ends the ensemble's alerts and backups, and frees its share of ceilings.
-    async fn object_decision(&self, name: &EnsembleName, action: ObjectAction) -> Result<Option<PolicyDecision>> {
+    /// Decides on an object. Hiding counts as deleting, because it ends the ensemble's alerts and
+    /// backups, and frees its share of ceilings.
+    async fn object_decision(
+        &self,
+        name: &EnsembleName,
+        action: ObjectAction,
+    ) -> Result<Option<PolicyDecision>> {
         match action {
-            ObjectAction::Remove | ObjectAction::Hide => self.self_service().policy_decision(name, &[PolicyAction::Delete], None).await,
+            ObjectAction::Remove | ObjectAction::Hide => {
+                self.self_service().policy_decision(name, &[PolicyAction::Delete], None).await
+            }
             ObjectAction::Show => Ok(None),
         }
     }
 
-    /// Like [`Self::object_decision`], but also refuses to hide an ensemble from ceilings that the caller couldn't raise.
+    /// Like [`Self::object_decision`], but also refuses to hide an ensemble from ceilings that the
+    /// caller couldn't raise.
     pub(crate) async fn object_decision_for(
         &self,
         cx: &RequestContext,
@@ -138,20 +178,37 @@ impl RequestService {
         match self.object_decision(name, action).await? {
             Some(decision) if action == ObjectAction::Hide && decision.blocker().is_none() => {
                 let timing = decision.timing();
-                Ok(Some(PolicyDecision::new([decision.checks, self.hiding_refusals(cx, name).await?].concat(), timing)))
+                Ok(Some(PolicyDecision::new(
+                    [decision.checks, self.hiding_refusals(cx, name).await?].concat(),
+                    timing,
+                )))
             }
             decision => Ok(decision),
         }
     }
 
-    async fn hiding_refusals(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Vec<PolicyCheck>> {
+    async fn hiding_refusals(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Vec<PolicyCheck>> {
         let mut policies = self.self_service().covering_policies(name).await?;
-        policies.retain(|policy| policy.ceilings != Ceilings::default() && !self.self_service().may_change_policy(cx, &policy.scope));
-        Ok(policies.iter().map(|policy| policy.check(CheckResult::Refuses, PolicyFact::HidesUsage)).collect())
+        policies.retain(|policy| {
+            policy.ceilings != Ceilings::default()
+                && !self.self_service().may_change_policy(cx, &policy.scope)
+        });
+        Ok(policies
+            .iter()
+            .map(|policy| policy.check(CheckResult::Refuses, PolicyFact::HidesUsage))
+            .collect())
     }
 
-    /// Decides on a package update. The new package installs its image for the ensemble's current ZooKeeper version.
-    pub(crate) async fn package_decision(&self, name: &EnsembleName) -> Result<Option<PolicyDecision>> {
+    /// Decides on a package update. The new package installs its image for the ensemble's current
+    /// ZooKeeper version.
+    pub(crate) async fn package_decision(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Option<PolicyDecision>> {
         let version = self.status_of(name)?.version.clone().unwrap_or_default();
         let mut change = ProposedChange::new(&[PolicyAction::Upgrade], Some(&version));
         change.estimate_s = self.package_estimate_s(name)?;
@@ -163,51 +220,99 @@ impl RequestService {
     }
 
     /// Describes what an open request would do now. Fails if its target has changed.
-    pub(crate) async fn preview_direct_change(&self, cx: &RequestContext, id: Uuid, change: &DirectChange) -> Result<DirectPreview> {
+    pub(crate) async fn preview_direct_change(
+        &self,
+        cx: &RequestContext,
+        id: Uuid,
+        change: &DirectChange,
+    ) -> Result<DirectPreview> {
         if !change.is_visible(&cx.rights()) {
             return Err(Error::forbidden(Verb::ZnodeRead));
         }
         self.check_target(change).await?;
         let preview = DirectPreview::new(change.clone());
         match &change.effect {
-            Effect::Znodes(znodes) => self.znodes().preview_writes(cx, znodes, &self.load_payload(id).await?, preview).await,
+            Effect::Znodes(znodes) => {
+                self.znodes()
+                    .preview_writes(cx, znodes, &self.load_payload(id).await?, preview)
+                    .await
+            }
             Effect::Restore { source, backup_at } => {
-                self.backups().preview_restore(cx, source, *backup_at, self.load_payload(id).await?, preview).await
+                self.backups()
+                    .preview_restore(cx, source, *backup_at, self.load_payload(id).await?, preview)
+                    .await
             }
-            Effect::Move { .. } | Effect::Tenant(_) | Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => {
-                Ok(preview)
-            }
+            Effect::Move { .. }
+            | Effect::Tenant(_)
+            | Effect::RemoveVolumes { .. }
+            | Effect::Hide { .. }
+            | Effect::UpdatePackage { .. } => Ok(preview),
         }
     }
 
     /// Checks that the requester could make the change now, without making it.
-    pub(crate) async fn check_direct_change(&self, cx: &RequestContext, id: Uuid, change: &DirectChange) -> Result<()> {
+    pub(crate) async fn check_direct_change(
+        &self,
+        cx: &RequestContext,
+        id: Uuid,
+        change: &DirectChange,
+    ) -> Result<()> {
         self.check_rights_and_target(cx, change).await?;
         let name = &change.ensemble;
         match &change.effect {
-            Effect::Znodes(znodes) => self.znodes().check_writes(cx, name, znodes, &self.load_payload(id).await?).await,
-            Effect::Restore { source, backup_at } => self.backups().check_requested_restore(cx, source, *backup_at, name).await.map(drop),
-            Effect::Move { source, with_counters, .. } => self.moves().check_move(cx, source, name, *with_counters).await.map(drop),
-            Effect::Tenant(change) => Box::pin(self.tenants().plan_change(cx, name, change.clone())).await.map(drop),
-            Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => match self.running_operation(name) {
-                Some(operation) => Err(Error::new(AppError::Busy { operation }, format!("could not change `{name}`"))),
-                None if matches!(change.effect, Effect::UpdatePackage { .. }) => ensure_voters_serve(&*self.status_of(name)?),
-                None => Ok(()),
-            },
+            Effect::Znodes(znodes) => {
+                self.znodes().check_writes(cx, name, znodes, &self.load_payload(id).await?).await
+            }
+            Effect::Restore { source, backup_at } => {
+                self.backups().check_requested_restore(cx, source, *backup_at, name).await.map(drop)
+            }
+            Effect::Move { source, with_counters, .. } => {
+                self.moves().check_move(cx, source, name, *with_counters).await.map(drop)
+            }
+            Effect::Tenant(change) => {
+                Box::pin(self.tenants().plan_change(cx, name, change.clone())).await.map(drop)
+            }
+            Effect::RemoveVolumes { .. } | Effect::Hide { .. } | Effect::UpdatePackage { .. } => {
+                match self.running_operation(name) {
+                    Some(operation) => Err(Error::new(
+                        AppError::Busy { operation },
+                        format!("could not change `{name}`"),
+                    )),
+                    None if matches!(change.effect, Effect::UpdatePackage { .. }) => {
+                        ensure_voters_serve(&*self.status_of(name)?)
+                    }
+                    None => Ok(()),
+                }
+            }
         }
     }
 
-    /// Makes a requested change as its requester. The caller has checked the policies and marked the request as started.
+    /// Makes a requested change as its requester. The caller has checked the policies and marked
+    /// the request as started.
     ///
     /// A restore, a move or a tenant's change may continue in the background.
-    pub(crate) async fn run_direct_change(&self, cx: &RequestContext, id: Uuid, change: &DirectChange, reason: &str) -> Result<()> {
+    pub(crate) async fn run_direct_change(
+        &self,
+        cx: &RequestContext,
+        id: Uuid,
+        change: &DirectChange,
+        reason: &str,
+    ) -> Result<()> {
         self.check_rights_and_target(cx, change).await?;
         let name = &change.ensemble;
         match &change.effect {
-            Effect::Znodes(znodes) => self.znodes().run_writes(cx, name, znodes, self.take_payload(id).await?, reason).await,
+            Effect::Znodes(znodes) => {
+                self.znodes()
+                    .run_writes(cx, name, znodes, self.take_payload(id).await?, reason)
+                    .await
+            }
             Effect::Restore { source, backup_at } => {
-                let restore = self.backups().check_requested_restore(cx, source, *backup_at, name).await?;
-                self.backups().start_restore(cx, source, restore, self.take_payload(id).await?, reason).await.map(drop)
+                let restore =
+                    self.backups().check_requested_restore(cx, source, *backup_at, name).await?;
+                self.backups()
+                    .start_restore(cx, source, restore, self.take_payload(id).await?, reason)
+                    .await
+                    .map(drop)
             }
             Effect::Move { source, with_counters, .. } => {
                 let checked = self.moves().check_move(cx, source, name, *with_counters).await?;
@@ -217,34 +322,54 @@ impl RequestService {
                 let plan = Box::pin(self.tenants().plan_change(cx, name, change.clone())).await?;
                 self.tenants().start_change(cx, &plan, reason).await
             }
-            Effect::RemoveVolumes { claims } => self.fleet().remove_volumes(cx, name, claims.clone(), reason).await.map(drop),
-            Effect::Hide { stateful_sets } => {
-                self.fleet().label_sets(cx, name, ObjectAction::Hide, stateful_sets.clone(), reason).await.map(drop)
+            Effect::RemoveVolumes { claims } => {
+                self.fleet().remove_volumes(cx, name, claims.clone(), reason).await.map(drop)
             }
+            Effect::Hide { stateful_sets } => self
+                .fleet()
+                .label_sets(cx, name, ObjectAction::Hide, stateful_sets.clone(), reason)
+                .await
+                .map(drop),
             Effect::UpdatePackage { from, to } => {
                 match self
                     .opensaola()
-                    .apply_package_update(cx, self.opensaola().requested_package_update(name, from, to)?, false, reason)
+                    .apply_package_update(
+                        cx,
+                        self.opensaola().requested_package_update(name, from, to)?,
+                        false,
+                        reason,
+                    )
                     .await?
                 {
                     ChangeOutcome::Done => Ok(()),
                     ChangeOutcome::Pending => {
-                        let message = "timed out: the update was written, and may still be applied".into();
-                        Err(Error::new(AppError::PlatformRefused { message }, format!("could not confirm the update of `{name}`")))
+                        let message =
+                            "timed out: the update was written, and may still be applied".into();
+                        Err(Error::new(
+                            AppError::PlatformRefused { message },
+                            format!("could not confirm the update of `{name}`"),
+                        ))
                     }
                 }
             }
         }
     }
 
-    async fn check_rights_and_target(&self, cx: &RequestContext, change: &DirectChange) -> Result<()> {
+    async fn check_rights_and_target(
+        &self,
+        cx: &RequestContext,
+        change: &DirectChange,
+    ) -> Result<()> {
         if !change.is_permitted(&cx.rights()) {
             return Err(Error::forbidden(change.verb()));
         }
         if matches!(change.effect, Effect::Hide { .. })
             && let Some(refusal) = self.hiding_refusals(cx, &change.ensemble).await?.pop()
         {
-            return Err(Error::new(refusal.into_error(), format!("could not hide `{}`", change.ensemble)));
+            return Err(Error::new(
+                refusal.into_error(),
+                format!("could not hide `{}`", change.ensemble),
+            ));
         }
         self.check_target(change).await
     }
@@ -252,10 +377,17 @@ impl RequestService {
     /// Checks that the ensemble and its Kubernetes objects are those of the request.
     async fn check_target(&self, change: &DirectChange) -> Result<()> {
         let name = &change.ensemble;
-        let error = |kind| Error::new(kind, format!("could not find `{name}` as it was when the change was requested"));
+        let error = |kind| {
+            Error::new(
+                kind,
+                format!("could not find `{name}` as it was when the change was requested"),
+            )
+        };
         // A replica that hasn't listed the cluster yet must not conclude that anything is gone.
         if let Some(cluster) = self.clusters.find(&name.cluster)
-            && (!cluster.state().ready || cluster.unreachable_since().is_some() || (name.is_tenant() && !self.would_list(name)))
+            && (!cluster.state().ready
+                || cluster.unreachable_since().is_some()
+                || (name.is_tenant() && !self.would_list(name)))
         {
             return Err(error(AppError::ClusterUnreachable { cluster: name.cluster.clone() }));
         }
@@ -268,16 +400,28 @@ impl RequestService {
             Effect::Znodes(_) | Effect::Restore { .. } | Effect::Tenant(_) => true,
             Effect::Move { source, source_uid, .. } => self.status_of(source)?.uid == *source_uid,
             Effect::RemoveVolumes { claims } => {
-                *claims == self.fleet().identify_claims(name, self.fleet().affected_objects(name, ObjectAction::Remove)).await?
+                *claims
+                    == self
+                        .fleet()
+                        .identify_claims(
+                            name,
+                            self.fleet().affected_objects(name, ObjectAction::Remove),
+                        )
+                        .await?
             }
-            Effect::Hide { stateful_sets } => *stateful_sets == self.fleet().affected_objects(name, ObjectAction::Hide),
-            Effect::UpdatePackage { from, to } => return self.opensaola().requested_package_update(name, from, to).map(drop),
+            Effect::Hide { stateful_sets } => {
+                *stateful_sets == self.fleet().affected_objects(name, ObjectAction::Hide)
+            }
+            Effect::UpdatePackage { from, to } => {
+                return self.opensaola().requested_package_update(name, from, to).map(drop);
+            }
         };
         if is_unchanged { Ok(()) } else { Err(error(AppError::PlanOutdated)) }
     }
 }
 
-/// Holds back an unattended package update while a voter is down, because the operator restarts members without checking the quorum.
+/// Holds back an unattended package update while a voter is down, because the operator restarts
+/// members without checking the quorum.
 fn ensure_voters_serve(status: &EnsembleStatus) -> Result<()> {
     let down = status.members.iter().find(|member| member.votes() && !member.keeps_serving());
     let fact = match (status.health, down) {
@@ -287,11 +431,18 @@ fn ensure_voters_serve(status: &EnsembleStatus) -> Result<()> {
         (Health::NoQuorum, None) => GuardFact::OneLeader { leader: None },
         (_, None) => return Ok(()),
     };
-    Err(Error::new(AppError::Blocked { fact: Box::new(fact) }, format!("could not update the package of `{}` now", status.name)))
+    Err(Error::new(
+        AppError::Blocked { fact: Box::new(fact) },
+        format!("could not update the package of `{}` now", status.name),
+    ))
 }
 
-/// Builds the error for a start time on a change that no policy restricts, and that therefore has no request.
+/// Builds the error for a start time on a change that no policy restricts, and that therefore has
+/// no request.
 pub(crate) fn not_schedulable(change: &str) -> Error {
     let reason = format!("{change} always runs at once; omit this parameter");
-    Error::new(AppError::BadParameter { name: "startAt".into(), reason }, "could not schedule a change")
+    Error::new(
+        AppError::BadParameter { name: "startAt".into(), reason },
+        "could not schedule a change",
+    )
 }

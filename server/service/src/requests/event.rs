@@ -15,22 +15,44 @@ use crate::access::account::Visitor;
 
 impl RequestService {
     /// Audits and announces the emergency of a direct change that is about to run.
-    pub(crate) async fn record_emergency(&self, cx: &RequestContext, name: &EnsembleName, action: AuditAction) -> Result<()> {
+    pub(crate) async fn record_emergency(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        action: AuditAction,
+    ) -> Result<()> {
         Ok(self.store.record_audited_notices(&[self.emergency_event(cx, name, action)]).await?)
     }
 
     /// Describes the emergency of a change that starts without a request.
-    pub(crate) fn emergency_event(&self, cx: &RequestContext, name: &EnsembleName, action: AuditAction) -> AuditedNotice {
+    pub(crate) fn emergency_event(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        action: AuditAction,
+    ) -> AuditedNotice {
         let at = self.clock.now();
         let reason = cx.submit.emergency.as_deref().unwrap_or_default().trim();
-        let audit = AuditIntent::new(cx, AuditAction::EmergencyOverride, at).with_ensemble(name).with_reason(reason);
-        let notice = Notice::without_request(NoticeKind::Overridden, at, name, &cx.actor, action, reason);
-        AuditedNotice { audit: audit.with_change(None, Some(json!({"action": action}))), notices: vec![notice] }
+        let audit = AuditIntent::new(cx, AuditAction::EmergencyOverride, at)
+            .with_ensemble(name)
+            .with_reason(reason);
+        let notice =
+            Notice::without_request(NoticeKind::Overridden, at, name, &cx.actor, action, reason);
+        AuditedNotice {
+            audit: audit.with_change(None, Some(json!({"action": action}))),
+            notices: vec![notice],
+        }
     }
 }
 
 /// Describes a step that a user took. `request` is in its new state.
-pub(super) fn by_user(cx: &RequestContext, request: &ChangeRequest, kind: NoticeKind, reason: &str, at: Timestamp) -> AuditedNotice {
+pub(super) fn by_user(
+    cx: &RequestContext,
+    request: &ChangeRequest,
+    kind: NoticeKind,
+    reason: &str,
+    at: Timestamp,
+) -> AuditedNotice {
     let audit = AuditIntent {
         ensemble: request.subject.ensemble().cloned(),
         after: Some(audited_state(request)),
@@ -56,7 +78,8 @@ pub(super) fn by_server(request: &ChangeRequest, kind: NoticeKind, at: Timestamp
         token: None,
     };
     let notice = match &request.closure {
-        // Only an aborted bulk change is withdrawn this way, once its running operations have ended.
+        // Only an aborted bulk change is withdrawn this way, once its running operations have
+        // ended.
         Some(abort) if kind == NoticeKind::Withdrawn => {
             Notice { is_aborted: true, ..notice(request, kind, &abort.by, &request.reason, at) }
         }
@@ -65,7 +88,13 @@ pub(super) fn by_server(request: &ChangeRequest, kind: NoticeKind, at: Timestamp
     AuditedNotice { audit, notices: vec![notice] }
 }
 
-fn notice(request: &ChangeRequest, kind: NoticeKind, actor: &str, reason: &str, at: Timestamp) -> Notice {
+fn notice(
+    request: &ChangeRequest,
+    kind: NoticeKind,
+    actor: &str,
+    reason: &str,
+    at: Timestamp,
+) -> Notice {
     Notice {
         kind,
         at,
@@ -86,7 +115,9 @@ const fn audit_action(kind: NoticeKind) -> AuditAction {
         NoticeKind::Declined => AuditAction::DeclineRequest,
         NoticeKind::Withdrawn => AuditAction::WithdrawRequest,
         NoticeKind::Started | NoticeKind::SharedEnsembleChanges => AuditAction::StartRequest,
-        NoticeKind::Expired | NoticeKind::Outdated | NoticeKind::Done | NoticeKind::Failed => AuditAction::EndRequest,
+        NoticeKind::Expired | NoticeKind::Outdated | NoticeKind::Done | NoticeKind::Failed => {
+            AuditAction::EndRequest
+        }
         NoticeKind::Overridden => AuditAction::EmergencyOverride,
     }
 }
@@ -105,7 +136,9 @@ fn audited_state(request: &ChangeRequest) -> String {
     match &request.subject {
         Subject::Operation { intent, .. } => state["intent"] = json!(intent),
         Subject::Direct(_) => {}
-        Subject::Bulk(bulk) => state["ensembles"] = bulk.ensembles().map(ToString::to_string).collect(),
+        Subject::Bulk(bulk) => {
+            state["ensembles"] = bulk.ensembles().map(ToString::to_string).collect()
+        }
         Subject::Role(role) => {
             state["account"] = json!(request.requested_by);
             state["binding"] = json!(role);

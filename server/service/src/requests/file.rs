@@ -1,4 +1,5 @@
-//! Files requests. The caller has authorized the change, and [`Services::admit`] has found that it must wait.
+//! Files requests. The caller has authorized the change, and [`Services::admit`] has found that it
+//! must wait.
 
 use menagerie_core::{
     context::RequestContext,
@@ -10,7 +11,10 @@ use menagerie_model::{
     alerts::notice::NoticeKind,
     error::AppError,
     plan::Plan,
-    requests::{Cause, ChangeRequest, Decision, RequestId, StartTime, Subject, SubmitOptions, direct_change::DirectChange},
+    requests::{
+        Cause, ChangeRequest, Decision, RequestId, StartTime, Subject, SubmitOptions,
+        direct_change::DirectChange,
+    },
     self_service::{
         policy::{PolicyDecision, Timing},
         request_state::RequestState,
@@ -23,7 +27,12 @@ use super::{RequestService, admission::ensure_open, event};
 use crate::operations::validate_reason;
 
 impl RequestService {
-    pub(crate) async fn file_operation(&self, cx: &RequestContext, plan: &Plan, reason: &str) -> Result<RequestId> {
+    pub(crate) async fn file_operation(
+        &self,
+        cx: &RequestContext,
+        plan: &Plan,
+        reason: &str,
+    ) -> Result<RequestId> {
         if let Some(at) = cx.submit.start.time() {
             ensure_schedulable(self.self_service().plan_timing(plan, at).await?)?;
         }
@@ -56,21 +65,40 @@ impl RequestService {
     }
 
     /// Files a request for a role. It always needs an approval, and has no start time.
-    pub(crate) async fn file_role_request(&self, cx: &RequestContext, role: RoleRequest, reason: &str) -> Result<RequestId> {
-        let stored = self.pending_request(&cx.with_submit(SubmitOptions::default()), Subject::Role(role), reason).await?;
+    pub(crate) async fn file_role_request(
+        &self,
+        cx: &RequestContext,
+        role: RoleRequest,
+        reason: &str,
+    ) -> Result<RequestId> {
+        let stored = self
+            .pending_request(&cx.with_submit(SubmitOptions::default()), Subject::Role(role), reason)
+            .await?;
         self.insert_request(cx, &stored, None, None).await
     }
 
     pub(super) async fn reservation_for(&self, plan: &Plan) -> Result<Option<RequestEffect>> {
-        Ok(self.self_service().capacity_claim(plan).await?.map(|claim| RequestEffect::Reserve(Box::new(claim))))
+        Ok(self
+            .self_service()
+            .capacity_claim(plan)
+            .await?
+            .map(|claim| RequestEffect::Reserve(Box::new(claim))))
     }
 
-    pub(super) async fn pending_request(&self, cx: &RequestContext, subject: Subject, reason: &str) -> Result<StoredRequest> {
+    pub(super) async fn pending_request(
+        &self,
+        cx: &RequestContext,
+        subject: Subject,
+        reason: &str,
+    ) -> Result<StoredRequest> {
         let id = Uuid::now_v7();
         let now = self.clock.now();
         let expires_at = cx.submit.approval_deadline(now);
-        let emergency =
-            cx.submit.emergency.as_ref().map(|reason| Decision { by: cx.actor.clone(), at: now, comment: reason.trim().into() });
+        let emergency = cx.submit.emergency.as_ref().map(|reason| Decision {
+            by: cx.actor.clone(),
+            at: now,
+            comment: reason.trim().into(),
+        });
         let request = ChangeRequest {
             id: RequestId(id.to_string()),
             scope: subject.scope(),
@@ -89,7 +117,15 @@ impl RequestService {
             ended_at: None,
         };
         let controllers = self.access().controllers(cx.account()).await?;
-        Ok(StoredRequest { id, revision: 0, request, requester: principal(cx)?, controllers, approver: None, due_at: Some(expires_at) })
+        Ok(StoredRequest {
+            id,
+            revision: 0,
+            request,
+            requester: principal(cx)?,
+            controllers,
+            approver: None,
+            due_at: Some(expires_at),
+        })
     }
 
     pub(super) async fn insert_request(
@@ -100,10 +136,21 @@ impl RequestService {
         effect: Option<RequestEffect>,
     ) -> Result<RequestId> {
         let request = &stored.request;
-        let kind = if request.state == RequestState::Pending { NoticeKind::Requested } else { NoticeKind::Scheduled };
-        let mut events = vec![event::by_user(cx, request, kind, &request.reason, request.requested_at)];
+        let kind = if request.state == RequestState::Pending {
+            NoticeKind::Requested
+        } else {
+            NoticeKind::Scheduled
+        };
+        let mut events =
+            vec![event::by_user(cx, request, kind, &request.reason, request.requested_at)];
         if let Some(emergency) = &request.emergency {
-            events.push(event::by_user(cx, request, NoticeKind::Overridden, &emergency.comment, emergency.at));
+            events.push(event::by_user(
+                cx,
+                request,
+                NoticeKind::Overridden,
+                &emergency.comment,
+                emergency.at,
+            ));
         }
         let new = NewRequest { stored, request_id: &cx.request_id, payload };
         match self.store.file_request(&new, effect.as_ref(), &events).await {
@@ -113,7 +160,8 @@ impl RequestService {
     }
 }
 
-/// Identifies the caller for the checks at the start. A token that was just revoked must not pass for a session, which has no limit.
+/// Identifies the caller for the checks at the start. A token that was just revoked must not pass
+/// for a session, which has no limit.
 pub(super) fn principal(cx: &RequestContext) -> Result<Principal> {
     let token = cx.access.token_id();
     if token.is_none() && cx.access.token().is_some() {
@@ -123,7 +171,11 @@ pub(super) fn principal(cx: &RequestContext) -> Result<Principal> {
 }
 
 /// Marks a request as approved, and sets when it is due and when it expires.
-pub(super) fn schedule(stored: &mut StoredRequest, decision: Option<&PolicyDecision>, now: Timestamp) {
+pub(super) fn schedule(
+    stored: &mut StoredRequest,
+    decision: Option<&PolicyDecision>,
+    now: Timestamp,
+) {
     let request = &mut stored.request;
     // An emergency is for now. It must not let the change run at any hour of the next week.
     let start = if request.emergency.is_some() { StartTime::At(now) } else { request.start };
@@ -138,5 +190,6 @@ pub(super) fn schedule(stored: &mut StoredRequest, decision: Option<&PolicyDecis
 }
 
 pub(super) fn ensure_schedulable(timing: Timing) -> Result<()> {
-    ensure_open(timing).map_err(|kind| Error::new(kind, "could not schedule a change outside of its windows"))
+    ensure_open(timing)
+        .map_err(|kind| Error::new(kind, "could not schedule a change outside of its windows"))
 }

@@ -1,4 +1,5 @@
-//! Finds who gets an e-mail about a request: those who can decide it when it is filed, and its requester when it is decided or ends.
+//! Finds who gets an e-mail about a request: those who can decide it when it is filed, and its
+//! requester when it is decided or ends.
 
 use menagerie_core::{config::ReceiverConfig, error::Result};
 use menagerie_model::{
@@ -16,7 +17,8 @@ pub const ACCOUNTS_RECEIVER: &str = "(accounts)";
 const RECIPIENTS_PER_MESSAGE: usize = 50;
 
 impl RequestService {
-    /// Returns the receivers that carry a notice to accounts, each in one language. Roles count as they are now.
+    /// Returns the receivers that carry a notice to accounts, each in one language. Roles count as
+    /// they are now.
     pub async fn account_receivers(&self, notice: &Notice) -> Result<Vec<ReceiverConfig>> {
         let id = notice.request.as_deref().and_then(|id| Uuid::parse_str(id).ok());
         let (Some(mail), Some(id)) = (&self.config.mail, id) else { return Ok(Vec::new()) };
@@ -26,8 +28,10 @@ impl RequestService {
         let emails = self.store.account_emails(&self.concerned_accounts(notice, &stored)).await?;
         let mut receivers = Vec::new();
         for language in Language::ALL {
-            let wanted = emails.iter().filter(|email| email.is_wanted && email.language == language);
-            let mut addresses: Vec<String> = wanted.filter_map(|email| mail.check_recipient(email.address()?).ok()).collect();
+            let wanted =
+                emails.iter().filter(|email| email.is_wanted && email.language == language);
+            let mut addresses: Vec<String> =
+                wanted.filter_map(|email| mail.check_recipient(email.address()?).ok()).collect();
             addresses.sort();
             addresses.dedup();
             receivers.extend(addresses.chunks(RECIPIENTS_PER_MESSAGE).map(|to| ReceiverConfig {
@@ -41,17 +45,30 @@ impl RequestService {
     fn concerned_accounts(&self, notice: &Notice, stored: &StoredRequest) -> Vec<Uuid> {
         let is_for_requester = match notice.kind {
             NoticeKind::Requested => {
-                let approvers = self.accounts.deferred_contexts().filter(|cx| can_decide(cx, &cx.rights(), stored));
+                let approvers = self
+                    .accounts
+                    .deferred_contexts()
+                    .filter(|cx| can_decide(cx, &cx.rights(), stored));
                 return approvers.map(|cx| cx.account()).collect();
             }
-            NoticeKind::Approved | NoticeKind::Declined | NoticeKind::Expired | NoticeKind::Outdated | NoticeKind::Failed => true,
+            NoticeKind::Approved
+            | NoticeKind::Declined
+            | NoticeKind::Expired
+            | NoticeKind::Outdated
+            | NoticeKind::Failed => true,
             NoticeKind::Withdrawn => notice.actor != stored.request.requested_by,
-            NoticeKind::Scheduled | NoticeKind::Started | NoticeKind::Done | NoticeKind::Overridden | NoticeKind::SharedEnsembleChanges => {
-                false
-            }
+            NoticeKind::Scheduled
+            | NoticeKind::Started
+            | NoticeKind::Done
+            | NoticeKind::Overridden
+            | NoticeKind::SharedEnsembleChanges => false,
         };
         match self.accounts.deferred_context(stored.requester.account, None) {
-            Some(cx) if is_for_requester && unverified_caller(&cx, stored).may_view(&stored.request) => vec![cx.account()],
+            Some(cx)
+                if is_for_requester && unverified_caller(&cx, stored).may_view(&stored.request) =>
+            {
+                vec![cx.account()]
+            }
             _ => Vec::new(),
         }
     }

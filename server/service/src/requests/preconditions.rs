@@ -1,4 +1,5 @@
-//! The checks before a start, and the wait after a failed one. Single requests and each ensemble of a bulk change share them.
+//! The checks before a start, and the wait after a failed one. Single requests and each ensemble of
+//! a bulk change share them.
 
 use menagerie_model::{
     Timestamp,
@@ -13,21 +14,33 @@ use menagerie_store::StoredRequest;
 
 use super::{RequestService, admission::ensure_open, review::to_cause};
 
-/// How long after the start an emergency skips windows and freezes. Without a limit, a paused bulk change could keep one for later.
+/// How long after the start an emergency skips windows and freezes. Without a limit, a paused bulk
+/// change could keep one for later.
 const EMERGENCY_MS: i64 = DAY;
 
 impl RequestService {
     /// Checks that the approver, if there is one, could still approve a change to `scope`.
-    pub(super) async fn ensure_approver_rights(&self, stored: &StoredRequest, scope: &Scope) -> Result<(), Cause> {
+    pub(super) async fn ensure_approver_rights(
+        &self,
+        stored: &StoredRequest,
+        scope: &Scope,
+    ) -> Result<(), Cause> {
         let Some(approver) = stored.approver else { return Ok(()) };
-        let approver = self.access().context_for(approver.account, approver.token).await.map_err(to_cause)?;
-        let may_approve = approver.is_some_and(|cx| cx.rights().may_within(stored.request.subject.approve_verb(), scope));
+        let approver =
+            self.access().context_for(approver.account, approver.token).await.map_err(to_cause)?;
+        let may_approve = approver
+            .is_some_and(|cx| cx.rights().may_within(stored.request.subject.approve_verb(), scope));
         if may_approve { Ok(()) } else { Err(Cause::ApproverLostRights) }
     }
 }
 
-/// Checks a fresh decision. Call this before checking the plan's guards, which may change many times until a window opens.
-pub(super) fn ensure_policies_allow(request: &ChangeRequest, decision: Option<&PolicyDecision>, now: Timestamp) -> Result<(), Cause> {
+/// Checks a fresh decision. Call this before checking the plan's guards, which may change many
+/// times until a window opens.
+pub(super) fn ensure_policies_allow(
+    request: &ChangeRequest,
+    decision: Option<&PolicyDecision>,
+    now: Timestamp,
+) -> Result<(), Cause> {
     let Some(decision) = decision else { return Ok(()) };
     decision.ensure_allowed()?;
     if decision.needs_approval() && request.approval.is_none() {
@@ -38,17 +51,25 @@ pub(super) fn ensure_policies_allow(request: &ChangeRequest, decision: Option<&P
     Ok(ensure_open_or_emergency(decision, emergency_since, now)?)
 }
 
-/// Fails outside the windows and during a freeze, unless the change has lately started as an emergency.
+/// Fails outside the windows and during a freeze, unless the change has lately started as an
+/// emergency.
 pub(crate) fn ensure_open_or_emergency(
     decision: &PolicyDecision,
     emergency_since: Option<Timestamp>,
     now: Timestamp,
 ) -> Result<(), AppError> {
-    if emergency_since.is_some_and(|since| now < since.plus_ms(EMERGENCY_MS)) { Ok(()) } else { ensure_open(decision.timing()) }
+    if emergency_since.is_some_and(|since| now < since.plus_ms(EMERGENCY_MS)) {
+        Ok(())
+    } else {
+        ensure_open(decision.timing())
+    }
 }
 
 pub(super) fn ensure_no_new_warning(new_warnings: Vec<GuardFact>) -> Result<(), Cause> {
-    new_warnings.into_iter().next().map_or(Ok(()), |fact| Err(Cause::NewWarning { fact: Box::new(fact) }))
+    new_warnings
+        .into_iter()
+        .next()
+        .map_or(Ok(()), |fact| Err(Cause::NewWarning { fact: Box::new(fact) }))
 }
 
 /// The times between two attempts to start.
@@ -62,7 +83,9 @@ pub(super) struct RetryDelays {
 impl RetryDelays {
     pub fn next_attempt(&self, cause: &Cause, now: Timestamp) -> Timestamp {
         match cause {
-            Cause::OutsideWindow { until: Some(opening) } => now.plus_ms(self.window_ms).min(*opening),
+            Cause::OutsideWindow { until: Some(opening) } => {
+                now.plus_ms(self.window_ms).min(*opening)
+            }
             Cause::OutsideWindow { until: None } => now.plus_ms(self.window_ms),
             _ => now.plus_ms(self.blocked_ms),
         }

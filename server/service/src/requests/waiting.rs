@@ -1,4 +1,5 @@
-//! The changes that wait for a person. Every page counts them, so the unfinished requests are cached.
+//! The changes that wait for a person. Every page counts them, so the unfinished requests are
+//! cached.
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
@@ -48,44 +49,66 @@ impl RequestService {
         }
         let is_unchanged = |id: &Uuid| revisions.get(id) == cached.revisions.get(id);
         let changed: Vec<Uuid> = revisions.keys().copied().filter(|id| !is_unchanged(id)).collect();
-        let mut requests: Vec<_> = self.store.find_requests(&changed).await?.into_iter().map(Arc::new).collect();
+        let mut requests: Vec<_> =
+            self.store.find_requests(&changed).await?.into_iter().map(Arc::new).collect();
         requests.extend(cached.requests.iter().filter(|stored| is_unchanged(&stored.id)).cloned());
         requests.sort_by_key(|stored| Reverse(stored.id));
         self.requests.cache.0.send_replace(Arc::new(Unfinished { revisions, requests }));
         Ok(())
     }
 
-    /// Counts the requests that the caller can decide, and the paused changes that they can continue.
+    /// Counts the requests that the caller can decide, and the paused changes that they can
+    /// continue.
     pub(crate) fn count_waiting(&self, cx: &RequestContext, rights: &Rights) -> u32 {
         let cached = self.requests.cache.current();
-        let waiting = cached.requests.iter().filter(|stored| can_decide(cx, rights, stored) || can_continue(rights, &stored.request));
+        let waiting = cached.requests.iter().filter(|stored| {
+            can_decide(cx, rights, stored) || can_continue(rights, &stored.request)
+        });
         (waiting.count() + self.paused_operations(rights).len()) as u32
     }
 
     /// Returns the open requests that would change an ensemble, as far as the caller may see them.
-    pub(crate) fn waiting_requests(&self, cx: &RequestContext, status: &EnsembleStatus) -> Vec<WaitingRequest> {
+    pub(crate) fn waiting_requests(
+        &self,
+        cx: &RequestContext,
+        status: &EnsembleStatus,
+    ) -> Vec<WaitingRequest> {
         let cached = self.requests.cache.current();
-        let open = cached.requests.iter().filter(|stored| stored.request.state.is_open() && would_change(&stored.request.subject, status));
+        let open = cached.requests.iter().filter(|stored| {
+            stored.request.state.is_open() && would_change(&stored.request.subject, status)
+        });
         let to_waiting = |stored: &Arc<StoredRequest>| WaitingRequest {
             id: stored.request.id.clone(),
-            titles: Language::ALL.map(|language| (Messages::for_language(language).request.subject)(&stored.request.subject)),
+            titles: Language::ALL.map(|language| {
+                (Messages::for_language(language).request.subject)(&stored.request.subject)
+            }),
             requested_by: stored.request.requested_by.clone(),
             is_pending: stored.request.state == RequestState::Pending,
             is_for_viewer: can_decide(cx, &cx.rights(), stored),
         };
-        open.filter(|stored| unverified_caller(cx, stored).may_view(&stored.request)).map(to_waiting).collect()
+        open.filter(|stored| unverified_caller(cx, stored).may_view(&stored.request))
+            .map(to_waiting)
+            .collect()
     }
 
     pub(super) fn paused_operations(&self, rights: &Rights) -> Vec<OperationRow> {
         let open = self.open_operations.borrow().clone();
-        let can_continue =
-            |row: &&OperationRow| row.state == OperationState::Paused && rights.may(row.action.descriptor().verb, &row.ensemble);
+        let can_continue = |row: &&OperationRow| {
+            row.state == OperationState::Paused
+                && rights.may(row.action.descriptor().verb, &row.ensemble)
+        };
         open.iter().flat_map(|open| open.values()).filter(can_continue).cloned().collect()
     }
 
     pub(super) fn paused_bulk_changes(&self, rights: &Rights) -> Vec<ChangeRequest> {
         let cached = self.requests.cache.current();
-        cached.requests.iter().map(|stored| &stored.request).filter(|request| can_continue(rights, request)).cloned().collect()
+        cached
+            .requests
+            .iter()
+            .map(|stored| &stored.request)
+            .filter(|request| can_continue(rights, request))
+            .cloned()
+            .collect()
     }
 }
 
@@ -96,23 +119,35 @@ pub(super) fn can_decide(cx: &RequestContext, rights: &Rights, stored: &StoredRe
     }
     let subject = &stored.request.subject;
     let has_role = match subject {
-        Subject::Role(role) => rights.may_within(Verb::Admin, &role.scope) && cx.may_grant(&role.scope),
-        _ => subject.is_granted(rights, Verb::Approve) && subject.is_granted(rights, subject.view_verb()),
+        Subject::Role(role) => {
+            rights.may_within(Verb::Admin, &role.scope) && cx.may_grant(&role.scope)
+        }
+        _ => {
+            subject.is_granted(rights, Verb::Approve)
+                && subject.is_granted(rights, subject.view_verb())
+        }
     };
     has_role && cx.access.is_person()
 }
 
 fn can_continue(rights: &Rights, request: &ChangeRequest) -> bool {
     let Some(bulk) = request.subject.bulk() else { return false };
-    request.state == RequestState::Started && bulk.paused.is_some() && bulk.may_control(rights, ControlRequest::Continue)
+    request.state == RequestState::Started
+        && bulk.paused.is_some()
+        && bulk.may_control(rights, ControlRequest::Continue)
 }
 
 /// A request for an earlier ensemble of the same name wouldn't.
 fn would_change(subject: &Subject, status: &EnsembleStatus) -> bool {
     match subject {
         Subject::Operation { ensemble, uid, .. } => *ensemble == status.name && *uid == status.uid,
-        Subject::Direct(change) => change.ensemble == status.name && change.ensemble_uid.as_ref().is_none_or(|uid| *uid == status.uid),
-        Subject::Bulk(bulk) => bulk.items.iter().any(|item| item.ensemble == status.name && item.uid == status.uid),
+        Subject::Direct(change) => {
+            change.ensemble == status.name
+                && change.ensemble_uid.as_ref().is_none_or(|uid| *uid == status.uid)
+        }
+        Subject::Bulk(bulk) => {
+            bulk.items.iter().any(|item| item.ensemble == status.name && item.uid == status.uid)
+        }
         Subject::Role(_) => false,
     }
 }

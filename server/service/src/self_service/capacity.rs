@@ -1,6 +1,7 @@
 //! Counts what scopes use, and checks plans against ceilings. Callers authorize.
 //!
-//! The check of a plan takes no lock. The one that decides runs in the transaction that approves the request or records the operation.
+//! The check of a plan takes no lock. The one that decides runs in the transaction that approves
+//! the request or records the operation.
 
 mod measure;
 
@@ -12,7 +13,10 @@ use menagerie_model::{
     access::Scope,
     plan::Plan,
     self_service::{
-        capacity::{Allocation, Allocations, CapacityClaim, CeilingCheck, CeilingExceeded, Footprint, ScopeUsage},
+        capacity::{
+            Allocation, Allocations, CapacityClaim, CeilingCheck, CeilingExceeded, Footprint,
+            ScopeUsage,
+        },
         policy::{CheckResult, Policy, PolicyFact, enclosing_scopes},
     },
 };
@@ -21,7 +25,12 @@ use super::PolicyService;
 
 impl PolicyService {
     /// Checks an ensemble's growth to `target` against the ceilings of the policies that cover it.
-    pub(super) async fn ceiling_checks(&self, name: &EnsembleName, target: Allocation, policies: &[Policy]) -> Result<Vec<CeilingCheck>> {
+    pub(super) async fn ceiling_checks(
+        &self,
+        name: &EnsembleName,
+        target: Allocation,
+        policies: &[Policy],
+    ) -> Result<Vec<CeilingCheck>> {
         let Some(claim) = self.claim_under(name, target, policies) else { return Ok(Vec::new()) };
         Ok(claim.check(self.store.reservations(claim.observed_at).await?))
     }
@@ -37,16 +46,32 @@ impl PolicyService {
         Ok(self.claim_under(name, Allocation::TENANT, &self.covering_policies(name).await?))
     }
 
-    fn claim_under(&self, name: &EnsembleName, target: Allocation, policies: &[Policy]) -> Option<CapacityClaim> {
+    fn claim_under(
+        &self,
+        name: &EnsembleName,
+        target: Allocation,
+        policies: &[Policy],
+    ) -> Option<CapacityClaim> {
         let limited = policies.iter().filter(|policy| !policy.ceilings.is_empty());
-        let ceilings: Vec<_> = limited.map(|policy| (policy.scope.clone(), policy.ceilings)).collect();
+        let ceilings: Vec<_> =
+            limited.map(|policy| (policy.scope.clone(), policy.ceilings)).collect();
         let scopes = ceilings.iter().map(|(scope, _)| scope);
-        let widest = scopes.clone().reduce(|widest, scope| if scope.contains(widest) { scope } else { widest })?;
-        // Read these two first. Afterwards they might describe a newer view than the one that was measured.
+        let widest = scopes
+            .clone()
+            .reduce(|widest, scope| if scope.contains(widest) { scope } else { widest })?;
+        // Read these two first. Afterwards they might describe a newer view than the one that was
+        // measured.
         let observed_at = self.clock.now();
         let unknown = scopes.filter(|scope| !self.is_usage_current(scope)).cloned().collect();
         let observed = self.observed_allocations(widest);
-        Some(CapacityClaim { ensemble: name.clone(), target, ceilings, observed, observed_at, unknown })
+        Some(CapacityClaim {
+            ensemble: name.clone(),
+            target,
+            ceilings,
+            observed,
+            observed_at,
+            unknown,
+        })
     }
 
     /// Converts a refused reservation to the error that the plan would have shown.
@@ -54,9 +79,19 @@ impl PolicyService {
         let message = format!("could not reserve capacity: {exceeded}");
         let check = *exceeded.0;
         // The policy only adds whom to ask, so the refusal stands without it.
-        let policies = self.enclosing_policies(&check.scope).await.ok_or_warn("could not read the policies of a scope").unwrap_or_default();
-        let policy = policies.into_iter().find(|policy| policy.scope == check.scope).unwrap_or_else(|| Policy::new(check.scope.clone()));
-        Error::new(policy.check(CheckResult::Refuses, PolicyFact::Ceiling(check)).into_error(), message)
+        let policies = self
+            .enclosing_policies(&check.scope)
+            .await
+            .ok_or_warn("could not read the policies of a scope")
+            .unwrap_or_default();
+        let policy = policies
+            .into_iter()
+            .find(|policy| policy.scope == check.scope)
+            .unwrap_or_else(|| Policy::new(check.scope.clone()));
+        Error::new(
+            policy.check(CheckResult::Refuses, PolicyFact::Ceiling(check)).into_error(),
+            message,
+        )
     }
 
     /// Returns what counts against the ceilings of a scope.
@@ -65,7 +100,10 @@ impl PolicyService {
     }
 
     /// Measures `scope` once, and returns a lookup for the use of any scope within it.
-    pub(crate) async fn usage_within(&self, scope: &Scope) -> Result<impl Fn(&Scope) -> ScopeUsage> {
+    pub(crate) async fn usage_within(
+        &self,
+        scope: &Scope,
+    ) -> Result<impl Fn(&Scope) -> ScopeUsage> {
         let (observed, counted) = self.allocations(scope).await?;
         let mut totals: HashMap<Scope, (Footprint, Footprint)> = HashMap::new();
         for (name, footprint) in counted.footprints() {
@@ -86,7 +124,8 @@ impl PolicyService {
     pub(crate) async fn allocations(&self, scope: &Scope) -> Result<(Allocations, Allocations)> {
         let reservations = self.store.reservations(self.clock.now()).await?;
         let observed = self.observed_allocations(scope);
-        let counted = observed.clone().with(reservations.into_iter().filter(|(name, _)| scope.covers(name)));
+        let counted =
+            observed.clone().with(reservations.into_iter().filter(|(name, _)| scope.covers(name)));
         Ok((observed, counted))
     }
 }

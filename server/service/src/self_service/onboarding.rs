@@ -49,12 +49,23 @@ impl PolicyService {
         let roster = self.check_team(cx, team).await?;
         let warnings = [
             team.lacks_approver().then_some(TeamWarning::NoApprover),
-            (!roster.groups.is_empty() && self.accounts.oidc().is_none()).then_some(TeamWarning::GroupsWithoutOidc),
-            roster.groups.iter().any(|(group, _)| group == ANY_GROUP).then_some(TeamWarning::AllOidcUsers),
+            (!roster.groups.is_empty() && self.accounts.oidc().is_none())
+                .then_some(TeamWarning::GroupsWithoutOidc),
+            roster
+                .groups
+                .iter()
+                .any(|(group, _)| group == ANY_GROUP)
+                .then_some(TeamWarning::AllOidcUsers),
         ];
         let policy = self.preview_policy(cx, policy).await?;
-        let accounts = roster.accounts.into_iter().map(|(account, role)| Grant { grantee: Grantee::Account(account.name), role });
-        let groups = roster.groups.into_iter().map(|(group, role)| Grant { grantee: Grantee::Group(group), role });
+        let accounts = roster
+            .accounts
+            .into_iter()
+            .map(|(account, role)| Grant { grantee: Grantee::Account(account.name), role });
+        let groups = roster
+            .groups
+            .into_iter()
+            .map(|(group, role)| Grant { grantee: Grantee::Group(group), role });
         Ok(TeamPreview {
             policy,
             grants: accounts.chain(groups).collect(),
@@ -63,12 +74,19 @@ impl PolicyService {
         })
     }
 
-    /// Onboards a team into a scope that has no policy. The passwords of new users are returned only once.
-    pub async fn onboard_team(&self, cx: &RequestContext, team: &NewTeam, reason: &str) -> Result<OnboardedTeam> {
+    /// Onboards a team into a scope that has no policy. The passwords of new users are returned
+    /// only once.
+    pub async fn onboard_team(
+        &self,
+        cx: &RequestContext,
+        team: &NewTeam,
+        reason: &str,
+    ) -> Result<OnboardedTeam> {
         let policy = self.prepare_policy(cx, team.policy.clone())?;
         let roster = self.check_team(cx, team).await?;
         let reason = validate_optional_reason(reason)?;
-        let intent = self.policy_intent(cx, AuditAction::SetPolicy, &policy.scope).with_reason(reason);
+        let intent =
+            self.policy_intent(cx, AuditAction::SetPolicy, &policy.scope).with_reason(reason);
 
         let mut batch = Batch { scope: &policy.scope, intent: &intent, changes: Vec::new() };
         let mut passwords = Vec::new();
@@ -81,18 +99,22 @@ impl PolicyService {
         for (account, role) in &roster.accounts {
             batch.bind(account, *role);
         }
-        let rules = if roster.groups.is_empty() { Vec::new() } else { self.store.group_rules().await? };
+        let rules =
+            if roster.groups.is_empty() { Vec::new() } else { self.store.group_rules().await? };
         for (group, role) in &roster.groups {
             batch.enforce_rule(group, *role, &rules)?;
         }
 
         let stored = self.store.onboard_team(&batch.changes, &policy, &intent).await?;
-        let policy = stored.ok_or_else(|| Error::new(AppError::Changed, "could not onboard a team: a concurrent change conflicts"))?;
+        let policy = stored.ok_or_else(|| {
+            Error::new(AppError::Changed, "could not onboard a team: a concurrent change conflicts")
+        })?;
         self.accounts.refresh_after_commit().await;
         Ok(OnboardedTeam { policy, passwords })
     }
 
-    /// Validates a team for a caller who may set its policy, and so may also grant roles in its scope.
+    /// Validates a team for a caller who may set its policy, and so may also grant roles in its
+    /// scope.
     async fn check_team(&self, cx: &RequestContext, team: &NewTeam) -> Result<Roster> {
         if let Some(error) = team.errors().into_iter().next() {
             return Err(error.into());
@@ -108,7 +130,11 @@ impl PolicyService {
                     let account = match self.find_grantee(grant, name).await? {
                         Some(account) => account,
                         None if team.create_accounts => roster.new_user(name),
-                        None => return Err(grant.invalid(OnboardingError::UnknownAccount { name: name.clone() }).into()),
+                        None => {
+                            return Err(grant
+                                .invalid(OnboardingError::UnknownAccount { name: name.clone() })
+                                .into());
+                        }
                     };
                     push_once(&mut roster.accounts, (account, grant.role));
                 }
@@ -137,8 +163,11 @@ impl PolicyService {
 impl Roster {
     /// Returns the user to create for a name. Names that differ only in case are one user.
     fn new_user(&mut self, name: &str) -> Account {
-        let listed = self.new_users.iter().find(|user| user.name.to_lowercase() == name.to_lowercase());
-        let user = listed.cloned().unwrap_or_else(|| Account { id: Uuid::now_v7(), name: name.to_owned() });
+        let listed =
+            self.new_users.iter().find(|user| user.name.to_lowercase() == name.to_lowercase());
+        let user = listed
+            .cloned()
+            .unwrap_or_else(|| Account { id: Uuid::now_v7(), name: name.to_owned() });
         push_once(&mut self.new_users, user.clone());
         user
     }
@@ -162,36 +191,72 @@ impl Batch<'_> {
     fn add_user(&mut self, Account { id, name }: Account, password_hash: String, creator: Uuid) {
         let kind = AccountKind::User;
         let after = json!({ "account": name, "kind": kind, "binding": null });
-        let change =
-            AccessChange::AddAccount { id, name, kind, password_hash: Some(password_hash), binding: None, created_by: Some(creator) };
+        let change = AccessChange::AddAccount {
+            id,
+            name,
+            kind,
+            password_hash: Some(password_hash),
+            binding: None,
+            created_by: Some(creator),
+        };
         self.push(change, AuditAction::AddAccount, None, after);
     }
 
     fn bind(&mut self, account: &Account, role: Role) {
         let after = json!({ "account": account.name, "role": role, "scope": self.scope });
         let binding = Binding { role, scope: self.scope.clone() };
-        self.push(AccessChange::Bind { id: Uuid::now_v7(), account: account.id, binding }, AuditAction::BindRole, None, after);
+        self.push(
+            AccessChange::Bind { id: Uuid::now_v7(), account: account.id, binding },
+            AuditAction::BindRole,
+            None,
+            after,
+        );
     }
 
     /// Enforces the group's rule, after adding it unless it is one of `rules`.
     fn enforce_rule(&mut self, group: &str, role: Role, rules: &[GroupRule]) -> Result<()> {
         let scope = self.scope;
         let binding = Binding { role, scope: scope.clone() };
-        let describe = |is_enforced: bool| json!({ "group": group, "role": role, "scope": scope, "in_force": is_enforced });
+        let describe = |is_enforced: bool| {
+            json!({
+                "group": group,
+                "role": role,
+                "scope": scope,
+                "in_force": is_enforced,
+            })
+        };
         let id = match rules.iter().find(|rule| rule.group == group && rule.binding == binding) {
             Some(rule) if rule.enforced => return Ok(()),
-            Some(rule) => Uuid::parse_str(&rule.id.0).map_err(|error| Error::internal("could not read a rule's ID").with_source(error))?,
+            Some(rule) => Uuid::parse_str(&rule.id.0).map_err(|error| {
+                Error::internal("could not read a rule's ID").with_source(error)
+            })?,
             None => {
                 let id = Uuid::now_v7();
-                self.push(AccessChange::AddRule { id, group: group.to_owned(), binding }, AuditAction::BindRole, None, describe(false));
+                self.push(
+                    AccessChange::AddRule { id, group: group.to_owned(), binding },
+                    AuditAction::BindRole,
+                    None,
+                    describe(false),
+                );
                 id
             }
         };
-        self.push(AccessChange::SetRuleEnabled { id, is_enabled: true }, AuditAction::BindRole, Some(describe(false)), describe(true));
+        self.push(
+            AccessChange::SetRuleEnabled { id, is_enabled: true },
+            AuditAction::BindRole,
+            Some(describe(false)),
+            describe(true),
+        );
         Ok(())
     }
 
-    fn push(&mut self, change: AccessChange, action: AuditAction, before: Option<Value>, after: Value) {
+    fn push(
+        &mut self,
+        change: AccessChange,
+        action: AuditAction,
+        before: Option<Value>,
+        after: Value,
+    ) {
         let intent = AuditIntent { action, ensemble: None, ..self.intent.clone() };
         self.changes.push((change, intent.with_change(before, Some(after))));
     }

@@ -1,6 +1,7 @@
 //! Use by team, and a team's home page. A team is the scope of a policy.
 //!
-//! Only a user who can view a whole scope sees its team, because the totals would reveal the other ensembles.
+//! Only a user who can view a whole scope sees its team, because the totals would reveal the other
+//! ensembles.
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
@@ -14,7 +15,9 @@ use menagerie_model::{
 };
 use menagerie_view::{
     requests::page::{RequestQuery, RequestView},
-    self_service::team::{EnsembleUsage, Paged, Team, TeamPage, TeamQuery, TeamsPage, TeamsQuery, UsageState},
+    self_service::team::{
+        EnsembleUsage, Paged, Team, TeamPage, TeamQuery, TeamsPage, TeamsQuery, UsageState,
+    },
 };
 
 use super::PolicyService;
@@ -27,14 +30,19 @@ impl PolicyService {
     pub async fn list_teams(&self, cx: &RequestContext, search: &str) -> Result<Vec<Team>> {
         let rights = cx.rights();
         let search = search.trim().to_lowercase();
-        let is_match = |policy: &Policy| [&policy.team, &policy.scope.to_string()].iter().any(|text| text.to_lowercase().contains(&search));
+        let is_match = |policy: &Policy| {
+            [&policy.team, &policy.scope.to_string()]
+                .iter()
+                .any(|text| text.to_lowercase().contains(&search))
+        };
         let usage_of = self.usage_within(&Scope::Everything).await?;
         let mut teams = Vec::new();
         let mut after = None;
         loop {
             let batch = self.list_policies(cx, after.as_ref(), BATCH_SIZE).await?;
             let policies = batch.policies.into_iter().map(|stored| stored.policy);
-            let listed = policies.filter(|policy| rights.may_within(Verb::View, &policy.scope) && is_match(policy));
+            let listed = policies
+                .filter(|policy| rights.may_within(Verb::View, &policy.scope) && is_match(policy));
             teams.extend(listed.map(|policy| to_team(usage_of(&policy.scope), policy)));
             after = batch.next;
             if after.is_none() {
@@ -47,20 +55,39 @@ impl PolicyService {
     /// Loads one page of the use by team.
     pub async fn get_teams(&self, cx: &RequestContext, query: &TeamsQuery) -> Result<TeamsPage> {
         // A policy is set from a wider scope, and nothing lies within a single ensemble.
-        let can_onboard = cx.rights().scopes(Verb::Admin).iter().any(|scope| !matches!(scope, Scope::Ensemble(_)) && cx.may_grant(scope));
-        Ok(TeamsPage { teams: Paged::new(self.list_teams(cx, &query.q).await?, &query.page), can_onboard })
+        let can_onboard = cx
+            .rights()
+            .scopes(Verb::Admin)
+            .iter()
+            .any(|scope| !matches!(scope, Scope::Ensemble(_)) && cx.may_grant(scope));
+        Ok(TeamsPage {
+            teams: Paged::new(self.list_teams(cx, &query.q).await?, &query.page),
+            can_onboard,
+        })
     }
 
-    /// Loads a team's home page. Returns `None` both if there is no such team and if the caller can't see it.
-    pub async fn get_team(&self, cx: &RequestContext, query: &TeamQuery) -> Result<Option<TeamPage>> {
+    /// Loads a team's home page. Returns `None` both if there is no such team and if the caller
+    /// can't see it.
+    pub async fn get_team(
+        &self,
+        cx: &RequestContext,
+        query: &TeamQuery,
+    ) -> Result<Option<TeamPage>> {
         let rights = cx.rights();
-        let is_visible = |scope: &Scope| scope.path().is_none() && rights.may_within(Verb::View, scope);
+        let is_visible =
+            |scope: &Scope| scope.path().is_none() && rights.may_within(Verb::View, scope);
         let Some(scope) = query.scope.parse().ok().filter(is_visible) else { return Ok(None) };
         let Some(stored) = self.get_policy(cx, &scope).await? else { return Ok(None) };
-        let open = RequestQuery { view: RequestView::Open.key().into(), scope: scope.to_string(), ..RequestQuery::default() };
+        let open = RequestQuery {
+            view: RequestView::Open.key().into(),
+            scope: scope.to_string(),
+            ..RequestQuery::default()
+        };
         let receivers = self.alerts().receivers().current();
-        let has_request_receiver =
-            receivers.subscribed_to(Topic::Requests).flat_map(|entry| entry.config.scopes()).any(|own| own.contains(&scope));
+        let has_request_receiver = receivers
+            .subscribed_to(Topic::Requests)
+            .flat_map(|entry| entry.config.scopes())
+            .any(|own| own.contains(&scope));
         Ok(Some(TeamPage {
             team: to_team(self.scope_usage(&scope).await?, stored.policy),
             ensembles: Paged::new(self.list_ensemble_usage(cx, &scope).await?, &query.page),
@@ -72,11 +99,16 @@ impl PolicyService {
     }
 
     /// Lists what each visible ensemble of a scope counts against ceilings, sorted by name.
-    pub async fn list_ensemble_usage(&self, cx: &RequestContext, scope: &Scope) -> Result<Vec<EnsembleUsage>> {
+    pub async fn list_ensemble_usage(
+        &self,
+        cx: &RequestContext,
+        scope: &Scope,
+    ) -> Result<Vec<EnsembleUsage>> {
         let rights = cx.rights();
         let (_, counted) = self.allocations(scope).await?;
         let visible = counted.footprints().filter(|(name, _)| rights.may(Verb::View, name));
-        let mut rows: Vec<_> = visible.map(|(name, used)| self.ensemble_usage(name, used)).collect();
+        let mut rows: Vec<_> =
+            visible.map(|(name, used)| self.ensemble_usage(name, used)).collect();
         rows.sort_by(|left, right| left.ensemble.cmp(&right.ensemble));
         Ok(rows)
     }
@@ -92,5 +124,11 @@ impl PolicyService {
 }
 
 fn to_team(usage: ScopeUsage, policy: Policy) -> Team {
-    Team { scope: policy.scope, name: policy.team, contact: policy.contact, ceilings: policy.ceilings, usage }
+    Team {
+        scope: policy.scope,
+        name: policy.team,
+        contact: policy.contact,
+        ceilings: policy.ceilings,
+        usage,
+    }
 }

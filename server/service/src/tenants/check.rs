@@ -1,4 +1,5 @@
-//! Watches one tenant: signs in as it, reads its use of the quota, looks for open znodes, and has what is missing written again.
+//! Watches one tenant: signs in as it, reads its use of the quota, looks for open znodes, and has
+//! what is missing written again.
 //!
 //! While nobody writes to the shared ensemble, that happens only every few minutes.
 
@@ -19,11 +20,13 @@ use menagerie_zookeeper::znodes::ReadError;
 use super::TenantService;
 use crate::znodes::ZnodeAccessError;
 
-/// The time between two checks: at rest, while the shared ensemble is written to, and after a failure.
+/// The time between two checks: at rest, while the shared ensemble is written to, and after a
+/// failure.
 const IDLE_INTERVAL_MS: i64 = 10 * MINUTE;
 const BUSY_INTERVAL_MS: i64 = 30_000;
 const RETRY_INTERVAL_MS: i64 = 10_000;
-/// ACLs are read one by one, so the pause between two searches grows with the tree, up to an hour. The quota limits its size.
+/// ACLs are read one by one, so the pause between two searches grows with the tree, up to an hour.
+/// The quota limits its size.
 const SCAN_PAUSE_MS_PER_ZNODE: i64 = 100;
 const MAX_CLUES: usize = 3;
 
@@ -58,7 +61,11 @@ struct Host {
 impl TenantService {
     /// Returns whether [`Self::run_check`] has work. Makes no requests.
     pub fn is_check_due(&self, check: &TenantCheck, status: &EnsembleStatus) -> bool {
-        let Some(tenant) = status.tenant.as_deref().filter(|tenant| tenant.stage == TenantStage::Ready) else { return false };
+        let Some(tenant) =
+            status.tenant.as_deref().filter(|tenant| tenant.stage == TenantStage::Ready)
+        else {
+            return false;
+        };
         let Some(host) = self.serving_host(tenant) else { return false };
         let Some((at, writes)) = check.read else { return true };
         if self.running_operation(&tenant.host).is_some() {
@@ -66,58 +73,114 @@ impl TenantService {
         }
         let interval_ms = match check.report.access {
             Some(_) => RETRY_INTERVAL_MS,
-            None if check.inspected.as_ref().is_none_or(|(_, setting)| *setting != host.setting) => RETRY_INTERVAL_MS,
-            None if writes.is_none() || writes != host.writes || self.is_scan_due(check) => BUSY_INTERVAL_MS,
+            None if check
+                .inspected
+                .as_ref()
+                .is_none_or(|(_, setting)| *setting != host.setting) =>
+            {
+                RETRY_INTERVAL_MS
+            }
+            None if writes.is_none() || writes != host.writes || self.is_scan_due(check) => {
+                BUSY_INTERVAL_MS
+            }
             None => IDLE_INTERVAL_MS,
         };
         self.has_waited(at, interval_ms)
     }
 
     pub async fn run_check(&self, check: &mut TenantCheck, status: &EnsembleStatus) {
-        let Some((tenant, host)) = status.tenant.as_deref().and_then(|tenant| Some((tenant, self.serving_host(tenant)?))) else { return };
+        let Some((tenant, host)) =
+            status.tenant.as_deref().and_then(|tenant| Some((tenant, self.serving_host(tenant)?)))
+        else {
+            return;
+        };
         check.read = Some((self.clock.now(), host.writes));
         match self.znodes().read_as_tenant(&tenant.name).await {
             Ok(used) => (check.report.access, check.report.used) = (None, used),
             Err(error) => {
-                check.report.access = Some(if host.setting.password.is_none() { TenantProblem::Refused } else { to_problem(&error) })
+                check.report.access = Some(if host.setting.password.is_none() {
+                    TenantProblem::Refused
+                } else {
+                    to_problem(&error)
+                })
             }
         }
         if check.report.access.is_none() && self.is_scan_due(check) {
             // A large tree takes a while.
-            self.state.set_tenant_report(&tenant.name, &tenant.uid, check.report.clone(), self.clock.now());
+            self.state.set_tenant_report(
+                &tenant.name,
+                &tenant.uid,
+                check.report.clone(),
+                self.clock.now(),
+            );
             self.scan(check, tenant, &host).await;
         }
-        self.state.set_tenant_report(&tenant.name, &tenant.uid, check.report.clone(), self.clock.now());
-        let interval_ms = if check.report.access.is_none() && check.report.used.is_some() { IDLE_INTERVAL_MS } else { MINUTE };
-        let is_due = check.inspected.as_ref().is_none_or(|(at, setting)| *setting != host.setting || self.has_waited(*at, interval_ms));
-        if is_due && self.running_operation(&tenant.host).is_none() && self.inspect(tenant).await.is_some() {
+        self.state.set_tenant_report(
+            &tenant.name,
+            &tenant.uid,
+            check.report.clone(),
+            self.clock.now(),
+        );
+        let interval_ms = if check.report.access.is_none() && check.report.used.is_some() {
+            IDLE_INTERVAL_MS
+        } else {
+            MINUTE
+        };
+        let is_due = check.inspected.as_ref().is_none_or(|(at, setting)| {
+            *setting != host.setting || self.has_waited(*at, interval_ms)
+        });
+        if is_due
+            && self.running_operation(&tenant.host).is_none()
+            && self.inspect(tenant).await.is_some()
+        {
             check.inspected = Some((self.clock.now(), host.setting));
         }
     }
 
-    /// A new ACL changes no figure, so only the hourly search finds it, unless open znodes are known.
+    /// A new ACL changes no figure, so only the hourly search finds it, unless open znodes are
+    /// known.
     fn is_scan_due(&self, check: &TenantCheck) -> bool {
         let Some((at, used)) = check.scanned else { return true };
         let znodes = used.map_or(0, |used| i64::try_from(used.znodes).unwrap_or(i64::MAX));
         let has_reason = used != check.report.used || check.report.open_count > 0;
-        self.has_waited(at, if has_reason { znodes.saturating_mul(SCAN_PAUSE_MS_PER_ZNODE).min(HOUR) } else { HOUR })
+        self.has_waited(
+            at,
+            if has_reason {
+                znodes.saturating_mul(SCAN_PAUSE_MS_PER_ZNODE).min(HOUR)
+            } else {
+                HOUR
+            },
+        )
     }
 
     async fn scan(&self, check: &mut TenantCheck, tenant: &Tenant, host: &Host) {
         let now = self.clock.now();
         check.scanned = Some((now, check.report.used));
-        let Some(open) = self.znodes().find_open_znodes(tenant, MAX_CLUES).await.ok_or_debug("could not read a tenant's ACLs") else {
+        let Some(open) = self
+            .znodes()
+            .find_open_znodes(tenant, MAX_CLUES)
+            .await
+            .ok_or_debug("could not read a tenant's ACLs")
+        else {
             return;
         };
         check.report.open_count = open.count;
-        let clues = open.first.into_iter().map(|path| Clue { myid: host.leader, at: now, source: ClueSource::Znode, text: path.into() });
+        let clues = open.first.into_iter().map(|path| Clue {
+            myid: host.leader,
+            at: now,
+            source: ClueSource::Znode,
+            text: path.into(),
+        });
         check.report.open_znodes = clues.collect();
     }
 
     /// Records a refresh if one is needed. Returns `None` if that is unknown.
     async fn inspect(&self, tenant: &Tenant) -> Option<()> {
         if Box::pin(self.needs_refresh(tenant)).await.ok_or_debug("could not inspect a tenant")? {
-            let intent = self.audit().internal_intent(AuditAction::RefreshTenant).with_ensemble(&tenant.name);
+            let intent = self
+                .audit()
+                .internal_intent(AuditAction::RefreshTenant)
+                .with_ensemble(&tenant.name);
             self.store
                 .update_tenant(&tenant.uid, TenantUpdate::Refresh, &intent)
                 .await
@@ -135,10 +198,15 @@ impl TenantService {
         let setting = Setting {
             password: security.and_then(|security| security.usable_password(&tenant.user)),
             endpoint: status.client_endpoint.clone(),
-            certificates: security.and_then(|security| security.template.certificate_source().cloned()),
+            certificates: security
+                .and_then(|security| security.template.certificate_source().cloned()),
             epoch: leader.current_srvr()?.value.zxid.epoch(),
         };
-        let writes = leader.mntr.as_ref().and_then(|mntr| mntr.value.load.activity).map(|activity| activity.writes);
+        let writes = leader
+            .mntr
+            .as_ref()
+            .and_then(|mntr| mntr.value.load.activity)
+            .map(|activity| activity.writes);
         Some(Host { setting, writes, leader: leader.myid })
     }
 

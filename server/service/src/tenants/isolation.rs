@@ -1,4 +1,5 @@
-//! Guards the change of security that keeps tenants apart, and refuses the changes that would undo it.
+//! Guards the change of security that keeps tenants apart, and refuses the changes that would undo
+//! it.
 
 use menagerie_core::error::{LogError, Result};
 use menagerie_model::{
@@ -20,7 +21,11 @@ use super::TenantService;
 const MAX_LISTED_PATHS: usize = 20;
 
 impl TenantService {
-    pub(crate) async fn isolation_guards(&self, plan: &Plan, status: &EnsembleStatus) -> Vec<Guard> {
+    pub(crate) async fn isolation_guards(
+        &self,
+        plan: &Plan,
+        status: &EnsembleStatus,
+    ) -> Vec<Guard> {
         let security = self.security_of(&plan.ensemble);
         let is_shared = security.template.is_shared;
         match &plan.intent {
@@ -30,11 +35,18 @@ impl TenantService {
             // The members would ignore it.
             Intent::Configure { changes, .. }
                 if is_shared
-                    && changes.iter().any(|change| change.key == SettingKey::EnforceQuota && change.after.as_deref() == Some("false")) =>
+                    && changes.iter().any(|change| {
+                        change.key == SettingKey::EnforceQuota
+                            && change.after.as_deref() == Some("false")
+                    }) =>
             {
                 vec![Guard::blocks(SecurityFact::TenantsNeedIsolation)]
             }
-            _ if plan.steps.iter().any(|planned| planned.step == Step::Security(SecurityStep::CloseRoot)) => {
+            _ if plan
+                .steps
+                .iter()
+                .any(|planned| planned.step == Step::Security(SecurityStep::CloseRoot)) =>
+            {
                 let guards = self.check_sharing(status, &security).await;
                 guards.unwrap_or_else(|| vec![Guard::blocks(GuardFact::StateUnknown)])
             }
@@ -48,29 +60,59 @@ impl TenantService {
     }
 
     /// Returns `None` if the clients or the tree can't be read.
-    async fn check_sharing(&self, status: &EnsembleStatus, security: &SecurityState) -> Option<Vec<Guard>> {
+    async fn check_sharing(
+        &self,
+        status: &EnsembleStatus,
+        security: &SecurityState,
+    ) -> Option<Vec<Guard>> {
         let mut guards = vec![Guard::passes(SharingFact::Isolates)];
-        guards.extend(weak_release(status).map(|version| Guard::blocks(SharingFact::AclsDontHold { version })));
-        let skips_acls = status.findings.iter().any(|finding| matches!(finding, Finding::AclsSkipped { .. }))
-            || self.ensembles().enforced_rules(status).await.into_iter().flatten().any(|rules| !rules.acls);
+        guards.extend(
+            weak_release(status)
+                .map(|version| Guard::blocks(SharingFact::AclsDontHold { version })),
+        );
+        let skips_acls =
+            status.findings.iter().any(|finding| matches!(finding, Finding::AclsSkipped { .. }))
+                || self
+                    .ensembles()
+                    .enforced_rules(status)
+                    .await
+                    .into_iter()
+                    .flatten()
+                    .any(|rules| !rules.acls);
         guards.extend(skips_acls.then(|| Guard::blocks(SharingFact::AclsSkipped)));
         if security.pods.is_empty() || security.pods.values().any(|pod| !pod.requires_sasl) {
-            let clients = self.ensembles().list_without_sasl(&status.name, &security.template).await?;
-            guards.extend((!clients.is_empty()).then(|| Guard::blocks(SharingFact::ClientsLockedOut { clients })));
+            let clients =
+                self.ensembles().list_without_sasl(&status.name, &security.template).await?;
+            guards.extend(
+                (!clients.is_empty())
+                    .then(|| Guard::blocks(SharingFact::ClientsLockedOut { clients })),
+            );
         }
-        let mut known: Vec<ZnodePath> = self.rows_on(&status.uid).into_iter().map(|row| row.tenant.chroot).collect();
+        let mut known: Vec<ZnodePath> =
+            self.rows_on(&status.uid).into_iter().map(|row| row.tenant.chroot).collect();
         known.extend(security.template.has_tenant_logins().then(tenants_root));
-        let listing = async { self.znodes().open_shared_tree(&status.name).await?.list_other_data(&known, MAX_LISTED_PATHS + 1).await };
-        let mut paths = Box::pin(listing).await.ok_or_debug("could not read the root of an ensemble to share")?;
+        let listing = async {
+            self.znodes()
+                .open_shared_tree(&status.name)
+                .await?
+                .list_other_data(&known, MAX_LISTED_PATHS + 1)
+                .await
+        };
+        let mut paths = Box::pin(listing)
+            .await
+            .ok_or_debug("could not read the root of an ensemble to share")?;
         let has_more = paths.len() > MAX_LISTED_PATHS;
         paths.truncate(MAX_LISTED_PATHS);
-        guards.extend((!paths.is_empty()).then(|| Guard::warns(SharingFact::OtherData { paths, has_more })));
+        guards.extend(
+            (!paths.is_empty()).then(|| Guard::warns(SharingFact::OtherData { paths, has_more })),
+        );
         Some(guards)
     }
 }
 
 /// Returns the release of a member on which a client can get around ACLs.
 pub(super) fn weak_release(status: &EnsembleStatus) -> Option<String> {
-    let mut versions = status.members.iter().filter_map(|member| Some(&member.current_srvr()?.value.version));
+    let mut versions =
+        status.members.iter().filter_map(|member| Some(&member.current_srvr()?.value.version));
     versions.find(|version| !holds_acls(version)).cloned()
 }

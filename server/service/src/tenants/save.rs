@@ -24,22 +24,31 @@ impl TenantService {
         if tree.is_empty(&tenant.chroot).await? {
             return Ok(());
         }
-        let backup = Box::pin(self.backups().save_export(&tenant.name, tree.export(tenant)?)).await?;
+        let backup =
+            Box::pin(self.backups().save_export(&tenant.name, tree.export(tenant)?)).await?;
         // No digest is hidden from the super-user, although an ACL may look like that.
-        if backup.denied == 0 { Ok(()) } else { Err(Error::internal("could not save all znodes of a tenant")) }
+        if backup.denied == 0 {
+            Ok(())
+        } else {
+            Err(Error::internal("could not save all znodes of a tenant"))
+        }
     }
 
-    /// Locks the clients out first, so that the backup has their last write. They get back in only if it fails.
+    /// Locks the clients out first, so that the backup has their last write. They get back in only
+    /// if it fails.
     pub(super) async fn freeze_and_save(&self, tree: &SharedTree, tenant: &Tenant) -> Result<()> {
         let saving = async {
-            // Checked first, so that clients are not locked out in vain. `save` checks again, because clients write until the freeze.
+            // Checked first, so that clients are not locked out in vain. `save` checks again,
+            // because clients write until the freeze.
             self.ensure_savable(tree, tenant).await?;
             tree.freeze(&tenant.chroot).await?;
             self.save(tree, tenant).await
         };
         let result = Box::pin(saving).await;
         if result.is_err() {
-            tree.thaw(&tenant.chroot).await.ok_or_warn("could not let the clients of a tenant back in");
+            tree.thaw(&tenant.chroot)
+                .await
+                .ok_or_warn("could not let the clients of a tenant back in");
         }
         result
     }

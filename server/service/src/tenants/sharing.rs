@@ -28,42 +28,76 @@ impl TenantService {
         let own = cx.rights().scopes(Verb::Create);
         let mut offers = Vec::new();
         for StoredSharing { host, host_uid, sharing, .. } in self.store.sharings(None).await? {
-            let common: Vec<Scope> = sharing.teams.iter().flat_map(|team| own.iter().filter_map(|scope| scope.intersect(team))).collect();
-            if common.is_empty() || !self.status_of(&host).is_ok_and(|status| status.uid == host_uid) {
+            let common: Vec<Scope> = sharing
+                .teams
+                .iter()
+                .flat_map(|team| own.iter().filter_map(|scope| scope.intersect(team)))
+                .collect();
+            if common.is_empty()
+                || !self.status_of(&host).is_ok_and(|status| status.uid == host_uid)
+            {
                 continue;
             }
-            let mut namespaces: Vec<String> = common.iter().filter_map(|scope| scope.parts()[1].map(str::to_owned)).collect();
+            let mut namespaces: Vec<String> =
+                common.iter().filter_map(|scope| scope.parts()[1].map(str::to_owned)).collect();
             namespaces.sort();
             namespaces.dedup();
             let can_choose_path = cx.may_grant(&Scope::Ensemble(host.clone()));
-            offers.push(Offer { host, namespaces, default_quota: sharing.default_quota, max_quota: sharing.max_quota, can_choose_path });
+            offers.push(Offer {
+                host,
+                namespaces,
+                default_quota: sharing.default_quota,
+                max_quota: sharing.max_quota,
+                can_choose_path,
+            });
         }
         Ok(offers)
     }
 
-    pub async fn get_sharing(&self, cx: &RequestContext, host: &EnsembleName) -> Result<SharingPage> {
+    pub async fn get_sharing(
+        &self,
+        cx: &RequestContext,
+        host: &EnsembleName,
+    ) -> Result<SharingPage> {
         cx.authorize(Verb::Admin, host)?;
         let status = self.status_of(host)?;
         ensure_shareable(&status)?;
         let stored = self.store.sharings(Some(&status.uid)).await?.pop();
         let tenants = self.store.tenants(None).await?;
-        let in_use: HashSet<&str> = tenants.iter().map(|stored| stored.tenant.user.as_str()).collect();
+        let in_use: HashSet<&str> =
+            tenants.iter().map(|stored| stored.tenant.user.as_str()).collect();
         let security = self.security_of(host);
-        let isolation =
-            async { self.check_isolation(&status, &self.znodes().open_shared_tree(host).await?, &tenants_root().child("new")).await };
+        let isolation = async {
+            self.check_isolation(
+                &status,
+                &self.znodes().open_shared_tree(host).await?,
+                &tenants_root().child("new"),
+            )
+            .await
+        };
         Ok(SharingPage {
             host: host.clone(),
-            ready_logins: stored.as_ref().map_or(0, |stored| logins::ready(stored, &security).len() as u16),
+            ready_logins: stored
+                .as_ref()
+                .map_or(0, |stored| logins::ready(stored, &security).len() as u16),
             refill: stored.as_ref().and_then(|stored| logins::refill(stored, &security, &in_use)),
             sharing: stored.map(|stored| stored.sharing),
             tenants: self.rows_on(&status.uid),
-            isolation: Box::pin(isolation).await.ok_or_debug("could not check the isolation of tenants").unwrap_or_default(),
+            isolation: Box::pin(isolation)
+                .await
+                .ok_or_debug("could not check the isolation of tenants")
+                .unwrap_or_default(),
             now: self.clock.now(),
         })
     }
 
     /// Returns what [`Self::save_sharing`] would store.
-    pub fn plan_sharing(&self, cx: &RequestContext, host: &EnsembleName, form: &SharingForm) -> Result<Sharing> {
+    pub fn plan_sharing(
+        &self,
+        cx: &RequestContext,
+        host: &EnsembleName,
+        form: &SharingForm,
+    ) -> Result<Sharing> {
         cx.authorize(Verb::Admin, host)?;
         cx.authorize_grant(&Scope::Ensemble(host.clone()))?;
         let status = self.status_of(host)?;
@@ -76,7 +110,12 @@ impl TenantService {
     }
 
     /// Saves the terms. Existing tenants stay as they are, and the logins follow with a refill.
-    pub async fn save_sharing(&self, cx: &RequestContext, host: &EnsembleName, form: &SharingForm) -> Result<SharingPage> {
+    pub async fn save_sharing(
+        &self,
+        cx: &RequestContext,
+        host: &EnsembleName,
+        form: &SharingForm,
+    ) -> Result<SharingPage> {
         let sharing = self.plan_sharing(cx, host, form)?;
         let uid = self.status_of(host)?.uid.clone();
         let before = self.store.sharings(Some(&uid)).await?.pop().map(|stored| stored.sharing);
@@ -90,14 +129,27 @@ impl TenantService {
     }
 
     /// Asks the members what they enforce, and reads the ACLs around a chroot.
-    pub(super) async fn check_isolation(&self, host: &EnsembleStatus, tree: &SharedTree, chroot: &ZnodePath) -> Result<Vec<IsolationFact>> {
-        let (rules, acls) = tokio::join!(self.ensembles().enforced_rules(host), tree.check_acls(chroot));
-        let versions = host.members.iter().filter_map(|member| parse_version(&member.current_srvr()?.value.version));
+    pub(super) async fn check_isolation(
+        &self,
+        host: &EnsembleStatus,
+        tree: &SharedTree,
+        chroot: &ZnodePath,
+    ) -> Result<Vec<IsolationFact>> {
+        let (rules, acls) =
+            tokio::join!(self.ensembles().enforced_rules(host), tree.check_acls(chroot));
+        let versions = host
+            .members
+            .iter()
+            .filter_map(|member| parse_version(&member.current_srvr()?.value.version));
         let has_hard_quotas = versions.min().map(|oldest| oldest >= (3, 7, 0));
-        let checks_acls = IsolationFact::Acls(all_true(rules.iter().map(|rules| rules.map(|rules| rules.acls))));
+        let checks_acls =
+            IsolationFact::Acls(all_true(rules.iter().map(|rules| rules.map(|rules| rules.acls))));
         let mut facts = vec![
-            weak_release(host).map_or(checks_acls, |version| IsolationFact::WeakRelease { version }),
-            IsolationFact::Quotas(all_true(rules.iter().map(|rules| rules.map(|rules| rules.quotas)).chain([has_hard_quotas]))),
+            weak_release(host)
+                .map_or(checks_acls, |version| IsolationFact::WeakRelease { version }),
+            IsolationFact::Quotas(all_true(
+                rules.iter().map(|rules| rules.map(|rules| rules.quotas)).chain([has_hard_quotas]),
+            )),
         ];
         facts.extend(acls?);
         facts.push(IsolationFact::SharedResources);
@@ -105,16 +157,24 @@ impl TenantService {
     }
 
     pub(super) fn security_of(&self, host: &EnsembleName) -> SecurityState {
-        self.state.observed(host).and_then(|observed| observed.startup.security.as_deref().cloned()).unwrap_or_default()
+        self.state
+            .observed(host)
+            .and_then(|observed| observed.startup.security.as_deref().cloned())
+            .unwrap_or_default()
     }
 }
 
 fn ensure_shareable(status: &EnsembleStatus) -> Result<()> {
-    if status.is_native() && !is_temporary(&status.name) { Ok(()) } else { Err(blocked(TenantBlocker::Unsupported)) }
+    if status.is_native() && !is_temporary(&status.name) {
+        Ok(())
+    } else {
+        Err(blocked(TenantBlocker::Unsupported))
+    }
 }
 
 pub(super) fn ensure_acls_hold(status: &EnsembleStatus) -> Result<()> {
-    weak_release(status).map_or(Ok(()), |version| Err(blocked(TenantBlocker::AclsDontHold { version })))
+    weak_release(status)
+        .map_or(Ok(()), |version| Err(blocked(TenantBlocker::AclsDontHold { version })))
 }
 
 /// One `false` decides. Otherwise, one unknown answer leaves the result unknown.

@@ -17,11 +17,16 @@ pub(crate) fn parse_typed_time(field: &str, input: &str) -> Result<Option<TypedT
     if input.trim().is_empty() {
         return Ok(None);
     }
-    TypedTime::parse(input).map(Some).ok_or_else(|| bad_parameter(field, "Expected a time like 2026-12-25T03:10:00Z."))
+    TypedTime::parse(input)
+        .map(Some)
+        .ok_or_else(|| bad_parameter(field, "Expected a time like 2026-12-25T03:10:00Z."))
 }
 
 pub(crate) fn bad_parameter(field: &str, reason: &str) -> Error {
-    Error::new(AppError::BadParameter { name: field.into(), reason: reason.into() }, format!("could not read `{field}`"))
+    Error::new(
+        AppError::BadParameter { name: field.into(), reason: reason.into() },
+        format!("could not read `{field}`"),
+    )
 }
 
 #[cfg(test)]
@@ -31,6 +36,9 @@ mod tests {
     #[test]
     fn empty_field_is_no_error() {
         assert_eq!(parse_time("at", " ").unwrap(), None);
-        assert!(matches!(parse_time("at", "yesterday").unwrap_err().kind, AppError::BadParameter { name, .. } if name == "at"));
+        assert!(matches!(
+            parse_time("at", "yesterday").unwrap_err().kind,
+            AppError::BadParameter { name, .. } if name == "at"
+        ));
     }
 }

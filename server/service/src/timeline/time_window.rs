@@ -2,20 +2,26 @@
 
 use menagerie_core::{error::Result, time_zone::Zone};
 use menagerie_model::Timestamp;
-use menagerie_view::timeline::range::{MAX_SPAN_MS, MIN_SPAN_MS, RANGES, TimeError, TimeQuery, TimeWindow, chart_step_ms};
+use menagerie_view::timeline::range::{
+    MAX_SPAN_MS, MIN_SPAN_MS, RANGES, TimeError, TimeQuery, TimeWindow, chart_step_ms,
+};
 
 use super::time_param::{bad_parameter, parse_typed_time};
 
 const DEFAULT_RANGE: &str = "1h";
 
-/// Resolves a page's range. An invalid range or zone is reported and replaced by the default, so that the page keeps its controls.
+/// Resolves a page's range. An invalid range or zone is reported and replaced by the default, so
+/// that the page keeps its controls.
 pub(crate) fn page_window(query: &TimeQuery, now: Timestamp) -> Result<TimeWindow> {
     let zone = Zone::find(&query.tz.trim().replace(' ', "_"));
     let error = zone.is_none().then_some(TimeError::Zone);
     let zone = zone.unwrap_or_else(Zone::utc);
     Ok(match resolve_window(query, &zone, now) {
         Ok(window) => TimeWindow { error, ..window },
-        Err(_) => TimeWindow { error: Some(TimeError::Range), ..resolve_window(&TimeQuery::default(), &zone, now)? },
+        Err(_) => TimeWindow {
+            error: Some(TimeError::Range),
+            ..resolve_window(&TimeQuery::default(), &zone, now)?
+        },
     })
 }
 
@@ -23,14 +29,21 @@ pub(crate) fn page_window(query: &TimeQuery, now: Timestamp) -> Result<TimeWindo
 pub(crate) fn resolve_window(query: &TimeQuery, zone: &Zone, now: Timestamp) -> Result<TimeWindow> {
     let range = if query.range.is_empty() { DEFAULT_RANGE } else { &query.range };
     let Some((_, span)) = RANGES.into_iter().find(|(key, _)| *key == range) else {
-        return Err(bad_parameter("range", &format!("Expected one of {}.", RANGES.map(|(key, _)| key).join(", "))));
+        return Err(bad_parameter(
+            "range",
+            &format!("Expected one of {}.", RANGES.map(|(key, _)| key).join(", ")),
+        ));
     };
     let at = parse_in_zone("at", &query.at, zone)?.map(|[earlier, _]| earlier);
     // A range includes both readings of an ambiguous time.
     let start = parse_in_zone("from", &query.from, zone)?.map(|[earlier, _]| earlier);
     let end = parse_in_zone("to", &query.to, zone)?.map(|[_, later]| later);
 
-    let mut query = TimeQuery { tz: zone.name().into(), at: at.map(Timestamp::rfc3339).unwrap_or_default(), ..TimeQuery::default() };
+    let mut query = TimeQuery {
+        tz: zone.name().into(),
+        at: at.map(Timestamp::rfc3339).unwrap_or_default(),
+        ..TimeQuery::default()
+    };
     let (from, to) = if let Some(start) = start.or(end.map(|end| end.plus_ms(-span))) {
         let latest = now.floor_to_second().plus_ms(1_000);
         let (from, to) = clamp(start, end.unwrap_or(latest), latest);
@@ -44,13 +57,18 @@ pub(crate) fn resolve_window(query: &TimeQuery, zone: &Zone, now: Timestamp) -> 
         (to.plus_ms(-span), to)
     };
     // Pages also show times outside the range, such as the start of an alert or the end of a mute.
-    let period = from.min(at.unwrap_or(from)).plus_ms(-MAX_SPAN_MS)..now.max(at.unwrap_or(now)).plus_ms(MAX_SPAN_MS);
+    let period = from.min(at.unwrap_or(from)).plus_ms(-MAX_SPAN_MS)
+        ..now.max(at.unwrap_or(now)).plus_ms(MAX_SPAN_MS);
     Ok(TimeWindow { from, to, at, query, zone: zone.offsets(&period), error: None, now })
 }
 
-/// Shortens a preset range that ends now, if more than a tenth of it precedes `start`. It keeps its query, so it grows with the data.
+/// Shortens a preset range that ends now, if more than a tenth of it precedes `start`. It keeps its
+/// query, so it grows with the data.
 pub(crate) fn starting_at(window: &TimeWindow, start: Timestamp) -> Option<TimeWindow> {
-    if !window.is_live() || window.query.range.is_empty() || start <= window.from.plus_ms(window.span_ms() / 10) {
+    if !window.is_live()
+        || window.query.range.is_empty()
+        || start <= window.from.plus_ms(window.span_ms() / 10)
+    {
         return None;
     }
     let latest = window.now.floor_to_second().plus_ms(1_000);
@@ -101,17 +119,37 @@ mod tests {
             ("from=2026-12-25T09:00&to=2026-12-25T09:01", "2026-12-25T08:58", "2026-12-25T09:03"),
             ("from=1999-01-01&to=2026-12-01", "2025-12-01", "2026-12-01"),
             ("from=2030-01-01&to=2030-01-02", "2026-12-24T12:00:06", "2026-12-25T12:00:06"),
-            ("tz=asia/kathmandu&from=2026-12-25T09:00&to=2026-12-25T09:00:00Z", "2026-12-25T03:15", "2026-12-25T09:00"),
+            (
+                "tz=asia/kathmandu&from=2026-12-25T09:00&to=2026-12-25T09:00:00Z",
+                "2026-12-25T03:15",
+                "2026-12-25T09:00",
+            ),
             // A day of 23 hours, then the hour that repeats.
-            ("tz=America/New+York&from=2026-03-08&to=2026-03-09", "2026-03-08T05:00", "2026-03-09T04:00"),
-            ("tz=Europe/Berlin&from=2026-10-25T02:10&to=2026-10-25T02:20", "2026-10-25T00:10", "2026-10-25T01:20"),
+            (
+                "tz=America/New+York&from=2026-03-08&to=2026-03-09",
+                "2026-03-08T05:00",
+                "2026-03-09T04:00",
+            ),
+            (
+                "tz=Europe/Berlin&from=2026-10-25T02:10&to=2026-10-25T02:20",
+                "2026-10-25T00:10",
+                "2026-10-25T01:20",
+            ),
         ] {
             let window = window(query);
-            assert_eq!((window.from, window.to, window.error), (utc(from), utc(to), None), "{query}");
+            assert_eq!(
+                (window.from, window.to, window.error),
+                (utc(from), utc(to), None),
+                "{query}"
+            );
             let charted = window.series().span();
             assert!(charted.start <= window.from && window.to <= charted.end, "{query}");
             let elsewhere = resolve(&TimeQuery { tz: "Asia/Tokyo".into(), ..window.query });
-            assert_eq!((elsewhere.from, elsewhere.to), (utc(from), utc(to)), "another zone moved {query}");
+            assert_eq!(
+                (elsewhere.from, elsewhere.to),
+                (utc(from), utc(to)),
+                "another zone moved {query}"
+            );
         }
     }
 
@@ -124,7 +162,11 @@ mod tests {
             ("from=2026-12-25T09:00", "2026-12-25T11:00", None),
             ("at=2026-12-25T11:58", "2026-12-25T11:50", None),
         ] {
-            assert_eq!(starting_at(&window(query), utc(start)).map(|window| window.from), from.map(utc), "{query}");
+            assert_eq!(
+                starting_at(&window(query), utc(start)).map(|window| window.from),
+                from.map(utc),
+                "{query}"
+            );
         }
     }
 
@@ -139,20 +181,30 @@ mod tests {
         ] {
             assert_eq!(berlin.format(utc(at)), expected);
         }
-        assert_eq!(window("tz=America/St_Johns").zone.format(utc("2026-12-25")), "2026-12-24 20:30:00 UTC-3:30");
+        assert_eq!(
+            window("tz=America/St_Johns").zone.format(utc("2026-12-25")),
+            "2026-12-24 20:30:00 UTC-3:30"
+        );
     }
 
     #[test]
     fn invalid_parts_fall_back_and_are_reported() {
-        assert_eq!(window("tz=Mars&range=6h"), TimeWindow { error: Some(TimeError::Zone), ..window("range=6h") });
-        assert_eq!(window("tz=Asia/Tokyo&from=noon"), TimeWindow { error: Some(TimeError::Range), ..window("tz=Asia/Tokyo") });
+        assert_eq!(
+            window("tz=Mars&range=6h"),
+            TimeWindow { error: Some(TimeError::Zone), ..window("range=6h") }
+        );
+        assert_eq!(
+            window("tz=Asia/Tokyo&from=noon"),
+            TimeWindow { error: Some(TimeError::Range), ..window("tz=Asia/Tokyo") }
+        );
     }
 
     #[test]
     fn zoom_keeps_the_present_or_the_middle() {
         assert_eq!(window("").zoomed_in(), Some(parse_query("range=15m")));
         assert_eq!((window("range=5m").zoomed_in(), window("range=1y").zoomed_out()), (None, None));
-        let wider = resolve(&window("from=2026-12-25T09:00&to=2026-12-25T09:05").zoomed_out().unwrap());
+        let wider =
+            resolve(&window("from=2026-12-25T09:00&to=2026-12-25T09:05").zoomed_out().unwrap());
         assert_eq!((wider.from, wider.to), (utc("2026-12-25T08:55"), utc("2026-12-25T09:10")));
     }
 }

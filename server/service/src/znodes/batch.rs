@@ -1,4 +1,5 @@
-//! Reads znodes for export, one batch at a time. Skips those that can't be restored: ephemeral znodes and ZooKeeper's own.
+//! Reads znodes for export, one batch at a time. Skips those that can't be restored: ephemeral
+//! znodes and ZooKeeper's own.
 
 use std::borrow::Cow;
 
@@ -41,7 +42,15 @@ impl Record {
     pub fn new(path: ZnodePath, bytes: Vec<u8>, null: Option<bool>, acl: Vec<Acl>) -> Self {
         let may_be_null = bytes.is_empty() && null.is_none();
         let is_null = bytes.is_empty() && null == Some(true);
-        Self { path, data: (!is_null).then_some(bytes), may_be_null, keeps_data: false, acl, sequence: 0, version: None }
+        Self {
+            path,
+            data: (!is_null).then_some(bytes),
+            may_be_null,
+            keeps_data: false,
+            acl,
+            sequence: 0,
+            version: None,
+        }
     }
 
     /// Returns the data, treating null as empty.
@@ -49,7 +58,8 @@ impl Record {
         self.data.as_deref().unwrap_or_default()
     }
 
-    /// Returns whether the ACL has masked digests, which means that the znode can't be recreated as it was.
+    /// Returns whether the ACL has masked digests, which means that the znode can't be recreated as
+    /// it was.
     pub fn has_hidden_digests(&self) -> bool {
         self.acl.iter().any(Acl::is_masked)
     }
@@ -69,13 +79,15 @@ impl Record {
         !self.keeps_data && self.version.is_some_and(|version| version > stat.version)
     }
 
-    /// Serialises the record as a JSON line. Readable data is written as text, other data as base64.
+    /// Serialises the record as a JSON line. Readable data is written as text, other data as
+    /// base64.
     pub fn to_line(&self) -> String {
         self.to_marked_line(false, false)
     }
 
     fn to_marked_line(&self, first: bool, last: bool) -> String {
-        // An escaped control character takes six bytes, so a megabyte of them would be more than an import accepts.
+        // An escaped control character takes six bytes, so a megabyte of them would be more than an
+        // import accepts.
         let text = as_text(self.bytes());
         let base64 = text.is_none().then(|| STANDARD.encode(self.bytes()));
         let line = Line {
@@ -94,10 +106,17 @@ impl Record {
 
     /// Parses a line written by `to_line`. Returns `None` if it is corrupt.
     pub fn from_line(line: &[u8]) -> Option<Self> {
-        let Line { path, text, base64, null, acl, sequence, version, .. } = serde_json::from_slice(line).ok()?;
-        let data = text.map(|text| text.into_owned().into_bytes()).or_else(|| STANDARD.decode(base64?).ok())?;
+        let Line { path, text, base64, null, acl, sequence, version, .. } =
+            serde_json::from_slice(line).ok()?;
+        let data = text
+            .map(|text| text.into_owned().into_bytes())
+            .or_else(|| STANDARD.decode(base64?).ok())?;
         let acl = acl.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()?;
-        Some(Self { sequence: sequence.unwrap_or(0), version, ..Self::new(ZnodePath::parse(&path).ok()?, data, null, acl) })
+        Some(Self {
+            sequence: sequence.unwrap_or(0),
+            version,
+            ..Self::new(ZnodePath::parse(&path).ok()?, data, null, acl)
+        })
     }
 }
 
@@ -121,7 +140,8 @@ struct Line<'a> {
     last: Option<bool>,
 }
 
-/// Turns records into the lines of an export. The first and the last are marked, so that a reader notices when the end is missing.
+/// Turns records into the lines of an export. The first and the last are marked, so that a reader
+/// notices when the end is missing.
 #[derive(Default)]
 pub struct ExportLines {
     /// Whether the first line is written, here or in the response that this one continues.
@@ -158,12 +178,17 @@ pub struct Batch {
     pub denied: Vec<ZnodePath>,
     /// The path to resume after, or `None` at the end.
     pub next: Option<ZnodePath>,
-    /// Whether large ACLs ended the batch early. The walk is then past `next`, and must be resumed from there.
+    /// Whether large ACLs ended the batch early. The walk is then past `next`, and must be resumed
+    /// from there.
     pub is_truncated: bool,
 }
 
 /// Reads the next batch, masking the digests that `is_hidden` selects.
-pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Batch, ZnodeAccessError> {
+pub(super) async fn read_batch(
+    session: &Session,
+    walk: &mut Walk,
+    is_hidden: &impl Fn(&Acl) -> bool,
+) -> Result<Batch, ZnodeAccessError> {
     let mut znodes = Vec::new();
     let mut bytes = 0;
     let mut batch = Batch::default();
@@ -179,11 +204,13 @@ pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &i
                     break;
                 }
             }
-            Step::Found(znode) if znode.stat.is_ephemeral() || is_forbidden(ZnodeAction::Write, &znode.path) => {}
+            Step::Found(znode)
+                if znode.stat.is_ephemeral() || is_forbidden(ZnodeAction::Write, &znode.path) => {}
             Step::Found(znode) => {
                 let path = znode.path.clone();
                 bytes += path.as_str().len() + znode.bytes().len();
-                // Prefer to end a batch at a leaf: by then the children of all its ancestors have been listed.
+                // Prefer to end a batch at a leaf: by then the children of all its ancestors have
+                // been listed.
                 let slack = if znode.stat.num_children > 0 { 8 } else { 1 };
                 znodes.push(znode);
                 if znodes.len() >= slack * MAX_BATCH_ZNODES || bytes >= slack * MAX_BATCH_BYTES {
@@ -194,8 +221,12 @@ pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &i
         }
     }
     let znode_count = znodes.len();
-    let requests: Vec<_> = znodes.into_iter().map(|znode| read_record(session, znode, is_hidden)).collect();
-    let records = join_within_bytes(requests, MAX_ACL_BYTES, |record| record.as_ref().map_or(0, |record| acl_bytes(&record.acl))).await?;
+    let requests: Vec<_> =
+        znodes.into_iter().map(|znode| read_record(session, znode, is_hidden)).collect();
+    let records = join_within_bytes(requests, MAX_ACL_BYTES, |record| {
+        record.as_ref().map_or(0, |record| acl_bytes(&record.acl))
+    })
+    .await?;
     batch.is_truncated = records.len() < znode_count;
     batch.records = records.into_iter().flatten().collect();
     if batch.is_truncated
@@ -208,14 +239,22 @@ pub(super) async fn read_batch(session: &Session, walk: &mut Walk, is_hidden: &i
 }
 
 /// Returns `None` if the znode was deleted after the walk found it.
-async fn read_record(session: &Session, znode: WalkEntry, is_hidden: &impl Fn(&Acl) -> bool) -> Result<Option<Record>, ZnodeAccessError> {
-    // This is read after the children were listed, so the counter is higher than every child's number.
+async fn read_record(
+    session: &Session,
+    znode: WalkEntry,
+    is_hidden: &impl Fn(&Acl) -> bool,
+) -> Result<Option<Record>, ZnodeAccessError> {
+    // This is read after the children were listed, so the counter is higher than every child's
+    // number.
     let (acl, stat) = match session.acl_and_stat(&znode.path).await {
         Err(ReadError::NoNode) => return Ok(None),
         acl => acl?,
     };
     // A tenant is saved while its chroot is frozen.
-    let acl = mask_digests(if session.has_chroot() { menagerie_model::tenants::thaw_acl(acl) } else { acl }, is_hidden);
+    let acl = mask_digests(
+        if session.has_chroot() { menagerie_model::tenants::thaw_acl(acl) } else { acl },
+        is_hidden,
+    );
     let version = kept_version(&znode.path, znode.data.as_deref(), znode.stat.version);
     Ok(Some(Record {
         path: znode.path,

@@ -1,4 +1,5 @@
-//! A user's bookmarks in an ensemble. They outlive their znodes, because an ephemeral znode may come back.
+//! A user's bookmarks in an ensemble. They outlive their znodes, because an ephemeral znode may
+//! come back.
 
 use menagerie_core::{
     context::RequestContext,
@@ -11,7 +12,13 @@ use super::{DATABASE_TIMEOUT, ZnodeService, parse_path};
 
 impl ZnodeService {
     /// Sets a bookmark, or removes it.
-    pub async fn bookmark_znode(&self, cx: &RequestContext, name: &EnsembleName, path: &str, is_set: bool) -> Result<()> {
+    pub async fn bookmark_znode(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        path: &str,
+        is_set: bool,
+    ) -> Result<()> {
         let path = parse_path(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
@@ -23,7 +30,11 @@ impl ZnodeService {
     }
 
     /// Returns the bookmarks that the caller may still read, or `None` if Postgres is unavailable.
-    pub(super) async fn bookmarks(&self, cx: &RequestContext, name: &EnsembleName) -> Option<Vec<ZnodePath>> {
+    pub(super) async fn bookmarks(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Option<Vec<ZnodePath>> {
         let all = timeout(DATABASE_TIMEOUT, self.store.bookmarks(cx.account(), name))
             .await
             .ok_or_debug("could not list the bookmarks in time")?

@@ -1,15 +1,18 @@
-//! Changes znodes. A request becomes a list of writes, each with its expected version. The undo is read first, and stored with the audit
-//! record before the first write.
+//! Changes znodes. A request becomes a list of writes, each with its expected version. The undo is
+//! read first, and stored with the audit record before the first write.
 //!
 //! # Invariants
 //!
 //! - A change or an undo never hits a znode that was recreated since it was read.
 //! - A conflict never loses the user's input.
 //! - A subtree is deleted only after its exact count was shown.
-//! - A delete without an undo, and an ACL that may lock Menagerie out, are refused unless the caller confirms them.
-//! - ZooKeeper's own znodes are never changed. Those of another owner are changed only after the user types their name.
+//! - A delete without an undo, and an ACL that may lock Menagerie out, are refused unless the
+//!   caller confirms them.
+//! - ZooKeeper's own znodes are never changed. Those of another owner are changed only after the
+//!   user types their name.
 //! - A change is never reported as not made while it may still be applied.
-//! - Names, null data, sequence counters and the versions that applications depend on are preserved.
+//! - Names, null data, sequence counters and the versions that applications depend on are
+//!   preserved.
 
 mod apply;
 mod clear;
@@ -62,10 +65,12 @@ const MAX_CHANGED_ZNODES: usize = MAX_ZNODES as usize;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Confirmation<'a> {
     pub reason: &'a str,
-    /// The znode's name as the user typed it. Required to clear a znode, to change one that a session or operator owns, or to lose a counter.
+    /// The znode's name as the user typed it. Required to clear a znode, to change one that a
+    /// session or operator owns, or to lose a counter.
     pub typed_name: &'a str,
     pub expected: ObservedZxids,
-    /// Whether the change is refused if no undo can be stored. A delete is refused then anyway, unless `without_undo` is set.
+    /// Whether the change is refused if no undo can be stored. A delete is refused then anyway,
+    /// unless `without_undo` is set.
     pub needs_undo: bool,
     /// Whether the caller accepts that deleted znodes are lost for good.
     pub without_undo: bool,
@@ -114,15 +119,25 @@ impl ZnodeService {
             return Err(blocked(change.path(), ZnodeBlocker::Owned { by }));
         }
         if !is_name_confirmed {
-            let lost = counters::lost_by_writes(&session, &prepared.writes).await.map_err(|error| error.into_error(name, change.path()))?;
+            let lost = counters::lost_by_writes(&session, &prepared.writes)
+                .await
+                .map_err(|error| error.into_error(name, change.path()))?;
             if let Some((first, more)) = lost.split_first() {
-                return Err(blocked(first, ZnodeBlocker::LosesCounters { more: more.len() as u64 }));
+                return Err(blocked(
+                    first,
+                    ZnodeBlocker::LosesCounters { more: more.len() as u64 },
+                ));
             }
         }
         // An export of the copy would reveal digests that an export of the source hides.
         if let ZnodeChange::Copy { path, .. } = change
             && !cx.rights().may_at(Verb::ZnodeWrite, name, path)
-            && prepared.writes.iter().filter_map(Write::acl).flatten().any(|entry| entry.scheme == "digest")
+            && prepared
+                .writes
+                .iter()
+                .filter_map(Write::acl)
+                .flatten()
+                .any(|entry| entry.scheme == "digest")
         {
             return Err(blocked(path, ZnodeBlocker::HiddenAcl));
         }
@@ -134,8 +149,10 @@ impl ZnodeService {
             return Err(blocked(change.path(), ZnodeBlocker::LocksOut));
         }
         // An ephemeral znode would end with its session anyway, and its name has been typed.
-        let is_ephemeral = prepared.owner == Some(ZnodeOwner::Session) && prepared.writes.len() == 1;
-        let deletes_data = matches!(change, ZnodeChange::Delete { .. } | ZnodeChange::Clear { .. }) && !is_ephemeral;
+        let is_ephemeral =
+            prepared.owner == Some(ZnodeOwner::Session) && prepared.writes.len() == 1;
+        let deletes_data = matches!(change, ZnodeChange::Delete { .. } | ZnodeChange::Clear { .. })
+            && !is_ephemeral;
         let record = ChangeRecord {
             action: change.action().audit_action(),
             reason,
@@ -158,13 +175,21 @@ impl ZnodeService {
         self.state.observed(name).is_some_and(|observed| observed.startup.acls_skipped.is_some())
     }
 
-    pub(crate) async fn require_session(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session> {
-        self.session(cx, name, path).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, path))
+    pub(crate) async fn require_session(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        path: &ZnodePath,
+    ) -> Result<Session> {
+        self.session(cx, name, path)
+            .await
+            .map_err(|error| ZnodeAccessError::from(error).into_error(name, path))
     }
 
     /// Stores the audit record and the undo, applies the writes, and records the outcome.
     ///
-    /// Only for writes that the policies have admitted, such as the batches of a restore. All others go through [`Self::submit_writes`].
+    /// Only for writes that the policies have admitted, such as the batches of a restore. All
+    /// others go through [`Self::submit_writes`].
     pub(super) async fn write_audited(
         &self,
         cx: &RequestContext,
@@ -180,7 +205,8 @@ impl ZnodeService {
         self.write_part(cx, name, session, writes, record, part.undo, None).await
     }
 
-    /// Records and applies writes that have one undo. `first_part` is the number of the delete's first part, if they continue one.
+    /// Records and applies writes that have one undo. `first_part` is the number of the delete's
+    /// first part, if they continue one.
     #[expect(clippy::too_many_arguments, reason = "the first five are those of every change")]
     async fn write_part(
         &self,
@@ -202,16 +228,21 @@ impl ZnodeService {
             .with_change(None, Some(record.details));
         let uid = self.status_of(name)?.uid.clone();
         if let Some(undone) = record.undoes {
-            // If this undo stops halfway, the next one must accept the znodes that it has brought back.
+            // If this undo stops halfway, the next one must accept the znodes that it has brought
+            // back.
             self.store.mark_znode_change_uncertain(undone).await?;
         }
-        let number = self.store.begin_znode_change(&intent, name, &uid, &record.path, full_undo.as_deref(), first_part).await?;
+        let number = self
+            .store
+            .begin_znode_change(&intent, name, &uid, &record.path, full_undo.as_deref(), first_part)
+            .await?;
         let services = self.clone();
         let actor = cx.clone();
         let name = name.clone();
         let path = record.path;
         let undoes = record.undoes;
-        let counters: Vec<Counter> = counters::from_writes(&writes).chain(record.counters).collect();
+        let counters: Vec<Counter> =
+            counters::from_writes(&writes).chain(record.counters).collect();
         let clears = record.clears;
         let task = async move {
             let mut created = Vec::new();
@@ -226,17 +257,28 @@ impl ZnodeService {
             if undo.is_some() {
                 services.fill_czxids(&actor, &name, &mut created).await;
             }
-            let raised = if result.is_ok() { raise_versions(&session, &writes, undo.as_mut()).await } else { Ok(()) };
-            let undo_json = |done: usize| undo.as_ref().and_then(|undo| undo.to_json(done, &created));
+            let raised = if result.is_ok() {
+                raise_versions(&session, &writes, undo.as_mut()).await
+            } else {
+                Ok(())
+            };
+            let undo_json =
+                |done: usize| undo.as_ref().and_then(|undo| undo.to_json(done, &created));
             let update = match result.as_ref().err().map(|error| &error.kind) {
-                Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Partial { done, .. }, .. }) => {
-                    Some(UndoUpdate::Partial(undo_json(*done as usize)))
+                Some(AppError::ZnodeBlocked {
+                    blocker: ZnodeBlocker::Partial { done, .. },
+                    ..
+                }) => Some(UndoUpdate::Partial(undo_json(*done as usize))),
+                Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Unknown, .. }) => {
+                    Some(UndoUpdate::Uncertain)
                 }
-                Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::Unknown, .. }) => Some(UndoUpdate::Uncertain),
                 _ => None,
             };
             if let Some(update) = update {
-                services.update_undo(&actor, number, update).await.ok_or_warn("could not record how far a change got");
+                services
+                    .update_undo(&actor, number, update)
+                    .await
+                    .ok_or_warn("could not record how far a change got");
             }
             result?;
             let path = match created.first() {
@@ -247,17 +289,25 @@ impl ZnodeService {
                 no_undo = Some(NoUndo::NothingDeleted);
             }
             let mut recorded = Ok(());
-            if !created.is_empty() || !skipped.is_empty() || writes.iter().any(|write| write.final_version().is_some()) {
+            if !created.is_empty()
+                || !skipped.is_empty()
+                || writes.iter().any(|write| write.final_version().is_some())
+            {
                 let final_undo = undo_json(writes.len());
                 no_undo = no_undo.or(final_undo.is_none().then_some(NoUndo::Unreadable));
-                recorded = services.update_undo(&actor, number, UndoUpdate::Final(path.clone(), final_undo)).await;
+                recorded = services
+                    .update_undo(&actor, number, UndoUpdate::Final(path.clone(), final_undo))
+                    .await;
             }
             if let Some(undone) = undoes {
-                recorded = recorded.and(services.update_undo(&actor, undone, UndoUpdate::UndoneBy(number)).await);
+                recorded = recorded
+                    .and(services.update_undo(&actor, undone, UndoUpdate::UndoneBy(number)).await);
             }
             let mut budget = MAX_COUNTER_STEPS;
-            let counters_behind = services.advance_counters(&name, &session, &counters, &mut budget).await;
-            let cleared = clears.map(|planned| clear::without_skipped(planned, &path, &writes, &skipped));
+            let counters_behind =
+                services.advance_counters(&name, &session, &counters, &mut budget).await;
+            let cleared =
+                clears.map(|planned| clear::without_skipped(planned, &path, &writes, &skipped));
             // The change is done, and is audited as such, even if its undo is yet to be stored.
             Ok(recorded.and(raised).map(|()| AppliedChange {
                 number,
@@ -271,11 +321,19 @@ impl ZnodeService {
         self.audit().run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await?
     }
 
-    async fn update_undo(&self, cx: &RequestContext, number: i64, update: UndoUpdate) -> Result<()> {
-        self.audit().record_afterwards(cx, number, move |store| update.clone().save(store, number)).await
+    async fn update_undo(
+        &self,
+        cx: &RequestContext,
+        number: i64,
+        update: UndoUpdate,
+    ) -> Result<()> {
+        self.audit()
+            .record_afterwards(cx, number, move |store| update.clone().save(store, number))
+            .await
     }
 
-    /// Returns the first part with its undo. Fails if a write is too large for the ensemble, or a promised undo can't be stored.
+    /// Returns the first part with its undo. Fails if a write is too large for the ensemble, or a
+    /// promised undo can't be stored.
     async fn check_size_and_undo(
         &self,
         name: &EnsembleName,
@@ -283,8 +341,13 @@ impl ZnodeService {
         writes: &[Write],
         record: &ChangeRecord<'_>,
     ) -> Result<Part> {
-        self.check_sizes(name, session, writes).await.map_err(|error| error.into_error(name, &record.path))?;
-        let part = self.prepare_first_part(session, writes).await.map_err(|error| error.into_error(name, &record.path))?;
+        self.check_sizes(name, session, writes)
+            .await
+            .map_err(|error| error.into_error(name, &record.path))?;
+        let part = self
+            .prepare_first_part(session, writes)
+            .await
+            .map_err(|error| error.into_error(name, &record.path))?;
         part.require_undo(record)?;
         Ok(part)
     }
@@ -294,7 +357,11 @@ impl ZnodeService {
     }
 
     /// Returns why a change couldn't be undone.
-    async fn preview_undo(&self, session: &Session, writes: &[Write]) -> Result<Option<NoUndo>, ZnodeAccessError> {
+    async fn preview_undo(
+        &self,
+        session: &Session,
+        writes: &[Write],
+    ) -> Result<Option<NoUndo>, ZnodeAccessError> {
         Ok(self.prepare_first_part(session, writes).await?.undo.err())
     }
 }
@@ -312,7 +379,8 @@ pub struct ChangeRecord<'a> {
     /// Counters to advance afterwards, in addition to those of the writes.
     pub counters: Vec<Counter>,
     pub needs_undo: bool,
-    /// The planned counts, if the writes clear a batch of children. Such deletes skip znodes that have changed.
+    /// The planned counts, if the writes clear a batch of children. Such deletes skip znodes that
+    /// have changed.
     pub clears: Option<ClearOutcome>,
 }
 
@@ -338,10 +406,17 @@ impl UndoUpdate {
     }
 }
 
-/// Raises the versions of the written znodes, and tells the undo about them. Goes on after a failure, and returns the first.
-async fn raise_versions(session: &Session, writes: &[Write], mut undo: Option<&mut Inverse>) -> Result<()> {
+/// Raises the versions of the written znodes, and tells the undo about them. Goes on after a
+/// failure, and returns the first.
+async fn raise_versions(
+    session: &Session,
+    writes: &[Write],
+    mut undo: Option<&mut Inverse>,
+) -> Result<()> {
     let mut result = Ok(());
-    for versions::NeededVersion { index, path, version, is_reachable } in versions::list_needed(writes) {
+    for versions::NeededVersion { index, path, version, is_reachable } in
+        versions::list_needed(writes)
+    {
         let raised = if is_reachable {
             versions::raise(session, path, version).await
         } else {
@@ -357,12 +432,16 @@ async fn raise_versions(session: &Session, writes: &[Write], mut undo: Option<&m
     result
 }
 
-/// Returns the znode to show next: `path` or, if the writes deleted it, its new location or else its parent.
+/// Returns the znode to show next: `path` or, if the writes deleted it, its new location or else
+/// its parent.
 fn path_to_show(writes: &[Write], path: &ZnodePath) -> ZnodePath {
     if !writes.iter().any(|write| matches!(write, Write::Delete { .. }) && write.path() == path) {
         return path.clone();
     }
-    let moved = writes.iter().find(|write| matches!(write, Write::Create { .. })).map(|write| write.path().clone());
+    let moved = writes
+        .iter()
+        .find(|write| matches!(write, Write::Create { .. }))
+        .map(|write| write.path().clone());
     moved.or_else(|| path.parent()).unwrap_or_else(ZnodePath::root)
 }
 
@@ -377,5 +456,8 @@ pub fn invalid((field, error): (Field, FieldError)) -> Error {
 }
 
 pub fn blocked(path: &ZnodePath, blocker: ZnodeBlocker) -> Error {
-    Error::new(AppError::ZnodeBlocked { path: path.clone(), blocker }, format!("could not change znode {path}"))
+    Error::new(
+        AppError::ZnodeBlocked { path: path.clone(), blocker },
+        format!("could not change znode {path}"),
+    )
 }

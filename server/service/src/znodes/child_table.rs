@@ -2,7 +2,8 @@
 //!
 //! # Invariants
 //!
-//! - An order covers all matching children, never only a page or a sample. If that takes too long, the table says that it is unsorted.
+//! - An order covers all matching children, never only a page or a sample. If that takes too long,
+//!   the table says that it is unsorted.
 
 use std::{ops::Range, time::Duration};
 
@@ -29,7 +30,8 @@ const SORT_TIMEOUT: Duration = Duration::from_secs(15);
 /// The number of children after which a sort gives way to the ensemble's own clients.
 const BATCH_SIZE: usize = 2_048;
 
-/// Reads the page that the query selects. Returns `None` for a refresh that would have to sort too many children.
+/// Reads the page that the query selects. Returns `None` for a refresh that would have to sort too
+/// many children.
 ///
 /// `known` are rows that the same request has already read, sorted by name.
 pub(super) async fn read(
@@ -47,44 +49,65 @@ pub(super) async fn read(
     let order = ChildOrder::from_key(&query.sort);
     let is_large = total > MAX_LIVE_SORTED;
     let (indexes, state) = match order.column {
-        ChildColumn::Name if order.is_descending => (page(matching.rev(), offset), TableState::Live),
+        ChildColumn::Name if order.is_descending => {
+            (page(matching.rev(), offset), TableState::Live)
+        }
         ChildColumn::Name => (page(matching, offset), TableState::Live),
         _ if is_large && is_refresh => return Ok(None),
-        _ => match timeout(SORT_TIMEOUT, sort(session, parent, names, matching.clone(), order)).await {
-            Ok(sorted) => (page(sorted?.into_iter(), offset), if is_large { TableState::SortedAt(now) } else { TableState::Live }),
+        _ => match timeout(SORT_TIMEOUT, sort(session, parent, names, matching.clone(), order))
+            .await
+        {
+            Ok(sorted) => (
+                page(sorted?.into_iter(), offset),
+                if is_large { TableState::SortedAt(now) } else { TableState::Live },
+            ),
             Err(_) => (page(matching, offset), TableState::Unsorted),
         },
     };
-    let shown: Vec<&str> = indexes.into_iter().flat_map(|index| names.range(index..index + 1)).collect();
+    let shown: Vec<&str> =
+        indexes.into_iter().flat_map(|index| names.range(index..index + 1)).collect();
     let rows = read_rows(session, parent, &shown, known).await?;
     Ok(Some(ChildTable { rows, total: total as u32, offset: offset as u32, state }))
 }
 
-/// Returns a row for each name. Each costs the ensemble one request, unless it is in `known`, which is sorted by name.
+/// Returns a row for each name. Each costs the ensemble one request, unless it is in `known`, which
+/// is sorted by name.
 pub(super) async fn read_rows(
     session: &Session,
     parent: &ZnodePath,
     names: &[&str],
     known: &[ChildRow],
 ) -> Result<Vec<ChildRow>, ReadError> {
-    let find = |name: &str| known.binary_search_by(|row| row.name.as_str().cmp(name)).ok().map(|index| &known[index]);
-    let missing: Vec<ZnodePath> = names.iter().filter(|name| find(name).is_none()).map(|name| parent.child(name)).collect();
+    let find = |name: &str| {
+        known.binary_search_by(|row| row.name.as_str().cmp(name)).ok().map(|index| &known[index])
+    };
+    let missing: Vec<ZnodePath> =
+        names.iter().filter(|name| find(name).is_none()).map(|name| parent.child(name)).collect();
     let mut stats = session.stats(&missing).await?.into_iter();
     let row = |name: &&str| {
-        find(name).cloned().unwrap_or_else(|| ChildRow { name: (*name).to_owned(), stat: stats.next().and_then(StatResult::ok) })
+        find(name).cloned().unwrap_or_else(|| ChildRow {
+            name: (*name).to_owned(),
+            stat: stats.next().and_then(StatResult::ok),
+        })
     };
     Ok(names.iter().map(row).collect())
 }
 
 pub(super) const fn unlisted(parent: &Stat) -> ChildTable {
-    ChildTable { rows: Vec::new(), total: parent.num_children.unsigned_abs(), offset: 0, state: TableState::Unlisted }
+    ChildTable {
+        rows: Vec::new(),
+        total: parent.num_children.unsigned_abs(),
+        offset: 0,
+        state: TableState::Unlisted,
+    }
 }
 
 fn page(indexes: impl Iterator<Item = usize>, offset: usize) -> Vec<usize> {
     indexes.skip(offset).take(PAGE_SIZE).collect()
 }
 
-/// Returns the indexes of the names in order. Ties keep the order of names, and children without a value come last.
+/// Returns the indexes of the names in order. Ties keep the order of names, and children without a
+/// value come last.
 async fn sort(
     session: &Session,
     parent: &ZnodePath,
@@ -97,10 +120,17 @@ async fn sort(
         if start > matching.start {
             session.pause_if_busy().await?;
         }
-        let paths: Vec<ZnodePath> = names.range(start..matching.end.min(start + BATCH_SIZE)).map(|name| parent.child(name)).collect();
+        let paths: Vec<ZnodePath> = names
+            .range(start..matching.end.min(start + BATCH_SIZE))
+            .map(|name| parent.child(name))
+            .collect();
         for (index, result) in (start as u32..).zip(session.stats_in_bulk(&paths).await?) {
             let value = result.ok().and_then(|stat| sort_value(&stat, order.column));
-            keys.push((value.is_none(), value.map_or(0, |value| if order.is_descending { !value } else { value }), index));
+            keys.push((
+                value.is_none(),
+                value.map_or(0, |value| if order.is_descending { !value } else { value }),
+                index,
+            ));
         }
     }
     keys.sort_unstable();
@@ -114,6 +144,8 @@ fn sort_value(stat: &Stat, column: ChildColumn) -> Option<u64> {
         // A version that has overflowed is negative, and has had the most writes.
         ChildColumn::Version => Some(stat.version.cast_unsigned().into()),
         ChildColumn::Modified => u64::try_from(stat.mtime.ms()).ok().filter(|ms| *ms > 0),
-        ChildColumn::Owner => parse_session_id(stat.ephemeral_owner.as_ref()?).map(i64::cast_unsigned),
+        ChildColumn::Owner => {
+            parse_session_id(stat.ephemeral_owner.as_ref()?).map(i64::cast_unsigned)
+        }
     }
 }

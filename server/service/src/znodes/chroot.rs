@@ -9,7 +9,10 @@ use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Role, Timestamp,
     error::AppError,
-    tenants::{IsolationFact, Tenant, TenantQuota, allows_changes, is_everyone, is_open_to_writes, tenants_root},
+    tenants::{
+        IsolationFact, Tenant, TenantQuota, allows_changes, is_everyone, is_open_to_writes,
+        tenants_root,
+    },
     znodes::{
         Acl, Stat, ZnodePath,
         change::{QuotaLimit, QuotaLimits},
@@ -22,7 +25,8 @@ use menagerie_zookeeper::{
 };
 
 use super::{
-    Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes, is_client_znode, join_limited, route::global_rights,
+    Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes,
+    is_client_znode, join_limited, route::global_rights,
 };
 
 const ANY_VERSION: i32 = -1;
@@ -41,12 +45,18 @@ impl ZnodeService {
             session.sync().await?;
             Ok(session)
         };
-        let session = session.await.map_err(|error: ZnodeAccessError| error.into_error(host, &ZnodePath::root()))?;
+        let session = session
+            .await
+            .map_err(|error: ZnodeAccessError| error.into_error(host, &ZnodePath::root()))?;
         Ok(SharedTree { name: host.clone(), session })
     }
 
-    /// Signs in as a tenant, reads its chroot, and returns what counts against its quota, if that exists.
-    pub(crate) async fn read_as_tenant(&self, name: &EnsembleName) -> Result<Option<TenantQuota>, ZnodeAccessError> {
+    /// Signs in as a tenant, reads its chroot, and returns what counts against its quota, if that
+    /// exists.
+    pub(crate) async fn read_as_tenant(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Option<TenantQuota>, ZnodeAccessError> {
         let root = ZnodePath::root();
         let read = || async {
             let session = self.tenant_session(name).await?;
@@ -64,13 +74,17 @@ impl ZnodeService {
 }
 
 impl SharedTree {
-    /// Checks the ACLs above a chroot, and that of the quotas. An ancestor that is missing will be created closed.
+    /// Checks the ACLs above a chroot, and that of the quotas. An ancestor that is missing will be
+    /// created closed.
     pub async fn check_acls(&self, chroot: &ZnodePath) -> Result<Vec<IsolationFact>> {
         let mut facts = Vec::new();
         for path in std::iter::successors(chroot.parent(), ZnodePath::parent) {
             let acl = self.acl(&path).await?.unwrap_or_default();
             if is_open_to_writes(&acl) {
-                facts.push(IsolationFact::AncestorOpen { is_parent: path.depth() + 1 == chroot.depth(), path });
+                facts.push(IsolationFact::AncestorOpen {
+                    is_parent: path.depth() + 1 == chroot.depth(),
+                    path,
+                });
             } else if acl.iter().any(allows_changes) {
                 facts.push(IsolationFact::AncestorRestricted { path });
             }
@@ -79,35 +93,64 @@ impl SharedTree {
             facts.push(IsolationFact::AncestorsClosed);
         }
         let quotas = self.acl(&quota::storage_path(&ZnodePath::root())).await?;
-        facts.push(IsolationFact::QuotaTree { is_open: quotas.is_some_and(|acl| is_open_to_writes(&acl)) });
+        facts.push(IsolationFact::QuotaTree {
+            is_open: quotas.is_some_and(|acl| is_open_to_writes(&acl)),
+        });
         Ok(facts)
     }
 
-    /// Returns the writes after which not everyone may write outside the chroots, or list the tenants. Entries that name a user stay.
+    /// Returns the writes after which not everyone may write outside the chroots, or list the
+    /// tenants. Entries that name a user stay.
     pub async fn closing_writes(&self) -> Result<Vec<Write>> {
         let root = ZnodePath::root();
-        let readable = [root.child("zookeeper"), quota::storage_path(&root), root].map(|path| (path, true));
-        let hidden = [quota::storage_path(&tenants_root()), tenants_root()].map(|path| (path, false));
+        let readable =
+            [root.child("zookeeper"), quota::storage_path(&root), root].map(|path| (path, true));
+        let hidden =
+            [quota::storage_path(&tenants_root()), tenants_root()].map(|path| (path, false));
         let mut writes = Vec::new();
         for (path, stays_readable) in readable.into_iter().chain(hidden) {
             let Some(acl) = self.acl(&path).await? else { continue };
             let mut closed = acl.clone();
             for entry in closed.iter_mut().filter(|entry| is_everyone(entry)) {
-                *entry =
-                    Acl { read: entry.read && stays_readable, write: false, create: false, delete: false, admin: false, ..entry.clone() };
+                *entry = Acl {
+                    read: entry.read && stays_readable,
+                    write: false,
+                    create: false,
+                    delete: false,
+                    admin: false,
+                    ..entry.clone()
+                };
             }
             if closed != acl {
-                writes.push(Write::Acl { path, acl: closed.into(), version: ANY_VERSION, czxid: None });
+                writes.push(Write::Acl {
+                    path,
+                    acl: closed.into(),
+                    version: ANY_VERSION,
+                    czxid: None,
+                });
             }
         }
         Ok(writes)
     }
 
     /// Lists the first children of the root that belong to clients, without those in `known`.
-    pub async fn list_other_data(&self, known: &[ZnodePath], limit: usize) -> Result<Vec<ZnodePath>> {
+    pub async fn list_other_data(
+        &self,
+        known: &[ZnodePath],
+        limit: usize,
+    ) -> Result<Vec<ZnodePath>> {
         let root = ZnodePath::root();
-        let names = self.session.names(&root, NameRange::default()).await.map_err(|error| self.to_error(error, &root))?;
-        Ok(names.iter().map(|name| root.child(name)).filter(|path| is_client_znode(path) && !known.contains(path)).take(limit).collect())
+        let names = self
+            .session
+            .names(&root, NameRange::default())
+            .await
+            .map_err(|error| self.to_error(error, &root))?;
+        Ok(names
+            .iter()
+            .map(|name| root.child(name))
+            .filter(|path| is_client_znode(path) && !known.contains(path))
+            .take(limit)
+            .collect())
     }
 
     /// Returns `None` if the znode doesn't exist.
@@ -127,7 +170,8 @@ impl SharedTree {
         }
     }
 
-    /// Returns whether a chroot has `/zookeeper`. Exports leave that out, as they do for an ensemble.
+    /// Returns whether a chroot has `/zookeeper`. Exports leave that out, as they do for an
+    /// ensemble.
     pub async fn has_reserved_znodes(&self, chroot: &ZnodePath) -> Result<bool> {
         Ok(self.acl(&chroot.child("zookeeper")).await?.is_some())
     }
@@ -135,23 +179,33 @@ impl SharedTree {
     /// Measures a subtree. Returns `None` if it doesn't exist.
     pub async fn measure(&self, path: &ZnodePath, now: Timestamp) -> Result<Option<TenantQuota>> {
         match self.session.usage(path, now).await {
-            Ok((usage, _)) => Ok(Some(TenantQuota { znodes: usage.total.znodes, bytes: usage.total.bytes })),
+            Ok((usage, _)) => {
+                Ok(Some(TenantQuota { znodes: usage.total.znodes, bytes: usage.total.bytes }))
+            }
             Err(ReadError::NoNode) => Ok(None),
             Err(error) => Err(self.to_error(error, path)),
         }
     }
 
-    /// Returns whether a chroot could get a quota: none is above or below it, and it isn't ephemeral.
+    /// Returns whether a chroot could get a quota: none is above or below it, and it isn't
+    /// ephemeral.
     pub async fn can_have_quota(&self, chroot: &ZnodePath, quota: TenantQuota) -> Result<bool> {
-        let stats = self.session.stats(&chroot.ancestry()).await.map_err(|error| self.to_error(error, chroot))?;
+        let stats = self
+            .session
+            .stats(&chroot.ancestry())
+            .await
+            .map_err(|error| self.to_error(error, chroot))?;
         match quota_writes(&self.session, chroot, &to_limits(quota), None).await {
-            Ok(_) => Ok(!stats.into_iter().filter_map(StatResult::ok).any(|stat| stat.is_ephemeral())),
+            Ok(_) => {
+                Ok(!stats.into_iter().filter_map(StatResult::ok).any(|stat| stat.is_ephemeral()))
+            }
             Err(ZnodeAccessError::Blocked(..)) => Ok(false),
             Err(error) => Err(self.to_error(error, chroot)),
         }
     }
 
-    /// Returns the writes that give a tenant its chroot and its quota. The ACL of a chroot that exists is the tenant's own business.
+    /// Returns the writes that give a tenant its chroot and its quota. The ACL of a chroot that
+    /// exists is the tenant's own business.
     pub async fn missing_writes(&self, tenant: &Tenant) -> Result<Vec<Write>> {
         let chroot = &tenant.chroot;
         let mut writes = Vec::new();
@@ -162,17 +216,35 @@ impl SharedTree {
             }
         }
         // The tenant can read its quota, and nobody can change or list any.
-        let readable = vec![Acl { write: false, create: false, delete: false, admin: false, ..tenant.acl_entry() }];
+        let readable = vec![Acl {
+            write: false,
+            create: false,
+            delete: false,
+            admin: false,
+            ..tenant.acl_entry()
+        }];
         let own_paths = quota_paths(chroot);
         for path in &own_paths {
             if self.acl(path).await?.is_some_and(|acl| acl != readable) {
-                writes.push(Write::Acl { path: path.clone(), acl: readable.clone().into(), version: ANY_VERSION, czxid: None });
+                writes.push(Write::Acl {
+                    path: path.clone(),
+                    acl: readable.clone().into(),
+                    version: ANY_VERSION,
+                    czxid: None,
+                });
             }
         }
         let limits = to_limits(tenant.quota);
-        let current = self.session.quota(std::slice::from_ref(chroot)).await.map_err(|error| self.to_error(error, chroot))?;
+        let current = self
+            .session
+            .quota(std::slice::from_ref(chroot))
+            .await
+            .map_err(|error| self.to_error(error, chroot))?;
         if current.is_none_or(|current| current.limits != limits) {
-            for mut write in quota_writes(&self.session, chroot, &limits, None).await.map_err(|error| self.to_error(error, chroot))? {
+            for mut write in quota_writes(&self.session, chroot, &limits, None)
+                .await
+                .map_err(|error| self.to_error(error, chroot))?
+            {
                 if let Write::Create { path, acl, .. } = &mut write {
                     *acl = if own_paths.contains(path) { readable.clone() } else { closed_acl() };
                 }
@@ -183,21 +255,34 @@ impl SharedTree {
     }
 
     pub async fn write(&self, writes: &[Write]) -> Result<()> {
-        self.session.write(writes, &mut Vec::new()).await.map_err(|error| self.to_write_error(error))
+        self.session
+            .write(writes, &mut Vec::new())
+            .await
+            .map_err(|error| self.to_write_error(error))
     }
 
-    /// Adds the tenant to the ACL of its chroot, and of each persistent znode below that would refuse it something. Others keep their access.
+    /// Adds the tenant to the ACL of its chroot, and of each persistent znode below that would
+    /// refuse it something. Others keep their access.
     pub async fn grant_existing_znodes(&self, tenant: &Tenant) -> Result<()> {
         let entry = tenant.acl_entry();
         let everyone = Acl { scheme: "world".into(), id: "anyone".into(), ..entry.clone() };
         let mut walk = Walk::new(&tenant.chroot);
-        while let Some(znodes) = read_acls(&self.session, &mut walk).await.map_err(|error| self.to_error(error, &tenant.chroot))? {
+        while let Some(znodes) = read_acls(&self.session, &mut walk)
+            .await
+            .map_err(|error| self.to_error(error, &tenant.chroot))?
+        {
             let mut writes = Vec::new();
             for ZnodeAcl { path, mut acl, stat } in znodes {
-                let is_granted = acl.contains(&entry) || (acl.contains(&everyone) && path != tenant.chroot);
+                let is_granted =
+                    acl.contains(&entry) || (acl.contains(&everyone) && path != tenant.chroot);
                 if !is_granted && !stat.is_ephemeral() {
                     acl.push(entry.clone());
-                    writes.push(Write::Acl { path, acl: acl.into(), version: stat.aversion, czxid: None });
+                    writes.push(Write::Acl {
+                        path,
+                        acl: acl.into(),
+                        version: stat.aversion,
+                        czxid: None,
+                    });
                 }
             }
             self.write(&writes).await?;
@@ -207,20 +292,31 @@ impl SharedTree {
 
     /// Starts an export of all that is in a tenant's chroot, whatever its ACLs.
     pub fn export(&self, tenant: &Tenant) -> Result<Export> {
-        let session = self.session.confined_to(&tenant.chroot).ok_or_else(|| Error::internal("could not use a tenant's chroot"))?;
+        let session = self
+            .session
+            .confined_to(&tenant.chroot)
+            .ok_or_else(|| Error::internal("could not use a tenant's chroot"))?;
         Ok(Export::of_member(tenant.name.clone(), session))
     }
 
-    /// Deletes a chroot with its znodes and its quota. It is closed first, so that clients can't bring a deleted branch back.
+    /// Deletes a chroot with its znodes and its quota. It is closed first, so that clients can't
+    /// bring a deleted branch back.
     pub async fn delete(&self, chroot: &ZnodePath) -> Result<()> {
         if self.acl(chroot).await?.is_some() {
-            self.write(&[Write::Acl { path: chroot.clone(), acl: closed_acl().into(), version: ANY_VERSION, czxid: None }]).await?;
+            self.write(&[Write::Acl {
+                path: chroot.clone(),
+                acl: closed_acl().into(),
+                version: ANY_VERSION,
+                czxid: None,
+            }])
+            .await?;
         }
         self.delete_subtree(chroot, &[]).await?;
         self.delete_subtree(&quota::storage_path(chroot), &[]).await
     }
 
-    /// Deletes what earlier quotas have left below a chroot's. A client could put a larger quota there, which would take precedence.
+    /// Deletes what earlier quotas have left below a chroot's. A client could put a larger quota
+    /// there, which would take precedence.
     pub async fn clear_below_quota(&self, chroot: &ZnodePath) -> Result<()> {
         self.delete_subtree(&quota::storage_path(chroot), &quota_paths(chroot)).await
     }
@@ -230,8 +326,11 @@ impl SharedTree {
         let mut ancestors: Vec<ZnodePath> = Vec::new();
         let mut deletes = Vec::new();
         loop {
-            let next = walk.next(&self.session).await.map_err(|error| self.to_error(error, root))?;
-            while let Some(path) = ancestors.pop_if(|ancestor| next.as_ref().is_none_or(|next| !ancestor.contains(next.path()))) {
+            let next =
+                walk.next(&self.session).await.map_err(|error| self.to_error(error, root))?;
+            while let Some(path) = ancestors
+                .pop_if(|ancestor| next.as_ref().is_none_or(|next| !ancestor.contains(next.path())))
+            {
                 if !kept.contains(&path) {
                     deletes.push(Write::Delete { path, version: ANY_VERSION, czxid: None });
                 }
@@ -248,7 +347,8 @@ impl SharedTree {
 
     fn to_write_error(&self, error: WriteError) -> Error {
         let kind = AppError::EnsembleUnreachable { name: self.name.clone() };
-        Error::new(kind, format!("could not write the znodes of a tenant to `{}`", self.name)).with_source(error)
+        Error::new(kind, format!("could not write the znodes of a tenant to `{}`", self.name))
+            .with_source(error)
     }
 
     fn to_error(&self, error: impl Into<ZnodeAccessError>, path: &ZnodePath) -> Error {
@@ -262,7 +362,8 @@ struct ZnodeAcl {
     stat: Stat,
 }
 
-/// Reads the ACLs of a walk's next znodes, without those that are hidden or gone. Returns `None` at its end.
+/// Reads the ACLs of a walk's next znodes, without those that are hidden or gone. Returns `None` at
+/// its end.
 async fn read_acls(session: &Session, walk: &mut Walk) -> Result<Option<Vec<ZnodeAcl>>, ReadError> {
     let mut paths = Vec::new();
     while paths.len() < MAX_CONCURRENT_READS
@@ -280,7 +381,9 @@ async fn read_acls(session: &Session, walk: &mut Walk) -> Result<Option<Vec<Znod
             Err(error) => Err(error),
         }
     };
-    Ok(Some(join_limited(paths.into_iter().map(read).collect()).await?.into_iter().flatten().collect()))
+    Ok(Some(
+        join_limited(paths.into_iter().map(read).collect()).await?.into_iter().flatten().collect(),
+    ))
 }
 
 /// Returns the znodes that hold a chroot's quota.
@@ -291,7 +394,15 @@ fn quota_paths(chroot: &ZnodePath) -> [ZnodePath; 3] {
 
 /// Returns an ACL that admits only the super-user. ZooKeeper refuses an empty one.
 fn closed_acl() -> Vec<Acl> {
-    vec![Acl { scheme: "world".into(), id: "anyone".into(), read: false, write: false, create: false, delete: false, admin: false }]
+    vec![Acl {
+        scheme: "world".into(),
+        id: "anyone".into(),
+        read: false,
+        write: false,
+        create: false,
+        delete: false,
+        admin: false,
+    }]
 }
 
 fn to_limits(quota: TenantQuota) -> QuotaLimits {

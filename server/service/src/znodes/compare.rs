@@ -1,4 +1,5 @@
-//! Compares two znode trees. Both are walked in the same order, so each is read once and neither is held in memory.
+//! Compares two znode trees. Both are walked in the same order, so each is read once and neither is
+//! held in memory.
 
 use std::{cmp::Ordering, time::Duration};
 
@@ -23,8 +24,8 @@ use menagerie_zookeeper::{
 use tokio::time::Instant;
 
 use super::{
-    ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes, change::blocked, is_client_znode, is_digest_hidden,
-    mask_digests, parse_cursor, parse_path,
+    ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes,
+    change::blocked, is_client_znode, is_digest_hidden, mask_digests, parse_cursor, parse_path,
 };
 
 /// The limits for one page of a comparison: time spent and differences found.
@@ -45,7 +46,12 @@ struct TreeCursor {
 
 impl ZnodeService {
     /// Returns the next page of a comparison. Ignores ephemeral znodes and ACLs.
-    pub async fn compare_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &CompareQuery) -> Result<ComparePage> {
+    pub async fn compare_znodes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &CompareQuery,
+    ) -> Result<ComparePage> {
         let (path, target_name, target_path) = parse_query(name, query)?;
         for (name, path) in [(name, &path), (&target_name, &target_path)] {
             cx.authorize_at(Verb::ZnodeRead, name, path)?;
@@ -81,12 +87,14 @@ impl ZnodeService {
     fn readable_ensembles(&self, cx: &RequestContext) -> Vec<String> {
         let rights = cx.rights();
         let names = self.state.names().into_iter().filter(|name| rights.may(Verb::ZnodeRead, name));
-        let mut names: Vec<String> = names.map(|name| name.to_string()).take(MAX_ENSEMBLE_CHOICES).collect();
+        let mut names: Vec<String> =
+            names.map(|name| name.to_string()).take(MAX_ENSEMBLE_CHOICES).collect();
         names.sort();
         names
     }
 
-    /// Copies the selected znodes from the source tree to the target tree, overwriting existing data.
+    /// Copies the selected znodes from the source tree to the target tree, overwriting existing
+    /// data.
     pub async fn copy_compared_znodes(
         &self,
         cx: &RequestContext,
@@ -100,7 +108,8 @@ impl ZnodeService {
         selected.sort_by(|a, b| cmp_walk_order(a, b));
         selected.dedup();
         // An export of the target must not reveal a hash that an export of the source hides.
-        let [mut hidden_users, hidden_in_target] = [name, &target_name].map(|name| self.users_of_wider_credentials(&cx.rights(), name));
+        let [mut hidden_users, hidden_in_target] =
+            [name, &target_name].map(|name| self.users_of_wider_credentials(&cx.rights(), name));
         hidden_users.retain(|user| !hidden_in_target.contains(user));
         let mut records = Vec::new();
         let mut bytes = 0;
@@ -110,25 +119,55 @@ impl ZnodeService {
             cx.authorize_at(Verb::ZnodeRead, name, &from)?;
             cx.authorize_at(Verb::ZnodeWrite, &target_name, &to)?;
             let session = self.require_session(cx, name, &from).await?;
-            let read = async { Ok::<_, ZnodeAccessError>((session.data_and_stat(&from).await?, session.acl(&from).await?)) };
+            let read = async {
+                Ok::<_, ZnodeAccessError>((
+                    session.data_and_stat(&from).await?,
+                    session.acl(&from).await?,
+                ))
+            };
             let ((data, stat), acl) = read.await.map_err(|error| error.into_error(name, &from))?;
             let may_write = cx.rights().may_at(Verb::ZnodeWrite, name, &from);
             let acl = mask_digests(acl, |entry| is_digest_hidden(entry, may_write, &hidden_users));
             bytes += to.as_str().len() + data.as_ref().map_or(0, Vec::len) + acl_bytes(&acl);
             if bytes > MAX_COPIED_BYTES {
-                return Err(blocked(&path, ZnodeBlocker::TooManyBytes { max: MAX_COPIED_BYTES as u64 }));
+                return Err(blocked(
+                    &path,
+                    ZnodeBlocker::TooManyBytes { max: MAX_COPIED_BYTES as u64 },
+                ));
             }
             let version = kept_version(&from, data.as_deref(), stat.version);
-            records.push(Record { path: to, data, may_be_null: false, keeps_data: false, acl, sequence: stat.next_sequence(), version });
+            records.push(Record {
+                path: to,
+                data,
+                may_be_null: false,
+                keeps_data: false,
+                acl,
+                sequence: stat.next_sequence(),
+                version,
+            });
         }
-        self.import_znodes(cx, &target_name, records, ImportOptions { replace: true, reason, dry_run: false }).await
+        self.import_znodes(
+            cx,
+            &target_name,
+            records,
+            ImportOptions { replace: true, reason, dry_run: false },
+        )
+        .await
     }
 
-    async fn open_cursor(&self, cx: &RequestContext, name: &EnsembleName, root: &ZnodePath, after: &str) -> Result<TreeCursor> {
-        let last = (!after.is_empty()).then(|| parse_cursor(root.child(after).as_str())).transpose()?;
+    async fn open_cursor(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        root: &ZnodePath,
+        after: &str,
+    ) -> Result<TreeCursor> {
+        let last =
+            (!after.is_empty()).then(|| parse_cursor(root.child(after).as_str())).transpose()?;
         let session = self.require_session(cx, name, root).await?;
-        let walk =
-            Walk::resume(&session, root, last.as_ref()).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, root))?;
+        let walk = Walk::resume(&session, root, last.as_ref())
+            .await
+            .map_err(|error| ZnodeAccessError::from(error).into_error(name, root))?;
         let mut tree = TreeCursor { session, root: root.clone(), walk, next: None };
         tree.advance().await.map_err(|error| error.into_error(name, root))?;
         Ok(tree)
@@ -137,7 +176,11 @@ impl ZnodeService {
 
 impl TreeCursor {
     fn relative_to_root(&self, path: &ZnodePath) -> String {
-        path.as_str().strip_prefix(self.root.as_str()).unwrap_or_default().trim_start_matches('/').to_owned()
+        path.as_str()
+            .strip_prefix(self.root.as_str())
+            .unwrap_or_default()
+            .trim_start_matches('/')
+            .to_owned()
     }
 
     /// Returns the pending znode and reads ahead to the next one.
@@ -154,7 +197,8 @@ impl TreeCursor {
 
     /// Skips the descendants of the znode that `advance` just returned.
     async fn skip_descendants(&mut self, relative_path: &str) -> Result<(), ZnodeAccessError> {
-        let prefix = if relative_path.is_empty() { String::new() } else { format!("{relative_path}/") };
+        let prefix =
+            if relative_path.is_empty() { String::new() } else { format!("{relative_path}/") };
         while self.next.as_ref().is_some_and(|(next, _)| next.starts_with(&prefix)) {
             self.advance().await?;
         }
@@ -162,20 +206,30 @@ impl TreeCursor {
     }
 }
 
-/// Returns whether a znode takes part in a comparison. Ephemeral znodes always differ, so they don't.
+/// Returns whether a znode takes part in a comparison. Ephemeral znodes always differ, so they
+/// don't.
 pub(super) fn is_compared(root: &ZnodePath, step: &Step) -> bool {
-    !matches!(step, Step::Found(znode) if znode.stat.is_ephemeral()) && is_selected(root, step.path())
+    !matches!(step, Step::Found(znode) if znode.stat.is_ephemeral())
+        && is_selected(root, step.path())
 }
 
-/// The internal znodes of ZooKeeper and its operator always differ, so they are compared only if `root` selects them explicitly.
+/// The internal znodes of ZooKeeper and its operator always differ, so they are compared only if
+/// `root` selects them explicitly.
 pub(crate) fn is_selected(root: &ZnodePath, path: &ZnodePath) -> bool {
     root.depth() > 0 || is_client_znode(path)
 }
 
-async fn compare_page(mut source: TreeCursor, mut target: TreeCursor, mut page: ComparePage) -> Result<ComparePage, ZnodeAccessError> {
+async fn compare_page(
+    mut source: TreeCursor,
+    mut target: TreeCursor,
+    mut page: ComparePage,
+) -> Result<ComparePage, ZnodeAccessError> {
     let deadline = Instant::now() + PAGE_TIME_LIMIT;
-    // If an ACL has closed a branch since the previous page, the rest of that branch would look missing on that side.
-    let denied = [&source, &target].into_iter().filter_map(|tree| Some(tree.relative_to_root(tree.walk.denied_ancestor.as_ref()?)));
+    // If an ACL has closed a branch since the previous page, the rest of that branch would look
+    // missing on that side.
+    let denied = [&source, &target]
+        .into_iter()
+        .filter_map(|tree| Some(tree.relative_to_root(tree.walk.denied_ancestor.as_ref()?)));
     if let Some(highest) = denied.min_by_key(String::len) {
         page.denied += 1;
         tokio::try_join!(source.skip_descendants(&highest), target.skip_descendants(&highest))?;
@@ -189,26 +243,45 @@ async fn compare_page(mut source: TreeCursor, mut target: TreeCursor, mut page: 
         };
         let left = if order.is_le() { source.advance().await? } else { None };
         let right = if order.is_ge() { target.advance().await? } else { None };
-        let Some(relative_path) = left.as_ref().or(right.as_ref()).map(|(relative_path, _)| relative_path.clone()) else { continue };
+        let Some(relative_path) =
+            left.as_ref().or(right.as_ref()).map(|(relative_path, _)| relative_path.clone())
+        else {
+            continue;
+        };
         if left.iter().chain(&right).any(|(_, step)| matches!(step, Step::Denied(_))) {
             page.denied += 1;
-            tokio::try_join!(source.skip_descendants(&relative_path), target.skip_descendants(&relative_path))?;
+            tokio::try_join!(
+                source.skip_descendants(&relative_path),
+                target.skip_descendants(&relative_path)
+            )?;
             continue;
         }
         page.read += 1;
-        let [left, right] = [left, right].map(|entry| if let Some((_, Step::Found(znode))) = entry { Some(znode.data) } else { None });
+        let [left, right] = [left, right].map(|entry| {
+            if let Some((_, Step::Found(znode))) = entry { Some(znode.data) } else { None }
+        });
         if left != right {
-            let bytes = |side: Option<Option<Vec<u8>>>| side.map(|data| data.map_or(0, |bytes| bytes.len() as u64));
-            page.rows.push(Difference { relative_path: relative_path.clone(), bytes: bytes(left), other_bytes: bytes(right) });
+            let bytes = |side: Option<Option<Vec<u8>>>| {
+                side.map(|data| data.map_or(0, |bytes| bytes.len() as u64))
+            };
+            page.rows.push(Difference {
+                relative_path: relative_path.clone(),
+                bytes: bytes(left),
+                other_bytes: bytes(right),
+            });
         }
         // The root's relative path is empty, so it can't be the cursor for the next page.
-        if !relative_path.is_empty() && (page.rows.len() >= MAX_ROWS || Instant::now() >= deadline) {
+        if !relative_path.is_empty() && (page.rows.len() >= MAX_ROWS || Instant::now() >= deadline)
+        {
             return Ok(ComparePage { next: Some(relative_path), ..page });
         }
     }
 }
 
-fn parse_query(name: &EnsembleName, query: &CompareQuery) -> Result<(ZnodePath, EnsembleName, ZnodePath)> {
+fn parse_query(
+    name: &EnsembleName,
+    query: &CompareQuery,
+) -> Result<(ZnodePath, EnsembleName, ZnodePath)> {
     let path = parse_path(&query.path)?;
     let target_name = match query.with.trim() {
         "" => name.clone(),
@@ -228,5 +301,9 @@ fn parse_query(name: &EnsembleName, query: &CompareQuery) -> Result<(ZnodePath, 
 }
 
 fn join(root: &ZnodePath, relative_path: &str) -> Result<ZnodePath> {
-    if relative_path.is_empty() { Ok(root.clone()) } else { parse_path(root.child(relative_path).as_str()) }
+    if relative_path.is_empty() {
+        Ok(root.clone())
+    } else {
+        parse_path(root.child(relative_path).as_str())
+    }
 }

@@ -20,24 +20,41 @@ use super::{
 };
 
 impl ZnodeService {
-    /// Returns the first differences between a file and the ensemble, and whether that list is complete.
+    /// Returns the first differences between a file and the ensemble, and whether that list is
+    /// complete.
     ///
-    /// Paths are absolute, and the file is the source side. The compared tree is rooted at the file's first znode.
-    pub async fn compare_file(&self, cx: &RequestContext, name: &EnsembleName, records: &[Record]) -> Result<(Vec<Difference>, bool)> {
-        records.iter().try_for_each(|record| cx.authorize_at(Verb::ZnodeRead, name, &record.path))?;
-        let Some(Record { path: root, .. }) = records.first() else { return Ok((Vec::new(), true)) };
+    /// Paths are absolute, and the file is the source side. The compared tree is rooted at the
+    /// file's first znode.
+    pub async fn compare_file(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        records: &[Record],
+    ) -> Result<(Vec<Difference>, bool)> {
+        records
+            .iter()
+            .try_for_each(|record| cx.authorize_at(Verb::ZnodeRead, name, &record.path))?;
+        let Some(Record { path: root, .. }) = records.first() else {
+            return Ok((Vec::new(), true));
+        };
         // Credentials for one part of the file must not give access to the other parts.
-        let common = root.ancestry().into_iter().rfind(|ancestor| records.iter().all(|record| ancestor.contains(&record.path)));
-        let session = self.require_session(cx, name, &common.unwrap_or_else(ZnodePath::root)).await?;
-        let (mut rows, is_complete) =
-            find_differences(&session, root, records).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, root))?;
+        let common = root
+            .ancestry()
+            .into_iter()
+            .rfind(|ancestor| records.iter().all(|record| ancestor.contains(&record.path)));
+        let session =
+            self.require_session(cx, name, &common.unwrap_or_else(ZnodePath::root)).await?;
+        let (mut rows, is_complete) = find_differences(&session, root, records)
+            .await
+            .map_err(|error| ZnodeAccessError::from(error).into_error(name, root))?;
         let is_complete = is_complete && rows.len() <= MAX_ROWS;
         rows.truncate(MAX_ROWS);
         rows.sort_by(|a, b| cmp_walk_order(&a.relative_path, &b.relative_path));
         Ok((rows, is_complete))
     }
 
-    /// Writes the file's data to the selected znodes. Creates missing parents and leaves existing ones unchanged.
+    /// Writes the file's data to the selected znodes. Creates missing parents and leaves existing
+    /// ones unchanged.
     pub async fn import_selected(
         &self,
         cx: &RequestContext,
@@ -51,11 +68,21 @@ impl ZnodeService {
         for record in &mut records {
             record.keeps_data |= !selected.contains(&record.path);
         }
-        self.import_znodes(cx, name, records, ImportOptions { replace: true, reason, dry_run: false }).await
+        self.import_znodes(
+            cx,
+            name,
+            records,
+            ImportOptions { replace: true, reason, dry_run: false },
+        )
+        .await
     }
 }
 
-async fn find_differences(session: &Session, root: &ZnodePath, records: &[Record]) -> Result<(Vec<Difference>, bool), ReadError> {
+async fn find_differences(
+    session: &Session,
+    root: &ZnodePath,
+    records: &[Record],
+) -> Result<(Vec<Difference>, bool), ReadError> {
     let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
     let file_rows = session.read_each(&paths, |index, response| {
         let record = &records[index];
@@ -81,7 +108,11 @@ async fn find_differences(session: &Session, root: &ZnodePath, records: &[Record
             && !in_file.contains(step.path())
             && let Step::Found(znode) = step
         {
-            rows.push(Difference { relative_path: znode.path.to_string(), bytes: None, other_bytes: Some(znode.bytes().len() as u64) });
+            rows.push(Difference {
+                relative_path: znode.path.to_string(),
+                bytes: None,
+                other_bytes: Some(znode.bytes().len() as u64),
+            });
         }
     }
     Ok((rows, false))

@@ -1,4 +1,5 @@
-//! Decompresses znode data that a client compressed. Data that would exceed a limit stays compressed, which stops decompression bombs.
+//! Decompresses znode data that a client compressed. Data that would exceed a limit stays
+//! compressed, which stops decompression bombs.
 
 use std::io::Read;
 
@@ -77,13 +78,25 @@ mod tests {
     #[test]
     fn rejects_decompression_bomb() {
         for (compression, bytes) in compress_all(&vec![0; 30_000_000]) {
-            assert_eq!(decompress(&bytes).map(|(_, data)| data.len() as u64), None, "{compression:?}");
+            assert_eq!(
+                decompress(&bytes).map(|(_, data)| data.len() as u64),
+                None,
+                "{compression:?}"
+            );
         }
     }
 
     #[test]
     fn rejects_invalid_data_after_magic_bytes() {
-        for bytes in [&b""[..], b"x\x9cno zlib", b"\x1f\x8bno gzip", b"\x28\xb5\x2f\xfdno", b"\x04\x22\x4d\x18no", b"xylophone", b"{}"] {
+        for bytes in [
+            &b""[..],
+            b"x\x9cno zlib",
+            b"\x1f\x8bno gzip",
+            b"\x28\xb5\x2f\xfdno",
+            b"\x04\x22\x4d\x18no",
+            b"xylophone",
+            b"{}",
+        ] {
             assert_eq!(decompress(bytes), None, "{bytes:?}");
         }
     }

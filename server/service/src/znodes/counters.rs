@@ -1,4 +1,5 @@
-//! Carries sequence counters over to new znodes. Clients such as ClickHouse, Kafka and BookKeeper break if a number is used twice.
+//! Carries sequence counters over to new znodes. Clients such as ClickHouse, Kafka and BookKeeper
+//! break if a number is used twice.
 
 use std::collections::HashMap;
 
@@ -29,34 +30,60 @@ fn spend(budget: &mut u32, steps: u32) -> bool {
 /// Returns the parents whose steps don't fit in the budget of one request.
 pub fn over_budget<'a>(steps: impl IntoIterator<Item = (&'a ZnodePath, u32)>) -> Vec<ZnodePath> {
     let mut budget = MAX_COUNTER_STEPS;
-    steps.into_iter().filter(|(_, steps)| !spend(&mut budget, *steps)).map(|(parent, _)| parent.clone()).collect()
+    steps
+        .into_iter()
+        .filter(|(_, steps)| !spend(&mut budget, *steps))
+        .map(|(parent, _)| parent.clone())
+        .collect()
 }
 
 /// Returns the parents whose counters a copy of this tree would lose.
 pub fn lost_by_copy(tree: &[WalkEntry]) -> Vec<ZnodePath> {
-    over_budget(tree.iter().map(|znode| (&znode.path, znode.stat.next_sequence().saturating_sub(znode.stat.num_children.unsigned_abs()))))
+    over_budget(tree.iter().map(|znode| {
+        (
+            &znode.path,
+            znode.stat.next_sequence().saturating_sub(znode.stat.num_children.unsigned_abs()),
+        )
+    }))
 }
 
 /// Returns the counters of the znodes that these writes create.
 pub fn from_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
     writes.iter().filter_map(|write| match write {
-        Write::Create { path, sequence: Some(next @ 1..), .. } => Some(Counter { parent: path.clone(), next: *next }),
+        Write::Create { path, sequence: Some(next @ 1..), .. } => {
+            Some(Counter { parent: path.clone(), next: *next })
+        }
         _ => None,
     })
 }
 
 /// Returns how many steps each counter will still be behind after the writes.
-pub(crate) async fn missing_after(session: &Session, counters: &[Counter], writes: &[Write]) -> Result<Vec<u32>, ZnodeAccessError> {
+pub(crate) async fn missing_after(
+    session: &Session,
+    counters: &[Counter],
+    writes: &[Write],
+) -> Result<Vec<u32>, ZnodeAccessError> {
     let mut children: HashMap<ZnodePath, u32> = HashMap::new();
-    for parent in writes.iter().filter(|write| matches!(write, Write::Create { .. })).filter_map(|write| write.path().parent()) {
+    for parent in writes
+        .iter()
+        .filter(|write| matches!(write, Write::Create { .. }))
+        .filter_map(|write| write.path().parent())
+    {
         *children.entry(parent).or_default() += 1;
     }
     let missing = counters.iter().zip(session.missing_steps(counters).await?);
-    Ok(missing.map(|(counter, steps)| steps.saturating_sub(children.get(&counter.parent).copied().unwrap_or(0))).collect())
+    Ok(missing
+        .map(|(counter, steps)| {
+            steps.saturating_sub(children.get(&counter.parent).copied().unwrap_or(0))
+        })
+        .collect())
 }
 
 /// Returns the parents among these writes whose counters won't be carried over.
-pub(crate) async fn lost_by_writes(session: &Session, writes: &[Write]) -> Result<Vec<ZnodePath>, ZnodeAccessError> {
+pub(crate) async fn lost_by_writes(
+    session: &Session,
+    writes: &[Write],
+) -> Result<Vec<ZnodePath>, ZnodeAccessError> {
     let counters: Vec<Counter> = from_writes(writes).collect();
     let missing = missing_after(session, &counters, writes).await?;
     Ok(over_budget(counters.iter().map(|counter| &counter.parent).zip(missing)))
@@ -65,7 +92,8 @@ pub(crate) async fn lost_by_writes(session: &Session, writes: &[Write]) -> Resul
 impl ZnodeService {
     /// Advances counters within the step budget, and returns the parents that are still behind.
     ///
-    /// A lost connection is not an error, because the znodes are already written. All unverified counters are then reported as behind.
+    /// A lost connection is not an error, because the znodes are already written. All unverified
+    /// counters are then reported as behind.
     pub(super) async fn advance_counters(
         &self,
         name: &EnsembleName,
@@ -73,13 +101,20 @@ impl ZnodeService {
         counters: &[Counter],
         budget: &mut u32,
     ) -> Vec<ZnodePath> {
-        let missing = session.missing_steps(counters).await.ok_or_warn("could not read the sequence counters");
+        let missing = session
+            .missing_steps(counters)
+            .await
+            .ok_or_warn("could not read the sequence counters");
         let missing = missing.unwrap_or_else(|| vec![u32::MAX; counters.len()]);
         let mut is_connected = true;
         let mut behind = Vec::new();
         for (counter, steps) in counters.iter().zip(missing).filter(|(_, steps)| *steps > 0) {
             if is_connected && spend(budget, steps) {
-                match self.advance(name, session, counter, steps).await.ok_or_warn("could not advance a sequence counter") {
+                match self
+                    .advance(name, session, counter, steps)
+                    .await
+                    .ok_or_warn("could not advance a sequence counter")
+                {
                     Some(true) => continue,
                     Some(false) => {}
                     None => is_connected = false,

@@ -32,21 +32,40 @@ impl ZnodeAccessError {
 
     pub fn into_error(self, name: &EnsembleName, path: &ZnodePath) -> Error {
         let kind = match &self {
-            ZnodeAccessError::Session(cause) if let Some(error) = cause.tls_error() => AppError::EnsembleTls { name: name.clone(), error },
-            ZnodeAccessError::Blocked(path, blocker) => AppError::ZnodeBlocked { path: path.clone(), blocker: *blocker },
-            ZnodeAccessError::TooLarge { path, bytes } => {
-                let error = FieldError::Znode(ZnodeInputError::AboveMaxBuffer { path: path.clone(), bytes: *bytes });
-                return Error::new(AppError::Invalid { field: Field::Data, error }, self.to_string());
+            ZnodeAccessError::Session(cause) if let Some(error) = cause.tls_error() => {
+                AppError::EnsembleTls { name: name.clone(), error }
             }
-            ZnodeAccessError::Denied(path) => AppError::ZnodeDenied { path: path.clone(), permission: AclPermission::Read },
-            ZnodeAccessError::Session(cause) if cause.is_auth_failure() => AppError::EnsembleRefuses { name: name.clone() },
+            ZnodeAccessError::Blocked(path, blocker) => {
+                AppError::ZnodeBlocked { path: path.clone(), blocker: *blocker }
+            }
+            ZnodeAccessError::TooLarge { path, bytes } => {
+                let error = FieldError::Znode(ZnodeInputError::AboveMaxBuffer {
+                    path: path.clone(),
+                    bytes: *bytes,
+                });
+                return Error::new(
+                    AppError::Invalid { field: Field::Data, error },
+                    self.to_string(),
+                );
+            }
+            ZnodeAccessError::Denied(path) => {
+                AppError::ZnodeDenied { path: path.clone(), permission: AclPermission::Read }
+            }
+            ZnodeAccessError::Session(cause) if cause.is_auth_failure() => {
+                AppError::EnsembleRefuses { name: name.clone() }
+            }
             ZnodeAccessError::Session(_) | ZnodeAccessError::Read(ReadError::NoResponse(_)) => {
                 AppError::EnsembleUnreachable { name: name.clone() }
             }
             ZnodeAccessError::Read(ReadError::NoNode) => AppError::NoZnode { path: path.clone() },
-            ZnodeAccessError::Read(ReadError::NoAuth) => AppError::ZnodeDenied { path: path.clone(), permission: AclPermission::Read },
-            ZnodeAccessError::Read(ReadError::Other(_)) => AppError::Internal { request_id: String::new() },
+            ZnodeAccessError::Read(ReadError::NoAuth) => {
+                AppError::ZnodeDenied { path: path.clone(), permission: AclPermission::Read }
+            }
+            ZnodeAccessError::Read(ReadError::Other(_)) => {
+                AppError::Internal { request_id: String::new() }
+            }
         };
-        Error::new(kind, format!("could not read znode {path} of ensemble `{name}`")).with_source(self)
+        Error::new(kind, format!("could not read znode {path} of ensemble `{name}`"))
+            .with_source(self)
     }
 }

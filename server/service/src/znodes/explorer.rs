@@ -1,4 +1,5 @@
-//! The reads of the znode explorer. An open page repeats them every few seconds, so each reads only what the page lacks.
+//! The reads of the znode explorer. An open page repeats them every few seconds, so each reads only
+//! what the page lacks.
 
 use std::{ops::Range, sync::Arc};
 
@@ -10,7 +11,10 @@ use menagerie_model::{
 use menagerie_view::znodes::{
     CHILDREN_PAGE_SIZE, ChildrenPage, ZnodeQuery,
     change::action::ZnodeAction,
-    explorer::{ChildRow, ExplorerOptions, ExplorerPage, FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery, ZnodeDetail, revision},
+    explorer::{
+        ChildRow, ExplorerOptions, ExplorerPage, FIRST_WINDOW_ROWS, MAX_WINDOWS, WindowQuery,
+        ZnodeDetail, revision,
+    },
     page::ZnodePage,
 };
 use menagerie_zookeeper::{
@@ -19,18 +23,24 @@ use menagerie_zookeeper::{
     znodes::{MAX_CHILD_LIST_BYTES, ReadError, StatResult},
 };
 
-use super::{DEEP_PATH_LEVELS, ZnodeAccessError, ZnodeService, child_table, first_readable, levels, parse_path};
+use super::{
+    DEEP_PATH_LEVELS, ZnodeAccessError, ZnodeService, child_table, first_readable, levels,
+    parse_path,
+};
 
 const WINDOW_ROWS: usize = CHILDREN_PAGE_SIZE as usize;
-/// The rows of a window that precede the requested one. Most follow it, because a page asks for the first that it shows.
+/// The rows of a window that precede the requested one. Most follow it, because a page asks for the
+/// first that it shows.
 const ROWS_BEFORE: usize = 60;
 /// The limit for the names in one window. Only names of more than 5 kB reach it.
 const MAX_WINDOW_BYTES: usize = 1 << 20;
 
 impl ZnodeService {
-    /// Reads the selected znode. One that is missing or hidden by its ACL is no error, so that the page keeps its tree.
+    /// Reads the selected znode. One that is missing or hidden by its ACL is no error, so that the
+    /// page keeps its tree.
     ///
-    /// Browsing starts at the root, so a user who may read only some subtrees is taken to the first of them.
+    /// Browsing starts at the root, so a user who may read only some subtrees is taken to the first
+    /// of them.
     pub async fn explore_znode(
         &self,
         cx: &RequestContext,
@@ -45,7 +55,9 @@ impl ZnodeService {
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         let read = || async {
             match self.read_selected(cx, name, &path, query, options).await {
-                Err(ZnodeAccessError::Read(ReadError::NoNode)) => self.read_ancestors(cx, name, &path, query, options).await,
+                Err(ZnodeAccessError::Read(ReadError::NoNode)) => {
+                    self.read_ancestors(cx, name, &path, query, options).await
+                }
                 Err(ZnodeAccessError::Read(ReadError::NoAuth)) => {
                     let page = self.read_ancestors(cx, name, &path, query, options).await;
                     page.map(|page| ExplorerPage { detail: ZnodeDetail::Denied, ..page })
@@ -53,10 +65,13 @@ impl ZnodeService {
                 result => result,
             }
         };
-        Box::pin(self.retry_if_lost(name, read)).await.map_err(|error| error.into_error(name, &path))
+        Box::pin(self.retry_if_lost(name, read))
+            .await
+            .map_err(|error| error.into_error(name, &path))
     }
 
-    /// Reads a window of each branch. A branch that is missing or outside the user's paths is empty.
+    /// Reads a window of each branch. A branch that is missing or outside the user's paths is
+    /// empty.
     ///
     /// Unless `is_exact`, the names of a very large parent may be some seconds old.
     pub async fn list_znode_branches(
@@ -74,7 +89,9 @@ impl ZnodeService {
         for window in windows.iter().take(MAX_WINDOWS) {
             let path = parse_path(&window.path)?;
             if readable.iter().any(|root| root.contains(&path)) {
-                let page = self.retry_if_lost(name, || self.read_branch(cx, name, &path, window, is_exact)).await;
+                let page = self
+                    .retry_if_lost(name, || self.read_branch(cx, name, &path, window, is_exact))
+                    .await;
                 pages.push(page.map_err(|error| error.into_error(name, &path))?);
             } else {
                 pages.push(levels::traversal_level(&path, &readable));
@@ -84,7 +101,12 @@ impl ZnodeService {
     }
 
     /// Lists the actions that the user's roles allow at a path.
-    pub fn list_znode_actions(&self, cx: &RequestContext, name: &EnsembleName, path: &str) -> Result<Vec<ZnodeAction>> {
+    pub fn list_znode_actions(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        path: &str,
+    ) -> Result<Vec<ZnodeAction>> {
         cx.authorize(Verb::ZnodeRead, name)?;
         self.status_of(name)?;
         Ok(self.allowed_znode_actions(cx, name, &parse_path(path)?))
@@ -112,27 +134,50 @@ impl ZnodeService {
         let names = self.child_names(name, &session, path, &stat, false).await?;
         let children = async {
             let Some(names) = &names else {
-                let branch = needs_branch.then(|| levels::unlisted_level(path, stat.num_children.unsigned_abs()));
+                let branch = needs_branch
+                    .then(|| levels::unlisted_level(path, stat.num_children.unsigned_abs()));
                 return Ok((branch, Some(child_table::unlisted(&stat))));
             };
-            let window = if needs_branch { Some(read_window(&session, path, names, &WindowQuery::default()).await?) } else { None };
+            let window = if needs_branch {
+                Some(read_window(&session, path, names, &WindowQuery::default()).await?)
+            } else {
+                None
+            };
             let (branch, rows) = window.unzip();
-            let table = child_table::read(&session, path, names, &rows.unwrap_or_default(), query, options.is_refresh, read_at).await?;
+            let table = child_table::read(
+                &session,
+                path,
+                names,
+                &rows.unwrap_or_default(),
+                query,
+                options.is_refresh,
+                read_at,
+            )
+            .await?;
             Ok::<_, ReadError>((branch, table))
         };
         let detail = async {
             let Some(page) = page else { return (Vec::new(), ZnodeDetail::Unchanged) };
-            let mut page = self.add_context(cx, name, page, names.as_deref(), options.is_refresh).await;
+            let mut page =
+                self.add_context(cx, name, page, names.as_deref(), options.is_refresh).await;
             (std::mem::take(&mut page.levels), ZnodeDetail::Found(Box::new(page)))
         };
         // One waits for ZooKeeper, the other mostly for Postgres.
         let (children, (mut levels, detail)) = tokio::join!(children, detail);
         let (branch, table) = children?;
         levels.extend(branch);
-        Ok(ExplorerPage { query: query.clone(), path: path.clone(), levels, detail, table, read_at })
+        Ok(ExplorerPage {
+            query: query.clone(),
+            path: path.clone(),
+            levels,
+            detail,
+            table,
+            read_at,
+        })
     }
 
-    /// Adds the available actions, past changes, bookmarks, and the clients that hold or wait for the znode.
+    /// Adds the available actions, past changes, bookmarks, and the clients that hold or wait for
+    /// the znode.
     async fn add_context(
         &self,
         cx: &RequestContext,
@@ -166,15 +211,37 @@ impl ZnodeService {
         let mut ancestry = path.ancestry();
         ancestry.truncate(DEEP_PATH_LEVELS);
         let stats = session.stats(&ancestry).await?;
-        let existing = stats.iter().position(|stat| *stat == StatResult::NotFound).unwrap_or(stats.len()).min(path.depth());
+        let existing = stats
+            .iter()
+            .position(|stat| *stat == StatResult::NotFound)
+            .unwrap_or(stats.len())
+            .min(path.depth());
         let mut levels = Vec::new();
         if !options.has_tree {
-            levels = levels::read(self, name, &session, &ancestry, &stats, &readable, &ZnodeQuery::default()).await?;
+            levels = levels::read(
+                self,
+                name,
+                &session,
+                &ancestry,
+                &stats,
+                &readable,
+                &ZnodeQuery::default(),
+            )
+            .await?;
             levels.truncate(existing);
         }
-        let nearest = ancestry[..existing].last().filter(|ancestor| readable.iter().any(|root| root.contains(ancestor)));
+        let nearest = ancestry[..existing]
+            .last()
+            .filter(|ancestor| readable.iter().any(|root| root.contains(ancestor)));
         let detail = ZnodeDetail::Missing(nearest.cloned());
-        Ok(ExplorerPage { query: query.clone(), path: path.clone(), levels, detail, table: None, read_at: self.clock.now() })
+        Ok(ExplorerPage {
+            query: query.clone(),
+            path: path.clone(),
+            levels,
+            detail,
+            table: None,
+            read_at: self.clock.now(),
+        })
     }
 
     async fn read_branch(
@@ -187,7 +254,9 @@ impl ZnodeService {
     ) -> Result<ChildrenPage, ZnodeAccessError> {
         let session = self.session(cx, name, path).await?;
         let stat = match session.stat(path).await {
-            Err(ReadError::NoNode) => return Ok(ChildrenPage { is_listed: true, ..levels::unlisted_level(path, 0) }),
+            Err(ReadError::NoNode) => {
+                return Ok(ChildrenPage { is_listed: true, ..levels::unlisted_level(path, 0) });
+            }
             Err(ReadError::NoAuth) => return Ok(levels::unlisted_level(path, 0)),
             stat => stat?,
         };
@@ -209,8 +278,21 @@ impl ZnodeService {
         if stat.num_children == 0 {
             return Ok(Some(Arc::default()));
         }
-        let recent = if is_exact { None } else { self.znodes.caches.names.recent_stat(name, session, path, stat).await };
-        match levels::list(self, name, session, path, recent.as_ref().unwrap_or(stat), MAX_CHILD_LIST_BYTES).await {
+        let recent = if is_exact {
+            None
+        } else {
+            self.znodes.caches.names.recent_stat(name, session, path, stat).await
+        };
+        match levels::list(
+            self,
+            name,
+            session,
+            path,
+            recent.as_ref().unwrap_or(stat),
+            MAX_CHILD_LIST_BYTES,
+        )
+        .await
+        {
             Err(ReadError::NoNode) => Ok(Some(Arc::default())),
             names => names,
         }
@@ -240,7 +322,11 @@ fn window_rows(names: &NameList, window: &WindowQuery) -> Range<usize> {
     if window.name.is_empty() && window.index == 0 && names.len() > WINDOW_ROWS {
         return 0..FIRST_WINDOW_ROWS as usize;
     }
-    let index = if window.name.is_empty() { window.index as usize } else { names.partition_point(|name| name < window.name.as_str()) };
+    let index = if window.name.is_empty() {
+        window.index as usize
+    } else {
+        names.partition_point(|name| name < window.name.as_str())
+    };
     let start = index.saturating_sub(ROWS_BEFORE).min(names.len().saturating_sub(WINDOW_ROWS));
     start..start + WINDOW_ROWS
 }
@@ -256,7 +342,14 @@ mod tests {
 
     #[test]
     fn window_surrounds_name_or_index_and_stays_full() {
-        for (name, index, start) in [("", 1, 0), ("", 500, 440), ("", u32::MAX, 800), ("n-300", 7, 240), ("n-3", 7, 240), ("z", 0, 800)] {
+        for (name, index, start) in [
+            ("", 1, 0),
+            ("", 500, 440),
+            ("", u32::MAX, 800),
+            ("n-300", 7, 240),
+            ("n-3", 7, 240),
+            ("z", 0, 800),
+        ] {
             assert_eq!(rows(1_000, name, index), start..start + 200, "{name} {index}");
         }
     }

@@ -52,7 +52,13 @@ pub struct Export {
 
 impl ZnodeService {
     /// Starts an export at `from`, or resumes one after the path `after`.
-    pub async fn export_znodes(&self, cx: &RequestContext, name: &EnsembleName, from: &str, after: &str) -> Result<Export> {
+    pub async fn export_znodes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        from: &str,
+        after: &str,
+    ) -> Result<Export> {
         let root = parse_path(from)?;
         cx.authorize_at(Verb::ZnodeRead, name, &root)?;
         self.status_of(name)?;
@@ -63,11 +69,22 @@ impl ZnodeService {
             .stat(&root)
             .await
             .map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))?;
-        Ok(Export { root, lines: ExportLines::new(last.is_some()), last, ..Export::new(name.clone()) })
+        Ok(Export {
+            root,
+            lines: ExportLines::new(last.is_some()),
+            last,
+            ..Export::new(name.clone())
+        })
     }
 
-    /// Reads an export for a limited time, and returns what stops it. A browser shows no reason for a download that breaks off.
-    pub async fn check_export(&self, cx: &RequestContext, name: &EnsembleName, from: &str) -> Result<()> {
+    /// Reads an export for a limited time, and returns what stops it. A browser shows no reason for
+    /// a download that breaks off.
+    pub async fn check_export(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        from: &str,
+    ) -> Result<()> {
         let mut export = self.export_znodes(cx, name, from, "").await?;
         let read_all = async {
             while export.next(self, cx).await?.is_some() {}
@@ -80,7 +97,15 @@ impl ZnodeService {
 impl Export {
     /// Starts an export of the entire ensemble.
     pub(crate) fn new(name: EnsembleName) -> Self {
-        Self { name, root: ZnodePath::root(), member: None, walk: None, last: None, has_ended: false, lines: ExportLines::default() }
+        Self {
+            name,
+            root: ZnodePath::root(),
+            member: None,
+            walk: None,
+            last: None,
+            has_ended: false,
+            lines: ExportLines::default(),
+        }
     }
 
     /// Starts an export of all that the member of this session has.
@@ -90,8 +115,13 @@ impl Export {
 
     /// Returns the next znodes, or `None` at the end.
     ///
-    /// Checks the read permission on every call. Digests are masked unless the user could change them.
-    pub async fn next(&mut self, services: &Services, cx: &RequestContext) -> Result<Option<Vec<Record>>> {
+    /// Checks the read permission on every call. Digests are masked unless the user could change
+    /// them.
+    pub async fn next(
+        &mut self,
+        services: &Services,
+        cx: &RequestContext,
+    ) -> Result<Option<Vec<Record>>> {
         cx.authorize_at(Verb::ZnodeRead, &self.name, &self.root)?;
         let Some(batch) = self.next_batch(services, &cx.rights()).await? else { return Ok(None) };
         match batch.denied.into_iter().next() {
@@ -101,9 +131,14 @@ impl Export {
     }
 
     /// Like [`Self::next`], but returns one or more lines of the export's file.
-    pub async fn next_lines(&mut self, services: &Services, cx: &RequestContext) -> Result<Option<String>> {
+    pub async fn next_lines(
+        &mut self,
+        services: &Services,
+        cx: &RequestContext,
+    ) -> Result<Option<String>> {
         while let Some(records) = self.next(services, cx).await? {
-            let text: String = records.into_iter().filter_map(|record| self.lines.push(record)).collect();
+            let text: String =
+                records.into_iter().filter_map(|record| self.lines.push(record)).collect();
             if !text.is_empty() {
                 return Ok(Some(text));
             }
@@ -111,7 +146,8 @@ impl Export {
         Ok(self.lines.finish())
     }
 
-    /// Returns the next batch of a backup, using all available credentials. A tenant's editors can read its backups, so those use only theirs.
+    /// Returns the next batch of a backup, using all available credentials. A tenant's editors can
+    /// read its backups, so those use only theirs.
     pub(crate) async fn next_backup_batch(&mut self, services: &Services) -> Result<Option<Batch>> {
         let roles = if self.name.is_tenant() { &[Role::Editor] } else { BACKUP_ROLES };
         self.next_batch(services, &global_rights(roles)).await
@@ -126,7 +162,10 @@ impl Export {
     }
 
     async fn walk_quotas(&self, services: &Services) -> Result<Quotas, ZnodeAccessError> {
-        let session = services.znodes().session_for(&global_rights(BACKUP_ROLES), &self.name, &self.root).await?;
+        let session = services
+            .znodes()
+            .session_for(&global_rights(BACKUP_ROLES), &self.name, &self.root)
+            .await?;
         let mut walk = Walk::new(&quota::storage_path(&self.root));
         let mut quotas = Quotas::default();
         while let Some(step) = walk.next(&session).await? {
@@ -141,7 +180,10 @@ impl Export {
             match quota::target_path(&record.path) {
                 _ if limits.is_empty() => {}
                 Some(path) if quotas.saved.len() < MAX_SAVED_QUOTAS => {
-                    quotas.saved.push(SavedQuota { path, limits: String::from_utf8_lossy(&quota::encode(&limits)).into_owned() });
+                    quotas.saved.push(SavedQuota {
+                        path,
+                        limits: String::from_utf8_lossy(&quota::encode(&limits)).into_owned(),
+                    });
                 }
                 _ => quotas.missing += 1,
             }
@@ -154,14 +196,18 @@ impl Export {
             return Ok(None);
         }
         let mut walk = self.walk.take();
-        let (batch, walk) = self.read_with_retry(|| self.read(services, rights, walk.take())).await?;
+        let (batch, walk) =
+            self.read_with_retry(|| self.read(services, rights, walk.take())).await?;
         self.walk = (!batch.is_truncated).then_some(walk);
         self.has_ended = batch.next.is_none();
         self.last.clone_from(&batch.next);
         Ok(Some(batch))
     }
 
-    async fn read_with_retry<T, F: Future<Output = Result<T, ZnodeAccessError>>>(&self, mut read: impl FnMut() -> F) -> Result<T> {
+    async fn read_with_retry<T, F: Future<Output = Result<T, ZnodeAccessError>>>(
+        &self,
+        mut read: impl FnMut() -> F,
+    ) -> Result<T> {
         for _ in 1..MAX_ATTEMPTS {
             match read().await {
                 Ok(value) => return Ok(value),
@@ -171,8 +217,14 @@ impl Export {
         read().await.map_err(|error| error.into_error(&self.name, &self.root))
     }
 
-    /// Reads one batch. Without a walk it resumes after the last znode returned, so a batch that has failed is read again.
-    async fn read(&self, services: &Services, rights: &Rights, walk: Option<Walk>) -> Result<(Batch, Walk), ZnodeAccessError> {
+    /// Reads one batch. Without a walk it resumes after the last znode returned, so a batch that
+    /// has failed is read again.
+    async fn read(
+        &self,
+        services: &Services,
+        rights: &Rights,
+        walk: Option<Walk>,
+    ) -> Result<(Batch, Walk), ZnodeAccessError> {
         let session = match &self.member {
             Some(session) => session.clone(),
             None => services.znodes().session_for(rights, &self.name, &self.root).await?,

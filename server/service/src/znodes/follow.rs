@@ -30,7 +30,12 @@ pub struct ZnodeSubscription {
 
 impl ZnodeService {
     /// Subscribes to the znodes on a page.
-    pub fn follow_znode(&self, cx: &RequestContext, name: &EnsembleName, query: ZnodeQuery) -> Result<ZnodeSubscription> {
+    pub fn follow_znode(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: ZnodeQuery,
+    ) -> Result<ZnodeSubscription> {
         let requested = parse_path(&query.path)?;
         let path = first_readable(cx, name, &requested).unwrap_or(requested);
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
@@ -55,7 +60,9 @@ impl ZnodeService {
             };
             let watches = match watches {
                 Some(watches) => watches,
-                None => watches.insert(Watches::new(self.paths_to_watch(name, &session, path, query, &readable_roots).await?)),
+                None => watches.insert(Watches::new(
+                    self.paths_to_watch(name, &session, path, query, &readable_roots).await?,
+                )),
             };
             let mut changes = watches.poll(&session).await?;
             changes.retain(|(path, _)| readable_roots.iter().any(|root| root.contains(path)));
@@ -74,7 +81,8 @@ impl ZnodeService {
     ) -> Result<Vec<ZnodePath>, ReadError> {
         let ancestry = path.ancestry();
         let stats = session.stats(&ancestry).await?;
-        let levels = levels::read(self, name, session, &ancestry, &stats, readable_roots, query).await?;
+        let levels =
+            levels::read(self, name, session, &ancestry, &stats, readable_roots, query).await?;
         Ok(levels
             .iter()
             .rev()

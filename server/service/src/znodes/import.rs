@@ -82,11 +82,19 @@ impl ZnodeService {
     pub fn open_import(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ImportPage> {
         cx.authorize(Verb::ZnodeWrite, name)?;
         self.status_of(name)?;
-        Ok(ImportPage { ensemble: name.clone(), max_bytes: MAX_IMPORT_FILE_BYTES as u64, preview: None })
+        Ok(ImportPage {
+            ensemble: name.clone(),
+            max_bytes: MAX_IMPORT_FILE_BYTES as u64,
+            preview: None,
+        })
     }
 
     /// Returns what the policies say about an import.
-    pub async fn import_decision(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Option<PolicyDecision>> {
+    pub async fn import_decision(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Option<PolicyDecision>> {
         cx.authorize(Verb::ZnodeWrite, name)?;
         self.requests().znode_decision(name, &[Verb::ZnodeWrite]).await
     }
@@ -97,8 +105,10 @@ impl ZnodeService {
         self.status_of(name)?;
         let session = self.require_session(cx, name, &root).await?;
         // The start of a long list is enough, because only a few names are internal.
-        let names =
-            session.names(&root, NameRange::default()).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))?;
+        let names = session
+            .names(&root, NameRange::default())
+            .await
+            .map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))?;
         Ok(!names.iter().any(|child| is_client_znode(&root.child(child))))
     }
 
@@ -136,10 +146,15 @@ impl ZnodeService {
         let session = self.require_session(cx, name, &first).await?;
         let map_error = |error: ZnodeAccessError| error.into_error(name, &first);
         session.sync().await.map_err(|error| map_error(error.into()))?;
-        let existing = read_target_states(&session, &records).await.map_err(|error| map_error(error.into()))?;
+        let existing = read_target_states(&session, &records)
+            .await
+            .map_err(|error| map_error(error.into()))?;
         let tables = find_unwritten_tables(&records, &existing, replace);
-        // A replica that is unchanged isn't among the writes, but still depends on its table's version.
-        let expected = versions::find_expected(records.iter().map(|record| (&record.path, record.data.as_deref())));
+        // A replica that is unchanged isn't among the writes, but still depends on its table's
+        // version.
+        let expected = versions::find_expected(
+            records.iter().map(|record| (&record.path, record.data.as_deref())),
+        );
         let mut summary = ImportSummary::default();
         let mut writes = Vec::new();
         let mut counters = Vec::new();
@@ -148,60 +163,101 @@ impl ZnodeService {
                 counters.extend(record.counter());
             }
             match existing {
-                TargetState::Unreadable => return Err(map_error(ZnodeAccessError::Denied(record.path))),
+                TargetState::Unreadable => {
+                    return Err(map_error(ZnodeAccessError::Denied(record.path)));
+                }
                 TargetState::Same => summary.unchanged += 1,
-                TargetState::Missing if record.has_hidden_digests() => return Err(blocked(&record.path, ZnodeBlocker::HiddenAcl)),
+                TargetState::Missing if record.has_hidden_digests() => {
+                    return Err(blocked(&record.path, ZnodeBlocker::HiddenAcl));
+                }
                 TargetState::Missing if self.relies_on_password(name, &session, &record.acl) => {
-                    return Err(invalid((Field::Acl, FieldError::Znode(ZnodeInputError::NotADigest))));
+                    return Err(invalid((
+                        Field::Acl,
+                        FieldError::Znode(ZnodeInputError::NotADigest),
+                    )));
                 }
                 TargetState::Missing => {
                     summary.created += 1;
                     let Record { path, data, acl, version: final_version, .. } = record;
-                    writes.push(Write::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None, final_version });
+                    writes.push(Write::Create {
+                        path,
+                        data,
+                        acl,
+                        mode: ZnodeMode::Persistent,
+                        ttl_s: None,
+                        sequence: None,
+                        final_version,
+                    });
                 }
                 TargetState::Different { version, czxid } if replace => {
                     summary.replaced += 1;
                     let final_version = record.version.max(expected.get(&record.path).copied());
-                    writes.push(Write::Set { path: record.path, data: record.data, version, czxid: Some(czxid), final_version });
+                    writes.push(Write::Set {
+                        path: record.path,
+                        data: record.data,
+                        version,
+                        czxid: Some(czxid),
+                        final_version,
+                    });
                 }
-                TargetState::Different { .. } | TargetState::Protected => summary.add_conflict(record.path),
+                TargetState::Different { .. } | TargetState::Protected => {
+                    summary.add_conflict(record.path)
+                }
             }
         }
         for (path, version) in tables {
             let (data, stat) = match session.data_and_stat(&path).await {
                 Err(ReadError::NoNode) => continue,
-                read => read.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?,
+                read => {
+                    read.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?
+                }
             };
             if stat.version >= version {
                 continue;
             }
-            // An import leaves version 0. A table with another one may be in use, as may one whose replicas agree with it.
+            // An import leaves version 0. A table with another one may be in use, as may one whose
+            // replicas agree with it.
             let in_use = versions::read_expected(&session, &path).await;
-            let in_use = in_use.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?;
+            let in_use =
+                in_use.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?;
             if (stat.version > 0 || in_use == Some(0)) && !replace {
                 summary.add_conflict(path);
                 continue;
             }
             cx.authorize_at(Verb::ZnodeWrite, name, &path)?;
-            writes.push(Write::Set { path, data, version: stat.version, czxid: Some(stat.czxid), final_version: Some(version) });
+            writes.push(Write::Set {
+                path,
+                data,
+                version: stat.version,
+                czxid: Some(stat.czxid),
+                final_version: Some(version),
+            });
         }
         // The import itself leaves the decision to the servers.
         if dry_run
             && !self.are_acls_skipped(name)
-            && let Some(path) = find_closed_parent(&session, &writes).await.map_err(|error| map_error(error.into()))?
+            && let Some(path) = find_closed_parent(&session, &writes)
+                .await
+                .map_err(|error| map_error(error.into()))?
         {
             let message = format!("could not plan an import below znode {path}");
-            return Err(Error::new(AppError::ZnodeDenied { path, permission: AclPermission::Create }, message));
+            return Err(Error::new(
+                AppError::ZnodeDenied { path, permission: AclPermission::Create },
+                message,
+            ));
         }
-        let missing = counters::missing_after(&session, &counters, &writes).await.map_err(map_error)?;
+        let missing =
+            counters::missing_after(&session, &counters, &writes).await.map_err(map_error)?;
         if dry_run || (writes.is_empty() && missing.iter().all(|steps| *steps == 0)) {
             self.check_sizes(name, &session, &writes).await.map_err(map_error)?;
             versions::complete(&mut writes);
             versions::check(&writes)?;
-            let counters_behind = counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing));
+            let counters_behind =
+                counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing));
             return Ok(Submitted::Started(ImportSummary { counters_behind, ..summary }));
         }
-        let details = json!({ "znode": first, "created": summary.created, "replaced": summary.replaced });
+        let details =
+            json!({ "znode": first, "created": summary.created, "replaced": summary.replaced });
         let audit = ChangeRecord {
             action: AuditAction::ImportZnodes,
             reason,
@@ -224,10 +280,12 @@ impl ZnodeService {
     ///
     /// An export may contain such entries without needing them, left over from a mistake.
     fn relies_on_password(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
-        Acl::is_administered_by_password(acl) || (acl.iter().any(Acl::has_invalid_digest) && self.locks_out(name, session, acl))
+        Acl::is_administered_by_password(acl)
+            || (acl.iter().any(Acl::has_invalid_digest) && self.locks_out(name, session, acl))
     }
 
-    /// Advances the counters of znodes that earlier imports created. Their children must already exist, or the counters end up too high.
+    /// Advances the counters of znodes that earlier imports created. Their children must already
+    /// exist, or the counters end up too high.
     pub async fn import_counters(
         &self,
         cx: &RequestContext,
@@ -236,16 +294,28 @@ impl ZnodeService {
         reason: &str,
         dry_run: bool,
     ) -> Result<Submitted<Vec<ZnodePath>>> {
-        counters.iter().try_for_each(|counter| cx.authorize_at(Verb::ZnodeWrite, name, &counter.parent))?;
+        counters
+            .iter()
+            .try_for_each(|counter| cx.authorize_at(Verb::ZnodeWrite, name, &counter.parent))?;
         counters.retain(|counter| is_client_znode(&counter.parent));
-        let Some(first) = counters.first().map(|counter| counter.parent.clone()) else { return Ok(Submitted::Started(Vec::new())) };
+        let Some(first) = counters.first().map(|counter| counter.parent.clone()) else {
+            return Ok(Submitted::Started(Vec::new()));
+        };
         self.status_of(name)?;
         let session = self.require_session(cx, name, &first).await?;
-        let missing = session.missing_steps(&counters).await.map_err(|error| ZnodeAccessError::from(error).into_error(name, &first))?;
+        let missing = session
+            .missing_steps(&counters)
+            .await
+            .map_err(|error| ZnodeAccessError::from(error).into_error(name, &first))?;
         if dry_run || missing.iter().all(|steps| *steps == 0) {
-            return Ok(Submitted::Started(counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing))));
+            return Ok(Submitted::Started(counters::over_budget(
+                counters.iter().map(|counter| &counter.parent).zip(missing),
+            )));
         }
-        let details = json!({ "znode": first, "counters": missing.iter().filter(|steps| **steps > 0).count() });
+        let details = json!({
+            "znode": first,
+            "counters": missing.iter().filter(|steps| **steps > 0).count(),
+        });
         let audit = ChangeRecord {
             action: AuditAction::ImportZnodes,
             reason: self.validate_znode_reason(name, reason).await?,
@@ -256,7 +326,10 @@ impl ZnodeService {
             needs_undo: false,
             clears: None,
         };
-        Ok(self.submit_writes(cx, name, &first, session, Vec::new(), audit).await?.map(|applied| applied.counters_behind))
+        Ok(self
+            .submit_writes(cx, name, &first, session, Vec::new(), audit)
+            .await?
+            .map(|applied| applied.counters_behind))
     }
 }
 
@@ -264,7 +337,8 @@ enum TargetState {
     Missing,
     Unreadable,
     Same,
-    /// Has different data that a client or an operator relies on. Changing it requires typing its name as confirmation.
+    /// Has different data that a client or an operator relies on. Changing it requires typing its
+    /// name as confirmation.
     Protected,
     Different {
         version: i32,
@@ -272,24 +346,42 @@ enum TargetState {
     },
 }
 
-async fn read_target_states(session: &Session, records: &[Record]) -> Result<Vec<TargetState>, ReadError> {
+async fn read_target_states(
+    session: &Session,
+    records: &[Record],
+) -> Result<Vec<TargetState>, ReadError> {
     let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
     let classify = |index: usize, response| match response {
-        ReadOutcome::Data(data, stat) if records[index].has_data(data.as_deref()) && !records[index].is_ahead_of(&stat) => {
+        ReadOutcome::Data(data, stat)
+            if records[index].has_data(data.as_deref()) && !records[index].is_ahead_of(&stat) =>
+        {
             Ok(TargetState::Same)
         }
-        ReadOutcome::Data(_, stat) if stat.is_ephemeral() || !is_client_znode(&paths[index]) => Ok(TargetState::Protected),
-        ReadOutcome::Data(_, stat) => Ok(TargetState::Different { version: stat.version, czxid: stat.czxid }),
+        ReadOutcome::Data(_, stat) if stat.is_ephemeral() || !is_client_znode(&paths[index]) => {
+            Ok(TargetState::Protected)
+        }
+        ReadOutcome::Data(_, stat) => {
+            Ok(TargetState::Different { version: stat.version, czxid: stat.czxid })
+        }
         ReadOutcome::Denied => Ok(TargetState::Unreadable),
         ReadOutcome::NotFound | ReadOutcome::Children(_) => Ok(TargetState::Missing),
     };
     session.read_each(&paths, classify).await
 }
 
-/// Returns the versions that imported replicas expect of ClickHouse tables whose metadata came with an earlier batch or attempt.
-fn find_unwritten_tables(records: &[Record], existing: &[TargetState], replace: bool) -> BTreeMap<ZnodePath, i32> {
-    let imported = records.iter().zip(existing).filter(|(_, state)| replace || matches!(state, TargetState::Missing | TargetState::Same));
-    let mut tables = versions::find_expected(imported.map(|(record, _)| (&record.path, record.data.as_deref())));
+/// Returns the versions that imported replicas expect of ClickHouse tables whose metadata came with
+/// an earlier batch or attempt.
+fn find_unwritten_tables(
+    records: &[Record],
+    existing: &[TargetState],
+    replace: bool,
+) -> BTreeMap<ZnodePath, i32> {
+    let imported = records
+        .iter()
+        .zip(existing)
+        .filter(|(_, state)| replace || matches!(state, TargetState::Missing | TargetState::Same));
+    let mut tables =
+        versions::find_expected(imported.map(|(record, _)| (&record.path, record.data.as_deref())));
     tables.retain(|_, version| *version > 0);
     for (record, state) in records.iter().zip(existing) {
         if !matches!(state, TargetState::Same) {
@@ -299,8 +391,12 @@ fn find_unwritten_tables(records: &[Record], existing: &[TargetState], replace: 
     tables
 }
 
-/// Returns a parent, among the created or the existing znodes, whose ACL wouldn't let the session create its children.
-async fn find_closed_parent(session: &Session, writes: &[Write]) -> Result<Option<ZnodePath>, ReadError> {
+/// Returns a parent, among the created or the existing znodes, whose ACL wouldn't let the session
+/// create its children.
+async fn find_closed_parent(
+    session: &Session,
+    writes: &[Write],
+) -> Result<Option<ZnodePath>, ReadError> {
     let mut created: HashMap<&ZnodePath, &[Acl]> = HashMap::new();
     let mut existing = BTreeSet::new();
     for write in writes {
@@ -317,7 +413,10 @@ async fn find_closed_parent(session: &Session, writes: &[Write]) -> Result<Optio
     Ok(join_limited(checks).await?.into_iter().flatten().next())
 }
 
-async fn keep_if_closed(session: &Session, parent: ZnodePath) -> Result<Option<ZnodePath>, ReadError> {
+async fn keep_if_closed(
+    session: &Session,
+    parent: ZnodePath,
+) -> Result<Option<ZnodePath>, ReadError> {
     match session.acl(&parent).await {
         Ok(acl) => Ok(refuses_children(session, &acl).then_some(parent)),
         // An earlier batch would create it, or its ACL is hidden.
@@ -338,16 +437,26 @@ pub fn parse_substitute_acl(text: &str) -> Result<Vec<Acl>> {
     if let Some(entry) = acl.iter().find(|entry| entry.scheme == "auth") {
         return Err(invalid_acl(ZnodeInputError::bad_acl_entry(&entry.to_string())));
     }
-    if acl.iter().any(Acl::is_masked) { Err(invalid_acl(ZnodeInputError::NotADigest)) } else { Ok(acl) }
+    if acl.iter().any(Acl::is_masked) {
+        Err(invalid_acl(ZnodeInputError::NotADigest))
+    } else {
+        Ok(acl)
+    }
 }
 
 /// Replaces hidden digests with `substitute`, and returns the number of records changed.
 pub fn substitute_hidden_digests(records: &mut [Record], substitute: &[Acl]) -> Result<u64> {
-    let mut hidden: Vec<_> = records.iter_mut().filter(|record| !substitute.is_empty() && record.has_hidden_digests()).collect();
+    let mut hidden: Vec<_> = records
+        .iter_mut()
+        .filter(|record| !substitute.is_empty() && record.has_hidden_digests())
+        .collect();
     let bytes = acl_bytes(substitute) as u64;
     let max = (MAX_SUBSTITUTED_BYTES / hidden.len().max(1)) as u64;
     if bytes > max {
-        return Err(invalid((Field::Acl, FieldError::Znode(ZnodeInputError::TooLong { bytes, max }))));
+        return Err(invalid((
+            Field::Acl,
+            FieldError::Znode(ZnodeInputError::TooLong { bytes, max }),
+        )));
     }
     for record in &mut hidden {
         record.acl.retain(|entry| !entry.is_masked());

@@ -1,5 +1,5 @@
-//! Indents JSON without parsing it, which preserves key order, duplicate keys and every digit of a number. Only whitespace between tokens
-//! changes, so the page shows what is stored.
+//! Indents JSON without parsing it, which preserves key order, duplicate keys and every digit of a
+//! number. Only whitespace between tokens changes, so the page shows what is stored.
 
 /// Formats JSON with one member or element per line. The text may be truncated.
 pub fn json(text: &str) -> String {
@@ -61,12 +61,18 @@ mod tests {
     #[test]
     fn indents_members_in_original_order() {
         let text = r#"{"z":1,"a":[true,{}],"s":"x, {y} \" :"}"#;
-        assert_eq!(json(text), "{\n  \"z\": 1,\n  \"a\": [\n    true,\n    {}\n  ],\n  \"s\": \"x, {y} \\\" :\"\n}");
+        assert_eq!(
+            json(text),
+            "{\n  \"z\": 1,\n  \"a\": [\n    true,\n    {}\n  ],\n  \"s\": \"x, {y} \\\" :\"\n}"
+        );
     }
 
     #[test]
     fn preserves_digits_and_duplicate_keys() {
-        assert_eq!(json(r#"{ "a" : 12345678901234567890.10 , "a" : 1e400 }"#), "{\n  \"a\": 12345678901234567890.10,\n  \"a\": 1e400\n}");
+        assert_eq!(
+            json(r#"{ "a" : 12345678901234567890.10 , "a" : 1e400 }"#),
+            "{\n  \"a\": 12345678901234567890.10,\n  \"a\": 1e400\n}"
+        );
     }
 
     #[test]

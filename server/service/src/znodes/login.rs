@@ -10,7 +10,8 @@ use secrecy::{ExposeSecret, SecretString};
 
 use crate::operations::invalid;
 
-/// A digest entry as a form takes it. It is kept apart from the form, so that the password can't return to a page.
+/// A digest entry as a form takes it. It is kept apart from the form, so that the password can't
+/// return to a page.
 #[derive(Default)]
 pub struct AclLogin {
     pub user: String,
@@ -29,7 +30,8 @@ impl AclLogin {
             (false, false) if !user.contains(|c: char| c == ':' || c.is_control()) => {}
             _ => return Err(rejected()),
         }
-        let entry: Acl = format!("digest:user:{}", self.permissions).parse().map_err(|_| rejected())?;
+        let entry: Acl =
+            format!("digest:user:{}", self.permissions).parse().map_err(|_| rejected())?;
         Ok(Some(Acl { id: digest_id(user, &self.password), ..entry }))
     }
 }
@@ -48,8 +50,13 @@ mod tests {
             ("a:b", "admin", Err(())),
             ("a\nworld", "admin", Err(())),
         ] {
-            let entry = AclLogin { user: user.into(), password: password.into(), permissions: "rw".into() }.to_entry();
-            assert_eq!(entry.map(|entry| entry.map(|entry| entry.to_string())).map_err(drop), expected.map(|text| text.map(String::from)));
+            let entry =
+                AclLogin { user: user.into(), password: password.into(), permissions: "rw".into() }
+                    .to_entry();
+            assert_eq!(
+                entry.map(|entry| entry.map(|entry| entry.to_string())).map_err(drop),
+                expected.map(|text| text.map(String::from))
+            );
         }
     }
 }

@@ -1,10 +1,13 @@
-//! Makes one ensemble's persistent znodes and quotas equal to another's, and tells whether they are. Nothing here authorizes.
+//! Makes one ensemble's persistent znodes and quotas equal to another's, and tells whether they
+//! are. Nothing here authorizes.
 //!
-//! Both trees are walked in the same order. A pass writes only what differs, so it can be repeated after any interruption.
+//! Both trees are walked in the same order. A pass writes only what differs, so it can be repeated
+//! after any interruption.
 //!
 //! # Invariants
 //!
-//! - Only the target is written, and there only znodes that it never had or that the move wrote itself.
+//! - Only the target is written, and there only znodes that it never had or that the move wrote
+//!   itself.
 //! - Memory is that of two walks and a few batches.
 
 mod diff;
@@ -37,9 +40,11 @@ pub(crate) use self::{
 };
 use super::{ZnodeAccessError, ZnodeService, is_client_znode};
 
-/// What one step of a counter adds to the transaction log, beside twice its parent's path: a creation and a deletion of a child.
+/// What one step of a counter adds to the transaction log, beside twice its parent's path: a
+/// creation and a deletion of a child.
 const LOG_BYTES_PER_STEP: u64 = 108;
-/// The usage that a quota's record is created with. The server counts the subtree then, and keeps the record current.
+/// The usage that a quota's record is created with. The server counts the subtree then, and keeps
+/// the record current.
 const NO_USAGE: &[u8] = b"count=0,bytes=0";
 
 /// An ensemble's tree, through a session that reads all that Menagerie can.
@@ -48,14 +53,16 @@ pub(crate) struct Tree {
     session: Session,
 }
 
-/// The persistent znodes of a tree at one time. Equal digests of one ensemble show that none of them has changed in between.
+/// The persistent znodes of a tree at one time. Equal digests of one ensemble show that none of
+/// them has changed in between.
 #[derive(Clone, Debug)]
 pub(crate) struct Mark {
     /// Without the root and the quotas.
     pub znodes: u64,
     /// The newest creation or change of data, and its znode.
     pub newest_write: (Zxid, ZnodePath),
-    /// Covers the path, the newest write and the ACL's version of each. It is stored, so its computation must not change.
+    /// Covers the path, the newest write and the ACL's version of each. It is stored, so its
+    /// computation must not change.
     pub digest: u64,
     /// Like `digest`, without the znodes that ZooKeeper may delete as empty containers.
     pub digest_without_containers: u64,
@@ -78,12 +85,19 @@ impl Mark {
 
 impl ZnodeService {
     pub(crate) async fn open_tree(&self, name: &EnsembleName) -> Result<Tree> {
-        let session = self.privileged_session(name, None).await.map_err(|error| to_error(name, error))?;
+        let session =
+            self.privileged_session(name, None).await.map_err(|error| to_error(name, error))?;
         Ok(Tree { name: name.clone(), session })
     }
 
-    /// Applies the writes of a pass, and adds their transactions to `own_writes`, also if a later one fails.
-    pub(crate) async fn write_to_tree(&self, Tree { name, session }: &Tree, writes: &[Write], own_writes: &mut OwnWrites) -> Result<()> {
+    /// Applies the writes of a pass, and adds their transactions to `own_writes`, also if a later
+    /// one fails.
+    pub(crate) async fn write_to_tree(
+        &self,
+        Tree { name, session }: &Tree,
+        writes: &[Write],
+        own_writes: &mut OwnWrites,
+    ) -> Result<()> {
         self.check_sizes(name, session, writes).await.map_err(|error| to_error(name, error))?;
         let mut created = Vec::new();
         let result = session.write(writes, &mut created).await;
@@ -93,11 +107,24 @@ impl ZnodeService {
         noted.map_err(|error| to_error(name, error))
     }
 
-    pub(crate) async fn advance_in_tree(&self, Tree { name, session }: &Tree, counters: &[Counter]) -> Result<()> {
-        let missing = session.missing_steps(counters).await.map_err(|error| to_error(name, error))?;
+    pub(crate) async fn advance_in_tree(
+        &self,
+        Tree { name, session }: &Tree,
+        counters: &[Counter],
+    ) -> Result<()> {
+        let missing =
+            session.missing_steps(counters).await.map_err(|error| to_error(name, error))?;
         for (counter, steps) in counters.iter().zip(missing).filter(|(_, steps)| *steps > 0) {
-            if !self.advance(name, session, counter, steps).await.map_err(|error| to_error(name, error))? {
-                return Err(not_written(name, &counter.parent, MoveBlocker::WriteRefused { path: counter.parent.clone() }));
+            if !self
+                .advance(name, session, counter, steps)
+                .await
+                .map_err(|error| to_error(name, error))?
+            {
+                return Err(not_written(
+                    name,
+                    &counter.parent,
+                    MoveBlocker::WriteRefused { path: counter.parent.clone() },
+                ));
             }
         }
         Ok(())
@@ -135,10 +162,14 @@ impl Tree {
             mark.acl_changes += u64::from(stat.aversion.unsigned_abs());
             if !is_quota(&path) {
                 mark.znodes += u64::from(path != root);
-                mark.counter_log_bytes = mark.counter_log_bytes.saturating_add(counter_log_bytes(&path, &stat));
+                mark.counter_log_bytes =
+                    mark.counter_log_bytes.saturating_add(counter_log_bytes(&path, &stat));
             }
             if path != root {
-                mark.creations = Some(mark.creations.map_or_else(|| Creations::of(&stat), |creations| creations.with(&stat)));
+                mark.creations = Some(
+                    mark.creations
+                        .map_or_else(|| Creations::of(&stat), |creations| creations.with(&stat)),
+                );
                 if let Some(checksums) = &mut checksums {
                     checksums.add(&path, &stat);
                 }
@@ -147,14 +178,16 @@ impl Tree {
                 mark.newest_write = (stat.mzxid, path);
             }
         }
-        let [digest, digest_without_containers] =
-            [all, without_containers].map(|hasher| hasher.finalize().first_chunk().copied().map_or(0, u64::from_be_bytes));
+        let [digest, digest_without_containers] = [all, without_containers]
+            .map(|hasher| hasher.finalize().first_chunk().copied().map_or(0, u64::from_be_bytes));
         Ok(Mark { digest, digest_without_containers, ..mark })
     }
 
-    /// Compares `target` with this tree, and sends `writer` the changes that make them equal. Ends early if the writer does.
+    /// Compares `target` with this tree, and sends `writer` the changes that make them equal. Ends
+    /// early if the writer does.
     ///
-    /// It reads to the end even without one, or the rehearsal of a source in use would take less time than the stop.
+    /// It reads to the end even without one, or the rehearsal of a source in use would take less
+    /// time than the stop.
     pub async fn compare(
         &self,
         target: &Self,
@@ -196,12 +229,18 @@ impl Tree {
 
     /// Returns the next persistent znode of a client, or of a quota.
     async fn next_znode(&self, walk: &mut Walk) -> Result<Option<WalkEntry>> {
-        while let Some(step) = walk.next(&self.session).await.map_err(|error| to_error(&self.name, error))? {
+        while let Some(step) =
+            walk.next(&self.session).await.map_err(|error| to_error(&self.name, error))?
+        {
             match step {
                 _ if !is_client_znode(step.path()) && !is_quota(step.path()) => {}
-                Step::Denied(path) => return Err(to_error(&self.name, ZnodeAccessError::Denied(path))),
+                Step::Denied(path) => {
+                    return Err(to_error(&self.name, ZnodeAccessError::Denied(path)));
+                }
                 Step::Found(znode) if znode.stat.is_ephemeral() => {}
-                Step::Found(znode) if quota::is_record(&znode.path) && !quota::is_limits_record(&znode.path) => {
+                Step::Found(znode)
+                    if quota::is_record(&znode.path) && !quota::is_limits_record(&znode.path) =>
+                {
                     return Ok(Some(WalkEntry { data: Some(NO_USAGE.into()), ..znode }));
                 }
                 Step::Found(znode) => return Ok(Some(znode)),
@@ -211,7 +250,8 @@ impl Tree {
     }
 }
 
-/// Adds the zxids of writes that were applied. Where the response had none, a znode counts if it has the version that its write gave it.
+/// Adds the zxids of writes that were applied. Where the response had none, a znode counts if it
+/// has the version that its write gave it.
 async fn note_transactions(
     session: &Session,
     writes: &[Write],
@@ -246,7 +286,8 @@ fn hash_znode(hasher: &mut Sha256, path: &ZnodePath, stat: &Stat) {
     hasher.update(stat.aversion.to_be_bytes());
 }
 
-/// ZooKeeper deletes a container once its last child has left, and shows it to clients as a persistent znode.
+/// ZooKeeper deletes a container once its last child has left, and shows it to clients as a
+/// persistent znode.
 const fn may_be_container(stat: &Stat) -> bool {
     stat.next_sequence() > 0 && stat.data_length == 0
 }
@@ -278,7 +319,10 @@ fn to_write_error(name: &EnsembleName, error: WriteError) -> Error {
 }
 
 fn not_written(name: &EnsembleName, path: &ZnodePath, blocker: MoveBlocker) -> Error {
-    Error::new(AppError::MoveBlocked { blocker }, format!("could not write znode {path} of ensemble `{name}`"))
+    Error::new(
+        AppError::MoveBlocked { blocker },
+        format!("could not write znode {path} of ensemble `{name}`"),
+    )
 }
 
 fn to_error(name: &EnsembleName, error: impl Into<ZnodeAccessError>) -> Error {
@@ -286,5 +330,8 @@ fn to_error(name: &EnsembleName, error: impl Into<ZnodeAccessError>) -> Error {
 }
 
 fn unreachable(name: &EnsembleName) -> Error {
-    Error::new(AppError::EnsembleUnreachable { name: name.clone() }, format!("could not write to ensemble `{name}`"))
+    Error::new(
+        AppError::EnsembleUnreachable { name: name.clone() },
+        format!("could not write to ensemble `{name}`"),
+    )
 }

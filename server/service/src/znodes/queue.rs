@@ -1,7 +1,8 @@
 //! Recognises locks and leader elections.
 //!
-//! Clients queue with ephemeral children whose names end in ZooKeeper's ten-digit sequence number, and the lowest number is first. The
-//! common recipes are recognised by those names, and others are ignored.
+//! Clients queue with ephemeral children whose names end in ZooKeeper's ten-digit sequence number,
+//! and the lowest number is first. The common recipes are recognised by those names, and others are
+//! ignored.
 
 use std::collections::BTreeSet;
 
@@ -12,16 +13,20 @@ use menagerie_zookeeper::{name_list::NameList, znodes::StatResult};
 
 use super::ZnodeService;
 
-/// The text before the sequence number in: Curator's locks (also used by its LeaderSelector), Curator's LeaderLatch, kazoo's locks and
-/// elections, and Solr's elections.
-const RECIPES: [(&str, QueueKind); 4] =
-    [("-lock-", QueueKind::Lock), ("-latch-", QueueKind::Election), ("__lock__", QueueKind::Lock), ("-n_", QueueKind::Election)];
+/// The text before the sequence number in: Curator's locks (also used by its LeaderSelector),
+/// Curator's LeaderLatch, kazoo's locks and elections, and Solr's elections.
+const RECIPES: [(&str, QueueKind); 4] = [
+    ("-lock-", QueueKind::Lock),
+    ("-latch-", QueueKind::Election),
+    ("__lock__", QueueKind::Lock),
+    ("-n_", QueueKind::Election),
+];
 const SEQUENCE_DIGITS: usize = 10;
 const MAX_SHOWN_ENTRIES: usize = 10;
 
 impl ZnodeService {
-    /// Returns the holder and the waiters of a lock or election, or `None` if the znode is neither. `children` may be some seconds
-    /// old, so they only decide whether to look.
+    /// Returns the holder and the waiters of a lock or election, or `None` if the znode is neither.
+    /// `children` may be some seconds old, so they only decide whether to look.
     pub(super) async fn queue(
         &self,
         cx: &RequestContext,
@@ -31,16 +36,29 @@ impl ZnodeService {
         is_refresh: bool,
     ) -> Option<Queue> {
         parse_entry(children?.iter().next()?)?;
-        let session = self.session(cx, name, &page.path).await.ok_or_debug("could not open a session to read a queue")?;
-        let names = self.child_names(name, &session, &page.path, &page.stat, !is_refresh).await.ok_or_debug("could not list a queue")??;
+        let session = self
+            .session(cx, name, &page.path)
+            .await
+            .ok_or_debug("could not open a session to read a queue")?;
+        let names = self
+            .child_names(name, &session, &page.path, &page.stat, !is_refresh)
+            .await
+            .ok_or_debug("could not list a queue")??;
         let (kind, order) = first_in_order(names.iter())?;
         let first: Vec<ZnodePath> = order.iter().map(|name| page.path.child(name)).collect();
-        let stats = session.stats(&first).await.ok_or_debug("could not read the head of a queue")?;
+        let stats =
+            session.stats(&first).await.ok_or_debug("could not read the head of a queue")?;
         let mut entries = Vec::with_capacity(first.len());
         for (path, result) in first.into_iter().zip(stats) {
             // Skip clients that have left since the children were listed.
             let StatResult::Stat(stat) = result else { continue };
-            entries.push(QueueEntry { path, since: stat.ctime, session: stat.ephemeral_owner?, client: None, is_unseen: false });
+            entries.push(QueueEntry {
+                path,
+                since: stat.ctime,
+                session: stat.ephemeral_owner?,
+                client: None,
+                is_unseen: false,
+            });
         }
         self.ensembles().resolve_queue_clients(cx, name, &mut entries, is_refresh).await;
         Some(Queue { kind, entries, total: names.len() as u64 })
@@ -66,7 +84,10 @@ fn first_in_order<'a>(names: impl Iterator<Item = &'a str>) -> Option<(QueueKind
 
 fn parse_entry(name: &str) -> Option<(QueueKind, u32)> {
     let (prefix, digits) = name.split_at_checked(name.len().checked_sub(SEQUENCE_DIGITS)?)?;
-    let number = Some(digits).filter(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()))?.parse().ok()?;
+    let number = Some(digits)
+        .filter(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()))?
+        .parse()
+        .ok()?;
     RECIPES.into_iter().find(|(recipe, _)| prefix.ends_with(recipe)).map(|(_, kind)| (kind, number))
 }
 
@@ -75,15 +96,22 @@ mod tests {
     use super::*;
 
     fn ordered(names: &[&str]) -> Option<(QueueKind, Vec<String>)> {
-        first_in_order(names.iter().copied()).map(|(kind, order)| (kind, order.into_iter().map(str::to_owned).collect()))
+        first_in_order(names.iter().copied())
+            .map(|(kind, order)| (kind, order.into_iter().map(str::to_owned).collect()))
     }
 
     #[test]
     fn orders_by_sequence_number_not_prefix() {
         let curator = ["_c_1f-latch-0000000012", "_c_9a-latch-0000000003"];
-        assert_eq!(ordered(&curator), Some((QueueKind::Election, vec![curator[1].into(), curator[0].into()])));
+        assert_eq!(
+            ordered(&curator),
+            Some((QueueKind::Election, vec![curator[1].into(), curator[0].into()]))
+        );
         assert_eq!(ordered(&["f00d__lock__0000000000"]).unwrap().0, QueueKind::Lock);
-        assert_eq!(ordered(&["72057594-10.0.0.1:8983_solr-n_0000000001"]).unwrap().0, QueueKind::Election);
+        assert_eq!(
+            ordered(&["72057594-10.0.0.1:8983_solr-n_0000000001"]).unwrap().0,
+            QueueKind::Election
+        );
     }
 
     #[test]

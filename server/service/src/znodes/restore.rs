@@ -1,7 +1,8 @@
 //! Writes a backup into an ensemble, one batch at a time.
 //!
-//! A znode's ACL may prevent Menagerie from creating its children or reading it back. Such a znode is created with an extra entry for a
-//! login that only this restore has, and gets its original ACL at the end.
+//! A znode's ACL may prevent Menagerie from creating its children or reading it back. Such a znode
+//! is created with an extra entry for a login that only this restore has, and gets its original ACL
+//! at the end.
 
 use std::sync::Arc;
 
@@ -56,7 +57,12 @@ pub struct RestoreTarget<'a> {
 
 impl<'a> RestoreTarget<'a> {
     /// Connects with the credentials used for backups.
-    pub async fn open(services: &'a Services, cx: &'a RequestContext, name: &'a EnsembleName, reason: &'a str) -> Result<Self> {
+    pub async fn open(
+        services: &'a Services,
+        cx: &'a RequestContext,
+        name: &'a EnsembleName,
+        reason: &'a str,
+    ) -> Result<Self> {
         let mut target = Self {
             services,
             cx,
@@ -71,17 +77,21 @@ impl<'a> RestoreTarget<'a> {
         Ok(target)
     }
 
-    /// Returns whether the record's ACL is too restrictive to restore without the extra login. Without counters, any znode may be a parent.
+    /// Returns whether the record's ACL is too restrictive to restore without the extra login.
+    /// Without counters, any znode may be a parent.
     pub fn needs_login(&self, record: &Record, has_counters: bool) -> bool {
-        let is_granted = |permission: fn(&Acl) -> bool| self.identity.is_granted(&record.acl, permission);
+        let is_granted =
+            |permission: fn(&Acl) -> bool| self.identity.is_granted(&record.acl, permission);
         let is_parent = record.sequence > 0 || !has_counters;
         let may_need_version = record.version.is_some() || replicas_beside(&record.path).is_some();
         !is_granted(|entry| entry.read)
-            || (is_parent && !(is_granted(|entry| entry.create) && is_granted(|entry| entry.delete)))
+            || (is_parent
+                && !(is_granted(|entry| entry.create) && is_granted(|entry| entry.delete)))
             || (may_need_version && !is_granted(|entry| entry.write))
     }
 
-    /// Adds the restore's own login. A retried restore must use the same password to finish the first attempt's work.
+    /// Adds the restore's own login. A retried restore must use the same password to finish the
+    /// first attempt's work.
     pub fn log_in(&mut self, password: SecretString) {
         let id = CredentialId(format!("restore-{}", uuid::Uuid::now_v7()));
         let credential = Credential {
@@ -108,17 +118,25 @@ impl<'a> RestoreTarget<'a> {
         if self.session().await?.accepts_acl(entry).await.map_err(|error| self.map_error(error))? {
             return Ok(());
         }
-        Err(Error::internal(format!("the ensemble rejects `{}` ACLs, which {path} has: set an authProvider for them first", entry.scheme)))
+        Err(Error::internal(format!(
+            "the ensemble rejects `{}` ACLs, which {path} has: set an authProvider for them first",
+            entry.scheme
+        )))
     }
 
     /// Creates the znodes that are missing, and returns how many.
     pub async fn create(&mut self, records: Vec<Record>, has_counters: bool) -> Result<u64> {
         let session = self.session().await?;
-        let is_missing = self.check_each(&session, &records, |_, response| matches!(response, ReadOutcome::NotFound)).await?;
+        let is_missing = self
+            .check_each(&session, &records, |_, response| matches!(response, ReadOutcome::NotFound))
+            .await?;
         let mut writes = Vec::new();
-        for (mut record, _) in records.into_iter().zip(is_missing).filter(|(_, is_missing)| *is_missing) {
+        for (mut record, _) in
+            records.into_iter().zip(is_missing).filter(|(_, is_missing)| *is_missing)
+        {
             if self.needs_login(&record, has_counters) {
-                // The server replaces `auth` by the IDs of the session, whichever digest algorithm it uses.
+                // The server replaces `auth` by the IDs of the session, whichever digest algorithm
+                // it uses.
                 record.acl.push(Acl {
                     scheme: "auth".into(),
                     id: String::new(),
@@ -133,7 +151,8 @@ impl<'a> RestoreTarget<'a> {
         }
         let created = writes.len() as u64;
         let result = self.write(session, writes, "created").await;
-        self.may_have_written |= result.as_ref().map_or_else(|error| !is_refusal(error), |()| created > 0);
+        self.may_have_written |=
+            result.as_ref().map_or_else(|error| !is_refusal(error), |()| created > 0);
         result.map(|()| created)
     }
 
@@ -148,21 +167,35 @@ impl<'a> RestoreTarget<'a> {
         // Limit the steps per parent, so that progress is reported often.
         let granted = self.steps_left.min(MAX_COUNTER_STEPS);
         let mut left = granted;
-        let behind = self.services.znodes().advance_counters(self.name, &self.session().await?, &[counter], &mut left).await;
+        let behind = self
+            .services
+            .znodes()
+            .advance_counters(self.name, &self.session().await?, &[counter], &mut left)
+            .await;
         self.steps_left -= granted - left;
         Ok(behind.is_empty())
     }
 
-    /// Raises the record's own version, or that of its ClickHouse table if it is a replica's. Older backups have only the latter.
+    /// Raises the record's own version, or that of its ClickHouse table if it is a replica's. Older
+    /// backups have only the latter.
     pub async fn raise_version(&self, record: &Record) -> Result<()> {
         let own = record.version.map(|version| (record.path.clone(), version));
-        let Some((path, version @ 1..)) = own.or_else(|| expected_version(&record.path, record.data.as_deref())) else { return Ok(()) };
+        let Some((path, version @ 1..)) =
+            own.or_else(|| expected_version(&record.path, record.data.as_deref()))
+        else {
+            return Ok(());
+        };
         versions::raise(&self.session().await?, &path, version).await
     }
 
     /// Returns how many znodes have the same data as their records.
     pub async fn count_matching(&self, records: &[Record]) -> Result<u64> {
-        let is_same = |record: &Record, response| matches!(response, ReadOutcome::Data(data, _) if record.has_data(data.as_deref()));
+        let is_same = |record: &Record, response| {
+            matches!(
+                response,
+                ReadOutcome::Data(data, _) if record.has_data(data.as_deref())
+            )
+        };
         let same = self.check_each(&self.session().await?, records, is_same).await?;
         Ok(same.into_iter().filter(|is_same| *is_same).count() as u64)
     }
@@ -171,10 +204,18 @@ impl<'a> RestoreTarget<'a> {
     pub async fn set_final_acls(&self, mut records: Vec<Record>, has_counters: bool) -> Result<()> {
         records.retain(|record| self.needs_login(record, has_counters));
         let session = self.session().await?;
-        let requests: Vec<_> = records.iter().map(|record| admits_login(&session, &record.path)).collect();
+        let requests: Vec<_> =
+            records.iter().map(|record| admits_login(&session, &record.path)).collect();
         let is_open = join_limited(requests).await.map_err(|error| self.map_error(error))?;
         let open = records.into_iter().zip(is_open).filter(|(_, is_open)| *is_open);
-        let writes = open.map(|(Record { path, acl, .. }, _)| Write::Acl { path, acl: acl.into(), version: 0, czxid: None }).collect();
+        let writes = open
+            .map(|(Record { path, acl, .. }, _)| Write::Acl {
+                path,
+                acl: acl.into(),
+                version: 0,
+                czxid: None,
+            })
+            .collect();
         self.write(session, writes, "acls").await
     }
 
@@ -187,25 +228,44 @@ impl<'a> RestoreTarget<'a> {
             Err(error) => return Err(self.map_error(error)),
         }
         let limits = quota::parse(saved.limits.as_bytes());
-        let writes = quota_writes(&session, &saved.path, &limits, None).await.map_err(|error| self.map_error(error))?;
+        let writes = quota_writes(&session, &saved.path, &limits, None)
+            .await
+            .map_err(|error| self.map_error(error))?;
         self.write(session, writes, "quota").await
     }
 
-    /// Gives the root this ACL, unless it has been restricted already: a restore must not open it. Returns whether it was changed.
+    /// Gives the root this ACL, unless it has been restricted already: a restore must not open it.
+    /// Returns whether it was changed.
     pub async fn restrict_root(&self, acl: Vec<Acl>) -> Result<bool> {
         let session = self.session().await?;
         let path = ZnodePath::root();
-        let (current, stat) = session.acl_and_stat(&path).await.map_err(|error| self.map_error(error))?;
-        let is_open = |acl: &[Acl]| acl.iter().any(|entry| entry.to_string() == "world:anyone:cdrwa");
+        let (current, stat) =
+            session.acl_and_stat(&path).await.map_err(|error| self.map_error(error))?;
+        let is_open =
+            |acl: &[Acl]| acl.iter().any(|entry| entry.to_string() == "world:anyone:cdrwa");
         if is_open(&acl) || !is_open(&current) {
             return Ok(false);
         }
-        self.write(session, vec![Write::Acl { path, acl: acl.into(), version: stat.aversion, czxid: None }], "acls").await.map(|()| true)
+        self.write(
+            session,
+            vec![Write::Acl { path, acl: acl.into(), version: stat.aversion, czxid: None }],
+            "acls",
+        )
+        .await
+        .map(|()| true)
     }
 
-    async fn check_each(&self, session: &Session, records: &[Record], predicate: fn(&Record, ReadOutcome) -> bool) -> Result<Vec<bool>> {
+    async fn check_each(
+        &self,
+        session: &Session,
+        records: &[Record],
+        predicate: fn(&Record, ReadOutcome) -> bool,
+    ) -> Result<Vec<bool>> {
         let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
-        session.read_each(&paths, |index, response| Ok(predicate(&records[index], response))).await.map_err(|error| self.map_error(error))
+        session
+            .read_each(&paths, |index, response| Ok(predicate(&records[index], response)))
+            .await
+            .map_err(|error| self.map_error(error))
     }
 
     async fn write(&self, session: Session, writes: Vec<Write>, count_key: &str) -> Result<()> {
@@ -221,7 +281,11 @@ impl<'a> RestoreTarget<'a> {
             needs_undo: false,
             clears: None,
         };
-        self.services.znodes().write_audited(self.cx, self.name, session, writes, audit).await.map(drop)
+        self.services
+            .znodes()
+            .write_audited(self.cx, self.name, session, writes, audit)
+            .await
+            .map(drop)
     }
 
     /// Returns the session, checking the admin permission on every call.
@@ -230,7 +294,12 @@ impl<'a> RestoreTarget<'a> {
         self.services.status_of(self.name)?;
         self.services
             .znodes()
-            .session_with_login(&global_rights(BACKUP_ROLES), self.name, &ZnodePath::root(), self.login.as_ref())
+            .session_with_login(
+                &global_rights(BACKUP_ROLES),
+                self.name,
+                &ZnodePath::root(),
+                self.login.as_ref(),
+            )
             .await
             .map_err(|error| self.map_error(error))
     }
@@ -243,8 +312,13 @@ impl<'a> RestoreTarget<'a> {
 /// Returns whether a write that failed with this error is known to have changed nothing.
 const fn is_refusal(error: &Error) -> bool {
     match error.kind {
-        AppError::ZnodeBlocked { blocker, .. } => !matches!(blocker, ZnodeBlocker::Partial { .. } | ZnodeBlocker::Unknown),
-        AppError::ZnodeDenied { .. } | AppError::NoZnode { .. } | AppError::Invalid { .. } | AppError::EnsembleUnreachable { .. } => true,
+        AppError::ZnodeBlocked { blocker, .. } => {
+            !matches!(blocker, ZnodeBlocker::Partial { .. } | ZnodeBlocker::Unknown)
+        }
+        AppError::ZnodeDenied { .. }
+        | AppError::NoZnode { .. }
+        | AppError::Invalid { .. }
+        | AppError::EnsembleUnreachable { .. } => true,
         _ => false,
     }
 }
@@ -255,7 +329,9 @@ fn to_create_write(Record { path, data, acl, .. }: Record) -> Write {
 
 async fn admits_login(session: &Session, path: &ZnodePath) -> Result<bool, ReadError> {
     match session.acl(path).await {
-        Ok(acl) => Ok(acl.iter().any(|entry| entry.scheme == "digest" && entry.id.split(':').next() == Some(RESTORE_USER))),
+        Ok(acl) => Ok(acl.iter().any(|entry| {
+            entry.scheme == "digest" && entry.id.split(':').next() == Some(RESTORE_USER)
+        })),
         Err(ReadError::NoAuth | ReadError::NoNode) => Ok(false),
         Err(error) => Err(error),
     }

@@ -1,6 +1,7 @@
 //! Chooses the members and credentials for a ZooKeeper session.
 //!
-//! Sessions connect to serving members, followers first to spare the leader, with the credentials that the user may use.
+//! Sessions connect to serving members, followers first to spare the leader, with the credentials
+//! that the user may use.
 
 mod addresses;
 mod connections;
@@ -20,7 +21,9 @@ use menagerie_model::{
 use menagerie_store::EncryptedCredential;
 use menagerie_zookeeper::{
     login,
-    session::{Host, Hosts, SaslLogin, Session, SessionError, SessionParams, Sessions, TenantAccess},
+    session::{
+        Host, Hosts, SaslLogin, Session, SessionError, SessionParams, Sessions, TenantAccess,
+    },
 };
 use moka::future::Cache;
 use secrecy::SecretString;
@@ -45,14 +48,18 @@ impl Default for OwnSessions {
     fn default() -> Self {
         Self {
             // A backup or a comparison uses its session for long without asking for it again.
-            pooled: Cache::builder().max_capacity(2_000).time_to_idle(Duration::from_secs(3_600)).build(),
+            pooled: Cache::builder()
+                .max_capacity(2_000)
+                .time_to_idle(Duration::from_secs(3_600))
+                .build(),
             // For as long as the survey may find them in a log.
             brief: Cache::builder().time_to_live(Duration::from_secs(660)).build(),
         }
     }
 }
 
-/// The stored credentials that an ensemble has refused lately, and can be read without. Its members log each failed login.
+/// The stored credentials that an ensemble has refused lately, and can be read without. Its members
+/// log each failed login.
 pub(super) struct RefusedCredentials(Cache<(EnsembleName, Vec<CredentialId>), ()>);
 
 impl Default for RefusedCredentials {
@@ -67,23 +74,37 @@ pub(super) type Login = (Credential, SecretString);
 /// The roles that together may use every credential.
 pub(super) const BACKUP_ROLES: &[Role] = &[Role::Admin, Role::Editor];
 
-/// Grants these roles on every scope. Used to choose credentials for background work, which has no user.
+/// Grants these roles on every scope. Used to choose credentials for background work, which has no
+/// user.
 pub(super) fn global_rights(roles: &[Role]) -> Rights {
-    Rights::new(roles.iter().map(|role| Binding { role: *role, scope: Scope::Everything }).collect())
+    Rights::new(
+        roles.iter().map(|role| Binding { role: *role, scope: Scope::Everything }).collect(),
+    )
 }
 
 impl ZnodeService {
     /// Returns the session through which the user reads and writes znodes at and below `path`.
-    pub(super) async fn session(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<Session, SessionError> {
+    pub(super) async fn session(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        path: &ZnodePath,
+    ) -> Result<Session, SessionError> {
         self.session_for(&cx.rights(), name, path).await
     }
 
     /// Returns the session for a caller with these permissions.
-    pub(super) async fn session_for(&self, rights: &Rights, name: &EnsembleName, path: &ZnodePath) -> Result<Session, SessionError> {
+    pub(super) async fn session_for(
+        &self,
+        rights: &Rights,
+        name: &EnsembleName,
+        path: &ZnodePath,
+    ) -> Result<Session, SessionError> {
         self.session_with_login(rights, name, path, None).await
     }
 
-    /// Returns a session with an extra login that isn't stored. Sessions with and without that login are never shared.
+    /// Returns a session with an extra login that isn't stored. Sessions with and without that
+    /// login are never shared.
     pub(super) async fn session_with_login(
         &self,
         rights: &Rights,
@@ -92,35 +113,75 @@ impl ZnodeService {
         extra: Option<&Login>,
     ) -> Result<Session, SessionError> {
         let usable = self.access().usable_credentials(name);
-        self.session_with(&self.znodes.caches.sessions, name, self.select_credentials(&usable, rights, name, path), extra, None).await
+        self.session_with(
+            &self.znodes.caches.sessions,
+            name,
+            self.select_credentials(&usable, rights, name, path),
+            extra,
+            None,
+        )
+        .await
     }
 
-    /// Opens a session of its own with one member. It reads as much as Menagerie can, so what it reads must reach no user unchecked.
-    pub(crate) async fn member_session(&self, name: &EnsembleName, pod: &str) -> Result<Session, SessionError> {
+    /// Opens a session of its own with one member. It reads as much as Menagerie can, so what it
+    /// reads must reach no user unchecked.
+    pub(crate) async fn member_session(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+    ) -> Result<Session, SessionError> {
         self.privileged_session(name, Some(pod)).await
     }
 
     /// Like [`Self::member_session`], but with any member if there is no `pod`.
-    pub(super) async fn privileged_session(&self, name: &EnsembleName, pod: Option<&str>) -> Result<Session, SessionError> {
+    pub(super) async fn privileged_session(
+        &self,
+        name: &EnsembleName,
+        pod: Option<&str>,
+    ) -> Result<Session, SessionError> {
         let usable = self.access().usable_credentials(name);
-        let stored = self.select_credentials(&usable, &global_rights(BACKUP_ROLES), name, &ZnodePath::root());
+        let stored = self.select_credentials(
+            &usable,
+            &global_rights(BACKUP_ROLES),
+            name,
+            &ZnodePath::root(),
+        );
         let super_user = self.super_password(name).await.map(|password| {
             let id = CredentialId(SUPER_USER.into());
             (
-                Credential { id, scope: Scope::Ensemble(name.clone()), scheme: Scheme::Super, user: SUPER_USER.into(), verb: Verb::Admin },
+                Credential {
+                    id,
+                    scope: Scope::Ensemble(name.clone()),
+                    scheme: Scheme::Super,
+                    user: SUPER_USER.into(),
+                    verb: Verb::Admin,
+                },
                 password,
             )
         });
-        let key = (name.clone(), stored.iter().map(|encrypted| encrypted.credential.id.clone()).collect());
+        let key = (
+            name.clone(),
+            stored.iter().map(|encrypted| encrypted.credential.id.clone()).collect(),
+        );
         let refused = &self.znodes.refused_credentials.0;
         if !refused.contains_key(&key) {
-            match self.session_with(&Sessions::default(), name, stored, super_user.as_ref(), pod).await {
+            match self
+                .session_with(&Sessions::default(), name, stored, super_user.as_ref(), pod)
+                .await
+            {
                 // The stored credentials may be meant for other ensembles of their scope.
                 Err(error) if error.is_auth_failure() => {}
                 result => return result,
             }
         }
-        let session = Box::pin(self.session_with(&Sessions::default(), name, Vec::new(), super_user.as_ref(), pod)).await?;
+        let session = Box::pin(self.session_with(
+            &Sessions::default(),
+            name,
+            Vec::new(),
+            super_user.as_ref(),
+            pod,
+        ))
+        .await?;
         refused.get_with(key, async {}).await;
         Ok(session)
     }
@@ -132,15 +193,31 @@ impl ZnodeService {
         name: &EnsembleName,
         path: &ZnodePath,
     ) -> Vec<&'a EncryptedCredential> {
-        let has_super = self.state.observed(name).is_some_and(|observed| observed.super_secret.is_some());
-        let is_known = |credential: &Credential| has_super || credential.scheme != Scheme::Super || self.is_platform_user(name, credential);
-        let applies = |credential: &Credential| credential.applies_to(rights, name, path) && is_known(credential);
-        let mut selected: Vec<&EncryptedCredential> = usable.iter().filter(|encrypted| applies(&encrypted.credential)).collect();
-        // A session supports one SASL identity and one client certificate. Use those with the narrowest scope.
+        let has_super =
+            self.state.observed(name).is_some_and(|observed| observed.super_secret.is_some());
+        let is_known = |credential: &Credential| {
+            has_super
+                || credential.scheme != Scheme::Super
+                || self.is_platform_user(name, credential)
+        };
+        let applies = |credential: &Credential| {
+            credential.applies_to(rights, name, path) && is_known(credential)
+        };
+        let mut selected: Vec<&EncryptedCredential> =
+            usable.iter().filter(|encrypted| applies(&encrypted.credential)).collect();
+        // A session supports one SASL identity and one client certificate. Use those with the
+        // narrowest scope.
         for scheme in [Scheme::Sasl, Scheme::Tls] {
-            let has_scheme = |encrypted: &&EncryptedCredential| encrypted.credential.scheme == scheme;
-            let narrowest = selected.iter().copied().rfind(has_scheme).map(|encrypted| &encrypted.credential.id);
-            selected.retain(|encrypted| !has_scheme(encrypted) || Some(&encrypted.credential.id) == narrowest);
+            let has_scheme =
+                |encrypted: &&EncryptedCredential| encrypted.credential.scheme == scheme;
+            let narrowest = selected
+                .iter()
+                .copied()
+                .rfind(has_scheme)
+                .map(|encrypted| &encrypted.credential.id);
+            selected.retain(|encrypted| {
+                !has_scheme(encrypted) || Some(&encrypted.credential.id) == narrowest
+            });
         }
         selected
     }
@@ -156,7 +233,10 @@ impl ZnodeService {
         self.session_with(
             sessions,
             name,
-            usable.iter().filter(|encrypted| original.credential_ids.contains(&encrypted.credential.id)).collect(),
+            usable
+                .iter()
+                .filter(|encrypted| original.credential_ids.contains(&encrypted.credential.id))
+                .collect(),
             None,
             None,
         )
@@ -174,9 +254,11 @@ impl ZnodeService {
     ) -> Result<Session, SessionError> {
         let tenant = self.tenant_of(name);
         if tenant.is_some() {
-            // The ACL `auth` takes the hashes of a session's credentials, and whoever has the tenant's Secret can read them.
+            // The ACL `auth` takes the hashes of a session's credentials, and whoever has the
+            // tenant's Secret can read them.
             selected.retain(|encrypted| {
-                encrypted.credential.scheme == Scheme::Digest && matches!(encrypted.credential.scope.ensembles(), Scope::Ensemble(_))
+                encrypted.credential.scheme == Scheme::Digest
+                    && matches!(encrypted.credential.scope.ensembles(), Scope::Ensemble(_))
             });
         }
         let mut tls_policy = self.tls_policy(name, &selected);
@@ -194,12 +276,19 @@ impl ZnodeService {
             let mut logins = self.logins(name, &selected).await;
             logins.extend(extra.cloned());
             if let Some(tenant) = &tenant {
-                let access = TenantAccess { chroot: tenant.chroot.clone(), user: tenant.user.clone() };
-                return SessionParams { hosts: Box::pin(self.tenant_hosts(tenant)).await, logins, tenant: Some(access) };
+                let access =
+                    TenantAccess { chroot: tenant.chroot.clone(), user: tenant.user.clone() };
+                return SessionParams {
+                    hosts: Box::pin(self.tenant_hosts(tenant)).await,
+                    logins,
+                    tenant: Some(access),
+                };
             }
             let hosts = self.hosts(name, &tls_policy, pod).await;
-            let platform_user =
-                selected.iter().map(|encrypted| &encrypted.credential).find(|credential| self.is_platform_user(name, credential));
+            let platform_user = selected
+                .iter()
+                .map(|encrypted| &encrypted.credential)
+                .find(|credential| self.is_platform_user(name, credential));
             if let Some(credential) = platform_user
                 && logins.iter().all(|(other, _)| other.scheme != Scheme::Sasl)
             {
@@ -208,7 +297,10 @@ impl ZnodeService {
             SessionParams { hosts, logins, tenant: None }
         };
         let uid = self.state.observed(name).map(|observed| observed.uid.clone());
-        let session = sessions.get(name, credential_ids, open).await.map_err(|error| error.with_tls_error(tls_policy.error()))?;
+        let session = sessions
+            .get(name, credential_ids, open)
+            .await
+            .map_err(|error| error.with_tls_error(tls_policy.error()))?;
         if name.is_by_address() {
             self.track_connection(name, uid, &session);
         }
@@ -225,12 +317,19 @@ impl ZnodeService {
     /// Returns whether this replica has used the session lately.
     pub(crate) fn is_own_session(&self, name: &EnsembleName, id: i64) -> bool {
         let key = (name.clone(), id);
-        self.znodes.own_sessions.pooled.contains_key(&key) || self.znodes.own_sessions.brief.contains_key(&key)
+        self.znodes.own_sessions.pooled.contains_key(&key)
+            || self.znodes.own_sessions.brief.contains_key(&key)
     }
 
     /// Lists the sessions that this replica has used lately, but for the brief ones.
     pub(crate) fn own_sessions(&self, name: &EnsembleName) -> Vec<i64> {
-        self.znodes.own_sessions.pooled.iter().filter(|(key, ())| key.0 == *name).map(|(key, ())| key.1).collect()
+        self.znodes
+            .own_sessions
+            .pooled
+            .iter()
+            .filter(|(key, ())| key.0 == *name)
+            .map(|(key, ())| key.1)
+            .collect()
     }
 
     /// Labels a session that ends within seconds.
@@ -238,11 +337,21 @@ impl ZnodeService {
         self.znodes.own_sessions.brief.insert((name.clone(), id), ()).await;
     }
 
-    /// Returns the user names of the digest credentials that also cover ensembles which the caller has no permission to change.
+    /// Returns the user names of the digest credentials that also cover ensembles which the caller
+    /// has no permission to change.
     ///
-    /// Their hashes must stay hidden: a znode created with `auth::cdrwa` gets them, and a weak password can be guessed from its hash.
-    pub(super) fn users_of_wider_credentials(&self, rights: &Rights, name: &EnsembleName) -> Vec<String> {
-        let credentials = self.access().usable_credentials(name).into_iter().map(|encrypted| encrypted.credential);
+    /// Their hashes must stay hidden: a znode created with `auth::cdrwa` gets them, and a weak
+    /// password can be guessed from its hash.
+    pub(super) fn users_of_wider_credentials(
+        &self,
+        rights: &Rights,
+        name: &EnsembleName,
+    ) -> Vec<String> {
+        let credentials = self
+            .access()
+            .usable_credentials(name)
+            .into_iter()
+            .map(|encrypted| encrypted.credential);
         let is_wider = |credential: &Credential| {
             credential.scheme == Scheme::Digest
                 && !matches!(credential.scope, Scope::Ensemble(_))
@@ -252,12 +361,18 @@ impl ZnodeService {
     }
 
     /// Returns the caller's credentials that an AdminServer accepts.
-    pub(crate) async fn digest_logins(&self, rights: &Rights, name: &EnsembleName) -> Vec<(Credential, SecretString)> {
+    pub(crate) async fn digest_logins(
+        &self,
+        rights: &Rights,
+        name: &EnsembleName,
+    ) -> Vec<(Credential, SecretString)> {
         let usable = self.access().usable_credentials(name);
         let applies = |credential: &Credential| {
-            credential.applies_to(rights, name, &ZnodePath::root()) && matches!(credential.scheme, Scheme::Digest | Scheme::Super)
+            credential.applies_to(rights, name, &ZnodePath::root())
+                && matches!(credential.scheme, Scheme::Digest | Scheme::Super)
         };
-        let selected: Vec<&EncryptedCredential> = usable.iter().filter(|encrypted| applies(&encrypted.credential)).collect();
+        let selected: Vec<&EncryptedCredential> =
+            usable.iter().filter(|encrypted| applies(&encrypted.credential)).collect();
         self.logins(name, &selected).await
     }
 
@@ -265,26 +380,39 @@ impl ZnodeService {
     pub(crate) fn has_tls_sessions(&self, rights: &Rights, name: &EnsembleName) -> bool {
         let usable = self.access().usable_credentials(name);
         let selected = self.select_credentials(&usable, rights, name, &ZnodePath::root());
-        let security = self.state.observed(name).and_then(|observed| observed.startup.security.clone());
-        let has_own_tls = security.is_some_and(|security| security.template.certificate_source().is_some());
+        let security =
+            self.state.observed(name).and_then(|observed| observed.startup.security.clone());
+        let has_own_tls =
+            security.is_some_and(|security| security.template.certificate_source().is_some());
         has_own_tls || self.requires_tls(name) || self.tls_policy(name, &selected).is_used()
     }
 
-    /// Pairs credentials with their passwords. A credential whose password can't be read is skipped, and logged by name to explain the
-    /// missing access.
-    async fn logins(&self, name: &EnsembleName, selected: &[&EncryptedCredential]) -> Vec<(Credential, SecretString)> {
+    /// Pairs credentials with their passwords. A credential whose password can't be read is
+    /// skipped, and logged by name to explain the missing access.
+    async fn logins(
+        &self,
+        name: &EnsembleName,
+        selected: &[&EncryptedCredential],
+    ) -> Vec<(Credential, SecretString)> {
         let mut logins = Vec::with_capacity(selected.len());
         for encrypted in selected {
             let credential = &encrypted.credential;
             let password = match credential.scheme {
                 Scheme::Super if self.is_platform_user(name, credential) => continue,
                 Scheme::Super => self.super_password(name).await,
-                Scheme::Digest | Scheme::Sasl | Scheme::Tls => self.access().credentials().password(encrypted),
+                Scheme::Digest | Scheme::Sasl | Scheme::Tls => {
+                    self.access().credentials().password(encrypted)
+                }
             };
             match password {
                 Some(password) => logins.push((credential.clone(), password)),
                 None => {
-                    warn!(ensemble = %name, credential = credential.user, scope = %credential.scope, "could not read the password of a credential")
+                    warn!(
+                        ensemble = %name,
+                        credential = credential.user,
+                        scope = %credential.scope,
+                        "could not read the password of a credential"
+                    )
                 }
             }
         }
@@ -293,22 +421,41 @@ impl ZnodeService {
 
     /// Returns whether the credential stands for the SASL user of OpenSaola's package.
     ///
-    /// It must name the ensemble. A wider one was added for Menagerie's own ensembles, and must not grant more than that.
+    /// It must name the ensemble. A wider one was added for Menagerie's own ensembles, and must not
+    /// grant more than that.
     fn is_platform_user(&self, name: &EnsembleName, credential: &Credential) -> bool {
         credential.scheme == Scheme::Super
             && matches!(credential.scope, Scope::Ensemble(_))
-            && self.state.observed(name).is_some_and(|observed| observed.driver == DriverKind::OpenSaola)
+            && self
+                .state
+                .observed(name)
+                .is_some_and(|observed| observed.driver == DriverKind::OpenSaola)
     }
 
-    /// Returns `None` if a member refuses the login. That would cost the session, and with it the znodes that anyone may read.
-    async fn login_of_middleware(&self, name: &EnsembleName, credential: &Credential, hosts: &Hosts) -> Option<Login> {
+    /// Returns `None` if a member refuses the login. That would cost the session, and with it the
+    /// znodes that anyone may read.
+    async fn login_of_middleware(
+        &self,
+        name: &EnsembleName,
+        credential: &Credential,
+        hosts: &Hosts,
+    ) -> Option<Login> {
         let live = self
             .actions()
             .platform_login(&*self.clusters.find(&name.cluster)?, name)
             .await
             .ok_or_debug("could not read the platform's login")?;
-        let result = timeout(LOGIN_CHECK_TIMEOUT, login::first_accepts_sasl(hosts, &live.user, &live.password)).await;
-        (result != Ok(Some(false))).then(|| (Credential { scheme: Scheme::Sasl, user: live.user, ..credential.clone() }, live.password))
+        let result = timeout(
+            LOGIN_CHECK_TIMEOUT,
+            login::first_accepts_sasl(hosts, &live.user, &live.password),
+        )
+        .await;
+        (result != Ok(Some(false))).then(|| {
+            (
+                Credential { scheme: Scheme::Sasl, user: live.user, ..credential.clone() },
+                live.password,
+            )
+        })
     }
 
     async fn super_password(&self, name: &EnsembleName) -> Option<SecretString> {
@@ -325,17 +472,30 @@ impl ZnodeService {
         self.hosts(name, &TlsPolicy::for_passwords(), None).await
     }
 
-    /// Returns the members to try, in order, with the handles that keep them reachable. For sessions that send no password.
+    /// Returns the members to try, in order, with the handles that keep them reachable. For
+    /// sessions that send no password.
     pub async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
         self.hosts(name, &TlsPolicy::default(), None).await
     }
 
-    /// Returns the routes to one member for a session that only reads the root. The last is the one that asks least of the client.
+    /// Returns the routes to one member for a session that only reads the root. The last is the one
+    /// that asks least of the client.
     ///
-    /// Stored credentials are used only if asked for, or if the member needs TLS, because they may be meant for other ensembles.
-    pub(crate) async fn routes_to(&self, name: &EnsembleName, member: &Member, with_credentials: bool) -> Hosts {
+    /// Stored credentials are used only if asked for, or if the member needs TLS, because they may
+    /// be meant for other ensembles.
+    pub(crate) async fn routes_to(
+        &self,
+        name: &EnsembleName,
+        member: &Member,
+        with_credentials: bool,
+    ) -> Hosts {
         let usable = self.access().usable_credentials(name);
-        let mut stored = self.select_credentials(&usable, &global_rights(BACKUP_ROLES), name, &ZnodePath::root());
+        let mut stored = self.select_credentials(
+            &usable,
+            &global_rights(BACKUP_ROLES),
+            name,
+            &ZnodePath::root(),
+        );
         stored.retain(|encrypted| match encrypted.credential.scheme {
             Scheme::Tls => with_credentials || self.is_tls_only(name, member),
             Scheme::Sasl => with_credentials,
@@ -364,7 +524,10 @@ impl ZnodeService {
             for member in &members {
                 let access = secured.for_pod(&member.pod);
                 let transport = transport.clone().or(access.transport);
-                if access.has_tls && transport.is_none() && (tls_policy.has_passwords || access.sasl.is_some()) {
+                if access.has_tls
+                    && transport.is_none()
+                    && (tls_policy.has_passwords || access.sasl.is_some())
+                {
                     continue;
                 }
                 if let Some((host, endpoint)) = self.resolve_host(name, member, transport).await {
@@ -382,15 +545,28 @@ impl ZnodeService {
         Hosts { hosts, resources: Box::new(endpoints) }
     }
 
-    async fn resolve_host(&self, name: &EnsembleName, member: &Member, transport: Option<(u16, Tls)>) -> Option<(Host, MemberEndpoint)> {
+    async fn resolve_host(
+        &self,
+        name: &EnsembleName,
+        member: &Member,
+        transport: Option<(u16, Tls)>,
+    ) -> Option<(Host, MemberEndpoint)> {
         let observed = self.state.observed(name)?;
         let uses_tls = transport.is_some();
-        let (port, tls) = transport.map_or((observed.client_port, None), |(port, tls)| (port, Some(tls)));
+        let (port, tls) =
+            transport.map_or((observed.client_port, None), |(port, tls)| (port, Some(tls)));
         let endpoint = match &observed.addresses {
-            Some(addresses) => addresses::open_endpoint(name, addresses.member(&member.pod)?, tls).await?,
+            Some(addresses) => {
+                addresses::open_endpoint(name, addresses.member(&member.pod)?, tls).await?
+            }
             None => {
                 let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
-                let target = PodPort { namespace: name.namespace.clone(), pod: member.pod.clone(), ip, port };
+                let target = PodPort {
+                    namespace: name.namespace.clone(),
+                    pod: member.pod.clone(),
+                    ip,
+                    port,
+                };
                 self.clusters.route(&name.cluster)?.endpoint(target, tls).await.ok()?
             }
         };
@@ -398,13 +574,25 @@ impl ZnodeService {
         let supports_multi_read = version.is_some_and(|number| number >= (3, 6, 0));
         let lacks_create2 = version.is_some_and(|number| number < (3, 5, 0));
         Some((
-            Host { pod: member.pod.clone(), address: endpoint.address, uses_tls, supports_multi_read, lacks_create2, sasl: None },
+            Host {
+                pod: member.pod.clone(),
+                address: endpoint.address,
+                uses_tls,
+                supports_multi_read,
+                lacks_create2,
+                sasl: None,
+            },
             endpoint,
         ))
     }
 
     pub(crate) fn connectable_members(&self, name: &EnsembleName) -> Vec<Member> {
-        let mut members = self.state.statuses.find(name).map(|row| row.status.members.clone()).unwrap_or_default();
+        let mut members = self
+            .state
+            .statuses
+            .find(name)
+            .map(|row| row.status.members.clone())
+            .unwrap_or_default();
         members.retain(|member| {
             member.state.is_serving()
                 || member.state == MemberState::ReadOnly
@@ -412,7 +600,11 @@ impl ZnodeService {
                 || self.accepts_sessions(name, member)
         });
         members.sort_by_key(|member| {
-            (!member.state.is_serving() && name.is_by_address(), member.state == MemberState::ReadOnly, member.state == MemberState::Leader)
+            (
+                !member.state.is_serving() && name.is_by_address(),
+                member.state == MemberState::ReadOnly,
+                member.state == MemberState::Leader,
+            )
         });
         members
     }

@@ -1,6 +1,7 @@
 //! Searches names and data below a znode.
 //!
-//! Each request ends after a second or a full page of hits and returns a cursor, so no search keeps running after the user has left.
+//! Each request ends after a second or a full page of hits and returns a cursor, so no search keeps
+//! running after the user has left.
 
 use std::time::Duration;
 
@@ -28,8 +29,14 @@ const CONTEXT_CHARS: usize = 40;
 impl ZnodeService {
     /// Returns the next page of results for the web UI.
     ///
-    /// Only the first page includes the total number of znodes, because ZooKeeper scans every path to count them.
-    pub async fn open_search(&self, cx: &RequestContext, name: &EnsembleName, query: &FindQuery) -> Result<FindPage> {
+    /// Only the first page includes the total number of znodes, because ZooKeeper scans every path
+    /// to count them.
+    pub async fn open_search(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &FindQuery,
+    ) -> Result<FindPage> {
         let page = self.find_znodes(cx, name, query).await?;
         let total = match self.session(cx, name, &page.path).await {
             Ok(session) if query.after.is_empty() => session.count(&page.path).await,
@@ -39,12 +46,21 @@ impl ZnodeService {
     }
 
     /// Returns the next page of results. An empty search text finds nothing.
-    pub async fn find_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &FindQuery) -> Result<FindPage> {
+    pub async fn find_znodes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &FindQuery,
+    ) -> Result<FindPage> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.status_of(name)?;
-        let after = if query.after.is_empty() { None } else { Some(parse_cursor(&query.after)?).filter(|after| path.contains(after)) };
+        let after = if query.after.is_empty() {
+            None
+        } else {
+            Some(parse_cursor(&query.after)?).filter(|after| path.contains(after))
+        };
         let read = async {
             let session = self.session(cx, name, &path).await?;
             let mut page = FindPage {
@@ -61,14 +77,20 @@ impl ZnodeService {
             let Some(pattern) = search_pattern(&query.text) else { return Ok(page) };
             let walk = Walk::resume(&session, &path, after.as_ref()).await?;
             // The previous page may have ended at a denied znode, which it has already counted.
-            page.denied += u64::from(walk.denied_ancestor.is_some() && walk.denied_ancestor != after);
+            page.denied +=
+                u64::from(walk.denied_ancestor.is_some() && walk.denied_ancestor != after);
             search_page(&session, walk, &pattern, page).await
         };
         read.await.map_err(|error: ZnodeAccessError| error.into_error(name, &path))
     }
 }
 
-async fn search_page(session: &Session, mut walk: Walk, pattern: &Regex, mut page: FindPage) -> Result<FindPage, ZnodeAccessError> {
+async fn search_page(
+    session: &Session,
+    mut walk: Walk,
+    pattern: &Regex,
+    mut page: FindPage,
+) -> Result<FindPage, ZnodeAccessError> {
     let deadline = Instant::now() + PAGE_TIME_LIMIT;
     while let Some(step) = walk.next(session).await? {
         let path = match step {
@@ -91,14 +113,23 @@ async fn search_page(session: &Session, mut walk: Walk, pattern: &Regex, mut pag
     Ok(page)
 }
 
-/// Builds a literal, case-insensitive pattern for names and data. Returns `None` if the text is blank.
+/// Builds a literal, case-insensitive pattern for names and data. Returns `None` if the text is
+/// blank.
 pub(crate) fn search_pattern(text: &str) -> Option<Regex> {
     let text: String = text.trim().chars().take(MAX_QUERY_CHARS).collect();
-    if text.is_empty() { None } else { RegexBuilder::new(&regex::escape(&text)).case_insensitive(true).build().ok() }
+    if text.is_empty() {
+        None
+    } else {
+        RegexBuilder::new(&regex::escape(&text)).case_insensitive(true).build().ok()
+    }
 }
 
 fn match_znode(znode: &WalkEntry, pattern: &Regex) -> Option<Hit> {
-    let excerpt = if pattern.is_match(znode.path.name().as_bytes()) { None } else { Some(excerpt(znode.bytes(), pattern)?) };
+    let excerpt = if pattern.is_match(znode.path.name().as_bytes()) {
+        None
+    } else {
+        Some(excerpt(znode.bytes(), pattern)?)
+    };
     Some(Hit {
         path: znode.path.clone(),
         excerpt,
@@ -113,11 +144,20 @@ fn match_znode(znode: &WalkEntry, pattern: &Regex) -> Option<Hit> {
 fn excerpt(data: &[u8], pattern: &Regex) -> Option<[String; 3]> {
     let data = &data[..data.len().min(MAX_SEARCHED_BYTES)];
     let matched = pattern.find(data)?;
-    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).chars().map(|c| if c.is_control() { ' ' } else { c }).collect::<String>();
+    let text = |bytes: &[u8]| {
+        String::from_utf8_lossy(bytes)
+            .chars()
+            .map(|c| if c.is_control() { ' ' } else { c })
+            .collect::<String>()
+    };
     let before = text(&data[matched.start().saturating_sub(4 * CONTEXT_CHARS)..matched.start()]);
     let skipped = before.chars().count().saturating_sub(CONTEXT_CHARS);
     let after = text(&data[matched.end()..data.len().min(matched.end() + 4 * CONTEXT_CHARS)]);
-    Some([before.chars().skip(skipped).collect(), text(matched.as_bytes()), after.chars().take(CONTEXT_CHARS).collect()])
+    Some([
+        before.chars().skip(skipped).collect(),
+        text(matched.as_bytes()),
+        after.chars().take(CONTEXT_CHARS).collect(),
+    ])
 }
 
 #[cfg(test)]
@@ -130,7 +170,10 @@ mod tests {
 
     #[test]
     fn search_is_literal_and_case_insensitive() {
-        assert_eq!(search("ORDERS.v3", br#"{"topic":"orders.v3"}"#), Some([r#"{"topic":""#.into(), "orders.v3".into(), r#""}"#.into()]));
+        assert_eq!(
+            search("ORDERS.v3", br#"{"topic":"orders.v3"}"#),
+            Some([r#"{"topic":""#.into(), "orders.v3".into(), r#""}"#.into()])
+        );
         assert_eq!(search("orders.v3", b"orders-v3"), None);
         assert_eq!(search("größe", "Die GRÖSSE, die Größe".as_bytes()).unwrap()[1], "Größe");
         assert!(search_pattern("  ").is_none());
@@ -140,7 +183,10 @@ mod tests {
     fn excerpt_of_binary_data_is_one_line() {
         let data = [&[0xff; 200][..], b"needle", &"ü\n".repeat(200).into_bytes()].concat();
         let [before, hit, after] = search("needle", &data).unwrap();
-        assert_eq!((before.chars().count(), hit.as_str(), after.chars().count()), (CONTEXT_CHARS, "needle", CONTEXT_CHARS));
+        assert_eq!(
+            (before.chars().count(), hit.as_str(), after.chars().count()),
+            (CONTEXT_CHARS, "needle", CONTEXT_CHARS)
+        );
         assert!(!after.contains('\n'));
     }
 }

@@ -1,4 +1,5 @@
-//! Gives written znodes the versions that ClickHouse and Kafka depend on. A client can only raise a version, by one with each write.
+//! Gives written znodes the versions that ClickHouse and Kafka depend on. A client can only raise a
+//! version, by one with each write.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +7,9 @@ use menagerie_core::error::Result;
 use menagerie_model::znodes::{
     ZnodePath,
     change::ZnodeBlocker,
-    versions::{MAX_VERSION, METADATA_VERSION, expected_version, is_broker_id_counter, replicas_beside},
+    versions::{
+        MAX_VERSION, METADATA_VERSION, expected_version, is_broker_id_counter, replicas_beside,
+    },
 };
 use menagerie_zookeeper::{
     name_list::NameRange,
@@ -31,21 +34,29 @@ pub struct NeededVersion<'a> {
     pub is_reachable: bool,
 }
 
-/// Adds the versions that ClickHouse's replicas among the writes expect, because older files and those of other tools have none.
+/// Adds the versions that ClickHouse's replicas among the writes expect, because older files and
+/// those of other tools have none.
 pub fn complete(writes: &mut [Write]) {
     let expected = find_expected(writes.iter().filter_map(|write| match write {
-        Write::Create { path, data, .. } | Write::Set { path, data, .. } => Some((path, data.as_deref())),
+        Write::Create { path, data, .. } | Write::Set { path, data, .. } => {
+            Some((path, data.as_deref()))
+        }
         _ => None,
     }));
     for write in writes {
-        if let Write::Create { path, final_version, .. } | Write::Set { path, final_version, .. } = write {
+        if let Write::Create { path, final_version, .. } | Write::Set { path, final_version, .. } =
+            write
+        {
             *final_version = (*final_version).max(expected.get(&*path).copied());
         }
     }
 }
 
-/// Returns the highest version that the replicas among these znodes expect of each table's metadata.
-pub fn find_expected<'a>(znodes: impl Iterator<Item = (&'a ZnodePath, Option<&'a [u8]>)>) -> BTreeMap<ZnodePath, i32> {
+/// Returns the highest version that the replicas among these znodes expect of each table's
+/// metadata.
+pub fn find_expected<'a>(
+    znodes: impl Iterator<Item = (&'a ZnodePath, Option<&'a [u8]>)>,
+) -> BTreeMap<ZnodePath, i32> {
     let mut expected: BTreeMap<ZnodePath, i32> = BTreeMap::new();
     for (metadata, version) in znodes.filter_map(|(path, data)| expected_version(path, data)) {
         let highest = expected.entry(metadata).or_default();
@@ -54,16 +65,23 @@ pub fn find_expected<'a>(znodes: impl Iterator<Item = (&'a ZnodePath, Option<&'a
     expected
 }
 
-/// Returns the highest version that the existing replicas of a table expect, or `None` if it has none.
-pub async fn read_expected(session: &Session, metadata: &ZnodePath) -> Result<Option<i32>, ReadError> {
+/// Returns the highest version that the existing replicas of a table expect, or `None` if it has
+/// none.
+pub async fn read_expected(
+    session: &Session,
+    metadata: &ZnodePath,
+) -> Result<Option<i32>, ReadError> {
     let Some(replicas) = replicas_beside(metadata) else { return Ok(None) };
     let names = match session.names(&replicas, NameRange::default()).await {
         Err(ReadError::NoNode) => return Ok(None),
         names => names?,
     };
-    let paths: Vec<ZnodePath> = names.iter().map(|name| replicas.child(name).child(METADATA_VERSION)).collect();
+    let paths: Vec<ZnodePath> =
+        names.iter().map(|name| replicas.child(name).child(METADATA_VERSION)).collect();
     let parse = |index: usize, outcome| match outcome {
-        ReadOutcome::Data(data, _) => Ok(expected_version(&paths[index], data.as_deref()).map(|(_, version)| version)),
+        ReadOutcome::Data(data, _) => {
+            Ok(expected_version(&paths[index], data.as_deref()).map(|(_, version)| version))
+        }
         ReadOutcome::Denied => Err(ReadError::NoAuth),
         ReadOutcome::NotFound | ReadOutcome::Children(_) => Ok(None),
     };
@@ -76,7 +94,8 @@ pub fn list_needed(writes: &[Write]) -> Vec<NeededVersion<'_>> {
     let mut budget = MAX_REQUEST_BYTES;
     for (index, write) in writes.iter().enumerate() {
         let Some(version) = write.final_version() else { continue };
-        let written = if let Write::Set { version, .. } = write { version.saturating_add(1) } else { 0 };
+        let written =
+            if let Write::Set { version, .. } = write { version.saturating_add(1) } else { 0 };
         // Kafka only needs an ID that it hasn't used.
         if version == written || (version < written && is_broker_id_counter(write.path())) {
             continue;
@@ -94,12 +113,15 @@ pub fn list_needed(writes: &[Write]) -> Vec<NeededVersion<'_>> {
 /// Fails if a version is out of reach.
 pub fn check(writes: &[Write]) -> Result<()> {
     match list_needed(writes).into_iter().find(|needed| !needed.is_reachable) {
-        Some(NeededVersion { path, version, .. }) => Err(blocked(path, ZnodeBlocker::LosesVersion { version })),
+        Some(NeededVersion { path, version, .. }) => {
+            Err(blocked(path, ZnodeBlocker::LosesVersion { version }))
+        }
         None => Ok(()),
     }
 }
 
-/// Writes a znode's data again until it has at least this version. Does nothing if the znode is missing.
+/// Writes a znode's data again until it has at least this version. Does nothing if the znode is
+/// missing.
 pub async fn raise(session: &Session, path: &ZnodePath, version: i32) -> Result<()> {
     let failed = || blocked(path, ZnodeBlocker::VersionBehind { version });
     let (data, stat) = match session.data_and_stat(path).await {
@@ -109,14 +131,26 @@ pub async fn raise(session: &Session, path: &ZnodePath, version: i32) -> Result<
     if stat.version >= version {
         return Ok(());
     }
-    let step = |version: i32| Write::Set { path: path.clone(), data: data.clone(), version, czxid: None, final_version: None };
-    if version > MAX_VERSION || step(0).bytes().saturating_mul(version.abs_diff(stat.version) as usize) > MAX_REQUEST_BYTES {
+    let step = |version: i32| Write::Set {
+        path: path.clone(),
+        data: data.clone(),
+        version,
+        czxid: None,
+        final_version: None,
+    };
+    if version > MAX_VERSION
+        || step(0).bytes().saturating_mul(version.abs_diff(stat.version) as usize)
+            > MAX_REQUEST_BYTES
+    {
         return Err(failed());
     }
     let batch_size = (BATCH_BYTES / step(0).bytes()).max(1);
     for first in (stat.version.max(0)..version).step_by(batch_size) {
         let writes: Vec<Write> = (first..version).take(batch_size).map(&step).collect();
-        session.write(&writes, &mut Vec::new()).await.map_err(|error| failed().with_source(error))?;
+        session
+            .write(&writes, &mut Vec::new())
+            .await
+            .map_err(|error| failed().with_source(error))?;
     }
     Ok(())
 }

@@ -1,4 +1,5 @@
-//! Renders a znode's bytes as indented JSON, text or hex. Long data is truncated, and the page says where.
+//! Renders a znode's bytes as indented JSON, text or hex. Long data is truncated, and the page says
+//! where.
 
 use std::fmt::Write;
 
@@ -15,24 +16,46 @@ const HEX_LINE_BYTES: usize = 16;
 /// Renders the data in the requested form, or else the first that applies: JSON, text, hex.
 ///
 /// Compressed data is shown decompressed, with the raw bytes as an extra form.
-pub fn render(bytes: &[u8], decompressed: Option<&(DataCompression, Vec<u8>)>, requested: &str) -> DataView {
-    let Some((compression, data)) = decompressed else { return render_uncompressed(bytes, requested) };
+pub fn render(
+    bytes: &[u8],
+    decompressed: Option<&(DataCompression, Vec<u8>)>,
+    requested: &str,
+) -> DataView {
+    let Some((compression, data)) = decompressed else {
+        return render_uncompressed(bytes, requested);
+    };
     let is_raw = requested == DisplayMode::Raw.key();
-    let mut view = if is_raw { render_uncompressed(bytes, DisplayMode::Hex.key()) } else { render_uncompressed(data, requested) };
+    let mut view = if is_raw {
+        render_uncompressed(bytes, DisplayMode::Hex.key())
+    } else {
+        render_uncompressed(data, requested)
+    };
     view.forms = render_uncompressed(data, "").forms;
     view.forms.push(DisplayMode::Raw);
     if is_raw {
         view.form = DisplayMode::Raw;
     }
-    DataView { bytes: bytes.len() as u64, compression: Some((*compression, data.len() as u64)), ..view }
+    DataView {
+        bytes: bytes.len() as u64,
+        compression: Some((*compression, data.len() as u64)),
+        ..view
+    }
 }
 
 fn render_uncompressed(bytes: &[u8], requested: &str) -> DataView {
     let text = as_text(bytes);
     let json = text.filter(|text| is_json(text));
     let forms: Vec<DisplayMode> =
-        [json.map(|_| DisplayMode::Json), text.map(|_| DisplayMode::Text), Some(DisplayMode::Hex)].into_iter().flatten().collect();
-    let form = forms.iter().copied().find(|form| form.key() == requested).or_else(|| forms.first().copied()).unwrap_or(DisplayMode::Hex);
+        [json.map(|_| DisplayMode::Json), text.map(|_| DisplayMode::Text), Some(DisplayMode::Hex)]
+            .into_iter()
+            .flatten()
+            .collect();
+    let form = forms
+        .iter()
+        .copied()
+        .find(|form| form.key() == requested)
+        .or_else(|| forms.first().copied())
+        .unwrap_or(DisplayMode::Hex);
     let (rendered, shown_bytes) = match (form, text) {
         (DisplayMode::Json, Some(text)) => {
             let part = truncate(text);
@@ -91,7 +114,9 @@ fn hex_dump(bytes: &[u8]) -> String {
             };
         }
         out.push_str("  ");
-        out.extend(chunk.iter().map(|byte| if byte.is_ascii_graphic() || *byte == b' ' { char::from(*byte) } else { '.' }));
+        out.extend(chunk.iter().map(|byte| {
+            if byte.is_ascii_graphic() || *byte == b' ' { char::from(*byte) } else { '.' }
+        }));
         out.push('\n');
     }
     out
@@ -124,21 +149,28 @@ mod tests {
         );
         assert_eq!(
             (view.forms, view.bytes),
-            (vec![DisplayMode::Json, DisplayMode::Text, DisplayMode::Hex, DisplayMode::Raw], compressed.len() as u64)
+            (
+                vec![DisplayMode::Json, DisplayMode::Text, DisplayMode::Hex, DisplayMode::Raw],
+                compressed.len() as u64
+            )
         );
         assert!(render(&compressed, "raw").text.starts_with("00000000  ff 06 00 00 73 4e"));
     }
 
     fn snappy(data: &[u8]) -> Vec<u8> {
         let mut compressed = Vec::new();
-        std::io::Write::write_all(&mut snap::write::FrameEncoder::new(&mut compressed), data).unwrap();
+        std::io::Write::write_all(&mut snap::write::FrameEncoder::new(&mut compressed), data)
+            .unwrap();
         compressed
     }
 
     #[test]
     fn unavailable_form_falls_back() {
         let view = render(b"not json", "json");
-        assert_eq!((view.form, view.forms), (DisplayMode::Text, vec![DisplayMode::Text, DisplayMode::Hex]));
+        assert_eq!(
+            (view.form, view.forms),
+            (DisplayMode::Text, vec![DisplayMode::Text, DisplayMode::Hex])
+        );
         assert_eq!(render(br#"{"a":1}"#, "hex").form, DisplayMode::Hex);
     }
 
@@ -155,7 +187,10 @@ mod tests {
     #[test]
     fn large_binary_is_truncated_with_full_size() {
         let view = render(&vec![0xff; 1_000_000], "");
-        assert_eq!((view.form, view.bytes, view.shown_bytes), (DisplayMode::Hex, 1_000_000, MAX_HEX_BYTES as u64));
+        assert_eq!(
+            (view.form, view.bytes, view.shown_bytes),
+            (DisplayMode::Hex, 1_000_000, MAX_HEX_BYTES as u64)
+        );
         assert!(view.text.len() < 64 * 1024);
     }
 

@@ -31,7 +31,11 @@ pub(crate) async fn add(Caller(services, cx): Caller, Form(form): Form<AddForm>)
 }
 
 pub(crate) async fn remove(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
-    redirect(services.access().remove_credential(&cx, &CredentialId(id)).await, &cx, &routes::credentials(&CredentialForm::default()))
+    redirect(
+        services.access().remove_credential(&cx, &CredentialId(id)).await,
+        &cx,
+        &routes::credentials(&CredentialForm::default()),
+    )
 }
 
 /// The ensemble that a credential is confirmed for.
@@ -42,7 +46,11 @@ pub struct Confirmation {
 }
 
 /// Confirms a credential for a new ensemble.
-pub(crate) async fn confirm(Caller(services, cx): Caller, Path(id): Path<String>, Form(form): Form<Confirmation>) -> Response {
+pub(crate) async fn confirm(
+    Caller(services, cx): Caller,
+    Path(id): Path<String>,
+    Form(form): Form<Confirmation>,
+) -> Response {
     redirect(
         services.access().confirm_credential(&cx, &CredentialId(id), &form.ensemble).await,
         &cx,

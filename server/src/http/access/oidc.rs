@@ -58,7 +58,11 @@ pub(crate) async fn callback(
     Query(params): Query<CallbackParams>,
 ) -> Response {
     match complete_sign_in(&accounts, &visitor, &session, read_cookie(&headers), params).await {
-        Ok(next) => redirect_with_cookie(&accounts, "", &routes::from_path(safe_redirect_path(&next)).to_string()),
+        Ok(next) => redirect_with_cookie(
+            &accounts,
+            "",
+            &routes::from_path(safe_redirect_path(&next)).to_string(),
+        ),
         Err(error) => redirect_to_login(error, &visitor, ""),
     }
 }
@@ -84,7 +88,11 @@ pub(crate) async fn logout(State(accounts): State<Arc<Accounts>>, headers: Heade
         Some(oidc) => oidc.logout_url(read_cookie(&headers)).await,
         None => None,
     };
-    redirect_with_cookie(&accounts, "", &logout_url.unwrap_or_else(|| routes::login("").to_string()))
+    redirect_with_cookie(
+        &accounts,
+        "",
+        &logout_url.unwrap_or_else(|| routes::login("").to_string()),
+    )
 }
 
 /// Redirects to `url` and sets the OIDC cookie. An empty value deletes the cookie.
@@ -92,7 +100,9 @@ pub(crate) fn redirect_with_cookie(accounts: &Accounts, cookie_value: &str, url:
     let max_age = if cookie_value.is_empty() { 0 } else { COOKIE_MAX_AGE_S };
     let secure = if accounts.session_config().secure_cookie { "; Secure" } else { "" };
     let path = format!("{}/login/company", routes::base());
-    let cookie = format!("{COOKIE}={cookie_value}; Path={path}; Max-Age={max_age}; HttpOnly; SameSite=Lax{secure}");
+    let cookie = format!(
+        "{COOKIE}={cookie_value}; Path={path}; Max-Age={max_age}; HttpOnly; SameSite=Lax{secure}"
+    );
     let mut response = Redirect::to(url).into_response();
     if let Ok(cookie) = HeaderValue::from_str(&cookie) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
@@ -105,11 +115,15 @@ fn read_cookie(headers: &HeaderMap) -> &str {
 }
 
 fn redirect_to_login(error: Error, visitor: &Visitor, next: &str) -> Response {
-    Redirect::to(&routes::login(next).with_problem(&problem::log(error, &visitor.request_id), "")).into_response()
+    Redirect::to(&routes::login(next).with_problem(&problem::log(error, &visitor.request_id), ""))
+        .into_response()
 }
 
 /// Adds a rule for a group.
-pub(crate) async fn add_rule(Caller(services, cx): Caller, Form(form): Form<GroupRuleForm>) -> Response {
+pub(crate) async fn add_rule(
+    Caller(services, cx): Caller,
+    Form(form): Form<GroupRuleForm>,
+) -> Response {
     let page = routes::oidc(&Default::default());
     let added = async {
         services.access().check_form_scope(&cx, &form.scope)?;
@@ -122,13 +136,19 @@ pub(crate) async fn add_rule(Caller(services, cx): Caller, Form(form): Form<Grou
 }
 
 /// Enforces, suspends or removes a group rule.
-pub(crate) async fn change_rule(Caller(services, cx): Caller, Path((id, change)): Path<(String, String)>) -> Response {
+pub(crate) async fn change_rule(
+    Caller(services, cx): Caller,
+    Path((id, change)): Path<(String, String)>,
+) -> Response {
     let id = GroupRuleId(id);
     let result = match change.as_str() {
         "enforce" => services.access().set_group_rule_enabled(&cx, &id, true).await,
         "suspend" => services.access().set_group_rule_enabled(&cx, &id, false).await,
         "remove" => services.access().remove_group_rule(&cx, &id).await,
-        _ => Err(Error::new(menagerie_model::error::AppError::NoPage, "could not change a group rule: unknown action")),
+        _ => Err(Error::new(
+            menagerie_model::error::AppError::NoPage,
+            "could not change a group rule: unknown action",
+        )),
     };
     redirect(result, &cx, &routes::oidc(&Default::default()))
 }

@@ -1,4 +1,5 @@
-//! Form handlers for a user's own roles, sessions, password and tokens. A global administrator can also manage those of other users.
+//! Form handlers for a user's own roles, sessions, password and tokens. A global administrator can
+//! also manage those of other users.
 
 use axum::{
     Extension, Form,
@@ -31,9 +32,16 @@ use super::{
 };
 
 /// Ends a web session.
-pub(crate) async fn end_session(Caller(services, cx): Caller, Path((account, key)): Path<(String, String)>) -> Response {
+pub(crate) async fn end_session(
+    Caller(services, cx): Caller,
+    Path((account, key)): Path<(String, String)>,
+) -> Response {
     let account = AccountId(account);
-    let return_url = if account.0 == cx.account().to_string() { routes::sessions() } else { account_url(&account) };
+    let return_url = if account.0 == cx.account().to_string() {
+        routes::sessions()
+    } else {
+        account_url(&account)
+    };
     redirect(services.access().end_session(&cx, &account, &key).await, &cx, &return_url)
 }
 
@@ -63,11 +71,25 @@ pub(crate) async fn change_password(
         services.access().change_password(&cx, form.old.clone(), form.new.clone()).await
     };
     if let Err(error) = changed.await {
-        return redirect(Err(error), &cx, &if is_sign_in { routes::choose_password(&cx.actor, next) } else { routes::sessions() });
+        return redirect(
+            Err(error),
+            &cx,
+            &if is_sign_in { routes::choose_password(&cx.actor, next) } else { routes::sessions() },
+        );
     }
-    let signed_in = async { start_session(&session, services.accounts.sign_in(&visitor, &cx.actor, form.new.clone()).await?).await };
+    let signed_in = async {
+        start_session(
+            &session,
+            services.accounts.sign_in(&visitor, &cx.actor, form.new.clone()).await?,
+        )
+        .await
+    };
     match signed_in.await {
-        Ok(()) => redirect(Ok(()), &cx, &if is_sign_in { routes::from_path(next) } else { routes::password_changed() }),
+        Ok(()) => redirect(
+            Ok(()),
+            &cx,
+            &if is_sign_in { routes::from_path(next) } else { routes::password_changed() },
+        ),
         Err(error) => redirect(Err(error), &cx, &routes::login(next)),
     }
 }
@@ -80,7 +102,10 @@ impl PasswordForm {
             _ if !self.next.is_empty() && self.old.expose_secret() == new => FieldError::Unchanged,
             _ => return Ok(()),
         };
-        Err(Error::new(AppError::Invalid { field: Field::Password, error }, "could not accept a new password"))
+        Err(Error::new(
+            AppError::Invalid { field: Field::Password, error },
+            "could not accept a new password",
+        ))
     }
 }
 
@@ -91,15 +116,27 @@ pub(crate) async fn save_email(
 ) -> Response {
     let saved = async {
         let current = services.access().get_own_email(&cx).await?.to_form();
-        services.access().save_own_email(&cx, &original.rebase(&form, &current, &[])).await.map(drop)
+        services
+            .access()
+            .save_own_email(&cx, &original.rebase(&form, &current, &[]))
+            .await
+            .map(drop)
     };
     let saved = saved.await;
-    let page = if saved.is_ok() { routes::sessions() } else { routes::email_form(&form).with_original(&original) };
+    let page = if saved.is_ok() {
+        routes::sessions()
+    } else {
+        routes::email_form(&form).with_original(&original)
+    };
     redirect(saved, &cx, &page)
 }
 
 /// Creates an API token.
-pub(crate) async fn create_token(State(state): State<AppState>, Extension(cx): Extension<RequestContext>, request: Request) -> Response {
+pub(crate) async fn create_token(
+    State(state): State<AppState>,
+    Extension(cx): Extension<RequestContext>,
+    request: Request,
+) -> Response {
     let (parts, form) = match read_form::<TokenForm>(request, &cx).await {
         Ok(parsed) => parsed,
         Err(response) => return response,
@@ -124,13 +161,21 @@ pub struct RoleRequestForm {
 }
 
 /// Requests a role, and redirects to the request.
-pub(crate) async fn request_role(Caller(services, cx): Caller, Form(form): Form<RoleRequestForm>) -> Response {
+pub(crate) async fn request_role(
+    Caller(services, cx): Caller,
+    Form(form): Form<RoleRequestForm>,
+) -> Response {
     let requested = async {
         services.access().check_form_scope(&cx, &form.role.scope)?;
         services.access().request_role(&cx, &form.role, &form.reason).await
     };
     match requested.await {
         Ok(id) => redirect(Ok(()), &cx, &routes::request(&id)),
-        Err(error) => redirect_with_reason(Err(error), &cx, &routes::role_request_form(&form.role), &form.reason),
+        Err(error) => redirect_with_reason(
+            Err(error),
+            &cx,
+            &routes::role_request_form(&form.role),
+            &form.reason,
+        ),
     }
 }

@@ -1,6 +1,7 @@
 //! Form handlers for signing in and out.
 //!
-//! They respond with redirects, so they work the same with and without scripts. The password is passed only to the account service.
+//! They respond with redirects, so they work the same with and without scripts. The password is
+//! passed only to the account service.
 
 use std::{net::IpAddr, sync::Arc};
 
@@ -43,7 +44,8 @@ pub struct SignInForm {
     next: String,
 }
 
-/// Signs in and redirects to `next`. A failure redirects back to the form with the error and the entered name.
+/// Signs in and redirects to `next`. A failure redirects back to the form with the error and the
+/// entered name.
 pub async fn sign_in(
     State(accounts): State<Arc<Accounts>>,
     Extension(visitor): Extension<Visitor>,
@@ -53,7 +55,12 @@ pub async fn sign_in(
 ) -> Redirect {
     let next = safe_redirect_path(&form.next);
     if accounts.session_config().secure_cookie && is_insecure(&headers) {
-        return Redirect::to(&routes::login_retry(next, &form.first, &AppError::SignInInsecure, &echoed_name(&form)));
+        return Redirect::to(&routes::login_retry(
+            next,
+            &form.first,
+            &AppError::SignInInsecure,
+            &echoed_name(&form),
+        ));
     }
     match sign_in_with_password(&accounts, &visitor, &session, &form).await {
         Ok(()) => Redirect::to(&routes::from_path(next).to_string()),
@@ -68,15 +75,23 @@ fn echoed_name(form: &SignInForm) -> String {
     form.name.trim().chars().take(MAX_ECHOED_NAME_CHARS).collect()
 }
 
-/// Returns whether the browser would drop a `Secure` cookie: its `Origin` is plain HTTP and not loopback.
+/// Returns whether the browser would drop a `Secure` cookie: its `Origin` is plain HTTP and not
+/// loopback.
 fn is_insecure(headers: &HeaderMap) -> bool {
-    let origin = headers.get(header::ORIGIN).and_then(|origin| origin.to_str().ok()?.parse::<Uri>().ok());
-    let Some(host) = origin.as_ref().filter(|origin| origin.scheme_str() == Some("http")).and_then(Uri::host) else { return false };
-    let is_loopback = host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
+    let origin =
+        headers.get(header::ORIGIN).and_then(|origin| origin.to_str().ok()?.parse::<Uri>().ok());
+    let Some(host) =
+        origin.as_ref().filter(|origin| origin.scheme_str() == Some("http")).and_then(Uri::host)
+    else {
+        return false;
+    };
+    let is_loopback =
+        host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
     !is_loopback && host != "localhost" && !host.ends_with(".localhost")
 }
 
-/// Signs in with a one-time link. Prefetching would consume the link, so it is only given to a browser that opens it.
+/// Signs in with a one-time link. Prefetching would consume the link, so it is only given to a
+/// browser that opens it.
 pub(crate) async fn sign_in_with_link(
     State(services): State<Services>,
     Extension(visitor): Extension<Visitor>,
@@ -93,11 +108,18 @@ pub(crate) async fn sign_in_with_link(
     };
     match result {
         Ok(()) => Redirect::to(&start_page.to_string()),
-        Err(error) => Redirect::to(&routes::login("").with_problem(&problem::log(error, &visitor.request_id), "")),
+        Err(error) => Redirect::to(
+            &routes::login("").with_problem(&problem::log(error, &visitor.request_id), ""),
+        ),
     }
 }
 
-async fn sign_in_with_password(accounts: &Accounts, visitor: &Visitor, session: &Session, form: &SignInForm) -> Result<(), Error> {
+async fn sign_in_with_password(
+    accounts: &Accounts,
+    visitor: &Visitor,
+    session: &Session,
+    form: &SignInForm,
+) -> Result<(), Error> {
     if !form.first.is_empty() {
         accounts.redeem_setup_link(visitor, &form.first, &form.name, form.password.clone()).await?;
     }
@@ -107,14 +129,19 @@ async fn sign_in_with_password(accounts: &Accounts, visitor: &Visitor, session: 
 
 /// Stores the user in the session. Changes the session ID to prevent session fixation.
 pub(crate) async fn start_session(session: &Session, user: User) -> Result<(), Error> {
-    let map_error = |error| Error::new(AppError::CannotRecord, "could not start a session").with_source(error);
+    let map_error =
+        |error| Error::new(AppError::CannotRecord, "could not start a session").with_source(error);
     session.cycle_id().await.map_err(map_error)?;
     session.insert(USER_KEY, user).await.map_err(map_error)?;
     session.save().await.map_err(map_error)
 }
 
 /// Ends the session on the server.
-pub async fn sign_out(State(accounts): State<Arc<Accounts>>, cx: Option<Extension<RequestContext>>, session: Session) -> Response {
+pub async fn sign_out(
+    State(accounts): State<Arc<Accounts>>,
+    cx: Option<Extension<RequestContext>>,
+    session: Session,
+) -> Response {
     let oidc_session = match session.id() {
         Some(id) => accounts.revoke_oidc_session(&id).await,
         None => None,
@@ -126,8 +153,13 @@ pub async fn sign_out(State(accounts): State<Arc<Accounts>>, cx: Option<Extensio
         warn!("could not end a session: {error}");
     }
     match oidc_session {
-        // Forms must not redirect to another site, so the next page links to the identity provider's sign-out.
-        Some(cookie_value) => oidc::redirect_with_cookie(&accounts, &cookie_value, &routes::login_after_oidc_logout().to_string()),
+        // Forms must not redirect to another site, so the next page links to the identity
+        // provider's sign-out.
+        Some(cookie_value) => oidc::redirect_with_cookie(
+            &accounts,
+            &cookie_value,
+            &routes::login_after_oidc_logout().to_string(),
+        ),
         None => Redirect::to(&routes::login("").to_string()).into_response(),
     }
 }
@@ -136,7 +168,9 @@ pub async fn sign_out(State(accounts): State<Arc<Accounts>>, cx: Option<Extensio
 pub(crate) fn safe_redirect_path(next: &str) -> &str {
     let is_path = next.starts_with('/') && !next.starts_with("//") && next.len() <= 2_000;
     let is_plain = next.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
-    let is_page = !["/login", "/logout", "/language", "/ui/", "/events/", "/api/"].iter().any(|prefix| next.starts_with(prefix));
+    let is_page = !["/login", "/logout", "/language", "/ui/", "/events/", "/api/"]
+        .iter()
+        .any(|prefix| next.starts_with(prefix));
     if is_path && is_plain && is_page { next } else { "/" }
 }
 
@@ -147,9 +181,15 @@ mod tests {
     #[test]
     fn redirect_accepts_only_local_pages() {
         assert_eq!(safe_redirect_path("/audit?open=3"), "/audit?open=3");
-        for rejected in
-            ["", "https://example.net", "//example.net", "/\\example.net", "/\t/example.net", "javascript:alert(1)", "/login?next=/"]
-        {
+        for rejected in [
+            "",
+            "https://example.net",
+            "//example.net",
+            "/\\example.net",
+            "/\t/example.net",
+            "javascript:alert(1)",
+            "/login?next=/",
+        ] {
             assert_eq!(safe_redirect_path(rejected), "/", "{rejected}");
         }
     }
@@ -164,7 +204,13 @@ mod tests {
         for plain in ["http://10.0.0.7:8080", "http://menagerie.ops.svc", "http://[fd00::1]:8080"] {
             assert!(is_insecure_origin(plain), "{plain}");
         }
-        for secure in ["https://menagerie.example", "http://localhost:8080", "http://127.0.0.1:8080", "http://[::1]:8080", "null"] {
+        for secure in [
+            "https://menagerie.example",
+            "http://localhost:8080",
+            "http://127.0.0.1:8080",
+            "http://[::1]:8080",
+            "null",
+        ] {
             assert!(!is_insecure_origin(secure), "{secure}");
         }
         assert!(!is_insecure(&HeaderMap::new()));

@@ -1,4 +1,5 @@
-//! Assets embedded in the binary: always the styles, fonts, logo and manual, and the scripts if the build had them (see `build.rs`).
+//! Assets embedded in the binary: always the styles, fonts, logo and manual, and the scripts if the
+//! build had them (see `build.rs`).
 
 use std::{
     borrow::Cow,
@@ -33,9 +34,13 @@ const ENCODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
 
 /// All style sheets, concatenated in the order in which `main.css` imports them.
 static STYLE: LazyLock<File> = LazyLock::new(|| {
-    let text = |path: &str| Style::get(path).map_or_else(String::new, |file| String::from_utf8_lossy(&file.data).into_owned());
+    let text = |path: &str| {
+        Style::get(path)
+            .map_or_else(String::new, |file| String::from_utf8_lossy(&file.data).into_owned())
+    };
     let parts = text("main.css");
-    let parts = parts.lines().filter_map(|line| line.strip_prefix("@import \"")?.strip_suffix("\";"));
+    let parts =
+        parts.lines().filter_map(|line| line.strip_prefix("@import \"")?.strip_suffix("\";"));
     let css: String = parts.map(text).collect();
     File { hash: Sha256::digest(&css).into(), bytes: css.into() }
 });
@@ -83,41 +88,58 @@ pub(crate) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
 }
 
 fn respond(path: &str, headers: &HeaderMap, find: fn(&str) -> Option<File>) -> Response {
-    let Some((stored, is_gzipped)) = find_stored(path, find) else { return StatusCode::NOT_FOUND.into_response() };
+    let Some((stored, is_gzipped)) = find_stored(path, find) else {
+        return StatusCode::NOT_FOUND.into_response();
+    };
     let tag = format!("W/\"{}\"", hex::encode(&stored.hash[..16]));
     let client_tags = headers.get(header::IF_NONE_MATCH).and_then(|tags| tags.to_str().ok());
-    let is_cached = client_tags.is_some_and(|tags| tags.split(',').any(|client_tags| client_tags.trim() == tag));
+    let is_cached = client_tags
+        .is_some_and(|tags| tags.split(',').any(|client_tags| client_tags.trim() == tag));
     let common = [(header::VARY, "accept-encoding".to_owned()), (header::ETAG, tag)];
     if is_cached {
         return (StatusCode::NOT_MODIFIED, common).into_response();
     }
     let type_header = [(header::CONTENT_TYPE, content_type(path))];
     let accepted = ENCODINGS.iter().filter(|(encoding, _)| accepts(headers, encoding));
-    let compressed = accepted.filter_map(|(encoding, suffix)| Some((encoding, find(&format!("{path}{suffix}"))?))).next();
+    let compressed = accepted
+        .filter_map(|(encoding, suffix)| Some((encoding, find(&format!("{path}{suffix}"))?)))
+        .next();
     match compressed {
-        Some((encoding, file)) => (common, type_header, [(header::CONTENT_ENCODING, *encoding)], file.bytes).into_response(),
-        None if is_gzipped => gunzip(&stored).map(|bytes| (common, type_header, bytes)).into_response(),
+        Some((encoding, file)) => {
+            (common, type_header, [(header::CONTENT_ENCODING, *encoding)], file.bytes)
+                .into_response()
+        }
+        None if is_gzipped => {
+            gunzip(&stored).map(|bytes| (common, type_header, bytes)).into_response()
+        }
         None => (common, type_header, stored.bytes).into_response(),
     }
 }
 
-/// Decompresses a file for a client that doesn't accept gzip. Every browser does, but a proxy may remove the header.
+/// Decompresses a file for a client that doesn't accept gzip. Every browser does, but a proxy may
+/// remove the header.
 ///
-/// The result is kept, because these requests need no sign-in, and each slow client would hold its own copy.
+/// The result is kept, because these requests need no sign-in, and each slow client would hold its
+/// own copy.
 fn gunzip(file: &File) -> Result<Bytes, StatusCode> {
     static DECOMPRESSED: Mutex<BTreeMap<[u8; 32], Bytes>> = Mutex::new(BTreeMap::new());
     match DECOMPRESSED.lock().entry(file.hash) {
         Entry::Occupied(entry) => Ok(entry.get().clone()),
         Entry::Vacant(entry) => {
             let mut bytes = Vec::new();
-            GzDecoder::new(&*file.bytes).read_to_end(&mut bytes).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
+            GzDecoder::new(&*file.bytes)
+                .read_to_end(&mut bytes)
+                .map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
             Ok(entry.insert(bytes.into()).clone())
         }
     }
 }
 
 fn accepts(headers: &HeaderMap, encoding: &str) -> bool {
-    let accepted = headers.get(header::ACCEPT_ENCODING).and_then(|encodings| encodings.to_str().ok()).unwrap_or_default();
+    let accepted = headers
+        .get(header::ACCEPT_ENCODING)
+        .and_then(|encodings| encodings.to_str().ok())
+        .unwrap_or_default();
     accepted.split(',').any(|entry| {
         let (name, weight) = entry.split_once(';').unwrap_or((entry, ""));
         name.trim() == encoding && weight.trim() != "q=0"
@@ -154,11 +176,20 @@ mod tests {
     #[tokio::test]
     async fn gzipped_file_is_served_to_every_client() {
         let gzipped = only_gzipped("pkg/a.wasm.gz").unwrap().bytes;
-        for (accepted, encoding, body) in [("br, gzip", Some("gzip"), gzipped), ("identity", None, "module".into())] {
-            let headers = HeaderMap::from_iter([(header::ACCEPT_ENCODING, accepted.parse().unwrap())]);
+        for (accepted, encoding, body) in
+            [("br, gzip", Some("gzip"), gzipped), ("identity", None, "module".into())]
+        {
+            let headers =
+                HeaderMap::from_iter([(header::ACCEPT_ENCODING, accepted.parse().unwrap())]);
             let response = respond("pkg/a.wasm", &headers, only_gzipped);
             assert_eq!(response.headers()[header::CONTENT_TYPE], "application/wasm");
-            assert_eq!(response.headers().get(header::CONTENT_ENCODING).map(|value| value.to_str().unwrap()), encoding);
+            assert_eq!(
+                response
+                    .headers()
+                    .get(header::CONTENT_ENCODING)
+                    .map(|value| value.to_str().unwrap()),
+                encoding
+            );
             assert_eq!(axum::body::to_bytes(response.into_body(), 100).await.unwrap(), body);
         }
     }

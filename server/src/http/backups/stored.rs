@@ -44,7 +44,11 @@ pub struct BackupForm {
 }
 
 pub(crate) async fn scan(Caller(services, cx): Caller, Form(form): Form<ScanForm>) -> Response {
-    redirect(services.backups().scan_store(&cx, &form.scope).await.map(drop), &cx, &routes::objects())
+    redirect(
+        services.backups().scan_store(&cx, &form.scope).await.map(drop),
+        &cx,
+        &routes::objects(),
+    )
 }
 
 pub(crate) async fn assign_earlier(
@@ -52,7 +56,11 @@ pub(crate) async fn assign_earlier(
     EnsemblePath(name): EnsemblePath,
     Form(form): Form<BackupForm>,
 ) -> Response {
-    redirect(services.backups().assign_earlier_backups(&cx, &name, &form.at).await, &cx, &routes::backups(&name))
+    redirect(
+        services.backups().assign_earlier_backups(&cx, &name, &form.at).await,
+        &cx,
+        &routes::backups(&name),
+    )
 }
 
 pub(crate) async fn delete_earlier(
@@ -61,30 +69,57 @@ pub(crate) async fn delete_earlier(
     Form(form): Form<DeleteEarlierForm>,
 ) -> Response {
     let are_assigned = form.assigned;
-    let result =
-        services.backups().delete_earlier_backups(&cx, &name, are_assigned, form.count.trim().parse().unwrap_or(0), &form.reason).await;
+    let result = services
+        .backups()
+        .delete_earlier_backups(
+            &cx,
+            &name,
+            are_assigned,
+            form.count.trim().parse().unwrap_or(0),
+            &form.reason,
+        )
+        .await;
     // Without backups, a deleted ensemble has no page.
-    let page = if result.is_ok() && services.status_of(&name).is_err() { routes::objects() } else { routes::backups(&name) };
+    let page = if result.is_ok() && services.status_of(&name).is_err() {
+        routes::objects()
+    } else {
+        routes::backups(&name)
+    };
     redirect_with_reason(result, &cx, &page, &form.reason)
 }
 
-pub(crate) async fn upload(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, request: Request) -> Response {
+pub(crate) async fn upload(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    request: Request,
+) -> Response {
     redirect(receive_upload(&services, &cx, &name, request).await, &cx, &routes::backups(&name))
 }
 
-async fn receive_upload(services: &Services, cx: &RequestContext, name: &EnsembleName, request: Request) -> Result<()> {
+async fn receive_upload(
+    services: &Services,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    request: Request,
+) -> Result<()> {
     let mut upload = services.backups().begin_upload(cx, name).await?;
-    // The parser holds whatever precedes a field's content, so only that content counts as consumed.
+    // The parser holds whatever precedes a field's content, so only that content counts as
+    // consumed.
     let buffered = Arc::new(AtomicUsize::new(0));
     let request = request.map(|body| limit_buffered(body, buffered.clone()));
-    let mut form = Multipart::from_request(request, &()).await.map_err(|error| form_error(error.status().as_u16()).with_source(error))?;
+    let mut form = Multipart::from_request(request, &())
+        .await
+        .map_err(|error| form_error(error.status().as_u16()).with_source(error))?;
     let mut accepts_no_logs = false;
-    while let Some(field) =
-        upload.in_time(form.next_field()).await?.map_err(|error| form_error(error.status().as_u16()).with_source(error))?
+    while let Some(field) = upload
+        .in_time(form.next_field())
+        .await?
+        .map_err(|error| form_error(error.status().as_u16()).with_source(error))?
     {
         accepts_no_logs |= field.name() == Some("without_logs");
         // Both of the form's folders are called `version-2`.
-        let path = format!("{}/{}", field.name().unwrap_or_default(), field.file_name().unwrap_or("-"));
+        let path =
+            format!("{}/{}", field.name().unwrap_or_default(), field.file_name().unwrap_or("-"));
         let content = field.inspect_ok(|chunk| {
             buffered.fetch_sub(chunk.len(), Ordering::Relaxed);
         });
@@ -98,7 +133,11 @@ fn limit_buffered(body: Body, buffered: Arc<AtomicUsize>) -> Body {
     Body::from_stream(body.into_data_stream().map(move |chunk| {
         let chunk = chunk.map_err(io::Error::other)?;
         let is_too_much = buffered.fetch_add(chunk.len(), Ordering::Relaxed) > MAX_BUFFERED_BYTES;
-        if is_too_much { Err(io::Error::other("the form has too much outside of its fields")) } else { Ok(chunk) }
+        if is_too_much {
+            Err(io::Error::other("the form has too much outside of its fields"))
+        } else {
+            Ok(chunk)
+        }
     }))
 }
 
@@ -107,5 +146,9 @@ pub(crate) async fn delete_uploaded(
     EnsemblePath(name): EnsemblePath,
     Form(form): Form<BackupForm>,
 ) -> Response {
-    redirect(services.backups().delete_uploaded_backup(&cx, &name, &form.at).await, &cx, &routes::backups(&name))
+    redirect(
+        services.backups().delete_uploaded_backup(&cx, &name, &form.at).await,
+        &cx,
+        &routes::backups(&name),
+    )
 }

@@ -1,6 +1,7 @@
 //! Feeds decide what an event stream sends next.
 //!
-//! A feed compares the current state with what it last sent, so nothing is sent twice and a missed notification only causes a delay.
+//! A feed compares the current state with what it last sent, so nothing is sent twice and a missed
+//! notification only causes a delay.
 
 use std::{convert::Infallible, time::Duration};
 
@@ -22,8 +23,8 @@ use tokio::time::{Instant, sleep_until};
 
 /// The minimum time between two changes sent to a browser.
 ///
-/// Counter updates and heartbeats don't count, so a change right after them is sent at once. A short interval is cheap, because a page that
-/// many streams show is built once for all of them.
+/// Counter updates and heartbeats don't count, so a change right after them is sent at once. A
+/// short interval is cheap, because a page that many streams show is built once for all of them.
 const MIN_CHANGE_INTERVAL: Duration = Duration::from_millis(50);
 /// The time between heartbeats while there are no updates.
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(2);
@@ -40,16 +41,19 @@ pub(super) trait Feed: Send + 'static {
         Instant::now() + HEARTBEAT_INTERVAL
     }
 
-    /// Handles a change of permissions. A feed that sends diffs forgets what it sent, so that its next update is a snapshot.
+    /// Handles a change of permissions. A feed that sends diffs forgets what it sent, so that its
+    /// next update is a snapshot.
     fn reset(&mut self);
 
-    /// Returns the changes since the last call, or `None` if there are none. The first call returns a snapshot.
+    /// Returns the changes since the last call, or `None` if there are none. The first call returns
+    /// a snapshot.
     fn next_update(&mut self) -> impl Future<Output = Option<LiveUpdate<Self::Page>>> + Send;
 }
 
 /// Serves a feed as a throttled event stream, adding viewer updates and heartbeats.
 ///
-/// The stream wakes when statuses, operations or permissions change. It ends when the user is no longer authenticated.
+/// The stream wakes when statuses, operations or permissions change. It ends when the user is no
+/// longer authenticated.
 pub(super) fn stream<F: Feed>(services: Services, cx: RequestContext, mut feed: F) -> Response {
     let permit = match services.acquire_stream_permit(&cx) {
         Ok(permit) => permit,
@@ -107,8 +111,13 @@ pub(super) fn stream<F: Feed>(services: Services, cx: RequestContext, mut feed: 
     (menagerie_api::NO_BUFFERING, Sse::new(events)).into_response()
 }
 
-/// Returns the counts and clusters shown around the page, if they changed since they were last sent.
-fn viewer_update<P>(services: &Services, cx: &RequestContext, sent: &mut Option<Viewer>) -> Option<LiveUpdate<P>> {
+/// Returns the counts and clusters shown around the page, if they changed since they were last
+/// sent.
+fn viewer_update<P>(
+    services: &Services,
+    cx: &RequestContext,
+    sent: &mut Option<Viewer>,
+) -> Option<LiveUpdate<P>> {
     let viewer = services.fleet().get_viewer(cx).ok()?;
     (sent.as_ref() != Some(&viewer)).then(|| {
         *sent = Some(viewer.clone());
@@ -153,7 +162,10 @@ impl Feed for EnsembleFeed {
         let Ok(page) = self.services.ensembles().get_ensemble(&self.cx, &self.name).await else {
             return self.sent.take().map(|_| LiveUpdate::Gone);
         };
-        let is_unchanged = self.sent.as_ref().is_some_and(|sent| EnsemblePage { now: page.now, ..sent.clone() } == page);
+        let is_unchanged = self
+            .sent
+            .as_ref()
+            .is_some_and(|sent| EnsemblePage { now: page.now, ..sent.clone() } == page);
         (!is_unchanged).then(|| {
             self.sent = Some(page.clone());
             LiveUpdate::Page(Box::new(page))

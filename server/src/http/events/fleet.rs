@@ -1,7 +1,8 @@
 //! The event feed of the fleet page.
 //!
-//! A change is sent at once, with only the rows that it affects. Counters move all the time and in most rows, so each stream sends them at
-//! its own regular times. With them, every change would cost tens of kilobytes for each stream.
+//! A change is sent at once, with only the rows that it affects. Counters move all the time and in
+//! most rows, so each stream sends them at its own regular times. With them, every change would
+//! cost tens of kilobytes for each stream.
 
 use std::{
     collections::{HashMap, HashSet, VecDeque},
@@ -33,7 +34,8 @@ enum Compare {
     WithoutCounters,
 }
 
-/// The updates that were computed last. A change wakes all streams at once, and most of them go from the same page to the same next one.
+/// The updates that were computed last. A change wakes all streams at once, and most of them go
+/// from the same page to the same next one.
 #[derive(Default)]
 pub struct RecentUpdates(Mutex<VecDeque<Transition>>);
 
@@ -47,22 +49,39 @@ struct Transition {
 impl RecentUpdates {
     /// Returns the update that leads from one page to another, or `None` if they show the same.
     ///
-    /// Pages are matched by identity, so a caller gets only what it could compute from its own pages.
-    fn between(&self, from: Option<&Shared<FleetPage>>, to: &Shared<FleetPage>, compare: Compare) -> Option<Shared<FleetUpdate>> {
+    /// Pages are matched by identity, so a caller gets only what it could compute from its own
+    /// pages.
+    fn between(
+        &self,
+        from: Option<&Shared<FleetPage>>,
+        to: &Shared<FleetPage>,
+        compare: Compare,
+    ) -> Option<Shared<FleetUpdate>> {
         if from.is_some_and(|from| from.ptr_eq(to)) {
             return None;
         }
         let is_same = |known: &&Transition| {
-            let has_same_start = known.from.as_ref().zip(from).map_or(known.from.is_none() && from.is_none(), |(a, b)| a.ptr_eq(b));
+            let has_same_start = known
+                .from
+                .as_ref()
+                .zip(from)
+                .map_or(known.from.is_none() && from.is_none(), |(a, b)| a.ptr_eq(b));
             has_same_start && known.to.ptr_eq(to) && known.compare == compare
         };
         if let Some(known) = self.0.lock().iter().find(is_same) {
             return known.update.clone();
         }
-        let update = from.map_or_else(|| Some(snapshot(to)), |from| diff(from, to, compare)).map(Shared::new);
+        let update = from
+            .map_or_else(|| Some(snapshot(to)), |from| diff(from, to, compare))
+            .map(Shared::new);
         let mut recent = self.0.lock();
         recent.truncate(MAX_RECENT_UPDATES - 1);
-        recent.push_front(Transition { from: from.cloned(), to: to.clone(), compare, update: update.clone() });
+        recent.push_front(Transition {
+            from: from.cloned(),
+            to: to.clone(),
+            compare,
+            update: update.clone(),
+        });
         update
     }
 }
@@ -80,24 +99,44 @@ struct Sent {
 
 impl Sent {
     /// Returns an update with the rows that differ by more than counters, and records it as sent.
-    fn update_changes(&mut self, recent: &RecentUpdates, page: &Shared<FleetPage>) -> Option<Shared<FleetUpdate>> {
-        let update = recent.between(self.page.replace(page.clone()).as_ref(), page, Compare::WithoutCounters)?;
+    fn update_changes(
+        &mut self,
+        recent: &RecentUpdates,
+        page: &Shared<FleetPage>,
+    ) -> Option<Shared<FleetUpdate>> {
+        let update = recent.between(
+            self.page.replace(page.clone()).as_ref(),
+            page,
+            Compare::WithoutCounters,
+        )?;
         match &*update {
             FleetUpdate::Full(_) => *self = Self::showing(page),
-            FleetUpdate::Rows { rows, .. } => self.changed.extend(rows.iter().map(|row| row.name.clone())),
+            FleetUpdate::Rows { rows, .. } => {
+                self.changed.extend(rows.iter().map(|row| row.name.clone()))
+            }
         }
         Some(update)
     }
 
     /// Returns an update that includes the counters, and records it as sent.
-    fn update_everything(&mut self, recent: &RecentUpdates, page: &Shared<FleetPage>) -> Option<Shared<FleetUpdate>> {
+    fn update_everything(
+        &mut self,
+        recent: &RecentUpdates,
+        page: &Shared<FleetPage>,
+    ) -> Option<Shared<FleetUpdate>> {
         let before = std::mem::replace(self, Self::showing(page));
         let update = recent.between(before.counters.as_ref(), page, Compare::Everything);
-        // A row or a total that has changed and changed back isn't among the differences. That is rare, so a snapshot is sent then.
+        // A row or a total that has changed and changed back isn't among the differences. That is
+        // rare, so a snapshot is sent then.
         let is_complete = match update.as_deref() {
             Some(FleetUpdate::Full(_)) => true,
-            Some(FleetUpdate::Rows { rows, .. }) => before.changed.iter().all(|name| rows.iter().any(|row| row.name == *name)),
-            None => before.changed.is_empty() && before.page.is_some_and(|shown| has_same_totals(&shown, page)),
+            Some(FleetUpdate::Rows { rows, .. }) => {
+                before.changed.iter().all(|name| rows.iter().any(|row| row.name == *name))
+            }
+            None => {
+                before.changed.is_empty()
+                    && before.page.is_some_and(|shown| has_same_totals(&shown, page))
+            }
         };
         if is_complete { update } else { recent.between(None, page, Compare::Everything) }
     }
@@ -141,10 +180,15 @@ impl Feed for FleetFeed {
         while self.counters_due <= now {
             self.counters_due += COUNTER_INTERVAL;
         }
-        // A stream outlasts a switch of language in another tab, so its cookie says nothing about the page.
+        // A stream outlasts a switch of language in another tab, so its cookie says nothing about
+        // the page.
         let page = self.state.services.fleet().list_fleet(&self.cx, &self.query, None).ok()?;
         let recent = &self.state.fleet_updates;
-        let update = if are_counters_due { self.sent.update_everything(recent, &page) } else { self.sent.update_changes(recent, &page) };
+        let update = if are_counters_due {
+            self.sent.update_everything(recent, &page)
+        } else {
+            self.sent.update_changes(recent, &page)
+        };
         update.map(|update| LiveUpdate::Page(Box::new(update)))
     }
 }
@@ -155,7 +199,8 @@ fn snapshot(page: &FleetPage) -> FleetUpdate {
 
 /// Returns the rows that changed, or a snapshot if rows were added or removed.
 fn diff(sent: &FleetPage, page: &FleetPage, compare: Compare) -> Option<FleetUpdate> {
-    let before: HashMap<&EnsembleName, &FleetRow> = sent.rows.iter().map(|row| (&row.name, row)).collect();
+    let before: HashMap<&EnsembleName, &FleetRow> =
+        sent.rows.iter().map(|row| (&row.name, row)).collect();
     if sent.rows.len() != page.rows.len() {
         return Some(snapshot(page));
     }
@@ -167,7 +212,12 @@ fn diff(sent: &FleetPage, page: &FleetPage, compare: Compare) -> Option<FleetUpd
         }
     }
     let is_unchanged = rows.is_empty() && has_same_totals(sent, page);
-    (!is_unchanged).then(|| FleetUpdate::Rows { rows, tally: page.tally.clone(), clusters: page.clusters.clone(), now: page.now })
+    (!is_unchanged).then(|| FleetUpdate::Rows {
+        rows,
+        tally: page.tally.clone(),
+        clusters: page.clusters.clone(),
+        now: page.now,
+    })
 }
 
 fn has_same_totals(a: &FleetPage, b: &FleetPage) -> bool {
@@ -191,9 +241,14 @@ fn differs_beyond_counters(old: &FleetRow, new: &FleetRow) -> bool {
         summary,
         operation,
     } = old;
-    (health, since, maintenance, quorum_bar) != (&new.health, &new.since, &new.maintenance, &new.quorum_bar)
-        || (survives, driver, version, operation) != (&new.survives, &new.driver, &new.version, &new.operation)
-        || summary.iter().zip(&new.summary).any(|(old, new)| without_digits(old).ne(without_digits(new)))
+    (health, since, maintenance, quorum_bar)
+        != (&new.health, &new.since, &new.maintenance, &new.quorum_bar)
+        || (survives, driver, version, operation)
+            != (&new.survives, &new.driver, &new.version, &new.operation)
+        || summary
+            .iter()
+            .zip(&new.summary)
+            .any(|(old, new)| without_digits(old).ne(without_digits(new)))
 }
 
 fn without_digits(text: &str) -> impl Iterator<Item = u8> {

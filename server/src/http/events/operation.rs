@@ -13,7 +13,8 @@ use tokio::time::Instant;
 
 use super::feed::Feed;
 
-/// Evidence of a running step is written to Postgres, maybe by another replica, so no notification announces it.
+/// Evidence of a running step is written to Postgres, maybe by another replica, so no notification
+/// announces it.
 const POLL_INTERVAL: Duration = Duration::from_millis(700);
 
 /// The feed of one operation's page.
@@ -40,7 +41,8 @@ impl Feed for OperationFeed {
     fn reset(&mut self) {}
 
     async fn next_update(&mut self) -> Option<LiveUpdate<OperationPage>> {
-        let page = match self.services.operations().get_operation_in_frame(&self.cx, &self.id).await {
+        let page = match self.services.operations().get_operation_in_frame(&self.cx, &self.id).await
+        {
             Ok(page) => page,
             Err(error) if error.kind.status() == 404 => {
                 return self.sent.take().map(|_| LiveUpdate::Gone);
@@ -76,8 +78,16 @@ impl Feed for OperationsFeed {
     fn reset(&mut self) {}
 
     async fn next_update(&mut self) -> Option<LiveUpdate<OperationsPage>> {
-        let page = self.services.operations().list_operations(&self.cx, &self.query).await.ok_or_debug("could not list the operations")?;
-        let is_unchanged = self.sent.as_ref().is_some_and(|sent| OperationsPage { now: page.now, ..sent.clone() } == page);
+        let page = self
+            .services
+            .operations()
+            .list_operations(&self.cx, &self.query)
+            .await
+            .ok_or_debug("could not list the operations")?;
+        let is_unchanged = self
+            .sent
+            .as_ref()
+            .is_some_and(|sent| OperationsPage { now: page.now, ..sent.clone() } == page);
         (!is_unchanged).then(|| {
             self.sent = Some(page.clone());
             LiveUpdate::Page(Box::new(page))

@@ -1,4 +1,5 @@
-//! The event feed of a znode page: its znodes and the ensemble's status. The watches end with the stream.
+//! The event feed of a znode page: its znodes and the ensemble's status. The watches end with the
+//! stream.
 
 use std::time::Duration;
 
@@ -30,8 +31,22 @@ pub(super) struct ZnodeFeed {
 }
 
 impl ZnodeFeed {
-    pub(super) fn new(services: Services, cx: RequestContext, name: EnsembleName, subscription: ZnodeSubscription) -> Self {
-        Self { services, cx, name, subscription, changes: Vec::new(), polled_at: None, current: ZnodeState::Unknown, sent: None }
+    pub(super) fn new(
+        services: Services,
+        cx: RequestContext,
+        name: EnsembleName,
+        subscription: ZnodeSubscription,
+    ) -> Self {
+        Self {
+            services,
+            cx,
+            name,
+            subscription,
+            changes: Vec::new(),
+            polled_at: None,
+            current: ZnodeState::Unknown,
+            sent: None,
+        }
     }
 }
 
@@ -42,13 +57,18 @@ impl Feed for ZnodeFeed {
     fn reset(&mut self) {}
 
     async fn next_update(&mut self) -> Option<LiveUpdate<ZnodeUpdate>> {
-        let result =
-            self.cx.authorize_at(Verb::ZnodeRead, &self.name, &self.subscription.path).and_then(|()| self.services.status_of(&self.name));
+        let result = self
+            .cx
+            .authorize_at(Verb::ZnodeRead, &self.name, &self.subscription.path)
+            .and_then(|()| self.services.status_of(&self.name));
         let Ok(status) = result else { return self.sent.take().map(|_| LiveUpdate::Gone) };
         if self.polled_at.is_none_or(|polled_at| polled_at.elapsed() >= POLL_INTERVAL) {
             // Keep the last known state while no member responds.
-            if let Ok(Ok(current)) =
-                timeout(READ_TIMEOUT, self.services.znodes().poll_znode(&self.cx, &self.name, &mut self.subscription)).await
+            if let Ok(Ok(current)) = timeout(
+                READ_TIMEOUT,
+                self.services.znodes().poll_znode(&self.cx, &self.name, &mut self.subscription),
+            )
+            .await
             {
                 (self.current, self.changes) = current;
             }

@@ -59,7 +59,10 @@ pub struct ViewForm {
 }
 
 /// Saves a view of the fleet.
-pub(crate) async fn save_view(Caller(services, cx): Caller, Form(form): Form<ViewForm>) -> Response {
+pub(crate) async fn save_view(
+    Caller(services, cx): Caller,
+    Form(form): Form<ViewForm>,
+) -> Response {
     let query: FleetQuery = routes::parse_query(&form.query);
     let saved = services.fleet().save_view(&cx, &form.view, &form.query, form.shared).await;
     let page = if saved.is_ok() { routes::fleet(&query) } else { routes::save_view(&query) };
@@ -68,15 +71,27 @@ pub(crate) async fn save_view(Caller(services, cx): Caller, Form(form): Form<Vie
 
 /// Removes a saved view.
 pub(crate) async fn remove_view(Caller(services, cx): Caller, Path(id): Path<String>) -> Response {
-    redirect(services.fleet().remove_view(&cx, &id).await, &cx, &routes::save_view(&FleetQuery::default()))
+    redirect(
+        services.fleet().remove_view(&cx, &id).await,
+        &cx,
+        &routes::save_view(&FleetQuery::default()),
+    )
 }
 
-/// Bookmarks the page's znode or removes a bookmark, then redirects back to the page unless that posted in the background.
-pub(crate) async fn bookmark_znode(Caller(services, cx): Caller, EnsemblePath(name): EnsemblePath, Form(pairs): Pairs) -> Response {
+/// Bookmarks the page's znode or removes a bookmark, then redirects back to the page unless that
+/// posted in the background.
+pub(crate) async fn bookmark_znode(
+    Caller(services, cx): Caller,
+    EnsemblePath(name): EnsemblePath,
+    Form(pairs): Pairs,
+) -> Response {
     let path = form_field(&pairs, "path");
     let removed = form_field(&pairs, "remove");
     let is_set = removed.is_empty();
-    let result = services.znodes().bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set).await;
+    let result = services
+        .znodes()
+        .bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set)
+        .await;
     if result.is_ok() && checkbox::is_checked(&form_field(&pairs, "background")) {
         return StatusCode::NO_CONTENT.into_response();
     }
@@ -84,6 +99,9 @@ pub(crate) async fn bookmark_znode(Caller(services, cx): Caller, EnsemblePath(na
 }
 
 fn selected_ensembles(pairs: &[(String, String)]) -> Vec<EnsembleName> {
-    let scopes = pairs.iter().filter(|(name, _)| name == "on").filter_map(|(_, value)| value.parse().ok());
-    scopes.filter_map(|scope| if let Scope::Ensemble(name) = scope { Some(name) } else { None }).collect()
+    let scopes =
+        pairs.iter().filter(|(name, _)| name == "on").filter_map(|(_, value)| value.parse().ok());
+    scopes
+        .filter_map(|scope| if let Scope::Ensemble(name) = scope { Some(name) } else { None })
+        .collect()
 }

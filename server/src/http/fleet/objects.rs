@@ -1,4 +1,5 @@
-//! The form handler for ZooKeeper objects outside the listed ensembles: deletes volumes, and shows or hides StatefulSets.
+//! The form handler for ZooKeeper objects outside the listed ensembles: deletes volumes, and shows
+//! or hides StatefulSets.
 
 use axum::response::{IntoResponse, Redirect, Response};
 use menagerie_api::{
@@ -21,12 +22,25 @@ pub(crate) async fn object(
     WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
     let Some(action) = ObjectAction::from_key(&action) else { return problem(&AppError::NoPage) };
-    let submitted =
-        async { services.fleet().change_object(&submit_context(&cx, &submit)?, &name, action, &form.reason, Some(&form.typed)).await };
+    let submitted = async {
+        services
+            .fleet()
+            .change_object(
+                &submit_context(&cx, &submit)?,
+                &name,
+                action,
+                &form.reason,
+                Some(&form.typed),
+            )
+            .await
+    };
     let url = match submitted.await {
         Ok(Submitted::Started(_)) => routes::objects().to_string(),
         Ok(Submitted::Requested(id)) => routes::request(&id).to_string(),
-        Err(error) => submit.append_to(routes::object(&name, action).with_problem(&problem::log(error, &cx.request_id), &form.reason)),
+        Err(error) => submit.append_to(
+            routes::object(&name, action)
+                .with_problem(&problem::log(error, &cx.request_id), &form.reason),
+        ),
     };
     Redirect::to(&url).into_response()
 }

@@ -1,4 +1,5 @@
-//! Reads the start time and the emergency override, which any form that confirms a change may carry.
+//! Reads the start time and the emergency override, which any form that confirms a change may
+//! carry.
 
 use axum::{
     Form,
@@ -35,23 +36,35 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for WithSubmit<T> {
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Response> {
         let (parts, body) = request.into_parts();
-        let body = Bytes::from_request(Request::from_parts(parts.clone(), body), state).await.map_err(IntoResponse::into_response)?;
+        let body = Bytes::from_request(Request::from_parts(parts.clone(), body), state)
+            .await
+            .map_err(IntoResponse::into_response)?;
         let copy = || Request::from_parts(parts.clone(), Body::from(body.clone()));
-        let Form(submit) = Form::<SubmitForm>::from_request(copy(), state).await.map_err(IntoResponse::into_response)?;
-        let Form(form) = Form::<T>::from_request(copy(), state).await.map_err(IntoResponse::into_response)?;
+        let Form(submit) = Form::<SubmitForm>::from_request(copy(), state)
+            .await
+            .map_err(IntoResponse::into_response)?;
+        let Form(form) =
+            Form::<T>::from_request(copy(), state).await.map_err(IntoResponse::into_response)?;
         Ok(Self(form, submit))
     }
 }
 
-/// Returns the context in which to submit the change. A page always accepts a request in place of a started change.
+/// Returns the context in which to submit the change. A page always accepts a request in place of a
+/// started change.
 pub fn submit_context(cx: &RequestContext, form: &SubmitForm) -> Result<RequestContext> {
-    let start = parse_start(form.start_at.trim(), form.start_zone.trim())
-        .map_err(|error| Error::new(AppError::Invalid { field: Field::StartAt, error }, "could not read the start time"))?;
-    let emergency = Some(form.emergency.trim()).filter(|reason| !reason.is_empty()).map(str::to_owned);
+    let start = parse_start(form.start_at.trim(), form.start_zone.trim()).map_err(|error| {
+        Error::new(
+            AppError::Invalid { field: Field::StartAt, error },
+            "could not read the start time",
+        )
+    })?;
+    let emergency =
+        Some(form.emergency.trim()).filter(|reason| !reason.is_empty()).map(str::to_owned);
     Ok(cx.with_submit(SubmitOptions { allow_request: true, start, emergency }))
 }
 
-/// Converts a local time to an instant. A time that a clock change skips or repeats is refused, because a guess could be an hour off.
+/// Converts a local time to an instant. A time that a clock change skips or repeats is refused,
+/// because a guess could be an hour off.
 fn parse_start(local: &str, zone: &str) -> Result<StartTime, FieldError> {
     if local.is_empty() {
         return Ok(StartTime::Now);
@@ -61,7 +74,9 @@ fn parse_start(local: &str, zone: &str) -> Result<StartTime, FieldError> {
     let time = DateTime::strptime("%Y-%m-%dT%H:%M", local).map_err(invalid)?;
     let zone = match zone {
         "" => TimeZone::UTC,
-        name => TimeZone::get(name).map_err(|_| FieldError::NotOffered { value: name.to_owned() })?,
+        name => {
+            TimeZone::get(name).map_err(|_| FieldError::NotOffered { value: name.to_owned() })?
+        }
     };
     let instant = zone.to_ambiguous_timestamp(time);
     if instant.is_ambiguous() {
@@ -85,19 +100,39 @@ mod tests {
             ("2027-03-28T01:59", "Europe/Berlin", Some("2027-03-28T00:59:00Z")),
             ("2027-03-28T03:00", "Europe/Berlin", Some("2027-03-28T01:00:00Z")),
         ] {
-            assert_eq!(parse_start(local, zone).unwrap().time().map(Timestamp::rfc3339).as_deref(), expected, "{local} {zone}");
+            assert_eq!(
+                parse_start(local, zone).unwrap().time().map(Timestamp::rfc3339).as_deref(),
+                expected,
+                "{local} {zone}"
+            );
         }
     }
 
     #[test]
     fn unclear_start_time_is_refused() {
         for local in ["2027-03-28T02:30", "2027-10-31T02:30"] {
-            assert_eq!(parse_start(local, "Europe/Berlin"), Err(FieldError::AmbiguousLocalTime), "{local}");
+            assert_eq!(
+                parse_start(local, "Europe/Berlin"),
+                Err(FieldError::AmbiguousLocalTime),
+                "{local}"
+            );
         }
-        for local in ["tonight", "2027-01-09", "2027-02-30T10:00", "2027-01-09T22:00+08:00", "9999-12-31T23:59"] {
-            assert_eq!(parse_start(local, "UTC"), Err(FieldError::NotALocalTime { value: local.into() }));
+        for local in [
+            "tonight",
+            "2027-01-09",
+            "2027-02-30T10:00",
+            "2027-01-09T22:00+08:00",
+            "9999-12-31T23:59",
+        ] {
+            assert_eq!(
+                parse_start(local, "UTC"),
+                Err(FieldError::NotALocalTime { value: local.into() })
+            );
         }
-        assert_eq!(parse_start("2027-01-09T22:00", "Berlin"), Err(FieldError::NotOffered { value: "Berlin".into() }));
+        assert_eq!(
+            parse_start("2027-01-09T22:00", "Berlin"),
+            Err(FieldError::NotOffered { value: "Berlin".into() })
+        );
     }
 
     proptest! {

@@ -12,7 +12,9 @@ fn links(file: &str) -> Vec<String> {
     let markdown = read(file).unwrap_or_else(|| panic!("docs/{file} is missing"));
     let links = parse(&markdown).into_iter().filter_map(|event| match event {
         Event::Start(Tag::Link { link_type: LinkType::Email, .. }) => None,
-        Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => Some(dest_url.to_string()),
+        Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
+            Some(dest_url.to_string())
+        }
         _ => None,
     });
     links.collect()
@@ -29,7 +31,9 @@ fn anchors(markdown: &str) -> Vec<String> {
 /// Returns whether the manual has this file, and the anchor that may follow it.
 fn exists(target: &str) -> bool {
     match target.split_once('#') {
-        Some((file, anchor)) => read(file).is_some_and(|markdown| anchors(&markdown).contains(&anchor.to_owned())),
+        Some((file, anchor)) => {
+            read(file).is_some_and(|markdown| anchors(&markdown).contains(&anchor.to_owned()))
+        }
         None => Manual::get(target).is_some(),
     }
 }
@@ -56,13 +60,27 @@ fn links_become_console_urls() {
 
 #[test]
 fn link_out_of_manual_keeps_only_its_text() {
-    assert_eq!(to_html("[a](../../Makefile) [c](c.md)"), "<p>a <a rel=\"external\" href=\"/help/a/c\">c</a></p>\n");
+    assert_eq!(
+        to_html("[a](../../Makefile) [c](c.md)"),
+        "<p>a <a rel=\"external\" href=\"/help/a/c\">c</a></p>\n"
+    );
 }
 
 #[test]
 fn anchors_match_github() {
-    let markdown = "# Menagerie can't reach it\n## `max_mib`, in ZooKeeper 3.9\n## Fix\n## Fix\n## TLS & SASL\n## 创建集群（可选）";
-    assert_eq!(anchors(markdown), ["menagerie-cant-reach-it", "max_mib-in-zookeeper-39", "fix", "fix-1", "tls--sasl", "创建集群可选"]);
+    let markdown = "# Menagerie can't reach it\n## `max_mib`, in ZooKeeper 3.9\n## Fix\n## Fix\n## \
+        TLS & SASL\n## 创建集群（可选）";
+    assert_eq!(
+        anchors(markdown),
+        [
+            "menagerie-cant-reach-it",
+            "max_mib-in-zookeeper-39",
+            "fix",
+            "fix-1",
+            "tls--sasl",
+            "创建集群可选"
+        ]
+    );
 }
 
 #[test]
@@ -74,14 +92,25 @@ fn raw_html_is_shown_as_text() {
 #[test]
 fn table_scrolls_and_has_no_inline_style() {
     let html = to_html("| a |\n|--:|\n| 1 |");
-    assert!(html.starts_with("<div class=\"scroll\"") && html.contains("<td>1</td>") && !html.contains("style="), "{html}");
+    assert!(
+        html.starts_with("<div class=\"scroll\"")
+            && html.contains("<td>1</td>")
+            && !html.contains("style="),
+        "{html}"
+    );
 }
 
 #[test]
 fn contents_mark_current_page() {
-    let html = contents("# Summary\n\n[Introduction](README.md)\n\n# Part\n\n- [A](a.md)\n  - [B](a/b.md)\n", "a.md");
+    let html = contents(
+        "# Summary\n\n[Introduction](README.md)\n\n# Part\n\n- [A](a.md)\n  - [B](a/b.md)\n",
+        "a.md",
+    );
     assert!(html.contains("<h2>Part</h2>") && !html.contains("Summary"), "{html}");
-    assert!(html.contains("href=\"/help/a\" aria-current") && html.matches("aria-current").count() == 1, "{html}");
+    assert!(
+        html.contains("href=\"/help/a\" aria-current") && html.matches("aria-current").count() == 1,
+        "{html}"
+    );
 }
 
 #[test]
@@ -98,10 +127,19 @@ fn every_link_and_anchor_resolves() {
     let mut broken = Vec::new();
     for file in pages() {
         for link in links(&file).into_iter().filter(|link| !is_absolute(link)) {
-            let target = if link.starts_with('#') { Some(format!("{file}{link}")) } else { resolve(&file, &link) };
+            let target = if link.starts_with('#') {
+                Some(format!("{file}{link}"))
+            } else {
+                resolve(&file, &link)
+            };
             let is_found = match target {
                 Some(target) => exists(&target),
-                None => docs.join(&file).parent().unwrap().join(link.split('#').next().unwrap()).exists(),
+                None => docs
+                    .join(&file)
+                    .parent()
+                    .unwrap()
+                    .join(link.split('#').next().unwrap())
+                    .exists(),
             };
             if !is_found {
                 broken.push(format!("{file}: {link}"));

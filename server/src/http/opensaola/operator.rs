@@ -31,11 +31,19 @@ pub(crate) async fn create(
     Form(ConfirmCreate { form, reason, seen }): Form<ConfirmCreate>,
 ) -> Response {
     let form = OperatorForm { cluster, ..form };
-    let confirmation = Confirmation { reason: &reason, reviewed_version: Some(&seen), typed_name: None };
+    let confirmation =
+        Confirmation { reason: &reason, reviewed_version: Some(&seen), typed_name: None };
     match services.opensaola().create_operator(&cx, &form, confirmation).await {
-        Ok(outcome) => redirect_to_operators(OperatorAction::Create, &form.namespace, &form.name, outcome),
+        Ok(outcome) => {
+            redirect_to_operators(OperatorAction::Create, &form.namespace, &form.name, outcome)
+        }
         // The operator was created, so its row shows its state.
-        Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoCluster { .. }) => {
+        Err(error)
+            if matches!(
+                error.kind,
+                AppError::PlatformRefused { .. } | AppError::NoCluster { .. }
+            ) =>
+        {
             redirect_with_error(error, &cx, &routes::packages())
         }
         Err(error) => redirect_with_input(error, &cx, &routes::new_operator(&form), &reason),
@@ -49,17 +57,41 @@ pub(crate) async fn change(
 ) -> Response {
     let Some(action) = OperatorAction::from_key(&action) else { return problem(&AppError::NoPage) };
     let request = OperatorRequest { cluster: &cluster, namespace: &namespace, name: &name, action };
-    let confirmation = Confirmation { reason: &form.reason, reviewed_version: Some(&form.seen), typed_name: Some(&form.typed) };
+    let confirmation = Confirmation {
+        reason: &form.reason,
+        reviewed_version: Some(&form.seen),
+        typed_name: Some(&form.typed),
+    };
     match services.opensaola().change_operator(&cx, request, confirmation).await {
         Ok(outcome) => redirect_to_operators(action, &namespace, &name, outcome),
-        Err(error) if matches!(error.kind, AppError::PlatformRefused { .. } | AppError::NoOperator { .. } | AppError::NoCluster { .. }) => {
+        Err(error)
+            if matches!(
+                error.kind,
+                AppError::PlatformRefused { .. }
+                    | AppError::NoOperator { .. }
+                    | AppError::NoCluster { .. }
+            ) =>
+        {
             redirect_with_error(error, &cx, &routes::packages())
         }
-        Err(error) => redirect_with_input(error, &cx, &routes::operator(&cluster, &namespace, &name, action), &form.reason),
+        Err(error) => redirect_with_input(
+            error,
+            &cx,
+            &routes::operator(&cluster, &namespace, &name, action),
+            &form.reason,
+        ),
     }
 }
 
-fn redirect_to_operators(action: OperatorAction, namespace: &str, name: &str, outcome: ChangeOutcome) -> Response {
+fn redirect_to_operators(
+    action: OperatorAction,
+    namespace: &str,
+    name: &str,
+    outcome: ChangeOutcome,
+) -> Response {
     let operator = format!("{}/{}", namespace.trim(), name.trim());
-    Redirect::to(&routes::operators_after(action, &operator, outcome == ChangeOutcome::Done).to_string()).into_response()
+    Redirect::to(
+        &routes::operators_after(action, &operator, outcome == ChangeOutcome::Done).to_string(),
+    )
+    .into_response()
 }

@@ -140,7 +140,8 @@ impl UserBackend {
         result.map_err(|error| problem::log(error, &self.cx.request_id))
     }
 
-    /// Runs `read`, retrying if the page shows a one-time secret. A busy Postgres must not fail the only page that can show it.
+    /// Runs `read`, retrying if the page shows a one-time secret. A busy Postgres must not fail the
+    /// only page that can show it.
     async fn retry_if_secret<T, F>(&self, read: impl Fn() -> F + Send) -> Result<T, AppError>
     where
         T: Send,
@@ -174,23 +175,45 @@ impl Backend for UserBackend {
     async fn get_ensemble_summary(&self, name: EnsembleName) -> Result<EnsembleSummary, AppError> {
         self.map_error(self.services.ensembles().get_ensemble_summary(&self.cx, &name).await)
     }
-    async fn get_znode(&self, name: EnsembleName, query: ZnodeQuery, options: ExplorerOptions) -> Result<ExplorerPage, AppError> {
+    async fn get_znode(
+        &self,
+        name: EnsembleName,
+        query: ZnodeQuery,
+        options: ExplorerOptions,
+    ) -> Result<ExplorerPage, AppError> {
         // The path field also accepts text that contains a path, and search text.
         let redirect = match extract_path(ZnodePath::or_root(&query.path)) {
-            Some(path) => (path.as_str() != ZnodePath::or_root(&query.path)).then(|| routes::znode(&name, path.as_str())),
+            Some(path) => (path.as_str() != ZnodePath::or_root(&query.path))
+                .then(|| routes::znode(&name, path.as_str())),
             None if query.path.starts_with('/') => None,
-            None => Some(routes::find_znodes(&name, &FindQuery { text: query.path.clone(), ..FindQuery::default() })),
+            None => Some(routes::find_znodes(
+                &name,
+                &FindQuery { text: query.path.clone(), ..FindQuery::default() },
+            )),
         };
         if let Some(url) = redirect {
             leptos_axum::redirect(&url.to_string());
             return Err(AppError::NoPage);
         }
-        self.map_error(self.services.znodes().explore_znode(&self.cx, &name, &query, &options).await)
+        self.map_error(
+            self.services.znodes().explore_znode(&self.cx, &name, &query, &options).await,
+        )
     }
-    async fn list_znode_branches(&self, name: EnsembleName, windows: Vec<WindowQuery>, exact: bool) -> Result<Vec<ChildrenPage>, AppError> {
-        self.map_error(self.services.znodes().list_znode_branches(&self.cx, &name, &windows, exact).await)
+    async fn list_znode_branches(
+        &self,
+        name: EnsembleName,
+        windows: Vec<WindowQuery>,
+        exact: bool,
+    ) -> Result<Vec<ChildrenPage>, AppError> {
+        self.map_error(
+            self.services.znodes().list_znode_branches(&self.cx, &name, &windows, exact).await,
+        )
     }
-    async fn list_znode_actions(&self, name: EnsembleName, path: String) -> Result<Vec<ZnodeAction>, AppError> {
+    async fn list_znode_actions(
+        &self,
+        name: EnsembleName,
+        path: String,
+    ) -> Result<Vec<ZnodeAction>, AppError> {
         self.map_error(self.services.znodes().list_znode_actions(&self.cx, &name, &path))
     }
     async fn list_policies(&self, after: String) -> Result<PoliciesPage, AppError> {
@@ -211,31 +234,65 @@ impl Backend for UserBackend {
             set_status(page.state.status());
             return Ok(*page);
         }
-        self.map_error(self.services.self_service().onboarding_page(&self.cx, PolicyForm::for_new_team(&scope)))
+        self.map_error(
+            self.services
+                .self_service()
+                .onboarding_page(&self.cx, PolicyForm::for_new_team(&scope)),
+        )
     }
-    async fn get_client_load(&self, name: EnsembleName, query: LoadQuery, is_refresh: bool) -> Result<ClientLoad, AppError> {
-        self.map_error(self.services.ensembles().get_client_load(&self.cx, &name, &query, is_refresh).await)
+    async fn get_client_load(
+        &self,
+        name: EnsembleName,
+        query: LoadQuery,
+        is_refresh: bool,
+    ) -> Result<ClientLoad, AppError> {
+        self.map_error(
+            self.services.ensembles().get_client_load(&self.cx, &name, &query, is_refresh).await,
+        )
     }
-    async fn get_writes(&self, name: EnsembleName, query: WritesQuery) -> Result<WritesPage, AppError> {
+    async fn get_writes(
+        &self,
+        name: EnsembleName,
+        query: WritesQuery,
+    ) -> Result<WritesPage, AppError> {
         self.map_error(self.services.backups().get_writes(&self.cx, &name, &query).await)
     }
-    async fn get_znode_usage(&self, name: EnsembleName, path: String) -> Result<UsagePage, AppError> {
+    async fn get_znode_usage(
+        &self,
+        name: EnsembleName,
+        path: String,
+    ) -> Result<UsagePage, AppError> {
         self.map_error(self.services.znodes().znode_usage(&self.cx, &name, &path).await)
     }
 
     async fn get_logs(&self, name: EnsembleName, query: LogQuery) -> Result<LogPage, AppError> {
         self.map_error(self.services.ensembles().read_logs(&self.cx, &name, &query).await)
     }
-    async fn get_logs_in_range(&self, name: EnsembleName, query: LogQuery, time: TimeQuery) -> Result<LogsInRange, AppError> {
-        self.map_error(self.services.ensembles().read_logs_in_range(&self.cx, &name, &query, time).await)
+    async fn get_logs_in_range(
+        &self,
+        name: EnsembleName,
+        query: LogQuery,
+        time: TimeQuery,
+    ) -> Result<LogsInRange, AppError> {
+        self.map_error(
+            self.services.ensembles().read_logs_in_range(&self.cx, &name, &query, time).await,
+        )
     }
     async fn get_overview_series(&self, name: EnsembleName) -> Result<Option<Series>, AppError> {
         self.map_error(self.services.timeline().get_overview_series(&self.cx, &name).await)
     }
-    async fn get_timeline(&self, name: EnsembleName, query: TimelineQuery) -> Result<TimelinePage, AppError> {
+    async fn get_timeline(
+        &self,
+        name: EnsembleName,
+        query: TimelineQuery,
+    ) -> Result<TimelinePage, AppError> {
         self.map_error(self.services.timeline().get_timeline_page(&self.cx, &name, &query).await)
     }
-    async fn get_past_znode(&self, name: EnsembleName, query: PastQuery) -> Result<PastPage, AppError> {
+    async fn get_past_znode(
+        &self,
+        name: EnsembleName,
+        query: PastQuery,
+    ) -> Result<PastPage, AppError> {
         self.map_error(self.services.backups().get_past_znode(&self.cx, &name, &query).await)
     }
 
@@ -243,18 +300,32 @@ impl Backend for UserBackend {
         self.map_error(self.services.backups().get_backups_page(&self.cx, &name).await)
     }
 
-    async fn compare_znodes(&self, name: EnsembleName, query: CompareQuery) -> Result<ComparePage, AppError> {
+    async fn compare_znodes(
+        &self,
+        name: EnsembleName,
+        query: CompareQuery,
+    ) -> Result<ComparePage, AppError> {
         self.map_error(self.services.znodes().compare_znodes(&self.cx, &name, &query).await)
     }
-    async fn find_znodes(&self, name: EnsembleName, query: FindQuery) -> Result<FindPage, AppError> {
+    async fn find_znodes(
+        &self,
+        name: EnsembleName,
+        query: FindQuery,
+    ) -> Result<FindPage, AppError> {
         self.map_error(self.services.znodes().open_search(&self.cx, &name, &query).await)
     }
-    async fn get_znode_import(&self, name: EnsembleName, subtree: BringBackQuery) -> Result<ImportPage, AppError> {
+    async fn get_znode_import(
+        &self,
+        name: EnsembleName,
+        subtree: BringBackQuery,
+    ) -> Result<ImportPage, AppError> {
         let page = self.map_error(self.services.znodes().open_import(&self.cx, &name))?;
         if subtree.path.is_empty() {
             return Ok(ImportPage { preview: self.import.clone(), ..page });
         }
-        let preview = self.map_error(Box::pin(preview_bring_back(&self.services, &self.cx, &name, subtree)).await)?;
+        let preview = self.map_error(
+            Box::pin(preview_bring_back(&self.services, &self.cx, &name, subtree)).await,
+        )?;
         Ok(ImportPage { preview: Some(preview), ..page })
     }
     async fn get_znode_change(
@@ -268,24 +339,42 @@ impl Backend for UserBackend {
             Some(attempt) => (attempt.form.clone(), Some(attempt.problem.clone())),
             None => (form, None),
         };
-        let page = self.map_error(self.services.znodes().plan_znode_change(&self.cx, &name, action, form, problem.as_ref()).await)?;
+        let page = self.map_error(
+            self.services
+                .znodes()
+                .plan_znode_change(&self.cx, &name, action, form, problem.as_ref())
+                .await,
+        )?;
         set_status(problem.as_ref().map(AppError::status));
-        // The browser can't parse a failed check as an error. The page lists it with the policy's other checks.
+        // The browser can't parse a failed check as an error. The page lists it with the policy's
+        // other checks.
         Ok((page, problem.filter(|problem| !matches!(problem, AppError::Blocked { .. }))))
     }
-    async fn get_manifest(&self, name: EnsembleName, query: ManifestQuery) -> Result<Manifest, AppError> {
+    async fn get_manifest(
+        &self,
+        name: EnsembleName,
+        query: ManifestQuery,
+    ) -> Result<Manifest, AppError> {
         self.map_error(self.services.ensembles().get_manifest(&self.cx, &name, &query).await)
     }
     async fn list_names(&self, kind: NameKind) -> Result<Vec<String>, AppError> {
         Ok(self.services.access().list_names(&self.cx, kind).await)
     }
-    async fn search(&self, query: String, origin: SearchOrigin) -> Result<Vec<SearchHit>, AppError> {
+    async fn search(
+        &self,
+        query: String,
+        origin: SearchOrigin,
+    ) -> Result<Vec<SearchHit>, AppError> {
         Ok(self.services.fleet().search(&self.cx, &query, &origin).await)
     }
     async fn get_installation(&self) -> Result<InstallationPage, AppError> {
         Ok(self.services.fleet().get_installation(&self.cx))
     }
-    async fn list_alerts(&self, query: AlertQuery, time: TimeQuery) -> Result<AlertsPage, AppError> {
+    async fn list_alerts(
+        &self,
+        query: AlertQuery,
+        time: TimeQuery,
+    ) -> Result<AlertsPage, AppError> {
         self.map_error(self.services.alerts().get_alerts_page(&self.cx, &query, time).await)
     }
 
@@ -313,7 +402,11 @@ impl Backend for UserBackend {
         self.map_error(self.services.tenants().get_new_tenant_page(&self.cx, &form).await)
     }
 
-    async fn get_tenant(&self, name: EnsembleName, form: TenantChangeForm) -> Result<TenantPage, AppError> {
+    async fn get_tenant(
+        &self,
+        name: EnsembleName,
+        form: TenantChangeForm,
+    ) -> Result<TenantPage, AppError> {
         self.map_error(self.services.tenants().get_tenant_page(&self.cx, &name, &form).await)
     }
 
@@ -337,7 +430,9 @@ impl Backend for UserBackend {
     }
 
     async fn list_status_links(&self, name: EnsembleName) -> Result<StatusLinksPage, AppError> {
-        let links = self.retry_if_secret(|| self.services.ensembles().list_status_links(&self.cx, &name)).await?;
+        let links = self
+            .retry_if_secret(|| self.services.ensembles().list_status_links(&self.cx, &name))
+            .await?;
         Ok(StatusLinksPage { ensemble: name, links, new_secret: self.secret.clone() })
     }
 
@@ -350,38 +445,79 @@ impl Backend for UserBackend {
         self.map_error(self.services.fleet().review_object(&self.cx, &name, action).await)
     }
     async fn plan_delete(&self, name: EnsembleName, volumes: bool) -> Result<Plan, AppError> {
-        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::Delete { volumes }).await)
+        self.map_error(
+            self.services.actions().plan(&self.cx, &name, &Intent::Delete { volumes }).await,
+        )
     }
-    async fn plan_simple_action(&self, name: EnsembleName, action: ActionKind) -> Result<Plan, AppError> {
+    async fn plan_simple_action(
+        &self,
+        name: EnsembleName,
+        action: ActionKind,
+    ) -> Result<Plan, AppError> {
         let intent = action.descriptor().intent.ok_or(AppError::NoPage)?;
         self.map_error(self.services.actions().plan(&self.cx, &name, intent).await)
     }
-    async fn get_expand_volumes(&self, name: EnsembleName, form: ExpandForm) -> Result<ExpandPage, AppError> {
+    async fn get_expand_volumes(
+        &self,
+        name: EnsembleName,
+        form: ExpandForm,
+    ) -> Result<ExpandPage, AppError> {
         self.map_error(self.services.actions().get_expand_volumes(&self.cx, &name, form).await)
     }
 
-    async fn get_security(&self, name: EnsembleName, form: SecurityForm) -> Result<SecurityPage, AppError> {
+    async fn get_security(
+        &self,
+        name: EnsembleName,
+        form: SecurityForm,
+    ) -> Result<SecurityPage, AppError> {
         self.map_error(self.services.actions().get_security(&self.cx, &name, form).await)
     }
 
-    async fn get_restore(&self, name: EnsembleName, form: RestorePointForm) -> Result<RestorePage, AppError> {
+    async fn get_restore(
+        &self,
+        name: EnsembleName,
+        form: RestorePointForm,
+    ) -> Result<RestorePage, AppError> {
         self.map_error(self.services.actions().get_restore(&self.cx, &name, form).await)
     }
 
-    async fn plan_recover(&self, name: EnsembleName, query: RecoverQuery) -> Result<Plan, AppError> {
+    async fn plan_recover(
+        &self,
+        name: EnsembleName,
+        query: RecoverQuery,
+    ) -> Result<Plan, AppError> {
         self.map_error(self.services.actions().plan_input(&self.cx, &name, query).await)
     }
 
     async fn plan_replace(&self, name: EnsembleName, myid: MyId) -> Result<Plan, AppError> {
-        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::Replace { myid }).await)
+        self.map_error(
+            self.services.actions().plan(&self.cx, &name, &Intent::Replace { myid }).await,
+        )
     }
-    async fn plan_scale(&self, name: EnsembleName, to: u16, observers: Option<u16>) -> Result<Plan, AppError> {
-        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::scale(to, observers)).await)
+    async fn plan_scale(
+        &self,
+        name: EnsembleName,
+        to: u16,
+        observers: Option<u16>,
+    ) -> Result<Plan, AppError> {
+        self.map_error(
+            self.services.actions().plan(&self.cx, &name, &Intent::scale(to, observers)).await,
+        )
     }
     async fn plan_upgrade(&self, name: EnsembleName, version: String) -> Result<Plan, AppError> {
-        self.map_error(self.services.actions().plan(&self.cx, &name, &Intent::Upgrade { version, image: String::new() }).await)
+        self.map_error(
+            self.services
+                .actions()
+                .plan(&self.cx, &name, &Intent::Upgrade { version, image: String::new() })
+                .await,
+        )
     }
-    async fn get_restart(&self, name: EnsembleName, by: RestartBy, member: Option<MyId>) -> Result<RestartPage, AppError> {
+    async fn get_restart(
+        &self,
+        name: EnsembleName,
+        by: RestartBy,
+        member: Option<MyId>,
+    ) -> Result<RestartPage, AppError> {
         self.map_error(self.services.actions().get_restart(&self.cx, &name, by, member).await)
     }
     async fn get_upgrade(&self, name: EnsembleName) -> Result<UpgradePage, AppError> {
@@ -390,24 +526,40 @@ impl Backend for UserBackend {
     async fn get_create(&self, form: CreateForm) -> Result<CreatePage, AppError> {
         self.map_error(self.services.actions().get_create(&self.cx, form).await)
     }
-    async fn get_configure(&self, name: EnsembleName, form: ConfigureForm) -> Result<ConfigurePage, AppError> {
+    async fn get_configure(
+        &self,
+        name: EnsembleName,
+        form: ConfigureForm,
+    ) -> Result<ConfigurePage, AppError> {
         self.map_error(self.services.actions().get_configure(&self.cx, &name, form).await)
     }
-    async fn get_pod_template(&self, name: EnsembleName, form: PodForm) -> Result<PodTemplatePage, AppError> {
+    async fn get_pod_template(
+        &self,
+        name: EnsembleName,
+        form: PodForm,
+    ) -> Result<PodTemplatePage, AppError> {
         self.map_error(self.services.actions().get_pod_template(&self.cx, &name, form).await)
     }
-    async fn list_changes(&self, name: Option<EnsembleName>, query: ChangesQuery) -> Result<ChangesPage, AppError> {
+    async fn list_changes(
+        &self,
+        name: Option<EnsembleName>,
+        query: ChangesQuery,
+    ) -> Result<ChangesPage, AppError> {
         self.map_error(self.services.requests().list_changes(&self.cx, name.as_ref(), &query).await)
     }
     async fn list_requests(&self, query: RequestQuery) -> Result<RequestsPage, AppError> {
         self.map_error(self.services.requests().list_requests(&self.cx, &query).await)
     }
-    async fn get_request(&self, id: RequestId) -> Result<(RequestPage, Option<BulkProgress>), AppError> {
+    async fn get_request(
+        &self,
+        id: RequestId,
+    ) -> Result<(RequestPage, Option<BulkProgress>), AppError> {
         let page = self.map_error(self.services.requests().get_request(&self.cx, &id).await)?;
         if page.request.subject.bulk().is_none() || page.request.state.is_open() {
             return Ok((page, None));
         }
-        let progress = self.map_error(self.services.requests().bulk_progress(&self.cx, &id).await)?;
+        let progress =
+            self.map_error(self.services.requests().bulk_progress(&self.cx, &id).await)?;
         Ok((RequestPage { request: progress.request.clone(), ..page }, Some(progress)))
     }
     async fn get_bulk(&self, query: String) -> Result<BulkPage, AppError> {
@@ -421,9 +573,11 @@ impl Backend for UserBackend {
             return Ok(form_page(None));
         }
         match self.map_error(self.services.requests().plan_bulk(&self.cx, &form).await) {
-            Err(error @ (AppError::Invalid { .. } | AppError::NoEnsemble { .. } | AppError::Forbidden { .. })) => {
-                Ok(form_page(Some(error)))
-            }
+            Err(
+                error @ (AppError::Invalid { .. }
+                | AppError::NoEnsemble { .. }
+                | AppError::Forbidden { .. }),
+            ) => Ok(form_page(Some(error))),
             result => result.map(BulkPage::Plan),
         }
     }
@@ -434,7 +588,8 @@ impl Backend for UserBackend {
         self.map_error(self.services.operations().get_operation_in_frame(&self.cx, &id).await)
     }
     async fn list_users(&self, query: UsersQuery) -> Result<UsersPage, AppError> {
-        let page = self.retry_if_secret(|| self.services.access().list_users(&self.cx, &query)).await?;
+        let page =
+            self.retry_if_secret(|| self.services.access().list_users(&self.cx, &query)).await?;
         Ok(UsersPage { new_secret: self.secret.clone(), ..page })
     }
     async fn explain_access(&self, query: AccessQuery) -> Result<AccessExplanation, AppError> {
@@ -478,7 +633,12 @@ impl Backend for UserBackend {
     async fn plan_operator(&self, query: OperatorQuery) -> Result<OperatorPlan, AppError> {
         let action = OperatorAction::from_key(&query.action).ok_or(AppError::NoPage)?;
         let OperatorQuery { cluster, namespace, name, .. } = &query;
-        self.map_error(self.services.opensaola().plan_operator(&self.cx, OperatorRequest { cluster, namespace, name, action }).await)
+        self.map_error(
+            self.services
+                .opensaola()
+                .plan_operator(&self.cx, OperatorRequest { cluster, namespace, name, action })
+                .await,
+        )
     }
     async fn list_audit(&self, query: AuditQuery) -> Result<AuditPage, AppError> {
         self.map_error(self.services.audit().list_audit(&self.cx, &query).await)

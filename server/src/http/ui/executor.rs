@@ -1,8 +1,9 @@
 //! An executor that renders each page on a single task.
 //!
-//! By default Leptos spawns a task for everything that a page awaits. Two such tasks on different threads can deadlock on each other's
-//! locks and block their threads, which on two cores stops the entire server. This executor polls a page's tasks together with the page, on
-//! one thread at a time, and drops them when the client disconnects.
+//! By default Leptos spawns a task for everything that a page awaits. Two such tasks on different
+//! threads can deadlock on each other's locks and block their threads, which on two cores stops the
+//! entire server. This executor polls a page's tasks together with the page, on one thread at a
+//! time, and drops them when the client disconnects.
 
 use std::{
     cell::RefCell,
@@ -19,7 +20,8 @@ use axum::{
 use futures::{FutureExt, Stream, StreamExt, future::poll_fn, stream::FuturesUnordered};
 
 thread_local! {
-    /// The tasks spawned by the page that this thread is polling, or `None` if it isn't polling one.
+    /// The tasks spawned by the page that this thread is polling, or `None` if it isn't polling
+    /// one.
     static SPAWNED: RefCell<Option<Vec<PinnedFuture<()>>>> = const { RefCell::new(None) };
 }
 
@@ -59,26 +61,36 @@ struct Tasks(FuturesUnordered<PinnedFuture<()>>);
 
 impl Tasks {
     /// Polls the page and, if it is pending, the tasks that it is waiting for.
-    fn poll_with<T>(&mut self, cx: &mut Context<'_>, page: impl FnOnce(&mut Context<'_>) -> Poll<T>) -> Poll<T> {
+    fn poll_with<T>(
+        &mut self,
+        cx: &mut Context<'_>,
+        page: impl FnOnce(&mut Context<'_>) -> Poll<T>,
+    ) -> Poll<T> {
         let _guard = RestoreGuard(SPAWNED.replace(Some(Vec::new())));
         let polled = page(cx);
         self.take_spawned();
         if polled.is_pending() {
-            while matches!(self.0.poll_next_unpin(cx), Poll::Ready(Some(()))) || self.take_spawned() {}
+            while matches!(self.0.poll_next_unpin(cx), Poll::Ready(Some(()))) || self.take_spawned()
+            {
+            }
         }
         polled
     }
 
-    /// Collects newly spawned tasks and returns whether there were any. A panic ends only its own task, as with `tokio::spawn`.
+    /// Collects newly spawned tasks and returns whether there were any. A panic ends only its own
+    /// task, as with `tokio::spawn`.
     fn take_spawned(&mut self) -> bool {
         let spawned = SPAWNED.replace(Some(Vec::new())).unwrap_or_default();
         let has_spawned = !spawned.is_empty();
-        self.0.extend(spawned.into_iter().map(|task| AssertUnwindSafe(task).catch_unwind().map(drop).boxed()));
+        self.0.extend(
+            spawned.into_iter().map(|task| AssertUnwindSafe(task).catch_unwind().map(drop).boxed()),
+        );
         has_spawned
     }
 }
 
-/// Restores the previous value of `SPAWNED`, even after a panic, so that tasks spawned later on this thread aren't lost.
+/// Restores the previous value of `SPAWNED`, even after a panic, so that tasks spawned later on
+/// this thread aren't lost.
 struct RestoreGuard(Option<Vec<PinnedFuture<()>>>);
 
 impl Drop for RestoreGuard {
@@ -87,7 +99,8 @@ impl Drop for RestoreGuard {
     }
 }
 
-/// The streamed body of a page. `tasks` must be dropped first, because they read state that the page owns.
+/// The streamed body of a page. `tasks` must be dropped first, because they read state that the
+/// page owns.
 struct PageBody {
     tasks: Tasks,
     page: BodyDataStream,

@@ -16,6 +16,8 @@ pub(crate) async fn export_znodes(
 ) -> Redirect {
     Redirect::to(&match services.znodes().check_export(&cx, &name, &path).await {
         Ok(()) => routes::download_znodes(&name, &path).to_string(),
-        Err(error) => routes::znode(&name, &path).with_problem(&problem::log(error, &cx.request_id), ""),
+        Err(error) => {
+            routes::znode(&name, &path).with_problem(&problem::log(error, &cx.request_id), "")
+        }
     })
 }

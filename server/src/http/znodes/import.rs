@@ -1,7 +1,7 @@
 //! The form handler for importing znodes from a file or a backup.
 //!
-//! The file is uploaded once. The preview page embeds its content as text, so the import can be confirmed on any replica and without
-//! scripts.
+//! The file is uploaded once. The preview page embeds its content as text, so the import can be
+//! confirmed on any replica and without scripts.
 
 use std::collections::HashSet;
 
@@ -29,9 +29,14 @@ use menagerie_model::{
 use menagerie_routes as routes;
 use menagerie_service::{
     Services,
-    znodes::{ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, Record, invalid, parse_substitute_acl, substitute_hidden_digests},
+    znodes::{
+        ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, Record, invalid, parse_substitute_acl,
+        substitute_hidden_digests,
+    },
 };
-use menagerie_view::{backups::restore::BringBackQuery, requests::page::Submitted, znodes::import::ImportPreview};
+use menagerie_view::{
+    backups::restore::BringBackQuery, requests::page::Submitted, znodes::import::ImportPreview,
+};
 
 use super::{redirect_to_request, redirect_to_znode};
 use crate::http::{AppState, forms::submit::submit_context, multipart, ui};
@@ -76,7 +81,9 @@ pub(crate) async fn import_znodes(
             let preview = preview_import(services, &cx, &name, records, form).await?;
             parts.method = Method::GET;
             parts.extensions.insert(preview);
-            return Ok(ui::render(State(state.clone()), Request::from_parts(parts, Body::empty())).await);
+            return Ok(
+                ui::render(State(state.clone()), Request::from_parts(parts, Body::empty())).await
+            );
         }
         let cx = submit_context(&cx, &form.submit)?;
         let submitted = if form.only_selected {
@@ -84,18 +91,26 @@ pub(crate) async fn import_znodes(
         } else {
             services
                 .znodes()
-                .import_znodes(&cx, &name, records, ImportOptions { replace: form.replace, reason: &reason, dry_run: false })
+                .import_znodes(
+                    &cx,
+                    &name,
+                    records,
+                    ImportOptions { replace: form.replace, reason: &reason, dry_run: false },
+                )
                 .await?
         };
         Ok(match submitted {
-            Submitted::Started(imported) => redirect_to_znode(&name, &first, &imported.counters_behind),
+            Submitted::Started(imported) => {
+                redirect_to_znode(&name, &first, &imported.counters_behind)
+            }
             Submitted::Requested(id) => redirect_to_request(&id),
         })
     };
     let response: Result<Response> = response.await;
     response.unwrap_or_else(|error| {
         // A subtree is previewed again, so that the user can retry.
-        let page = routes::bring_back(&name, &subtree).with_problem(&problem::log(error, &cx.request_id), &reason);
+        let page = routes::bring_back(&name, &subtree)
+            .with_problem(&problem::log(error, &cx.request_id), &reason);
         Redirect::to(&page).into_response()
     })
 }
@@ -108,8 +123,14 @@ pub(crate) async fn preview_bring_back(
     subtree: BringBackQuery,
 ) -> Result<ImportPreview> {
     let lines = services.backups().read_backed_up_subtree(cx, name, &subtree).await?;
-    let mut form = ImportForm { to: subtree.to.trim().to_owned(), acl: subtree.acl, replace: subtree.replace, ..ImportForm::default() };
-    read_file(lines.as_bytes(), &mut form).map_err(|error| invalid_data(FieldError::Znode(error)))?;
+    let mut form = ImportForm {
+        to: subtree.to.trim().to_owned(),
+        acl: subtree.acl,
+        replace: subtree.replace,
+        ..ImportForm::default()
+    };
+    read_file(lines.as_bytes(), &mut form)
+        .map_err(|error| invalid_data(FieldError::Znode(error)))?;
     preview_import(services, cx, name, parse_records(&form)?, form).await
 }
 
@@ -152,7 +173,8 @@ async fn read_form(request: Request) -> Result<ImportForm> {
     for (name, bytes) in multipart::fields(request).await? {
         let text = || String::from_utf8_lossy(&bytes).into_owned();
         match name.as_str() {
-            "file" | "lines" => read_file(&bytes, &mut form).map_err(|error| invalid_data(FieldError::Znode(error)))?,
+            "file" | "lines" => read_file(&bytes, &mut form)
+                .map_err(|error| invalid_data(FieldError::Znode(error)))?,
             "to" => form.to = text(),
             "acl" => form.acl = text(),
             "replace" => form.replace = true,
@@ -170,12 +192,17 @@ async fn read_form(request: Request) -> Result<ImportForm> {
 
 fn read_file(bytes: &[u8], form: &mut ImportForm) -> std::result::Result<(), ZnodeInputError> {
     // The confirmation form sends the lines back with CRLF, so allow for growth.
-    let file = import_file::read(bytes, Limits { in_memory: MAX_IMPORT_FILE_BYTES, total: 2 * MAX_IMPORT_FILE_BYTES as u64 })?;
+    let file = import_file::read(
+        bytes,
+        Limits { in_memory: MAX_IMPORT_FILE_BYTES, total: 2 * MAX_IMPORT_FILE_BYTES as u64 },
+    )?;
     form.skipped = file.skipped.into_iter().take(MAX_LISTED_SKIPPED).collect();
     for znode in file.znodes {
         form.lines.extend([znode?.to_string().as_str(), "\n"]);
         if form.lines.len() > MAX_IMPORT_FILE_BYTES {
-            return Err(ZnodeInputError::File(ImportFileError::TooLarge { max: MAX_IMPORT_FILE_BYTES as u64 }));
+            return Err(ZnodeInputError::File(ImportFileError::TooLarge {
+                max: MAX_IMPORT_FILE_BYTES as u64,
+            }));
         }
     }
     Ok(())
@@ -183,16 +210,25 @@ fn read_file(bytes: &[u8], form: &mut ImportForm) -> std::result::Result<(), Zno
 
 /// Parses the lines into records, and moves them below the target path if one is given.
 fn parse_records(form: &ImportForm) -> Result<Vec<Record>> {
-    let mut records =
-        form.lines.lines().map(|line| menagerie_api::parse_record(line.parse().unwrap_or_default())).collect::<Result<Vec<_>>>()?;
+    let mut records = form
+        .lines
+        .lines()
+        .map(|line| menagerie_api::parse_record(line.parse().unwrap_or_default()))
+        .collect::<Result<Vec<_>>>()?;
     substitute_hidden_digests(&mut records, &parse_substitute_acl(&form.acl)?)?;
     if !form.to.is_empty() {
-        let to = ZnodePath::parse_input(&form.to).map_err(|error| invalid((Field::To, FieldError::Znode(ZnodeInputError::Path(error)))))?;
+        let to = ZnodePath::parse_input(&form.to).map_err(|error| {
+            invalid((Field::To, FieldError::Znode(ZnodeInputError::Path(error))))
+        })?;
         let from = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
         for record in &mut records {
-            let outside = || ImportFileError::Outside { path: record.path.as_str().chars().take(100).collect() };
-            record.path =
-                record.path.rebase(&from, &to).ok_or_else(|| invalid_data(FieldError::Znode(ZnodeInputError::File(outside()))))?;
+            let outside = || ImportFileError::Outside {
+                path: record.path.as_str().chars().take(100).collect(),
+            };
+            record.path = record
+                .path
+                .rebase(&from, &to)
+                .ok_or_else(|| invalid_data(FieldError::Znode(ZnodeInputError::File(outside()))))?;
         }
     }
     Ok(records)

@@ -28,7 +28,11 @@ fn complaint_blames_neither_the_follower_nor_the_leader() {
     let status = complaining(three_voters(), 1).status();
     assert_eq!((status.health, status.outlier()), (Health::AtRisk, None));
     assert_eq!(status.findings, [disputed(&[1, 2])]);
-    assert!((menagerie_i18n::ENGLISH.verdict)(&status, status.since).advice.contains("don't restart anything"));
+    assert!(
+        (menagerie_i18n::ENGLISH.verdict)(&status, status.since)
+            .advice
+            .contains("don't restart anything")
+    );
 }
 
 #[test]
@@ -41,13 +45,22 @@ fn comparison_names_the_leader_that_a_follower_complains_about() {
 #[test]
 fn proof_overrules_only_earlier_complaints() {
     assert_eq!(complaining(three_voters(), 1).compared(&[&[1, 2, 3]], true).status().findings, []);
-    assert_eq!(complaining(three_voters(), 1).compared(&[&[1, 2, 3]], false).status().findings, [disputed(&[1, 2])]);
-    assert_eq!(complaining(three_voters().compared(&[&[1, 2, 3]], true), 1).status().findings, [disputed(&[1, 2])]);
+    assert_eq!(
+        complaining(three_voters(), 1).compared(&[&[1, 2, 3]], false).status().findings,
+        [disputed(&[1, 2])]
+    );
+    assert_eq!(
+        complaining(three_voters().compared(&[&[1, 2, 3]], true), 1).status().findings,
+        [disputed(&[1, 2])]
+    );
 }
 
 #[test]
 fn complaints_about_an_earlier_leader_are_ignored() {
-    assert_eq!(complaining(three_voters(), 1).later(100).follower(2).leader(3).status().findings, []);
+    assert_eq!(
+        complaining(three_voters(), 1).later(100).follower(2).leader(3).status().findings,
+        []
+    );
 }
 
 #[test]
@@ -78,7 +91,11 @@ fn restart_ends_a_proof_but_not_a_difference() {
 fn incomplete_comparison_withdraws_only_hints_that_have_ceased() {
     let at = Timestamp::from_ms(0);
     let comparison = |groups| Comparison { groups, is_complete: false };
-    let finished = |groups| FinishedComparison { comparison: comparison(groups), since: Baseline { at, zxid: Zxid(1) }, began_at: at };
+    let finished = |groups| FinishedComparison {
+        comparison: comparison(groups),
+        since: Baseline { at, zxid: Zxid(1) },
+        began_at: at,
+    };
     for (is_confirmed, compared, are_counters_steady, remains) in [
         (false, vec![1, 2, 3], true, false),
         (false, vec![1, 2, 3], false, true),
@@ -86,9 +103,14 @@ fn incomplete_comparison_withdraws_only_hints_that_have_ceased() {
         (false, vec![], true, true),
         (true, vec![1, 2, 3], true, true),
     ] {
-        let difference = Difference { disputed: [1, 2].into(), is_confirmed, ..Difference::default() };
+        let difference =
+            Difference { disputed: [1, 2].into(), is_confirmed, ..Difference::default() };
         let mut evidence = DataEvidence { difference, ..DataEvidence::default() };
         evidence.record(&finished(vec![compared.clone()]), &[1, 2, 3], are_counters_steady);
-        assert_eq!(!evidence.difference.is_empty(), remains, "{is_confirmed} {compared:?} {are_counters_steady}");
+        assert_eq!(
+            !evidence.difference.is_empty(),
+            remains,
+            "{is_confirmed} {compared:?} {are_counters_steady}"
+        );
     }
 }

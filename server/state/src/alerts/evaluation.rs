@@ -19,13 +19,15 @@ pub enum Evaluation {
     Active(Evidence),
     /// The condition is met, but another alert covers it. Its timer runs, but it doesn't fire.
     Inhibited,
-    /// The state is unknown, or the value is just short of the limit. The alert neither fires nor resolves.
+    /// The state is unknown, or the value is just short of the limit. The alert neither fires nor
+    /// resolves.
     Undecided,
     /// The condition is not met.
     Clear,
 }
 
-/// How far a value must move back from the limit for its alert to resolve, as a fraction of the limit.
+/// How far a value must move back from the limit for its alert to resolve, as a fraction of the
+/// limit.
 const HYSTERESIS: f64 = 0.1;
 
 impl Evaluation {
@@ -35,7 +37,8 @@ impl Evaluation {
     }
 }
 
-/// Evaluates a rule for one ensemble. `has_cluster_alert` means that an alert on its cluster explains why its health is unknown.
+/// Evaluates a rule for one ensemble. `has_cluster_alert` means that an alert on its cluster
+/// explains why its health is unknown.
 pub fn evaluate_ensemble(
     rule: Rule,
     settings: RuleSettings,
@@ -46,7 +49,9 @@ pub fn evaluate_ensemble(
     match rule.gauge().zip(settings.limit) {
         _ if status.health == Health::Stopped => Evaluation::Clear,
         _ if status.maintenance.is_some() => Evaluation::Undecided,
-        Some((gauge, limit)) => with_client_finding(evaluate_gauge(gauge, limit, status, now), rule, status),
+        Some((gauge, limit)) => {
+            with_client_finding(evaluate_gauge(gauge, limit, status, now), rule, status)
+        }
         None if status.health == Health::Unknown => match rule {
             Rule::Unreachable if status.is_partly_visible() => Evaluation::Clear,
             Rule::Unreachable if has_cluster_alert => Evaluation::Inhibited,
@@ -57,12 +62,16 @@ pub fn evaluate_ensemble(
     }
 }
 
-/// Evaluates a health rule. Worse health also meets the milder rules, so a flapping verdict counts as one incident.
+/// Evaluates a health rule. Worse health also meets the milder rules, so a flapping verdict counts
+/// as one incident.
 fn evaluate_health(rule: Rule, status: &EnsembleStatus) -> Evaluation {
     let is_active = match rule {
         Rule::NoQuorum => status.health == Health::NoQuorum,
         Rule::AtRisk => status.health <= Health::AtRisk,
-        Rule::MemberDown => status.members.iter().any(|member| !member.state.is_serving() && member.state != MemberState::Stopped),
+        Rule::MemberDown => status
+            .members
+            .iter()
+            .any(|member| !member.state.is_serving() && member.state != MemberState::Stopped),
         Rule::Degraded => true,
         _ => false,
     };
@@ -74,36 +83,66 @@ fn evaluate_health(rule: Rule, status: &EnsembleStatus) -> Evaluation {
 }
 
 fn evaluate_gauge(gauge: Gauge, limit: u32, status: &EnsembleStatus, now: Timestamp) -> Evaluation {
-    let clear_limit = f64::from(limit) * if gauge.is_lower_worse() { 1.0 + HYSTERESIS } else { 1.0 - HYSTERESIS };
-    let of_tenant = fullest_quota(status).and_then(ClientProblem::measure).filter(|(measured, _)| *measured == gauge);
-    let of_members = || gauge.worst(&status.members, now).map(|(member, value)| (&member.pod, value));
+    let clear_limit =
+        f64::from(limit) * if gauge.is_lower_worse() { 1.0 + HYSTERESIS } else { 1.0 - HYSTERESIS };
+    let of_tenant = fullest_quota(status)
+        .and_then(ClientProblem::measure)
+        .filter(|(measured, _)| *measured == gauge);
+    let of_members =
+        || gauge.worst(&status.members, now).map(|(member, value)| (&member.pod, value));
     match of_tenant.map(|(_, value)| (&status.name.name, value)).or_else(of_members) {
         Some((pod, value)) if gauge.is_worse(value, limit.into()) => {
-            Evaluation::Active(Evidence::Number { pod: pod.clone(), value: gauge.round(value), limit })
+            Evaluation::Active(Evidence::Number {
+                pod: pod.clone(),
+                value: gauge.round(value),
+                limit,
+            })
         }
         Some((_, value)) if gauge.is_worse(value, clear_limit) => Evaluation::Undecided,
         // A value over the limit hasn't recovered just because its member stopped reporting.
-        None if status.health == Health::NoQuorum || status.health == Health::Unknown => Evaluation::Undecided,
+        None if status.health == Health::NoQuorum || status.health == Health::Unknown => {
+            Evaluation::Undecided
+        }
         _ => Evaluation::Clear,
     }
 }
 
-/// Gives an active rule about clients its finding as evidence, whose clues name the path or the client.
+/// Gives an active rule about clients its finding as evidence, whose clues name the path or the
+/// client.
 fn with_client_finding(evaluation: Evaluation, rule: Rule, status: &EnsembleStatus) -> Evaluation {
-    let is_of_rule = |finding: &&Finding| matches!(finding, Finding::Clients { problem } if Rule::for_clients(*problem) == Some(rule));
+    let is_of_rule = |finding: &&Finding| {
+        matches!(
+            finding,
+            Finding::Clients { problem } if Rule::for_clients(*problem) == Some(rule)
+        )
+    };
     match (evaluation, status.findings.iter().find(is_of_rule)) {
-        (Evaluation::Active(_), Some(finding)) => Evaluation::Active(Evidence::Finding(finding.clone())),
+        (Evaluation::Active(_), Some(finding)) => {
+            Evaluation::Active(Evidence::Finding(finding.clone()))
+        }
         (evaluation, _) => evaluation,
     }
 }
 
-/// Evaluates the two cluster rules: the API server is unreachable, and most of the cluster's ensembles are unreachable at once.
-pub fn evaluate_cluster(cluster: &ClusterState, statuses: &[&Arc<EnsembleStatus>]) -> [(Rule, Evaluation); 2] {
-    let count =
-        |predicate: fn(Health) -> bool| statuses.iter().filter(|status| status.maintenance.is_none() && predicate(status.health)).count();
+/// Evaluates the two cluster rules: the API server is unreachable, and most of the cluster's
+/// ensembles are unreachable at once.
+pub fn evaluate_cluster(
+    cluster: &ClusterState,
+    statuses: &[&Arc<EnsembleStatus>],
+) -> [(Rule, Evaluation); 2] {
+    let count = |predicate: fn(Health) -> bool| {
+        statuses
+            .iter()
+            .filter(|status| status.maintenance.is_none() && predicate(status.health))
+            .count()
+    };
     let unknown = count(|health| health == Health::Unknown);
     let running = count(|health| health != Health::Stopped);
     let is_unreachable = !cluster.ready || cluster.unreachable_since.is_some();
-    let network = if is_unreachable { Evaluation::Undecided } else { Evaluation::from_bool(unknown > 1 && unknown * 2 > running) };
+    let network = if is_unreachable {
+        Evaluation::Undecided
+    } else {
+        Evaluation::from_bool(unknown > 1 && unknown * 2 > running)
+    };
     [(Rule::ClusterSilent, Evaluation::from_bool(is_unreachable)), (Rule::Network, network)]
 }

@@ -34,11 +34,24 @@ impl Harness {
         for _ in 0..seconds {
             self.seconds += 1;
             let wall = status.since.plus_ms(self.seconds.cast_signed() * 1_000 + self.jump_ms);
-            let evaluations = Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule()).map(|rule| {
-                let settings = rule.effective_settings(&self.thresholds, &scope, &Labels::from([("tier".into(), "test".into())]));
-                (rule, settings, evaluate_ensemble(rule, settings, status, self.has_cluster_alert, wall))
-            });
-            self.tracker.update(&scope, evaluations, Now { wall, monotonic: Duration::from_secs(self.seconds) });
+            let evaluations =
+                Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule()).map(|rule| {
+                    let settings = rule.effective_settings(
+                        &self.thresholds,
+                        &scope,
+                        &Labels::from([("tier".into(), "test".into())]),
+                    );
+                    (
+                        rule,
+                        settings,
+                        evaluate_ensemble(rule, settings, status, self.has_cluster_alert, wall),
+                    )
+                });
+            self.tracker.update(
+                &scope,
+                evaluations,
+                Now { wall, monotonic: Duration::from_secs(self.seconds) },
+            );
         }
     }
 
@@ -52,7 +65,12 @@ impl Harness {
 }
 
 fn summary(alerts: &[Alert]) -> String {
-    alerts.iter().map(|alert| format!("{}{}", if alert.resolved_at.is_some() { '-' } else { '+' }, alert.rule.key())).collect()
+    alerts
+        .iter()
+        .map(|alert| {
+            format!("{}{}", if alert.resolved_at.is_some() { '-' } else { '+' }, alert.rule.key())
+        })
+        .collect()
 }
 
 #[test]
@@ -88,8 +106,12 @@ fn later_cause_updates_evidence_without_resending() {
     let at_risk = three_voters().down(3).status();
     assert_eq!(harness.sent(61, &at_risk), "+at_risk");
     for member in &at_risk.members {
-        let later = Finding::MemberUnreachable { myid: member.myid, pod: member.pod.clone(), since: None };
-        assert_eq!(harness.sent(1, &EnsembleStatus { findings: vec![later.clone()], ..at_risk.clone() }), "");
+        let later =
+            Finding::MemberUnreachable { myid: member.myid, pod: member.pod.clone(), since: None };
+        assert_eq!(
+            harness.sent(1, &EnsembleStatus { findings: vec![later.clone()], ..at_risk.clone() }),
+            ""
+        );
         assert_eq!(harness.tracker.changed()[0].evidence, Evidence::Finding(later));
     }
 }
@@ -99,8 +121,15 @@ fn flapping_alerts_once_and_maintenance_never() {
     let mut harness = Harness::default();
     let at_risk = three_voters().down(3).status();
     let no_quorum = three_voters().down(3).down(1).status();
-    assert_eq!(harness.sent(3_600, &EnsembleStatus { maintenance: Some(Maintenance::Restarting), ..at_risk.clone() }), "");
-    let sent: String = (0..20).map(|_| harness.sent(10, &no_quorum) + &harness.sent(3, &at_risk)).collect();
+    assert_eq!(
+        harness.sent(
+            3_600,
+            &EnsembleStatus { maintenance: Some(Maintenance::Restarting), ..at_risk.clone() }
+        ),
+        ""
+    );
+    let sent: String =
+        (0..20).map(|_| harness.sent(10, &no_quorum) + &harness.sent(3, &at_risk)).collect();
     assert_eq!(sent, "+at_risk");
 }
 
@@ -125,14 +154,27 @@ fn cluster_alert_inhibits_unreachable_ensemble_alert() {
 
     let unknown = Arc::new(unknown);
     let healthy = Arc::new(three_voters().status());
-    let cluster =
-        ClusterState { name: "alpha".into(), ensembles: 3, unreachable_since: None, no_access: None, ready: true, forbidden: vec![] };
+    let cluster = ClusterState {
+        name: "alpha".into(),
+        ensembles: 3,
+        unreachable_since: None,
+        no_access: None,
+        ready: true,
+        forbidden: vec![],
+    };
     let active_rules = |cluster: &ClusterState, statuses: &[&Arc<EnsembleStatus>]| {
-        evaluate_cluster(cluster, statuses).map(|(_, evaluation)| evaluation == Evaluation::from_bool(true))
+        evaluate_cluster(cluster, statuses)
+            .map(|(_, evaluation)| evaluation == Evaluation::from_bool(true))
     };
     assert_eq!(active_rules(&cluster, &[&unknown, &unknown, &healthy]), [false, true]);
     assert_eq!(active_rules(&cluster, &[&unknown, &unknown, &healthy, &healthy]), [false, false]);
-    assert_eq!(active_rules(&ClusterState { unreachable_since: Some(healthy.since), ..cluster }, &[&unknown, &unknown]), [true, false]);
+    assert_eq!(
+        active_rules(
+            &ClusterState { unreachable_since: Some(healthy.since), ..cluster },
+            &[&unknown, &unknown]
+        ),
+        [true, false]
+    );
 }
 
 #[test]
@@ -151,7 +193,14 @@ fn narrowest_threshold_wins_and_disabled_rule_is_ignored() {
     let threshold = |scope: &str, labels: &str, rule, for_s, is_off| {
         let scope = scope.parse().unwrap();
         let labels = labels.parse().unwrap();
-        Threshold { id: String::new(), scope, labels, rule, settings: RuleSettings { limit: None, for_s, is_off }, by: "mei".into() }
+        Threshold {
+            id: String::new(),
+            scope,
+            labels,
+            rule,
+            settings: RuleSettings { limit: None, for_s, is_off },
+            by: "mei".into(),
+        }
     };
     let thresholds = vec![
         threshold("*", "", Rule::AtRisk, 1, true),
@@ -173,17 +222,29 @@ fn resolution_goes_only_to_possibly_notified_receivers() {
     let at_risk = three_voters().down(3).status();
     harness.advance(61, &at_risk);
     assert_eq!(
-        summary(&harness.tracker.due("muted", |_| false, |_| true)) + &summary(&harness.tracker.due("asleep", |_| true, |_| false)),
+        summary(&harness.tracker.due("muted", |_| false, |_| true))
+            + &summary(&harness.tracker.due("asleep", |_| true, |_| false)),
         ""
     );
     assert_eq!(summary(&harness.tracker.due("slow", |_| true, |_| true)), "+at_risk");
 
     let mut successor = Harness::default();
     successor.tracker.adopt(&harness.tracker.changed());
-    assert_eq!(summary(&successor.tracker.due("slow", |_| true, |_| true)), "+at_risk", "an unconfirmed alert must be due again");
+    assert_eq!(
+        summary(&successor.tracker.due("slow", |_| true, |_| true)),
+        "+at_risk",
+        "an unconfirmed alert must be due again"
+    );
     assert_eq!(successor.sent(600, &at_risk), "+at_risk");
     successor.advance(61, &healthy);
-    assert_eq!(["muted", "asleep", "slow"].map(|name| summary(&successor.tracker.due(name, |_| true, |_| true))), ["", "", "-at_risk"]);
+    assert_eq!(
+        ["muted", "asleep", "slow"].map(|name| summary(&successor.tracker.due(
+            name,
+            |_| true,
+            |_| true
+        ))),
+        ["", "", "-at_risk"]
+    );
     successor.tracker.expire_undelivered(healthy.since.plus_ms(2 * DAY));
     assert!(successor.tracker.alerts().all(Alert::is_settled));
 }

@@ -1,4 +1,5 @@
-//! Tracks which alerts are firing. Durations use a monotonic clock, so a jump of the wall clock neither fires nor resolves an alert.
+//! Tracks which alerts are firing. Durations use a monotonic clock, so a jump of the wall clock
+//! neither fires nor resolves an alert.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -14,7 +15,8 @@ use uuid::Uuid;
 
 use super::Evaluation;
 
-/// An alert resolves once its condition has been clear for as long as it took to fire, up to this limit.
+/// An alert resolves once its condition has been clear for as long as it took to fire, up to this
+/// limit.
 const MAX_RESOLVE_DELAY_S: u32 = 60;
 
 /// The current time on both clocks.
@@ -48,29 +50,50 @@ pub(super) struct Subject {
 
 impl Tracker {
     /// Applies one evaluation of a subject's rules, which must be ordered worst first.
-    pub fn update(&mut self, scope: &Scope, evaluations: impl IntoIterator<Item = (Rule, RuleSettings, Evaluation)>, now: Now) {
+    pub fn update(
+        &mut self,
+        scope: &Scope,
+        evaluations: impl IntoIterator<Item = (Rule, RuleSettings, Evaluation)>,
+        now: Now,
+    ) {
         let mut has_health_alert = false;
         for (rule, settings, evaluation) in evaluations {
             let evaluation = match evaluation {
                 _ if settings.is_off => Evaluation::Clear,
-                Evaluation::Active(_) if has_health_alert && rule.is_health_rule() && rule != Rule::Unreachable => Evaluation::Inhibited,
+                Evaluation::Active(_)
+                    if has_health_alert && rule.is_health_rule() && rule != Rule::Unreachable =>
+                {
+                    Evaluation::Inhibited
+                }
                 evaluation => evaluation,
             };
-            has_health_alert |= rule.is_health_rule() && matches!(evaluation, Evaluation::Active(_));
-            if matches!(evaluation, Evaluation::Active(_) | Evaluation::Inhibited) && !self.subjects.contains_key(scope) {
+            has_health_alert |=
+                rule.is_health_rule() && matches!(evaluation, Evaluation::Active(_));
+            if matches!(evaluation, Evaluation::Active(_) | Evaluation::Inhibited)
+                && !self.subjects.contains_key(scope)
+            {
                 self.subjects.insert(scope.clone(), Subject::default());
             }
-            has_health_alert |= self.transition(scope, rule, settings, evaluation, now) && rule.is_health_rule();
+            has_health_alert |=
+                self.transition(scope, rule, settings, evaluation, now) && rule.is_health_rule();
         }
     }
 
     /// Fires or resolves a rule's alert if it is due. Returns whether it is firing afterwards.
-    fn transition(&mut self, scope: &Scope, rule: Rule, settings: RuleSettings, evaluation: Evaluation, now: Now) -> bool {
+    fn transition(
+        &mut self,
+        scope: &Scope,
+        rule: Rule,
+        settings: RuleSettings,
+        evaluation: Evaluation,
+        now: Now,
+    ) -> bool {
         let Some(subject) = self.subjects.get_mut(scope) else { return false };
         let is_open = |alert: &Alert| alert.rule == rule && alert.resolved_at.is_none();
         let is_firing = subject.alerts.iter().any(is_open);
         let is_active = matches!(evaluation, Evaluation::Active(_) | Evaluation::Inhibited);
-        // The cause is often found after the alert has fired. Update the evidence without notifying again.
+        // The cause is often found after the alert has fired. Update the evidence without notifying
+        // again.
         if let Evaluation::Active(evidence @ Evidence::Finding(_)) = &evaluation
             && let Some(alert) = subject.alerts.iter_mut().find(|alert| is_open(alert))
             && alert.evidence != *evidence
@@ -87,7 +110,10 @@ impl Tracker {
             *streak = (is_active, now.monotonic);
         }
         let elapsed = now.monotonic.saturating_sub(streak.1);
-        if elapsed.as_secs() < if is_active { settings.for_s } else { settings.for_s.min(MAX_RESOLVE_DELAY_S) }.into() {
+        if elapsed.as_secs()
+            < if is_active { settings.for_s } else { settings.for_s.min(MAX_RESOLVE_DELAY_S) }
+                .into()
+        {
             return is_firing;
         }
         let since = now.wall.plus_ms(-i64::try_from(elapsed.as_millis()).unwrap_or_default());
@@ -106,7 +132,12 @@ impl Tracker {
             Evaluation::Inhibited | Evaluation::Undecided => return is_firing,
         }
         subject.streaks.remove(&rule);
-        self.events.push((scope.clone(), now.wall, rule, if is_active { AlertEvent::Fired } else { AlertEvent::Resolved }));
+        self.events.push((
+            scope.clone(),
+            now.wall,
+            rule,
+            if is_active { AlertEvent::Fired } else { AlertEvent::Resolved },
+        ));
         is_active
     }
 
@@ -127,7 +158,9 @@ impl Tracker {
 
     /// Marks alerts as stored, except those that have changed again since.
     pub fn mark_stored(&mut self, alerts: &[Alert]) {
-        for alert in alerts.iter().filter(|alert| self.subjects.get(&alert.scope).is_some_and(|subject| subject.alerts.contains(alert))) {
+        for alert in alerts.iter().filter(|alert| {
+            self.subjects.get(&alert.scope).is_some_and(|subject| subject.alerts.contains(alert))
+        }) {
             self.changed.remove(&alert.id);
         }
     }

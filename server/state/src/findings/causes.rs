@@ -1,8 +1,10 @@
-//! Replaces symptoms with their causes. A cause is reported once, with its evidence, and with the symptoms as its consequences.
+//! Replaces symptoms with their causes. A cause is reported once, with its evidence, and with the
+//! symptoms as its consequences.
 //!
 //! # Invariants
 //!
-//! - A rule names a cause only together with the evidence for it. No rule concludes anything from silence.
+//! - A rule names a cause only together with the evidence for it. No rule concludes anything from
+//!   silence.
 //! - A member has at most one cause: that of the first rule that finds one.
 
 mod addresses;
@@ -28,7 +30,8 @@ use super::MemberView;
 /// Looks for one kind of cause in one member.
 type Rule = fn(&Scene<'_>, &MemberView<'_>) -> Option<Cause>;
 
-/// A cause comes before those that it could produce: a server that can't start is also unreachable, and killed by its probe.
+/// A cause comes before those that it could produce: a server that can't start is also unreachable,
+/// and killed by its probe.
 const RULES: [Rule; 21] = [
     addresses::unusable,
     pods::refused,
@@ -63,8 +66,15 @@ struct Cause {
 }
 
 impl Cause {
-    fn new(view: &MemberView<'_>, fault: ServerFault, clues: impl IntoIterator<Item = Clue>) -> Self {
-        Self { finding: Finding::Faulty { members: vec![view.member.myid], fault }, clues: clues.into_iter().collect() }
+    fn new(
+        view: &MemberView<'_>,
+        fault: ServerFault,
+        clues: impl IntoIterator<Item = Clue>,
+    ) -> Self {
+        Self {
+            finding: Finding::Faulty { members: vec![view.member.myid], fault },
+            clues: clues.into_iter().collect(),
+        }
     }
 }
 
@@ -75,13 +85,22 @@ pub fn explain(mut scene: Scene<'_>, findings: &mut Vec<Finding>) -> Vec<(Findin
     let mut waiting = Vec::new();
     for symptom in std::mem::take(findings) {
         // A pod that isn't created because another isn't Ready is missing for that one's cause.
-        let members = symptom_of(&symptom).into_iter().flat_map(|myid| [Some(myid), scene.awaited_by(myid).map(|view| view.member.myid)]);
-        let is_waiting = scene.leader.is_none() && matches!(symptom, Finding::MemberNotServing { .. });
-        let own = members.flatten().find_map(|myid| explained.iter().position(|(cause, _)| affected_members(cause).contains(&myid)));
+        let members = symptom_of(&symptom)
+            .into_iter()
+            .flat_map(|myid| [Some(myid), scene.awaited_by(myid).map(|view| view.member.myid)]);
+        let is_waiting =
+            scene.leader.is_none() && matches!(symptom, Finding::MemberNotServing { .. });
+        let own = members.flatten().find_map(|myid| {
+            explained.iter().position(|(cause, _)| affected_members(cause).contains(&myid))
+        });
         let shared = explained.iter().position(|(cause, _)| match &symptom {
             Finding::SingleMember => matches!(cause, Finding::ServerListTooLong { .. }),
             Finding::TwoLeaders { .. } => cause.is_split(),
-            _ => (is_waiting || symptom == Finding::NoLeader) && is_outage_explained && cause.is_root_cause(),
+            _ => {
+                (is_waiting || symptom == Finding::NoLeader)
+                    && is_outage_explained
+                    && cause.is_root_cause()
+            }
         });
         match own.or(shared) {
             Some(index) => explained[index].1.consequences.push(symptom),
@@ -92,10 +111,12 @@ pub fn explain(mut scene: Scene<'_>, findings: &mut Vec<Finding>) -> Vec<(Findin
     let causes: Vec<Finding> = explained.iter().map(|(cause, _)| cause.clone()).collect();
     for symptom in findings.iter() {
         // Without a quorum, no member can serve.
-        let consequences = if *symptom == Finding::NoLeader { std::mem::take(&mut waiting) } else { Vec::new() };
+        let consequences =
+            if *symptom == Finding::NoLeader { std::mem::take(&mut waiting) } else { Vec::new() };
         let unknown = unknown::search(&scene, symptom);
         if unknown.is_some() || !consequences.is_empty() {
-            explained.push((symptom.clone(), Explanation { clues: Vec::new(), consequences, unknown }));
+            explained
+                .push((symptom.clone(), Explanation { clues: Vec::new(), consequences, unknown }));
         }
     }
     findings.extend(waiting.into_iter().chain(causes));
@@ -106,7 +127,9 @@ fn find_causes(scene: &mut Scene<'_>) -> Vec<(Finding, Explanation)> {
     let mut causes: Vec<(Finding, Explanation)> = Vec::new();
     for rule in RULES {
         let unexplained = scene.views.iter().filter(|view| !scene.is_explained(view.member.myid));
-        for Cause { finding, clues } in unexplained.filter_map(|view| rule(scene, view)).collect::<Vec<_>>() {
+        for Cause { finding, clues } in
+            unexplained.filter_map(|view| rule(scene, view)).collect::<Vec<_>>()
+        {
             scene.explained.extend(affected_members(&finding));
             match causes.iter_mut().position(|(existing, _)| merge(existing, &finding)) {
                 Some(index) => causes[index].1.clues.extend(clues),
@@ -130,13 +153,18 @@ fn merge(existing: &mut Finding, other: &Finding) -> bool {
             }
             (members, more)
         }
-        (Finding::ImagePullFailed { members, image: name, .. }, Finding::ImagePullFailed { members: more, image: other, .. })
-        | (Finding::ObjectMissing { members, object: name }, Finding::ObjectMissing { members: more, object: other })
-            if name == other =>
-        {
-            (members, more)
-        }
-        (Finding::Address { members, problem }, Finding::Address { members: more, problem: other }) if problem == other => (members, more),
+        (
+            Finding::ImagePullFailed { members, image: name, .. },
+            Finding::ImagePullFailed { members: more, image: other, .. },
+        )
+        | (
+            Finding::ObjectMissing { members, object: name },
+            Finding::ObjectMissing { members: more, object: other },
+        ) if name == other => (members, more),
+        (
+            Finding::Address { members, problem },
+            Finding::Address { members: more, problem: other },
+        ) if problem == other => (members, more),
         (Finding::TlsOnly { members }, Finding::TlsOnly { members: more }) => (members, more),
         _ => return false,
     };

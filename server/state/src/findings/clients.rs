@@ -1,4 +1,5 @@
-//! Turns what was measured about clients into gauges, and into findings where it passes the default limit of an alert rule.
+//! Turns what was measured about clients into gauges, and into findings where it passes the default
+//! limit of an alert rule.
 
 use menagerie_model::{
     MemberState, Timestamp,
@@ -17,12 +18,24 @@ use crate::projection::MemberView;
 /// Reports the members with which the canary keeps failing: each by itself, or all as one finding.
 pub fn check_canary(views: &[MemberView<'_>], now: Timestamp) -> Vec<(Finding, Explanation)> {
     let to_clue = |view: &MemberView<'_>| {
-        let failures = view.probe.canary.failures(view.probe.serving_since, now).filter(|failures| failures.is_lasting())?;
-        let text = format!("{}: {}", failures.last.request, if failures.last.is_timeout { "timed out" } else { "refused" });
+        let failures = view
+            .probe
+            .canary
+            .failures(view.probe.serving_since, now)
+            .filter(|failures| failures.is_lasting())?;
+        let text = format!(
+            "{}: {}",
+            failures.last.request,
+            if failures.last.is_timeout { "timed out" } else { "refused" }
+        );
         Some(Clue { myid: view.member.myid, at: failures.last_at, source: ClueSource::Poll, text })
     };
-    let to_finding =
-        |member, clues| (Finding::Clients { problem: ClientProblem::Unserved { member } }, Explanation { clues, ..Explanation::default() });
+    let to_finding = |member, clues| {
+        (
+            Finding::Clients { problem: ClientProblem::Unserved { member } },
+            Explanation { clues, ..Explanation::default() },
+        )
+    };
     let serving = || views.iter().filter(|view| view.member.state.is_serving());
     let clues: Vec<Clue> = serving().filter_map(to_clue).collect();
     // A member that can't be polled may well serve.
@@ -35,7 +48,10 @@ pub fn check_canary(views: &[MemberView<'_>], now: Timestamp) -> Vec<(Finding, E
 
 pub fn check(reports: &[ClientReport]) -> Vec<(Finding, Explanation)> {
     let to_finding = |report: &ClientReport| {
-        (Finding::Clients { problem: report.problem }, Explanation { clues: report.clues.clone(), ..Explanation::default() })
+        (
+            Finding::Clients { problem: report.problem },
+            Explanation { clues: report.clues.clone(), ..Explanation::default() },
+        )
     };
     reports.iter().filter(|report| is_finding(report.problem)).map(to_finding).collect()
 }
@@ -50,9 +66,14 @@ pub fn is_finding(problem: ClientProblem) -> bool {
 
 pub fn gauges(reports: &[ClientReport]) -> ClientGauges {
     let worst = |gauge: Gauge| {
-        let values =
-            reports.iter().filter_map(|report| report.problem.measure()).filter(|(other, _)| *other == gauge).map(|(_, value)| value);
-        values.reduce(|worst, value| if gauge.is_worse(value, worst) { value } else { worst }).map(|value| value as f32)
+        let values = reports
+            .iter()
+            .filter_map(|report| report.problem.measure())
+            .filter(|(other, _)| *other == gauge)
+            .map(|(_, value)| value);
+        values
+            .reduce(|worst, value| if gauge.is_worse(value, worst) { value } else { worst })
+            .map(|value| value as f32)
     };
     ClientGauges {
         ephemeral_paths: worst(Gauge::EphemeralPaths),
@@ -72,10 +93,21 @@ mod tests {
 
     #[test]
     fn quota_is_a_finding_when_nearly_used_or_rejecting() {
-        for (used, is_rejecting, gauge, findings) in [(90, false, 90.0, 0), (91, false, 91.0, 1), (40, true, 100.0, 1)] {
-            let problem = ClientProblem::Quota { kind: QuotaLimit::HardBytes, used, limit: 100, is_rejecting };
+        for (used, is_rejecting, gauge, findings) in
+            [(90, false, 90.0, 0), (91, false, 91.0, 1), (40, true, 100.0, 1)]
+        {
+            let problem = ClientProblem::Quota {
+                kind: QuotaLimit::HardBytes,
+                used,
+                limit: 100,
+                is_rejecting,
+            };
             let reports = [ClientReport { problem, clues: Vec::new() }];
-            assert_eq!((gauges(&reports).quota, check(&reports).len()), (Some(gauge), findings), "{problem:?}");
+            assert_eq!(
+                (gauges(&reports).quota, check(&reports).len()),
+                (Some(gauge), findings),
+                "{problem:?}"
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Warnings for healthy ensembles: heap pressure, zxid rollover, open admin endpoints and unsupported releases.
+//! Warnings for healthy ensembles: heap pressure, zxid rollover, open admin endpoints and
+//! unsupported releases.
 
 use menagerie_core::observed::{ObservedEnsemble, ReportedConfig};
 use menagerie_model::{
@@ -10,12 +11,17 @@ use menagerie_model::{
 
 use crate::projection::MemberView;
 
-/// The share of an epoch's zxids at which to warn, leaving time to schedule the rollover. At 10,000 writes a second an epoch lasts five
-/// days, so twelve hours remain.
+/// The share of an epoch's zxids at which to warn, leaving time to schedule the rollover. At 10,000
+/// writes a second an epoch lasts five days, so twelve hours remain.
 const EPOCH_WARNING_PERCENT: u8 = 90;
 
 /// Returns the risks, most urgent first.
-pub fn check(observed: &ObservedEnsemble, views: &[MemberView<'_>], reported: &ReportedConfig, leader: Option<usize>) -> Vec<Finding> {
+pub fn check(
+    observed: &ObservedEnsemble,
+    views: &[MemberView<'_>],
+    reported: &ReportedConfig,
+    leader: Option<usize>,
+) -> Vec<Finding> {
     let leader = leader.map(|leader| &views[leader]);
     let skipped = observed.startup.acls_skipped.map(|by| Finding::AclsSkipped { by });
     let findings = [
@@ -29,29 +35,41 @@ pub fn check(observed: &ObservedEnsemble, views: &[MemberView<'_>], reported: &R
     findings.into_iter().flatten().collect()
 }
 
-/// Reports a heap that doesn't fit its container, and OOM kills. These findings remain after the member has recovered.
-pub fn check_memory(observed: &ObservedEnsemble, views: &[MemberView<'_>], now: Timestamp) -> Vec<Finding> {
+/// Reports a heap that doesn't fit its container, and OOM kills. These findings remain after the
+/// member has recovered.
+pub fn check_memory(
+    observed: &ObservedEnsemble,
+    views: &[MemberView<'_>],
+    now: Timestamp,
+) -> Vec<Finding> {
     let killed = |view: &MemberView<'_>| {
         let at = view.member.facts.as_ref()?.oom_killed_at.filter(|at| at.plus_ms(DAY) > now)?;
         Some(Finding::OomKilled { pod: view.member.pod.clone(), at })
     };
-    let above = observed.startup.heap_above_limit.map(|(heap_mb, limit_mb)| Finding::HeapAboveLimit { heap_mb, limit_mb });
+    let above = observed
+        .startup
+        .heap_above_limit
+        .map(|(heap_mb, limit_mb)| Finding::HeapAboveLimit { heap_mb, limit_mb });
     views.iter().filter_map(killed).chain(above).collect()
 }
 
 /// Reports an ensemble that an earlier release has shared.
 fn check_isolation(observed: &ObservedEnsemble) -> Option<Finding> {
     let template = &observed.startup.security.as_ref()?.template;
-    (template.has_tenant_logins() && !template.is_shared).then_some(Finding::Tenant { problem: TenantProblem::NotIsolated })
+    (template.has_tenant_logins() && !template.is_shared)
+        .then_some(Finding::Tenant { problem: TenantProblem::NotIsolated })
 }
 
 fn check_heap(observed: &ObservedEnsemble, views: &[MemberView<'_>]) -> Option<Finding> {
     let heap_mb = observed.startup.heap_mb?;
-    let sizes = views.iter().filter_map(|view| Some(heap::tree_size(view.member.mntr.as_ref()?.value.data_size?, view.fresh()?.znodes)));
+    let sizes = views.iter().filter_map(|view| {
+        Some(heap::tree_size(view.member.mntr.as_ref()?.value.data_size?, view.fresh()?.znodes))
+    });
     heap::pressure(sizes.max()?, heap_mb).map(|data_mb| Finding::HeapPressure { data_mb, heap_mb })
 }
 
-/// Reports an approaching zxid rollover. A standalone server has no elections, so its epoch doesn't end.
+/// Reports an approaching zxid rollover. A standalone server has no elections, so its epoch doesn't
+/// end.
 fn check_epoch(leader: &MemberView<'_>) -> Option<Finding> {
     if leader.member.state != MemberState::Leader {
         return None;
@@ -60,15 +78,24 @@ fn check_epoch(leader: &MemberView<'_>) -> Option<Finding> {
     (percent >= EPOCH_WARNING_PERCENT).then_some(Finding::ZxidRollover { percent })
 }
 
-fn check_open_snapshots(observed: &ObservedEnsemble, views: &[MemberView<'_>], reported: &ReportedConfig) -> Option<Finding> {
-    let supports_snapshots = |view: &MemberView<'_>| view.fresh().is_some_and(|srvr| release::has_snapshot_commands(&srvr.version));
-    let is_open = observed.startup.snapshots_open && views.iter().any(supports_snapshots) && is_admin_server_up(views, reported);
+fn check_open_snapshots(
+    observed: &ObservedEnsemble,
+    views: &[MemberView<'_>],
+    reported: &ReportedConfig,
+) -> Option<Finding> {
+    let supports_snapshots = |view: &MemberView<'_>| {
+        view.fresh().is_some_and(|srvr| release::has_snapshot_commands(&srvr.version))
+    };
+    let is_open = observed.startup.snapshots_open
+        && views.iter().any(supports_snapshots)
+        && is_admin_server_up(views, reported);
     if is_open { observed.admin_port.map(|port| Finding::SnapshotsOpen { port }) } else { None }
 }
 
 /// Infers from existing polls whether the AdminServer responds.
 ///
-/// The voting view also comes from the AdminServer, but outlives the pod that reported it, so it counts only if it is newer than every pod.
+/// The voting view also comes from the AdminServer, but outlives the pod that reported it, so it
+/// counts only if it is newer than every pod.
 fn is_admin_server_up(views: &[MemberView<'_>], reported: &ReportedConfig) -> bool {
     let responded = |view: &MemberView<'_>| {
         let srvr = view.member.srvr.as_ref().map(|observation| observation.from);
@@ -76,13 +103,27 @@ fn is_admin_server_up(views: &[MemberView<'_>], reported: &ReportedConfig) -> bo
         view.fresh().is_some() && [srvr, mntr].contains(&Some(Source::AdminServer))
     };
     let started = views.iter().filter_map(|view| view.member.facts.as_ref()?.started_at).max();
-    let has_recent_view = reported.voting_view.as_ref().is_some_and(|(at, voting_view)| !voting_view.is_empty() && Some(*at) > started);
+    let has_recent_view = reported
+        .voting_view
+        .as_ref()
+        .is_some_and(|(at, voting_view)| !voting_view.is_empty() && Some(*at) > started);
     has_recent_view || views.iter().any(responded)
 }
 
-/// Reports a release that is out of support, or else its vulnerabilities. An election doesn't end that.
-fn check_release(observed: &ObservedEnsemble, views: &[MemberView<'_>], leader: Option<&MemberView<'_>>) -> Option<Finding> {
-    let last_reported = || views.iter().filter_map(|view| view.member.srvr.as_ref()).max_by_key(|srvr| srvr.at).map(|srvr| &srvr.value);
+/// Reports a release that is out of support, or else its vulnerabilities. An election doesn't end
+/// that.
+fn check_release(
+    observed: &ObservedEnsemble,
+    views: &[MemberView<'_>],
+    leader: Option<&MemberView<'_>>,
+) -> Option<Finding> {
+    let last_reported = || {
+        views
+            .iter()
+            .filter_map(|view| view.member.srvr.as_ref())
+            .max_by_key(|srvr| srvr.at)
+            .map(|srvr| &srvr.value)
+    };
     let version = leader.and_then(MemberView::fresh).or_else(last_reported)?.version.clone();
     let is_packaged = observed.driver == DriverKind::OpenSaola;
     if release::KnownIssue::end_of_life(&version).is_some() {

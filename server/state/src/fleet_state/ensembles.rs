@@ -1,19 +1,22 @@
-//! The known ensembles and the parts that they consist of. Kubernetes only lists StatefulSets. Only the members' configuration shows that
-//! several of them form one ensemble.
+//! The known ensembles and the parts that they consist of. Kubernetes only lists StatefulSets. Only
+//! the members' configuration shows that several of them form one ensemble.
 
 use std::{
     collections::{HashMap, HashSet},
     sync::Arc,
 };
 
-use menagerie_core::observed::{CommittedConfig, ObservedEnsemble, Probes, ReportedConfig, StoredConfig, join};
+use menagerie_core::observed::{
+    CommittedConfig, ObservedEnsemble, Probes, ReportedConfig, StoredConfig, join,
+};
 use menagerie_model::{EnsembleName, Timestamp, ensemble::driver::ScalingMethod};
 
 /// An ensemble's Kubernetes objects, probe results and reported configuration.
 #[derive(Debug)]
 pub struct EnsembleEntry {
     pub observed: Arc<ObservedEnsemble>,
-    /// The merged parts, starting with the one that gives the ensemble its name. Empty if there is only one part.
+    /// The merged parts, starting with the one that gives the ensemble its name. Empty if there is
+    /// only one part.
     parts: Vec<Arc<ObservedEnsemble>>,
     pub probes: Probes,
     pub reported: ReportedConfig,
@@ -32,12 +35,19 @@ pub struct Ensembles {
 
 impl EnsembleEntry {
     fn new(observed: Arc<ObservedEnsemble>, unreachable_since: Option<Timestamp>) -> Self {
-        Self { observed, parts: Vec::new(), probes: Probes::new(), reported: ReportedConfig::default(), unreachable_since }
+        Self {
+            observed,
+            parts: Vec::new(),
+            probes: Probes::new(),
+            reported: ReportedConfig::default(),
+            unreachable_since,
+        }
     }
 
     /// Replaces a part with its latest objects.
     fn update_part(&mut self, mut part: ObservedEnsemble) {
-        let before = self.parts.iter().find(|existing| existing.name == part.name).unwrap_or(&self.observed);
+        let before =
+            self.parts.iter().find(|existing| existing.name == part.name).unwrap_or(&self.observed);
         carry_over(&mut part, before);
         if part.name == self.observed.name && part.uid != self.observed.uid {
             self.reported = ReportedConfig::default();
@@ -92,7 +102,11 @@ impl Ensembles {
     }
 
     /// Inserts or updates a part's objects. Returns the name of its ensemble.
-    pub fn observe(&mut self, observed: ObservedEnsemble, unreachable_since: Option<Timestamp>) -> EnsembleName {
+    pub fn observe(
+        &mut self,
+        observed: ObservedEnsemble,
+        unreachable_since: Option<Timestamp>,
+    ) -> EnsembleName {
         let name = self.part_of.get(&observed.name).unwrap_or(&observed.name).clone();
         match self.by_name.get_mut(&name) {
             Some(entry) => {
@@ -100,14 +114,17 @@ impl Ensembles {
                 entry.update_part(observed);
             }
             None => {
-                self.by_name.insert(name.clone(), EnsembleEntry::new(Arc::new(observed), unreachable_since));
+                self.by_name.insert(
+                    name.clone(),
+                    EnsembleEntry::new(Arc::new(observed), unreachable_since),
+                );
             }
         }
         name
     }
 
-    /// Removes a part and returns the affected names. The remaining parts become separate ensembles until a member reports the
-    /// configuration again.
+    /// Removes a part and returns the affected names. The remaining parts become separate ensembles
+    /// until a member reports the configuration again.
     pub fn remove(&mut self, name: &EnsembleName) -> Vec<EnsembleName> {
         let ensemble = self.part_of.get(name).unwrap_or(name).clone();
         let Some(entry) = self.by_name.remove(&ensemble) else { return Vec::new() };
@@ -122,27 +139,45 @@ impl Ensembles {
 
     /// Returns the known parts in `cluster` that aren't in `existing`.
     pub fn missing(&self, cluster: &str, existing: &HashSet<EnsembleName>) -> Vec<EnsembleName> {
-        let parts = self.by_name.values().flat_map(|entry| entry.parts.iter().chain(entry.parts.is_empty().then_some(&entry.observed)));
-        parts.map(|part| &part.name).filter(|name| name.cluster == cluster && !existing.contains(name)).cloned().collect()
+        let parts = self.by_name.values().flat_map(|entry| {
+            entry.parts.iter().chain(entry.parts.is_empty().then_some(&entry.observed))
+        });
+        parts
+            .map(|part| &part.name)
+            .filter(|name| name.cluster == cluster && !existing.contains(name))
+            .cloned()
+            .collect()
     }
 
-    /// Regroups parts so that the ensemble consists of the servers in a reported committed configuration. Returns the affected names.
-    pub fn apply_config(&mut self, name: &EnsembleName, config: CommittedConfig) -> Vec<EnsembleName> {
+    /// Regroups parts so that the ensemble consists of the servers in a reported committed
+    /// configuration. Returns the affected names.
+    pub fn apply_config(
+        &mut self,
+        name: &EnsembleName,
+        config: CommittedConfig,
+    ) -> Vec<EnsembleName> {
         let Some(mut entry) = self.by_name.remove(name) else { return Vec::new() };
         let mut changed = vec![name.clone()];
-        // The usual case needs no scan of the fleet, which would make restoring all configurations quadratic.
+        // The usual case needs no scan of the fleet, which would make restoring all configurations
+        // quadratic.
         entry.reported.listed_ensemble = if join::is_listed(&entry.observed, &config) {
             None
         } else {
-            self.by_name.values().find(|other| join::lists_only_other(&entry.observed, &config, &other.observed)).map(EnsembleEntry::name)
+            self.by_name
+                .values()
+                .find(|other| join::lists_only_other(&entry.observed, &config, &other.observed))
+                .map(EnsembleEntry::name)
         };
         if entry.reported.listed_ensemble.is_some() {
             entry.reported.config = None;
             self.by_name.insert(name.clone(), entry);
             return changed;
         }
-        let related =
-            if join::lists_other_servers(&entry.observed, &config) { self.find_related(&entry.observed, &config) } else { Vec::new() };
+        let related = if join::lists_other_servers(&entry.observed, &config) {
+            self.find_related(&entry.observed, &config)
+        } else {
+            Vec::new()
+        };
         let unreachable_since = entry.unreachable_since;
         if related.is_empty() && entry.parts.is_empty() {
             join::assign_ids(&mut entry.observed, &config);
@@ -162,7 +197,8 @@ impl Ensembles {
             probes.extend(other_probes);
         }
         // Parts that are no longer listed become separate ensembles.
-        let (mut parts, others): (Vec<_>, Vec<_>) = parts.into_iter().partition(|part| join::is_listed(part, &config));
+        let (mut parts, others): (Vec<_>, Vec<_>) =
+            parts.into_iter().partition(|part| join::is_listed(part, &config));
         parts.iter_mut().for_each(|part| join::assign_ids(part, &config));
         join::sort_parts(&mut parts);
         changed.extend(self.split_off(others, probes.clone(), unreachable_since));
@@ -170,7 +206,8 @@ impl Ensembles {
         let ensemble = first.name.clone();
         self.part_of.extend(parts.iter().skip(1).map(|part| (part.name.clone(), ensemble.clone())));
         let parts = if parts.len() > 1 { parts } else { Vec::new() };
-        let mut entry = EnsembleEntry { observed: first, parts, probes, reported, unreachable_since };
+        let mut entry =
+            EnsembleEntry { observed: first, parts, probes, reported, unreachable_since };
         entry.merge_parts();
         self.by_name.insert(ensemble.clone(), entry);
         changed.push(ensemble);
@@ -181,28 +218,54 @@ impl Ensembles {
         self.stored_configs = stored;
     }
 
-    /// Applies the stored configurations to the ensembles of one cluster, or of all. Skips ensembles whose members have reported a
-    /// configuration since.
+    /// Applies the stored configurations to the ensembles of one cluster, or of all. Skips
+    /// ensembles whose members have reported a configuration since.
     pub fn apply_stored_configs(&mut self, cluster: Option<&str>) -> Vec<EnsembleName> {
         let is_applicable = |stored: &&StoredConfig| {
-            let entry = self.by_name.get(&stored.name).filter(|entry| entry.observed.uid == stored.uid);
-            let has_no_newer_config =
-                |entry: &EnsembleEntry| entry.reported.config.as_ref().is_none_or(|config| config.at == stored.config.at);
-            cluster.is_none_or(|cluster| stored.name.cluster == cluster) && entry.is_some_and(has_no_newer_config)
+            let entry =
+                self.by_name.get(&stored.name).filter(|entry| entry.observed.uid == stored.uid);
+            let has_no_newer_config = |entry: &EnsembleEntry| {
+                entry.reported.config.as_ref().is_none_or(|config| config.at == stored.config.at)
+            };
+            cluster.is_none_or(|cluster| stored.name.cluster == cluster)
+                && entry.is_some_and(has_no_newer_config)
         };
-        let applicable: Vec<_> = self.stored_configs.iter().filter(is_applicable).cloned().collect();
-        applicable.into_iter().flat_map(|stored| self.apply_config(&stored.name, stored.config)).collect()
+        let applicable: Vec<_> =
+            self.stored_configs.iter().filter(is_applicable).cloned().collect();
+        applicable
+            .into_iter()
+            .flat_map(|stored| self.apply_config(&stored.name, stored.config))
+            .collect()
     }
 
-    fn find_related(&self, observed: &ObservedEnsemble, config: &CommittedConfig) -> Vec<EnsembleName> {
-        let is_related = |other: &&EnsembleEntry| join::is_same_ensemble(observed, config, &other.observed, other.reported.config.as_ref());
+    fn find_related(
+        &self,
+        observed: &ObservedEnsemble,
+        config: &CommittedConfig,
+    ) -> Vec<EnsembleName> {
+        let is_related = |other: &&EnsembleEntry| {
+            join::is_same_ensemble(
+                observed,
+                config,
+                &other.observed,
+                other.reported.config.as_ref(),
+            )
+        };
         self.by_name.values().filter(is_related).map(|other| other.observed.name.clone()).collect()
     }
 
-    fn split_off(&mut self, parts: Vec<Arc<ObservedEnsemble>>, probes: Probes, unreachable_since: Option<Timestamp>) -> Vec<EnsembleName> {
+    fn split_off(
+        &mut self,
+        parts: Vec<Arc<ObservedEnsemble>>,
+        probes: Probes,
+        unreachable_since: Option<Timestamp>,
+    ) -> Vec<EnsembleName> {
         let names = parts.iter().map(|part| part.name.clone()).collect();
         for part in parts {
-            let mut entry = EnsembleEntry { probes: probes.clone(), ..EnsembleEntry::new(part.clone(), unreachable_since) };
+            let mut entry = EnsembleEntry {
+                probes: probes.clone(),
+                ..EnsembleEntry::new(part.clone(), unreachable_since)
+            };
             entry.merge_parts();
             self.by_name.insert(part.name.clone(), entry);
         }
@@ -210,7 +273,8 @@ impl Ensembles {
     }
 }
 
-/// Copies state that the objects don't contain from the previous observation, such as the start time of an ongoing operator problem.
+/// Copies state that the objects don't contain from the previous observation, such as the start
+/// time of an ongoing operator problem.
 fn carry_over(observed: &mut ObservedEnsemble, before: &ObservedEnsemble) {
     observed.default_password_works = before.default_password_works;
     // For ensembles created by Menagerie this comes from a ConfigMap, which is read separately.
@@ -218,7 +282,9 @@ fn carry_over(observed: &mut ObservedEnsemble, before: &ObservedEnsemble) {
         observed.startup.snapshots_open = before.startup.snapshots_open;
     }
     for (problem, since) in &mut observed.operator_problems {
-        if let Some((_, earlier)) = before.operator_problems.iter().find(|(previous, _)| previous == problem) {
+        if let Some((_, earlier)) =
+            before.operator_problems.iter().find(|(previous, _)| previous == problem)
+        {
             *since = *earlier;
         }
     }

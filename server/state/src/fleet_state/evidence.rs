@@ -1,7 +1,9 @@
 //! Keeps the results of each ensemble's comparisons, and tracks which differences Postgres has.
 
 use menagerie_core::observed::{Split, StoredDifference};
-use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, Uid, ensemble::agreement::Difference};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, Timestamp, Uid, ensemble::agreement::Difference,
+};
 
 use super::FleetState;
 use crate::agreement::{DataEvidence, FinishedComparison, is_steady};
@@ -18,7 +20,9 @@ impl EvidenceEntry {
     fn follow(&mut self, stored: Difference, split: Option<Split>) {
         let has_unsaved_change = self.evidence.difference != self.saved;
         // A hint, or its withdrawal, must not replace what another replica has confirmed meanwhile.
-        let is_overruled = stored.is_confirmed && !self.saved.is_confirmed && !self.evidence.difference.is_confirmed;
+        let is_overruled = stored.is_confirmed
+            && !self.saved.is_confirmed
+            && !self.evidence.difference.is_confirmed;
         if has_unsaved_change && !is_overruled || stored == self.saved {
             return;
         }
@@ -36,25 +40,44 @@ impl EvidenceEntry {
 impl FleetState {
     /// Returns what comparisons have shown about the ensemble with this UID.
     pub fn evidence_of(&self, name: &EnsembleName, uid: &Uid) -> DataEvidence {
-        self.evidence.read().get(name).filter(|entry| entry.uid == *uid).map(|entry| entry.evidence.clone()).unwrap_or_default()
+        self.evidence
+            .read()
+            .get(name)
+            .filter(|entry| entry.uid == *uid)
+            .map(|entry| entry.evidence.clone())
+            .unwrap_or_default()
     }
 
     /// Records a comparison of the members in `status`, and refreshes that.
-    pub fn record_comparison(&self, status: &EnsembleStatus, finished: &FinishedComparison, now: Timestamp) {
-        let are_counters_steady =
-            self.read(|ensembles| ensembles.get(&status.name).is_some_and(|entry| entry.probes.values().all(|probe| is_steady(probe))));
+    pub fn record_comparison(
+        &self,
+        status: &EnsembleStatus,
+        finished: &FinishedComparison,
+        now: Timestamp,
+    ) {
+        let are_counters_steady = self.read(|ensembles| {
+            ensembles
+                .get(&status.name)
+                .is_some_and(|entry| entry.probes.values().all(|probe| is_steady(probe)))
+        });
         let guard = self.refresh_lock.lock();
-        self.update_evidence(&status.name, &status.uid, |entry| entry.evidence.record(finished, &status.voter_ids(), are_counters_steady));
+        self.update_evidence(&status.name, &status.uid, |entry| {
+            entry.evidence.record(finished, &status.voter_ids(), are_counters_steady)
+        });
         self.refresh_locked(&guard, &status.name, now);
     }
 
     pub fn record_abandoned_comparison(&self, status: &EnsembleStatus, now: Timestamp) {
-        self.update_evidence(&status.name, &status.uid, |entry| entry.evidence.abandoned_at = Some(now));
+        self.update_evidence(&status.name, &status.uid, |entry| {
+            entry.evidence.abandoned_at = Some(now)
+        });
     }
 
-    /// Records the difference that the counters hint at, so that it outlives them: they start anew with each server.
+    /// Records the difference that the counters hint at, so that it outlives them: they start anew
+    /// with each server.
     pub fn keep_hinted_difference(&self, name: &EnsembleName) {
-        // Without the lock, a status from before a comparison could bring back what that has cleared.
+        // Without the lock, a status from before a comparison could bring back what that has
+        // cleared.
         let _guard = self.refresh_lock.lock();
         let Some(status) = self.statuses.find(name).map(|row| row.status) else { return };
         self.update_evidence(name, &status.uid, |entry| {
@@ -64,10 +87,13 @@ impl FleetState {
         });
     }
 
-    /// Follows the differences that other replicas and earlier processes have stored or ended. `stored` must be all of them.
+    /// Follows the differences that other replicas and earlier processes have stored or ended.
+    /// `stored` must be all of them.
     pub fn follow_stored_differences(&self, mut stored: Vec<StoredDifference>, now: Timestamp) {
         let ended: Vec<StoredDifference> = (self.evidence.read().iter())
-            .filter(|(name, entry)| !entry.saved.is_empty() && stored.iter().all(|row| row.name != **name))
+            .filter(|(name, entry)| {
+                !entry.saved.is_empty() && stored.iter().all(|row| row.name != **name)
+            })
             .map(|(name, entry)| StoredDifference {
                 name: name.clone(),
                 uid: entry.uid.clone(),
@@ -78,7 +104,8 @@ impl FleetState {
         stored.extend(ended);
         for StoredDifference { name, uid, difference, split } in stored {
             let guard = self.refresh_lock.lock();
-            let is_of_earlier_ensemble = self.statuses.find(&name).is_some_and(|row| row.status.uid != uid);
+            let is_of_earlier_ensemble =
+                self.statuses.find(&name).is_some_and(|row| row.status.uid != uid);
             if !is_of_earlier_ensemble {
                 self.update_evidence(&name, &uid, |entry| entry.follow(difference, split));
                 self.refresh_locked(&guard, &name, now);
@@ -101,20 +128,31 @@ impl FleetState {
     }
 
     pub fn on_difference_saved(&self, saved: StoredDifference) {
-        if let Some(entry) = self.evidence.write().get_mut(&saved.name).filter(|entry| entry.uid == saved.uid) {
+        if let Some(entry) =
+            self.evidence.write().get_mut(&saved.name).filter(|entry| entry.uid == saved.uid)
+        {
             entry.saved = saved.difference;
         }
     }
 
-    /// Drops the entry of an ensemble that is no longer listed, unless it has a difference: its cluster may be added again.
+    /// Drops the entry of an ensemble that is no longer listed, unless it has a difference: its
+    /// cluster may be added again.
     pub(super) fn forget_proof(&self, name: &EnsembleName) {
         let mut entries = self.evidence.write();
-        if entries.get(name).is_some_and(|entry| entry.evidence.difference.is_empty() && entry.saved.is_empty()) {
+        if entries
+            .get(name)
+            .is_some_and(|entry| entry.evidence.difference.is_empty() && entry.saved.is_empty())
+        {
             entries.remove(name);
         }
     }
 
-    fn update_evidence(&self, name: &EnsembleName, uid: &Uid, update: impl FnOnce(&mut EvidenceEntry)) {
+    fn update_evidence(
+        &self,
+        name: &EnsembleName,
+        uid: &Uid,
+        update: impl FnOnce(&mut EvidenceEntry),
+    ) {
         let mut entries = self.evidence.write();
         let entry = entries.entry(name.clone()).or_default();
         if entry.uid != *uid {
@@ -132,8 +170,10 @@ mod tests {
     fn stored_difference_is_followed_unless_this_replica_knows_better() {
         let none = Difference::default();
         let hint = Difference { disputed: [1, 2].into(), ..Difference::default() };
-        let named = Difference { diverged: [2].into(), is_confirmed: true, ..Difference::default() };
-        // The replica's own difference and the one that it has saved, before and after it reads the stored one.
+        let named =
+            Difference { diverged: [2].into(), is_confirmed: true, ..Difference::default() };
+        // The replica's own difference and the one that it has saved, before and after it reads the
+        // stored one.
         let cases = [
             ("another replica names a member", [&none, &none], &named, [&named, &named]),
             ("another replica proves agreement", [&named, &named], &none, [&none, &none]),

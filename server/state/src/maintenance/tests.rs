@@ -1,7 +1,9 @@
 use std::{collections::HashMap, sync::Arc};
 
 use menagerie_core::observed::Mode;
-use menagerie_model::{Health, Maintenance, Timestamp, VoterState, actions::ActionKind, operations::OperationState};
+use menagerie_model::{
+    Health, Maintenance, Timestamp, VoterState, actions::ActionKind, operations::OperationState,
+};
 
 use crate::{
     FleetState,
@@ -55,13 +57,27 @@ fn paused_or_queued_operation_is_not_maintenance() {
 fn crash_loop_or_unschedulable_pod_is_not_maintenance() {
     let one_down = three_voters().refusing(1);
     let with_pod = |phase: &str, reason: &str, restarts| {
-        one_down.clone().edit_pod(1, |f| (f.phase, f.reason, f.ready, f.restarts) = (phase.into(), Some(reason.into()), false, restarts))
+        one_down.clone().edit_pod(1, |f| {
+            (f.phase, f.reason, f.ready, f.restarts) =
+                (phase.into(), Some(reason.into()), false, restarts)
+        })
     };
-    assert_eq!(during_restart(&with_pod("Running", "Error", 1)), Some(Maintenance::Restarting), "the first start may precede DNS");
+    assert_eq!(
+        during_restart(&with_pod("Running", "Error", 1)),
+        Some(Maintenance::Restarting),
+        "the first start may precede DNS"
+    );
     assert_eq!(during_restart(&with_pod("Running", "CrashLoopBackOff", 4)), None);
     assert_eq!(during_restart(&with_pod("Pending", "Unschedulable", 0)), None);
-    assert_eq!(during_restart(&with_pod("Pending", "ContainerCreating", 0)), Some(Maintenance::Restarting));
-    assert_eq!(during_restart(&three_voters().down(1).unreachable_cluster()), None, "the state of an unreachable cluster is unknown");
+    assert_eq!(
+        during_restart(&with_pod("Pending", "ContainerCreating", 0)),
+        Some(Maintenance::Restarting)
+    );
+    assert_eq!(
+        during_restart(&three_voters().down(1).unreachable_cluster()),
+        None,
+        "the state of an unreachable cluster is unknown"
+    );
 }
 
 #[test]
@@ -77,7 +93,10 @@ fn creating_ends_after_three_minutes_or_first_quorum() {
 fn kubernetes_rollout_is_maintenance_for_three_minutes() {
     let one_down = three_voters().rolling_out().down(3);
     assert_eq!(one_down.maintenance(None), Some(Maintenance::Restarting));
-    assert_eq!(one_down.later(200_000).mode(2, Mode::Leader).mode(1, Mode::Follower).maintenance(None), None);
+    assert_eq!(
+        one_down.later(200_000).mode(2, Mode::Leader).mode(1, Mode::Follower).maintenance(None),
+        None
+    );
     assert_eq!(
         three_voters().maintenance(Some((ActionKind::Restart, OperationState::Running))),
         None,

@@ -18,7 +18,8 @@ const OTHER: &str = "other";
 pub(super) struct RequestMetrics {
     counts: Counters<3>,
     seconds: Histograms<2>,
-    /// The series of both families by route. A lookup in a family would copy and hash all its labels.
+    /// The series of both families by route. A lookup in a family would copy and hash all its
+    /// labels.
     by_route: RwLock<HashMap<String, Vec<Series>>>,
 }
 
@@ -33,22 +34,36 @@ struct Series {
 
 impl Default for RequestMetrics {
     fn default() -> Self {
-        Self { counts: Family::default(), seconds: Family::new_with_constructor(|| Histogram::new(BUCKETS)), by_route: RwLock::default() }
+        Self {
+            counts: Family::default(),
+            seconds: Family::new_with_constructor(|| Histogram::new(BUCKETS)),
+            by_route: RwLock::default(),
+        }
     }
 }
 
 impl RequestMetrics {
     pub(super) fn register(&self, registry: &mut Registry) {
-        let help = "HTTP requests handled; `route` is a pattern such as `/operations/{id}`, and `class` is `2xx` to `5xx`.";
+        let help = "HTTP requests handled; `route` is a pattern such as `/operations/{id}`, and \
+            `class` is `2xx` to `5xx`.";
         registry.register("http_requests", help, self.counts.clone());
-        registry.register("http_request_duration_seconds", "Time until the response starts.", self.seconds.clone());
+        registry.register(
+            "http_request_duration_seconds",
+            "Time until the response starts.",
+            self.seconds.clone(),
+        );
     }
 
     pub(super) fn record(&self, method: &str, route: &str, status: u16, duration: Duration) {
         let method = METHODS.into_iter().find(|known| *known == method).unwrap_or(OTHER);
         let class = STATUS_CLASSES.get(usize::from(status / 100)).copied().unwrap_or(OTHER);
         let is_match = |series: &Series| series.method == method && series.class == class;
-        if let Some(series) = self.by_route.read().get(route).and_then(|all| all.iter().find(|series| is_match(series))) {
+        if let Some(series) = self
+            .by_route
+            .read()
+            .get(route)
+            .and_then(|all| all.iter().find(|series| is_match(series)))
+        {
             return series.record(duration);
         }
         let series = self.series(method, route, class);
@@ -61,9 +76,15 @@ impl RequestMetrics {
     }
 
     fn series(&self, method: &'static str, route: &str, class: &'static str) -> Series {
-        let [method_label, route_label] = [("method", method.to_owned()), ("route", route.to_owned())];
-        let seconds = self.seconds.get_or_create_owned(&[method_label.clone(), route_label.clone()]);
-        let count = self.counts.get_or_create_owned(&[method_label, route_label, ("class", class.to_owned())]);
+        let [method_label, route_label] =
+            [("method", method.to_owned()), ("route", route.to_owned())];
+        let seconds =
+            self.seconds.get_or_create_owned(&[method_label.clone(), route_label.clone()]);
+        let count = self.counts.get_or_create_owned(&[
+            method_label,
+            route_label,
+            ("class", class.to_owned()),
+        ]);
         Series { method, class, count, seconds }
     }
 }
@@ -82,13 +103,25 @@ mod tests {
     #[test]
     fn repeated_requests_count_under_their_own_labels() {
         let metrics = RequestMetrics::default();
-        let requests =
-            [("GET", "/a", 200), ("GET", "/a", 404), ("GET", "/a", 204), ("POST", "/a", 200), ("GET", "/b", 200), ("GET", "/a", 200)];
+        let requests = [
+            ("GET", "/a", 200),
+            ("GET", "/a", 404),
+            ("GET", "/a", 204),
+            ("POST", "/a", 200),
+            ("GET", "/b", 200),
+            ("GET", "/a", 200),
+        ];
         for (method, route, status) in requests {
             metrics.record(method, route, status, Duration::ZERO);
         }
-        let counts = [("GET", "/a", "2xx"), ("GET", "/a", "4xx"), ("POST", "/a", "2xx"), ("GET", "/b", "2xx"), ("POST", "/b", "2xx")]
-            .map(|(method, route, class)| metrics.series(method, route, class).count.get());
+        let counts = [
+            ("GET", "/a", "2xx"),
+            ("GET", "/a", "4xx"),
+            ("POST", "/a", "2xx"),
+            ("GET", "/b", "2xx"),
+            ("POST", "/b", "2xx"),
+        ]
+        .map(|(method, route, class)| metrics.series(method, route, class).count.get());
         assert_eq!(counts, [3, 1, 1, 1, 0]);
     }
 }

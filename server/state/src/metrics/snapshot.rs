@@ -1,4 +1,5 @@
-//! Gauges of the state at the time of a scrape. They are rebuilt each time, so that a deleted ensemble leaves no series behind.
+//! Gauges of the state at the time of a scrape. They are rebuilt each time, so that a deleted
+//! ensemble leaves no series behind.
 
 use std::sync::Arc;
 
@@ -66,17 +67,31 @@ pub(super) struct StateGauges {
 
 impl StateGauges {
     pub(super) fn register(&self, registry: &mut Registry) {
-        let help = "1 for an ensemble's current health: `no_quorum`, `at_risk`, `degraded`, `unknown`, `serves` or `stopped`.";
+        let help = "1 for an ensemble's current health: `no_quorum`, `at_risk`, `degraded`, \
+            `unknown`, `serves` or `stopped`.";
         registry.register("ensemble_verdict", help, self.verdict.clone());
-        let help = "1 while an ensemble is unhealthy because of an intended change; absent once that goes wrong.";
+        let help = "1 while an ensemble is unhealthy because of an intended change; absent once \
+            that goes wrong.";
         registry.register("ensemble_underway", help, self.maintenance.clone());
-        registry.register("cluster_ready", "1 once a cluster's objects have been fully listed.", self.ready.clone());
-        registry.register("cluster_silent", "1 while a cluster's API server is unreachable.", self.unreachable.clone());
-        registry.register("cluster_forbidden", "1 for each Kubernetes read permission that Menagerie lacks.", self.forbidden.clone());
+        registry.register(
+            "cluster_ready",
+            "1 once a cluster's objects have been fully listed.",
+            self.ready.clone(),
+        );
+        registry.register(
+            "cluster_silent",
+            "1 while a cluster's API server is unreachable.",
+            self.unreachable.clone(),
+        );
+        registry.register(
+            "cluster_forbidden",
+            "1 for each Kubernetes read permission that Menagerie lacks.",
+            self.forbidden.clone(),
+        );
         let help = "Open operations across all replicas; absent while Postgres doesn't respond.";
         registry.register("operations_open", help, self.open_operations.clone());
-        let help =
-            "When the last complete backup of an ensemble began, in seconds since 1970; 0 if all are incomplete, absent if there are none.";
+        let help = "When the last complete backup of an ensemble began, in seconds since 1970; 0 \
+            if all are incomplete, absent if there are none.";
         registry.register("ensemble_backup_timestamp_seconds", help, self.backup_timestamp.clone());
         registry.register(
             "ensemble_backup_complete",
@@ -85,15 +100,37 @@ impl StateGauges {
         );
         let help = "1 while an ensemble lacks a backup or shipped logs that it should have by now.";
         registry.register("ensemble_backup_overdue", help, self.backup_overdue.clone());
-        let help = "When the last scheduled or requested exact backup of an ensemble began, in seconds since 1970; 0 if there is none.";
-        registry.register("ensemble_exact_backup_timestamp_seconds", help, self.exact_backup_timestamp.clone());
-        let help = "Until when an ensemble's transaction logs are shipped, in seconds since 1970; 0 during a gap.";
-        registry.register("ensemble_logs_shipped_timestamp_seconds", help, self.logs_shipped_timestamp.clone());
-        let help =
-            "When the last rehearsal that proved a restore began, in seconds since 1970; 0 if there is none, absent without a schedule.";
-        registry.register("ensemble_rehearsal_timestamp_seconds", help, self.rehearsal_timestamp.clone());
-        registry.register("can_record", "1 while Postgres is available; no operation starts without it.", self.can_record.clone());
-        registry.register("unreadable_rows", "Stored rows that this process could not read since its start.", self.unreadable_rows.clone());
+        let help = "When the last scheduled or requested exact backup of an ensemble began, in \
+            seconds since 1970; 0 if there is none.";
+        registry.register(
+            "ensemble_exact_backup_timestamp_seconds",
+            help,
+            self.exact_backup_timestamp.clone(),
+        );
+        let help = "Until when an ensemble's transaction logs are shipped, in seconds since 1970; \
+            0 during a gap.";
+        registry.register(
+            "ensemble_logs_shipped_timestamp_seconds",
+            help,
+            self.logs_shipped_timestamp.clone(),
+        );
+        let help = "When the last rehearsal that proved a restore began, in seconds since 1970; 0 \
+            if there is none, absent without a schedule.";
+        registry.register(
+            "ensemble_rehearsal_timestamp_seconds",
+            help,
+            self.rehearsal_timestamp.clone(),
+        );
+        registry.register(
+            "can_record",
+            "1 while Postgres is available; no operation starts without it.",
+            self.can_record.clone(),
+        );
+        registry.register(
+            "unreadable_rows",
+            "Stored rows that this process could not read since its start.",
+            self.unreadable_rows.clone(),
+        );
     }
 
     fn update(&self, snapshot: &Snapshot) {
@@ -114,22 +151,34 @@ impl StateGauges {
         }
         for backup in &snapshot.last_exact_backups {
             let labels = ensemble_labels(&backup.ensemble);
-            self.exact_backup_timestamp.get_or_create(&labels).set(backup.at.map_or(0, |at| at.ms() / 1000));
+            self.exact_backup_timestamp
+                .get_or_create(&labels)
+                .set(backup.at.map_or(0, |at| at.ms() / 1000));
             if backup.has_rehearsals {
-                self.rehearsal_timestamp.get_or_create(&labels).set(backup.proven_at.map_or(0, |at| at.ms() / 1000));
+                self.rehearsal_timestamp
+                    .get_or_create(&labels)
+                    .set(backup.proven_at.map_or(0, |at| at.ms() / 1000));
             }
             if backup.ships_logs {
-                self.logs_shipped_timestamp.get_or_create(&labels).set(backup.shipped_until.map_or(0, |at| at.ms() / 1000));
+                self.logs_shipped_timestamp
+                    .get_or_create(&labels)
+                    .set(backup.shipped_until.map_or(0, |at| at.ms() / 1000));
             }
         }
         for name in &snapshot.overdue_backups {
             self.backup_overdue.get_or_create(&ensemble_labels(name)).set(1);
         }
         for backup in &snapshot.last_backups {
-            self.backup_timestamp.get_or_create(&ensemble_labels(&backup.ensemble)).set(backup.complete_at.map_or(0, |at| at.ms() / 1000));
-            self.backup_complete.get_or_create(&ensemble_labels(&backup.ensemble)).set(backup.is_complete.into());
+            self.backup_timestamp
+                .get_or_create(&ensemble_labels(&backup.ensemble))
+                .set(backup.complete_at.map_or(0, |at| at.ms() / 1000));
+            self.backup_complete
+                .get_or_create(&ensemble_labels(&backup.ensemble))
+                .set(backup.is_complete.into());
         }
-        for EnsembleStatus { name, health, maintenance, .. } in snapshot.statuses.iter().map(Arc::as_ref) {
+        for EnsembleStatus { name, health, maintenance, .. } in
+            snapshot.statuses.iter().map(Arc::as_ref)
+        {
             let [cluster, namespace, ensemble] = ensemble_labels(name);
             if maintenance.is_some() {
                 self.maintenance.get_or_create(&ensemble_labels(name)).set(1);
@@ -142,8 +191,11 @@ impl StateGauges {
             self.ready.get_or_create(&labels).set(cluster.ready.into());
             self.unreachable.get_or_create(&labels).set(cluster.unreachable_since.is_some().into());
             for missing in &cluster.forbidden {
-                let permission_labels =
-                    [("cluster", cluster.name.clone()), ("verb", missing.verb.to_string()), ("resource", missing.resource.to_string())];
+                let permission_labels = [
+                    ("cluster", cluster.name.clone()),
+                    ("verb", missing.verb.to_string()),
+                    ("resource", missing.resource.to_string()),
+                ];
                 self.forbidden.get_or_create(&permission_labels).set(1);
             }
         }
@@ -167,7 +219,8 @@ impl Metrics {
         self.state.update(snapshot);
         let mut text = String::new();
         // Writing to a `String` can't fail.
-        let _ = prometheus_text::encode(&mut text, &self.registry).and_then(|()| members::write(&mut text, &snapshot.statuses, at));
+        let _ = prometheus_text::encode(&mut text, &self.registry)
+            .and_then(|()| members::write(&mut text, &snapshot.statuses, at));
         text
     }
 }

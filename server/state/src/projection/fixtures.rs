@@ -5,8 +5,8 @@
 use std::sync::Arc;
 
 use menagerie_core::observed::{
-    CommittedConfig, Inspection, Mode, ObservedEnsemble, ObservedMember, ProbeOutcome, ProbeState, Probes, ReportedConfig, Sighting, Sign,
-    Startup,
+    CommittedConfig, Inspection, Mode, ObservedEnsemble, ObservedMember, ProbeOutcome, ProbeState,
+    Probes, ReportedConfig, Sighting, Sign, Startup,
 };
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Maintenance, MyId, OperationId, Timestamp, Votes, Zxid,
@@ -176,8 +176,15 @@ impl EnsembleFixture {
     pub fn responds(mut self, myid: MyId, response: ProbeOutcome) -> Self {
         let pod = self.pod(myid);
         let now = self.now;
-        let uid = self.facts(myid).map_or_else(|| format!("uid-{myid}"), |facts| facts.uid.to_string());
-        self.probes.entry(pod).or_default().record_srvr(&uid.into(), TIMEOUT_MS, now, response, Source::Srvr);
+        let uid =
+            self.facts(myid).map_or_else(|| format!("uid-{myid}"), |facts| facts.uid.to_string());
+        self.probes.entry(pod).or_default().record_srvr(
+            &uid.into(),
+            TIMEOUT_MS,
+            now,
+            response,
+            Source::Srvr,
+        );
         self
     }
 
@@ -222,19 +229,29 @@ impl EnsembleFixture {
 
     /// Makes the committed configuration `ms` older, so that it predates the voting view.
     pub fn backdate_config(mut self, ms: i64) -> Self {
-        self.config = self.config.map(|config| CommittedConfig { at: config.at.plus_ms(-ms), ..config });
+        self.config =
+            self.config.map(|config| CommittedConfig { at: config.at.plus_ms(-ms), ..config });
         self
     }
 
     pub fn digest_mismatches(self, myid: MyId, transactions: u64) -> Self {
-        self.mntr(myid, Mntr { digest_mismatches: Some(transactions), ..Mntr::default() }, Source::Mntr)
+        self.mntr(
+            myid,
+            Mntr { digest_mismatches: Some(transactions), ..Mntr::default() },
+            Source::Mntr,
+        )
     }
 
     /// Records a comparison that has just found these groups of members.
     pub fn compared(mut self, groups: &[&[MyId]], is_complete: bool) -> Self {
         let status = self.status();
-        let comparison = Comparison { groups: groups.iter().map(|group| group.to_vec()).collect(), is_complete };
-        let finished = FinishedComparison { comparison, since: Baseline::of(&status, self.now).unwrap(), began_at: self.now };
+        let comparison =
+            Comparison { groups: groups.iter().map(|group| group.to_vec()).collect(), is_complete };
+        let finished = FinishedComparison {
+            comparison,
+            since: Baseline::of(&status, self.now).unwrap(),
+            began_at: self.now,
+        };
         self.evidence.record(&finished, &status.voter_ids(), false);
         self
     }
@@ -267,7 +284,8 @@ impl EnsembleFixture {
         let pod = self.pod(myid);
         let at = self.now;
         let value = Mntr { quorum_size: Some(size), ..Mntr::default() };
-        self.probes.entry(pod).or_default().mntr = Some(Arc::new(Observation { value, at, from: Source::Mntr }));
+        self.probes.entry(pod).or_default().mntr =
+            Some(Arc::new(Observation { value, at, from: Source::Mntr }));
         self
     }
 
@@ -290,7 +308,8 @@ impl EnsembleFixture {
 
     /// Adds a line of the member's log, as if it was just written and read.
     pub fn logs(self, myid: MyId, sign: Sign) -> Self {
-        let sighting = Sighting { text: format!("{sign:?}"), sign, at: self.now, source: ClueSource::Log };
+        let sighting =
+            Sighting { text: format!("{sign:?}"), sign, at: self.now, source: ClueSource::Log };
         let log_read_at = Some(self.now);
         self.inspection(myid, |inspection| {
             inspection.log_read_at = log_read_at;
@@ -320,7 +339,13 @@ impl EnsembleFixture {
     pub fn volume_and_ip(mut self, myid: MyId, claim: &str, ip: &str) -> Self {
         let pod = self.pod(myid);
         let member = self.member_mut(myid);
-        let volume = Volume { claim: claim.into(), phase: "Bound".into(), size: Some("10Gi".into()), storage_class: None, deleting: false };
+        let volume = Volume {
+            claim: claim.into(),
+            phase: "Bound".into(),
+            size: Some("10Gi".into()),
+            storage_class: None,
+            deleting: false,
+        };
         member.volume = Some(volume);
         member.names.host = pod;
         self.edit_pod(myid, |facts| facts.ip = Some(ip.into()))
@@ -366,7 +391,8 @@ impl EnsembleFixture {
         self.observed.replicas = 0;
         self.observed.members.iter_mut().for_each(|member| member.is_desired = false);
         let members = self.observed.members.len() as u16;
-        self.observed.stopped = Some(Stopped { members, is_recorded: true, since: None, by: Some("mei".into()) });
+        self.observed.stopped =
+            Some(Stopped { members, is_recorded: true, since: None, by: Some("mei".into()) });
         self
     }
 
@@ -384,13 +410,31 @@ impl EnsembleFixture {
     }
 
     pub fn status(&self) -> EnsembleStatus {
-        project(&self.observed, &self.probes, &self.reported(), &self.evidence, self.previous.as_ref(), self.unreachable_since, self.now)
+        project(
+            &self.observed,
+            &self.probes,
+            &self.reported(),
+            &self.evidence,
+            self.previous.as_ref(),
+            self.unreachable_since,
+            self.now,
+        )
     }
 
-    /// Returns the maintenance that explains the ensemble's health, given its open operation, if any.
-    pub fn maintenance(&self, operation: Option<(ActionKind, OperationState)>) -> Option<Maintenance> {
+    /// Returns the maintenance that explains the ensemble's health, given its open operation, if
+    /// any.
+    pub fn maintenance(
+        &self,
+        operation: Option<(ActionKind, OperationState)>,
+    ) -> Option<Maintenance> {
         let operation = operation.map(|(action, state)| self.operation(action, state));
-        maintenance::detect(&self.status(), &self.observed, &self.reported(), operation.as_ref(), self.now)
+        maintenance::detect(
+            &self.status(),
+            &self.observed,
+            &self.reported(),
+            operation.as_ref(),
+            self.now,
+        )
     }
 
     pub fn operation(&self, action: ActionKind, state: OperationState) -> OperationRow {
@@ -414,9 +458,18 @@ impl EnsembleFixture {
     }
 
     fn reported(&self) -> ReportedConfig {
-        let participants = self.observed.members.iter().filter(|m| m.is_desired && m.peer_type == PeerType::Participant).map(|m| m.myid);
+        let participants = self
+            .observed
+            .members
+            .iter()
+            .filter(|m| m.is_desired && m.peer_type == PeerType::Participant)
+            .map(|m| m.myid);
         let view = self.view.clone().unwrap_or_else(|| participants.collect());
-        ReportedConfig { config: self.config.clone(), voting_view: Some((NOON, view)), ..ReportedConfig::default() }
+        ReportedConfig {
+            config: self.config.clone(),
+            voting_view: Some((NOON, view)),
+            ..ReportedConfig::default()
+        }
     }
 
     fn pod(&self, myid: MyId) -> String {

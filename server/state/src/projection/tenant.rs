@@ -1,8 +1,10 @@
-//! Computes a tenant's status from that of its shared ensemble, and from the last check with its login.
+//! Computes a tenant's status from that of its shared ensemble, and from the last check with its
+//! login.
 //!
 //! # Invariants
 //!
-//! - It takes no figure and no finding from the shared ensemble, because those tell of the neighbours.
+//! - It takes no figure and no finding from the shared ensemble, because those tell of the
+//!   neighbours.
 
 use std::sync::Arc;
 
@@ -54,7 +56,9 @@ pub fn project(
         znodes: used.map(|used| used.znodes),
         data_size: used.map(|used| used.bytes),
         lag: None,
-        client_endpoint: host.and_then(|host| host.client_endpoint.as_ref()).map(|endpoint| format!("{endpoint}{}", tenant.chroot)),
+        client_endpoint: host
+            .and_then(|host| host.client_endpoint.as_ref())
+            .map(|endpoint| format!("{endpoint}{}", tenant.chroot)),
         tenant: Some(tenant.clone()),
         changed_at: now,
         seen_at: observed.seen_at,
@@ -77,9 +81,13 @@ pub fn project(
 pub fn fullest_quota(status: &EnsembleStatus) -> Option<ClientProblem> {
     let quota = status.tenant.as_ref()?.quota;
     let (znodes, bytes) = status.znodes.zip(status.data_size)?;
-    let is_by_count = u128::from(znodes) * u128::from(quota.bytes) >= u128::from(bytes) * u128::from(quota.znodes);
-    let (kind, used, limit) =
-        if is_by_count { (QuotaLimit::HardZnodes, znodes, quota.znodes) } else { (QuotaLimit::HardBytes, bytes, quota.bytes) };
+    let is_by_count = u128::from(znodes) * u128::from(quota.bytes)
+        >= u128::from(bytes) * u128::from(quota.znodes);
+    let (kind, used, limit) = if is_by_count {
+        (QuotaLimit::HardZnodes, znodes, quota.znodes)
+    } else {
+        (QuotaLimit::HardBytes, bytes, quota.bytes)
+    };
     Some(ClientProblem::Quota { kind, used, limit, is_rejecting: false })
 }
 
@@ -89,11 +97,18 @@ fn maintenance(tenant: &Tenant, host: Option<&EnsembleStatus>) -> Option<Mainten
         TenantStage::Creating => Some(Maintenance::Creating),
         TenantStage::Deleting => Some(Maintenance::Deleting),
         // For a tenant, the other kinds are an outage like any other.
-        TenantStage::Ready => host?.maintenance.filter(|maintenance| !maintenance.affects_all_members()),
+        TenantStage::Ready => {
+            host?.maintenance.filter(|maintenance| !maintenance.affects_all_members())
+        }
     }
 }
 
-fn add_findings(status: &mut EnsembleStatus, tenant: &Tenant, report: Option<&TenantReport>, host: Option<&EnsembleStatus>) {
+fn add_findings(
+    status: &mut EnsembleStatus,
+    tenant: &Tenant,
+    report: Option<&TenantReport>,
+    host: Option<&EnsembleStatus>,
+) {
     let of_host = match host.map(|host| host.health) {
         None => Some(TenantProblem::HostGone),
         Some(Health::NoQuorum | Health::Stopped) => Some(TenantProblem::HostDown),
@@ -107,13 +122,19 @@ fn add_findings(status: &mut EnsembleStatus, tenant: &Tenant, report: Option<&Te
         _ => tenant.failure.is_none().then_some(TenantProblem::Unchecked),
     };
     let problems = [of_host, of_check, tenant.failure.map(TenantProblem::ChangeFails)];
-    status.findings.extend(problems.into_iter().flatten().map(|problem| Finding::Tenant { problem }));
+    status
+        .findings
+        .extend(problems.into_iter().flatten().map(|problem| Finding::Tenant { problem }));
     status.findings.sort_by_key(Finding::severity);
     let quota = fullest_quota(status).filter(|problem| is_finding(*problem));
     status.findings.extend(quota.map(|problem| Finding::Clients { problem }));
     if let Some(report) = report.filter(|report| report.open_count > 0) {
-        let finding = Finding::Tenant { problem: TenantProblem::OpenZnodes { count: report.open_count } };
-        status.explanations.push((finding.clone(), Explanation { clues: report.open_znodes.clone(), ..Explanation::default() }));
+        let finding =
+            Finding::Tenant { problem: TenantProblem::OpenZnodes { count: report.open_count } };
+        status.explanations.push((
+            finding.clone(),
+            Explanation { clues: report.open_znodes.clone(), ..Explanation::default() },
+        ));
         status.findings.push(finding);
     }
 }
@@ -129,7 +150,11 @@ mod tests {
     use super::*;
     use crate::example;
 
-    fn project_with(host: Option<Health>, report: Option<&TenantReport>, failure: Option<TenantFailure>) -> EnsembleStatus {
+    fn project_with(
+        host: Option<Health>,
+        report: Option<&TenantReport>,
+        failure: Option<TenantFailure>,
+    ) -> EnsembleStatus {
         let now = Timestamp::from_ms(0);
         let name = EnsembleName::tenant("alpha", "shop", "cart");
         let tenant = Tenant {
@@ -144,14 +169,26 @@ mod tests {
             failure,
             created_at: now,
         };
-        let host = host.map(|health| EnsembleStatus { health, findings: vec![Finding::SingleMember], ..example::status("zk").status() });
-        project(&ObservedEnsemble::new(name, "t".into(), DriverKind::Tenant, now), &Arc::new(tenant), report, host.as_ref(), None, now)
+        let host = host.map(|health| EnsembleStatus {
+            health,
+            findings: vec![Finding::SingleMember],
+            ..example::status("zk").status()
+        });
+        project(
+            &ObservedEnsemble::new(name, "t".into(), DriverKind::Tenant, now),
+            &Arc::new(tenant),
+            report,
+            host.as_ref(),
+            None,
+            now,
+        )
     }
 
     #[test]
     fn tenant_is_healthy_only_if_its_login_has_read_the_chroot_of_a_serving_ensemble() {
         let passed = TenantReport::default();
-        let refused = TenantReport { access: Some(TenantProblem::Refused), ..TenantReport::default() };
+        let refused =
+            TenantReport { access: Some(TenantProblem::Refused), ..TenantReport::default() };
         for (host, report, failure, expected) in [
             (Some(Health::Healthy), Some(&passed), None, Health::Healthy),
             (Some(Health::Degraded), Some(&passed), None, Health::Healthy),
@@ -163,15 +200,30 @@ mod tests {
             (Some(Health::Stopped), Some(&passed), None, Health::NoQuorum),
             (None, Some(&passed), None, Health::NoQuorum),
         ] {
-            assert_eq!(project_with(host, report, failure).health, expected, "{host:?}, {report:?}, {failure:?}");
+            assert_eq!(
+                project_with(host, report, failure).health,
+                expected,
+                "{host:?}, {report:?}, {failure:?}"
+            );
         }
     }
 
     #[test]
     fn findings_and_figures_are_the_tenants_own() {
-        let report = TenantReport { used: Some(TenantQuota { znodes: 10, bytes: 950 }), ..TenantReport::default() };
+        let report = TenantReport {
+            used: Some(TenantQuota { znodes: 10, bytes: 950 }),
+            ..TenantReport::default()
+        };
         let status = project_with(Some(Health::Healthy), Some(&report), None);
-        let problem = ClientProblem::Quota { kind: QuotaLimit::HardBytes, used: 950, limit: 1_000, is_rejecting: false };
-        assert_eq!((status.findings, status.znodes, status.clients), (vec![Finding::Clients { problem }], Some(10), None));
+        let problem = ClientProblem::Quota {
+            kind: QuotaLimit::HardBytes,
+            used: 950,
+            limit: 1_000,
+            is_rejecting: false,
+        };
+        assert_eq!(
+            (status.findings, status.znodes, status.clients),
+            (vec![Finding::Clients { problem }], Some(10), None)
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Aggregates over members: the quorum, the client count, the version, and values that one member reports for the whole ensemble.
+//! Aggregates over members: the quorum, the client count, the version, and values that one member
+//! reports for the whole ensemble.
 
 use menagerie_model::{Member, MemberState, MyId, Quorum, Votes};
 
@@ -6,7 +7,11 @@ use super::MemberView;
 use crate::findings::Leadership;
 
 /// Returns the leader's value, or else the largest among the members that respond.
-pub fn leader_or_max(views: &[MemberView<'_>], leader: Option<usize>, value: impl Fn(&MemberView<'_>) -> Option<u64>) -> Option<u64> {
+pub fn leader_or_max(
+    views: &[MemberView<'_>],
+    leader: Option<usize>,
+    value: impl Fn(&MemberView<'_>) -> Option<u64>,
+) -> Option<u64> {
     leader.and_then(|index| value(&views[index])).or_else(|| views.iter().filter_map(&value).max())
 }
 
@@ -27,14 +32,23 @@ pub struct QuorumStatus {
 
 impl QuorumStatus {
     /// Counts by weight where the committed configuration has weights.
-    pub fn new(views: &[MemberView<'_>], Leadership { leader, has_unseen_leader, weights }: Leadership<'_>) -> Self {
+    pub fn new(
+        views: &[MemberView<'_>],
+        Leadership { leader, has_unseen_leader, weights }: Leadership<'_>,
+    ) -> Self {
         let ids = |predicate: fn(&Member) -> bool| -> Vec<MyId> {
-            views.iter().map(|view| &view.member).filter(|member| member.votes() && predicate(member)).map(|member| member.myid).collect()
+            views
+                .iter()
+                .map(|view| &view.member)
+                .filter(|member| member.votes() && predicate(member))
+                .map(|member| member.myid)
+                .collect()
         };
         let all = ids(|_| true);
         let staying = ids(Member::keeps_serving);
         let serving = ids(|member| member.state.is_serving());
-        let serving_or_unknown = ids(|member| member.state.is_serving() || member.state == MemberState::Unknown);
+        let serving_or_unknown =
+            ids(|member| member.state.is_serving() || member.state == MemberState::Unknown);
         let equal = Votes::equal(all.iter().copied());
         let votes = weights.unwrap_or(&equal);
         Self {
@@ -42,7 +56,8 @@ impl QuorumStatus {
             has_leader: leader.is_some(),
             has_unseen_leader,
             has_quorum: votes.has_quorum(&serving),
-            may_have_quorum: serving_or_unknown.len() > serving.len() && votes.has_quorum(&serving_or_unknown),
+            may_have_quorum: serving_or_unknown.len() > serving.len()
+                && votes.has_quorum(&serving_or_unknown),
             fault_tolerance: votes.fault_tolerance(&staying),
         }
     }
@@ -54,16 +69,23 @@ pub fn clients(views: &[MemberView<'_>]) -> Option<u32> {
     (!counts.is_empty()).then(|| counts.iter().sum())
 }
 
-/// Returns the leader's version, or else that of any member that has ever responded, or else the one in the image tag.
-pub fn version(views: &[MemberView<'_>], leader: Option<usize>, image: Option<&str>) -> Option<String> {
-    let member_version = |view: &MemberView<'_>| view.member.srvr.as_ref().map(|srvr| srvr.value.version.clone());
+/// Returns the leader's version, or else that of any member that has ever responded, or else the
+/// one in the image tag.
+pub fn version(
+    views: &[MemberView<'_>],
+    leader: Option<usize>,
+    image: Option<&str>,
+) -> Option<String> {
+    let member_version =
+        |view: &MemberView<'_>| view.member.srvr.as_ref().map(|srvr| srvr.value.version.clone());
     leader
         .and_then(|index| member_version(&views[index]))
         .or_else(|| views.iter().find_map(member_version))
         .or_else(|| image.and_then(image_version))
 }
 
-/// Extracts the version from an image tag: `registry:5000/zookeeper:3.9.4-jre-17@sha256:…` gives `3.9.4`.
+/// Extracts the version from an image tag: `registry:5000/zookeeper:3.9.4-jre-17@sha256:…` gives
+/// `3.9.4`.
 fn image_version(image: &str) -> Option<String> {
     let name = image.rsplit('/').next()?.split('@').next()?;
     let tag = name.split_once(':')?.1.split('-').next()?;
@@ -76,7 +98,10 @@ mod tests {
 
     #[test]
     fn image_version_is_numeric_part_of_tag() {
-        assert_eq!(image_version("registry:5000/library/zookeeper:3.9.4-jre-17@sha256:00").as_deref(), Some("3.9.4"));
+        assert_eq!(
+            image_version("registry:5000/library/zookeeper:3.9.4-jre-17@sha256:00").as_deref(),
+            Some("3.9.4")
+        );
         assert_eq!(image_version("zookeeper:3.8").as_deref(), Some("3.8"));
         assert_eq!(image_version("registry:5000/zookeeper@sha256:00"), None);
         assert_eq!(image_version("zookeeper:latest"), None);

@@ -18,7 +18,8 @@ pub struct BusyPath {
     pub writes: u32,
 }
 
-/// A buffer for the current minute. The series are by the znode's name, and their lines have the member ID 0.
+/// A buffer for the current minute. The series are by the znode's name, and their lines have the
+/// member ID 0.
 #[derive(Debug, Default)]
 pub struct PathSampler(BTreeMap<String, Series>);
 
@@ -29,9 +30,15 @@ impl PathSampler {
         let is_complete = self.0.values().any(|series| series.from != from);
         let completed = if is_complete { std::mem::take(&mut self.0) } else { BTreeMap::new() };
         for BusyPath { name, reads, writes } in paths {
-            let series = self.0.entry(name).or_insert_with(|| Series::new(from, MINUTE, Sampler::STEP_MS));
+            let series =
+                self.0.entry(name).or_insert_with(|| Series::new(from, MINUTE, Sampler::STEP_MS));
             for (metric, rate) in [(Metric::Reads, reads), (Metric::Writes, writes)] {
-                series.record(metric, 0, now, u32::try_from(to_two_digits(rate.into())).unwrap_or(u32::MAX));
+                series.record(
+                    metric,
+                    0,
+                    now,
+                    u32::try_from(to_two_digits(rate.into())).unwrap_or(u32::MAX),
+                );
             }
         }
         completed
@@ -53,7 +60,10 @@ mod tests {
         let busy = vec![BusyPath { name: "locks".into(), reads: 1_234, writes: 0 }];
         assert!(sampler.sample(busy, Timestamp::from_ms(15_000)).is_empty());
         let minute = sampler.sample(Vec::new(), Timestamp::from_ms(MINUTE));
-        assert_eq!(minute["locks"].peaks(Metric::Reads), [None, Some(1_200), None, None, None, None]);
+        assert_eq!(
+            minute["locks"].peaks(Metric::Reads),
+            [None, Some(1_200), None, None, None, None]
+        );
         assert!(sampler.finish().is_empty());
     }
 }

@@ -27,12 +27,20 @@ impl Recorder {
         Self { state, has_run: false, events: Vec::new() }
     }
 
-    /// Returns the current state if it differs from the last one. States keep their order when the clock goes back.
-    pub fn new_state(&mut self, status: &EnsembleStatus, observed: &ObservedEnsemble, now: Timestamp) -> Option<PastState> {
+    /// Returns the current state if it differs from the last one. States keep their order when the
+    /// clock goes back.
+    pub fn new_state(
+        &mut self,
+        status: &EnsembleStatus,
+        observed: &ObservedEnsemble,
+        now: Timestamp,
+    ) -> Option<PastState> {
         let before = self.state.as_ref();
         let is_first = !std::mem::replace(&mut self.has_run, true);
         // If the clock was far ahead, the correct time matters more than the order.
-        let earliest = before.map(|before| before.at.plus_ms(1_000)).filter(|earliest| *earliest < now.plus_ms(HOUR));
+        let earliest = before
+            .map(|before| before.at.plus_ms(1_000))
+            .filter(|earliest| *earliest < now.plus_ms(HOUR));
         let state = PastState {
             at: earliest.map_or(now, |earliest| now.max(earliest)).floor_to_second(),
             is_first: false,
@@ -54,7 +62,8 @@ impl Recorder {
                 .collect(),
         };
         let is_unchanged = |before: &PastState| {
-            (&before.members, &before.quorum_bar, &before.template) == (&state.members, &state.quorum_bar, &state.template)
+            (&before.members, &before.quorum_bar, &before.template)
+                == (&state.members, &state.quorum_bar, &state.template)
         };
         if before.is_some_and(is_unchanged) && events_between(before, &state).is_empty() {
             return None;
@@ -64,8 +73,13 @@ impl Recorder {
 
     /// Returns the Kubernetes events that have appeared since the last call.
     pub fn new_events(&mut self, status: &EnsembleStatus) -> Vec<KubeEvent> {
-        let hash = |event: &KubeEvent| BuildHasherDefault::<DefaultHasher>::new().hash_one(event.dedup_key());
-        let previous = std::mem::replace(&mut self.events, status.events.iter().map(|event| hash(event)).collect());
+        let hash = |event: &KubeEvent| {
+            BuildHasherDefault::<DefaultHasher>::new().hash_one(event.dedup_key())
+        };
+        let previous = std::mem::replace(
+            &mut self.events,
+            status.events.iter().map(|event| hash(event)).collect(),
+        );
         status
             .events
             .iter()
@@ -78,7 +92,8 @@ impl Recorder {
 
 fn snapshot_member(member: &Member, before: Option<&PastState>) -> PastMember {
     let facts = member.facts.as_deref();
-    let before = before.and_then(|before| before.members.iter().find(|old| old.myid == member.myid));
+    let before =
+        before.and_then(|before| before.members.iter().find(|old| old.myid == member.myid));
     PastMember {
         myid: member.myid,
         pod: member.pod.clone(),
@@ -89,7 +104,13 @@ fn snapshot_member(member: &Member, before: Option<&PastState>) -> PastMember {
         node: facts.and_then(|facts| facts.node.clone()),
         restarts: facts.map_or(0, |facts| facts.restarts),
         exit_code: facts.and_then(|facts| facts.last_exit_code),
-        version: member.srvr.as_ref().map(|sample| sample.value.version.clone()).or_else(|| before?.version.clone()),
-        settings: std::array::from_fn(|index| member.diagnostics.settings[index].or_else(|| before?.settings[index])),
+        version: member
+            .srvr
+            .as_ref()
+            .map(|sample| sample.value.version.clone())
+            .or_else(|| before?.version.clone()),
+        settings: std::array::from_fn(|index| {
+            member.diagnostics.settings[index].or_else(|| before?.settings[index])
+        }),
     }
 }

@@ -1,4 +1,5 @@
-//! Samples the metrics of one ensemble into one-minute series. It reads existing probe results and never polls.
+//! Samples the metrics of one ensemble into one-minute series. It reads existing probe results and
+//! never polls.
 
 use menagerie_model::{
     EnsembleStatus, Member, MemberState, MyId, Timestamp,
@@ -17,7 +18,8 @@ pub struct Sampler {
     members: Vec<MemberPeaks>,
 }
 
-/// One member's peaks by metric and point. A [`Series`] would take three times the memory, in one allocation per line.
+/// One member's peaks by metric and point. A [`Series`] would take three times the memory, in one
+/// allocation per line.
 #[derive(Debug)]
 struct MemberPeaks {
     myid: MyId,
@@ -29,18 +31,32 @@ impl Sampler {
     /// The interval between points.
     pub const STEP_MS: i64 = 10_000;
 
-    /// Samples `status`, and returns the previous minute once it is complete. Ignores `mntr` responses older than `stale_before`.
-    pub fn sample(&mut self, status: &EnsembleStatus, now: Timestamp, stale_before: Timestamp) -> Option<Series> {
+    /// Samples `status`, and returns the previous minute once it is complete. Ignores `mntr`
+    /// responses older than `stale_before`.
+    pub fn sample(
+        &mut self,
+        status: &EnsembleStatus,
+        now: Timestamp,
+        stale_before: Timestamp,
+    ) -> Option<Series> {
         let from = now.floor(MINUTE);
-        let completed = self.from.replace(from).filter(|previous| *previous != from).map(|previous| self.take_series(previous));
+        let completed = self
+            .from
+            .replace(from)
+            .filter(|previous| *previous != from)
+            .map(|previous| self.take_series(previous));
         let point = ((now.ms() - from.ms()) / Self::STEP_MS) as usize;
         self.members.reserve_exact(status.members.len().saturating_sub(self.members.len()));
         for member in &status.members {
-            let mntr = member.mntr.as_deref().filter(|response| member.current_srvr().is_some() && response.at >= stale_before);
+            let mntr = member
+                .mntr
+                .as_deref()
+                .filter(|response| member.current_srvr().is_some() && response.at >= stale_before);
             let recorded = self.member(member.myid);
             for (index, metric) in Metric::ALL.into_iter().enumerate() {
                 if let Some(value) = metric_value(metric, member, mntr) {
-                    recorded.peaks[index][point] = recorded.peaks[index][point].max(u32::try_from(value).unwrap_or(u32::MAX));
+                    recorded.peaks[index][point] =
+                        recorded.peaks[index][point].max(u32::try_from(value).unwrap_or(u32::MAX));
                     recorded.is_measured[index][point] = true;
                 }
             }
@@ -54,10 +70,15 @@ impl Sampler {
     }
 
     fn member(&mut self, myid: MyId) -> &mut MemberPeaks {
-        let index = self.members.iter().position(|member| member.myid == myid).unwrap_or_else(|| {
-            self.members.push(MemberPeaks { myid, peaks: Default::default(), is_measured: Default::default() });
-            self.members.len() - 1
-        });
+        let index =
+            self.members.iter().position(|member| member.myid == myid).unwrap_or_else(|| {
+                self.members.push(MemberPeaks {
+                    myid,
+                    peaks: Default::default(),
+                    is_measured: Default::default(),
+                });
+                self.members.len() - 1
+            });
         &mut self.members[index]
     }
 
@@ -66,7 +87,12 @@ impl Sampler {
         for member in self.members.drain(..) {
             for (index, metric) in Metric::ALL.into_iter().enumerate() {
                 for point in (0..POINTS).filter(|point| member.is_measured[index][*point]) {
-                    series.record(metric, member.myid, series.at(point), member.peaks[index][point]);
+                    series.record(
+                        metric,
+                        member.myid,
+                        series.at(point),
+                        member.peaks[index][point],
+                    );
                 }
             }
         }
@@ -76,7 +102,11 @@ impl Sampler {
 
 fn metric_value(metric: Metric, member: &Member, mntr: Option<&Observation<Mntr>>) -> Option<u64> {
     // Every member reports these for the whole ensemble.
-    let on_leader = if matches!(member.state, MemberState::Leader | MemberState::Standalone) { mntr } else { None };
+    let on_leader = if matches!(member.state, MemberState::Leader | MemberState::Standalone) {
+        mntr
+    } else {
+        None
+    };
     Some(match metric {
         Metric::Role => ROLES.iter().position(|role| *role == member.voter_state)? as u64,
         Metric::Latency => mntr?.value.load.latency?,
@@ -89,15 +119,20 @@ fn metric_value(metric: Metric, member: &Member, mntr: Option<&Observation<Mntr>
         Metric::Heap => mntr?.value.load.heap?.div_ceil(1_000_000),
         Metric::Reads => to_two_digits(mntr?.value.load.rates?.reads),
         Metric::Writes => to_two_digits(on_leader?.value.load.rates?.writes),
-        Metric::WrittenBytes => to_two_digits(on_leader?.value.load.rates?.written_bytes.div_ceil(10)),
+        Metric::WrittenBytes => {
+            to_two_digits(on_leader?.value.load.rates?.written_bytes.div_ceil(10))
+        }
         Metric::Watches => mntr?.value.watches?,
         Metric::Ephemerals => on_leader?.value.ephemerals?,
         Metric::NewSessions => to_two_digits(mntr?.value.load.rates?.connects),
-        Metric::Canary => to_two_digits(member.current_srvr().and(member.diagnostics.canary_latency)?.into()),
+        Metric::Canary => {
+            to_two_digits(member.current_srvr().and(member.diagnostics.canary_latency)?.into())
+        }
     })
 }
 
-/// Rounds to two significant digits. The others are noise, which would take most of the history's space.
+/// Rounds to two significant digits. The others are noise, which would take most of the history's
+/// space.
 pub(super) fn to_two_digits(value: u64) -> u64 {
     let step = 10_u64.pow(value.checked_ilog10().unwrap_or(0).saturating_sub(1));
     value.saturating_add(step / 2) / step * step

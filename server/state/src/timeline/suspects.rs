@@ -1,5 +1,5 @@
-//! Ranks the changes before a given time as possible causes: actions before their consequences, and recent changes before old ones. The
-//! ranking is a reading order, not a diagnosis.
+//! Ranks the changes before a given time as possible causes: actions before their consequences, and
+//! recent changes before old ones. The ranking is a reading order, not a diagnosis.
 
 use std::cmp::Reverse;
 
@@ -18,7 +18,8 @@ const RECENT_MS: i64 = 10 * MINUTE;
 /// The minimum ratio of a spike to the highest earlier value.
 const SPIKE_FACTOR: u32 = 3;
 
-/// Returns the likeliest causes among `entries` (newest first) and the spikes in `series`. Both lead up to `at`.
+/// Returns the likeliest causes among `entries` (newest first) and the spikes in `series`. Both
+/// lead up to `at`.
 pub fn rank_suspects(entries: Vec<Entry>, series: &Series, at: Timestamp) -> Vec<Entry> {
     let spikes = series.lines.iter().filter_map(|line| find_spike(series, line));
     let mut suspects: Vec<Entry> = Vec::new();
@@ -27,7 +28,9 @@ pub fn rank_suspects(entries: Vec<Entry>, series: &Series, at: Timestamp) -> Vec
             suspects.push(entry);
         }
     }
-    suspects.sort_by_key(|(event_at, event)| Reverse(weight(event) * RECENT_MS / (RECENT_MS + (at.ms() - event_at.ms()).max(0))));
+    suspects.sort_by_key(|(event_at, event)| {
+        Reverse(weight(event) * RECENT_MS / (RECENT_MS + (at.ms() - event_at.ms()).max(0)))
+    });
     suspects.truncate(MAX_SUSPECTS);
     suspects
 }
@@ -35,11 +38,24 @@ pub fn rank_suspects(entries: Vec<Entry>, series: &Series, at: Timestamp) -> Vec
 fn weight(event: &Event) -> i64 {
     match event {
         Event::Operation(_) => 1_000,
-        Event::Size { .. } | Event::Template { .. } | Event::Settings | Event::Member { event: MemberEvent::Setting { .. }, .. } => 900,
+        Event::Size { .. }
+        | Event::Template { .. }
+        | Event::Settings
+        | Event::Member { event: MemberEvent::Setting { .. }, .. } => 900,
         Event::Found(finding) if finding.is_root_cause() => 800,
-        Event::Member { event: MemberEvent::PodDeleted | MemberEvent::Restarted(_) | MemberEvent::Version(..), .. } => 700,
-        Event::Member { event: MemberEvent::Role(from, MemberState::Down), .. } if from.is_serving() => 600,
-        Event::Member { event: MemberEvent::Added | MemberEvent::Removed | MemberEvent::Votes(_), .. } => 500,
+        Event::Member {
+            event: MemberEvent::PodDeleted | MemberEvent::Restarted(_) | MemberEvent::Version(..),
+            ..
+        } => 700,
+        Event::Member { event: MemberEvent::Role(from, MemberState::Down), .. }
+            if from.is_serving() =>
+        {
+            600
+        }
+        Event::Member {
+            event: MemberEvent::Added | MemberEvent::Removed | MemberEvent::Votes(_),
+            ..
+        } => 500,
         Event::Spike { .. } => 400,
         Event::Kubernetes(event) if event.warning => 300,
         Event::Member { event: MemberEvent::Role(from, to), .. }
@@ -63,9 +79,15 @@ fn find_spike(series: &Series, line: &Line) -> Option<Entry> {
         Metric::Reads | Metric::Watches | Metric::Canary => 10_000,
         Metric::WrittenBytes => 100_000,
     };
-    let (before, recent) = line.values.split_at(series.point(series.span().end.plus_ms(-RECENT_MS))?);
+    let (before, recent) =
+        line.values.split_at(series.point(series.span().end.plus_ms(-RECENT_MS))?);
     let from = *before.iter().flatten().max()?;
     let to = *recent.iter().flatten().max()?;
-    let start = recent.iter().position(|value| *value >= Some(from.saturating_mul(SPIKE_FACTOR).max(threshold)))?;
-    Some((series.at(before.len() + start), Event::Spike { myid: line.myid, metric: line.metric, from, to }))
+    let start = recent
+        .iter()
+        .position(|value| *value >= Some(from.saturating_mul(SPIKE_FACTOR).max(threshold)))?;
+    Some((
+        series.at(before.len() + start),
+        Event::Spike { myid: line.myid, metric: line.metric, from, to },
+    ))
 }

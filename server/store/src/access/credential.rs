@@ -6,7 +6,9 @@ use menagerie_model::{
 };
 use sqlx::types::Uuid;
 
-use crate::{AuditIntent, Error, Result, Store, audit::append_done, error::run_query, sanitize_text};
+use crate::{
+    AuditIntent, Error, Result, Store, audit::append_done, error::run_query, sanitize_text,
+};
 
 /// A stored credential.
 #[derive(Clone, Debug)]
@@ -17,29 +19,38 @@ pub struct EncryptedCredential {
     pub password: Option<String>,
     /// `cluster/namespace/name/UID` of the ensembles that an administrator confirmed it for.
     pub confirmed_uids: Vec<String>,
-    /// Ensembles created before this time count as confirmed. Set only on rows that an earlier release stored.
+    /// Ensembles created before this time count as confirmed. Set only on rows that an earlier
+    /// release stored.
     pub confirmed_before: Option<Timestamp>,
 }
 
 impl Store {
     /// Lists the readable credentials, widest scope first.
     ///
-    /// An unreadable row is recorded and skipped. An error would keep the cache stale, and with it removed credentials in use.
+    /// An unreadable row is recorded and skipped. An error would keep the cache stale, and with it
+    /// removed credentials in use.
     pub async fn credentials(&self) -> Result<Vec<EncryptedCredential>> {
         let rows = sqlx::query!(
-            "select id, cluster, namespace, ensemble, scheme, username, used_for, sealed, confirmed_uids, confirmed_before from zookeeper_credential
-             order by cluster nulls first, namespace nulls first, ensemble nulls first, username, id"
+            "select id, cluster, namespace, ensemble, scheme, username, used_for, sealed,
+               confirmed_uids, confirmed_before from zookeeper_credential
+             order by cluster nulls first, namespace nulls first, ensemble nulls first, username,
+               id"
         );
-        let rows = run_query("read the credentials for ensembles", rows.fetch_all(&self.pool)).await?;
+        let rows =
+            run_query("read the credentials for ensembles", rows.fetch_all(&self.pool)).await?;
         let credentials = rows.into_iter().map(|row| {
-            let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
-            let scope = Scope::from_parts(row.cluster, row.namespace, row.ensemble).map_err(|_| unreadable("a scope", &row.username))?;
+            let unreadable =
+                |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
+            let scope = Scope::from_parts(row.cluster, row.namespace, row.ensemble)
+                .map_err(|_| unreadable("a scope", &row.username))?;
             let credential = Credential {
                 id: CredentialId(row.id.to_string()),
                 scope,
-                scheme: Scheme::from_key(&row.scheme).ok_or_else(|| unreadable("a scheme", &row.scheme))?,
+                scheme: Scheme::from_key(&row.scheme)
+                    .ok_or_else(|| unreadable("a scheme", &row.scheme))?,
                 user: row.username,
-                verb: Verb::from_key(&row.used_for).ok_or_else(|| unreadable("a verb", &row.used_for))?,
+                verb: Verb::from_key(&row.used_for)
+                    .ok_or_else(|| unreadable("a verb", &row.used_for))?,
             };
             Ok(EncryptedCredential {
                 credential,
@@ -48,20 +59,30 @@ impl Store {
                 confirmed_before: row.confirmed_before.map(Into::into),
             })
         });
-        Ok(credentials.filter_map(|row| self.require_row("zookeeper_credential", row).ok()).collect())
+        Ok(credentials
+            .filter_map(|row| self.require_row("zookeeper_credential", row).ok())
+            .collect())
     }
 
-    /// Stores and audits a credential atomically. Replaces one with the same name and scope, including its password.
-    pub async fn add_credential(&self, id: Uuid, new: &EncryptedCredential, intent: &AuditIntent) -> Result<()> {
+    /// Stores and audits a credential atomically. Replaces one with the same name and scope,
+    /// including its password.
+    pub async fn add_credential(
+        &self,
+        id: Uuid,
+        new: &EncryptedCredential,
+        intent: &AuditIntent,
+    ) -> Result<()> {
         let [cluster, namespace, ensemble] = new.credential.scope.parts();
         run_query("save a credential", async {
             let mut tx = self.begin().await?;
             let query = sqlx::query!(
-                "insert into zookeeper_credential (id, cluster, namespace, ensemble, scheme, username, used_for, sealed, created_at,
+                "insert into zookeeper_credential (id, cluster, namespace, ensemble, scheme,
+                   username, used_for, sealed, created_at,
                      confirmed_uids, confirmed_before)
                  values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, null)
                  on conflict on constraint zookeeper_credential_once do update
-                 set id = excluded.id, used_for = excluded.used_for, sealed = excluded.sealed, created_at = excluded.created_at,
+                 set id = excluded.id, used_for = excluded.used_for, sealed = excluded.sealed,
+                   created_at = excluded.created_at,
                      confirmed_uids = excluded.confirmed_uids, confirmed_before = null",
                 id,
                 cluster,
@@ -82,11 +103,18 @@ impl Store {
     }
 
     /// Confirms a credential for one more ensemble, with an audit entry.
-    pub async fn confirm_credential(&self, id: Uuid, uid: &str, intent: &AuditIntent) -> Result<()> {
+    pub async fn confirm_credential(
+        &self,
+        id: Uuid,
+        uid: &str,
+        intent: &AuditIntent,
+    ) -> Result<()> {
         run_query("confirm a credential", async {
             let mut tx = self.begin().await?;
             let query = sqlx::query!(
-                "update zookeeper_credential set confirmed_uids = array_append(array_remove(confirmed_uids, $2), $2) where id = $1",
+                "update zookeeper_credential
+                 set confirmed_uids = array_append(array_remove(confirmed_uids, $2), $2)
+                 where id = $1",
                 id,
                 uid,
             );
@@ -101,7 +129,9 @@ impl Store {
     pub async fn remove_credential(&self, id: Uuid, intent: &AuditIntent) -> Result<bool> {
         run_query("remove a credential", async {
             let mut tx = self.begin().await?;
-            let removed = sqlx::query!("delete from zookeeper_credential where id = $1", id).execute(&mut *tx).await?;
+            let removed = sqlx::query!("delete from zookeeper_credential where id = $1", id)
+                .execute(&mut *tx)
+                .await?;
             if removed.rows_affected() == 0 {
                 return Ok(false);
             }

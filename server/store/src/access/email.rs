@@ -25,14 +25,18 @@ impl Store {
     /// Returns the settings of those accounts that are enabled.
     pub async fn account_emails(&self, accounts: &[Uuid]) -> Result<Vec<AccountEmail>> {
         let rows = sqlx::query!(
-            r#"select a.id, a.email, a.wants_email, coalesce(a.email_language, i.claims ->> 'locale') as language,
-                      case when i.claims ->> 'email_verified' is distinct from 'false' then i.claims ->> 'email' end as from_sign_in
+            r#"select a.id, a.email, a.wants_email,
+                 coalesce(a.email_language, i.claims ->> 'locale') as language,
+                      case when i.claims ->> 'email_verified' is distinct from 'false'
+                        then i.claims ->> 'email' end as from_sign_in
                from account a
-               left join lateral (select claims from identity where account = a.id order by seen_at desc limit 1) i on true
+               left join lateral (select claims from identity where account = a.id
+                 order by seen_at desc limit 1) i on true
                where a.id = any($1) and a.disabled_at is null order by a.id"#,
             accounts,
         );
-        let rows = run_query("read e-mail addresses", rows.fetch_all(&self.pool)).await?.into_iter();
+        let rows =
+            run_query("read e-mail addresses", rows.fetch_all(&self.pool)).await?.into_iter();
         let emails = rows.map(|row| AccountEmail {
             account: row.id,
             typed: row.email,
@@ -43,12 +47,18 @@ impl Store {
         Ok(emails.collect())
     }
 
-    /// Saves what an account's holder has chosen, and writes its audit rows in the same transaction.
-    pub async fn save_account_email(&self, email: &AccountEmail, intent: &AuditIntent) -> Result<()> {
+    /// Saves what an account's holder has chosen, and writes its audit rows in the same
+    /// transaction.
+    pub async fn save_account_email(
+        &self,
+        email: &AccountEmail,
+        intent: &AuditIntent,
+    ) -> Result<()> {
         run_query("save an e-mail address", async {
             let mut tx = self.begin().await?;
             let update = sqlx::query!(
-                "update account set email = $2, wants_email = $3, email_language = $4 where id = $1",
+                "update account set email = $2, wants_email = $3, email_language = $4
+                 where id = $1",
                 email.account,
                 email.typed,
                 email.is_wanted,

@@ -6,7 +6,8 @@ use sqlx::types::Uuid;
 use super::parse_binding;
 use crate::{Result, Store, error::run_query, sanitize_text};
 
-/// The number of most recently seen users to list. Others are found by searching for a name or group.
+/// The number of most recently seen users to list. Others are found by searching for a name or
+/// group.
 const PAGE_SIZE: i64 = 50;
 
 impl Store {
@@ -22,13 +23,15 @@ impl Store {
 
     async fn select_group_rules(&self, only_id: Option<Uuid>) -> Result<Vec<GroupRule>> {
         let rows = sqlx::query!(
-            "select id, group_name, role, cluster, namespace, ensemble, path, in_force from group_rule
+            "select id, group_name, role, cluster, namespace, ensemble, path, in_force
+             from group_rule
              where $1::uuid is null or id = $1 order by lower(group_name), id",
             only_id,
         );
         let rows = run_query("read the group rules", rows.fetch_all(&self.pool)).await?;
         let rules = rows.into_iter().map(|row| {
-            let binding = parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+            let binding =
+                parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
             Ok(GroupRule {
                 id: GroupRuleId(row.id.to_string()),
                 group: row.group_name,
@@ -40,19 +43,22 @@ impl Store {
         rules.collect()
     }
 
-    /// Lists the OIDC users whose name or groups match `search`, most recently seen first. Also returns the number of matches.
+    /// Lists the OIDC users whose name or groups match `search`, most recently seen first. Also
+    /// returns the number of matches.
     pub async fn oidc_users(&self, search: &str) -> Result<(Vec<OidcUser>, u32)> {
         let rows = sqlx::query!(
             r#"select a.id, a.name, i.groups, i.claims, i.seen_at, count(*) over () as "matched!"
                from identity i join account a on a.id = i.account
-               where position($1 in lower(a.name)) > 0 or exists (select from unnest(i.groups) as g where position($1 in lower(g)) > 0)
+               where position($1 in lower(a.name)) > 0 or exists (select from unnest(i.groups) as g
+                 where position($1 in lower(g)) > 0)
                order by i.seen_at desc limit $2"#,
             sanitize_text(&search.trim().to_lowercase(), 100),
             PAGE_SIZE,
         );
         let rows = run_query("read the OIDC users", rows.fetch_all(&self.pool)).await?;
         let matched = rows.first().map_or(0, |row| row.matched as u32);
-        let pretty_json = |claims: serde_json::Value| serde_json::to_string_pretty(&claims).unwrap_or_default();
+        let pretty_json =
+            |claims: serde_json::Value| serde_json::to_string_pretty(&claims).unwrap_or_default();
         let users = rows.into_iter().map(|row| OidcUser {
             account: AccountId(row.id.to_string()),
             name: row.name,

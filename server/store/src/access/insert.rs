@@ -19,7 +19,8 @@ pub(super) async fn account(
     now: Timestamp,
 ) -> sqlx::Result<ChangeOutcome> {
     let query = sqlx::query!(
-        "insert into account (id, name, kind, password_hash, created_at) values ($1, $2, $3, $4, $5) on conflict do nothing",
+        "insert into account (id, name, kind, password_hash, created_at) values ($1, $2, $3, $4, $5)
+         on conflict do nothing",
         id,
         sanitize_text(name.trim(), 100),
         kind.key(),
@@ -29,14 +30,24 @@ pub(super) async fn account(
     Ok(done_or_exists(query.execute(tx).await?.rows_affected()))
 }
 
-pub(super) async fn binding(tx: &mut PgConnection, id: Uuid, account: Uuid, new: &Binding, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
-    let account_exists = sqlx::query_scalar!(r#"select exists(select 1 from account where id = $1) as "known!""#, account);
+pub(super) async fn binding(
+    tx: &mut PgConnection,
+    id: Uuid,
+    account: Uuid,
+    new: &Binding,
+    now: Timestamp,
+) -> sqlx::Result<ChangeOutcome> {
+    let account_exists = sqlx::query_scalar!(
+        r#"select exists(select 1 from account where id = $1) as "known!""#,
+        account
+    );
     if !account_exists.fetch_one(&mut *tx).await? {
         return Ok(ChangeOutcome::NotFound);
     }
     let [cluster, namespace, ensemble] = new.scope.parts();
     let query = sqlx::query!(
-        "insert into access_binding (id, account, role, cluster, namespace, ensemble, path, created_at)
+        "insert into access_binding (id, account, role, cluster, namespace, ensemble, path,
+           created_at)
          values ($1, $2, $3, $4, $5, $6, $7, $8) on conflict do nothing",
         id,
         account,
@@ -50,10 +61,17 @@ pub(super) async fn binding(tx: &mut PgConnection, id: Uuid, account: Uuid, new:
     Ok(done_or_exists(query.execute(tx).await?.rows_affected()))
 }
 
-pub(super) async fn rule(tx: &mut PgConnection, id: Uuid, group: &str, new: &Binding, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
+pub(super) async fn rule(
+    tx: &mut PgConnection,
+    id: Uuid,
+    group: &str,
+    new: &Binding,
+    now: Timestamp,
+) -> sqlx::Result<ChangeOutcome> {
     let [cluster, namespace, ensemble] = new.scope.parts();
     let query = sqlx::query!(
-        "insert into group_rule (id, group_name, role, cluster, namespace, ensemble, path, in_force, created_at)
+        "insert into group_rule (id, group_name, role, cluster, namespace, ensemble, path, in_force,
+           created_at)
          values ($1, $2, $3, $4, $5, $6, $7, false, $8) on conflict do nothing",
         id,
         sanitize_text(group, 300),
@@ -67,16 +85,22 @@ pub(super) async fn rule(tx: &mut PgConnection, id: Uuid, group: &str, new: &Bin
     Ok(done_or_exists(query.execute(tx).await?.rows_affected()))
 }
 
-pub(super) async fn token(tx: &mut PgConnection, new: &NewToken, now: Timestamp) -> sqlx::Result<ChangeOutcome> {
+pub(super) async fn token(
+    tx: &mut PgConnection,
+    new: &NewToken,
+    now: Timestamp,
+) -> sqlx::Result<ChangeOutcome> {
     let [cluster, namespace, ensemble] = new.limit.scope.parts();
     let is_approver = new.limit.role == Role::Approver;
     let role = if is_approver { Role::Viewer } else { new.limit.role };
     let query = sqlx::query!(
         "insert into access_token
-             (id, account, name, secret_hash, hint, role, cluster, namespace, ensemble, path, created_at, expires_at, is_approver)
+             (id, account, name, secret_hash, hint, role, cluster, namespace, ensemble, path,
+               created_at, expires_at, is_approver)
          select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13
          where not exists (
-             select 1 from access_token where account = $2 and name = $3 and revoked_at is null and expires_at > $11
+             select 1 from access_token where account = $2 and name = $3 and revoked_at is null
+               and expires_at > $11
          )",
         new.id,
         new.account,

@@ -24,7 +24,8 @@ pub struct SessionRow {
     pub ends_at: Timestamp,
 }
 
-/// Hashes a session ID into its storage key, so that a copy of the database contains no usable cookie value.
+/// Hashes a session ID into its storage key, so that a copy of the database contains no usable
+/// cookie value.
 pub fn session_key(id: &[u8]) -> [u8; 32] {
     Sha256::digest(id).into()
 }
@@ -33,7 +34,8 @@ impl Store {
     /// Inserts a session. Returns `false` if the key is taken.
     pub async fn create_session(&self, row: &SessionRow) -> Result<bool> {
         let query = sqlx::query!(
-            "insert into web_session (id_hash, account, data, origin, started_at, expires_at, ends_at)
+            "insert into web_session (id_hash, account, data, origin, started_at, expires_at,
+               ends_at)
              values ($1, $2, $3, $4, $5, $6, $7) on conflict do nothing",
             &row.key[..],
             row.account,
@@ -69,14 +71,16 @@ impl Store {
 
     /// Replaces a session's data.
     pub async fn save_session(&self, key: &[u8; 32], data: &[u8]) -> Result<()> {
-        let query = sqlx::query!("update web_session set data = $2 where id_hash = $1", &key[..], data);
+        let query =
+            sqlx::query!("update web_session set data = $2 where id_hash = $1", &key[..], data);
         run_query("save a session", query.execute(&self.pool)).await.map(drop)
     }
 
     /// Extends a session's idle expiry, but never past its absolute expiry.
     pub async fn touch_session(&self, key: &[u8; 32], expires_at: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "update web_session set expires_at = greatest(expires_at, least($2, ends_at)) where id_hash = $1",
+            "update web_session set expires_at = greatest(expires_at, least($2, ends_at))
+             where id_hash = $1",
             &key[..],
             expires_at.to_datetime()
         );
@@ -93,7 +97,8 @@ impl Store {
     pub async fn account_sessions(&self, account: Uuid, now: Timestamp) -> Result<Vec<SessionRow>> {
         let rows = sqlx::query!(
             "select id_hash, data, origin, started_at, expires_at, ends_at
-             from web_session where account = $1 and expires_at > $2 order by started_at desc limit 100",
+             from web_session where account = $1 and expires_at > $2 order by started_at desc
+             limit 100",
             account,
             now.to_datetime(),
         );
@@ -114,7 +119,8 @@ impl Store {
 
     /// Deletes expired sessions and returns their number.
     pub async fn sweep_sessions(&self, now: Timestamp) -> Result<u64> {
-        let query = sqlx::query!("delete from web_session where expires_at <= $1", now.to_datetime());
+        let query =
+            sqlx::query!("delete from web_session where expires_at <= $1", now.to_datetime());
         Ok(run_query("remove expired sessions", query.execute(&self.pool)).await?.rows_affected())
     }
 }

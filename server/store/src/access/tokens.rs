@@ -22,7 +22,8 @@ pub struct GroupMember {
     pub account: Uuid,
     /// The time from which the validity of the groups counts.
     pub confirmed_at: Timestamp,
-    /// Whether that is the time of the upgrade that made groups expire, because the user hasn't signed in since.
+    /// Whether that is the time of the upgrade that made groups expire, because the user hasn't
+    /// signed in since.
     pub is_absent_since_upgrade: bool,
     pub own_roles: Vec<Binding>,
     pub group_roles: Vec<Binding>,
@@ -30,12 +31,19 @@ pub struct GroupMember {
 
 impl Store {
     /// Lists the tokens of one account or of all accounts, newest first.
-    pub async fn list_tokens(&self, account: Option<Uuid>, now: Timestamp) -> Result<Vec<TokenRow>> {
+    pub async fn list_tokens(
+        &self,
+        account: Option<Uuid>,
+        now: Timestamp,
+    ) -> Result<Vec<TokenRow>> {
         let rows = sqlx::query!(
-            "select t.id, t.name, t.hint, t.account, a.name as account_name, t.role, t.cluster, t.namespace, t.ensemble, t.path,
-                    t.is_approver, t.created_at, t.expires_at, t.revoked_at, t.last_used_at, t.last_used_origin
+            "select t.id, t.name, t.hint, t.account, a.name as account_name, t.role, t.cluster,
+               t.namespace, t.ensemble, t.path,
+                    t.is_approver, t.created_at, t.expires_at, t.revoked_at, t.last_used_at,
+                      t.last_used_origin
              from access_token t join account a on a.id = t.account
-             where ($1::uuid is null or t.account = $1) and coalesce(t.revoked_at, t.expires_at) > $2
+             where ($1::uuid is null or t.account = $1)
+               and coalesce(t.revoked_at, t.expires_at) > $2
              order by t.created_at desc limit $3",
             account,
             now.plus_ms(-LIST_ENDED_FOR_MS).to_datetime(),
@@ -43,7 +51,11 @@ impl Store {
         );
         let rows = run_query("read the tokens", rows.fetch_all(&self.pool)).await?;
         let tokens = rows.into_iter().map(|row| {
-            let limit = parse_binding(token_role(row.role, row.is_approver), [row.cluster, row.namespace, row.ensemble], row.path);
+            let limit = parse_binding(
+                token_role(row.role, row.is_approver),
+                [row.cluster, row.namespace, row.ensemble],
+                row.path,
+            );
             Ok(TokenRow {
                 id: TokenId(row.id.to_string()),
                 name: row.name,
@@ -62,14 +74,22 @@ impl Store {
         tokens.collect()
     }
 
-    /// Lists one or all of the OIDC users who have a valid token. Leaves out roles that can't be read, which grant nothing.
-    pub async fn group_members_with_tokens(&self, account: Option<Uuid>, now: Timestamp) -> Result<Vec<GroupMember>> {
+    /// Lists one or all of the OIDC users who have a valid token. Leaves out roles that can't be
+    /// read, which grant nothing.
+    pub async fn group_members_with_tokens(
+        &self,
+        account: Option<Uuid>,
+        now: Timestamp,
+    ) -> Result<Vec<GroupMember>> {
         let rows = sqlx::query!(
-            r#"select i.account, i.seen_at, i.upgraded_at, g.id as "id!", g.group_name, g.role as "role!", g.cluster, g.namespace, g.ensemble,
+            r#"select i.account, i.seen_at, i.upgraded_at, g.id as "id!", g.group_name,
+                 g.role as "role!", g.cluster, g.namespace, g.ensemble,
                       g.path
-               from identity i join account_grant g on g.account = i.account and g.expires_at is null
+               from identity i join account_grant g on g.account = i.account
+                 and g.expires_at is null
                where ($1::uuid is null or i.account = $1)
-                 and exists (select from access_token t where t.account = i.account and t.revoked_at is null and t.expires_at > $2)"#,
+                 and exists (select from access_token t
+                   where t.account = i.account and t.revoked_at is null and t.expires_at > $2)"#,
             account,
             now.to_datetime(),
         );
@@ -83,9 +103,20 @@ impl Store {
                 own_roles: Vec::new(),
                 group_roles: Vec::new(),
             });
-            let binding = parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
-            let Ok(binding) = self.unreadable.check(role_table(row.group_name.as_deref(), false), row.id, binding) else { continue };
-            let roles = if row.group_name.is_some() { &mut member.group_roles } else { &mut member.own_roles };
+            let binding =
+                parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
+            let Ok(binding) = self.unreadable.check(
+                role_table(row.group_name.as_deref(), false),
+                row.id,
+                binding,
+            ) else {
+                continue;
+            };
+            let roles = if row.group_name.is_some() {
+                &mut member.group_roles
+            } else {
+                &mut member.own_roles
+            };
             roles.push(binding);
         }
         Ok(members.into_values().collect())
@@ -94,20 +125,25 @@ impl Store {
     /// Returns a token's account and name.
     pub async fn find_token(&self, id: Uuid) -> Result<Option<(Uuid, String)>> {
         let row = sqlx::query!("select account, name from access_token where id = $1", id);
-        Ok(run_query("read a token", row.fetch_optional(&self.pool)).await?.map(|row| (row.account, row.name)))
+        Ok(run_query("read a token", row.fetch_optional(&self.pool))
+            .await?
+            .map(|row| (row.account, row.name)))
     }
 
     /// Lists the enabled service accounts, sorted by name.
     pub async fn service_accounts(&self) -> Result<Vec<(AccountId, String)>> {
-        let rows =
-            sqlx::query!("select id, name from account where kind = 'service' and disabled_at is null order by lower(name) limit 500");
+        let rows = sqlx::query!(
+            "select id, name from account where kind = 'service' and disabled_at is null
+             order by lower(name) limit 500"
+        );
         let rows = run_query("read the service accounts", rows.fetch_all(&self.pool)).await?;
         Ok(rows.into_iter().map(|row| (AccountId(row.id.to_string()), row.name)).collect())
     }
 
     pub async fn record_token_use(&self, id: Uuid, origin: &str, at: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "update access_token set last_used_at = greatest(last_used_at, $2), last_used_origin = $3 where id = $1",
+            "update access_token
+             set last_used_at = greatest(last_used_at, $2), last_used_origin = $3 where id = $1",
             id,
             at.to_datetime(),
             sanitize_text(origin, 100),
@@ -116,7 +152,8 @@ impl Store {
     }
 }
 
-/// Returns the key of a token's role. An approver's token is stored as a viewer's with a flag, so that older releases can read it.
+/// Returns the key of a token's role. An approver's token is stored as a viewer's with a flag, so
+/// that older releases can read it.
 pub(super) fn token_role(stored: String, is_approver: bool) -> String {
     if is_approver { Role::Approver.key().to_owned() } else { stored }
 }

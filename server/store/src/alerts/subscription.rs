@@ -1,10 +1,12 @@
 //! Each receiver's position in the notices and the audit log.
 //!
-//! Both logs become visible in the order of their numbers, so a position replaces a queue: a receiver that is down costs no space.
+//! Both logs become visible in the order of their numbers, so a position replaces a queue: a
+//! receiver that is down costs no space.
 //!
 //! # Invariants
 //!
-//! - A position moves only under a lease, and after the delivery. A killed replica repeats events and loses none.
+//! - A position moves only under a lease, and after the delivery. A killed replica repeats events
+//!   and loses none.
 
 use std::time::Duration;
 
@@ -54,12 +56,21 @@ pub struct EventBatch {
 }
 
 /// Adds the missing subscriptions, starting after the newest row. Alerts need none.
-pub(crate) async fn subscribe(executor: impl PgExecutor<'_>, receiver: &str, topics: &[Topic]) -> sqlx::Result<()> {
-    let topics: Vec<String> = topics.iter().filter(|topic| **topic != Topic::Alerts).map(|topic| topic.key().into()).collect();
+pub(crate) async fn subscribe(
+    executor: impl PgExecutor<'_>,
+    receiver: &str,
+    topics: &[Topic],
+) -> sqlx::Result<()> {
+    let topics: Vec<String> = topics
+        .iter()
+        .filter(|topic| **topic != Topic::Alerts)
+        .map(|topic| topic.key().into())
+        .collect();
     let query = sqlx::query!(
         "insert into subscription (receiver, topic, delivered)
          select $1, topic,
-                coalesce(case topic when 'requests' then (select max(number) from notice) else (select max(number) from audit_event) end, 0)
+                coalesce(case topic when 'requests' then (select max(number) from notice)
+                  else (select max(number) from audit_event) end, 0)
          from unnest($2::text[]) as t (topic) group by topic
          on conflict (receiver, topic) do update set due_at = greatest(subscription.due_at, now())",
         receiver,
@@ -69,39 +80,54 @@ pub(crate) async fn subscribe(executor: impl PgExecutor<'_>, receiver: &str, top
 }
 
 impl Store {
-    /// Subscribes a receiver from the configuration. An existing subscription is renewed, and keeps its position.
+    /// Subscribes a receiver from the configuration. An existing subscription is renewed, and keeps
+    /// its position.
     pub async fn subscribe(&self, receiver: &str, topics: &[Topic]) -> Result<()> {
         run_query("subscribe a receiver", subscribe(&self.pool, receiver, topics)).await
     }
 
-    /// Deletes the subscriptions of configured receivers that haven't been renewed for a week, so that one that returns gets no backlog.
+    /// Deletes the subscriptions of configured receivers that haven't been renewed for a week, so
+    /// that one that returns gets no backlog.
     pub async fn sweep_subscriptions(&self) -> Result<()> {
         let query = sqlx::query!(
             "delete from subscription s
-             where s.due_at < now() - interval '7 days' and not exists (select from receiver r where r.name = s.receiver)"
+             where s.due_at < now() - interval '7 days'
+               and not exists (select from receiver r where r.name = s.receiver)"
         );
         run_query("delete abandoned subscriptions", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Leases up to `limit` of these subscriptions that are due and have new rows, the longest waiting first.
-    pub async fn lease_subscriptions(&self, known: &[Subscription<'_>], limit: usize) -> Result<Vec<SubscriptionLease>> {
-        let receivers: Vec<String> = known.iter().map(|subscription| subscription.receiver.into()).collect();
-        let topics: Vec<String> = known.iter().map(|subscription| subscription.topic.key().into()).collect();
-        let revisions: Vec<Option<Uuid>> = known.iter().map(|subscription| subscription.revision).collect();
+    /// Leases up to `limit` of these subscriptions that are due and have new rows, the longest
+    /// waiting first.
+    pub async fn lease_subscriptions(
+        &self,
+        known: &[Subscription<'_>],
+        limit: usize,
+    ) -> Result<Vec<SubscriptionLease>> {
+        let receivers: Vec<String> =
+            known.iter().map(|subscription| subscription.receiver.into()).collect();
+        let topics: Vec<String> =
+            known.iter().map(|subscription| subscription.topic.key().into()).collect();
+        let revisions: Vec<Option<Uuid>> =
+            known.iter().map(|subscription| subscription.revision).collect();
         let rows = sqlx::query!(
             r#"with known as (
                  select k.receiver, k.topic,
-                        case k.topic when 'requests' then (select max(number) from notice) else (select max(number) from audit_event) end as newest
+                        case k.topic when 'requests' then (select max(number) from notice)
+                          else (select max(number) from audit_event) end as newest
                  from unnest($1::text[], $2::text[], $3::uuid[]) as k (receiver, topic, revision)
                  where k.revision is null or k.revision in (select r.revision from receiver r)
                ), due as (
-                 select s.receiver, s.topic, known.newest from subscription s join known using (receiver, topic)
+                 select s.receiver, s.topic, known.newest from subscription s
+                 join known using (receiver, topic)
                  where s.due_at <= now() and s.delivered < known.newest
                  order by s.due_at limit $4 for update of s skip locked
                )
-               update subscription s set lease = gen_random_uuid(), due_at = now() + make_interval(secs => $5)
+               update subscription s
+               set lease = gen_random_uuid(), due_at = now() + make_interval(secs => $5)
                from due where s.receiver = due.receiver and s.topic = due.topic
-               returning s.lease as "lease!", s.receiver, s.topic, s.delivered, s.failures, due.newest as "newest!""#,
+               returning s.lease as "lease!", s.receiver, s.topic, s.delivered, s.failures,
+                 due.newest as "newest!""#,
             &receivers,
             &topics,
             &revisions as _,
@@ -122,12 +148,20 @@ impl Store {
         Ok(leases.collect())
     }
 
-    /// Reads a subscription's next events within `scopes`. An unreadable notice is recorded and skipped.
-    pub async fn next_events(&self, lease: &SubscriptionLease, scopes: &[Scope]) -> Result<EventBatch> {
+    /// Reads a subscription's next events within `scopes`. An unreadable notice is recorded and
+    /// skipped.
+    pub async fn next_events(
+        &self,
+        lease: &SubscriptionLease,
+        scopes: &[Scope],
+    ) -> Result<EventBatch> {
         if lease.topic == Topic::Requests {
             let rows = self.notices(scopes, lease.delivered, lease.until, BATCH_SIZE).await?;
             let end = rows.get(BATCH_SIZE - 1).map_or(lease.until, |(number, _)| *number);
-            let events = rows.into_iter().filter_map(|(number, notice)| Some(Event::Notice(number, notice?))).collect();
+            let events = rows
+                .into_iter()
+                .filter_map(|(number, notice)| Some(Event::Notice(number, notice?)))
+                .collect();
             return Ok(EventBatch { events, end });
         }
         let records = self.audit_records(lease, scopes, BATCH_SIZE).await?;
@@ -136,10 +170,17 @@ impl Store {
         Ok(EventBatch { events: records.into_iter().map(to_event).collect(), end })
     }
 
-    /// Stores the lease's progress, and makes the subscription due after `delay`. Does nothing if another replica has taken over.
-    pub async fn release_subscription(&self, lease: &SubscriptionLease, delay: Duration) -> Result<()> {
+    /// Stores the lease's progress, and makes the subscription due after `delay`. Does nothing if
+    /// another replica has taken over.
+    pub async fn release_subscription(
+        &self,
+        lease: &SubscriptionLease,
+        delay: Duration,
+    ) -> Result<()> {
         let query = sqlx::query!(
-            "update subscription set delivered = $3, failures = $4, lease = null, due_at = now() + make_interval(secs => $5)
+            "update subscription
+             set delivered = $3, failures = $4, lease = null,
+               due_at = now() + make_interval(secs => $5)
              where receiver = $1 and lease = $2",
             lease.receiver,
             lease.id,

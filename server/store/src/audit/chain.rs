@@ -1,7 +1,8 @@
 //! The format of the hash chain. Read access to the table is enough to verify it independently.
 //!
-//! A row's hash is the SHA-256 of the previous row's hash (32 bytes, all zero for the first row), followed by the row as one UTF-8 JSON
-//! array without spaces. Fields are ordered as in `Entry::content`, and times are in milliseconds since 1970.
+//! A row's hash is the SHA-256 of the previous row's hash (32 bytes, all zero for the first row),
+//! followed by the row as one UTF-8 JSON array without spaces. Fields are ordered as in
+//! `Entry::content`, and times are in milliseconds since 1970.
 
 use serde::Serialize;
 use sha2::{Digest, Sha256};
@@ -32,7 +33,8 @@ pub(super) struct IntentEntry {
     pub operation: Option<String>,
     pub before: Option<String>,
     pub after: Option<String>,
-    /// The token that was used. If there is none, the field is omitted from the hash, which keeps older rows valid.
+    /// The token that was used. If there is none, the field is omitted from the hash, which keeps
+    /// older rows valid.
     pub token: Option<String>,
 }
 
@@ -57,7 +59,10 @@ impl Entry {
     fn content(&self, number: i64) -> String {
         match self {
             Entry::Intent(intent) => {
-                let ensemble = intent.ensemble.as_ref().map(|(cluster, namespace, name)| [cluster, namespace, name]);
+                let ensemble = intent
+                    .ensemble
+                    .as_ref()
+                    .map(|(cluster, namespace, name)| [cluster, namespace, name]);
                 let row = (
                     "intent",
                     number,
@@ -77,9 +82,15 @@ impl Entry {
                     Some(token) => json(&(row, token)),
                 }
             }
-            Entry::Outcome(outcome) => {
-                json(&("outcome", number, outcome.at_ms, outcome.intent, &outcome.result, &outcome.refusal, &outcome.after))
-            }
+            Entry::Outcome(outcome) => json(&(
+                "outcome",
+                number,
+                outcome.at_ms,
+                outcome.intent,
+                &outcome.result,
+                &outcome.refusal,
+                &outcome.after,
+            )),
         }
     }
 }
@@ -94,7 +105,13 @@ mod tests {
     use super::*;
 
     fn outcome() -> OutcomeEntry {
-        OutcomeEntry { at_ms: 1_795_442_537_250, intent: 1, result: "refused".into(), refusal: Some("busy".into()), after: None }
+        OutcomeEntry {
+            at_ms: 1_795_442_537_250,
+            intent: 1,
+            result: "refused".into(),
+            refusal: Some("busy".into()),
+            after: None,
+        }
     }
 
     #[test]
@@ -111,6 +128,10 @@ mod tests {
         let hash = entry.hash(2, &GENESIS_HASH);
         assert_ne!(hash, entry.hash(3, &GENESIS_HASH));
         assert_ne!(hash, entry.hash(2, &[1; 32]));
-        assert_ne!(hash, Entry::Outcome(OutcomeEntry { result: "done".into(), ..outcome() }).hash(2, &GENESIS_HASH));
+        assert_ne!(
+            hash,
+            Entry::Outcome(OutcomeEntry { result: "done".into(), ..outcome() })
+                .hash(2, &GENESIS_HASH)
+        );
     }
 }

@@ -1,10 +1,14 @@
-//! Parses the audit page's URL parameters into SQL parameters. An invalid field is reported and ignored, never guessed.
+//! Parses the audit page's URL parameters into SQL parameters. An invalid field is reported and
+//! ignored, never guessed.
 
 use menagerie_model::{
     Timestamp,
     audit::{AuditAction, AuditQuery, AuditResult},
 };
-use time::{Date, Duration, OffsetDateTime, PrimitiveDateTime, format_description::well_known::Rfc3339, macros::format_description};
+use time::{
+    Date, Duration, OffsetDateTime, PrimitiveDateTime, format_description::well_known::Rfc3339,
+    macros::format_description,
+};
 
 use crate::sanitize_text;
 
@@ -32,9 +36,15 @@ pub(super) fn parse(query: &AuditQuery) -> Filter {
     Filter {
         actor: search_text(&query.actor),
         ensemble: search_text(&query.ensemble),
-        action: parse_field("action", &query.action, &mut invalid_field, |key| AuditAction::from_key(key).map(AuditAction::key)),
-        result: parse_field("result", &query.result, &mut invalid_field, |key| AuditResult::from_key(key).map(AuditResult::key)),
-        since: parse_field("since", &query.since, &mut invalid_field, |text| parse_time(text).map(|(at, _)| at)),
+        action: parse_field("action", &query.action, &mut invalid_field, |key| {
+            AuditAction::from_key(key).map(AuditAction::key)
+        }),
+        result: parse_field("result", &query.result, &mut invalid_field, |key| {
+            AuditResult::from_key(key).map(AuditResult::key)
+        }),
+        since: parse_field("since", &query.since, &mut invalid_field, |text| {
+            parse_time(text).map(|(at, _)| at)
+        }),
         until,
         before: parse_field("before", &query.before, &mut invalid_field, |text| text.parse().ok()),
         invalid_field,
@@ -42,10 +52,17 @@ pub(super) fn parse(query: &AuditQuery) -> Filter {
 }
 
 fn search_text(input: &str) -> Option<String> {
-    Some(input.trim()).filter(|input| !input.is_empty()).map(|input| sanitize_text(&input.to_lowercase(), 300))
+    Some(input.trim())
+        .filter(|input| !input.is_empty())
+        .map(|input| sanitize_text(&input.to_lowercase(), 300))
 }
 
-fn parse_field<T>(name: &str, input: &str, invalid_field: &mut Option<String>, parser: impl Fn(&str) -> Option<T>) -> Option<T> {
+fn parse_field<T>(
+    name: &str,
+    input: &str,
+    invalid_field: &mut Option<String>,
+    parser: impl Fn(&str) -> Option<T>,
+) -> Option<T> {
     let input = input.trim();
     if input.is_empty() {
         return None;
@@ -57,13 +74,14 @@ fn parse_field<T>(name: &str, input: &str, invalid_field: &mut Option<String>, p
     value
 }
 
-/// Parses RFC 3339, the value of a browser's `datetime-local` field (as UTC), or a date. Also returns the precision, which the caller adds
-/// to an end time to make it inclusive.
+/// Parses RFC 3339, the value of a browser's `datetime-local` field (as UTC), or a date. Also
+/// returns the precision, which the caller adds to an end time to make it inclusive.
 fn parse_time(input: &str) -> Option<(OffsetDateTime, Duration)> {
     let minutes = format_description!("[year]-[month]-[day]T[hour]:[minute]");
     let day = format_description!("[year]-[month]-[day]");
     let exact = || Some((OffsetDateTime::parse(input, &Rfc3339).ok()?, Duration::SECOND));
-    let minute = || Some((PrimitiveDateTime::parse(input, minutes).ok()?.assume_utc(), Duration::MINUTE));
+    let minute =
+        || Some((PrimitiveDateTime::parse(input, minutes).ok()?.assume_utc(), Duration::MINUTE));
     let day = || Some((Date::parse(input, day).ok()?.midnight().assume_utc(), Duration::DAY));
     let (at, precision) = exact().or_else(minute).or_else(day)?;
     Some((storable_time(at)?, precision))
@@ -89,22 +107,38 @@ mod tests {
 
     #[test]
     fn date_range_includes_whole_day() {
-        let filter = parse(&AuditQuery { since: "2026-11-23".into(), until: "2026-11-23".into(), ..query() });
+        let filter = parse(&AuditQuery {
+            since: "2026-11-23".into(),
+            until: "2026-11-23".into(),
+            ..query()
+        });
         assert_eq!(filter.until.unwrap() - filter.since.unwrap(), Duration::DAY);
     }
 
     #[test]
     fn time_range_includes_last_minute() {
-        let filter = parse(&AuditQuery { since: "2026-11-23T14:00".into(), until: "2026-11-23T14:00".into(), ..query() });
+        let filter = parse(&AuditQuery {
+            since: "2026-11-23T14:00".into(),
+            until: "2026-11-23T14:00".into(),
+            ..query()
+        });
         assert_eq!(filter.until.unwrap() - filter.since.unwrap(), Duration::MINUTE);
     }
 
     #[test]
     fn invalid_field_is_reported_and_ignored() {
-        let filter = parse(&AuditQuery { action: "explode".into(), actor: " Mei ".into(), ..query() });
-        assert_eq!((filter.invalid_field.as_deref(), filter.action, filter.actor.as_deref()), (Some("action"), None, Some("mei")));
+        let filter =
+            parse(&AuditQuery { action: "explode".into(), actor: " Mei ".into(), ..query() });
+        assert_eq!(
+            (filter.invalid_field.as_deref(), filter.action, filter.actor.as_deref()),
+            (Some("action"), None, Some("mei"))
+        );
         for input in ["yesterday", "2026-13-01", "-9999-01-01", "2026-11-23T25:00"] {
-            assert_eq!(parse(&AuditQuery { since: input.into(), ..query() }).invalid_field.as_deref(), Some("since"), "{input}");
+            assert_eq!(
+                parse(&AuditQuery { since: input.into(), ..query() }).invalid_field.as_deref(),
+                Some("since"),
+                "{input}"
+            );
         }
     }
 }

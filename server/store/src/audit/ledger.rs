@@ -1,4 +1,5 @@
-//! Appends audit rows. One advisory lock orders the writes of all replicas, so that the numbers have no gaps and the chain has no forks.
+//! Appends audit rows. One advisory lock orders the writes of all replicas, so that the numbers
+//! have no gaps and the chain has no forks.
 
 use menagerie_model::{EnsembleName, OperationId, Timestamp, audit::AuditResult};
 use sqlx::{PgConnection, types::Uuid};
@@ -16,7 +17,8 @@ const MAX_TEXT_CHARS: usize = 2_000;
 const MAX_JSON_CHARS: usize = 200_000;
 
 impl Store {
-    /// Records an action before it runs, and returns the row's number. If this fails, the action must not run.
+    /// Records an action before it runs, and returns the row's number. If this fails, the action
+    /// must not run.
     pub async fn begin_audit(&self, intent: &AuditIntent) -> Result<i64> {
         run_query("record an action in the audit log", async {
             let mut tx = self.begin().await?;
@@ -37,7 +39,8 @@ impl Store {
         .await
     }
 
-    /// Records an action together with its outcome, for refusals and for actions that can't fail midway. Returns the intent's number.
+    /// Records an action together with its outcome, for refusals and for actions that can't fail
+    /// midway. Returns the intent's number.
     pub async fn record_audit(&self, intent: &AuditIntent, outcome: &AuditOutcome) -> Result<i64> {
         run_query("record an action and its outcome in the audit log", async {
             let mut tx = self.begin().await?;
@@ -49,23 +52,26 @@ impl Store {
         .await
     }
 
-    /// Records an attempt that a rule or a guard refused; `kind` is [`menagerie_model::error::AppError::key`].
+    /// Records an attempt that a rule or a guard refused; `kind` is
+    /// [`menagerie_model::error::AppError::key`].
     pub async fn record_refused(&self, intent: &AuditIntent, kind: &str) -> Result<i64> {
         self.record_audit(intent, &AuditOutcome::refused(intent.at, kind)).await
     }
 }
 
 /// Appends an intent within a transaction and returns its number.
-pub(crate) async fn append_intent(tx: &mut PgConnection, intent: &AuditIntent) -> sqlx::Result<i64> {
+pub(crate) async fn append_intent(
+    tx: &mut PgConnection,
+    intent: &AuditIntent,
+) -> sqlx::Result<i64> {
     let sanitize = |text: &str| sanitize_text(text, MAX_TEXT_CHARS);
     let entry = IntentEntry {
         at_ms: intent.at.ms(),
         actor: sanitize(&intent.actor),
         action: intent.action.key().to_owned(),
-        ensemble: intent
-            .ensemble
-            .as_ref()
-            .map(|EnsembleName { cluster, namespace, name }| (sanitize(cluster), sanitize(namespace), sanitize(name))),
+        ensemble: intent.ensemble.as_ref().map(|EnsembleName { cluster, namespace, name }| {
+            (sanitize(cluster), sanitize(namespace), sanitize(name))
+        }),
         reason: intent.reason.as_deref().map(sanitize),
         origin: sanitize(&intent.origin),
         request_id: sanitize(&intent.request_id),
@@ -84,13 +90,21 @@ pub(crate) async fn append_done(tx: &mut PgConnection, intent: &AuditIntent) -> 
 }
 
 /// Appends an outcome within a transaction, unless the intent already has one.
-pub(crate) async fn append_outcome(tx: &mut PgConnection, intent: i64, outcome: &AuditOutcome) -> sqlx::Result<()> {
+pub(crate) async fn append_outcome(
+    tx: &mut PgConnection,
+    intent: i64,
+    outcome: &AuditOutcome,
+) -> sqlx::Result<()> {
     lock(tx).await?;
-    let existing = sqlx::query!("select number from audit_event where intent = $1 and kind = 'outcome'", intent);
+    let existing = sqlx::query!(
+        "select number from audit_event where intent = $1 and kind = 'outcome'",
+        intent
+    );
     if existing.fetch_optional(&mut *tx).await?.is_some() {
         return Ok(());
     }
-    let result = if outcome.result == AuditResult::Started { AuditResult::Failed } else { outcome.result };
+    let result =
+        if outcome.result == AuditResult::Started { AuditResult::Failed } else { outcome.result };
     let refusal = match (result, &outcome.refusal) {
         (AuditResult::Done, _) => None,
         (_, kind) => Some(sanitize_text(kind.as_deref().unwrap_or("unknown"), MAX_TEXT_CHARS)),
@@ -106,7 +120,11 @@ pub(crate) async fn append_outcome(tx: &mut PgConnection, intent: i64, outcome: 
 }
 
 /// Appends the outcome of the request that started an operation.
-pub(crate) async fn append_operation_outcome(tx: &mut PgConnection, operation: Uuid, outcome: &AuditOutcome) -> sqlx::Result<()> {
+pub(crate) async fn append_operation_outcome(
+    tx: &mut PgConnection,
+    operation: Uuid,
+    outcome: &AuditOutcome,
+) -> sqlx::Result<()> {
     let intent = sqlx::query_scalar!(
         "select number from audit_event
          where operation = $1 and kind = 'intent' and action not in ('pause', 'continue', 'abort')",
@@ -124,10 +142,13 @@ pub(crate) async fn lock(tx: &mut PgConnection) -> sqlx::Result<()> {
 /// Adds a row after the newest one. The lock is held until the transaction ends.
 async fn append(tx: &mut PgConnection, entry: Entry) -> sqlx::Result<i64> {
     lock(tx).await?;
-    let newest = sqlx::query!("select number, hash from audit_event order by number desc limit 1").fetch_optional(&mut *tx).await?;
+    let newest = sqlx::query!("select number, hash from audit_event order by number desc limit 1")
+        .fetch_optional(&mut *tx)
+        .await?;
     let (last, previous) = newest.map_or((0, GENESIS_HASH.to_vec()), |row| (row.number, row.hash));
     let number = last + 1;
-    let previous: Hash = previous.try_into().map_err(|_| sqlx::Error::Decode("invalid hash length".into()))?;
+    let previous: Hash =
+        previous.try_into().map_err(|_| sqlx::Error::Decode("invalid hash length".into()))?;
     let hash = entry.hash(number, &previous);
     insert_entry(tx, number, &entry, &previous, &hash).await?;
     Ok(number)
@@ -137,21 +158,34 @@ fn parse_uuid(id: &OperationId) -> Option<Uuid> {
     Uuid::parse_str(&id.0).ok()
 }
 
-async fn insert_entry(tx: &mut PgConnection, number: i64, entry: &Entry, previous: &Hash, hash: &Hash) -> sqlx::Result<()> {
+async fn insert_entry(
+    tx: &mut PgConnection,
+    number: i64,
+    entry: &Entry,
+    previous: &Hash,
+    hash: &Hash,
+) -> sqlx::Result<()> {
     match entry {
         Entry::Intent(entry) => insert_intent(tx, number, entry, previous, hash).await,
         Entry::Outcome(entry) => insert_outcome(tx, number, entry, previous, hash).await,
     }
 }
 
-async fn insert_intent(tx: &mut PgConnection, number: i64, entry: &IntentEntry, previous: &Hash, hash: &Hash) -> sqlx::Result<()> {
+async fn insert_intent(
+    tx: &mut PgConnection,
+    number: i64,
+    entry: &IntentEntry,
+    previous: &Hash,
+    hash: &Hash,
+) -> sqlx::Result<()> {
     let (cluster, namespace, name) = match &entry.ensemble {
         Some((cluster, namespace, name)) => (Some(cluster), Some(namespace), Some(name)),
         None => (None, None, None),
     };
     sqlx::query!(
         "insert into audit_event
-            (number, kind, at, actor, action, cluster, namespace, ensemble, reason, origin, request_id, operation, before_state, after_state,
+            (number, kind, at, actor, action, cluster, namespace, ensemble, reason, origin,
+              request_id, operation, before_state, after_state,
              previous_hash, hash, token)
          values ($1, 'intent', $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)",
         number,
@@ -176,9 +210,16 @@ async fn insert_intent(tx: &mut PgConnection, number: i64, entry: &IntentEntry, 
     .map(drop)
 }
 
-async fn insert_outcome(tx: &mut PgConnection, number: i64, entry: &OutcomeEntry, previous: &Hash, hash: &Hash) -> sqlx::Result<()> {
+async fn insert_outcome(
+    tx: &mut PgConnection,
+    number: i64,
+    entry: &OutcomeEntry,
+    previous: &Hash,
+    hash: &Hash,
+) -> sqlx::Result<()> {
     sqlx::query!(
-        "insert into audit_event (number, kind, at, intent, result, refusal, after_state, previous_hash, hash)
+        "insert into audit_event (number, kind, at, intent, result, refusal, after_state,
+           previous_hash, hash)
          values ($1, 'outcome', $2, $3, $4, $5, $6, $7, $8)",
         number,
         Timestamp::from_ms(entry.at_ms).to_datetime(),

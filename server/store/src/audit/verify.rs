@@ -1,4 +1,5 @@
-//! Verifies the hash chain from the first row to the last, in batches. Never changes or repairs rows.
+//! Verifies the hash chain from the first row to the last, in batches. Never changes or repairs
+//! rows.
 
 use menagerie_model::Timestamp;
 use sqlx::types::{Uuid, time::OffsetDateTime};
@@ -65,7 +66,8 @@ impl Store {
     async fn chain_rows_after(&self, after: i64) -> Result<Vec<StoredRow>> {
         let rows = sqlx::query_as!(
             StoredRow,
-            "select number, kind, at, actor, action, cluster, namespace, ensemble, reason, origin, request_id, operation, before_state,
+            "select number, kind, at, actor, action, cluster, namespace, ensemble, reason, origin,
+               request_id, operation, before_state,
                     intent, result, refusal, after_state, previous_hash, hash, token
              from audit_event where number > $1 order by number limit $2",
             after,

@@ -19,12 +19,16 @@ impl Store {
     /// Sums up all finished backups, in the order of their names.
     pub async fn backup_groups(&self) -> Result<Vec<BackupGroup>> {
         let query = sqlx::query!(
-            r#"select cluster as "cluster!", namespace as "namespace!", ensemble as "ensemble!", ensemble_uid, assigned_uid,
+            r#"select cluster as "cluster!", namespace as "namespace!", ensemble as "ensemble!",
+                 ensemble_uid, assigned_uid,
                    count(*) as "count!", sum(bytes)::bigint as "bytes!", max(began_at) as "newest!"
-               from (select cluster, namespace, ensemble, ensemble_uid, assigned_uid, bytes, began_at from exact_backup where state = 'done'
+               from (select cluster, namespace, ensemble, ensemble_uid, assigned_uid, bytes,
+                 began_at from exact_backup where state = 'done'
                      union all
-                     select cluster, namespace, ensemble, ensemble_uid, null, bytes, began_at from backup where state = 'done') as stored
-               group by cluster, namespace, ensemble, ensemble_uid, assigned_uid, case when ensemble_uid is null then began_at end
+                     select cluster, namespace, ensemble, ensemble_uid, null, bytes, began_at
+                     from backup where state = 'done') as stored
+               group by cluster, namespace, ensemble, ensemble_uid, assigned_uid,
+                 case when ensemble_uid is null then began_at end
                order by cluster, namespace, ensemble"#
         );
         let rows = run_query("sum up the backups", query.fetch_all(&self.pool)).await?;
@@ -40,9 +44,15 @@ impl Store {
     }
 
     /// Lets the ensemble with this UID use the exact backups of an earlier one of its name.
-    pub async fn assign_exact_backups(&self, name: &EnsembleName, uid: &Uid, earlier_uid: &Uid) -> Result<()> {
+    pub async fn assign_exact_backups(
+        &self,
+        name: &EnsembleName,
+        uid: &Uid,
+        earlier_uid: &Uid,
+    ) -> Result<()> {
         let query = sqlx::query!(
-            "update exact_backup set assigned_uid = $4 where cluster = $1 and namespace = $2 and ensemble = $3 and ensemble_uid = $5",
+            "update exact_backup set assigned_uid = $4 where cluster = $1 and namespace = $2
+               and ensemble = $3 and ensemble_uid = $5",
             name.cluster,
             name.namespace,
             name.name,
@@ -52,13 +62,17 @@ impl Store {
         run_query("assign exact backups", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Returns the highest epoch in the backups, the shipped logs and the restores of all ensembles that have had this name, or 0.
+    /// Returns the highest epoch in the backups, the shipped logs and the restores of all ensembles
+    /// that have had this name, or 0.
     pub async fn highest_epoch(&self, name: &EnsembleName) -> Result<u32> {
         let query = sqlx::query_scalar!(
             "select greatest(
-                 (select max(zxid >> 32) from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3),
-                 (select max(last_zxid >> 32) from log_chain where cluster = $1 and namespace = $2 and ensemble = $3),
-                 (select epoch from ensemble_epoch where cluster = $1 and namespace = $2 and ensemble = $3))",
+                 (select max(zxid >> 32) from exact_backup where cluster = $1 and namespace = $2
+                   and ensemble = $3),
+                 (select max(last_zxid >> 32) from log_chain where cluster = $1 and namespace = $2
+                   and ensemble = $3),
+                 (select epoch from ensemble_epoch where cluster = $1 and namespace = $2
+                   and ensemble = $3))",
             name.cluster,
             name.namespace,
             name.name,
@@ -70,8 +84,10 @@ impl Store {
     /// Remembers an epoch, unless a higher one is remembered.
     pub async fn record_epoch(&self, name: &EnsembleName, epoch: u32) -> Result<()> {
         let query = sqlx::query!(
-            "insert into ensemble_epoch (cluster, namespace, ensemble, epoch) values ($1, $2, $3, $4)
-             on conflict (cluster, namespace, ensemble) do update set epoch = greatest(ensemble_epoch.epoch, $4)",
+            "insert into ensemble_epoch (cluster, namespace, ensemble, epoch)
+             values ($1, $2, $3, $4)
+             on conflict (cluster, namespace, ensemble) do update
+             set epoch = greatest(ensemble_epoch.epoch, $4)",
             name.cluster,
             name.namespace,
             name.name,

@@ -15,19 +15,29 @@ use crate::{Error, Result, Store, error::run_query, sanitize_text};
 const MAX_NAME_CHARS: usize = 253;
 
 impl Store {
-    /// Records the start of a backup, and returns whether this replica may make it. Only one runs per ensemble.
+    /// Records the start of a backup, and returns whether this replica may make it. Only one runs
+    /// per ensemble.
     ///
-    /// With `unless_since`, there must be no finished one from that time on, and no failure whose retry isn't due yet.
-    pub async fn begin_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup, unless_since: Option<Timestamp>) -> Result<bool> {
+    /// With `unless_since`, there must be no finished one from that time on, and no failure whose
+    /// retry isn't due yet.
+    pub async fn begin_exact_backup(
+        &self,
+        name: &EnsembleName,
+        backup: &ExactBackup,
+        unless_since: Option<Timestamp>,
+    ) -> Result<bool> {
         let (cause, origin) = split_cause(backup.cause);
         let query = sqlx::query!(
-            "insert into exact_backup (cluster, namespace, ensemble, began_at, ensemble_uid, cause, alive_at, state, is_encrypted, cut_at,
+            "insert into exact_backup (cluster, namespace, ensemble, began_at, ensemble_uid, cause,
+               alive_at, state, is_encrypted, cut_at,
                  origin, assigned_uid)
              select $1, $2, $3, $4, $5, $6, $4, 'running', $7, $4, $9, $10
              where $8::timestamptz is null or not exists (
-                 select from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3 and ensemble_uid = $5 and cause <> 'restore'
+                 select from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3
+                   and ensemble_uid = $5 and cause <> 'restore'
                  and (state = 'done' and began_at >= $8 and (cause = 'gap') = ($6 = 'gap')
-                     or state = 'failed' and alive_at > case when is_over_limit then $11::timestamptz else $12 end))
+                     or state = 'failed' and alive_at > case when is_over_limit
+                       then $11::timestamptz else $12 end))
              on conflict do nothing",
             name.cluster,
             name.namespace,
@@ -42,17 +52,26 @@ impl Store {
             backup.at.plus_ms(-RETRY_DELAY_AFTER_LIMIT_MS).to_datetime(),
             backup.at.plus_ms(-RETRY_DELAY_MS).to_datetime(),
         );
-        Ok(run_query("begin an exact backup", query.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("begin an exact backup", query.execute(&self.pool)).await?.rows_affected()
+            == 1)
     }
 
     /// Saves a backup's progress or result. Returns `false` if it was marked as interrupted.
-    pub async fn update_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup, now: Timestamp) -> Result<bool> {
+    pub async fn update_exact_backup(
+        &self,
+        name: &EnsembleName,
+        backup: &ExactBackup,
+        now: Timestamp,
+    ) -> Result<bool> {
         let (applications, schemes) = to_arrays(&backup.contents);
         let query = sqlx::query!(
-            "update exact_backup set alive_at = $5, state = $6, error = $7, member = $8, zxid = $9, cut_at = $10, znodes = $11, bytes = $12,
-                 matches_digest = $13, has_ttl = $14, max_buffer = $15, applications = $16, acl_schemes = $17, ttl_znodes = $18,
+            "update exact_backup set alive_at = $5, state = $6, error = $7, member = $8, zxid = $9,
+               cut_at = $10, znodes = $11, bytes = $12,
+                 matches_digest = $13, has_ttl = $14, max_buffer = $15, applications = $16,
+                   acl_schemes = $17, ttl_znodes = $18,
                  is_over_limit = $19
-             where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4 and state = 'running'",
+             where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4
+               and state = 'running'",
             name.cluster,
             name.namespace,
             name.name,
@@ -77,13 +96,20 @@ impl Store {
     }
 
     /// Adds a finished backup, unless one of its time is listed. Returns whether it was added.
-    pub async fn add_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup) -> Result<bool> {
+    pub async fn add_exact_backup(
+        &self,
+        name: &EnsembleName,
+        backup: &ExactBackup,
+    ) -> Result<bool> {
         let (cause, origin) = split_cause(backup.cause);
         let (applications, schemes) = to_arrays(&backup.contents);
         let query = sqlx::query!(
-            "insert into exact_backup (cluster, namespace, ensemble, began_at, alive_at, state, ensemble_uid, cause, origin, is_encrypted,
-                 member, zxid, cut_at, znodes, bytes, matches_digest, has_ttl, ttl_znodes, max_buffer, applications, acl_schemes)
-             values ($1, $2, $3, $4, $4, 'done', $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)
+            "insert into exact_backup (cluster, namespace, ensemble, began_at, alive_at, state,
+               ensemble_uid, cause, origin, is_encrypted,
+                 member, zxid, cut_at, znodes, bytes, matches_digest, has_ttl, ttl_znodes,
+                   max_buffer, applications, acl_schemes)
+             values ($1, $2, $3, $4, $4, 'done', $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15,
+               $16, $17, $18, $19)
              on conflict do nothing",
             name.cluster,
             name.namespace,
@@ -111,21 +137,26 @@ impl Store {
     /// Lists the exact backups of all ensembles that have had this name, newest first.
     pub async fn exact_backups(&self, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
         let query = sqlx::query!(
-            r#"select began_at, ensemble_uid, assigned_uid, coalesce(origin, cause) as "cause!", state, error, is_encrypted, member, zxid, cut_at,
-                   znodes, bytes, matches_digest, has_ttl, ttl_znodes, max_buffer, applications, acl_schemes, precedes_drop,
+            r#"select began_at, ensemble_uid, assigned_uid, coalesce(origin, cause) as "cause!",
+                 state, error, is_encrypted, member, zxid, cut_at,
+                   znodes, bytes, matches_digest, has_ttl, ttl_znodes, max_buffer, applications,
+                     acl_schemes, precedes_drop,
                    is_over_limit
-               from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3 order by began_at desc"#,
+               from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3
+               order by began_at desc"#,
             name.cluster,
             name.namespace,
             name.name,
         );
-        let rows = run_query("read the exact backups of an ensemble", query.fetch_all(&self.pool)).await?;
+        let rows =
+            run_query("read the exact backups of an ensemble", query.fetch_all(&self.pool)).await?;
         let backups = rows.into_iter().map(|row| {
             let cause: Option<BackupCause> = row.cause.parse().ok();
             Ok(ExactBackup {
                 at: row.began_at.into(),
                 state: parse_state(&row.state, row.error)?,
-                cause: cause.ok_or(Error::Unreadable { what: "the cause of a backup", value: row.cause })?,
+                cause: cause
+                    .ok_or(Error::Unreadable { what: "the cause of a backup", value: row.cause })?,
                 member: row.member,
                 zxid: Zxid(row.zxid.cast_unsigned()),
                 cut_at: row.cut_at.into(),
@@ -138,7 +169,11 @@ impl Store {
                     ttl_znodes: row.ttl_znodes.cast_unsigned(),
                     max_buffer: row.max_buffer.cast_unsigned(),
                     // A later release may know more.
-                    applications: row.applications.iter().filter_map(|key| key.parse().ok()).collect(),
+                    applications: row
+                        .applications
+                        .iter()
+                        .filter_map(|key| key.parse().ok())
+                        .collect(),
                     schemes: row.acl_schemes.into_iter().collect(),
                 },
                 precedes_drop: row.precedes_drop,
@@ -151,33 +186,53 @@ impl Store {
         backups.collect()
     }
 
-    /// Returns for each ensemble's UID when its newest finished backup began, and how far its logs are shipped if they still are.
+    /// Returns for each ensemble's UID when its newest finished backup began, and how far its logs
+    /// are shipped if they still are.
     pub async fn newest_exact_backups(&self) -> Result<Vec<(Uid, Timestamp, Option<Timestamp>)>> {
         let query = sqlx::query!(
             r#"select ensemble_uid, max(began_at) as "began_at!",
-                   (select max(covered_until) from log_chain where is_open and ensemble_uid = exact_backup.ensemble_uid) as covered_until
-               from exact_backup where state = 'done' and cause in ('schedule', 'request') group by ensemble_uid"#
+                   (select max(covered_until) from log_chain
+                     where is_open and ensemble_uid = exact_backup.ensemble_uid) as covered_until
+               from exact_backup where state = 'done' and cause in ('schedule', 'request')
+               group by ensemble_uid"#
         );
         let rows = run_query("read the newest exact backups", query.fetch_all(&self.pool)).await?;
-        Ok(rows.into_iter().map(|row| (row.ensemble_uid.into(), row.began_at.into(), row.covered_until.map(Timestamp::from))).collect())
+        Ok(rows
+            .into_iter()
+            .map(|row| {
+                (
+                    row.ensemble_uid.into(),
+                    row.began_at.into(),
+                    row.covered_until.map(Timestamp::from),
+                )
+            })
+            .collect())
     }
 
     /// Records that the next backup was much smaller, which protects this one from retention.
-    pub async fn mark_exact_backup_before_drop(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
+    pub async fn mark_exact_backup_before_drop(
+        &self,
+        name: &EnsembleName,
+        at: Timestamp,
+    ) -> Result<()> {
         let query = sqlx::query!(
-            "update exact_backup set precedes_drop = true where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
+            "update exact_backup set precedes_drop = true where cluster = $1 and namespace = $2
+               and ensemble = $3 and began_at = $4",
             name.cluster,
             name.namespace,
             name.name,
             at.to_datetime(),
         );
-        run_query("protect an exact backup from retention", query.execute(&self.pool)).await.map(drop)
+        run_query("protect an exact backup from retention", query.execute(&self.pool))
+            .await
+            .map(drop)
     }
 
     /// Removes the row of a backup whose file was deleted.
     pub async fn remove_exact_backup(&self, name: &EnsembleName, at: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "delete from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
+            "delete from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3
+               and began_at = $4",
             name.cluster,
             name.namespace,
             name.name,
@@ -186,14 +241,18 @@ impl Store {
         run_query("remove an old exact backup", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Returns whether an open operation or request restores from this ensemble's exact backups, or recovers it.
+    /// Returns whether an open operation or request restores from this ensemble's exact backups, or
+    /// recovers it.
     pub async fn are_exact_backups_in_use(&self, name: &EnsembleName) -> Result<bool> {
         let query = sqlx::query_scalar!(
             r#"select exists (
                    select from operation where ended_at is null
-                   and (plan #> '{intent,source}' = $1::text::jsonb or action = 'recover' and plan -> 'ensemble' = $1::text::jsonb)
+                   and (plan #> '{intent,source}' = $1::text::jsonb or action = 'recover'
+                     and plan -> 'ensemble' = $1::text::jsonb)
                ) or exists (
-                   select from change_request where due_at is not null and subject #> '{operation,intent,source}' = $1::text::jsonb
+                   select from change_request
+                   where due_at is not null
+                     and subject #> '{operation,intent,source}' = $1::text::jsonb
                ) as "is_in_use!""#,
             json!(name).to_string(),
         );
@@ -205,12 +264,15 @@ impl Store {
 const fn split_cause(cause: BackupCause) -> (&'static str, Option<&'static str>) {
     match cause {
         BackupCause::Found | BackupCause::Upload => (BackupCause::Gap.key(), Some(cause.key())),
-        BackupCause::Schedule | BackupCause::Request | BackupCause::Gap | BackupCause::Restore => (cause.key(), None),
+        BackupCause::Schedule | BackupCause::Request | BackupCause::Gap | BackupCause::Restore => {
+            (cause.key(), None)
+        }
     }
 }
 
 /// Returns the columns `applications` and `acl_schemes`.
 fn to_arrays(contents: &Contents) -> (Vec<String>, Vec<String>) {
-    let applications = contents.applications.iter().map(|application| application.key().to_owned()).collect();
+    let applications =
+        contents.applications.iter().map(|application| application.key().to_owned()).collect();
     (applications, contents.schemes.iter().map(|scheme| sanitize_text(scheme, 32)).collect())
 }

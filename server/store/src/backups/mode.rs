@@ -13,13 +13,17 @@ pub struct BackupModes {
 }
 
 impl Store {
-    /// Reads all modes. A policy that this release can't read as a whole still counts, so that its backups go on during an upgrade.
+    /// Reads all modes. A policy that this release can't read as a whole still counts, so that its
+    /// backups go on during an upgrade.
     pub async fn backup_modes(&self) -> Result<BackupModes> {
         let own = sqlx::query!("select cluster, namespace, ensemble, mode from backup_mode");
         let own = run_query("read the backup modes", own.fetch_all(&self.pool)).await?;
+        let policies = sqlx::query!(
+            r#"select scope, document ->> 'backups' as "mode!" from policy
+               where document ->> 'backups' is not null"#
+        );
         let policies =
-            sqlx::query!(r#"select scope, document ->> 'backups' as "mode!" from policy where document ->> 'backups' is not null"#);
-        let policies = run_query("read the backup modes of policies", policies.fetch_all(&self.pool)).await?;
+            run_query("read the backup modes of policies", policies.fetch_all(&self.pool)).await?;
         let mut modes = BackupModes::default();
         for row in own {
             let name = EnsembleName::new(row.cluster, row.namespace, row.ensemble);
@@ -37,12 +41,18 @@ impl Store {
     }
 
     /// Sets or removes an ensemble's mode, and writes its audit rows in the same transaction.
-    pub async fn save_backup_mode(&self, name: &EnsembleName, mode: Option<BackupMode>, intent: &AuditIntent) -> Result<()> {
+    pub async fn save_backup_mode(
+        &self,
+        name: &EnsembleName,
+        mode: Option<BackupMode>,
+        intent: &AuditIntent,
+    ) -> Result<()> {
         run_query("save a backup mode", async {
             let mut tx = self.begin().await?;
             let query = match mode {
                 Some(mode) => sqlx::query!(
-                    "insert into backup_mode (cluster, namespace, ensemble, mode) values ($1, $2, $3, $4)
+                    "insert into backup_mode (cluster, namespace, ensemble, mode)
+                     values ($1, $2, $3, $4)
                      on conflict (cluster, namespace, ensemble) do update set mode = $4",
                     name.cluster,
                     name.namespace,
@@ -50,7 +60,8 @@ impl Store {
                     mode.key(),
                 ),
                 None => sqlx::query!(
-                    "delete from backup_mode where cluster = $1 and namespace = $2 and ensemble = $3",
+                    "delete from backup_mode where cluster = $1 and namespace = $2
+                       and ensemble = $3",
                     name.cluster,
                     name.namespace,
                     name.name,

@@ -11,10 +11,17 @@ pub struct SavedQuota {
 }
 
 impl Store {
-    pub async fn save_backup_quotas(&self, name: &EnsembleName, at: Timestamp, quotas: &[SavedQuota]) -> Result<()> {
-        let (paths, limits): (Vec<String>, Vec<String>) = quotas.iter().map(|quota| (quota.path.to_string(), quota.limits.clone())).unzip();
+    pub async fn save_backup_quotas(
+        &self,
+        name: &EnsembleName,
+        at: Timestamp,
+        quotas: &[SavedQuota],
+    ) -> Result<()> {
+        let (paths, limits): (Vec<String>, Vec<String>) =
+            quotas.iter().map(|quota| (quota.path.to_string(), quota.limits.clone())).unzip();
         let query = sqlx::query!(
-            "update backup set quota_paths = $5, quota_limits = $6 where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
+            "update backup set quota_paths = $5, quota_limits = $6
+             where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
             name.cluster,
             name.namespace,
             name.name,
@@ -25,9 +32,14 @@ impl Store {
         run_query("save the quotas of a backup", query.execute(&self.pool)).await.map(drop)
     }
 
-    pub async fn backup_quotas(&self, name: &EnsembleName, at: Timestamp) -> Result<Vec<SavedQuota>> {
+    pub async fn backup_quotas(
+        &self,
+        name: &EnsembleName,
+        at: Timestamp,
+    ) -> Result<Vec<SavedQuota>> {
         let query = sqlx::query!(
-            "select quota_paths, quota_limits from backup where cluster = $1 and namespace = $2 and ensemble = $3 and began_at = $4",
+            "select quota_paths, quota_limits from backup where cluster = $1 and namespace = $2
+               and ensemble = $3 and began_at = $4",
             name.cluster,
             name.namespace,
             name.name,
@@ -36,7 +48,8 @@ impl Store {
         let row = run_query("read the quotas of a backup", query.fetch_one(&self.pool)).await?;
         let mut quotas = Vec::new();
         for (path, limits) in row.quota_paths.into_iter().zip(row.quota_limits) {
-            let path = ZnodePath::parse(&path).map_err(|_| Error::Unreadable { what: "a path", value: path })?;
+            let path = ZnodePath::parse(&path)
+                .map_err(|_| Error::Unreadable { what: "a path", value: path })?;
             quotas.push(SavedQuota { path, limits });
         }
         Ok(quotas)

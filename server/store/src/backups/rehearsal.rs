@@ -39,15 +39,23 @@ pub struct StoredRehearsalSchedule {
 }
 
 impl Store {
-    /// Records a rehearsal with its audit row, and moves its schedule to `next_due`. Returns `false` if the last one hasn't ended.
-    pub async fn begin_rehearsal(&self, new: &StoredRehearsal, next_due: Option<Timestamp>, intent: &AuditIntent) -> Result<bool> {
+    /// Records a rehearsal with its audit row, and moves its schedule to `next_due`. Returns
+    /// `false` if the last one hasn't ended.
+    pub async fn begin_rehearsal(
+        &self,
+        new: &StoredRehearsal,
+        next_due: Option<Timestamp>,
+        intent: &AuditIntent,
+    ) -> Result<bool> {
         let StoredRehearsal { id, owner, rehearsal } = new;
         run_query("begin a rehearsal", async {
             let mut tx = self.begin().await?;
             let insert = sqlx::query!(
-                "insert into rehearsal (id, cluster, namespace, ensemble, ensemble_uid, began_at, account, token, requested_by,
+                "insert into rehearsal (id, cluster, namespace, ensemble, ensemble_uid, began_at,
+                   account, token, requested_by,
                      target_namespace, target_name, stage, due_at)
-                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, 'create', $6) on conflict do nothing",
+                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, 'create', $6)
+                 on conflict do nothing",
                 id,
                 owner.ensemble.cluster,
                 owner.ensemble.namespace,
@@ -64,10 +72,13 @@ impl Store {
                 return Ok(false);
             }
             let tidy = sqlx::query!(
-                "with moved as (update rehearsal_schedule set due_at = $2 where ensemble_uid = $1 and $2::timestamptz is not null)
+                "with moved as (update rehearsal_schedule set due_at = $2
+                   where ensemble_uid = $1 and $2::timestamptz is not null)
                  delete from rehearsal where ensemble_uid = $1 and stage = 'ended'
-                 and id not in (select id from rehearsal where ensemble_uid = $1 order by began_at desc limit $3)
-                 and id not in (select id from rehearsal where ensemble_uid = $1 and point is not null order by began_at desc limit 1)",
+                 and id not in (select id from rehearsal where ensemble_uid = $1
+                   order by began_at desc limit $3)
+                 and id not in (select id from rehearsal
+                   where ensemble_uid = $1 and point is not null order by began_at desc limit 1)",
                 owner.ensemble_uid.as_str(),
                 next_due.map(Timestamp::to_datetime),
                 KEPT_REHEARSALS,
@@ -83,35 +94,58 @@ impl Store {
     pub async fn rehearsals(&self, ensemble_uid: &Uid) -> Result<Vec<StoredRehearsal>> {
         let query = sqlx::query_as!(
             Row,
-            "select id, cluster, namespace, ensemble, ensemble_uid, began_at, account, token, requested_by, target_namespace, target_name,
+            "select id, cluster, namespace, ensemble, ensemble_uid, began_at, account, token,
+               requested_by, target_namespace, target_name,
                  stage, operation, point, duration_ms, failure, delay, has_leftovers
              from rehearsal where ensemble_uid = $1 order by began_at desc",
             ensemble_uid.as_str(),
         );
-        run_query("read the rehearsals of an ensemble", query.fetch_all(&self.pool)).await?.into_iter().map(Row::into_stored).collect()
+        run_query("read the rehearsals of an ensemble", query.fetch_all(&self.pool))
+            .await?
+            .into_iter()
+            .map(Row::into_stored)
+            .collect()
     }
 
     /// Claims a due rehearsal in one of `clusters`. Other replicas leave it alone before `until`.
-    pub async fn claim_rehearsal(&self, now: Timestamp, until: Timestamp, clusters: &[String]) -> Result<Option<StoredRehearsal>> {
+    pub async fn claim_rehearsal(
+        &self,
+        now: Timestamp,
+        until: Timestamp,
+        clusters: &[String],
+    ) -> Result<Option<StoredRehearsal>> {
         let query = sqlx::query_as!(
             Row,
             "update rehearsal set due_at = $2
-             where id = (select id from rehearsal where stage <> 'ended' and due_at <= $1 and cluster = any($3)
+             where id = (select id from rehearsal where stage <> 'ended' and due_at <= $1
+               and cluster = any($3)
                          order by due_at limit 1 for update skip locked)
-             returning id, cluster, namespace, ensemble, ensemble_uid, began_at, account, token, requested_by, target_namespace,
+             returning id, cluster, namespace, ensemble, ensemble_uid, began_at, account, token,
+               requested_by, target_namespace,
                  target_name, stage, operation, point, duration_ms, failure, delay, has_leftovers",
             now.to_datetime(),
             until.to_datetime(),
             clusters,
         );
-        run_query("claim a rehearsal", query.fetch_optional(&self.pool)).await?.map(Row::into_stored).transpose()
+        run_query("claim a rehearsal", query.fetch_optional(&self.pool))
+            .await?
+            .map(Row::into_stored)
+            .transpose()
     }
 
-    /// Saves a rehearsal's progress, unless another replica has taken over the claim that lasted until `claimed_until`.
-    pub async fn save_rehearsal(&self, stored: &StoredRehearsal, claimed_until: Timestamp, due_at: Timestamp) -> Result<()> {
+    /// Saves a rehearsal's progress, unless another replica has taken over the claim that lasted
+    /// until `claimed_until`.
+    pub async fn save_rehearsal(
+        &self,
+        stored: &StoredRehearsal,
+        claimed_until: Timestamp,
+        due_at: Timestamp,
+    ) -> Result<()> {
         let rehearsal = &stored.rehearsal;
         let query = sqlx::query!(
-            "update rehearsal set stage = $3, due_at = $4, operation = $5, point = $6, duration_ms = $7, failure = $8, delay = $9,
+            "update rehearsal
+             set stage = $3, due_at = $4, operation = $5, point = $6, duration_ms = $7,
+               failure = $8, delay = $9,
                  has_leftovers = $10
              where id = $1 and due_at = $2",
             stored.id,
@@ -129,36 +163,53 @@ impl Store {
     }
 
     /// Returns the newest operation that a rehearsal has started.
-    pub async fn last_rehearsal_operation(&self, stored: &StoredRehearsal) -> Result<Option<OperationId>> {
+    pub async fn last_rehearsal_operation(
+        &self,
+        stored: &StoredRehearsal,
+    ) -> Result<Option<OperationId>> {
         let target = &stored.rehearsal.target;
         let query = sqlx::query_scalar!(
-            "select id from operation where cluster = $1 and namespace = $2 and ensemble = $3 and request_id = $4 order by id desc limit 1",
+            "select id from operation where cluster = $1 and namespace = $2 and ensemble = $3
+               and request_id = $4 order by id desc limit 1",
             target.cluster,
             target.namespace,
             target.name,
             stored.id.to_string(),
         );
-        Ok(run_query("read the operations of a rehearsal", query.fetch_optional(&self.pool)).await?.map(|id| OperationId(id.to_string())))
+        Ok(run_query("read the operations of a rehearsal", query.fetch_optional(&self.pool))
+            .await?
+            .map(|id| OperationId(id.to_string())))
     }
 
     /// Returns for the UID of each ensemble with a schedule when its last proven rehearsal began.
     pub async fn last_proven_rehearsals(&self) -> Result<Vec<(Uid, Option<Timestamp>)>> {
         let query = sqlx::query!(
-            "select s.ensemble_uid, (select max(began_at) from rehearsal r where r.ensemble_uid = s.ensemble_uid and point is not null) as at
+            "select s.ensemble_uid, (select max(began_at) from rehearsal r
+               where r.ensemble_uid = s.ensemble_uid and point is not null) as at
              from rehearsal_schedule s"
         );
-        let rows = run_query("read the last proven rehearsals", query.fetch_all(&self.pool)).await?;
-        Ok(rows.into_iter().map(|row| (row.ensemble_uid.into(), row.at.map(Timestamp::from))).collect())
+        let rows =
+            run_query("read the last proven rehearsals", query.fetch_all(&self.pool)).await?;
+        Ok(rows
+            .into_iter()
+            .map(|row| (row.ensemble_uid.into(), row.at.map(Timestamp::from)))
+            .collect())
     }
 
-    pub async fn find_rehearsal_schedule(&self, ensemble_uid: &Uid) -> Result<Option<RehearsalSchedule>> {
+    pub async fn find_rehearsal_schedule(
+        &self,
+        ensemble_uid: &Uid,
+    ) -> Result<Option<RehearsalSchedule>> {
         let query = sqlx::query_as!(
             ScheduleRow,
-            "select cluster, namespace, ensemble, ensemble_uid, every_days, target_namespace, account, token, set_by, due_at
+            "select cluster, namespace, ensemble, ensemble_uid, every_days, target_namespace,
+               account, token, set_by, due_at
              from rehearsal_schedule where ensemble_uid = $1",
             ensemble_uid.as_str()
         );
-        Ok(run_query("read a rehearsal schedule", query.fetch_optional(&self.pool)).await?.map(|row| row.into_stored().schedule))
+        Ok(run_query("read a rehearsal schedule", query.fetch_optional(&self.pool))
+            .await?
+            .map(|row| row.into_stored().schedule))
     }
 
     /// Sets or removes a schedule, and writes its audit rows in the same transaction.
@@ -174,10 +225,12 @@ impl Store {
             let query = match schedule {
                 Some(schedule) => sqlx::query!(
                     "insert into rehearsal_schedule
-                         (cluster, namespace, ensemble, ensemble_uid, every_days, target_namespace, account, token, set_by, due_at)
+                         (cluster, namespace, ensemble, ensemble_uid, every_days, target_namespace,
+                           account, token, set_by, due_at)
                      values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
                      on conflict (cluster, namespace, ensemble) do update
-                     set ensemble_uid = $4, every_days = $5, target_namespace = $6, account = $7, token = $8, set_by = $9, due_at = $10",
+                     set ensemble_uid = $4, every_days = $5, target_namespace = $6, account = $7,
+                       token = $8, set_by = $9, due_at = $10",
                     name.cluster,
                     name.namespace,
                     name.name,
@@ -190,7 +243,8 @@ impl Store {
                     schedule.due_at.to_datetime(),
                 ),
                 None => sqlx::query!(
-                    "delete from rehearsal_schedule where cluster = $1 and namespace = $2 and ensemble = $3",
+                    "delete from rehearsal_schedule where cluster = $1 and namespace = $2
+                       and ensemble = $3",
                     name.cluster,
                     name.namespace,
                     name.name,
@@ -203,7 +257,8 @@ impl Store {
         .await
     }
 
-    /// Claims the schedule that has been due longest among those of `uids`, and makes it due again at `retry_at`.
+    /// Claims the schedule that has been due longest among those of `uids`, and makes it due again
+    /// at `retry_at`.
     ///
     /// A rehearsal that waits, or that began hours ago, holds up no other.
     pub async fn claim_rehearsal_schedule(
@@ -216,16 +271,21 @@ impl Store {
             ScheduleRow,
             "update rehearsal_schedule set due_at = $2
              where (cluster, namespace, ensemble) = (
-                 select cluster, namespace, ensemble from rehearsal_schedule where due_at <= $1 and ensemble_uid = any($3)
-                 and (select count(*) from rehearsal where stage <> 'ended' and delay is null and began_at > $1 - interval '3 hours') < $4
+                 select cluster, namespace, ensemble from rehearsal_schedule
+                 where due_at <= $1 and ensemble_uid = any($3)
+                 and (select count(*) from rehearsal where stage <> 'ended' and delay is null
+                   and began_at > $1 - interval '3 hours') < $4
                  order by due_at limit 1 for update skip locked)
-             returning cluster, namespace, ensemble, ensemble_uid, every_days, target_namespace, account, token, set_by, due_at",
+             returning cluster, namespace, ensemble, ensemble_uid, every_days, target_namespace,
+               account, token, set_by, due_at",
             now.to_datetime(),
             retry_at.to_datetime(),
             &uid_strings(uids),
             MAX_PARALLEL,
         );
-        Ok(run_query("claim a rehearsal schedule", query.fetch_optional(&self.pool)).await?.map(ScheduleRow::into_stored))
+        Ok(run_query("claim a rehearsal schedule", query.fetch_optional(&self.pool))
+            .await?
+            .map(ScheduleRow::into_stored))
     }
 }
 
@@ -258,16 +318,29 @@ impl Row {
         let rehearsal = Rehearsal {
             began_at: self.began_at.into(),
             requested_by: self.requested_by,
-            target: EnsembleName::new(self.cluster.clone(), self.target_namespace, self.target_name),
-            stage: stage.ok_or(Error::Unreadable { what: "the stage of a rehearsal", value: self.stage })?,
+            target: EnsembleName::new(
+                self.cluster.clone(),
+                self.target_namespace,
+                self.target_name,
+            ),
+            stage: stage
+                .ok_or(Error::Unreadable { what: "the stage of a rehearsal", value: self.stage })?,
             operation: self.operation.map(OperationId),
-            proof: self.point.zip(self.duration_ms).map(|(point, ms)| Proof { point: point.into(), duration_ms: ms.cast_unsigned() }),
+            proof: self
+                .point
+                .zip(self.duration_ms)
+                .map(|(point, ms)| Proof { point: point.into(), duration_ms: ms.cast_unsigned() }),
             failure: cause(self.failure),
             delay: cause(self.delay),
             has_leftovers: self.has_leftovers,
         };
         let ensemble = EnsembleName::new(self.cluster, self.namespace, self.ensemble);
-        let owner = RehearsalOwner { ensemble, ensemble_uid: self.ensemble_uid.into(), account: self.account, token: self.token };
+        let owner = RehearsalOwner {
+            ensemble,
+            ensemble_uid: self.ensemble_uid.into(),
+            account: self.account,
+            token: self.token,
+        };
         Ok(StoredRehearsal { id: self.id, owner, rehearsal })
     }
 }
@@ -291,8 +364,18 @@ impl ScheduleRow {
         let every_days = u16::try_from(self.every_days).unwrap_or(u16::MAX);
         let ensemble = EnsembleName::new(self.cluster, self.namespace, self.ensemble);
         StoredRehearsalSchedule {
-            owner: RehearsalOwner { ensemble, ensemble_uid: self.ensemble_uid.into(), account: self.account, token: self.token },
-            schedule: RehearsalSchedule { every_days, namespace: self.target_namespace, set_by: self.set_by, due_at: self.due_at.into() },
+            owner: RehearsalOwner {
+                ensemble,
+                ensemble_uid: self.ensemble_uid.into(),
+                account: self.account,
+                token: self.token,
+            },
+            schedule: RehearsalSchedule {
+                every_days,
+                namespace: self.target_namespace,
+                set_by: self.set_by,
+                due_at: self.due_at.into(),
+            },
         }
     }
 }

@@ -11,21 +11,28 @@ impl Store {
     /// Records the start of a scan. Returns `false` if one of its scope is running.
     pub async fn begin_backup_scan(&self, scan: &StoreScan) -> Result<bool> {
         let query = sqlx::query!(
-            "insert into backup_scan (scope, began_at, alive_at, state) values ($1, $2, $2, 'running')
-             on conflict (scope) do update set began_at = $2, alive_at = $2, state = 'running', error = null, backups = 0, segments = 0,
+            "insert into backup_scan (scope, began_at, alive_at, state)
+             values ($1, $2, $2, 'running')
+             on conflict (scope) do update
+             set began_at = $2, alive_at = $2, state = 'running', error = null, backups = 0,
+               segments = 0,
                  skipped = 0, problems = '{}'
              where backup_scan.state <> 'running'",
             scan.scope.to_string(),
             scan.began_at.to_datetime(),
         );
-        Ok(run_query("begin a scan of the store", query.execute(&self.pool)).await?.rows_affected() == 1)
+        Ok(run_query("begin a scan of the store", query.execute(&self.pool)).await?.rows_affected()
+            == 1)
     }
 
     /// Saves a scan's progress or result, unless another has taken its place.
     pub async fn update_backup_scan(&self, scan: &StoreScan, now: Timestamp) -> Result<()> {
-        let problems: Vec<String> = scan.problems.iter().map(|problem| sanitize_text(problem, MAX_REASON_CHARS)).collect();
+        let problems: Vec<String> =
+            scan.problems.iter().map(|problem| sanitize_text(problem, MAX_REASON_CHARS)).collect();
         let query = sqlx::query!(
-            "update backup_scan set alive_at = $3, state = $4, error = $5, backups = $6, segments = $7, skipped = $8, problems = $9
+            "update backup_scan
+             set alive_at = $3, state = $4, error = $5, backups = $6, segments = $7, skipped = $8,
+               problems = $9
              where scope = $1 and began_at = $2",
             scan.scope.to_string(),
             scan.began_at.to_datetime(),
@@ -43,12 +50,16 @@ impl Store {
     /// Lists the last scan of each scope, up to 20, newest first.
     pub async fn backup_scans(&self) -> Result<Vec<StoreScan>> {
         let query = sqlx::query!(
-            "select scope, began_at, state, error, backups, segments, skipped, problems from backup_scan order by began_at desc limit 20"
+            "select scope, began_at, state, error, backups, segments, skipped, problems
+             from backup_scan order by began_at desc limit 20"
         );
         let rows = run_query("read the scans of the store", query.fetch_all(&self.pool)).await?;
         let scans = rows.into_iter().map(|row| {
             Ok(StoreScan {
-                scope: row.scope.parse().map_err(|_| Error::Unreadable { what: "the scope of a scan", value: row.scope.clone() })?,
+                scope: row.scope.parse().map_err(|_| Error::Unreadable {
+                    what: "the scope of a scan",
+                    value: row.scope.clone(),
+                })?,
                 began_at: row.began_at.into(),
                 state: parse_state(&row.state, row.error)?,
                 backups: row.backups.cast_unsigned(),
@@ -62,7 +73,8 @@ impl Store {
 
     /// Returns whether the database lists any exact backup.
     pub async fn has_exact_backups(&self) -> Result<bool> {
-        let query = sqlx::query_scalar!(r#"select exists (select from exact_backup) as "has_any!""#);
+        let query =
+            sqlx::query_scalar!(r#"select exists (select from exact_backup) as "has_any!""#);
         run_query("look for exact backups", query.fetch_one(&self.pool)).await
     }
 }

@@ -7,8 +7,12 @@ use crate::{AuditIntent, Result, Store, audit::append_done, error::run_query};
 impl Store {
     /// Lists all schedules, each with the name and UID of its ensemble.
     pub async fn backup_schedules(&self) -> Result<Vec<(EnsembleName, Uid, BackupSchedule)>> {
-        let query = sqlx::query!("select cluster, namespace, ensemble, ensemble_uid, every_hours, keep from backup_schedule");
-        let rows = run_query("read the backup schedules", query.fetch_all(&self.pool)).await?.into_iter();
+        let query = sqlx::query!(
+            "select cluster, namespace, ensemble, ensemble_uid, every_hours, keep
+             from backup_schedule"
+        );
+        let rows =
+            run_query("read the backup schedules", query.fetch_all(&self.pool)).await?.into_iter();
         Ok(rows
             .map(|row| {
                 (
@@ -21,9 +25,13 @@ impl Store {
     }
 
     /// Returns the schedule stored under a name, with the UID of the ensemble that it was set for.
-    pub async fn find_backup_schedule(&self, name: &EnsembleName) -> Result<Option<(Uid, BackupSchedule)>> {
+    pub async fn find_backup_schedule(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Option<(Uid, BackupSchedule)>> {
         let query = sqlx::query!(
-            "select ensemble_uid, every_hours, keep from backup_schedule where cluster = $1 and namespace = $2 and ensemble = $3",
+            "select ensemble_uid, every_hours, keep from backup_schedule
+             where cluster = $1 and namespace = $2 and ensemble = $3",
             name.cluster,
             name.namespace,
             name.name,
@@ -44,9 +52,11 @@ impl Store {
             let mut tx = self.begin().await?;
             let query = match schedule {
                 Some(schedule) => sqlx::query!(
-                    "insert into backup_schedule (cluster, namespace, ensemble, ensemble_uid, every_hours, keep)
+                    "insert into backup_schedule (cluster, namespace, ensemble, ensemble_uid,
+                       every_hours, keep)
                      values ($1, $2, $3, $4, $5, $6)
-                     on conflict (cluster, namespace, ensemble) do update set ensemble_uid = $4, every_hours = $5, keep = $6",
+                     on conflict (cluster, namespace, ensemble) do update
+                     set ensemble_uid = $4, every_hours = $5, keep = $6",
                     name.cluster,
                     name.namespace,
                     name.name,
@@ -55,7 +65,8 @@ impl Store {
                     i32::from(schedule.keep),
                 ),
                 None => sqlx::query!(
-                    "delete from backup_schedule where cluster = $1 and namespace = $2 and ensemble = $3",
+                    "delete from backup_schedule where cluster = $1 and namespace = $2
+                       and ensemble = $3",
                     name.cluster,
                     name.namespace,
                     name.name,
@@ -71,6 +82,7 @@ impl Store {
 
 /// The table's checks keep both numbers in range.
 fn to_schedule(every_hours: i32, keep: i32) -> BackupSchedule {
-    let [every_hours, keep] = [every_hours, keep].map(|number| u16::try_from(number).unwrap_or(u16::MAX));
+    let [every_hours, keep] =
+        [every_hours, keep].map(|number| u16::try_from(number).unwrap_or(u16::MAX));
     BackupSchedule { every_hours, keep }
 }

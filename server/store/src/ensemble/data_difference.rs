@@ -14,19 +14,26 @@ impl Store {
         let StoredDifference { name, uid, difference, split } = stored;
         if difference.is_empty() {
             let query = sqlx::query!(
-                "delete from data_difference where cluster = $1 and namespace = $2 and ensemble = $3",
+                "delete from data_difference where cluster = $1 and namespace = $2
+                   and ensemble = $3",
                 name.cluster,
                 name.namespace,
                 name.name,
             );
-            return run_query("delete a difference between members", query.execute(&self.pool)).await.map(drop);
+            return run_query("delete a difference between members", query.execute(&self.pool))
+                .await
+                .map(drop);
         }
-        let (diverged, disputed) = (to_column(&difference.diverged), to_column(&difference.disputed));
+        let (diverged, disputed) =
+            (to_column(&difference.diverged), to_column(&difference.disputed));
         let query = sqlx::query!(
-            "insert into data_difference (cluster, namespace, ensemble, ensemble_uid, diverged, disputed, is_confirmed, comparison)
+            "insert into data_difference (cluster, namespace, ensemble, ensemble_uid, diverged,
+               disputed, is_confirmed, comparison)
              values ($1, $2, $3, $4, $5, $6, $7, $8)
-             on conflict (cluster, namespace, ensemble) do update set ensemble_uid = excluded.ensemble_uid,
-                 diverged = excluded.diverged, disputed = excluded.disputed, is_confirmed = excluded.is_confirmed,
+             on conflict (cluster, namespace, ensemble) do update
+             set ensemble_uid = excluded.ensemble_uid,
+                 diverged = excluded.diverged, disputed = excluded.disputed,
+                   is_confirmed = excluded.is_confirmed,
                  comparison = excluded.comparison",
             name.cluster,
             name.namespace,
@@ -42,7 +49,8 @@ impl Store {
 
     pub async fn data_differences(&self) -> Result<Vec<StoredDifference>> {
         let query = sqlx::query!(
-            r#"select cluster, namespace, ensemble, ensemble_uid, diverged, disputed, is_confirmed, comparison as "comparison: Json<Split>"
+            r#"select cluster, namespace, ensemble, ensemble_uid, diverged, disputed, is_confirmed,
+                 comparison as "comparison: Json<Split>"
                from data_difference"#
         );
         let query = query.map(|row| StoredDifference {

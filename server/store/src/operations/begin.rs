@@ -20,16 +20,22 @@ use crate::{
     self_service::capacity::{self, Holder},
 };
 
-/// The number of attempts. The insert is retried if the conflicting operation ends before it can be identified.
+/// The number of attempts. The insert is retried if the conflicting operation ends before it can be
+/// identified.
 const MAX_ATTEMPTS: usize = 3;
 
 impl Store {
     /// Queues an operation with its audit row. Fails if another operation is open on the ensemble.
-    pub async fn begin_operation(&self, new: &NewOperation, intent: &AuditIntent) -> Result<OperationId, BeginError> {
+    pub async fn begin_operation(
+        &self,
+        new: &NewOperation,
+        intent: &AuditIntent,
+    ) -> Result<OperationId, BeginError> {
         self.begin_operation_with(new, intent, &BeginOptions::default()).await
     }
 
-    /// Like [`Self::begin_operation`], and in the same transaction starts its request and reserves its capacity.
+    /// Like [`Self::begin_operation`], and in the same transaction starts its request and reserves
+    /// its capacity.
     pub async fn begin_operation_with(
         &self,
         new: &NewOperation,
@@ -38,7 +44,8 @@ impl Store {
     ) -> Result<OperationId, BeginError> {
         let id = new_id(new);
         for _ in 0..MAX_ATTEMPTS {
-            match run_query("record an operation", self.try_begin(id, new, intent, options)).await? {
+            match run_query("record an operation", self.try_begin(id, new, intent, options)).await?
+            {
                 InsertOutcome::Inserted => return Ok(OperationId(id.to_string())),
                 InsertOutcome::Refused(error) => return Err(error),
                 InsertOutcome::Retry => {}
@@ -47,7 +54,13 @@ impl Store {
         Err(BeginError::Database(Error::failed("record an operation", sqlx::Error::RowNotFound)))
     }
 
-    async fn try_begin(&self, id: Uuid, new: &NewOperation, intent: &AuditIntent, options: &BeginOptions) -> sqlx::Result<InsertOutcome> {
+    async fn try_begin(
+        &self,
+        id: Uuid,
+        new: &NewOperation,
+        intent: &AuditIntent,
+        options: &BeginOptions,
+    ) -> sqlx::Result<InsertOutcome> {
         let mut stored = options.request.clone();
         if let Some(bulk) = stored.as_mut().and_then(|stored| stored.request.subject.bulk_mut()) {
             bulk.link_operation(&new.ensemble, OperationId(id.to_string()));
@@ -64,7 +77,9 @@ impl Store {
             return Ok(busy.map_or(InsertOutcome::Retry, InsertOutcome::Refused));
         }
         if let Some(stored) = stored.filter(|stored| stored.request.subject.bulk().is_none()) {
-            sqlx::query!("update change_request set operation = $2 where id = $1", stored.id, id).execute(&mut *tx).await?;
+            sqlx::query!("update change_request set operation = $2 where id = $1", stored.id, id)
+                .execute(&mut *tx)
+                .await?;
         }
         if let Some(claim) = &options.claim
             && let Err(exceeded) = capacity::reserve(&mut tx, claim, Holder::Operation(id)).await?
@@ -113,20 +128,25 @@ fn initial_steps(plan: &Plan) -> Vec<StepRecord> {
 /// Returns the voter counts before and after a scaling plan.
 fn sizes(plan: &Plan) -> (Option<i16>, Option<i16>) {
     match plan.intent {
-        Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } => (i16::try_from(plan.now.voters.len()).ok(), i16::try_from(to).ok()),
+        Intent::Scale { to } | Intent::ScaleWithObservers { to, .. } => {
+            (i16::try_from(plan.now.voters.len()).ok(), i16::try_from(to).ok())
+        }
         _ => (None, None),
     }
 }
 
-/// Returns whether the row was inserted. A partial unique index allows one open operation per ensemble.
+/// Returns whether the row was inserted. A partial unique index allows one open operation per
+/// ensemble.
 async fn insert(tx: &mut PgConnection, id: Uuid, new: &NewOperation) -> sqlx::Result<bool> {
     let steps = initial_steps(&new.plan);
     let (from, to) = sizes(&new.plan);
     let query = sqlx::query!(
         "insert into operation
-            (id, cluster, namespace, ensemble, action, size_from, size_to, state, plan, steps, steps_total, reason, request_id, asked_by, asked_at)
+            (id, cluster, namespace, ensemble, action, size_from, size_to, state, plan, steps,
+              steps_total, reason, request_id, asked_by, asked_at)
          values ($1, $2, $3, $4, $5, $6, $7, 'queued', $8, $9, $10, $11, $12, $13, $14)
-         on conflict (cluster, namespace, ensemble) where state in ('queued', 'running', 'paused') do nothing",
+         on conflict (cluster, namespace, ensemble)
+         where state in ('queued', 'running', 'paused') do nothing",
         id,
         new.ensemble.cluster,
         new.ensemble.namespace,
@@ -145,10 +165,14 @@ async fn insert(tx: &mut PgConnection, id: Uuid, new: &NewOperation) -> sqlx::Re
     Ok(query.execute(tx).await?.rows_affected() == 1)
 }
 
-async fn find_open_operation(tx: &mut PgConnection, new: &NewOperation) -> sqlx::Result<Option<Uuid>> {
+async fn find_open_operation(
+    tx: &mut PgConnection,
+    new: &NewOperation,
+) -> sqlx::Result<Option<Uuid>> {
     let query = sqlx::query_scalar!(
         "select id from operation
-         where cluster = $1 and namespace = $2 and ensemble = $3 and state in ('queued', 'running', 'paused')",
+         where cluster = $1 and namespace = $2 and ensemble = $3
+           and state in ('queued', 'running', 'paused')",
         new.ensemble.cluster,
         new.ensemble.namespace,
         new.ensemble.name,

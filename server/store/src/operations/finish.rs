@@ -10,8 +10,8 @@ use super::{Lease, OperationOutcome, Progress, lease::parse_uuid};
 use crate::{AuditOutcome, Result, Store, audit::append_operation_outcome, error::run_query};
 
 impl Store {
-    /// Finishes an operation that this engine holds. An aborted operation didn't do what was requested, so it is audited as `failed` with
-    /// the kind `aborted`.
+    /// Finishes an operation that this engine holds. An aborted operation didn't do what was
+    /// requested, so it is audited as `failed` with the kind `aborted`.
     pub async fn finish(
         &self,
         id: &OperationId,
@@ -38,9 +38,10 @@ fn audit_outcome(outcome: &OperationOutcome, now: Timestamp) -> AuditOutcome {
     match outcome {
         OperationOutcome::Succeeded => AuditOutcome::done(now),
         OperationOutcome::Aborted => AuditOutcome::failed(now, "aborted"),
-        OperationOutcome::Failed(failure) => {
-            AuditOutcome { after: serde_json::to_string(failure).ok(), ..AuditOutcome::failed(now, failure.key()) }
-        }
+        OperationOutcome::Failed(failure) => AuditOutcome {
+            after: serde_json::to_string(failure).ok(),
+            ..AuditOutcome::failed(now, failure.key())
+        },
     }
 }
 
@@ -58,8 +59,10 @@ async fn write_final_state(
     };
     let query = sqlx::query!(
         "update operation
-         set state = $3, ended_at = greatest($4, asked_at), trouble = $5, wish = null, lease_holder = null, lease_until = null,
-             steps = $6, steps_done = $7, steps_total = $8, longest_leaderless_ms = $9, elections = $10
+         set state = $3, ended_at = greatest($4, asked_at), trouble = $5, wish = null,
+           lease_holder = null, lease_until = null,
+             steps = $6, steps_done = $7, steps_total = $8, longest_leaderless_ms = $9,
+               elections = $10
          where id = $1 and lease_holder = $2 and state = 'running'",
         id,
         holder,

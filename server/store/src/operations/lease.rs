@@ -1,7 +1,8 @@
-//! Operation leases. One engine runs an operation at a time. If it dies, another takes over when the lease expires.
+//! Operation leases. One engine runs an operation at a time. If it dies, another takes over when
+//! the lease expires.
 //!
-//! Every write checks the lease, so an engine that was presumed dead can't overwrite its successor. Expiry uses the Postgres clock, because
-//! the replicas' clocks differ.
+//! Every write checks the lease, so an engine that was presumed dead can't overwrite its successor.
+//! Expiry uses the Postgres clock, because the replicas' clocks differ.
 //!
 //! # Invariants
 //!
@@ -18,18 +19,27 @@ use crate::{Error, Result, Store, error::run_query};
 impl Store {
     /// Leases the oldest operation that needs an engine, and marks it as running.
     ///
-    /// An operation needs an engine if it is queued, running with an expired or released lease, or paused with a request to continue or
-    /// abort. Leasing clears a continue request, and leaves an abort request for the engine.
+    /// An operation needs an engine if it is queued, running with an expired or released lease, or
+    /// paused with a request to continue or abort. Leasing clears a continue request, and leaves an
+    /// abort request for the engine.
     ///
-    /// Operations outside `clusters` are left to a replica that knows their cluster, unless an abort was requested. The recreation of a
-    /// StatefulSet and a restore that has begun may have left the members without a controller or on hold, so they are left for a day.
+    /// Operations outside `clusters` are left to a replica that knows their cluster, unless an
+    /// abort was requested. The recreation of a StatefulSet and a restore that has begun may have
+    /// left the members without a controller or on hold, so they are left for a day.
     ///
     /// An operation that this version can't read is left unchanged, for a replica that can.
-    pub async fn lease_next(&self, holder: &str, now: Timestamp, ttl: Duration, clusters: &[String]) -> Result<Option<Operation>> {
+    pub async fn lease_next(
+        &self,
+        holder: &str,
+        now: Timestamp,
+        ttl: Duration,
+        clusters: &[String],
+    ) -> Result<Option<Operation>> {
         let waiting = sqlx::query_scalar!(
             "select id from operation
              where (cluster = any($1) or wish = 'abort' and (asked_at < now() - interval '1 day'
-                 or id not in (select r.operation from stateful_set_recreation r) and (action not in ('restore', 'recover') or state = 'queued')))
+                 or id not in (select r.operation from stateful_set_recreation r)
+                   and (action not in ('restore', 'recover') or state = 'queued')))
                and (state = 'queued'
                  or state = 'running' and (lease_until is null or lease_until < now())
                  or state = 'paused' and wish in ('continue', 'abort'))
@@ -45,13 +55,15 @@ impl Store {
             // Checks the conditions again: another engine may have been faster.
             let lease = sqlx::query!(
                 "update operation
-                 set state = 'running', lease_holder = $1, lease_until = now() + make_interval(secs => $3),
+                 set state = 'running', lease_holder = $1,
+                   lease_until = now() + make_interval(secs => $3),
                      started_at = coalesce(started_at, greatest($2, asked_at)),
                      trouble = null, wish = nullif(wish, 'continue')
                  where id = (
                     select id from operation
                     where id = $5
-                      and (cluster = any($4) or wish = 'abort' and (asked_at < now() - interval '1 day'
+                      and (cluster = any($4) or wish = 'abort'
+                        and (asked_at < now() - interval '1 day'
                         or id not in (select r.operation from stateful_set_recreation r)
                           and (action not in ('restore', 'recover') or state = 'queued')))
                       and (state = 'queued'
@@ -64,7 +76,9 @@ impl Store {
                 clusters,
                 id,
             );
-            if run_query("lease an operation", lease.execute(&self.pool)).await?.rows_affected() == 1 {
+            if run_query("lease an operation", lease.execute(&self.pool)).await?.rows_affected()
+                == 1
+            {
                 return record::find(self, id).await;
             }
         }
@@ -72,7 +86,12 @@ impl Store {
     }
 
     /// Renews the lease for `ttl` from now.
-    pub async fn renew_lease(&self, id: &OperationId, holder: &str, ttl: Duration) -> Result<Lease> {
+    pub async fn renew_lease(
+        &self,
+        id: &OperationId,
+        holder: &str,
+        ttl: Duration,
+    ) -> Result<Lease> {
         let Some(id) = parse_uuid(id) else { return Ok(Lease::Lost) };
         let renewed = sqlx::query!(
             "update operation set lease_until = now() + make_interval(secs => $3)
@@ -82,16 +101,24 @@ impl Store {
             holder,
             ttl.as_secs_f64(),
         );
-        let renewed = run_query("renew the lease of an operation", renewed.fetch_optional(&self.pool)).await?;
+        let renewed =
+            run_query("renew the lease of an operation", renewed.fetch_optional(&self.pool))
+                .await?;
         Ok(renewed.map_or(Lease::Lost, |row| held_lease(self, id, row.wish)))
     }
 
     /// Saves the progress if the lease is still held.
-    pub async fn save_progress(&self, id: &OperationId, holder: &str, progress: &Progress) -> Result<Lease> {
+    pub async fn save_progress(
+        &self,
+        id: &OperationId,
+        holder: &str,
+        progress: &Progress,
+    ) -> Result<Lease> {
         let Some(id) = parse_uuid(id) else { return Ok(Lease::Lost) };
         let saved = sqlx::query!(
             "update operation
-             set steps = $3, steps_done = $4, steps_total = $5, longest_leaderless_ms = $6, elections = $7
+             set steps = $3, steps_done = $4, steps_total = $5, longest_leaderless_ms = $6,
+               elections = $7
              where id = $1 and lease_holder = $2 and state = 'running'
              returning wish",
             id,
@@ -102,17 +129,25 @@ impl Store {
             progress.longest_leaderless_ms.map(|ms| ms as i64),
             i32::from(progress.elections),
         );
-        let saved = run_query("save the progress of an operation", saved.fetch_optional(&self.pool)).await?;
+        let saved =
+            run_query("save the progress of an operation", saved.fetch_optional(&self.pool))
+                .await?;
         Ok(saved.map_or(Lease::Lost, |row| held_lease(self, id, row.wish)))
     }
 
-    /// Pauses between steps, at a user's request (`failure` is `None`) or because a guard no longer passes. Releases the lease and clears
-    /// the pause request.
-    pub async fn pause_operation(&self, id: &OperationId, holder: &str, failure: Option<&FailureReason>) -> Result<Lease> {
+    /// Pauses between steps, at a user's request (`failure` is `None`) or because a guard no longer
+    /// passes. Releases the lease and clears the pause request.
+    pub async fn pause_operation(
+        &self,
+        id: &OperationId,
+        holder: &str,
+        failure: Option<&FailureReason>,
+    ) -> Result<Lease> {
         let Some(id) = parse_uuid(id) else { return Ok(Lease::Lost) };
         let paused = sqlx::query!(
             "update operation
-             set state = 'paused', lease_holder = null, lease_until = null, trouble = $3, wish = nullif(wish, 'pause')
+             set state = 'paused', lease_holder = null, lease_until = null, trouble = $3,
+               wish = nullif(wish, 'pause')
              where id = $1 and lease_holder = $2 and state = 'running'
              returning wish",
             id,
@@ -127,7 +162,8 @@ impl Store {
     pub async fn release_lease(&self, id: &OperationId, holder: &str) -> Result<()> {
         let Some(id) = parse_uuid(id) else { return Ok(()) };
         let query = sqlx::query!(
-            "update operation set lease_holder = null, lease_until = null where id = $1 and lease_holder = $2 and state = 'running'",
+            "update operation set lease_holder = null, lease_until = null
+             where id = $1 and lease_holder = $2 and state = 'running'",
             id,
             holder,
         );
@@ -136,7 +172,9 @@ impl Store {
 }
 
 fn held_lease(store: &Store, id: Uuid, request: Option<String>) -> Lease {
-    Lease::Held { control_request: request.map(|key| record::parse_control_request(store, id, &key)) }
+    Lease::Held {
+        control_request: request.map(|key| record::parse_control_request(store, id, &key)),
+    }
 }
 
 pub(super) fn parse_uuid(id: &OperationId) -> Option<Uuid> {

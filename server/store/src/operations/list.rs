@@ -29,7 +29,8 @@ impl Store {
     pub async fn open_operations(&self) -> Result<Vec<OperationRow>> {
         let rows = sqlx::query_as!(
             ListedRow,
-            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done,
+               steps_total, asked_by, asked_at, ended_at
              from operation where state in ('queued', 'running', 'paused') order by asked_at"
         );
         let rows = run_query("read the open operations", rows.fetch_all(&self.pool)).await?;
@@ -38,25 +39,40 @@ impl Store {
     }
 
     /// Lists an ensemble's latest operations, newest first.
-    pub async fn recent_operations(&self, ensemble: &EnsembleName, limit: u32) -> Result<Vec<OperationRow>> {
+    pub async fn recent_operations(
+        &self,
+        ensemble: &EnsembleName,
+        limit: u32,
+    ) -> Result<Vec<OperationRow>> {
         let rows = sqlx::query_as!(
             ListedRow,
-            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
-             from operation where cluster = $1 and namespace = $2 and ensemble = $3 order by asked_at desc limit $4",
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done,
+               steps_total, asked_by, asked_at, ended_at
+             from operation where cluster = $1 and namespace = $2 and ensemble = $3
+             order by asked_at desc limit $4",
             sanitize_text(&ensemble.cluster, 300),
             sanitize_text(&ensemble.namespace, 300),
             sanitize_text(&ensemble.name, 300),
             i64::from(limit),
         );
-        Ok(self.readable_operations(run_query("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?))
+        Ok(self.readable_operations(
+            run_query("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?,
+        ))
     }
 
     /// Returns the operations that were requested in a time range, as timeline entries.
-    pub async fn operations_within(&self, ensemble: &EnsembleName, range: &std::ops::Range<Timestamp>, limit: u32) -> Result<Vec<Entry>> {
+    pub async fn operations_within(
+        &self,
+        ensemble: &EnsembleName,
+        range: &std::ops::Range<Timestamp>,
+        limit: u32,
+    ) -> Result<Vec<Entry>> {
         let rows = sqlx::query_as!(
             ListedRow,
-            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
-             from operation where cluster = $1 and namespace = $2 and ensemble = $3 and asked_at >= $4 and asked_at < $5 order by asked_at desc limit $6",
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done,
+               steps_total, asked_by, asked_at, ended_at
+             from operation where cluster = $1 and namespace = $2 and ensemble = $3
+               and asked_at >= $4 and asked_at < $5 order by asked_at desc limit $6",
             sanitize_text(&ensemble.cluster, 300),
             sanitize_text(&ensemble.namespace, 300),
             sanitize_text(&ensemble.name, 300),
@@ -68,27 +84,42 @@ impl Store {
             let at = Timestamp::from(row.asked_at).floor_to_second();
             (at, self.read_operation_row(row).map_or(Event::Unreadable, Event::Operation))
         };
-        Ok(run_query("read the operations of an ensemble", rows.fetch_all(&self.pool)).await?.into_iter().map(entry).collect())
+        Ok(run_query("read the operations of an ensemble", rows.fetch_all(&self.pool))
+            .await?
+            .into_iter()
+            .map(entry)
+            .collect())
     }
 
-    /// Returns one page of the operations within `scopes`, newest first. An invalid state filter is ignored, and the page number is clamped
-    /// to the last page.
-    pub async fn list_operations(&self, query: &OperationQuery, scopes: &[Scope]) -> Result<OperationList> {
+    /// Returns one page of the operations within `scopes`, newest first. An invalid state filter is
+    /// ignored, and the page number is clamped to the last page.
+    pub async fn list_operations(
+        &self,
+        query: &OperationQuery,
+        scopes: &[Scope],
+    ) -> Result<OperationList> {
         let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
-        let ensemble = Some(query.ensemble.trim()).filter(|input| !input.is_empty()).map(|input| sanitize_text(&input.to_lowercase(), 300));
+        let ensemble = Some(query.ensemble.trim())
+            .filter(|input| !input.is_empty())
+            .map(|input| sanitize_text(&input.to_lowercase(), 300));
         let scopes = ScopeColumns::new(scopes);
         let matched = self.count_operations(state, ensemble.as_deref(), &scopes).await?;
         let last_page = ((matched + PAGE_SIZE - 1) / PAGE_SIZE).max(1);
         let page = query.page.trim().parse::<i64>().unwrap_or(1).clamp(1, last_page);
         let rows = sqlx::query_as!(
             ListedRow,
-            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done,
+               steps_total, asked_by, asked_at, ended_at
              from operation o
              where ($1::text is null or state = $1)
-               and ($2::text is null or position($2 in chr(34) || cluster || '/' || namespace || '/' || ensemble || chr(34)) > 0)
+               and ($2::text is null
+                 or position($2 in chr(34) || cluster || '/' || namespace || '/' || ensemble ||
+                   chr(34)) > 0)
                and exists (
-                   select 1 from unnest($5::text[], $6::text[], $7::text[]) as s (cluster, namespace, ensemble)
-                   where (s.cluster is null or s.cluster = o.cluster) and (s.namespace is null or s.namespace = o.namespace)
+                   select 1 from unnest($5::text[], $6::text[], $7::text[]) as s
+                     (cluster, namespace, ensemble)
+                   where (s.cluster is null or s.cluster = o.cluster)
+                     and (s.namespace is null or s.namespace = o.namespace)
                      and (s.ensemble is null or s.ensemble = o.ensemble)
                  )
              order by asked_at desc, id desc limit $3 offset $4",
@@ -100,11 +131,14 @@ impl Store {
             &scopes.namespaces as _,
             &scopes.ensembles as _,
         );
-        let rows = self.readable_operations(run_query("read a page of operations", rows.fetch_all(&self.pool)).await?);
+        let rows = self.readable_operations(
+            run_query("read a page of operations", rows.fetch_all(&self.pool)).await?,
+        );
         Ok(OperationList { rows, matched: matched as u32, page: page as u32 })
     }
 
-    /// Lists the operations before an ID, newest first. IDs sort by request time, so pages neither skip nor repeat an operation.
+    /// Lists the operations before an ID, newest first. IDs sort by request time, so pages neither
+    /// skip nor repeat an operation.
     pub async fn operations_before(
         &self,
         query: &OperationQuery,
@@ -114,7 +148,8 @@ impl Store {
     ) -> Result<Vec<OperationRow>> {
         let mut before = before.and_then(|id| Uuid::parse_str(&id.0).ok());
         let mut operations = Vec::new();
-        // Callers take a short result for the end of the list, so fetch more rows to replace unreadable ones.
+        // Callers take a short result for the end of the list, so fetch more rows to replace
+        // unreadable ones.
         while operations.len() < limit as usize {
             let remaining = limit as usize - operations.len();
             let rows = self.operation_rows_before(query, scopes, before, remaining).await?;
@@ -136,17 +171,24 @@ impl Store {
         limit: usize,
     ) -> Result<Vec<ListedRow>> {
         let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
-        let ensemble = Some(query.ensemble.trim()).filter(|input| !input.is_empty()).map(|input| sanitize_text(&input.to_lowercase(), 300));
+        let ensemble = Some(query.ensemble.trim())
+            .filter(|input| !input.is_empty())
+            .map(|input| sanitize_text(&input.to_lowercase(), 300));
         let scopes = ScopeColumns::new(scopes);
         let rows = sqlx::query_as!(
             ListedRow,
-            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done,
+               steps_total, asked_by, asked_at, ended_at
              from operation o
              where ($1::text is null or state = $1)
-               and ($2::text is null or position($2 in chr(34) || cluster || '/' || namespace || '/' || ensemble || chr(34)) > 0)
+               and ($2::text is null
+                 or position($2 in chr(34) || cluster || '/' || namespace || '/' || ensemble ||
+                   chr(34)) > 0)
                and exists (
-                 select 1 from unnest($3::text[], $4::text[], $5::text[]) as s (cluster, namespace, ensemble)
-                 where (s.cluster is null or s.cluster = o.cluster) and (s.namespace is null or s.namespace = o.namespace)
+                 select 1 from unnest($3::text[], $4::text[], $5::text[]) as s
+                   (cluster, namespace, ensemble)
+                 where (s.cluster is null or s.cluster = o.cluster)
+                   and (s.namespace is null or s.namespace = o.namespace)
                    and (s.ensemble is null or s.ensemble = o.ensemble)
                )
                and ($6::uuid is null or id < $6)
@@ -162,14 +204,23 @@ impl Store {
         run_query("read operations", rows.fetch_all(&self.pool)).await
     }
 
-    async fn count_operations(&self, state: Option<&str>, ensemble: Option<&str>, scopes: &ScopeColumns) -> Result<i64> {
+    async fn count_operations(
+        &self,
+        state: Option<&str>,
+        ensemble: Option<&str>,
+        scopes: &ScopeColumns,
+    ) -> Result<i64> {
         let count = sqlx::query_scalar!(
             r#"select count(*) as "count!" from operation o
                where ($1::text is null or state = $1)
-                 and ($2::text is null or position($2 in chr(34) || cluster || '/' || namespace || '/' || ensemble || chr(34)) > 0)
+                 and ($2::text is null
+                   or position($2 in chr(34) || cluster || '/' || namespace || '/' || ensemble ||
+                     chr(34)) > 0)
                  and exists (
-                   select 1 from unnest($3::text[], $4::text[], $5::text[]) as s (cluster, namespace, ensemble)
-                   where (s.cluster is null or s.cluster = o.cluster) and (s.namespace is null or s.namespace = o.namespace)
+                   select 1 from unnest($3::text[], $4::text[], $5::text[]) as s
+                     (cluster, namespace, ensemble)
+                   where (s.cluster is null or s.cluster = o.cluster)
+                     and (s.namespace is null or s.namespace = o.namespace)
                      and (s.ensemble is null or s.ensemble = o.ensemble)
                  )"#,
             state,
@@ -190,10 +241,16 @@ impl Store {
     }
 
     /// Returns the timing of the latest successful operation of this kind on the ensemble.
-    pub async fn last_successful_run(&self, ensemble: &EnsembleName, action: ActionKind) -> Result<Option<LastRun>> {
+    pub async fn last_successful_run(
+        &self,
+        ensemble: &EnsembleName,
+        action: ActionKind,
+    ) -> Result<Option<LastRun>> {
         let row = sqlx::query!(
-            r#"select started_at as "started_at!", ended_at as "ended_at!", longest_leaderless_ms from operation
-               where cluster = $1 and namespace = $2 and ensemble = $3 and action = $4 and state = 'succeeded' and started_at is not null
+            r#"select started_at as "started_at!", ended_at as "ended_at!", longest_leaderless_ms
+               from operation
+               where cluster = $1 and namespace = $2 and ensemble = $3 and action = $4
+                 and state = 'succeeded' and started_at is not null
                  and plan->'intent'->>'action' is distinct from 'restart_member'
                order by asked_at desc limit 1"#,
             sanitize_text(&ensemble.cluster, 300),
@@ -201,10 +258,12 @@ impl Store {
             sanitize_text(&ensemble.name, 300),
             action.key(),
         );
-        let row = run_query("read the last successful operation", row.fetch_optional(&self.pool)).await?;
+        let row =
+            run_query("read the last successful operation", row.fetch_optional(&self.pool)).await?;
         Ok(row.map(|row| LastRun {
             ended_at: row.ended_at.into(),
-            took_s: u32::try_from((row.ended_at - row.started_at).whole_seconds()).unwrap_or_default(),
+            took_s: u32::try_from((row.ended_at - row.started_at).whole_seconds())
+                .unwrap_or_default(),
             longest_leaderless_ms: row.longest_leaderless_ms.map(i64::unsigned_abs),
         }))
     }

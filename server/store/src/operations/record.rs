@@ -35,10 +35,19 @@ impl TryFrom<ListedRow> for OperationRow {
         let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
         Ok(OperationRow {
             id: OperationId(row.id.to_string()),
-            ensemble: EnsembleName { cluster: row.cluster, namespace: row.namespace, name: row.ensemble },
-            action: ActionKind::from_key(&row.action).ok_or_else(|| unreadable("an operation's action", &row.action))?,
-            sizes: row.size_from.zip(row.size_to).map(|(from, to)| (from.unsigned_abs(), to.unsigned_abs())),
-            state: OperationState::from_key(&row.state).ok_or_else(|| unreadable("an operation's state", &row.state))?,
+            ensemble: EnsembleName {
+                cluster: row.cluster,
+                namespace: row.namespace,
+                name: row.ensemble,
+            },
+            action: ActionKind::from_key(&row.action)
+                .ok_or_else(|| unreadable("an operation's action", &row.action))?,
+            sizes: row
+                .size_from
+                .zip(row.size_to)
+                .map(|(from, to)| (from.unsigned_abs(), to.unsigned_abs())),
+            state: OperationState::from_key(&row.state)
+                .ok_or_else(|| unreadable("an operation's state", &row.state))?,
             done: row.steps_done.unsigned_abs(),
             steps: row.steps_total.unsigned_abs(),
             requested_by: row.asked_by,
@@ -77,7 +86,8 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
         let mut tx = store.begin_read_only().await?;
         let summary = sqlx::query_as!(
             ListedRow,
-            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done, steps_total, asked_by, asked_at, ended_at
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done,
+               steps_total, asked_by, asked_at, ended_at
              from operation where id = $1",
             id
         )
@@ -85,8 +95,10 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
         .await?;
         let details = sqlx::query_as!(
             Details,
-            r#"select reason, request_id, plan as "plan: Json<Plan>", steps as "steps: Json<Vec<StepRecord>>", wish,
-                      trouble as "trouble: Json<FailureReason>", started_at, longest_leaderless_ms, elections
+            r#"select reason, request_id, plan as "plan: Json<Plan>", steps as "steps:
+                 Json<Vec<StepRecord>>", wish,
+                      trouble as "trouble: Json<FailureReason>", started_at, longest_leaderless_ms,
+                        elections
                from operation where id = $1"#,
             id
         )
@@ -116,8 +128,8 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
 
 /// Parses a request to pause, continue or abort.
 ///
-/// An unknown one is recorded and counts as a pause, because it may be meant to stop the operation. After an error, no engine could lease
-/// the operation to bring it to a safe step.
+/// An unknown one is recorded and counts as a pause, because it may be meant to stop the operation.
+/// After an error, no engine could lease the operation to bring it to a safe step.
 pub(super) fn parse_control_request(store: &Store, id: Uuid, key: &str) -> ControlRequest {
     ControlRequest::from_key(key).unwrap_or_else(|| {
         store.unreadable.record("operation", id, format_args!("unknown request {key:?}"));

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use menagerie_model::{Verb, access::Scope, requests::Subject, self_service::policy::enclosing_scopes};
+use menagerie_model::{
+    Verb, access::Scope, requests::Subject, self_service::policy::enclosing_scopes,
+};
 use uuid::Uuid;
 
 use super::StoredRequest;
@@ -34,13 +36,19 @@ impl Audience {
 pub(super) fn keys(stored: &StoredRequest) -> Vec<String> {
     let subject = &stored.request.subject;
     let account = stored.requester.account;
-    let own = if matches!(subject, Subject::Role(_)) { Audience::Grantee(account) } else { Audience::Requester(account) };
+    let own = if matches!(subject, Subject::Role(_)) {
+        Audience::Grantee(account)
+    } else {
+        Audience::Requester(account)
+    };
     let targets = match subject.bulk() {
         Some(bulk) => bulk.ensembles().cloned().map(Scope::Ensemble).collect(),
         None => vec![stored.request.scope.ensembles().clone()],
     };
     let enclosing = targets.iter().flat_map(enclosing_scopes);
-    let keys: BTreeSet<_> = enclosing.flat_map(|scope| [Audience::Verb(subject.view_verb()).key(&scope), own.key(&scope)]).collect();
+    let keys: BTreeSet<_> = enclosing
+        .flat_map(|scope| [Audience::Verb(subject.view_verb()).key(&scope), own.key(&scope)])
+        .collect();
     keys.into_iter().collect()
 }
 

@@ -21,7 +21,8 @@ use crate::{Result, Store, error::run_query};
 pub struct RequestFilter {
     /// A request must have one of these audiences, and lie within its scope.
     pub audiences: Vec<(Audience, Scope)>,
-    /// A bulk change matches `audiences` through any of its ensembles. All of them must also lie within these scopes.
+    /// A bulk change matches `audiences` through any of its ensembles. All of them must also lie
+    /// within these scopes.
     pub bulk_scopes: Vec<Scope>,
     pub states: Vec<RequestState>,
     /// Leaves out the requests of this account.
@@ -41,13 +42,21 @@ impl Store {
     pub async fn find_request(&self, id: Uuid) -> Result<Option<StoredRequest>> {
         run_query("read a request", async {
             let row = fetch_rows(&self.pool, &[id]).await?.pop();
-            row.map(|row| self.decode_request(row)).transpose().map_err(|error| sqlx::Error::Decode(error.into()))
+            row.map(|row| self.decode_request(row))
+                .transpose()
+                .map_err(|error| sqlx::Error::Decode(error.into()))
         })
         .await
     }
 
-    /// Lists up to `limit` requests that are older than `before`. Skips those that this version can't read.
-    pub async fn list_requests(&self, filter: &RequestFilter, before: Option<Uuid>, limit: usize) -> Result<RequestList> {
+    /// Lists up to `limit` requests that are older than `before`. Skips those that this version
+    /// can't read.
+    pub async fn list_requests(
+        &self,
+        filter: &RequestFilter,
+        before: Option<Uuid>,
+        limit: usize,
+    ) -> Result<RequestList> {
         run_query("list requests", async {
             let mut tx = self.begin_read_only().await?;
             let mut ids = select_ids(&mut tx, filter, before, limit + 1).await?;
@@ -56,7 +65,10 @@ impl Store {
             let rows = fetch_rows(&mut *tx, &ids).await?;
             tx.commit().await?;
             Ok(RequestList {
-                rows: rows.into_iter().filter_map(|row| Some(self.decode_request(row).ok()?.request)).collect(),
+                rows: rows
+                    .into_iter()
+                    .filter_map(|row| Some(self.decode_request(row).ok()?.request))
+                    .collect(),
                 next: if has_more { ids.last().map(|id| RequestId(id.to_string())) } else { None },
             })
         })
@@ -74,10 +86,18 @@ impl Store {
         .await
     }
 
-    /// Lists the open requests for changes to the ensembles of a scope, newest first. `after` is the last one of the previous page.
-    pub async fn open_requests_within(&self, scope: &Scope, after: Option<&RequestId>, limit: i64) -> Result<Vec<ChangeRequest>> {
+    /// Lists the open requests for changes to the ensembles of a scope, newest first. `after` is
+    /// the last one of the previous page.
+    pub async fn open_requests_within(
+        &self,
+        scope: &Scope,
+        after: Option<&RequestId>,
+        limit: i64,
+    ) -> Result<Vec<ChangeRequest>> {
         let filter = RequestFilter {
-            audiences: [Verb::View, Verb::ZnodeRead].map(|verb| (Audience::Verb(verb), scope.clone())).into(),
+            audiences: [Verb::View, Verb::ZnodeRead]
+                .map(|verb| (Audience::Verb(verb), scope.clone()))
+                .into(),
             bulk_scopes: vec![Scope::Everything],
             states: vec![RequestState::Pending, RequestState::Approved],
             except_requester: None,
@@ -86,9 +106,14 @@ impl Store {
         Ok(self.list_requests(&filter, before, limit.try_into().unwrap_or_default()).await?.rows)
     }
 
-    /// Returns the ID and the revision of the newest requests that haven't ended. That includes bulk changes in progress.
+    /// Returns the ID and the revision of the newest requests that haven't ended. That includes
+    /// bulk changes in progress.
     pub async fn unfinished_requests(&self, limit: i64) -> Result<BTreeMap<Uuid, i32>> {
-        let query = sqlx::query!("select id, revision from change_request where due_at is not null order by id desc limit $1", limit);
+        let query = sqlx::query!(
+            "select id, revision from change_request where due_at is not null order by id desc
+             limit $1",
+            limit
+        );
         Ok(run_query("list the unfinished requests", query.fetch_all(&self.pool))
             .await?
             .into_iter()
@@ -108,24 +133,39 @@ impl Store {
     }
 }
 
-async fn select_ids(tx: &mut PgConnection, filter: &RequestFilter, before: Option<Uuid>, limit: usize) -> sqlx::Result<Vec<Uuid>> {
-    // The best index depends on the values: states for an inbox, audiences for a small team, IDs for an administrator.
-    // Compiling the subqueries would take longer than running them.
-    sqlx::query!("select set_config('plan_cache_mode', 'force_custom_plan', true) as plans, set_config('jit', 'off', true) as jit")
-        .fetch_one(&mut *tx)
-        .await?;
-    let (keys, prefixes): (Vec<String>, Vec<String>) =
-        filter.audiences.iter().map(|(audience, scope)| (audience.key(scope), path_prefix(scope))).unzip();
+async fn select_ids(
+    tx: &mut PgConnection,
+    filter: &RequestFilter,
+    before: Option<Uuid>,
+    limit: usize,
+) -> sqlx::Result<Vec<Uuid>> {
+    // The best index depends on the values: states for an inbox, audiences for a small team, IDs
+    // for an administrator. Compiling the subqueries would take longer than running them.
+    sqlx::query!(
+        "select set_config('plan_cache_mode', 'force_custom_plan', true) as plans, \
+         set_config('jit', 'off', true) as jit"
+    )
+    .fetch_one(&mut *tx)
+    .await?;
+    let (keys, prefixes): (Vec<String>, Vec<String>) = filter
+        .audiences
+        .iter()
+        .map(|(audience, scope)| (audience.key(scope), path_prefix(scope)))
+        .unzip();
     let states: Vec<String> = filter.states.iter().map(|state| state.key().to_owned()).collect();
-    let name_prefix = |scope: &Scope| scope.parts().into_iter().flatten().flat_map(|part| [part, "/"]).collect();
+    let name_prefix =
+        |scope: &Scope| scope.parts().into_iter().flatten().flat_map(|part| [part, "/"]).collect();
     let bulk_prefixes: Vec<String> = filter.bulk_scopes.iter().map(name_prefix).collect();
     let query = sqlx::query_scalar!(
         "select id from change_request
          where audience && $1::text[]
            and ('/' = all ($2::text[])
-                or exists (select from unnest($1, $2) as granted (key, prefix) where key = any (audience) and starts_with(path, prefix)))
-           and (bulk_ensembles = '{}' or (select bool_and((name || '/') ^@ any ($7::text[])) from unnest(bulk_ensembles) as name))
-           and state = any ($3) and ($4::uuid is null or requester <> $4) and ($5::uuid is null or id < $5)
+                or exists (select from unnest($1, $2) as granted (key, prefix)
+                  where key = any (audience) and starts_with(path, prefix)))
+           and (bulk_ensembles = '{}' or (select bool_and((name || '/') ^@ any ($7::text[]))
+             from unnest(bulk_ensembles) as name))
+           and state = any ($3) and ($4::uuid is null or requester <> $4)
+             and ($5::uuid is null or id < $5)
          order by id desc limit $6",
         &keys,
         &prefixes,
@@ -141,8 +181,10 @@ async fn select_ids(tx: &mut PgConnection, filter: &RequestFilter, before: Optio
 async fn fetch_rows(db: impl PgExecutor<'_>, ids: &[Uuid]) -> sqlx::Result<Vec<Row>> {
     let query = sqlx::query_as!(
         Row,
-        "select id, revision, state, subject, reason, start, requested_by, requested_at, requester, requester_token, controllers,
-            approver, approver_token, approval, emergency, closure, cause, operation, expires_at, due_at, ended_at
+        "select id, revision, state, subject, reason, start, requested_by, requested_at, requester,
+           requester_token, controllers,
+            approver, approver_token, approval, emergency, closure, cause, operation, expires_at,
+              due_at, ended_at
          from change_request where id = any ($1) order by id desc",
         ids,
     );
@@ -200,7 +242,9 @@ impl Row {
             request,
             requester: Principal { account: self.requester, token: self.requester_token },
             controllers: self.controllers,
-            approver: self.approver.map(|account| Principal { account, token: self.approver_token }),
+            approver: self
+                .approver
+                .map(|account| Principal { account, token: self.approver_token }),
             due_at: self.due_at.map(Timestamp::from),
         })
     }

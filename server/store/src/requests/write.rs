@@ -42,7 +42,8 @@ pub enum RequestEffect {
 }
 
 impl Store {
-    /// Files a request. If the account has an identical open one, as after a double click, returns the ID of that one instead.
+    /// Files a request. If the account has an identical open one, as after a double click, returns
+    /// the ID of that one instead.
     pub async fn file_request(
         &self,
         new: &NewRequest<'_>,
@@ -53,7 +54,9 @@ impl Store {
             let mut tx = self.begin().await?;
             let open = lock_open_requests(&mut tx, new.stored).await?;
             // Equal subjects may have different payloads.
-            if let Some(duplicate) = open.iter().find(|open| open.is_identical && new.payload.is_none()) {
+            if let Some(duplicate) =
+                open.iter().find(|open| open.is_identical && new.payload.is_none())
+            {
                 return Ok(Ok(duplicate.id));
             }
             if open.len() >= MAX_OPEN_PER_ACCOUNT as usize {
@@ -113,9 +116,14 @@ struct OpenRequest {
 }
 
 /// Waits for other filings by the same account, and compares its open requests with a new one.
-async fn lock_open_requests(tx: &mut PgConnection, stored: &StoredRequest) -> sqlx::Result<Vec<OpenRequest>> {
+async fn lock_open_requests(
+    tx: &mut PgConnection,
+    stored: &StoredRequest,
+) -> sqlx::Result<Vec<OpenRequest>> {
     let lock_name = format!("change_request {}", stored.requester.account);
-    sqlx::query!("select pg_advisory_xact_lock(hashtextextended($1, 0))", lock_name).execute(&mut *tx).await?;
+    sqlx::query!("select pg_advisory_xact_lock(hashtextextended($1, 0))", lock_name)
+        .execute(&mut *tx)
+        .await?;
     let request = &stored.request;
     let query = sqlx::query_as!(
         OpenRequest,
@@ -137,11 +145,20 @@ async fn insert(tx: &mut PgConnection, new: &NewRequest<'_>) -> sqlx::Result<()>
     let stored = new.stored;
     let request = &stored.request;
     let audience = audience::keys(stored);
-    let bulk_ensembles: Vec<String> = request.subject.bulk().iter().flat_map(|bulk| bulk.ensembles()).map(ToString::to_string).collect();
+    let bulk_ensembles: Vec<String> = request
+        .subject
+        .bulk()
+        .iter()
+        .flat_map(|bulk| bulk.ensembles())
+        .map(ToString::to_string)
+        .collect();
     let query = sqlx::query!(
-        "insert into change_request (id, state, subject, scope, path, audience, reason, start, requested_by, requested_at, request_id,
-            requester, requester_token, controllers, emergency, cause, expires_at, due_at, bulk_ensembles)
-         values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)",
+        "insert into change_request (id, state, subject, scope, path, audience, reason, start,
+           requested_by, requested_at, request_id,
+            requester, requester_token, controllers, emergency, cause, expires_at, due_at,
+              bulk_ensembles)
+         values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18,
+           $19)",
         stored.id,
         request.state.key(),
         json!(request.subject),
@@ -170,7 +187,8 @@ pub(crate) async fn update(tx: &mut PgConnection, stored: &StoredRequest) -> sql
     let request = &stored.request;
     let query = sqlx::query!(
         "update change_request
-         set revision = revision + 1, state = $3, subject = $4, approver = $5, approver_token = $6, approval = $7, emergency = $8,
+         set revision = revision + 1, state = $3, subject = $4, approver = $5, approver_token = $6,
+           approval = $7, emergency = $8,
              closure = $9, cause = $10, expires_at = $11, due_at = $12, ended_at = $13
          where id = $1 and revision = $2",
         stored.id,
@@ -201,11 +219,16 @@ async fn apply_effect(
             let reserved = capacity::reserve(tx, claim, Holder::Request(stored.id)).await?;
             Ok(reserved.map_err(|exceeded| RequestError::Ceiling(Box::new(exceeded))))
         }
-        Some(RequestEffect::Grant(role, approval)) => grant_requested_role(tx, stored.requester.account, role, approval).await.map(Ok),
+        Some(RequestEffect::Grant(role, approval)) => {
+            grant_requested_role(tx, stored.requester.account, role, approval).await.map(Ok)
+        }
     }
 }
 
-pub(crate) async fn append_events(tx: &mut PgConnection, events: &[AuditedNotice]) -> sqlx::Result<()> {
+pub(crate) async fn append_events(
+    tx: &mut PgConnection,
+    events: &[AuditedNotice],
+) -> sqlx::Result<()> {
     for event in events {
         append_done(tx, &event.audit).await?;
         for notice in &event.notices {

@@ -1,7 +1,8 @@
 //! Reserves capacity for changes that Kubernetes doesn't show yet.
 //!
-//! One advisory lock orders the reservations of all replicas, so two changes can't each take the last room. Nothing releases a
-//! reservation: it counts for as long as the state of its holder says so.
+//! One advisory lock orders the reservations of all replicas, so two changes can't each take the
+//! last room. Nothing releases a reservation: it counts for as long as the state of its holder says
+//! so.
 
 use menagerie_model::{
     EnsembleName, Timestamp,
@@ -14,7 +15,8 @@ use crate::{Result, Store, error::run_query};
 
 /// The key of the advisory lock. Only this file takes it.
 const LOCK_KEY: i64 = 0x4341_5041_4349_5459;
-/// How long a reservation outlives its operation. A replica's view of a reachable cluster can be a minute old, and clocks differ.
+/// How long a reservation outlives its operation. A replica's view of a reachable cluster can be a
+/// minute old, and clocks differ.
 const GRACE_MS: i64 = 90_000;
 /// How long after its operation a reservation is deleted.
 const RETENTION_MS: i64 = 3_600_000;
@@ -38,7 +40,11 @@ impl Store {
 /// Reserves the claimed size if it fits all ceilings. If it doesn't, the caller must roll back.
 ///
 /// To avoid deadlocks, call this after writing the holder's row and before appending to the audit.
-pub(crate) async fn reserve(tx: &mut PgConnection, claim: &CapacityClaim, holder: Holder) -> sqlx::Result<Result<(), CeilingExceeded>> {
+pub(crate) async fn reserve(
+    tx: &mut PgConnection,
+    claim: &CapacityClaim,
+    holder: Holder,
+) -> sqlx::Result<Result<(), CeilingExceeded>> {
     if let Err(exceeded) = lock_and_admit(tx, claim).await? {
         return Ok(Err(exceeded));
     }
@@ -58,7 +64,8 @@ pub(crate) async fn reserve(tx: &mut PgConnection, claim: &CapacityClaim, holder
     let signed = |amount: u64| i64::try_from(amount).unwrap_or(i64::MAX);
     let insert = sqlx::query!(
         "insert into capacity_reservation
-            (request, operation, cluster, namespace, ensemble, members, member_cpu_milli, member_memory_bytes, storage_bytes)
+            (request, operation, cluster, namespace, ensemble, members, member_cpu_milli,
+              member_memory_bytes, storage_bytes)
          values ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
         request,
         operation,
@@ -75,7 +82,10 @@ pub(crate) async fn reserve(tx: &mut PgConnection, claim: &CapacityClaim, holder
 }
 
 /// Checks a claim, and keeps other replicas from doing so until the transaction ends.
-pub(crate) async fn lock_and_admit(tx: &mut PgConnection, claim: &CapacityClaim) -> sqlx::Result<Result<(), CeilingExceeded>> {
+pub(crate) async fn lock_and_admit(
+    tx: &mut PgConnection,
+    claim: &CapacityClaim,
+) -> sqlx::Result<Result<(), CeilingExceeded>> {
     sqlx::query!("select pg_advisory_xact_lock($1)", LOCK_KEY).execute(&mut *tx).await?;
     Ok(claim.admit(list_live(tx, claim.observed_at).await?))
 }
@@ -83,19 +93,27 @@ pub(crate) async fn lock_and_admit(tx: &mut PgConnection, claim: &CapacityClaim)
 /// Each tenant's row is its own reservation.
 ///
 /// An operation gets no grace if it never started, or if its ensemble has been deleted since.
-async fn list_live(db: impl PgExecutor<'_>, observed_at: Timestamp) -> sqlx::Result<Vec<Reservation>> {
+async fn list_live(
+    db: impl PgExecutor<'_>,
+    observed_at: Timestamp,
+) -> sqlx::Result<Vec<Reservation>> {
     let query = sqlx::query!(
-        r#"select cluster as "cluster!", namespace as "namespace!", name as "ensemble!", 0 as "members!", 0::bigint as "member_cpu_milli!",
+        r#"select cluster as "cluster!", namespace as "namespace!", name as "ensemble!",
+             0 as "members!", 0::bigint as "member_cpu_milli!",
                 0::bigint as "member_memory_bytes!", 0::bigint as "storage_bytes!"
          from tenant
          union all
-         select cluster, namespace, ensemble, members, member_cpu_milli, member_memory_bytes, storage_bytes
+         select cluster, namespace, ensemble, members, member_cpu_milli, member_memory_bytes,
+             storage_bytes
          from capacity_reservation r
          where (select state = 'approved' from change_request where id = r.request)
-            or (select o.ended_at is null or o.ended_at > $1 and o.started_at is not null and not exists (
+            or (select o.ended_at is null or o.ended_at > $1 and o.started_at is not null
+              and not exists (
                     select from operation later
-                    where (later.cluster, later.namespace, later.ensemble) = (o.cluster, o.namespace, o.ensemble)
-                      and later.asked_at > o.asked_at and later.action = 'delete' and later.state = 'succeeded')
+                    where (later.cluster, later.namespace, later.ensemble) =
+                      (o.cluster, o.namespace, o.ensemble)
+                      and later.asked_at > o.asked_at and later.action = 'delete'
+                        and later.state = 'succeeded')
                 from operation o where o.id = r.operation)"#,
         observed_at.plus_ms(-GRACE_MS).to_datetime(),
     );

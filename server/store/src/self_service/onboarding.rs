@@ -4,8 +4,8 @@ use menagerie_model::self_service::policy::{Policy, StoredPolicy};
 use sqlx::types::Uuid;
 
 use crate::{
-    AccessChange, AuditIntent, ChangeOutcome, Result, Store, access::apply_change, audit::append_done, error::run_query,
-    self_service::policy,
+    AccessChange, AuditIntent, ChangeOutcome, Result, Store, access::apply_change,
+    audit::append_done, error::run_query, self_service::policy,
 };
 
 /// An account of any kind, found by its name.
@@ -22,16 +22,19 @@ impl Store {
     pub async fn account_by_name(&self, name: &str) -> Result<Option<NamedAccount>> {
         let query = sqlx::query_as!(
             NamedAccount,
-            r#"select id, name, kind = 'service' as "is_service!", disabled_at is not null as "is_disabled!"
+            r#"select id, name, kind = 'service' as "is_service!",
+                 disabled_at is not null as "is_disabled!"
                from account where lower(name) = lower($1)"#,
             name,
         );
         run_query("find an account by name", query.fetch_optional(&self.pool)).await
     }
 
-    /// Applies `changes` and saves a scope's first policy, each with its audit rows. Bindings that exist already are skipped.
+    /// Applies `changes` and saves a scope's first policy, each with its audit rows. Bindings that
+    /// exist already are skipped.
     ///
-    /// Returns `None` and writes nothing if the scope has a policy, or if any other change conflicts.
+    /// Returns `None` and writes nothing if the scope has a policy, or if any other change
+    /// conflicts.
     pub async fn onboard_team(
         &self,
         changes: &[(AccessChange, AuditIntent)],
@@ -49,7 +52,11 @@ impl Store {
                     _ => return Ok(None),
                 }
             }
-            let Some(stored) = policy::save(&mut tx, policy, Some(StoredPolicy::ABSENT), intent).await? else { return Ok(None) };
+            let Some(stored) =
+                policy::save(&mut tx, policy, Some(StoredPolicy::ABSENT), intent).await?
+            else {
+                return Ok(None);
+            };
             for intent in applied {
                 append_done(&mut tx, intent).await?;
             }

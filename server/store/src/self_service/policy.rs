@@ -1,6 +1,7 @@
 //! Policies, one per scope.
 //!
-//! Writes take the audit's lock first, which they need anyway. Unlike a row lock, it also orders two saves of a scope's first policy.
+//! Writes take the audit's lock first, which they need anyway. Unlike a row lock, it also orders
+//! two saves of a scope's first policy.
 
 use menagerie_model::{
     access::Scope,
@@ -48,32 +49,54 @@ impl Store {
         let keys = keys(scopes);
         let query = sqlx::query_as!(
             Row,
-            "select scope, document, revision, updated_by, updated_at from policy where scope = any($1) order by scope",
+            "select scope, document, revision, updated_by, updated_at from policy
+             where scope = any($1) order by scope",
             &keys
         );
-        run_query("read policies", query.fetch_all(&self.pool)).await?.into_iter().map(|row| self.parse_policy(row)).collect()
+        run_query("read policies", query.fetch_all(&self.pool))
+            .await?
+            .into_iter()
+            .map(|row| self.parse_policy(row))
+            .collect()
     }
 
-    /// Returns the policies that apply anywhere in `scopes`, sorted by scope and starting after `after`.
-    pub async fn policies_overlapping(&self, scopes: &[Scope], after: Option<&Scope>, limit: u32) -> Result<Vec<PolicyEntry>> {
+    /// Returns the policies that apply anywhere in `scopes`, sorted by scope and starting after
+    /// `after`.
+    pub async fn policies_overlapping(
+        &self,
+        scopes: &[Scope],
+        after: Option<&Scope>,
+        limit: u32,
+    ) -> Result<Vec<PolicyEntry>> {
         let keys = keys(scopes);
         let query = sqlx::query_as!(
             Row,
             "select scope, document, revision, updated_by, updated_at from policy
              where scope > $2 and exists (
                  select from unnest($1::text[]) as other
-                 where '*' in (scope, other) or starts_with(scope || '/', other || '/') or starts_with(other, scope || '/')
+                 where '*' in (scope, other) or starts_with(scope || '/', other || '/')
+                   or starts_with(other, scope || '/')
              )
              order by scope limit $3",
             &keys,
             after.map(Scope::to_string).unwrap_or_default(),
             i64::from(limit),
         );
-        run_query("list policies", query.fetch_all(&self.pool)).await?.into_iter().map(|row| self.parse_policy(row)).collect()
+        run_query("list policies", query.fetch_all(&self.pool))
+            .await?
+            .into_iter()
+            .map(|row| self.parse_policy(row))
+            .collect()
     }
 
-    /// Creates or replaces a policy, with its audit rows. Returns `None` if its revision isn't the expected one.
-    pub async fn save_policy(&self, policy: &Policy, expected: Option<i64>, intent: &AuditIntent) -> Result<Option<StoredPolicy>> {
+    /// Creates or replaces a policy, with its audit rows. Returns `None` if its revision isn't the
+    /// expected one.
+    pub async fn save_policy(
+        &self,
+        policy: &Policy,
+        expected: Option<i64>,
+        intent: &AuditIntent,
+    ) -> Result<Option<StoredPolicy>> {
         run_query("save a policy", async {
             let mut tx = self.begin().await?;
             let saved = save(&mut tx, policy, expected, intent).await?;
@@ -84,15 +107,25 @@ impl Store {
     }
 
     /// Deletes a policy and writes its audit rows in one transaction.
-    pub async fn delete_policy(&self, scope: &Scope, expected: Option<i64>, intent: &AuditIntent) -> Result<PolicyDeletion> {
+    pub async fn delete_policy(
+        &self,
+        scope: &Scope,
+        expected: Option<i64>,
+        intent: &AuditIntent,
+    ) -> Result<PolicyDeletion> {
         run_query("delete a policy", async {
             let mut tx = self.begin().await?;
-            let Some(row) = lock_and_read(&mut tx, scope).await? else { return Ok(PolicyDeletion::NotFound) };
+            let Some(row) = lock_and_read(&mut tx, scope).await? else {
+                return Ok(PolicyDeletion::NotFound);
+            };
             if expected.is_some_and(|expected| expected != row.revision) {
                 return Ok(PolicyDeletion::Conflict);
             }
-            sqlx::query!("delete from policy where scope = $1", row.scope).execute(&mut *tx).await?;
-            append_done(&mut tx, &intent.clone().with_change(Some(audit_json(row.document)), None)).await?;
+            sqlx::query!("delete from policy where scope = $1", row.scope)
+                .execute(&mut *tx)
+                .await?;
+            append_done(&mut tx, &intent.clone().with_change(Some(audit_json(row.document)), None))
+                .await?;
             tx.commit().await?;
             Ok(PolicyDeletion::Deleted)
         })
@@ -101,15 +134,25 @@ impl Store {
 
     fn parse_policy(&self, row: Row) -> Result<PolicyEntry> {
         let Row { scope, document, revision, updated_by, updated_at } = row;
-        if let Ok(policy) = self.unreadable.check("policy", &scope, serde_json::from_value(document)) {
-            return Ok(Ok(StoredPolicy { policy, revision, updated_by, updated_at: updated_at.into() }));
+        if let Ok(policy) =
+            self.unreadable.check("policy", &scope, serde_json::from_value(document))
+        {
+            return Ok(Ok(StoredPolicy {
+                policy,
+                revision,
+                updated_by,
+                updated_at: updated_at.into(),
+            }));
         }
-        let scope = scope.parse().map_err(|_| Error::Unreadable { what: "a scope", value: scope.clone() })?;
+        let scope = scope
+            .parse()
+            .map_err(|_| Error::Unreadable { what: "a scope", value: scope.clone() })?;
         Ok(Err(UnreadablePolicy { scope, revision }))
     }
 }
 
-/// Like [`Store::save_policy`], within the caller's transaction. Saving what is stored already writes nothing.
+/// Like [`Store::save_policy`], within the caller's transaction. Saving what is stored already
+/// writes nothing.
 pub(crate) async fn save(
     tx: &mut PgConnection,
     policy: &Policy,
@@ -117,7 +160,9 @@ pub(crate) async fn save(
     intent: &AuditIntent,
 ) -> sqlx::Result<Option<StoredPolicy>> {
     let current = lock_and_read(tx, &policy.scope).await?;
-    if expected.is_some_and(|expected| expected != current.as_ref().map_or(StoredPolicy::ABSENT, |row| row.revision)) {
+    if expected.is_some_and(|expected| {
+        expected != current.as_ref().map_or(StoredPolicy::ABSENT, |row| row.revision)
+    }) {
         return Ok(None);
     }
     let document = json!(policy);
@@ -126,8 +171,10 @@ pub(crate) async fn save(
         previous => {
             let query = sqlx::query_as!(
                 Row,
-                "insert into policy (scope, document, updated_by, updated_at) values ($1, $2, $3, $4)
-                 on conflict (scope) do update set document = $2, updated_by = $3, updated_at = $4, revision = default
+                "insert into policy (scope, document, updated_by, updated_at)
+                 values ($1, $2, $3, $4)
+                 on conflict (scope) do update
+                 set document = $2, updated_by = $3, updated_at = $4, revision = default
                  returning scope, document, revision, updated_by, updated_at",
                 policy.scope.to_string(),
                 document,
@@ -136,17 +183,26 @@ pub(crate) async fn save(
             );
             let row = query.fetch_one(&mut *tx).await?;
             let before = previous.map(|row| audit_json(row.document));
-            append_done(tx, &intent.clone().with_change(before, Some(audit_json(document)))).await?;
+            append_done(tx, &intent.clone().with_change(before, Some(audit_json(document))))
+                .await?;
             row
         }
     };
-    Ok(Some(StoredPolicy { policy: policy.clone(), revision: row.revision, updated_by: row.updated_by, updated_at: row.updated_at.into() }))
+    Ok(Some(StoredPolicy {
+        policy: policy.clone(),
+        revision: row.revision,
+        updated_by: row.updated_by,
+        updated_at: row.updated_at.into(),
+    }))
 }
 
 async fn lock_and_read(tx: &mut PgConnection, scope: &Scope) -> sqlx::Result<Option<Row>> {
     audit::lock(tx).await?;
-    let query =
-        sqlx::query_as!(Row, "select scope, document, revision, updated_by, updated_at from policy where scope = $1", scope.to_string());
+    let query = sqlx::query_as!(
+        Row,
+        "select scope, document, revision, updated_by, updated_at from policy where scope = $1",
+        scope.to_string()
+    );
     query.fetch_optional(tx).await
 }
 

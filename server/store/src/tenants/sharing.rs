@@ -21,13 +21,20 @@ impl Store {
     /// Lists the shared ensembles by name, also deleted ones: all, or the one with this UID.
     pub async fn sharings(&self, host_uid: Option<&Uid>) -> Result<Vec<StoredSharing>> {
         let query = sqlx::query!(
-            "select * from shared_ensemble where $1::text is null or uid = $1 order by cluster, namespace, name",
+            "select * from shared_ensemble where $1::text is null or uid = $1
+             order by cluster, namespace, name",
             host_uid.map(Uid::as_str),
         );
         let rows = run_query("read the shared ensembles", query.fetch_all(&self.pool)).await?;
         let stored = rows.into_iter().map(|row| StoredSharing {
             sharing: Sharing {
-                teams: row.teams.iter().filter_map(|team| self.unreadable.check("shared_ensemble", &row.uid, team.parse()).ok()).collect(),
+                teams: row
+                    .teams
+                    .iter()
+                    .filter_map(|team| {
+                        self.unreadable.check("shared_ensemble", &row.uid, team.parse()).ok()
+                    })
+                    .collect(),
                 default_quota: to_quota(row.default_znodes, row.default_bytes),
                 max_quota: to_quota(row.max_znodes, row.max_bytes),
                 spare_logins: u16::try_from(row.spare_logins).unwrap_or(u16::MAX),
@@ -41,16 +48,24 @@ impl Store {
     }
 
     /// Saves and audits an ensemble's terms. Its logins stay as they are.
-    pub async fn save_sharing(&self, host: &EnsembleName, host_uid: &Uid, sharing: &Sharing, intent: &AuditIntent) -> Result<()> {
+    pub async fn save_sharing(
+        &self,
+        host: &EnsembleName,
+        host_uid: &Uid,
+        sharing: &Sharing,
+        intent: &AuditIntent,
+    ) -> Result<()> {
         run_query("share an ensemble", async {
             let mut tx = self.begin().await?;
             let teams: Vec<String> = sharing.teams.iter().map(ToString::to_string).collect();
             let upsert = sqlx::query!(
                 "insert into shared_ensemble
-                     (uid, cluster, namespace, name, teams, default_znodes, default_bytes, max_znodes, max_bytes, spare_logins, login_salt)
+                     (uid, cluster, namespace, name, teams, default_znodes, default_bytes,
+                       max_znodes, max_bytes, spare_logins, login_salt)
                  values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, gen_random_uuid())
                  on conflict (uid) do update
-                 set teams = $5, default_znodes = $6, default_bytes = $7, max_znodes = $8, max_bytes = $9, spare_logins = $10",
+                 set teams = $5, default_znodes = $6, default_bytes = $7, max_znodes = $8,
+                   max_bytes = $9, spare_logins = $10",
                 host_uid.as_str(),
                 host.cluster,
                 host.namespace,

@@ -9,7 +9,8 @@ impl Store {
     /// Lists a user's bookmarks in an ensemble, sorted by path.
     pub async fn bookmarks(&self, account: Uuid, name: &EnsembleName) -> Result<Vec<ZnodePath>> {
         let rows = sqlx::query_scalar!(
-            "select path from znode_bookmark where account = $1 and cluster = $2 and namespace = $3 and ensemble = $4 order by path",
+            "select path from znode_bookmark where account = $1 and cluster = $2 and namespace = $3
+               and ensemble = $4 order by path",
             account,
             name.cluster,
             name.namespace,
@@ -24,9 +25,15 @@ impl Store {
     }
 
     /// Adds a bookmark unless it exists.
-    pub async fn add_bookmark(&self, account: Uuid, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
+    pub async fn add_bookmark(
+        &self,
+        account: Uuid,
+        name: &EnsembleName,
+        path: &ZnodePath,
+    ) -> Result<()> {
         let query = sqlx::query!(
-            "insert into znode_bookmark (account, cluster, namespace, ensemble, path) values ($1, $2, $3, $4, $5) on conflict do nothing",
+            "insert into znode_bookmark (account, cluster, namespace, ensemble, path)
+             values ($1, $2, $3, $4, $5) on conflict do nothing",
             account,
             name.cluster,
             name.namespace,
@@ -37,9 +44,15 @@ impl Store {
     }
 
     /// Removes a bookmark if it exists.
-    pub async fn remove_bookmark(&self, account: Uuid, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
+    pub async fn remove_bookmark(
+        &self,
+        account: Uuid,
+        name: &EnsembleName,
+        path: &ZnodePath,
+    ) -> Result<()> {
         let query = sqlx::query!(
-            "delete from znode_bookmark where account = $1 and cluster = $2 and namespace = $3 and ensemble = $4 and path = $5",
+            "delete from znode_bookmark where account = $1 and cluster = $2 and namespace = $3
+               and ensemble = $4 and path = $5",
             account,
             name.cluster,
             name.namespace,

@@ -22,7 +22,8 @@ pub struct Undo {
     pub is_undone: bool,
     /// When the change, or a part of it, was completed; `None` if it failed or never ended.
     pub completed_at: Option<Timestamp>,
-    /// Whether it is a delete of which an unknown part is still to be undone: its outcome is unknown, or its undo stopped or came too early.
+    /// Whether it is a delete of which an unknown part is still to be undone: its outcome is
+    /// unknown, or its undo stopped or came too early.
     pub is_uncertain_delete: bool,
 }
 
@@ -52,7 +53,8 @@ impl Store {
             let mut tx = self.begin().await?;
             let number = append_intent(&mut tx, intent).await?;
             let query = sqlx::query!(
-                "insert into znode_change (number, cluster, namespace, ensemble, path, at, undo, ensemble_uid, first_part)
+                "insert into znode_change (number, cluster, namespace, ensemble, path, at, undo,
+                   ensemble_uid, first_part)
                  values ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
                 number,
                 name.cluster,
@@ -73,33 +75,50 @@ impl Store {
 
     /// Saves undo data that is known only after the change, because the change created znodes.
     pub async fn save_undo(&self, number: i64, path: &ZnodePath, undo: Option<&str>) -> Result<()> {
-        let query = sqlx::query!("update znode_change set path = $2, undo = $3 where number = $1", number, path.as_str(), undo);
+        let query = sqlx::query!(
+            "update znode_change set path = $2, undo = $3 where number = $1",
+            number,
+            path.as_str(),
+            undo
+        );
         run_query("save the undo data of a znode change", query.execute(&self.pool)).await?;
         Ok(())
     }
 
     /// Marks a change as partly applied, and saves the undo data for that part.
     pub async fn save_partial_undo(&self, number: i64, undo: Option<&str>) -> Result<()> {
-        let query = sqlx::query!("update znode_change set undo = $2, is_part = true where number = $1", number, undo);
-        run_query("save the undo data of a partial znode change", query.execute(&self.pool)).await?;
+        let query = sqlx::query!(
+            "update znode_change set undo = $2, is_part = true where number = $1",
+            number,
+            undo
+        );
+        run_query("save the undo data of a partial znode change", query.execute(&self.pool))
+            .await?;
         Ok(())
     }
 
-    /// Marks a change whose writes may or may not be in effect, because their response was lost or their undo has begun.
+    /// Marks a change whose writes may or may not be in effect, because their response was lost or
+    /// their undo has begun.
     pub async fn mark_znode_change_uncertain(&self, number: i64) -> Result<()> {
-        let query = sqlx::query!("update znode_change set is_uncertain = true where number = $1", number);
+        let query =
+            sqlx::query!("update znode_change set is_uncertain = true where number = $1", number);
         run_query("mark a znode change as uncertain", query.execute(&self.pool)).await?;
         Ok(())
     }
 
     /// Records that a change was undone by another change.
     pub async fn mark_znode_change_undone(&self, number: i64, undone_by: i64) -> Result<()> {
-        let query = sqlx::query!("update znode_change set undone_by = $2 where number = $1", number, undone_by);
+        let query = sqlx::query!(
+            "update znode_change set undone_by = $2 where number = $1",
+            number,
+            undone_by
+        );
         run_query("mark a znode change as undone", query.execute(&self.pool)).await?;
         Ok(())
     }
 
-    /// Returns the numbers of all parts of the delete that a change belongs to, newest first. Any other change is its own only part.
+    /// Returns the numbers of all parts of the delete that a change belongs to, newest first. Any
+    /// other change is its own only part.
     pub async fn znode_change_parts(&self, number: i64) -> Result<Vec<i64>> {
         let query = sqlx::query_scalar!(
             "select p.number from znode_change c
@@ -111,14 +130,21 @@ impl Store {
     }
 
     /// Returns the undo data for one of an ensemble's znode changes.
-    pub async fn find_undo(&self, name: &EnsembleName, incarnation: &Incarnation, number: i64) -> Result<Option<Undo>> {
+    pub async fn find_undo(
+        &self,
+        name: &EnsembleName,
+        incarnation: &Incarnation,
+        number: i64,
+    ) -> Result<Option<Undo>> {
         let row = sqlx::query!(
-            r#"select c.path, c.undo, c.undone_by, c.is_uncertain, i.action as "action!", o.number as "outcome?",
+            r#"select c.path, c.undo, c.undone_by, c.is_uncertain, i.action as "action!",
+                 o.number as "outcome?",
                       case when o.result = 'done' or c.is_part then o.at end as "completed_at?"
                from znode_change c
                  join audit_event i on i.number = c.number
                  left join audit_event o on o.intent = c.number and o.kind = 'outcome'
-               where c.number = $1 and c.cluster = $2 and c.namespace = $3 and c.ensemble = $4 and coalesce(c.ensemble_uid = $5, c.at >= $6)"#,
+               where c.number = $1 and c.cluster = $2 and c.namespace = $3 and c.ensemble = $4
+                 and coalesce(c.ensemble_uid = $5, c.at >= $6)"#,
             number,
             name.cluster,
             name.namespace,
@@ -126,14 +152,20 @@ impl Store {
             incarnation.uid.as_str(),
             incarnation.since.to_datetime(),
         );
-        let row = run_query("read the undo data of a znode change", row.fetch_optional(&self.pool)).await?;
+        let row = run_query("read the undo data of a znode change", row.fetch_optional(&self.pool))
+            .await?;
         row.map(|row| {
             Ok(Undo {
                 path: parse_path(&row.path)?,
                 writes: row.undo,
                 is_undone: row.undone_by.is_some(),
                 completed_at: row.completed_at.map(Timestamp::from),
-                is_uncertain_delete: is_uncertain_delete(&row.action, row.outcome, row.undone_by, row.is_uncertain),
+                is_uncertain_delete: is_uncertain_delete(
+                    &row.action,
+                    row.outcome,
+                    row.undone_by,
+                    row.is_uncertain,
+                ),
             })
         })
         .transpose()
@@ -149,12 +181,15 @@ impl Store {
     ) -> Result<Vec<ZnodeChangeRecord>> {
         let prefix = if root.as_str() == "/" { "/".to_owned() } else { format!("{root}/") };
         let rows = sqlx::query!(
-            r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!", coalesce(o.result, 'started') as "result!",
-                      c.undo is not null as "has_undo!", c.undone_by, c.is_part, c.is_uncertain, o.number as "outcome?"
+            r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!",
+                 coalesce(o.result, 'started') as "result!",
+                      c.undo is not null as "has_undo!", c.undone_by, c.is_part, c.is_uncertain,
+                        o.number as "outcome?"
                from znode_change c
                  join audit_event i on i.number = c.number
                  left join audit_event o on o.intent = c.number and o.kind = 'outcome'
-               where c.cluster = $1 and c.namespace = $2 and c.ensemble = $3 and (c.path = $4 or starts_with(c.path, $5))
+               where c.cluster = $1 and c.namespace = $2 and c.ensemble = $3
+                 and (c.path = $4 or starts_with(c.path, $5))
                  and coalesce(c.ensemble_uid = $7, c.at >= $8)
                order by c.number desc limit $6"#,
             name.cluster,
@@ -168,19 +203,28 @@ impl Store {
         );
         let rows = run_query("read znode changes", rows.fetch_all(&self.pool)).await?;
         let changes = rows.into_iter().map(|row| {
-            let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
-            let result = AuditResult::from_key(&row.result).ok_or_else(|| unreadable("a result", &row.result))?;
-            let action = AuditAction::from_key(&row.action).ok_or_else(|| unreadable("an action", &row.action));
-            let is_uncertain_delete = is_uncertain_delete(&row.action, row.outcome, row.undone_by, row.is_uncertain);
+            let unreadable =
+                |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
+            let result = AuditResult::from_key(&row.result)
+                .ok_or_else(|| unreadable("a result", &row.result))?;
+            let action = AuditAction::from_key(&row.action)
+                .ok_or_else(|| unreadable("an action", &row.action));
+            let is_uncertain_delete =
+                is_uncertain_delete(&row.action, row.outcome, row.undone_by, row.is_uncertain);
             let is_undone = row.undone_by.is_some();
             Ok(ZnodeChangeRecord {
                 number: row.number,
                 at: row.at.into(),
                 actor: row.actor,
-                action: self.unreadable.check("audit_event", row.number, action).unwrap_or(AuditAction::Unreadable),
+                action: self
+                    .unreadable
+                    .check("audit_event", row.number, action)
+                    .unwrap_or(AuditAction::Unreadable),
                 path: parse_path(&row.path)?,
                 result,
-                undoable: row.has_undo && (is_uncertain_delete || (!is_undone && (result == AuditResult::Done || row.is_part))),
+                undoable: row.has_undo
+                    && (is_uncertain_delete
+                        || (!is_undone && (result == AuditResult::Done || row.is_part))),
                 undone: is_undone,
             })
         });
@@ -198,8 +242,14 @@ impl Store {
     }
 }
 
-/// Decides [`Undo::is_uncertain_delete`]. `outcome` and `undone_by` are the audit numbers of the change's outcome and of its undo.
-fn is_uncertain_delete(action: &str, outcome: Option<i64>, undone_by: Option<i64>, is_uncertain: bool) -> bool {
+/// Decides [`Undo::is_uncertain_delete`]. `outcome` and `undone_by` are the audit numbers of the
+/// change's outcome and of its undo.
+fn is_uncertain_delete(
+    action: &str,
+    outcome: Option<i64>,
+    undone_by: Option<i64>,
+    is_uncertain: bool,
+) -> bool {
     if action != AuditAction::DeleteZnode.key() {
         return false;
     }

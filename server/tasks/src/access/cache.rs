@@ -1,9 +1,10 @@
-//! Keeps the access cache in sync with Postgres, ends expired roles, and records last-seen times and denied requests.
+//! Keeps the access cache in sync with Postgres, ends expired roles, and records last-seen times
+//! and denied requests.
 //!
 //! # Invariants
 //!
-//! - Database triggers increase `access_revision` with every change. It is checked twice a second, and the cache is reloaded when it
-//!   differs.
+//! - Database triggers increase `access_revision` with every change. It is checked twice a second,
+//!   and the cache is reloaded when it differs.
 
 use std::time::Duration;
 
@@ -19,7 +20,8 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, error};
 
-/// A change on another replica takes effect here within this interval, plus the time to reload the cache.
+/// A change on another replica takes effect here within this interval, plus the time to reload the
+/// cache.
 const REFRESH_INTERVAL: Duration = Duration::from_millis(500);
 /// How often last-seen times are written and expired bindings are audited.
 const WRITE_INTERVAL: Duration = Duration::from_secs(10);
@@ -29,7 +31,8 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
     tokio::join!(follow_postgres(&services, &stop), evict_expired_bindings(&services, &stop));
 }
 
-/// Runs apart from [`follow_postgres`], so that a hanging query doesn't keep an expired role's streams open.
+/// Runs apart from [`follow_postgres`], so that a hanging query doesn't keep an expired role's
+/// streams open.
 async fn evict_expired_bindings(services: &Services, stop: &CancellationToken) {
     while stop.run_until_cancelled(sleep(REFRESH_INTERVAL)).await.is_some() {
         services.accounts.evict_expired_bindings();
@@ -60,7 +63,11 @@ async fn follow_postgres(services: &Services, stop: &CancellationToken) {
 }
 
 /// Writes denied requests to the audit log until cancelled.
-pub(crate) async fn audit_denials(services: Services, mut denials: mpsc::Receiver<Denial>, stop: CancellationToken) {
+pub(crate) async fn audit_denials(
+    services: Services,
+    mut denials: mpsc::Receiver<Denial>,
+    stop: CancellationToken,
+) {
     loop {
         let denial = tokio::select! {
             () = stop.cancelled() => return,
@@ -68,7 +75,11 @@ pub(crate) async fn audit_denials(services: Services, mut denials: mpsc::Receive
         };
         let Some(denial) = denial else { return };
         let request_id = denial.request_id.clone();
-        if let Err(error) = services.store.record_refused(&audit_intent(denial, services.clock.now()), "forbidden").await {
+        if let Err(error) = services
+            .store
+            .record_refused(&audit_intent(denial, services.clock.now()), "forbidden")
+            .await
+        {
             error!(request.id = request_id, error = %error, "could not record a denied request");
         }
     }
@@ -81,8 +92,10 @@ fn audit_intent(denial: Denial, at: menagerie_model::Timestamp) -> AuditIntent {
         action: match denial.verb {
             Verb::ZnodeWrite => AuditAction::WriteZnode,
             Verb::ZnodeDelete => AuditAction::DeleteZnode,
-            // Actions can share a verb. The denial is recorded under the one that the verb is named after.
-            verb => ActionKind::from_key(verb.key()).map_or(AuditAction::AccessDenied, |action| action.descriptor().audit_action),
+            // Actions can share a verb. The denial is recorded under the one that the verb is named
+            // after.
+            verb => ActionKind::from_key(verb.key())
+                .map_or(AuditAction::AccessDenied, |action| action.descriptor().audit_action),
         },
         ensemble: denial.ensemble,
         reason: None,

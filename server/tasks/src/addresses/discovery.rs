@@ -1,6 +1,8 @@
-//! Finds the members of one ensemble outside Kubernetes, and keeps them current in the fleet state. The prober polls them from there.
+//! Finds the members of one ensemble outside Kubernetes, and keeps them current in the fleet state.
+//! The prober polls them from there.
 //!
-//! Opening a session is a write for the whole ensemble. So while polls show a calm ensemble, this opens one only every ten minutes.
+//! Opening a session is a write for the whole ensemble. So while polls show a calm ensemble, this
+//! opens one only every ten minutes.
 
 use std::{collections::HashMap, net::IpAddr, sync::Arc, time::Duration};
 
@@ -32,21 +34,25 @@ use super::layout::{self, Identity, Survey};
 const TICK: Duration = Duration::from_secs(1);
 /// How often names are resolved, and sessions are tried where polls fail.
 const PASS_INTERVAL: Duration = Duration::from_secs(30);
-/// How often the configuration is read, and the entry points are identified, without a sign of change.
+/// How often the configuration is read, and the entry points are identified, without a sign of
+/// change.
 const REREAD_INTERVAL: Duration = Duration::from_secs(600);
 /// The least time between two passes, which matters while elections follow each other.
 const MIN_PASS_GAP: Duration = Duration::from_secs(3);
 /// A new member is unknown until its first poll, which takes less than this.
 const FIRST_POLL_MS: i64 = 3_000;
-/// The sessions that show whether one server answers at an address. A random choice among three passes for one in 1 of 27 cases.
+/// The sessions that show whether one server answers at an address. A random choice among three
+/// passes for one in 1 of 27 cases.
 const IDENTITY_SAMPLES: usize = 4;
 /// How many ensembles are looked for at once. Each takes a few lookups and sessions.
 const MAX_PASSES: usize = 32;
-/// How long a replica that starts waits for an ensemble's first pass, which servers that hang can delay for minutes.
+/// How long a replica that starts waits for an ensemble's first pass, which servers that hang can
+/// delay for minutes.
 const FIRST_PASS_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Polls have shown that the ensemble serves, so it needs no sessions.
-const LIST_INCOMPLETE: Finding = Finding::Address { members: Vec::new(), problem: AddressProblem::ListIncomplete };
+const LIST_INCOMPLETE: Finding =
+    Finding::Address { members: Vec::new(), problem: AddressProblem::ListIncomplete };
 
 /// Paces the discoveries of all ensembles.
 pub struct Pace {
@@ -101,12 +107,18 @@ impl Discovery {
 
     /// Runs until it is dropped. A new allowed list applies at once, without waiting for a pass.
     pub async fn run(mut self, pace: Arc<Pace>, mut lists: watch::Receiver<Arc<AllowList>>) {
-        self.found =
-            self.services.store.found_members(&self.stored).await.ok_or_debug("could not read the last members").unwrap_or_default();
+        self.found = self
+            .services
+            .store
+            .found_members(&self.stored)
+            .await
+            .ok_or_debug("could not read the last members")
+            .unwrap_or_default();
         self.config = self.found.configuration.as_deref().and_then(parse_config);
         self.resolve_hosts().await;
         let mut allowed = lists.borrow_and_update().clone();
-        let mut unchecked = (!self.services.state.is_listed(BY_ADDRESS)).then(|| self.to_observed(&allowed));
+        let mut unchecked =
+            (!self.services.state.is_listed(BY_ADDRESS)).then(|| self.to_observed(&allowed));
         loop {
             let listing = list_in_time(self.services.clone(), unchecked.take());
             let following = join(Box::pin(self.follow(&pace, &allowed)), listing);
@@ -123,7 +135,8 @@ impl Discovery {
         let mut ticks = interval_at(pace.first_tick, TICK);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
         while let Ok(slot) = pace.passes.acquire().await {
-            let (began, began_at, signs) = (Instant::now(), self.services.clock.now(), self.signs());
+            let (began, began_at, signs) =
+                (Instant::now(), self.services.clock.now(), self.signs());
             Box::pin(self.pass(allowed, &signs)).await;
             drop(slot);
             sleep(MIN_PASS_GAP).await;
@@ -134,14 +147,18 @@ impl Discovery {
     }
 
     fn has_news(&self, since: Timestamp, signs: &Signs) -> bool {
-        let is_newly_unknown = self.unknown().iter().any(|(_, at)| at.plus_ms(FIRST_POLL_MS) > since);
+        let is_newly_unknown =
+            self.unknown().iter().any(|(_, at)| at.plus_ms(FIRST_POLL_MS) > since);
         is_newly_unknown || self.signs() != *signs
     }
 
     async fn pass(&mut self, allowed: &AllowList, signs: &Signs) {
         let saved = self.found.clone();
         self.resolve_hosts().await;
-        let is_current = self.last_read.as_ref().is_some_and(|(at, then)| at.elapsed() < REREAD_INTERVAL && then == signs);
+        let is_current = self
+            .last_read
+            .as_ref()
+            .is_some_and(|(at, then)| at.elapsed() < REREAD_INTERVAL && then == signs);
         let has_read = !is_current && self.read_config(allowed).await;
         if has_read {
             self.resolve_hosts().await;
@@ -149,7 +166,11 @@ impl Discovery {
         self.prove_members(allowed, !is_current).await;
         self.identify_servers(allowed, !is_current).await;
         if has_read || self.found != saved {
-            self.services.store.save_found_members(&self.stored, &self.found).await.ok_or_debug("could not save the last members");
+            self.services
+                .store
+                .save_found_members(&self.stored, &self.found)
+                .await
+                .ok_or_debug("could not save the last members");
         }
         if has_read {
             self.last_read = Some((Instant::now(), signs.clone()));
@@ -164,13 +185,30 @@ impl Discovery {
     }
 
     fn to_observed(&self, allowed: &AllowList) -> ObservedEnsemble {
-        layout::to_observed(&self.stored, &self.survey(allowed), self.accepted_at.clone(), self.services.clock.now())
+        layout::to_observed(
+            &self.stored,
+            &self.survey(allowed),
+            self.accepted_at.clone(),
+            self.services.clock.now(),
+        )
     }
 
     async fn resolve_hosts(&mut self) {
-        let listed = self.config.iter().flat_map(|config| &config.servers).map(|server| server.client_address().0);
-        let mut hosts: Vec<String> =
-            self.stored.address.connect_string.hosts.iter().map(|entry| entry.host.as_str()).chain(listed).map(str::to_owned).collect();
+        let listed = self
+            .config
+            .iter()
+            .flat_map(|config| &config.servers)
+            .map(|server| server.client_address().0);
+        let mut hosts: Vec<String> = self
+            .stored
+            .address
+            .connect_string
+            .hosts
+            .iter()
+            .map(|entry| entry.host.as_str())
+            .chain(listed)
+            .map(str::to_owned)
+            .collect();
         hosts.sort_unstable();
         hosts.dedup();
         self.resolved.retain(|host, _| hosts.contains(host));
@@ -178,18 +216,27 @@ impl Discovery {
         self.resolved.extend(hosts.into_iter().zip(found).filter(|(_, ips)| !ips.is_empty()));
     }
 
-    /// Asks the entry points, then the members that they have led to. Returns whether any has answered.
+    /// Asks the entry points, then the members that they have led to. Returns whether any has
+    /// answered.
     async fn read_config(&mut self, allowed: &AllowList) -> bool {
         let survey = self.survey(allowed);
         let mut endpoints = survey.entry_points();
-        let others: Vec<_> =
-            survey.members().into_iter().map(|member| member.endpoint).filter(|endpoint| !endpoints.contains(endpoint)).collect();
+        let others: Vec<_> = survey
+            .members()
+            .into_iter()
+            .map(|member| member.endpoint)
+            .filter(|endpoint| !endpoints.contains(endpoint))
+            .collect();
         endpoints.extend(others);
         let Some((first, others)) = endpoints.split_first() else { return false };
         let mut text = self.config_at(first).await;
         if text.is_none() {
             // All at once, so that the timeouts of an outage don't add up.
-            text = join_all(others.iter().map(|endpoint| self.config_at(endpoint))).await.into_iter().flatten().next();
+            text = join_all(others.iter().map(|endpoint| self.config_at(endpoint)))
+                .await
+                .into_iter()
+                .flatten()
+                .next();
         }
         let Some(text) = text else { return false };
         self.config = parse_config(&text);
@@ -197,25 +244,34 @@ impl Discovery {
         true
     }
 
-    /// Returns the server's configuration. That of a standalone server is empty, whatever its znode says.
+    /// Returns the server's configuration. That of a standalone server is empty, whatever its znode
+    /// says.
     async fn config_at(&self, endpoint: &Endpoint) -> Option<String> {
         let text = self.visit(endpoint).await?.config?;
-        let is_foreign = !text.is_empty() && self.services.znodes().is_standalone(&self.stored.address, endpoint).await;
+        let is_foreign = !text.is_empty()
+            && self.services.znodes().is_standalone(&self.stored.address, endpoint).await;
         Some(if is_foreign { String::new() } else { text })
     }
 
-    /// Checks whether the members that the connect string doesn't name share a quorum with its hosts. A silent one keeps its proof.
+    /// Checks whether the members that the connect string doesn't name share a quorum with its
+    /// hosts. A silent one keeps its proof.
     async fn prove_members(&mut self, allowed: &AllowList, should_repeat: bool) {
         let survey = self.survey(allowed);
-        let (mut proven, mut due): (Vec<_>, Vec<_>) = survey.unnamed().into_iter().partition(|endpoint| survey.is_proven(endpoint));
+        let (mut proven, mut due): (Vec<_>, Vec<_>) =
+            survey.unnamed().into_iter().partition(|endpoint| survey.is_proven(endpoint));
         if should_repeat {
             due.extend(proven.iter().cloned());
         }
         if let Some(answers) = self.check_quorum(&survey.entry_points(), &due).await {
             proven.retain(|endpoint| !answers.contains_key(&endpoint.label));
-            proven.extend(due.into_iter().filter(|endpoint| answers.get(&endpoint.label) == Some(&true)));
+            proven.extend(
+                due.into_iter().filter(|endpoint| answers.get(&endpoint.label) == Some(&true)),
+            );
         } else if should_repeat
-            && self.check_quorum(&proven, &proven).await.is_some_and(|answers| answers.values().any(|is_shared| !is_shared))
+            && self
+                .check_quorum(&proven, &proven)
+                .await
+                .is_some_and(|answers| answers.values().any(|is_shared| !is_shared))
         {
             // Without an entry point, nothing says which of them has left.
             proven.clear();
@@ -223,24 +279,40 @@ impl Discovery {
         self.found.proven = proven.iter().filter_map(Endpoint::address).collect();
     }
 
-    async fn check_quorum(&self, known: &[Endpoint], candidates: &[Endpoint]) -> Option<HashMap<String, bool>> {
+    async fn check_quorum(
+        &self,
+        known: &[Endpoint],
+        candidates: &[Endpoint],
+    ) -> Option<HashMap<String, bool>> {
         let address = &self.stored.address;
         self.services.znodes().check_quorum((address, known), (address, candidates)).await
     }
 
-    /// Finds out which server is at each entry point that the configuration doesn't explain, and at each guess.
+    /// Finds out which server is at each entry point that the configuration doesn't explain, and at
+    /// each guess.
     async fn identify_servers(&mut self, allowed: &AllowList, should_repeat: bool) {
         let survey = self.survey(allowed);
         let unlisted = survey.entry_points().into_iter().filter(|entry| !survey.is_listed(entry));
-        let mut endpoints: Vec<_> = unlisted.map(|entry| (entry, IDENTITY_SAMPLES, should_repeat)).collect();
+        let mut endpoints: Vec<_> =
+            unlisted.map(|entry| (entry, IDENTITY_SAMPLES, should_repeat)).collect();
         endpoints.extend(survey.guesses().into_iter().map(|guess| (guess, 1, false)));
-        let found =
-            join_all(endpoints.iter().map(|(endpoint, samples, should_repeat)| self.identify(endpoint, *samples, *should_repeat))).await;
-        self.identities =
-            endpoints.into_iter().zip(found).filter_map(|((endpoint, ..), identity)| Some((endpoint.label, identity?))).collect();
+        let found = join_all(endpoints.iter().map(|(endpoint, samples, should_repeat)| {
+            self.identify(endpoint, *samples, *should_repeat)
+        }))
+        .await;
+        self.identities = endpoints
+            .into_iter()
+            .zip(found)
+            .filter_map(|((endpoint, ..), identity)| Some((endpoint.label, identity?)))
+            .collect();
     }
 
-    async fn identify(&self, entry: &Endpoint, first_samples: usize, should_repeat: bool) -> Option<Identity> {
+    async fn identify(
+        &self,
+        entry: &Endpoint,
+        first_samples: usize,
+        should_repeat: bool,
+    ) -> Option<Identity> {
         let mut identity = self.identities.get(&entry.label).copied();
         let samples = match identity {
             None => first_samples,
@@ -257,38 +329,70 @@ impl Discovery {
         identity
     }
 
-    /// Tries a session with each member that polls leave unknown, and with the entry points if the health is unknown too.
+    /// Tries a session with each member that polls leave unknown, and with the entry points if the
+    /// health is unknown too.
     async fn try_sessions(&self, allowed: &AllowList) -> HashMap<String, Timestamp> {
         let unknown = self.unknown();
         let survey = self.survey(allowed);
-        let mut endpoints: Vec<Endpoint> = survey.members().into_iter().map(|member| member.endpoint).collect();
-        endpoints.retain(|endpoint| unknown.iter().any(|(label, _)| label.as_ref() == Some(&endpoint.label)));
+        let mut endpoints: Vec<Endpoint> =
+            survey.members().into_iter().map(|member| member.endpoint).collect();
+        endpoints.retain(|endpoint| {
+            unknown.iter().any(|(label, _)| label.as_ref() == Some(&endpoint.label))
+        });
         if unknown.iter().any(|(label, _)| label.is_none()) {
-            let entries: Vec<_> = survey.entry_points().into_iter().filter(|entry| !endpoints.contains(entry)).collect();
+            let entries: Vec<_> = survey
+                .entry_points()
+                .into_iter()
+                .filter(|entry| !endpoints.contains(entry))
+                .collect();
             endpoints.extend(entries);
         }
         let began_at = self.services.clock.now();
         let visits = join_all(endpoints.iter().map(|endpoint| self.visit(endpoint))).await;
-        endpoints.into_iter().zip(visits).filter_map(|(endpoint, visit)| visit.map(|_| (endpoint.label, began_at))).collect()
+        endpoints
+            .into_iter()
+            .zip(visits)
+            .filter_map(|(endpoint, visit)| visit.map(|_| (endpoint.label, began_at)))
+            .collect()
     }
 
-    /// Lists the members that have been unknown for a while, and since when. `None` stands for the health.
+    /// Lists the members that have been unknown for a while, and since when. `None` stands for the
+    /// health.
     fn unknown(&self) -> Vec<(Option<String>, Timestamp)> {
         let Some(status) = self.status() else { return Vec::new() };
         let members = status.members.iter().filter(|member| member.state == MemberState::Unknown);
         let members = members.filter_map(|member| Some((Some(member.pod.clone()), member.since?)));
-        let is_unproven = status.health == Health::Unknown && !status.findings.contains(&LIST_INCOMPLETE);
+        let is_unproven =
+            status.health == Health::Unknown && !status.findings.contains(&LIST_INCOMPLETE);
         let now = self.services.clock.now();
-        members.chain(is_unproven.then_some((None, status.since))).filter(|(_, since)| since.plus_ms(FIRST_POLL_MS) <= now).collect()
+        members
+            .chain(is_unproven.then_some((None, status.since)))
+            .filter(|(_, since)| since.plus_ms(FIRST_POLL_MS) <= now)
+            .collect()
     }
 
     fn signs(&self) -> Signs {
         let Some(status) = self.status() else { return Signs::default() };
-        // The last responses count, so that a member's failure alone changes neither the epoch nor the voters.
+        // The last responses count, so that a member's failure alone changes neither the epoch nor
+        // the voters.
         Signs {
-            epoch: status.members.iter().filter_map(|member| member.srvr.as_ref()).map(|srvr| srvr.value.zxid.epoch()).max(),
-            voters: status.members.iter().filter_map(|member| member.mntr.as_ref()?.value.quorum_size).max(),
-            joined_at: status.members.iter().filter(|member| member.state.is_serving()).filter_map(|member| member.since).max(),
+            epoch: status
+                .members
+                .iter()
+                .filter_map(|member| member.srvr.as_ref())
+                .map(|srvr| srvr.value.zxid.epoch())
+                .max(),
+            voters: status
+                .members
+                .iter()
+                .filter_map(|member| member.mntr.as_ref()?.value.quorum_size)
+                .max(),
+            joined_at: status
+                .members
+                .iter()
+                .filter(|member| member.state.is_serving())
+                .filter_map(|member| member.since)
+                .max(),
             credentials: self.services.addresses().credential_ids(&status.name),
         }
     }
@@ -315,7 +419,8 @@ impl Discovery {
     }
 }
 
-/// Lists an ensemble as it was last known if its first pass takes too long, so that the replica can become ready.
+/// Lists an ensemble as it was last known if its first pass takes too long, so that the replica can
+/// become ready.
 async fn list_in_time(services: Services, unchecked: Option<ObservedEnsemble>) {
     let Some(observed) = unchecked else { return };
     sleep(FIRST_PASS_TIMEOUT).await;

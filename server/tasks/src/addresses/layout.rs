@@ -1,8 +1,9 @@
 //! Decides where each member of an ensemble outside Kubernetes is polled. Performs no I/O.
 //!
-//! The configuration says which members there are. The connect string often reaches them by other names or ports, as with Docker
-//! Compose, a port-forward or a load balancer. An address from the configuration counts only with a proof, because a copied data folder
-//! names the members of its original.
+//! The configuration says which members there are. The connect string often reaches them by other
+//! names or ports, as with Docker Compose, a port-forward or a load balancer. An address from the
+//! configuration counts only with a proof, because a copied data folder names the members of its
+//! original.
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -65,13 +66,21 @@ impl Survey<'_> {
             let found = match ips {
                 [] | [_] => vec![self.endpoint(host, ips.first().copied(), *port)],
                 _ => {
-                    let label = |ip: &IpAddr| HostPort { host: ip.to_string(), port: *port }.to_string();
-                    ips.iter().map(|ip| Endpoint { label: label(ip), ..self.endpoint(host, Some(*ip), *port) }).collect()
+                    let label =
+                        |ip: &IpAddr| HostPort { host: ip.to_string(), port: *port }.to_string();
+                    ips.iter()
+                        .map(|ip| Endpoint {
+                            label: label(ip),
+                            ..self.endpoint(host, Some(*ip), *port)
+                        })
+                        .collect()
                 }
             };
             for endpoint in found {
-                let is_alias =
-                    |other: &Endpoint| other.label == endpoint.label || (other.ip.is_ok() && other.address() == endpoint.address());
+                let is_alias = |other: &Endpoint| {
+                    other.label == endpoint.label
+                        || (other.ip.is_ok() && other.address() == endpoint.address())
+                };
                 if !endpoints.iter().any(is_alias) && endpoints.len() < MAX_ENTRY_POINTS {
                     endpoints.push(endpoint);
                 }
@@ -107,7 +116,8 @@ impl Survey<'_> {
             return entry.clone();
         }
         let own = self.own_endpoint(server);
-        let leads_there = |entry: &&Endpoint| self.has_answered_at(server, entry) && !self.is_listed(entry);
+        let leads_there =
+            |entry: &&Endpoint| self.has_answered_at(server, entry) && !self.is_listed(entry);
         match entries.iter().find(leads_there) {
             // A single address may be a load balancer that keeps a client on one server.
             Some(entry) if entries.len() > 1 || own.ip.is_err() => entry.clone(),
@@ -115,14 +125,17 @@ impl Survey<'_> {
         }
     }
 
-    /// Returns the addresses that may be those of members that the connect string doesn't name. Each needs a proof.
+    /// Returns the addresses that may be those of members that the connect string doesn't name.
+    /// Each needs a proof.
     pub fn unnamed(&self) -> Vec<Endpoint> {
         self.unnamed_among(self.servers().iter())
     }
 
-    /// Returns those of them that have a proof, but may belong to another member. A session must show which one answers.
+    /// Returns those of them that have a proof, but may belong to another member. A session must
+    /// show which one answers.
     pub fn guesses(&self) -> Vec<Endpoint> {
-        let mut guesses = self.unnamed_among(self.servers().iter().filter(|server| !self.is_certain(server)));
+        let mut guesses =
+            self.unnamed_among(self.servers().iter().filter(|server| !self.is_certain(server)));
         guesses.retain(|guess| self.is_proven(guess));
         guesses
     }
@@ -133,10 +146,14 @@ impl Survey<'_> {
 
     fn unnamed_among<'s>(&self, servers: impl Iterator<Item = &'s ConfigServer>) -> Vec<Endpoint> {
         let entries = self.entry_points();
-        let unnamed = servers.filter(|server| !entries.iter().any(|entry| self.is_at(server, entry)));
+        let unnamed =
+            servers.filter(|server| !entries.iter().any(|entry| self.is_at(server, entry)));
         let mut endpoints = Vec::new();
         for candidate in unnamed.flat_map(|server| self.candidates(server)) {
-            if candidate.ip.is_ok() && !entries.contains(&candidate) && !endpoints.contains(&candidate) {
+            if candidate.ip.is_ok()
+                && !entries.contains(&candidate)
+                && !endpoints.contains(&candidate)
+            {
                 endpoints.push(candidate);
             }
         }
@@ -148,26 +165,40 @@ impl Survey<'_> {
         let candidates = self.candidates(server);
         let is_confirmed = |candidate: &&Endpoint| {
             // Only entry points and proven guesses have an identity.
-            self.has_answered_at(server, candidate) || (self.is_certain(server) && self.is_proven(candidate))
+            self.has_answered_at(server, candidate)
+                || (self.is_certain(server) && self.is_proven(candidate))
         };
         if let Some(confirmed) = candidates.iter().find(is_confirmed) {
             return confirmed.clone();
         }
-        let unconfirmed = if self.is_certain(server) { AddressProblem::Unproven } else { AddressProblem::PortUnknown };
+        let unconfirmed = if self.is_certain(server) {
+            AddressProblem::Unproven
+        } else {
+            AddressProblem::PortUnknown
+        };
         let problem = candidates.iter().try_fold(unconfirmed, |_, candidate| candidate.ip.err());
         match candidates.into_iter().next() {
-            Some(endpoint) if self.is_certain(server) => Endpoint { ip: Err(problem.unwrap_or(unconfirmed)), ..endpoint },
+            Some(endpoint) if self.is_certain(server) => {
+                Endpoint { ip: Err(problem.unwrap_or(unconfirmed)), ..endpoint }
+            }
             _ => self.unusable(server, problem.unwrap_or(unconfirmed)),
         }
     }
 
     /// Returns whether the sessions at an endpoint can only be this server's.
     fn has_answered_at(&self, server: &ConfigServer, endpoint: &Endpoint) -> bool {
-        let Some(Identity::Server(byte)) = self.identities.get(&endpoint.label) else { return false };
-        self.servers().iter().map(|other| other.myid).filter(|myid| myid % 256 == MyId::from(*byte)).eq([server.myid])
+        let Some(Identity::Server(byte)) = self.identities.get(&endpoint.label) else {
+            return false;
+        };
+        self.servers()
+            .iter()
+            .map(|other| other.myid)
+            .filter(|myid| myid % 256 == MyId::from(*byte))
+            .eq([server.myid])
     }
 
-    /// Returns whether the configuration gives a whole address. One on loopback may be on another machine than this one.
+    /// Returns whether the configuration gives a whole address. One on loopback may be on another
+    /// machine than this one.
     fn is_certain(&self, server: &ConfigServer) -> bool {
         let (host, port) = self.client_address(server);
         port.is_some() && !self.ips(host).iter().any(IpAddr::is_loopback)
@@ -176,15 +207,25 @@ impl Survey<'_> {
     /// Without a port in the configuration, tries the first of the connect string and the default.
     fn candidates(&self, server: &ConfigServer) -> Vec<Endpoint> {
         let (host, port) = self.client_address(server);
-        let mut ports =
-            port.map_or_else(|| self.hosts.iter().take(1).map(|first| first.port).chain([DEFAULT_PORT]).collect(), |port| vec![port]);
+        let mut ports = port.map_or_else(
+            || self.hosts.iter().take(1).map(|first| first.port).chain([DEFAULT_PORT]).collect(),
+            |port| vec![port],
+        );
         ports.dedup();
-        ports.into_iter().map(|port| self.endpoint(host, self.ips(host).first().copied(), port)).collect()
+        ports
+            .into_iter()
+            .map(|port| self.endpoint(host, self.ips(host).first().copied(), port))
+            .collect()
     }
 
     fn unusable(&self, server: &ConfigServer, problem: AddressProblem) -> Endpoint {
         let host = server.client_address().0;
-        Endpoint { label: format!("{host} ({})", server.myid), host: host.to_owned(), port: DEFAULT_PORT, ip: Err(problem) }
+        Endpoint {
+            label: format!("{host} ({})", server.myid),
+            host: host.to_owned(),
+            port: DEFAULT_PORT,
+            ip: Err(problem),
+        }
     }
 
     fn is_at(&self, server: &ConfigServer, entry: &Endpoint) -> bool {
@@ -205,12 +246,15 @@ impl Survey<'_> {
         others.any(|other| self.ips(other.client_address().0).iter().any(|ip| ips.contains(ip)))
     }
 
-    /// Takes the entry points for the members. Those whose ID is unknown or taken get the lowest free ones.
+    /// Takes the entry points for the members. Those whose ID is unknown or taken get the lowest
+    /// free ones.
     fn number(&self, entries: Vec<Endpoint>) -> Vec<PlacedMember> {
         let mut ids: Vec<Option<MyId>> = Vec::new();
         for entry in &entries {
             ids.push(match self.identities.get(&entry.label) {
-                Some(&Identity::Server(byte @ 1..)) if !ids.contains(&Some(byte.into())) => Some(byte.into()),
+                Some(&Identity::Server(byte @ 1..)) if !ids.contains(&Some(byte.into())) => {
+                    Some(byte.into())
+                }
                 _ => None,
             });
         }
@@ -220,7 +264,11 @@ impl Survey<'_> {
             if self.identities.get(&endpoint.label) == Some(&Identity::Several) {
                 endpoint.ip = Err(AddressProblem::LoadBalancer);
             }
-            members.extend(myid.or_else(|| free.next()).map(|myid| PlacedMember { myid, peer_type: PeerType::Participant, endpoint }));
+            members.extend(myid.or_else(|| free.next()).map(|myid| PlacedMember {
+                myid,
+                peer_type: PeerType::Participant,
+                endpoint,
+            }));
         }
         members
     }
@@ -231,7 +279,12 @@ impl Survey<'_> {
             Some(_) => Err(AddressProblem::NotAllowed),
             None => Err(AddressProblem::Unresolved),
         };
-        Endpoint { label: HostPort { host: host.to_owned(), port }.to_string(), host: host.to_owned(), port, ip }
+        Endpoint {
+            label: HostPort { host: host.to_owned(), port }.to_string(),
+            host: host.to_owned(),
+            port,
+            ip,
+        }
     }
 
     fn ips(&self, host: &str) -> &[IpAddr] {
@@ -253,7 +306,12 @@ pub fn to_observed(
     let members = survey.members();
     let is_allowed_everywhere = |port: &u16| {
         let mut endpoints = members.iter().map(|member| &member.endpoint);
-        endpoints.all(|endpoint| endpoint.ip.iter().all(|ip| survey.allowed.admits(&endpoint.host.to_ascii_lowercase(), *ip, *port)))
+        endpoints.all(|endpoint| {
+            endpoint
+                .ip
+                .iter()
+                .all(|ip| survey.allowed.admits(&endpoint.host.to_ascii_lowercase(), *ip, *port))
+        })
     };
     ObservedEnsemble {
         created_at: Some(stored.created_at),
@@ -261,7 +319,10 @@ pub fn to_observed(
         client_port: survey.hosts.first().map_or(0, |first| first.port),
         admin_port: stored.address.admin_port.filter(is_allowed_everywhere),
         client_endpoint: Some(stored.address.connect_string.to_string()),
-        members: (0..).zip(&members).map(|(ordinal, member)| to_member(stored, ordinal, member)).collect(),
+        members: (0..)
+            .zip(&members)
+            .map(|(ordinal, member)| to_member(stored, ordinal, member))
+            .collect(),
         addresses: Some(Arc::new(Addresses {
             uses_tls: survey.uses_tls,
             votes: survey.config.map(|config| config.votes.clone()),
@@ -269,7 +330,12 @@ pub fn to_observed(
             entry_points: survey.entry_points(),
             accepted_at,
         })),
-        ..ObservedEnsemble::new(stored.address.name.clone(), stored.uid.clone(), DriverKind::Address, now)
+        ..ObservedEnsemble::new(
+            stored.address.name.clone(),
+            stored.uid.clone(),
+            DriverKind::Address,
+            now,
+        )
     }
 }
 
@@ -315,34 +381,53 @@ mod tests {
             ("lb", vec![ip(9)]),
             ("far", vec![ip(200)]),
         ];
-        let lines: String = (1..).zip(servers).map(|(myid, line)| format!("server.{myid}={line}\n")).collect();
-        let config = if servers.is_empty() { None } else { config::parse(&format!("{lines}version=0")) };
+        let lines: String =
+            (1..).zip(servers).map(|(myid, line)| format!("server.{myid}={line}\n")).collect();
+        let config =
+            if servers.is_empty() { None } else { config::parse(&format!("{lines}version=0")) };
         let survey = Survey {
             hosts: &connect.parse::<ConnectString>().unwrap().hosts,
             uses_tls: false,
             allowed: &AllowList::Only(vec!["10.0.0.0/25".parse().unwrap()]),
             resolved: &names.into_iter().map(|(name, ips)| (name.to_owned(), ips)).collect(),
             config: config.as_ref(),
-            identities: &identities.iter().map(|(label, identity)| ((*label).to_owned(), *identity)).collect(),
+            identities: &identities
+                .iter()
+                .map(|(label, identity)| ((*label).to_owned(), *identity))
+                .collect(),
             proven: &[SocketAddr::new(ip(3), 2190)].into(),
         };
         let describe = |PlacedMember { myid, endpoint, .. }| {
-            format!("{myid} {}{}", endpoint.label, endpoint.ip.err().map_or_else(String::new, |problem| format!(" {problem:?}")))
+            format!(
+                "{myid} {}{}",
+                endpoint.label,
+                endpoint.ip.err().map_or_else(String::new, |problem| format!(" {problem:?}"))
+            )
         };
         survey.members().into_iter().map(describe).collect()
     }
 
-    const THREE: [&str; 3] = ["a:2888:3888:participant", "b:2888:3888:participant", "c:2888:3888:participant;0.0.0.0:2190"];
+    const THREE: [&str; 3] = [
+        "a:2888:3888:participant",
+        "b:2888:3888:participant",
+        "c:2888:3888:participant;0.0.0.0:2190",
+    ];
 
     #[test]
     fn configuration_supplies_the_other_members() {
-        assert_eq!(members("b:2182", &THREE, &[("a:2182", Identity::Server(1))]), ["1 a:2182", "2 b:2182", "3 c:2190"]);
+        assert_eq!(
+            members("b:2182", &THREE, &[("a:2182", Identity::Server(1))]),
+            ["1 a:2182", "2 b:2182", "3 c:2190"]
+        );
     }
 
     #[test]
     fn guessed_port_counts_only_if_that_server_answers_there() {
         for identities in [&[][..], &[("a:2182", Identity::Server(7))]] {
-            assert_eq!(members("b:2182", &THREE, identities), ["1 a (1) PortUnknown", "2 b:2182", "3 c:2190"]);
+            assert_eq!(
+                members("b:2182", &THREE, identities),
+                ["1 a (1) PortUnknown", "2 b:2182", "3 c:2190"]
+            );
         }
     }
 
@@ -350,35 +435,57 @@ mod tests {
     fn member_without_a_proof_is_not_used() {
         let servers = ["a:2888:3888;2181", "b:2888:3888;2181", THREE[2]];
         assert_eq!(members("b", &servers, &[]), ["1 a:2181 Unproven", "2 b:2181", "3 c:2190"]);
-        assert_eq!(members("lb", &servers[..1], &[("lb:2181", Identity::Server(1))]), ["1 lb:2181"]);
+        assert_eq!(
+            members("lb", &servers[..1], &[("lb:2181", Identity::Server(1))]),
+            ["1 lb:2181"]
+        );
     }
 
     #[test]
     fn load_balancer_is_no_member() {
         for identity in [Identity::Several, Identity::Server(2)] {
-            let identities = [("lb:1", identity), ("a:2181", Identity::Server(1)), ("b:2181", Identity::Server(2))];
+            let identities = [
+                ("lb:1", identity),
+                ("a:2181", Identity::Server(1)),
+                ("b:2181", Identity::Server(2)),
+            ];
             assert_eq!(members("lb:1", &THREE, &identities), ["1 a:2181", "2 b:2181", "3 c:2190"]);
         }
-        assert_eq!(members("lb", &[], &[("lb:2181", Identity::Several)]), ["1 lb:2181 LoadBalancer"]);
+        assert_eq!(
+            members("lb", &[], &[("lb:2181", Identity::Several)]),
+            ["1 lb:2181 LoadBalancer"]
+        );
     }
 
     #[test]
     fn mapped_ports_are_matched_by_the_server_that_answers() {
         let inside = ["zoo1:2888:3888;2181", "zoo2:2888:3888;2181", "far:2888:3888;2181"];
         let identities = [("lb:1", Identity::Server(2)), ("lb:2", Identity::Server(1))];
-        assert_eq!(members("lb:1,lb:2", &inside, &identities), ["1 lb:2", "2 lb:1", "3 far:2181 NotAllowed"]);
-        assert_eq!(members("lb:1", &inside, &identities), ["1 zoo1:2181 Unresolved", "2 lb:1", "3 far:2181 NotAllowed"]);
+        assert_eq!(
+            members("lb:1,lb:2", &inside, &identities),
+            ["1 lb:2", "2 lb:1", "3 far:2181 NotAllowed"]
+        );
+        assert_eq!(
+            members("lb:1", &inside, &identities),
+            ["1 zoo1:2181 Unresolved", "2 lb:1", "3 far:2181 NotAllowed"]
+        );
     }
 
     #[test]
     fn shared_host_is_matched_by_the_server_that_answers() {
         let shared = ["a:2888:3888", "a:2889:3889"];
-        assert_eq!(members("a:2182", &shared, &[("a:2182", Identity::Server(2))]), ["1 a (1) PortUnknown", "2 a:2182"]);
+        assert_eq!(
+            members("a:2182", &shared, &[("a:2182", Identity::Server(2))]),
+            ["1 a (1) PortUnknown", "2 a:2182"]
+        );
     }
 
     #[test]
     fn name_with_several_addresses_gives_a_member_each_and_aliases_none() {
         let identities = [("10.0.0.3:2181", Identity::Server(1))];
-        assert_eq!(members("all,a", &[], &identities), ["2 10.0.0.1:2181", "3 10.0.0.2:2181", "1 10.0.0.3:2181"]);
+        assert_eq!(
+            members("all,a", &[], &identities),
+            ["2 10.0.0.1:2181", "3 10.0.0.2:2181", "1 10.0.0.3:2181"]
+        );
     }
 }

@@ -1,8 +1,10 @@
-//! Follows changes to receivers, and sends them requests, operations and audit rows: at least once, and in order within a topic.
+//! Follows changes to receivers, and sends them requests, operations and audit rows: at least once,
+//! and in order within a topic.
 //!
 //! With a mail server, the accounts that a request concerns share one more subscription.
 //!
-//! Every replica takes part. A subscription is leased for one batch at a time, and a failing one waits without holding up the others.
+//! Every replica takes part. A subscription is leased for one batch at a time, and a failing one
+//! waits without holding up the others.
 
 mod stdout;
 
@@ -41,7 +43,8 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 const MAX_CONCURRENT_BATCHES: usize = 16;
 /// The attempts after which a message that a chat service rejects is skipped.
 const MAX_REJECTIONS: u32 = 10;
-/// The time between two messages of a topic to a paced receiver. With two topics and an alert every 5 s, it gets 18 in a minute.
+/// The time between two messages of a topic to a paced receiver. With two topics and an alert every
+/// 5 s, it gets 18 in a minute.
 const PACED_INTERVAL: Duration = Duration::from_secs(20);
 
 /// Who gets the events of a subscription.
@@ -59,10 +62,16 @@ impl Audience {
         }
     }
 
-    async fn receivers(&self, services: &Services, event: &Event) -> Result<Cow<'_, [ReceiverConfig]>> {
+    async fn receivers(
+        &self,
+        services: &Services,
+        event: &Event,
+    ) -> Result<Cow<'_, [ReceiverConfig]>> {
         Ok(match (self, event) {
             (Self::Receiver(receiver), _) => Cow::Borrowed(slice::from_ref(&**receiver)),
-            (Self::Accounts, Event::Notice(_, notice)) => Cow::Owned(services.requests().account_receivers(notice).await?),
+            (Self::Accounts, Event::Notice(_, notice)) => {
+                Cow::Owned(services.requests().account_receivers(notice).await?)
+            }
             (Self::Accounts, _) => Cow::Borrowed(&[]),
         })
     }
@@ -89,7 +98,13 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
         }
     };
     let mut batches = JoinSet::new();
-    stop.run_until_cancelled(join4(refresh_loop, prune_loop, dispatch(&services, &mut batches), stdout::run(&services))).await;
+    stop.run_until_cancelled(join4(
+        refresh_loop,
+        prune_loop,
+        dispatch(&services, &mut batches),
+        stdout::run(&services),
+    ))
+    .await;
     drop(timeout(SHUTDOWN_TIMEOUT, batches.join_all()).await);
 }
 
@@ -126,7 +141,11 @@ async fn subscribe(services: &Services, receiver: &str, topics: &[Topic]) {
     }
 }
 
-async fn start_batches(services: &Services, deferrals: &Arc<Deferrals>, batches: &mut JoinSet<()>) -> Result<()> {
+async fn start_batches(
+    services: &Services,
+    deferrals: &Arc<Deferrals>,
+    batches: &mut JoinSet<()>,
+) -> Result<()> {
     let receivers = services.alerts().receivers().current();
     let mut known = subscriptions(&receivers);
     known.extend(services.config.mail.is_some().then_some(Subscription {
@@ -137,7 +156,9 @@ async fn start_batches(services: &Services, deferrals: &Arc<Deferrals>, batches:
     if known.is_empty() {
         return Ok(());
     }
-    for lease in services.store.lease_subscriptions(&known, MAX_CONCURRENT_BATCHES - batches.len()).await? {
+    for lease in
+        services.store.lease_subscriptions(&known, MAX_CONCURRENT_BATCHES - batches.len()).await?
+    {
         let audience = match receivers.get(&lease.receiver) {
             Some(entry) => Audience::Receiver(Box::new(entry.config.clone())),
             None if lease.receiver == ACCOUNTS_RECEIVER => Audience::Accounts,
@@ -145,7 +166,9 @@ async fn start_batches(services: &Services, deferrals: &Arc<Deferrals>, batches:
         };
         let services = services.clone();
         let deferrals = deferrals.clone();
-        batches.spawn(async move { log_failure(send_batch(&services, &audience, &deferrals, lease).await) });
+        batches.spawn(async move {
+            log_failure(send_batch(&services, &audience, &deferrals, lease).await)
+        });
     }
     Ok(())
 }
@@ -162,7 +185,12 @@ fn subscriptions(receivers: &Receivers) -> Vec<Subscription<'_>> {
 }
 
 /// Sends the next events, up to the first failure.
-async fn send_batch(services: &Services, audience: &Audience, deferrals: &Deferrals, mut lease: SubscriptionLease) -> Result<()> {
+async fn send_batch(
+    services: &Services,
+    audience: &Audience,
+    deferrals: &Deferrals,
+    mut lease: SubscriptionLease,
+) -> Result<()> {
     // The rest of the lease is for a message that times out, and for storing the result.
     let deadline = Instant::now() + SubscriptionLease::DURATION / 3;
     let batch = services.store.next_events(&lease, audience.scopes()).await?;
@@ -177,9 +205,20 @@ async fn send_batch(services: &Services, audience: &Audience, deferrals: &Deferr
             return Ok(services.store.release_subscription(&lease, Duration::ZERO).await?);
         }
         for receiver in audience.receivers(services, event).await?.iter() {
-            if !deliver(services, receiver, Content::Events(slice::from_ref(event)), deferrals, &lease).await? {
+            if !deliver(
+                services,
+                receiver,
+                Content::Events(slice::from_ref(event)),
+                deferrals,
+                &lease,
+            )
+            .await?
+            {
                 lease.failures += 1;
-                return Ok(services.store.release_subscription(&lease, backoff(lease.failures)).await?);
+                return Ok(services
+                    .store
+                    .release_subscription(&lease, backoff(lease.failures))
+                    .await?);
             }
         }
         lease.delivered = event.number();
@@ -189,7 +228,8 @@ async fn send_batch(services: &Services, audience: &Audience, deferrals: &Deferr
     Ok(services.store.release_subscription(&lease, Duration::ZERO).await?)
 }
 
-/// Sends as many events as fit into one message. After a failure the first goes alone, so that a rejected text costs no other event.
+/// Sends as many events as fit into one message. After a failure the first goes alone, so that a
+/// rejected text costs no other event.
 async fn send_digest(
     services: &Services,
     receiver: &ReceiverConfig,
@@ -197,7 +237,12 @@ async fn send_digest(
     deferrals: &Deferrals,
     mut lease: SubscriptionLease,
 ) -> Result<()> {
-    let all = Message { receiver, content: Content::Events(events), origin: services.config.origin(), now: services.clock.now() };
+    let all = Message {
+        receiver,
+        content: Content::Events(events),
+        origin: services.config.origin(),
+        now: services.clock.now(),
+    };
     let events = &events[..if lease.failures == 0 { events_that_fit(&all) } else { 1 }];
     if deliver(services, receiver, Content::Events(events), deferrals, &lease).await? {
         lease.delivered = events.last().map_or(lease.delivered, Event::number);
@@ -205,7 +250,10 @@ async fn send_digest(
     } else {
         lease.failures += 1;
     }
-    Ok(services.store.release_subscription(&lease, PACED_INTERVAL.max(backoff(lease.failures))).await?)
+    Ok(services
+        .store
+        .release_subscription(&lease, PACED_INTERVAL.max(backoff(lease.failures)))
+        .await?)
 }
 
 /// Makes one attempt, and returns whether the content needs no other.
@@ -216,7 +264,8 @@ async fn deliver(
     deferrals: &Deferrals,
     lease: &SubscriptionLease,
 ) -> Result<bool> {
-    let message = Message { receiver, content, origin: services.config.origin(), now: services.clock.now() };
+    let message =
+        Message { receiver, content, origin: services.config.origin(), now: services.clock.now() };
     let delivery = Delivery { tries: lease.failures + 1, ..message.send_with(deferrals).await };
     // Audit rows that arrive at once would crowd everything else out of the list.
     if lease.topic != Topic::Audit || delivery.error.is_some() || delivery.tries > 1 {
@@ -232,16 +281,25 @@ async fn deliver(
     Ok(is_skipped)
 }
 
-/// Chat services filter content, and one rejected text must not silence a channel. Nothing is skipped for a webhook.
+/// Chat services filter content, and one rejected text must not silence a channel. Nothing is
+/// skipped for a webhook.
 fn should_skip(receiver: &ReceiverConfig, error: DeliveryError, tries: u32) -> bool {
-    // All accounts wait in one line, so one user's mistyped address or full mailbox must not hold it up.
+    // All accounts wait in one line, so one user's mistyped address or full mailbox must not hold
+    // it up.
     match error {
-        DeliveryError::Refused(501 | 550..=553) if receiver.name == ACCOUNTS_RECEIVER => return true,
-        DeliveryError::Refused(450..=452 | 454 | 555 | 556) if receiver.name == ACCOUNTS_RECEIVER => return tries >= MAX_REJECTIONS,
+        DeliveryError::Refused(501 | 550..=553) if receiver.name == ACCOUNTS_RECEIVER => {
+            return true;
+        }
+        DeliveryError::Refused(450..=452 | 454 | 555 | 556)
+            if receiver.name == ACCOUNTS_RECEIVER =>
+        {
+            return tries >= MAX_REJECTIONS;
+        }
         DeliveryError::Rejected(code) if is_rate_limit(receiver.kind, code) => return false,
         _ => {}
     }
-    let is_rejected = matches!(error, DeliveryError::Rejected(_) | DeliveryError::Refused(400 | 413 | 550..=554));
+    let is_rejected =
+        matches!(error, DeliveryError::Rejected(_) | DeliveryError::Refused(400 | 413 | 550..=554));
     receiver.kind.is_for_people() && is_rejected && tries >= MAX_REJECTIONS
 }
 
@@ -264,7 +322,10 @@ mod tests {
 
     #[test]
     fn backoff_doubles_up_to_a_minute() {
-        assert_eq!([1, 2, 6, 7, u32::MAX].map(|failures| backoff(failures).as_secs()), [1, 2, 32, 60, 60]);
+        assert_eq!(
+            [1, 2, 6, 7, u32::MAX].map(|failures| backoff(failures).as_secs()),
+            [1, 2, 32, 60, 60]
+        );
     }
 
     #[test]
@@ -277,7 +338,11 @@ mod tests {
             (ReceiverKind::Slack, DeliveryError::Refused(503), 99, false),
             (ReceiverKind::Webhook, DeliveryError::Refused(400), 99, false),
         ] {
-            assert_eq!(should_skip(&ReceiverConfig { kind, ..ReceiverConfig::default() }, error, tries), expected, "{kind:?} {error:?}");
+            assert_eq!(
+                should_skip(&ReceiverConfig { kind, ..ReceiverConfig::default() }, error, tries),
+                expected,
+                "{kind:?} {error:?}"
+            );
         }
     }
 }

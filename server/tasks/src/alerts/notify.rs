@@ -18,7 +18,8 @@ use tracing::{info, warn};
 
 use super::AlertState;
 
-/// Alerts that fire within this interval share a message. It doubles on repeated failures, up to `MAX_BACKOFF`.
+/// Alerts that fire within this interval share a message. It doubles on repeated failures, up to
+/// `MAX_BACKOFF`.
 const BATCH_INTERVAL: Duration = Duration::from_secs(5);
 const MAX_BACKOFF: Duration = Duration::from_secs(60);
 /// How often firing alerts are sent to Alertmanager again.
@@ -56,7 +57,10 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
     loop {
         sleep(std::mem::replace(&mut delay, BATCH_INTERVAL)).await;
         let receivers = services.alerts().receivers().current();
-        let Some(entry) = receivers.get(name).filter(|entry| entry.is_subscribed_to(Topic::Alerts)) else { return };
+        let Some(entry) = receivers.get(name).filter(|entry| entry.is_subscribed_to(Topic::Alerts))
+        else {
+            return;
+        };
         let receiver = &entry.config;
         // Alerts remember receivers by name, and another team may have had this one.
         let may_see = |alert: &Alert| entry.stored.is_none() || is_in_scope(receiver, alert);
@@ -66,32 +70,52 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
             continue;
         }
         let is_quiet = receiver.quiet.as_ref().is_some_and(|quiet| quiet.contains(now));
-        let accepts =
-            |alert: &Alert| matches_receiver(services, receiver, alert) && services.alerts().cache().muted_until(alert, now).is_none();
+        let accepts = |alert: &Alert| {
+            matches_receiver(services, receiver, alert)
+                && services.alerts().cache().muted_until(alert, now).is_none()
+        };
         let is_alertmanager = receiver.kind == ReceiverKind::Alertmanager;
         // Alerts that Alertmanager already has must be kept alive during quiet hours too.
-        let is_urgent =
-            |alert: &Alert| alert.rule.severity() == Severity::Critical || (is_alertmanager && alert.notified.contains_key(&receiver.name));
-        let mut due = state.tracker.due(&receiver.name, accepts, |alert| may_see(alert) && (!is_quiet || is_urgent(alert)));
+        let is_urgent = |alert: &Alert| {
+            alert.rule.severity() == Severity::Critical
+                || (is_alertmanager && alert.notified.contains_key(&receiver.name))
+        };
+        let mut due = state.tracker.due(&receiver.name, accepts, |alert| {
+            may_see(alert) && (!is_quiet || is_urgent(alert))
+        });
         let is_muted = |alert: &Alert| services.alerts().cache().muted_until(alert, now).is_some();
         let is_open_in_alertmanager = |alert: &&Alert| {
-            is_alertmanager && may_see(alert) && alert.resolved_at.is_none() && alert.notified.contains_key(&receiver.name)
+            is_alertmanager
+                && may_see(alert)
+                && alert.resolved_at.is_none()
+                && alert.notified.contains_key(&receiver.name)
         };
-        // Alertmanager pages until it sees the alert resolved. The alert is sent again if it outlasts the mute.
-        let muted = state.tracker.alerts().filter(is_open_in_alertmanager).filter(|alert| is_muted(alert));
+        // Alertmanager pages until it sees the alert resolved. The alert is sent again if it
+        // outlasts the mute.
+        let muted =
+            state.tracker.alerts().filter(is_open_in_alertmanager).filter(|alert| is_muted(alert));
         due.extend(muted.map(|alert| Alert { resolved_at: Some(now), ..alert.clone() }));
         let is_resend_due = resent_at.elapsed() > RESEND_INTERVAL;
         let needs_resend = |alert: &&Alert| {
-            is_resend_due && is_open_in_alertmanager(alert) && !is_muted(alert) && alert.notified.get(&receiver.name) == Some(&true)
+            is_resend_due
+                && is_open_in_alertmanager(alert)
+                && !is_muted(alert)
+                && alert.notified.get(&receiver.name) == Some(&true)
         };
         let firing: Vec<Alert> = state.tracker.alerts().filter(needs_resend).cloned().collect();
         drop(state);
-        let diagnose =
-            |alerts: &[Alert]| -> Vec<Alert> { alerts.iter().map(|alert| services.actions().diagnose_alert(None, alert)).collect() };
+        let diagnose = |alerts: &[Alert]| -> Vec<Alert> {
+            alerts.iter().map(|alert| services.actions().diagnose_alert(None, alert)).collect()
+        };
         if !firing.is_empty() {
             resent_at = Instant::now();
             let diagnosed = diagnose(&firing);
-            let message = Message { receiver, content: Content::Alerts(&diagnosed), origin: services.config.origin(), now };
+            let message = Message {
+                receiver,
+                content: Content::Alerts(&diagnosed),
+                origin: services.config.origin(),
+                now,
+            };
             if message.send().await.error.is_some() {
                 shared.lock().await.tracker.mark_repeat_failed(&receiver.name, &firing);
             }
@@ -100,8 +124,18 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
             continue;
         }
         let diagnosed = diagnose(&due);
-        let mut delivery = Message { receiver, content: Content::Alerts(&diagnosed), origin: services.config.origin(), now }.send().await;
-        delivery.tries += failed.take().filter(|failed| failed.id == delivery.id).map_or(0, |failed| failed.tries);
+        let mut delivery = Message {
+            receiver,
+            content: Content::Alerts(&diagnosed),
+            origin: services.config.origin(),
+            now,
+        }
+        .send()
+        .await;
+        delivery.tries += failed
+            .take()
+            .filter(|failed| failed.id == delivery.id)
+            .map_or(0, |failed| failed.tries);
         let mut state = shared.lock().await;
         match delivery.error {
             None => {
@@ -121,13 +155,14 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
     }
 }
 
-/// Returns whether the receiver subscribes to this alert. Alerts on a cluster or on Menagerie itself go to every receiver whose scopes
-/// overlap them.
+/// Returns whether the receiver subscribes to this alert. Alerts on a cluster or on Menagerie
+/// itself go to every receiver whose scopes overlap them.
 fn matches_receiver(services: &Services, receiver: &ReceiverConfig, alert: &Alert) -> bool {
     let has_labels = || match &alert.scope {
-        Scope::Ensemble(name) if !receiver.labels.is_empty() => {
-            services.state.observed(name).is_some_and(|observed| receiver.labels.selects(&observed.labels))
-        }
+        Scope::Ensemble(name) if !receiver.labels.is_empty() => services
+            .state
+            .observed(name)
+            .is_some_and(|observed| receiver.labels.selects(&observed.labels)),
         _ => true,
     };
     alert.rule.severity() <= receiver.severity && is_in_scope(receiver, alert) && has_labels()

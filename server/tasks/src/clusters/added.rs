@@ -1,4 +1,5 @@
-//! Starts and stops watching the clusters that administrators add in the console. While Postgres is unavailable, they stay as they are.
+//! Starts and stops watching the clusters that administrators add in the console. While Postgres is
+//! unavailable, they stay as they are.
 
 use std::{sync::Arc, time::Duration};
 
@@ -28,10 +29,17 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
     .await;
 }
 
-async fn refresh(services: &Services, watched: &mut Vec<Watched>, stop: &CancellationToken) -> Result<()> {
+async fn refresh(
+    services: &Services,
+    watched: &mut Vec<Watched>,
+    stop: &CancellationToken,
+) -> Result<()> {
     let mut wanted = services.connections().clusters_to_watch().await?;
     for mut entry in std::mem::take(watched) {
-        match wanted.iter().position(|stored| stored.connection.has_same_target(&entry.stored.connection)) {
+        match wanted
+            .iter()
+            .position(|stored| stored.connection.has_same_target(&entry.stored.connection))
+        {
             Some(index) => {
                 entry.update(services, wanted.swap_remove(index));
                 watched.push(entry);
@@ -39,7 +47,9 @@ async fn refresh(services: &Services, watched: &mut Vec<Watched>, stop: &Cancell
             None => entry.remove(services).await,
         }
     }
-    watched.extend(wanted.into_iter().map(|stored| Watched::start(services, stored, stop.child_token())));
+    watched.extend(
+        wanted.into_iter().map(|stored| Watched::start(services, stored, stop.child_token())),
+    );
     services.clusters.set_added(watched.iter().map(|entry| entry.cluster.clone()));
     Ok(())
 }

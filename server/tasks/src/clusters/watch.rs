@@ -1,7 +1,7 @@
 //! Applies one cluster's watch events to the fleet state.
 //!
-//! Updates the affected ensembles, or all of them after a relist, an outage or a recovery. Each pass reads only the current state, so a
-//! missed event does no harm.
+//! Updates the affected ensembles, or all of them after a relist, an outage or a recovery. Each
+//! pass reads only the current state, so a missed event does no harm.
 
 use std::{
     collections::{BTreeSet, HashSet},
@@ -18,7 +18,8 @@ use tokio_util::sync::CancellationToken;
 
 /// How often a full pass repairs anything that events may have missed.
 const RESYNC_INTERVAL: Duration = Duration::from_secs(30);
-/// How often to check for operator problems that have lasted too long. A stalled object produces no events.
+/// How often to check for operator problems that have lasted too long. A stalled object produces no
+/// events.
 const STALL_CHECK_INTERVAL: Duration = Duration::from_secs(5);
 /// How many ensembles the periodic pass updates before it lets changes through, and for how long.
 const RESYNC_BATCH: u32 = 20;
@@ -71,7 +72,8 @@ pub(crate) fn sync_all(services: &Services, cluster: &Cluster) {
     services.state.set_unreachable(cluster.name(), unreachable_since, now);
 }
 
-/// Does what [`sync_all`] does in batches, and applies changes in between. They would otherwise wait for the whole fleet.
+/// Does what [`sync_all`] does in batches, and applies changes in between. They would otherwise
+/// wait for the whole fleet.
 async fn resync(services: &Services, cluster: &Cluster) {
     if !cluster.state().ready {
         return sync_all(services, cluster);
@@ -93,7 +95,11 @@ async fn resync(services: &Services, cluster: &Cluster) {
             Some(Changed::Everything) => return sync_all(services, cluster),
             Some(Changed::Only(names)) => {
                 sync_names(services, cluster, &names);
-                changed.extend(names.iter().flat_map(|(namespace, name)| possible_names(cluster, namespace, name)));
+                changed.extend(
+                    names
+                        .iter()
+                        .flat_map(|(namespace, name)| possible_names(cluster, namespace, name)),
+                );
             }
             None => {}
         }
@@ -113,7 +119,8 @@ fn sync_names(services: &Services, cluster: &Cluster, names: &BTreeSet<(String, 
 fn sync_one(services: &Services, cluster: &Cluster, namespace: &str, name: &str) {
     let now = services.clock.now();
     let ensembles = cluster.observe(namespace, name, now);
-    let existing: HashSet<EnsembleName> = ensembles.iter().map(|observed| observed.name.clone()).collect();
+    let existing: HashSet<EnsembleName> =
+        ensembles.iter().map(|observed| observed.name.clone()).collect();
     let unreachable_since = cluster.unreachable_since();
     for observed in ensembles {
         services.state.observe(observed, unreachable_since, now);
@@ -124,6 +131,11 @@ fn sync_one(services: &Services, cluster: &Cluster, namespace: &str, name: &str)
 }
 
 /// Returns every name that the ensemble of an object with this name can have.
-fn possible_names(cluster: &Cluster, namespace: &str, name: &str) -> impl Iterator<Item = EnsembleName> {
-    DriverKind::candidate_names(name).map(move |name| EnsembleName::new(cluster.name(), namespace, name))
+fn possible_names(
+    cluster: &Cluster,
+    namespace: &str,
+    name: &str,
+) -> impl Iterator<Item = EnsembleName> {
+    DriverKind::candidate_names(name)
+        .map(move |name| EnsembleName::new(cluster.name(), namespace, name))
 }

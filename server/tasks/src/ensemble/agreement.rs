@@ -1,7 +1,8 @@
 //! Decides when the members of each ensemble are compared, and keeps the differences in Postgres.
 //!
-//! Members diverge when they load or sync their data. So a small ensemble is compared once after each change of its serving members or its
-//! leader, and any ensemble as soon as its counters hint at a difference, and for as long as there is one.
+//! Members diverge when they load or sync their data. So a small ensemble is compared once after
+//! each change of its serving members or its leader, and any ensemble as soon as its counters hint
+//! at a difference, and for as long as there is one.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -20,9 +21,11 @@ use tracing::{debug, warn};
 const TICK: Duration = Duration::from_secs(1);
 /// How often the differences of other replicas are read.
 const FOLLOW_INTERVAL: Duration = Duration::from_secs(10);
-/// Only one of them may be a routine comparison, so that a suspected difference doesn't wait for the fleet.
+/// Only one of them may be a routine comparison, so that a suspected difference doesn't wait for
+/// the fleet.
 const MAX_RUNNING: usize = 2;
-/// The least pause between comparisons of members that differ. It is also at least ten times as long as the last one took.
+/// The least pause between comparisons of members that differ. It is also at least ten times as
+/// long as the last one took.
 const MIN_PAUSE: Duration = Duration::from_secs(30);
 const PAUSE_FACTOR: u32 = 10;
 /// How long all members must have kept their roles before a routine comparison.
@@ -35,7 +38,8 @@ const MAX_ROUTINE_BYTES: u64 = 64 << 20;
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Situation {
     uid: Uid,
-    /// Each serving member, since when it has had its role, and whether it has ever counted a digest mismatch.
+    /// Each serving member, since when it has had its role, and whether it has ever counted a
+    /// digest mismatch.
     members: Vec<(MyId, Option<Timestamp>, bool)>,
     leader_epoch: Option<u32>,
 }
@@ -45,7 +49,9 @@ impl Situation {
         let leader = status.leader.and_then(|index| status.members.get(usize::from(index)));
         Self {
             uid: status.uid.clone(),
-            members: serving(status).map(|member| (member.myid, member.since, has_counted_mismatches(member))).collect(),
+            members: serving(status)
+                .map(|member| (member.myid, member.since, has_counted_mismatches(member)))
+                .collect(),
             leader_epoch: leader.and_then(Member::current_srvr).map(|srvr| srvr.value.zxid.epoch()),
         }
     }
@@ -65,7 +71,8 @@ enum Cause {
     Routine,
 }
 
-/// Loads the differences that were seen before this process started. Operations must not run without them.
+/// Loads the differences that were seen before this process started. Operations must not run
+/// without them.
 pub(crate) async fn load_saved(services: &Services, stop: &CancellationToken) {
     while !stop.is_cancelled() {
         match follow_stored(services).await {
@@ -107,18 +114,26 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             attempts.retain(|name, _| services.state.statuses.find(name).is_some());
         }
         for (cause, status) in find_due(&services, &statuses, &attempts) {
-            let has_room = running.len() < MAX_RUNNING && (cause == Cause::Suspicion || running.is_empty());
+            let has_room =
+                running.len() < MAX_RUNNING && (cause == Cause::Suspicion || running.is_empty());
             if has_room && compared.insert(status.name.clone()) {
                 let name = status.name.clone();
-                running.push(AbortOnDropHandle::new(tokio::spawn(compare(services.clone(), status))).map(|attempt| (name, attempt)));
+                running.push(
+                    AbortOnDropHandle::new(tokio::spawn(compare(services.clone(), status)))
+                        .map(|attempt| (name, attempt)),
+                );
             }
         }
         for status in statuses.iter().filter(|status| status.has_data_difference()) {
             services.state.keep_hinted_difference(&status.name);
         }
-        if followed_at.elapsed() >= FOLLOW_INTERVAL || !services.state.unsaved_differences().is_empty() {
+        if followed_at.elapsed() >= FOLLOW_INTERVAL
+            || !services.state.unsaved_differences().is_empty()
+        {
             followed_at = Instant::now();
-            if let Some(Err(error)) = stop.run_until_cancelled(exchange_differences(&services)).await {
+            if let Some(Err(error)) =
+                stop.run_until_cancelled(exchange_differences(&services)).await
+            {
                 debug!("{}", error.chain());
             }
         }
@@ -136,20 +151,31 @@ fn find_due(
     let mut due = Vec::new();
     for status in statuses {
         let cause = due_cause(status, attempts.get(&status.name), now, Instant::now());
-        due.extend(cause.filter(|cause| has_routine || *cause == Cause::Suspicion).map(|cause| (cause, status.clone())));
+        due.extend(
+            cause
+                .filter(|cause| has_routine || *cause == Cause::Suspicion)
+                .map(|cause| (cause, status.clone())),
+        );
     }
     due.sort_by_key(|(cause, _)| *cause);
     due
 }
 
-fn due_cause(status: &EnsembleStatus, last: Option<&Attempt>, now: Timestamp, instant: Instant) -> Option<Cause> {
+fn due_cause(
+    status: &EnsembleStatus,
+    last: Option<&Attempt>,
+    now: Timestamp,
+    instant: Instant,
+) -> Option<Cause> {
     if status.single_leader().is_none() || serving(status).count() < 2 {
         return None;
     }
     let has_difference = status.has_data_difference();
     let is_due = last.is_none_or(|last| {
         let should_repeat = (has_difference || last.has_failed) && last.repeat_at <= instant;
-        should_repeat || has_difference && !last.had_difference || last.situation != Situation::of(status)
+        should_repeat
+            || has_difference && !last.had_difference
+            || last.situation != Situation::of(status)
     });
     if !is_due {
         return None;
@@ -157,8 +183,10 @@ fn due_cause(status: &EnsembleStatus, last: Option<&Attempt>, now: Timestamp, in
     if has_difference || serving(status).any(has_counted_mismatches) {
         return Some(Cause::Suspicion);
     }
-    let is_small = status.znodes.is_some_and(|znodes| znodes <= MAX_ROUTINE_ZNODES) && status.data_size <= Some(MAX_ROUTINE_BYTES);
-    let has_settled = serving(status).all(|member| member.since.is_some_and(|since| since.plus_ms(SETTLE_MS) <= now));
+    let is_small = status.znodes.is_some_and(|znodes| znodes <= MAX_ROUTINE_ZNODES)
+        && status.data_size <= Some(MAX_ROUTINE_BYTES);
+    let has_settled = serving(status)
+        .all(|member| member.since.is_some_and(|since| since.plus_ms(SETTLE_MS) <= now));
     (is_small && has_settled && status.maintenance.is_none()).then_some(Cause::Routine)
 }
 
@@ -176,7 +204,8 @@ async fn compare(services: Services, status: Arc<EnsembleStatus>) -> Attempt {
     }
 }
 
-/// Reads the stored differences, and then saves those that this replica has changed. After a failure, the next tick tries again.
+/// Reads the stored differences, and then saves those that this replica has changed. After a
+/// failure, the next tick tries again.
 async fn exchange_differences(services: &Services) -> Result<(), Error> {
     follow_stored(services).await?;
     for unsaved in services.state.unsaved_differences() {
@@ -205,7 +234,12 @@ mod tests {
     }
 
     fn attempt_on(status: &EnsembleStatus, repeat_at: Instant) -> Attempt {
-        Attempt { situation: Situation::of(status), had_difference: status.has_data_difference(), has_failed: false, repeat_at }
+        Attempt {
+            situation: Situation::of(status),
+            had_difference: status.has_data_difference(),
+            has_failed: false,
+            repeat_at,
+        }
     }
 
     #[test]
@@ -219,7 +253,15 @@ mod tests {
         assert_eq!(due_cause(&status, Some(&last), later, instant), None);
         let rejoined = three_voters().not_serving(3).later(100).follower(3).status();
         assert_eq!(due_cause(&rejoined, Some(&last), later, instant), Some(Cause::Routine));
-        assert_eq!(due_cause(&EnsembleStatus { znodes: Some(MAX_ROUTINE_ZNODES + 1), ..status }, None, later, instant), None);
+        assert_eq!(
+            due_cause(
+                &EnsembleStatus { znodes: Some(MAX_ROUTINE_ZNODES + 1), ..status },
+                None,
+                later,
+                instant
+            ),
+            None
+        );
     }
 
     #[test]
@@ -227,10 +269,21 @@ mod tests {
         let instant = Instant::now();
         let quiet = three_voters().status();
         let counted = three_voters().digest_mismatches(3, 1).status();
-        assert_eq!(due_cause(&counted, Some(&attempt_on(&quiet, instant + MIN_PAUSE)), quiet.since, instant), Some(Cause::Suspicion));
+        assert_eq!(
+            due_cause(
+                &counted,
+                Some(&attempt_on(&quiet, instant + MIN_PAUSE)),
+                quiet.since,
+                instant
+            ),
+            Some(Cause::Suspicion)
+        );
         let differing = three_voters().compared(&[&[1, 2], &[3]], true).status();
         let last = attempt_on(&differing, instant + MIN_PAUSE);
         assert_eq!(due_cause(&differing, Some(&last), quiet.since, instant), None);
-        assert_eq!(due_cause(&differing, Some(&last), quiet.since, instant + MIN_PAUSE), Some(Cause::Suspicion));
+        assert_eq!(
+            due_cause(&differing, Some(&last), quiet.since, instant + MIN_PAUSE),
+            Some(Cause::Suspicion)
+        );
     }
 }

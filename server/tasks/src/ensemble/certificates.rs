@@ -17,13 +17,17 @@ const POLL_INTERVAL: Duration = Duration::from_secs(10);
 const BATCH_SIZE: usize = 8;
 const RECHECK_INTERVAL: Duration = Duration::from_secs(3600);
 
-/// Checks ensembles until cancelled. If two replicas renew the same certificate, either result is valid.
+/// Checks ensembles until cancelled. If two replicas renew the same certificate, either result is
+/// valid.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let mut checked: HashMap<Uid, Instant> = HashMap::new();
     while stop.run_until_cancelled(sleep(POLL_INTERVAL)).await.is_some() {
         checked.retain(|_, at| at.elapsed() < RECHECK_INTERVAL);
         let all = services.state.all_observed().into_iter();
-        let due: Vec<_> = all.filter(|observed| uses_own_ca(observed) && !checked.contains_key(&observed.uid)).take(BATCH_SIZE).collect();
+        let due: Vec<_> = all
+            .filter(|observed| uses_own_ca(observed) && !checked.contains_key(&observed.uid))
+            .take(BATCH_SIZE)
+            .collect();
         for observed in due {
             checked.insert(observed.uid.clone(), Instant::now());
             let name = &observed.name;

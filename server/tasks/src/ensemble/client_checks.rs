@@ -1,4 +1,5 @@
-//! Runs the survey of each ensemble's clients, its canary, and the check of each tenant, a few ensembles at a time.
+//! Runs the survey of each ensemble's clients, its canary, and the check of each tenant, a few
+//! ensembles at a time.
 
 use std::{
     collections::{HashMap, HashSet, VecDeque},
@@ -72,11 +73,16 @@ pub(crate) async fn run_tenant_checks(services: Services, stop: CancellationToke
 }
 
 pub(crate) async fn run_surveys(services: Services, stop: CancellationToken) {
-    stop.run_until_cancelled(repeat::<Survey>(&services, services.config.probe.survey_interval_s)).await;
+    stop.run_until_cancelled(repeat::<Survey>(&services, services.config.probe.survey_interval_s))
+        .await;
 }
 
 pub(crate) async fn run_canaries(services: Services, stop: CancellationToken) {
-    stop.run_until_cancelled(repeat::<Canary>(&services, services.config.probe.canary_interval_s.into())).await;
+    stop.run_until_cancelled(repeat::<Canary>(
+        &services,
+        services.config.probe.canary_interval_s.into(),
+    ))
+    .await;
 }
 
 /// Returns at once if the configured interval is 0.

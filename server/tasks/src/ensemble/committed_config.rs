@@ -1,6 +1,8 @@
-//! Reads each ensemble's committed configuration: on discovery, when it seems to have changed, and before an operation relies on it.
+//! Reads each ensemble's committed configuration: on discovery, when it seems to have changed, and
+//! before an operation relies on it.
 //!
-//! Each read opens a ZooKeeper session, so reads are spread out, limited in concurrency, and made only when needed.
+//! Each read opens a ZooKeeper session, so reads are spread out, limited in concurrency, and made
+//! only when needed.
 
 use std::{
     collections::HashMap,
@@ -16,7 +18,8 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-/// How often a batch of due configurations is read. At startup, a thousand ensembles take two minutes.
+/// How often a batch of due configurations is read. At startup, a thousand ensembles take two
+/// minutes.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const BATCH_SIZE: usize = 8;
 /// The maximum number of concurrent ZooKeeper sessions.
@@ -51,11 +54,13 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
         if last_reads.len() > statuses.len() {
             last_reads.retain(|name, _| statuses.iter().any(|status| status.name == *name));
         }
-        let mut due: Vec<_> = statuses.iter().filter(|status| is_due(status, last_reads.get(&status.name))).collect();
-        // Ensembles without a visible leader go first. If a member serves anyway, the others run elsewhere, and there can be no verdict
-        // without the configuration.
+        let mut due: Vec<_> =
+            statuses.iter().filter(|status| is_due(status, last_reads.get(&status.name))).collect();
+        // Ensembles without a visible leader go first. If a member serves anyway, the others run
+        // elsewhere, and there can be no verdict without the configuration.
         due.sort_by_key(|status| status.leader.is_some());
-        let due: Vec<EnsembleName> = due.into_iter().take(BATCH_SIZE).map(|status| status.name.clone()).collect();
+        let due: Vec<EnsembleName> =
+            due.into_iter().take(BATCH_SIZE).map(|status| status.name.clone()).collect();
         let reads = stream::iter(due).map(|name| {
             let services = &services;
             async move {
@@ -65,7 +70,8 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
         });
         for (name, succeeded) in reads.buffer_unordered(MAX_SESSIONS).collect::<Vec<_>>().await {
             // Take the fingerprint after the read, which may itself have changed the known voters.
-            let fingerprint = services.state.statuses.find(&name).map(|row| fingerprint(&row.status));
+            let fingerprint =
+                services.state.statuses.find(&name).map(|row| fingerprint(&row.status));
             let last_read = match fingerprint {
                 Some(fingerprint) if succeeded => LastRead::Succeeded(fingerprint),
                 _ => LastRead::Failed(Instant::now()),
@@ -77,7 +83,8 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
 
 /// Reads and saves the ensemble's configuration. Returns `false` if no member responded.
 ///
-/// A server that has no committed configuration counts as a response. The quorum is then a simple count of members.
+/// A server that has no committed configuration counts as a response. The quorum is then a simple
+/// count of members.
 pub(crate) async fn refresh(services: &Services, name: &EnsembleName) -> bool {
     let hosts = services.znodes().hosts_of(name).await;
     let response = read_committed(&hosts).await;
@@ -93,7 +100,8 @@ pub(crate) async fn refresh(services: &Services, name: &EnsembleName) -> bool {
     response.is_some()
 }
 
-/// Saves the configuration for a replica that starts while no member is reachable. If saving fails, that replica has to query the members.
+/// Saves the configuration for a replica that starts while no member is reachable. If saving fails,
+/// that replica has to query the members.
 async fn save(services: &Services, part: &EnsembleName, config: &CommittedConfig) {
     let name = services.state.ensemble_of(part);
     let Some(observed) = services.state.observed(&name) else { return };
@@ -113,7 +121,8 @@ pub(crate) async fn load_saved(services: &Services) {
 /// Returns whether the configuration should be read now. Only serving members accept clients.
 fn is_due(status: &EnsembleStatus, last_read: Option<&LastRead>) -> bool {
     let is_serving = status.members.iter().any(|member| member.state.is_serving());
-    // `addresses` reads those of the ensembles outside Kubernetes, because it finds their members there.
+    // `addresses` reads those of the ensembles outside Kubernetes, because it finds their members
+    // there.
     is_serving
         && status.name.has_pods()
         && match last_read {
@@ -124,12 +133,21 @@ fn is_due(status: &EnsembleStatus, last_read: Option<&LastRead>) -> bool {
 }
 
 fn fingerprint(status: &EnsembleStatus) -> Fingerprint {
-    let zxids = status.members.iter().filter(|member| member.state.is_serving()).filter_map(|member| member.srvr.as_ref());
+    let zxids = status
+        .members
+        .iter()
+        .filter(|member| member.state.is_serving())
+        .filter_map(|member| member.srvr.as_ref());
     let sizes = status.members.iter().filter_map(|member| member.mntr.as_ref()?.value.quorum_size);
     Fingerprint {
         uid: status.uid.clone(),
         epoch: zxids.map(|srvr| srvr.value.zxid.epoch()).max(),
         size: sizes.max(),
-        voters: status.members.iter().filter(|member| member.votes()).map(|member| member.myid).collect(),
+        voters: status
+            .members
+            .iter()
+            .filter(|member| member.votes())
+            .map(|member| member.myid)
+            .collect(),
     }
 }

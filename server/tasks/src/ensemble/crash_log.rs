@@ -1,7 +1,9 @@
-//! Inspects members that are unwell: reads their logs and, where that is permitted, looks into their containers.
+//! Inspects members that are unwell: reads their logs and, where that is permitted, looks into
+//! their containers.
 //!
-//! A healthy ensemble costs nothing. Each pod is inspected every ten seconds while its cause is sought, and then twice a minute. Serving
-//! members are inspected only if they are slow, or if another member's cause stays unknown.
+//! A healthy ensemble costs nothing. Each pod is inspected every ten seconds while its cause is
+//! sought, and then twice a minute. Serving members are inspected only if they are slow, or if
+//! another member's cause stays unknown.
 
 #[cfg(test)]
 mod recorded;
@@ -15,8 +17,8 @@ use std::{
 use menagerie_core::observed::Inspection;
 use menagerie_kubernetes::{Cluster, LogRequest, READ_LOG};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Member, MemberState, ServerFault, Timestamp, Uid, actions::restore::EXEC, ensemble::member::PodFacts,
-    timestamp::MINUTE,
+    EnsembleName, EnsembleStatus, Member, MemberState, ServerFault, Timestamp, Uid,
+    actions::restore::EXEC, ensemble::member::PodFacts, timestamp::MINUTE,
 };
 use menagerie_service::Services;
 use menagerie_zookeeper::{inspection, log::LogScanner};
@@ -28,18 +30,21 @@ use tracing::debug;
 const POLL_INTERVAL: Duration = Duration::from_secs(3);
 const MAX_CONCURRENT_INSPECTIONS: usize = 12;
 const INTERVAL: Duration = Duration::from_secs(30);
-/// The interval for the first [`SEARCH_MS`]. A log read during the server's startup doesn't show the cause.
+/// The interval for the first [`SEARCH_MS`]. A log read during the server's startup doesn't show
+/// the cause.
 const SEARCH_INTERVAL: Duration = Duration::from_secs(10);
 const SEARCH_MS: i64 = 2 * MINUTE;
 /// The downtime after which a member is inspected. A normal restart takes less.
 const MIN_DOWNTIME_MS: i64 = 15_000;
-/// A member that serves for seconds between its failures is never out for long. A rolling restart makes it drop out at most twice.
+/// A member that serves for seconds between its failures is never out for long. A rolling restart
+/// makes it drop out at most twice.
 const MIN_DROPOUTS: u8 = 3;
 /// The downtime after which the other members are inspected too.
 const LONG_DOWNTIME_MS: i64 = 40_000;
 /// Leaves room for stack traces, which are long.
 const TAIL_LINES: u32 = 1_000;
-/// Older lines don't explain the current state. Kubernetes waits up to five minutes between restarts.
+/// Older lines don't explain the current state. Kubernetes waits up to five minutes between
+/// restarts.
 const MAX_LOG_AGE_MS: i64 = 10 * MINUTE;
 const LOG_TIMEOUT: Duration = Duration::from_secs(15);
 
@@ -59,18 +64,23 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
                 let last = previous.remove_entry(&facts.uid);
                 let at = last.as_ref().map(|(_, at)| *at);
                 inspected_at.extend(last);
-                if !running.contains_key(&facts.uid) && at.is_none_or(|at| at.elapsed() >= interval(status, member, now)) {
+                if !running.contains_key(&facts.uid)
+                    && at.is_none_or(|at| at.elapsed() >= interval(status, member, now))
+                {
                     due.push((at, status, member, facts));
                 }
             }
         }
-        // In an outage of a whole fleet, each gets its turn. A pod that is slow to answer holds up no other.
+        // In an outage of a whole fleet, each gets its turn. A pod that is slow to answer holds up
+        // no other.
         due.sort_by_key(|(at, ..)| *at);
         due.truncate(MAX_CONCURRENT_INSPECTIONS - running.len());
         for (_, status, member, facts) in due {
             let uid = facts.uid.clone();
-            let (services, status, member, facts) = (services.clone(), status.clone(), member.clone(), facts.clone());
-            let task = tokio::spawn(async move { inspect(&services, &status, &member, &facts).await });
+            let (services, status, member, facts) =
+                (services.clone(), status.clone(), member.clone(), facts.clone());
+            let task =
+                tokio::spawn(async move { inspect(&services, &status, &member, &facts).await });
             inspected_at.insert(uid.clone(), Instant::now());
             running.insert(uid, AbortOnDropHandle::new(task));
         }
@@ -88,16 +98,27 @@ fn interval(status: &EnsembleStatus, member: &Member, now: Timestamp) -> Duratio
 }
 
 /// Returns the members whose pods may show a cause. Leaves out those whose container never ran.
-fn members_to_inspect(status: &EnsembleStatus, now: Timestamp) -> impl Iterator<Item = (&Member, &PodFacts)> {
+fn members_to_inspect(
+    status: &EnsembleStatus,
+    now: Timestamp,
+) -> impl Iterator<Item = (&Member, &PodFacts)> {
     let needs_peers = status.members.iter().any(|member| {
         // A peer's log may be the only evidence for these.
-        let is_known = status.fault_of(member.myid).is_some_and(|fault| !matches!(fault, ServerFault::AddressOutdated { .. }));
-        member.state == MemberState::NotServing && member.is_out_for(LONG_DOWNTIME_MS, now) && !is_known
+        let is_known = status
+            .fault_of(member.myid)
+            .is_some_and(|fault| !matches!(fault, ServerFault::AddressOutdated { .. }));
+        member.state == MemberState::NotServing
+            && member.is_out_for(LONG_DOWNTIME_MS, now)
+            && !is_known
     });
     status.members.iter().filter_map(move |member| {
-        let facts = member.facts.as_deref().filter(|facts| !facts.terminating && (facts.phase != "Pending" || facts.restarts > 0))?;
-        let is_failing = member.is_out_for(MIN_DOWNTIME_MS, now) || member.diagnostics.dropouts >= MIN_DROPOUTS;
-        let is_unwell = is_failing || member.is_sluggish(now) || status.fault_of(member.myid).is_some();
+        let facts = member.facts.as_deref().filter(|facts| {
+            !facts.terminating && (facts.phase != "Pending" || facts.restarts > 0)
+        })?;
+        let is_failing =
+            member.is_out_for(MIN_DOWNTIME_MS, now) || member.diagnostics.dropouts >= MIN_DROPOUTS;
+        let is_unwell =
+            is_failing || member.is_sluggish(now) || status.fault_of(member.myid).is_some();
         (is_unwell || needs_peers && member.state.is_serving()).then_some((member, facts))
     })
 }
@@ -105,42 +126,85 @@ fn members_to_inspect(status: &EnsembleStatus, now: Timestamp) -> impl Iterator<
 async fn inspect(services: &Services, status: &EnsembleStatus, member: &Member, facts: &PodFacts) {
     let name = &status.name;
     let Some(cluster) = services.clusters.find(&name.cluster) else { return };
-    let (mut inspection, recovered_at) = services.state.inspection_of(name, &member.pod, &facts.uid);
+    let (mut inspection, recovered_at) =
+        services.state.inspection_of(name, &member.pod, &facts.uid);
     if cluster.has_permissions(&[READ_LOG], &name.namespace) {
         let now = services.clock.now();
         let since = recovered_at
             .map(|at| at.plus_ms(-Inspection::CLOCK_SLACK_MS))
             .max(inspection.log_until)
             .max(Some(now.plus_ms(-MAX_LOG_AGE_MS)));
-        let request = LogRequest { pod: &member.pod, image: facts.image.as_deref(), previous: false, tail: TAIL_LINES, since };
+        let request = LogRequest {
+            pod: &member.pod,
+            image: facts.image.as_deref(),
+            previous: false,
+            tail: TAIL_LINES,
+            since,
+        };
         match read_logs(&cluster, &name.namespace, request, facts.restarts, &inspection).await {
-            Ok(read) => inspection = Inspection { log_read_at: Some(now), restarts: facts.restarts, ..read },
-            Err(error) => debug!(ensemble = %name, pod = member.pod, %error, "could not read the member's log"),
+            Ok(read) => {
+                inspection = Inspection { log_read_at: Some(now), restarts: facts.restarts, ..read }
+            }
+            Err(error) => {
+                debug!(
+                    ensemble = %name,
+                    pod = member.pod,
+                    %error,
+                    "could not read the member's log"
+                )
+            }
         }
     }
     // Planned work stops members all the time, but briefly.
-    let is_planned = status.maintenance.is_some() && !member.is_out_for(LONG_DOWNTIME_MS, services.clock.now());
-    let may_enter = !is_planned && member.state != MemberState::Down && cluster.has_permissions(&[EXEC], &name.namespace);
+    let is_planned =
+        status.maintenance.is_some() && !member.is_out_for(LONG_DOWNTIME_MS, services.clock.now());
+    let may_enter = !is_planned
+        && member.state != MemberState::Down
+        && cluster.has_permissions(&[EXEC], &name.namespace);
     let mut files = Vec::new();
     if may_enter {
         // Entering a pod that is starved takes long.
         record(services, name, member, facts, inspection.clone());
-        match cluster.container(&name.namespace, &member.pod, facts.image.as_deref()).inspect().await {
+        match cluster
+            .container(&name.namespace, &member.pod, facts.image.as_deref())
+            .inspect()
+            .await
+        {
             Ok(report) => files = inspection::parse(&report, services.clock.now()),
-            Err(error) => debug!(ensemble = %name, pod = member.pod, %error, "could not inspect the member's container"),
+            Err(error) => {
+                debug!(
+                    ensemble = %name,
+                    pod = member.pod,
+                    %error,
+                    "could not inspect the member's container"
+                )
+            }
         }
     }
     inspection.set_files(files);
     record(services, name, member, facts, inspection);
 }
 
-fn record(services: &Services, name: &EnsembleName, member: &Member, facts: &PodFacts, inspection: Inspection) {
-    if services.state.update_probe_of(name, &member.pod, &facts.uid, |probe| probe.inspection = Some(Box::new(inspection))).is_some() {
+fn record(
+    services: &Services,
+    name: &EnsembleName,
+    member: &Member,
+    facts: &PodFacts,
+    inspection: Inspection,
+) {
+    if services
+        .state
+        .update_probe_of(name, &member.pod, &facts.uid, |probe| {
+            probe.inspection = Some(Box::new(inspection))
+        })
+        .is_some()
+    {
         services.state.refresh(name, services.clock.now());
     }
 }
 
-/// Adds the new lines of the container's log. If it has restarted, they follow those of its predecessor, which has the cause of a crash.
+/// Adds the new lines of the container's log. If it has restarted, they follow those of its
+/// predecessor, which has the cause of a crash.
 async fn read_logs(
     cluster: &Cluster,
     namespace: &str,
@@ -151,7 +215,9 @@ async fn read_logs(
     let mut scanner = LogScanner::new(known.clone());
     if restarts > known.restarts {
         // Kubernetes garbage-collects terminated containers.
-        if let Err(error) = scan(cluster, namespace, &LogRequest { previous: true, ..request }, &mut scanner).await {
+        if let Err(error) =
+            scan(cluster, namespace, &LogRequest { previous: true, ..request }, &mut scanner).await
+        {
             debug!(pod = request.pod, %error, "could not read the log of the previous container");
         }
     }
@@ -159,8 +225,14 @@ async fn read_logs(
     Ok(scanner.finish())
 }
 
-async fn scan(cluster: &Cluster, namespace: &str, request: &LogRequest<'_>, scanner: &mut LogScanner) -> io::Result<()> {
-    timeout(LOG_TIMEOUT, cluster.visit_log_lines(namespace, request, |line| scanner.push(line))).await?
+async fn scan(
+    cluster: &Cluster,
+    namespace: &str,
+    request: &LogRequest<'_>,
+    scanner: &mut LogScanner,
+) -> io::Result<()> {
+    timeout(LOG_TIMEOUT, cluster.visit_log_lines(namespace, request, |line| scanner.push(line)))
+        .await?
 }
 
 #[cfg(test)]
@@ -176,15 +248,22 @@ mod tests {
     #[test]
     fn member_without_a_cause_is_inspected_more_often_at_first() {
         let down = ensemble("orders").voters(3).leader(2).not_serving(3).status();
-        let interval = |index: usize, ms| interval(&down, &down.members[index], down.members[2].since.unwrap().plus_ms(ms));
-        assert_eq!([interval(2, 20_000), interval(2, 121_000), interval(0, 61_000)], [SEARCH_INTERVAL, INTERVAL, INTERVAL]);
+        let interval = |index: usize, ms| {
+            interval(&down, &down.members[index], down.members[2].since.unwrap().plus_ms(ms))
+        };
+        assert_eq!(
+            [interval(2, 20_000), interval(2, 121_000), interval(0, 61_000)],
+            [SEARCH_INTERVAL, INTERVAL, INTERVAL]
+        );
     }
 
     #[test]
     fn member_that_keeps_dropping_out_is_inspected_until_it_has_served_for_a_while() {
-        let serve = |fixture: EnsembleFixture, ms| fixture.later(ms).leader(2).follower(1).follower(3);
+        let serve =
+            |fixture: EnsembleFixture, ms| fixture.later(ms).leader(2).follower(1).follower(3);
         let drop_out = |fixture: EnsembleFixture| serve(fixture.later(2_000).not_serving(3), 2_000);
-        let inspected = |fixture: &EnsembleFixture| ids_to_inspect(&fixture.status(), fixture.time());
+        let inspected =
+            |fixture: &EnsembleFixture| ids_to_inspect(&fixture.status(), fixture.time());
         let twice = drop_out(drop_out(ensemble("orders").voters(3).leader(2)));
         assert!(inspected(&twice).is_empty());
         let thrice = drop_out(twice);

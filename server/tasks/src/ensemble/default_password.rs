@@ -1,7 +1,7 @@
 //! Tries the package's public default password on ensembles whose objects declare it.
 //!
-//! It is a finding either way, whether the password grants access or is ignored. Ensembles are checked rarely, one at a time, and never
-//! with any other password.
+//! It is a finding either way, whether the password grants access or is ignored. Ensembles are
+//! checked rarely, one at a time, and never with any other password.
 
 use std::{
     collections::HashMap,
@@ -34,13 +34,23 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             () = sleep(POLL_INTERVAL) => {}
         }
         tried.retain(|_, at| at.elapsed() < RECHECK_INTERVAL);
-        let due = |observed: &Arc<ObservedEnsemble>| has_default_password(observed) && !tried.contains_key(&observed.name);
-        let due: Vec<_> = services.state.all_observed().into_iter().filter(due).map(|observed| observed.name.clone()).collect();
+        let due = |observed: &Arc<ObservedEnsemble>| {
+            has_default_password(observed) && !tried.contains_key(&observed.name)
+        };
+        let due: Vec<_> = services
+            .state
+            .all_observed()
+            .into_iter()
+            .filter(due)
+            .map(|observed| observed.name.clone())
+            .collect();
         for name in due {
             let hosts = services.znodes().hosts_of(&name).await;
             let result = match login::is_super_password(&hosts, DEFAULT_PASSWORD).await {
                 Some(true) => Some(true),
-                by_digest => by_digest.max(login::first_accepts_sasl(&hosts, SUPER_USER, &DEFAULT_PASSWORD.into()).await),
+                by_digest => by_digest.max(
+                    login::first_accepts_sasl(&hosts, SUPER_USER, &DEFAULT_PASSWORD.into()).await,
+                ),
             };
             if let Some(grants_access) = result {
                 services.state.set_default_login_works(&name, grants_access, services.clock.now());
@@ -51,5 +61,8 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
 }
 
 fn has_default_password(observed: &ObservedEnsemble) -> bool {
-    observed.operator_problems.iter().any(|(problem, _)| matches!(problem, OperatorProblem::DefaultPassword { .. }))
+    observed
+        .operator_problems
+        .iter()
+        .any(|(problem, _)| matches!(problem, OperatorProblem::DefaultPassword { .. }))
 }

@@ -1,7 +1,8 @@
-//! Marks each ensemble created by Menagerie as formed, as soon as a majority of its voters is serving under one leader.
+//! Marks each ensemble created by Menagerie as formed, as soon as a majority of its voters is
+//! serving under one leader.
 //!
-//! This is independent of the operation that created it, so an ensemble that came up late is protected too. The mark is written once and
-//! restarts no member.
+//! This is independent of the operation that created it, so an ensemble that came up late is
+//! protected too. The mark is written once and restarts no member.
 
 use std::{
     collections::HashMap,
@@ -37,7 +38,9 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             () = sleep(POLL_INTERVAL) => {}
         }
         attempted.retain(|_, at| at.elapsed() < RETRY_DELAY);
-        let due = |observed: &Arc<ObservedEnsemble>| !attempted.contains_key(&observed.uid) && needs_mark(&services, observed);
+        let due = |observed: &Arc<ObservedEnsemble>| {
+            !attempted.contains_key(&observed.uid) && needs_mark(&services, observed)
+        };
         let due: Vec<_> = services.state.all_observed().into_iter().filter(due).collect();
         for observed in due {
             // This covers successful writes too, which take a moment to show in memory.
@@ -50,7 +53,9 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
 fn needs_mark(services: &Services, observed: &ObservedEnsemble) -> bool {
     let is_serving = || {
         let status = services.state.statuses.find(&observed.name).map(|row| row.status);
-        status.is_some_and(|status| status.uid == observed.uid && status.leader.is_some() && status.quorum.has_majority())
+        status.is_some_and(|status| {
+            status.uid == observed.uid && status.leader.is_some() && status.quorum.has_majority()
+        })
     };
     observed.scaling == ScalingMethod::Menagerie && observed.formed != Some(true) && is_serving()
 }
@@ -62,7 +67,14 @@ async fn mark_formed(services: &Services, observed: &ObservedEnsemble) {
         return;
     }
     match cluster.mark_formed(name, &observed.uid).await {
-        Ok(()) => info!(ensemble.name = %name, "marked `{name}` as formed: no empty ensemble can take its place"),
-        Err(error) => debug!(ensemble.name = %name, error = %error, "could not mark `{name}` as formed"),
+        Ok(()) => {
+            info!(
+                ensemble.name = %name,
+                "marked `{name}` as formed: no empty ensemble can take its place"
+            )
+        }
+        Err(error) => {
+            debug!(ensemble.name = %name, error = %error, "could not mark `{name}` as formed")
+        }
     }
 }

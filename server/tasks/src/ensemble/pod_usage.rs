@@ -15,7 +15,10 @@ const POLL_INTERVAL: Duration = Duration::from_secs(50);
 
 /// Polls Prometheus until cancelled.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
-    stop.run_until_cancelled(join_all(services.config.prometheus.iter().map(|source| poll(&services, source)))).await;
+    stop.run_until_cancelled(join_all(
+        services.config.prometheus.iter().map(|source| poll(&services, source)),
+    ))
+    .await;
 }
 
 async fn poll(services: &Services, source: &PrometheusConfig) {
@@ -26,7 +29,8 @@ async fn poll(services: &Services, source: &PrometheusConfig) {
         sleep(delay).await;
         let mut statuses = services.state.statuses.statuses();
         statuses.retain(|status| status.name.cluster == source.cluster);
-        let mut namespaces: Vec<&str> = statuses.iter().map(|status| status.name.namespace.as_str()).collect();
+        let mut namespaces: Vec<&str> =
+            statuses.iter().map(|status| status.name.namespace.as_str()).collect();
         namespaces.dedup();
         if namespaces.is_empty() {
             continue;
@@ -36,7 +40,11 @@ async fn poll(services: &Services, source: &PrometheusConfig) {
         match (std::mem::replace(&mut was_failing, refreshed.is_err()), refreshed) {
             (true, Ok(())) => info!(cluster = source.cluster, "Prometheus is reachable again"),
             (false, Err(error)) => {
-                warn!(cluster = source.cluster, "{}", Error::internal("could not read the usage of pods").with_source(error).chain())
+                warn!(
+                    cluster = source.cluster,
+                    "{}",
+                    Error::internal("could not read the usage of pods").with_source(error).chain()
+                )
             }
             _ => {}
         }
@@ -44,7 +52,12 @@ async fn poll(services: &Services, source: &PrometheusConfig) {
             for member in &status.members {
                 let usage = usages.for_member(&status.name.namespace, member);
                 if usage != member.diagnostics.usage {
-                    services.state.record_probe(&status.name, &member.pod, services.clock.now(), |probe| probe.diagnostics.usage = usage);
+                    services.state.record_probe(
+                        &status.name,
+                        &member.pod,
+                        services.clock.now(),
+                        |probe| probe.diagnostics.usage = usage,
+                    );
                 }
             }
             tokio::task::yield_now().await;

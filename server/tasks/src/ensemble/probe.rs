@@ -1,10 +1,13 @@
-//! Polls every member: `srvr` often and `mntr` rarely, with jitter, and immediately after a pod change or on request.
+//! Polls every member: `srvr` often and `mntr` rarely, with jitter, and immediately after a pod
+//! change or on request.
 //!
-//! A member never gets two requests at once. This module passes responses to the fleet state, which derives the verdicts.
+//! A member never gets two requests at once. This module passes responses to the fleet state, which
+//! derives the verdicts.
 //!
 //! # Invariants
 //!
-//! - A response with a change is evaluated at once. Otherwise a calm ensemble is evaluated only when its leader responds.
+//! - A response with a change is evaluated at once. Otherwise a calm ensemble is evaluated only
+//!   when its leader responds.
 
 mod keep_alive;
 pub mod meter;
@@ -33,7 +36,8 @@ use schedule::PollSchedule;
 
 /// How often the schedule is checked. Changes and poll requests wake the loop in between.
 const TICK: Duration = Duration::from_millis(200);
-/// The minimum time from one check to the next that a change causes. Each check visits every member, and changes come in bursts.
+/// The minimum time from one check to the next that a change causes. Each check visits every
+/// member, and changes come in bursts.
 const MIN_CHECK_INTERVAL: Duration = Duration::from_millis(20);
 /// How long a problem counts as recent. After that, polling returns to the usual interval.
 const RECENT_MS: i64 = 120_000;
@@ -89,7 +93,8 @@ impl Prober {
                 Some(report) = polls.join_next() => {
                     if let Ok((report, delay)) = report {
                         if delays.should_warn(delay, Instant::now()) {
-                            warn!("Polls are {} s late. Give Menagerie more CPU, or raise probe.concurrency if many members don't answer.", delay.as_secs());
+                            warn!("Polls are {} s late. Give Menagerie more CPU, or raise \
+                                probe.concurrency if many members don't answer.", delay.as_secs());
                         }
                         let next_interval = prober.next_interval(&report);
                         schedule.finish(report, next_interval, Instant::now());
@@ -103,7 +108,12 @@ impl Prober {
             let now = Instant::now();
             checked_at = now;
             schedule.update(&prober.state.all_observed(), &prober.state.poll_requests.take(), now);
-            prober.state.poll_requests.take_viewed().iter().for_each(|name| schedule.mark_viewed(name, now));
+            prober
+                .state
+                .poll_requests
+                .take_viewed()
+                .iter()
+                .for_each(|name| schedule.mark_viewed(name, now));
             if waiting.is_empty() {
                 waiting.shrink_to_fit();
             }
@@ -111,11 +121,15 @@ impl Prober {
         }
     }
 
-    /// Returns the time until the member's next poll. Members are polled four times as often while a problem is recent.
+    /// Returns the time until the member's next poll. Members are polled four times as often while
+    /// a problem is recent.
     fn next_interval(&self, report: &Report) -> Duration {
         let usual = Duration::from_millis(self.config.srvr_interval_ms);
-        let row = (!report.was_routine).then(|| self.state.statuses.find(&report.poll.name)).flatten();
-        let is_urgent = row.is_some_and(|row| has_recent_problem(&row.status, &report.poll.target.pod, self.clock.now()));
+        let row =
+            (!report.was_routine).then(|| self.state.statuses.find(&report.poll.name)).flatten();
+        let is_urgent = row.is_some_and(|row| {
+            has_recent_problem(&row.status, &report.poll.target.pod, self.clock.now())
+        });
         if is_urgent { usual / 4 } else { usual }
     }
 }
@@ -127,15 +141,20 @@ async fn run_poll(shared: Arc<Shared>, poll: Poll) -> (Report, Duration) {
     (Box::pin(poll.run(&shared.prober, &shared.budget)).await, delay)
 }
 
-/// Returns whether the ensemble has recently lost its leader, or the member has recently stopped serving.
+/// Returns whether the ensemble has recently lost its leader, or the member has recently stopped
+/// serving.
 fn has_recent_problem(status: &EnsembleStatus, pod: &str, now: Timestamp) -> bool {
     let is_recent = |since: Timestamp| since.plus_ms(RECENT_MS) > now;
-    let leaderless = status.leader.is_none() && status.health != Health::Stopped && is_recent(status.since);
+    let leaderless =
+        status.leader.is_none() && status.health != Health::Stopped && is_recent(status.since);
     let member = status.members.iter().find(|member| member.pod == pod);
-    leaderless || member.is_some_and(|member| !member.state.is_serving() && member.since.is_some_and(is_recent))
+    leaderless
+        || member
+            .is_some_and(|member| !member.state.is_serving() && member.since.is_some_and(is_recent))
 }
 
-/// Decides when a late poll is worth a warning. Such delays don't count against members, so they must show in the log.
+/// Decides when a late poll is worth a warning. Such delays don't count against members, so they
+/// must show in the log.
 struct DelayMonitor {
     threshold: Duration,
     warned_at: Option<Instant>,
@@ -149,7 +168,8 @@ impl DelayMonitor {
 
     /// Returns whether to warn about this delay, and records the time if so.
     fn should_warn(&mut self, delay: Duration, now: Instant) -> bool {
-        let should_warn = delay > self.threshold && self.warned_at.is_none_or(|at| at + WARNING_INTERVAL <= now);
+        let should_warn =
+            delay > self.threshold && self.warned_at.is_none_or(|at| at + WARNING_INTERVAL <= now);
         if should_warn {
             self.warned_at = Some(now);
         }
@@ -166,8 +186,8 @@ mod tests {
         let mut delays = DelayMonitor::new(Duration::from_secs(2));
         let start = Instant::now();
         let seconds = Duration::from_secs;
-        let warnings =
-            [(0, 8), (1, 9), (2, 20), (300, 9), (301, 9)].map(|(at, delay)| delays.should_warn(seconds(delay), start + seconds(at)));
+        let warnings = [(0, 8), (1, 9), (2, 20), (300, 9), (301, 9)]
+            .map(|(at, delay)| delays.should_warn(seconds(delay), start + seconds(at)));
         assert_eq!(warnings, [false, true, false, false, true]);
     }
 }

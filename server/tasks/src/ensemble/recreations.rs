@@ -1,4 +1,5 @@
-//! Tells the clusters which StatefulSets were recreated, so that their ensembles keep their identity on every replica.
+//! Tells the clusters which StatefulSets were recreated, so that their ensembles keep their
+//! identity on every replica.
 
 use std::time::Duration;
 
@@ -13,11 +14,16 @@ use crate::{clusters::watch, prepare};
 
 const IDLE_INTERVAL: Duration = Duration::from_secs(30);
 
-/// Applies the records before any task acts on an ensemble's UID. The watches may have listed the ensembles without them.
+/// Applies the records before any task acts on an ensemble's UID. The watches may have listed the
+/// ensembles without them.
 pub(crate) async fn load(services: &Services, stop: &CancellationToken) {
     prepare::retry(stop, || refresh(services)).await;
     if !services.recreations.borrow().is_empty() {
-        services.clusters.iter().filter(|cluster| cluster.state().ready).for_each(|cluster| watch::sync_all(services, &cluster));
+        services
+            .clusters
+            .iter()
+            .filter(|cluster| cluster.state().ready)
+            .for_each(|cluster| watch::sync_all(services, &cluster));
     }
 }
 
@@ -29,8 +35,12 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             sleep(REFRESH_INTERVAL).await;
             let is_active = may_be_recreating(&services);
             if is_active || Instant::now() >= due_at {
-                let is_current = refresh(&services).await.inspect_err(|error| debug!("{}", error.chain())).is_ok();
-                due_at = Instant::now() + if is_current && !is_active { IDLE_INTERVAL } else { Duration::ZERO };
+                let is_current = refresh(&services)
+                    .await
+                    .inspect_err(|error| debug!("{}", error.chain()))
+                    .is_ok();
+                due_at = Instant::now()
+                    + if is_current && !is_active { IDLE_INTERVAL } else { Duration::ZERO };
             }
         }
     };
@@ -38,15 +48,16 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
 }
 
 fn may_be_recreating(services: &Services) -> bool {
-    services
-        .open_operations
-        .borrow()
-        .as_ref()
-        .is_none_or(|open| open.values().any(|row| row.action == ActionKind::ExpandVolumes || row.action.is_adoption()))
+    services.open_operations.borrow().as_ref().is_none_or(|open| {
+        open.values().any(|row| row.action == ActionKind::ExpandVolumes || row.action.is_adoption())
+    })
 }
 
 async fn refresh(services: &Services) -> Result<()> {
     services.recreations.send_replace(services.store.recreations().await?);
-    services.clusters.iter().for_each(|cluster| cluster.set_recreations(&services.recreations.borrow()));
+    services
+        .clusters
+        .iter()
+        .for_each(|cluster| cluster.set_recreations(&services.recreations.borrow()));
     Ok(())
 }

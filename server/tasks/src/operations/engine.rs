@@ -12,7 +12,9 @@ use menagerie_kubernetes::{
 };
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member, MyId, OperationId, Zxid,
-    actions::{adoption::AdoptionFact, intent::Intent, restore::LastWrite, settings::SettingValues},
+    actions::{
+        adoption::AdoptionFact, intent::Intent, restore::LastWrite, settings::SettingValues,
+    },
     backups::{Backup, exact::Contents},
     ensemble::security::Security,
     plan::{GuardFact, Step, preflight::Preflight},
@@ -55,23 +57,49 @@ impl menagerie_engine::services::Services for EngineServices {
         committed_config::refresh(&self.0, name).await;
     }
 
-    fn blocker(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, intent: &Intent) -> Option<GuardFact> {
+    fn blocker(
+        &self,
+        status: &EnsembleStatus,
+        observed: &ObservedEnsemble,
+        intent: &Intent,
+    ) -> Option<GuardFact> {
         self.0.actions().blocker(status, observed, intent)
     }
 
-    fn outage_blocker(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, intent: &Intent, step: &Step) -> Option<GuardFact> {
+    fn outage_blocker(
+        &self,
+        status: &EnsembleStatus,
+        observed: &ObservedEnsemble,
+        intent: &Intent,
+        step: &Step,
+    ) -> Option<GuardFact> {
         self.0.actions().outage_blocker(status, observed, intent, step)
     }
 
-    fn can_skip_back_off(&self, status: &EnsembleStatus, observed: &ObservedEnsemble, member: &Member) -> bool {
+    fn can_skip_back_off(
+        &self,
+        status: &EnsembleStatus,
+        observed: &ObservedEnsemble,
+        member: &Member,
+    ) -> bool {
         self.0.actions().can_skip_back_off(status, observed, member)
     }
 
-    async fn preflight_blocker(&self, observed: &ObservedEnsemble, intent: &Intent, pod: &str) -> Option<GuardFact> {
+    async fn preflight_blocker(
+        &self,
+        observed: &ObservedEnsemble,
+        intent: &Intent,
+        pod: &str,
+    ) -> Option<GuardFact> {
         self.0.actions().preflight_blocker(observed, intent, pod).await
     }
 
-    async fn run_preflight(&self, observed: &ObservedEnsemble, intent: &Intent, pods: &[String]) -> Option<Preflight> {
+    async fn run_preflight(
+        &self,
+        observed: &ObservedEnsemble,
+        intent: &Intent,
+        pods: &[String],
+    ) -> Option<Preflight> {
         self.0.actions().run_preflight(observed, intent, pods).await
     }
 
@@ -93,15 +121,30 @@ impl menagerie_engine::services::Services for EngineServices {
         self.0.actions().own_settings(name).await
     }
 
-    async fn platform_login(&self, cluster: &Cluster, name: &EnsembleName) -> Result<LiveLogin, WriteError> {
+    async fn platform_login(
+        &self,
+        cluster: &Cluster,
+        name: &EnsembleName,
+    ) -> Result<LiveLogin, WriteError> {
         self.0.actions().platform_login(cluster, name).await
     }
 
-    async fn pods_accepting(&self, name: &EnsembleName, user: &str, password: &SecretString) -> Vec<String> {
+    async fn pods_accepting(
+        &self,
+        name: &EnsembleName,
+        user: &str,
+        password: &SecretString,
+    ) -> Vec<String> {
         self.0.actions().pods_accepting(name, user, password).await
     }
 
-    async fn verify_access(&self, name: &EnsembleName, member: &Member, before: &Security, security: &Security) -> Vec<(String, bool)> {
+    async fn verify_access(
+        &self,
+        name: &EnsembleName,
+        member: &Member,
+        before: &Security,
+        security: &Security,
+    ) -> Vec<(String, bool)> {
         self.0.znodes().verify_access(name, member, before, security).await
     }
 
@@ -117,7 +160,12 @@ impl menagerie_engine::services::Services for EngineServices {
         self.0.backups().back_up_for_operation(name).await
     }
 
-    async fn save_tenants(&self, name: &EnsembleName, excused: &[EnsembleName], locks_out: bool) -> Result<Vec<EnsembleName>> {
+    async fn save_tenants(
+        &self,
+        name: &EnsembleName,
+        excused: &[EnsembleName],
+        locks_out: bool,
+    ) -> Result<Vec<EnsembleName>> {
         self.0.tenants().save_tenants(name, excused, locks_out).await
     }
 
@@ -125,7 +173,12 @@ impl menagerie_engine::services::Services for EngineServices {
         self.0.tenants().close_root(name).await
     }
 
-    async fn export_member(&self, name: &EnsembleName, pod: &str, operation: &OperationId) -> Result<String> {
+    async fn export_member(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        operation: &OperationId,
+    ) -> Result<String> {
         self.0.backups().export_member(name, pod, operation).await
     }
 
@@ -133,23 +186,47 @@ impl menagerie_engine::services::Services for EngineServices {
         self.0.backups().restore_members(name, id)
     }
 
-    async fn verify_restore(&self, name: &EnsembleName, intent: &Intent) -> Result<(String, Contents)> {
+    async fn verify_restore(
+        &self,
+        name: &EnsembleName,
+        intent: &Intent,
+    ) -> Result<(String, Contents)> {
         self.0.backups().verify_restore(name, intent).await
     }
 
-    async fn save_before_restore(&self, name: &EnsembleName, members: &[RestoreMember]) -> Result<Saved> {
+    async fn save_before_restore(
+        &self,
+        name: &EnsembleName,
+        members: &[RestoreMember],
+    ) -> Result<Saved> {
         self.0.backups().save_before_restore(name, members).await
     }
 
-    async fn check_recovery_source(&self, name: &EnsembleName, promised: Option<LastWrite>) -> Result<()> {
+    async fn check_recovery_source(
+        &self,
+        name: &EnsembleName,
+        promised: Option<LastWrite>,
+    ) -> Result<()> {
         self.0.backups().check_recovery_source(name, promised).await
     }
 
-    async fn stage_restore(&self, name: &EnsembleName, intent: &Intent, members: &[RestoreMember], voters: &[MyId]) -> Result<Staged> {
+    async fn stage_restore(
+        &self,
+        name: &EnsembleName,
+        intent: &Intent,
+        members: &[RestoreMember],
+        voters: &[MyId],
+    ) -> Result<Staged> {
         self.0.backups().stage_restore(name, intent, members, voters).await
     }
 
-    async fn compare_restore(&self, name: &EnsembleName, intent: &Intent, members: &[RestoreMember], staged: Zxid) -> Result<String> {
+    async fn compare_restore(
+        &self,
+        name: &EnsembleName,
+        intent: &Intent,
+        members: &[RestoreMember],
+        staged: Zxid,
+    ) -> Result<String> {
         self.0.backups().compare_restore(name, intent, members, staged).await
     }
 

@@ -1,4 +1,5 @@
-//! Adopting StatefulSets that Helm or kubectl created, while an independent client writes and holds a session.
+//! Adopting StatefulSets that Helm or kubectl created, while an independent client writes and holds
+//! a session.
 
 mod faults;
 mod restore;
@@ -29,7 +30,8 @@ use crate::support::{
     kazoo::{SessionHolder, kazoo},
     members::connector,
     operations::{
-        admin, assert_succeeded, describe_operation, start_operation, wait_for_end, wait_for_state, wait_until, wait_until_healthy,
+        admin, assert_succeeded, describe_operation, start_operation, wait_for_end, wait_for_state,
+        wait_until, wait_until_healthy,
     },
     postgres::TestDatabase,
     test_server::{TestServer, config, test_cluster},
@@ -64,7 +66,13 @@ impl Fixture {
             driver: Default::default(),
         };
         config.versions.extend(["3.7.2", "3.8.6"].map(offer));
-        Self { server: TestServer::start(config).await, name: ensemble.name(), ensemble, database, backups }
+        Self {
+            server: TestServer::start(config).await,
+            name: ensemble.name(),
+            ensemble,
+            database,
+            backups,
+        }
     }
 
     async fn from_chart(chart: &str, values: &[&str]) -> Self {
@@ -77,10 +85,15 @@ impl Fixture {
     /// Applies one of the demo's ensembles under the test's name.
     async fn from_demo(name: &str, namespace: &str) -> Self {
         let fixture = Self::new().await;
-        let manifest = std::fs::read_to_string(repository(&format!("end2end/demo/{name}.yaml"))).unwrap();
+        let manifest =
+            std::fs::read_to_string(repository(&format!("end2end/demo/{name}.yaml"))).unwrap();
         let (_, objects) = manifest.split_once("---\n").unwrap();
         let file = tempfile::NamedTempFile::new().unwrap();
-        std::fs::write(&file, objects.replace(name, "zk").replace(namespace, &fixture.name.namespace)).unwrap();
+        std::fs::write(
+            &file,
+            objects.replace(name, "zk").replace(namespace, &fixture.name.namespace),
+        )
+        .unwrap();
         fixture.kubectl(&["apply", "-f", file.path().to_str().unwrap()]);
         fixture.wait_until_ready().await;
         fixture
@@ -101,7 +114,8 @@ impl Fixture {
 
     fn deploy(&self, chart: &str, values: &[&str]) {
         let mut helm = cluster_client("helm");
-        helm.args(["upgrade", "--install", "zk", "-n", &self.name.namespace]).arg(repository("server/tests/charts").join(chart));
+        helm.args(["upgrade", "--install", "zk", "-n", &self.name.namespace])
+            .arg(repository("server/tests/charts").join(chart));
         run_checked(helm.args(values.iter().flat_map(|value| ["--set", value])));
     }
 
@@ -137,14 +151,27 @@ impl Fixture {
     async fn adopt_partly(&self, restarts: usize) {
         let id = self.start(Intent::Adopt).await;
         let has_begun = |operation: &Operation| {
-            let mut steps = operation.steps.iter().filter(|record| matches!(record.step, Step::RestartMember { .. }));
+            let mut steps = operation
+                .steps
+                .iter()
+                .filter(|record| matches!(record.step, Step::RestartMember { .. }));
             steps.nth(restarts - 1).is_some_and(|record| record.checks.len() > 1)
         };
         wait_for_state(self.services(), &id, 300, has_begun).await;
-        self.services().operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+        self.services()
+            .operations()
+            .control_operation(&admin(), &id, ControlRequest::Abort)
+            .await
+            .unwrap();
         assert_eq!(wait_for_end(self.services(), &id, 60).await.row.state, OperationState::Aborted);
         let is_replaced = async || {
-            self.ensemble.pods().list(&Default::default()).await.unwrap().iter().all(|pod| pod.metadata.deletion_timestamp.is_none())
+            self.ensemble
+                .pods()
+                .list(&Default::default())
+                .await
+                .unwrap()
+                .iter()
+                .all(|pod| pod.metadata.deletion_timestamp.is_none())
         };
         wait_until("the old pod is gone", 60, is_replaced).await;
         self.wait_until_ready().await;
@@ -161,7 +188,8 @@ impl Fixture {
     /// Restarts all members at once, so that none can copy data or a server list from another.
     async fn assert_survives_stop(&self) {
         let address = self.ensemble.client_address().await;
-        let written = async || kazoo(&address, "/held", &["result = sorted(zk.get_children(root))"]).await;
+        let written =
+            async || kazoo(&address, "/held", &["result = sorted(zk.get_children(root))"]).await;
         let before = written().await;
         self.run(Intent::Stop).await;
         self.run(Intent::Start).await;
@@ -169,7 +197,13 @@ impl Fixture {
     }
 
     async fn blocker(&self, intent: Intent) -> Option<GuardFact> {
-        self.services().actions().plan(&admin(), &self.name, &intent).await.unwrap().blocker().cloned()
+        self.services()
+            .actions()
+            .plan(&admin(), &self.name, &intent)
+            .await
+            .unwrap()
+            .blocker()
+            .cloned()
     }
 }
 
@@ -179,29 +213,53 @@ fn failure(fact: AdoptionFact) -> FailureReason {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn bitnami_layout_keeps_ids_logs_and_users_then_scales_and_upgrades() {
-    let fixture = Fixture::from_chart("bitnami-layout", &[KEEP, "auth=true,minServerId=11,dataLogDir=/bitnami/zookeeper/dataLog"]).await;
+    let fixture = Fixture::from_chart(
+        "bitnami-layout",
+        &[KEEP, "auth=true,minServerId=11,dataLogDir=/bitnami/zookeeper/dataLog"],
+    )
+    .await;
     let address = fixture.ensemble.client_address().await;
     let sign_in = async |password: &'static str| -> Result<Client, Error> {
-        connector().with_sasl(SaslOptions::digest_md5("solr", password)).with_fail_eagerly().connect(&address).await
+        connector()
+            .with_sasl(SaslOptions::digest_md5("solr", password))
+            .with_fail_eagerly()
+            .connect(&address)
+            .await
     };
     let only_solr = [Acl::new(Permission::ALL, AuthId::new("sasl", "solr"))];
     let large = vec![7; 2_000_000];
     let solr = sign_in("s0lr$&!").await.unwrap();
     solr.create("/held", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
-    let (stat, _) = solr.create("/large", &large, &CreateMode::Persistent.with_acls(Acls::new(&only_solr))).await.unwrap();
+    let (stat, _) = solr
+        .create("/large", &large, &CreateMode::Persistent.with_acls(Acls::new(&only_solr)))
+        .await
+        .unwrap();
     solr.set_acl("/", &only_solr, None).await.unwrap();
 
     let holder = fixture.hold_session().await;
     let id = fixture.start(Intent::Adopt).await;
-    assert_eq!(fixture.wait_until_halted(&id).await.failure, Some(failure(AdoptionFact::BackupIncomplete)));
-    fixture.services().operations().control_operation(&admin(), &id, ControlRequest::Continue).await.unwrap();
-    wait_for_state(fixture.services(), &id, 30, |operation| operation.row.state != OperationState::Paused).await;
+    assert_eq!(
+        fixture.wait_until_halted(&id).await.failure,
+        Some(failure(AdoptionFact::BackupIncomplete))
+    );
+    fixture
+        .services()
+        .operations()
+        .control_operation(&admin(), &id, ControlRequest::Continue)
+        .await
+        .unwrap();
+    wait_for_state(fixture.services(), &id, 30, |operation| {
+        operation.row.state != OperationState::Paused
+    })
+    .await;
     fixture.finish(&id).await;
     holder.assert_nothing_lost().await;
 
     run_checked(cluster_client("helm").args(["uninstall", "zk", "-n", &fixture.name.namespace]));
     fixture.run(Intent::Scale { to: 5 }).await;
-    let config = kazoo(&address, "/zookeeper/config", &["result = zk.get(root)[0].decode()"]).await.to_string();
+    let config = kazoo(&address, "/zookeeper/config", &["result = zk.get(root)[0].decode()"])
+        .await
+        .to_string();
     assert!(config.contains("server.11=zk-0.") && config.contains("server.15=zk-4."), "{config}");
     fixture.run(Intent::Scale { to: 3 }).await;
     assert_eq!(fixture.ensemble.claims().list(&Default::default()).await.unwrap().items.len(), 6);
@@ -209,7 +267,10 @@ async fn bitnami_layout_keeps_ids_logs_and_users_then_scales_and_upgrades() {
 
     assert!(sign_in("s0lr$&!").await.unwrap().get_data("/large").await.unwrap() == (large, stat));
     assert!(sign_in("kafka-pass").await.is_err());
-    assert_eq!(connector().connect(&address).await.unwrap().get_data("/large").await.unwrap_err(), Error::NoAuth);
+    assert_eq!(
+        connector().connect(&address).await.unwrap().get_data("/large").await.unwrap_err(),
+        Error::NoAuth
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -218,7 +279,10 @@ async fn single_member_is_adopted_once_helm_keeps_its_objects() {
     let objects = "statefulsets,services,serviceaccounts,secrets,configmaps";
     fixture.kubectl(&["annotate", objects, "--all", "helm.sh/resource-policy=keep"]);
     let blocker = fixture.blocker(Intent::Adopt).await;
-    let Some(GuardFact::Adoption(AdoptionFact::NotReleased { objects: at_risk, .. })) = blocker else { panic!("{blocker:?}") };
+    let Some(GuardFact::Adoption(AdoptionFact::NotReleased { objects: at_risk, .. })) = blocker
+    else {
+        panic!("{blocker:?}")
+    };
     assert_eq!(
         at_risk,
         [
@@ -235,7 +299,16 @@ async fn single_member_is_adopted_once_helm_keeps_its_objects() {
     fixture.kubectl(&["annotate", objects, "--all", "helm.sh/resource-policy-"]);
     fixture.deploy("bitnami-layout", &["replicaCount=1", KEEP]);
     fixture.adopt().await;
-    assert!(fixture.services().backups().list_backups(&admin(), &fixture.name).await.unwrap().iter().any(|backup| backup.is_complete()));
+    assert!(
+        fixture
+            .services()
+            .backups()
+            .list_backups(&admin(), &fixture.name)
+            .await
+            .unwrap()
+            .iter()
+            .any(|backup| backup.is_complete())
+    );
     fixture.assert_survives_stop().await;
 }
 
@@ -249,7 +322,17 @@ async fn confluent_layout_goes_back_to_helm_and_is_adopted_again() {
     fixture.adopt_partly(2).await;
     fixture.run(Intent::UndoAdoption).await;
     assert_eq!(spec().await, original);
-    assert_eq!(fixture.kubectl(&["get", "secrets,configmaps,pdb", "-o", "name", "-l", "app.kubernetes.io/managed-by=menagerie"]), "");
+    assert_eq!(
+        fixture.kubectl(&[
+            "get",
+            "secrets,configmaps,pdb",
+            "-o",
+            "name",
+            "-l",
+            "app.kubernetes.io/managed-by=menagerie"
+        ]),
+        ""
+    );
     fixture.deploy("confluent-layout", &[]);
     holder.assert_nothing_lost().await;
 
@@ -269,15 +352,26 @@ async fn demo_with_reconfig_and_logs_in_pods_becomes_durable() {
 async fn demo_with_mounted_configuration_takes_new_settings() {
     let fixture = Fixture::from_demo("zk-inventory", "inventory").await;
     fixture.adopt().await;
-    let changes = vec![SettingChange { key: SettingKey::MaxBuffer, before: None, after: Some("4000000".into()) }];
+    let changes = vec![SettingChange {
+        key: SettingKey::MaxBuffer,
+        before: None,
+        after: Some("4000000".into()),
+    }];
     fixture.run(Intent::Configure { changes, later: true }).await;
     fixture
         .run(Intent::PodTemplate {
-            changes: vec![PodChange { key: PodKey::HeapMb, before: Some("128".into()), after: Some("160".into()) }],
+            changes: vec![PodChange {
+                key: PodKey::HeapMb,
+                before: Some("128".into()),
+                after: Some("160".into()),
+            }],
         })
         .await;
     let command = fixture.kubectl(&["exec", "zk-0", "--", "cat", "/proc/1/cmdline"]);
-    assert!(command.contains("-Djute.maxbuffer=4000000") && command.contains("-Xmx160m"), "{command}");
+    assert!(
+        command.contains("-Djute.maxbuffer=4000000") && command.contains("-Xmx160m"),
+        "{command}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,5 +1,5 @@
-//! Menagerie's manifest bundle on a real node: it serves, applying it is idempotent, members join and leave by reconfig, and a member
-//! recovers from a lost volume.
+//! Menagerie's manifest bundle on a real node: it serves, applying it is idempotent, members join
+//! and leave by reconfig, and a member recovers from a lost volume.
 
 use kube::api::{Patch, PatchParams};
 use menagerie_core::{
@@ -48,16 +48,26 @@ async fn bundle_serves_and_reapplying_changes_nothing() {
     })
     .await;
     let member = env.pod_port(&second, 0).unwrap().ip.unwrap();
-    let request =
-        http_client().build().unwrap().get(format!("http://{member}:8080/commands/snapshot")).header("authorization", "digest any:body");
+    let request = http_client()
+        .build()
+        .unwrap()
+        .get(format!("http://{member}:8080/commands/snapshot"))
+        .header("authorization", "digest any:body");
     let status = request.send().await.unwrap().status();
-    assert_eq!(status, reqwest::StatusCode::SERVICE_UNAVAILABLE, "any client could download a snapshot");
+    assert_eq!(
+        status,
+        reqwest::StatusCode::SERVICE_UNAVAILABLE,
+        "any client could download a snapshot"
+    );
     let before = env.super_user("zk-new").await.config().await.unwrap();
     assert_eq!(before.voters(), [1, 2, 3]);
 
     // A member that restarts with its volume leaves the configuration unchanged.
     env.cluster.delete_pod(&env.namespace, "zk-new-1", &pod_uids(&second)[1], false).await.unwrap();
-    env.wait_for("a new pod", async || (pod_uids(&env.observe_with_pods("zk-new")?)[1] != pod_uids(&second)[1]).then_some(())).await;
+    env.wait_for("a new pod", async || {
+        (pod_uids(&env.observe_with_pods("zk-new")?)[1] != pod_uids(&second)[1]).then_some(())
+    })
+    .await;
     env.wait_until_serving("zk-new", 3).await;
     assert_eq!(env.super_user("zk-new").await.config().await.unwrap(), before);
     env.remove().await;
@@ -76,23 +86,43 @@ async fn members_gain_and_lose_votes_only_by_reconfig() {
         env.wait_until_serving("zk-grow", usize::from(members)).await;
         let user = env.super_user("zk-grow").await;
         let before = user.config().await.unwrap();
-        assert_eq!(before.voters().len(), usize::from(members) - 1, "the joiner had a vote before it was given one");
+        assert_eq!(
+            before.voters().len(),
+            usize::from(members) - 1,
+            "the joiner had a vote before it was given one"
+        );
         let ordinal = members - 1;
-        let line = format!("server.{members}=zk-grow-{ordinal}.zk-grow-headless.{}.svc:2888:3888:participant;2181", env.namespace);
+        let line = format!(
+            "server.{members}=zk-grow-{ordinal}.zk-grow-headless.{}.svc:2888:3888:participant;2181",
+            env.namespace
+        );
         user.add_voters(&[line], before.version).await.unwrap();
         env.wait_until_serving("zk-grow", usize::from(members)).await;
-        assert_eq!(env.super_user("zk-grow").await.config().await.unwrap().voters(), (1..=members).collect::<Vec<_>>());
+        assert_eq!(
+            env.super_user("zk-grow").await.config().await.unwrap().voters(),
+            (1..=members).collect::<Vec<_>>()
+        );
     }
 
     let user = env.super_user("zk-grow").await;
     let version = user.config().await.unwrap().version;
     user.remove_voters(&[3], version).await.unwrap();
     resize(&env, &name.name, 2).await;
-    env.wait_for("the third pod to be deleted", async || (env.observe("zk-grow")?.members.len() == 2).then_some(())).await;
-    let spare: Vec<_> = env.observe("zk-grow").unwrap().spare_volumes.into_iter().map(|spare| spare.volume.claim).collect();
+    env.wait_for("the third pod to be deleted", async || {
+        (env.observe("zk-grow")?.members.len() == 2).then_some(())
+    })
+    .await;
+    let spare: Vec<_> = env
+        .observe("zk-grow")
+        .unwrap()
+        .spare_volumes
+        .into_iter()
+        .map(|spare| spare.volume.claim)
+        .collect();
     assert_eq!(spare, ["data-zk-grow-2"]);
 
-    // The removed member's volume still exists. The member must rejoin without a vote, and must not fail to start.
+    // The removed member's volume still exists. The member must rejoin without a vote, and must not
+    // fail to start.
     resize(&env, &name.name, 3).await;
     env.wait_until_serving("zk-grow", 3).await;
     assert_eq!(env.super_user("zk-grow").await.config().await.unwrap().voters(), [1, 2]);
@@ -116,7 +146,12 @@ async fn member_resyncs_after_losing_its_volume() {
     env.cluster.delete_pod(&env.namespace, "zk-lost-0", &pod.uid, false).await.unwrap();
     env.wait_for("a new pod with a new volume", async || {
         let member = env.observe("zk-lost")?.members[0].clone();
-        let claim_is_new = env.cluster.claim_uid(&env.namespace, &claim).await.ok()?.is_some_and(|current| current != uid);
+        let claim_is_new = env
+            .cluster
+            .claim_uid(&env.namespace, &claim)
+            .await
+            .ok()?
+            .is_some_and(|current| current != uid);
         (member.facts?.uid != pod.uid && claim_is_new).then_some(())
     })
     .await;
@@ -132,17 +167,25 @@ async fn member_resyncs_after_losing_its_volume() {
     env.remove().await;
 }
 
-/// A majority forms the ensemble. An initial member that starts later joins it and still gets its vote.
+/// A majority forms the ensemble. An initial member that starts later joins it and still gets its
+/// vote.
 #[tokio::test]
 async fn late_initial_member_becomes_voter() {
     let env = TestNamespace::new(Route::Auto).await;
     for version in ["3.8.6", "3.9.7"] {
         let name = env.name(&format!("zk-{}", version.replace('.', "-")));
-        let spec = CreateSpec { version: version.into(), image: format!("docker.io/local/zookeeper:{version}"), ..spec(3) };
+        let spec = CreateSpec {
+            version: version.into(),
+            image: format!("docker.io/local/zookeeper:{version}"),
+            ..spec(3)
+        };
         env.cluster.apply_bundle(&name, &spec, Clock.now(), false).await.unwrap();
         use_old_start_script(&env, &format!("{}-start", name.name)).await;
         resize(&env, &name.name, 2).await;
-        env.wait_for("the third pod to be deleted", async || (env.observe(&name.name)?.members.len() == 2).then_some(())).await;
+        env.wait_for("the third pod to be deleted", async || {
+            (env.observe(&name.name)?.members.len() == 2).then_some(())
+        })
+        .await;
         env.wait_until_serving(&name.name, 2).await;
         env.cluster.mark_formed(&name, &env.observe(&name.name).unwrap().uid).await.unwrap();
         resize(&env, &name.name, 3).await;
@@ -162,7 +205,11 @@ async fn bundle_serves_with_every_offered_version() {
     let env = TestNamespace::new(Route::Auto).await;
     for version in ["3.7.2", "3.8.6"] {
         let name = env.name(&format!("zk-{}", version.replace('.', "-")));
-        let spec = CreateSpec { version: version.into(), image: format!("docker.io/local/zookeeper:{version}"), ..spec(1) };
+        let spec = CreateSpec {
+            version: version.into(),
+            image: format!("docker.io/local/zookeeper:{version}"),
+            ..spec(1)
+        };
         env.cluster.apply_bundle(&name, &spec, Clock.now(), false).await.unwrap();
         env.wait_until_serving(&name.name, 1).await;
         let observed = env.observe(&name.name).unwrap();
@@ -179,30 +226,44 @@ async fn mark_formed_refuses_different_uid() {
     let env = TestNamespace::new(Route::Auto).await;
     let name = env.name("zk-anew");
     let uid = env.cluster.apply_bundle(&name, &spec(1), Clock.now(), false).await.unwrap();
-    let observed = env.wait_for("the ensemble to be discovered", async || env.observe("zk-anew")).await;
+    let observed =
+        env.wait_for("the ensemble to be discovered", async || env.observe("zk-anew")).await;
     assert_eq!((observed.uid.as_str(), observed.formed), (uid.as_str(), Some(false)));
     let error = env.cluster.mark_formed(&name, &"another".into()).await.unwrap_err();
     assert!(matches!(error, WriteError::NotFound { .. }), "{error:?}");
     env.cluster.mark_formed(&name, &uid).await.unwrap();
-    env.wait_for("the annotation", async || (env.observe("zk-anew")?.formed == Some(true)).then_some(())).await;
+    env.wait_for("the annotation", async || {
+        (env.observe("zk-anew")?.formed == Some(true)).then_some(())
+    })
+    .await;
     env.remove().await;
 }
 
-/// Writes the start script that older ensembles still have in their ConfigMap. It treats every name as resolvable.
+/// Writes the start script that older ensembles still have in their ConfigMap. It treats every name
+/// as resolvable.
 async fn use_old_start_script(env: &TestNamespace, config_map: &str) {
-    let script = env.config_maps().get(config_map).await.unwrap().data.unwrap().remove("start.sh").unwrap();
+    let script =
+        env.config_maps().get(config_map).await.unwrap().data.unwrap().remove("start.sh").unwrap();
     let (before, rest) = script.split_once("resolves() {\n").unwrap();
     let (_, after) = rest.split_once("\n}\n").unwrap();
     let old_function = r#"resolves() { ! timeout 2 bash -c ": >/dev/tcp/$1/3888" 2>&1 | grep -qE 'not known|resolution|No address'; }"#;
     let data = json!({"data": {"start.sh": format!("{before}{old_function}\n{after}")}});
-    env.config_maps().patch(config_map, &PatchParams::default(), &Patch::Merge(data)).await.unwrap();
+    env.config_maps()
+        .patch(config_map, &PatchParams::default(), &Patch::Merge(data))
+        .await
+        .unwrap();
 }
 
 async fn resize(env: &TestNamespace, name: &str, members: u16) {
-    // Retry conflicts: while pods start, status updates keep changing the StatefulSet's resource version.
+    // Retry conflicts: while pods start, status updates keep changing the StatefulSet's resource
+    // version.
     for _ in 0..10 {
         let observed = env.cluster.fetch_replicas(&env.namespace, name).await.unwrap().unwrap();
-        match env.cluster.set_replicas(&env.namespace, name, members, &observed.resource_version, false).await {
+        match env
+            .cluster
+            .set_replicas(&env.namespace, name, members, &observed.resource_version, false)
+            .await
+        {
             Err(WriteError::Conflict { .. }) => {}
             result => return result.unwrap(),
         }

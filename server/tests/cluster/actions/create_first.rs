@@ -16,16 +16,26 @@ async fn one_click_creates_first_ensemble() {
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
     let page = server.get("/").await.text().await.unwrap();
-    assert!(page.contains(r#"name="first" value="yes""#), "the empty page does not offer a first ensemble");
+    assert!(
+        page.contains(r#"name="first" value="yes""#),
+        "the empty page does not offer a first ensemble"
+    );
     let response = server.post("/create", &[("first", "yes"), ("reason", "First ensemble")]).await;
     let location = TestServer::location(&response);
-    let id = location.strip_prefix("/operations/").unwrap_or_else(|| panic!("redirected to {location}"));
+    let id =
+        location.strip_prefix("/operations/").unwrap_or_else(|| panic!("redirected to {location}"));
     let name = EnsembleName::new("test", &ensemble.namespace, "zookeeper");
     wait_until_healthy(&server.app.services, &name).await;
-    let finished = wait_for_end(&server.app.services, &menagerie_model::OperationId(id.into()), 120).await;
+    let finished =
+        wait_for_end(&server.app.services, &menagerie_model::OperationId(id.into()), 120).await;
     assert_eq!((finished.row.state, finished.row.ensemble), (OperationState::Succeeded, name));
 
     // A second click creates nothing. It redirects to the plan, which explains why.
-    let second_location = TestServer::location(&server.post("/create", &[("first", "yes"), ("reason", "First ensemble")]).await);
-    assert!(second_location.starts_with("/create?") && second_location.contains("problem="), "{second_location}");
+    let second_location = TestServer::location(
+        &server.post("/create", &[("first", "yes"), ("reason", "First ensemble")]).await,
+    );
+    assert!(
+        second_location.starts_with("/create?") && second_location.contains("problem="),
+        "{second_location}"
+    );
 }

@@ -22,8 +22,8 @@ use crate::{
         ensemble::{EnsembleOptions, TestEnsemble},
         node,
         operations::{
-            assert_succeeded, describe_operation, scale_and_wait, start_operation, wait_for_end, wait_for_plan, wait_until,
-            wait_until_healthy,
+            assert_succeeded, describe_operation, scale_and_wait, start_operation, wait_for_end,
+            wait_for_plan, wait_until, wait_until_healthy,
         },
         postgres::TestDatabase,
         test_server::{TestServer, config, test_cluster},
@@ -40,8 +40,19 @@ struct FullDisk(String);
 impl FullDisk {
     /// Also deletes the pod, because only a new one sees the mount.
     async fn mount(ensemble: &TestEnsemble, pod: &str) -> Self {
-        let volume = ensemble.claims().get(&format!("data-{pod}")).await.unwrap().spec.unwrap().volume_name.unwrap();
-        let output = node::script("kubectl").args(["get", "pv", &volume, "-o", "jsonpath={.spec.hostPath.path}"]).output().unwrap();
+        let volume = ensemble
+            .claims()
+            .get(&format!("data-{pod}"))
+            .await
+            .unwrap()
+            .spec
+            .unwrap()
+            .volume_name
+            .unwrap();
+        let output = node::script("kubectl")
+            .args(["get", "pv", &volume, "-o", "jsonpath={.spec.hostPath.path}"])
+            .output()
+            .unwrap();
         let disk = Self(String::from_utf8(output.stdout).unwrap());
         assert!(disk.0.contains("hostpath"), "{}", disk.0);
         assert!(disk.run(
@@ -70,7 +81,12 @@ impl Drop for FullDisk {
 async fn wait_until_cure_is_planned(services: &Services, name: &EnsembleName, members: usize) {
     let is_planned = async || {
         let plan = wait_for_plan(services, name, &expand_to("200Mi")).await;
-        plan.steps.iter().any(|planned| matches!(&planned.step, Step::RecoverMembers { pods } if pods.len() == members))
+        plan.steps.iter().any(|planned| {
+            matches!(
+                &planned.step,
+                Step::RecoverMembers { pods } if pods.len() == members
+            )
+        })
     };
     wait_until("the full disks are found", 60, is_planned).await;
 }
@@ -94,9 +110,17 @@ async fn expansion_cures_a_full_disk_during_a_freeze() {
     disk.grow();
     ensemble.finish_expansion(&CLAIMS, "200Mi").await;
     let operation = wait_for_end(services, &id, 120).await;
-    println!("{}\nlongest stall of writes {:?}", describe_operation(&operation), writer.longest_stall());
+    println!(
+        "{}\nlongest stall of writes {:?}",
+        describe_operation(&operation),
+        writer.longest_stall()
+    );
     assert_succeeded(&operation);
-    let srvr = node::exec(&ensemble.namespace, "zk-2", "exec 3<>/dev/tcp/127.0.0.1/2181; echo srvr >&3; cat <&3");
+    let srvr = node::exec(
+        &ensemble.namespace,
+        "zk-2",
+        "exec 3<>/dev/tcp/127.0.0.1/2181; echo srvr >&3; cat <&3",
+    );
     assert!(String::from_utf8_lossy(&srvr.stdout).contains("Mode: follower"), "{srvr:?}");
     assert_eq!(ensemble.pod_uids().await[..2], pods[..2]);
     writer.assert_undisturbed();
@@ -113,21 +137,32 @@ async fn expansion_restores_a_quorum_that_full_disks_have_cost() {
     assert_succeeded(&create_from_form(services, &form, "StatefulSet").await);
     let address = ensemble.client_address().await;
     let client = Client::connect(&address).await.unwrap();
-    client.create("/kept", b"before", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
-    let disks = [FullDisk::mount(&ensemble, "zk-1").await, FullDisk::mount(&ensemble, "zk-2").await];
+    client
+        .create("/kept", b"before", &CreateMode::Persistent.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
+    let disks =
+        [FullDisk::mount(&ensemble, "zk-1").await, FullDisk::mount(&ensemble, "zk-2").await];
     wait_until_cure_is_planned(services, &name, 2).await;
 
     let id = start_operation(services, &name, expand_to("200Mi")).await.unwrap();
     disks.iter().for_each(FullDisk::grow);
     ensemble.finish_expansion(&CLAIMS, "200Mi").await;
     assert_succeeded(&wait_for_end(services, &id, 120).await);
-    assert_eq!(Client::connect(&address).await.unwrap().get_data("/kept").await.unwrap().0, b"before");
+    assert_eq!(
+        Client::connect(&address).await.unwrap().get_data("/kept").await.unwrap().0,
+        b"before"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn log_volume_grows_alone() {
     let database = TestDatabase::new().await;
-    let options = EnsembleOptions { has_log_volume: true, has_expandable_volumes: true, ..EnsembleOptions::default() };
+    let options = EnsembleOptions {
+        has_log_volume: true,
+        has_expandable_volumes: true,
+        ..EnsembleOptions::default()
+    };
     let ensemble = TestEnsemble::with_options(&test_cluster(), 1, &options).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let services = &server.app.services;
@@ -162,7 +197,11 @@ async fn recreated_stateful_set_can_be_changed_scaled_and_deleted() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let name = ensemble.name();
-    let form = CreateForm { storage_class: ensemble.expandable_class().await, version: "3.8.6".into(), ..form(&name, 1) };
+    let form = CreateForm {
+        storage_class: ensemble.expandable_class().await,
+        version: "3.8.6".into(),
+        ..form(&name, 1)
+    };
     let mut config = config(&database.url(), vec![ensemble.cluster()]);
     config.versions.push(VersionOffer {
         version: "3.8.6".into(),
@@ -176,15 +215,33 @@ async fn recreated_stateful_set_can_be_changed_scaled_and_deleted() {
     ensemble.finish_expansion(&CLAIMS[..1], "200Mi").await;
     assert_succeeded(&wait_for_end(services, &id, 60).await);
 
-    let run = async |intent| assert_succeeded(&wait_for_end(services, &start_operation(services, &name, intent).await.unwrap(), 180).await);
+    let run = async |intent| {
+        assert_succeeded(
+            &wait_for_end(services, &start_operation(services, &name, intent).await.unwrap(), 180)
+                .await,
+        )
+    };
     run(Intent::Upgrade { version: "3.9.7".into(), image: String::new() }).await;
-    run(Intent::PodTemplate { changes: vec![PodChange { key: PodKey::HeapMb, before: Some("96".into()), after: Some("100".into()) }] })
-        .await;
+    run(Intent::PodTemplate {
+        changes: vec![PodChange {
+            key: PodKey::HeapMb,
+            before: Some("96".into()),
+            after: Some("100".into()),
+        }],
+    })
+    .await;
     run(Intent::Stop).await;
     // Without a pod, no file system grows.
     let id = start_operation(services, &name, expand_to("300Mi")).await.unwrap();
     ensemble.wait_for_request(CLAIMS[0], "300Mi").await;
-    ensemble.set_claim_status(CLAIMS[0], serde_json::json!({"conditions": [{"type": "FileSystemResizePending", "status": "True"}]})).await;
+    ensemble
+        .set_claim_status(
+            CLAIMS[0],
+            serde_json::json!({
+                "conditions": [{"type": "FileSystemResizePending", "status": "True"}],
+            }),
+        )
+        .await;
     assert_succeeded(&wait_for_end(services, &id, 60).await);
     assert!(ensemble.pod_uids().await.is_empty());
     run(Intent::Start).await;

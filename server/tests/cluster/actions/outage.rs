@@ -1,4 +1,5 @@
-//! A change of settings without a quorum that doesn't come to its end. `make incidents` has those that cure a fault, or fail.
+//! A change of settings without a quorum that doesn't come to its end. `make incidents` has those
+//! that cure a fault, or fail.
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::{
@@ -20,7 +21,9 @@ use crate::support::{
     creation::create,
     ensemble::TestEnsemble,
     node,
-    operations::{admin, assert_succeeded, start_operation, wait_for_end, wait_for_plan, wait_until},
+    operations::{
+        admin, assert_succeeded, start_operation, wait_for_end, wait_for_plan, wait_until,
+    },
     postgres::TestDatabase,
     test_server::{TestServer, config, test_cluster},
 };
@@ -29,7 +32,8 @@ use crate::support::{
 fn without_trials(script: &str) -> String {
     let (before, rest) = script.split_once("# A container that keeps crashing").unwrap();
     let (_, after) = rest.split_once(r#"cat "$settings""#).unwrap();
-    format!("{before}cat /config/zoo.cfg{after}").replace(r#""${settings:-/config/zoo.cfg}""#, "/config/zoo.cfg")
+    format!("{before}cat /config/zoo.cfg{after}")
+        .replace(r#""${settings:-/config/zoo.cfg}""#, "/config/zoo.cfg")
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -50,24 +54,43 @@ async fn aborted_trial_has_reached_one_member_and_asks_for_its_restart() {
     config_maps.patch("zk-start", &PatchParams::default(), &older).await.unwrap();
     // Two empty members and one with data wait for ever.
     for ordinal in [1, 2] {
-        ensemble.claims().delete(&format!("data-zk-{ordinal}"), &DeleteParams::default()).await.unwrap();
+        ensemble
+            .claims()
+            .delete(&format!("data-zk-{ordinal}"), &DeleteParams::default())
+            .await
+            .unwrap();
         ensemble.pods().delete(&format!("zk-{ordinal}"), &DeleteParams::default()).await.unwrap();
     }
 
     let server = start_server(240).await;
     let services = &server.app.services;
     let all_wait = async || {
-        services
-            .status_of(&name)
-            .is_ok_and(|status| status.members.iter().all(|member| member.state.responds() && !member.state.is_serving()))
+        services.status_of(&name).is_ok_and(|status| {
+            status
+                .members
+                .iter()
+                .all(|member| member.state.responds() && !member.state.is_serving())
+        })
     };
     wait_until("all members wait", 240, all_wait).await;
-    let change = SettingChange { key: SettingKey::InitLimit, before: Some("30".into()), after: Some("45".into()) };
+    let change = SettingChange {
+        key: SettingKey::InitLimit,
+        before: Some("30".into()),
+        after: Some("45".into()),
+    };
     let intent = Intent::Configure { changes: vec![change], later: false };
-    assert!(matches!(wait_for_plan(services, &name, &intent).await.steps[1].step, Step::TrySettings { .. }));
+    assert!(matches!(
+        wait_for_plan(services, &name, &intent).await.steps[1].step,
+        Step::TrySettings { .. }
+    ));
     let id = start_operation(services, &name, intent).await.unwrap();
-    let has_change = |pod: &&str| node::exec(&name.namespace, pod, "grep -q initLimit=45 /data/conf/zoo.cfg").status.success();
-    wait_until("one member has the setting", 180, async || ["zk-0", "zk-1", "zk-2"].into_iter().filter(has_change).count() == 1).await;
+    let has_change = |pod: &&str| {
+        node::exec(&name.namespace, pod, "grep -q initLimit=45 /data/conf/zoo.cfg").status.success()
+    };
+    wait_until("one member has the setting", 180, async || {
+        ["zk-0", "zk-1", "zk-2"].into_iter().filter(has_change).count() == 1
+    })
+    .await;
     assert_eq!(files().await["zoo.cfg"], before["zoo.cfg"]);
     drop(server);
 
@@ -76,7 +99,13 @@ async fn aborted_trial_has_reached_one_member_and_asks_for_its_restart() {
     services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
     assert_eq!(wait_for_end(services, &id, 120).await.row.state, OperationState::Aborted);
     assert_eq!(files().await, before);
-    let asks_for_restart =
-        async || services.status_of(&name).unwrap().findings.iter().any(|finding| matches!(finding, Finding::SettingsPending { .. }));
+    let asks_for_restart = async || {
+        services
+            .status_of(&name)
+            .unwrap()
+            .findings
+            .iter()
+            .any(|finding| matches!(finding, Finding::SettingsPending { .. }))
+    };
     wait_until("a finding asks for a restart", 30, asks_for_restart).await;
 }

@@ -1,4 +1,5 @@
-//! TLS, SASL and metrics of Menagerie's own ensembles, checked with clients that share no code with it.
+//! TLS, SASL and metrics of Menagerie's own ensembles, checked with clients that share no code with
+//! it.
 
 mod certificates;
 pub mod clients;
@@ -22,7 +23,10 @@ use crate::support::{
     ensemble::TestEnsemble,
     installed::kubectl,
     kazoo::{SessionHolder, kazoo},
-    operations::{admin, assert_succeeded, scale_and_wait, start_operation, wait_for_end, wait_until, wait_until_healthy},
+    operations::{
+        admin, assert_succeeded, scale_and_wait, start_operation, wait_for_end, wait_until,
+        wait_until_healthy,
+    },
     postgres::TestDatabase,
     test_server::{TestServer, config, test_cluster},
     users::api_client,
@@ -43,9 +47,17 @@ impl Fixture {
         let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
         let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
         let name = ensemble.name();
-        let mut form = json!(CreateForm { memory: "384Mi".into(), ..creation::form(&name, members) });
+        let mut form =
+            json!(CreateForm { memory: "384Mi".into(), ..creation::form(&name, members) });
         form.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
-        assert_succeeded(&create_from_form(&server.app.services, &serde_json::from_value(form).unwrap(), "StatefulSet").await);
+        assert_succeeded(
+            &create_from_form(
+                &server.app.services,
+                &serde_json::from_value(form).unwrap(),
+                "StatefulSet",
+            )
+            .await,
+        );
         wait_until_healthy(&server.app.services, &name).await;
         Self { server, ensemble, name, database }
     }
@@ -59,7 +71,13 @@ impl Fixture {
     }
 
     fn secret(&self, name: &str, key: &str) -> String {
-        self.kubectl(&["get", "secret", name, "-o", &format!(r#"go-template={{{{index .data "{key}" | base64decode}}}}"#)])
+        self.kubectl(&[
+            "get",
+            "secret",
+            name,
+            "-o",
+            &format!(r#"go-template={{{{index .data "{key}" | base64decode}}}}"#),
+        ])
     }
 
     /// Returns the user name and password from a user's Secret.
@@ -81,7 +99,13 @@ impl Fixture {
     }
 
     async fn blocker(&self, form: Value) -> Option<GuardFact> {
-        self.services().actions().plan(&admin(), &self.name, &change(form)).await.unwrap().blocker().cloned()
+        self.services()
+            .actions()
+            .plan(&admin(), &self.name, &change(form))
+            .await
+            .unwrap()
+            .blocker()
+            .cloned()
     }
 
     async fn hold_session(&self) -> SessionHolder {
@@ -89,7 +113,12 @@ impl Fixture {
     }
 
     pub async fn assert_menagerie_has_access(&self) {
-        let (_, config, _) = self.services().znodes().znode_data(&admin(), &self.name, "/zookeeper/config").await.unwrap();
+        let (_, config, _) = self
+            .services()
+            .znodes()
+            .znode_data(&admin(), &self.name, "/zookeeper/config")
+            .await
+            .unwrap();
         assert!(config.starts_with(b"server.1="));
     }
 
@@ -102,12 +131,18 @@ impl Fixture {
 
     async fn overview(&self) -> Value {
         self.server.sign_in().await;
-        api_client(&self.server, "admin", "*").await.get(&format!("/ensembles/{}/security", self.name)).await.1
+        api_client(&self.server, "admin", "*")
+            .await
+            .get(&format!("/ensembles/{}/security", self.name))
+            .await
+            .1
     }
 }
 
 fn change(form: Value) -> Intent {
-    Intent::Security(Box::new(serde_json::from_value::<SecurityForm>(form).unwrap().to_change().unwrap()))
+    Intent::Security(Box::new(
+        serde_json::from_value::<SecurityForm>(form).unwrap().to_change().unwrap(),
+    ))
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -115,13 +150,24 @@ async fn tls_and_sasl_are_turned_on_under_writes_then_required_then_scaled() {
     let fixture = Fixture::new(3, json!({})).await;
     let holder = fixture.hold_session().await;
     let premature = Some(GuardFact::Security(SecurityFact::ClientsCannotHaveMoved));
-    let is_blocked = async || fixture.blocker(json!({"tls": "menagerie", "plaintext": "no"})).await == premature;
+    let is_blocked =
+        async || fixture.blocker(json!({"tls": "menagerie", "plaintext": "no"})).await == premature;
     wait_until("the client keeps the plaintext port open", 30, is_blocked).await;
     fixture.change(json!({"tls": "menagerie", "memberSasl": "yes", "addUsers": "app"})).await;
     let own_sessions_use_tls = async || {
         fixture.assert_menagerie_has_access().await;
-        let sessions = fixture.services().ensembles().list_clients(&admin(), &fixture.name).await.unwrap().sessions;
-        let own: Vec<_> = sessions.iter().filter(|session| session.is_own).map(|session| session.uses_tls).collect();
+        let sessions = fixture
+            .services()
+            .ensembles()
+            .list_clients(&admin(), &fixture.name)
+            .await
+            .unwrap()
+            .sessions;
+        let own: Vec<_> = sessions
+            .iter()
+            .filter(|session| session.is_own)
+            .map(|session| session.uses_tls)
+            .collect();
         !own.is_empty() && own.iter().all(|uses_tls| *uses_tls == Some(true))
     };
     wait_until("Menagerie's sessions use TLS", 30, own_sessions_use_tls).await;
@@ -137,23 +183,34 @@ async fn tls_and_sasl_are_turned_on_under_writes_then_required_then_scaled() {
     fixture.assert_menagerie_has_access().await;
     let client = Client::new(&fixture).await;
     for library in [Library::Java, Library::Kazoo] {
-        assert!(client.list_root(library, Some(&fixture.login("app", 1))).unwrap().contains("held"));
+        assert!(
+            client.list_root(library, Some(&fixture.login("app", 1))).unwrap().contains("held")
+        );
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn rotation_overlaps_and_everything_can_be_turned_off() {
-    let fixture = Fixture::new(3, json!({"tls": "menagerie", "memberSasl": "yes", "addUsers": "app"})).await;
+    let fixture =
+        Fixture::new(3, json!({"tls": "menagerie", "memberSasl": "yes", "addUsers": "app"})).await;
     let address = fixture.ensemble.client_address().await;
     let holder = fixture.hold_session().await;
-    kazoo(&address, "/app", &["zk.create(root, b'for app', [make_acl('sasl', 'app', all=True)])"]).await;
+    kazoo(&address, "/app", &["zk.create(root, b'for app', [make_acl('sasl', 'app', all=True)])"])
+        .await;
     let read_as = async |options: String| {
         let connect = format!("other = KazooClient(sys.argv[1], {options})");
-        let read = "try: other.start(10); result = other.get(root)[0].decode()\nexcept Exception: result = 'refused'";
+        let read = "try: other.start(10); result = other.get(root)[0].decode()\nexcept Exception: \
+            result = 'refused'";
         kazoo(&address, "/app", &[&connect, read, "other.stop()"]).await
     };
-    let user = |(login, password)| format!("sasl_options={{'mechanism': 'DIGEST-MD5', 'username': '{login}', 'password': '{password}'}}");
-    let super_user = |secret| format!("auth_data=[('digest', 'super:{}')]", fixture.secret(secret, "password"));
+    let user = |(login, password)| {
+        format!(
+            "sasl_options={{'mechanism': 'DIGEST-MD5', 'username': '{login}', 'password': \
+             '{password}'}}"
+        )
+    };
+    let super_user =
+        |secret| format!("auth_data=[('digest', 'super:{}')]", fixture.secret(secret, "password"));
     let old = [user(fixture.login("app", 1)), super_user("zk-super")];
 
     fixture.change(json!({"rotate": "app, super"})).await;
@@ -172,7 +229,10 @@ async fn rotation_overlaps_and_everything_can_be_turned_off() {
     }
 
     fixture.change(json!({"tls": "off", "memberSasl": "no", "removeUsers": "app"})).await;
-    assert_eq!(fixture.kubectl(&["get", "secrets", "-o", "name"]).trim(), "secret/zk-super\nsecret/zk-super-2");
+    assert_eq!(
+        fixture.kubectl(&["get", "secrets", "-o", "name"]).trim(),
+        "secret/zk-super\nsecret/zk-super-2"
+    );
     scale_and_wait(fixture.services(), &fixture.name, 5).await;
     holder.assert_nothing_lost().await;
 }

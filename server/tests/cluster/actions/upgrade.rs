@@ -1,5 +1,5 @@
-//! Upgrading ZooKeeper in an ensemble that Menagerie created. The image is written once, then members restart one by one, leader last,
-//! while a client keeps writing.
+//! Upgrading ZooKeeper in an ensemble that Menagerie created. The image is written once, then
+//! members restart one by one, leader last, while a client keeps writing.
 
 use menagerie_core::config::Config;
 use menagerie_model::{
@@ -19,7 +19,10 @@ use menagerie_view::actions::create::CreateForm;
 
 use crate::support::{
     ensemble::{NAME, TestEnsemble},
-    operations::{admin, assert_succeeded, describe_operation, start_operation, wait_for_end, wait_until, wait_until_healthy},
+    operations::{
+        admin, assert_succeeded, describe_operation, start_operation, wait_for_end, wait_until,
+        wait_until_healthy,
+    },
     postgres::TestDatabase,
     test_server::{TestServer, config, test_cluster},
     writer::Writer,
@@ -33,7 +36,11 @@ pub fn upgrade_to(version: &str) -> Intent {
 }
 
 pub fn server_config(url: &str, ensemble: &TestEnsemble) -> Config {
-    let offer = |version: &str, image: String| VersionOffer { version: version.into(), image, driver: DriverKind::StatefulSet };
+    let offer = |version: &str, image: String| VersionOffer {
+        version: version.into(),
+        image,
+        driver: DriverKind::StatefulSet,
+    };
     let mut config = config(url, vec![ensemble.cluster()]);
     config.versions.push(offer("3.8.6", "docker.io/local/zookeeper:3.8.6".into()));
     config.versions.push(offer(UNPULLABLE_VERSION, "127.0.0.1:1/zookeeper:no-such".into()));
@@ -56,11 +63,18 @@ pub async fn create_on_old_version(services: &Services, name: &EnsembleName) {
         ..CreateForm::default()
     };
     let knows_namespace = async || {
-        let offer = services.actions().get_create(&admin(), CreateForm::default()).await.unwrap().offer;
+        let offer =
+            services.actions().get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         offer.clusters.iter().any(|cluster| cluster.namespaces.contains(&name.namespace))
     };
     wait_until("the namespace is known", 10, knows_namespace).await;
-    let plan = services.actions().get_create(&admin(), form.clone()).await.unwrap().plan.expect("a review");
+    let plan = services
+        .actions()
+        .get_create(&admin(), form.clone())
+        .await
+        .unwrap()
+        .plan
+        .expect("a review");
     let id = services
         .operations()
         .request_create(&admin(), &form, "a new service", Some(&plan.fingerprint))
@@ -74,7 +88,11 @@ pub async fn create_on_old_version(services: &Services, name: &EnsembleName) {
 
 pub fn versions(services: &Services, name: &EnsembleName) -> Vec<String> {
     let status = services.state.statuses.find(name).expect("the ensemble is known").status;
-    status.members.iter().filter_map(|member| member.srvr.as_ref().map(|srvr| srvr.value.version.clone())).collect()
+    status
+        .members
+        .iter()
+        .filter_map(|member| member.srvr.as_ref().map(|srvr| srvr.value.version.clone()))
+        .collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -89,18 +107,33 @@ async fn upgrade_reaches_every_member_leader_last() {
     let before = ensemble.pod_uids().await;
     let writer = Writer::start(&ensemble.client_address().await).await;
 
-    let id = start_operation(services, &name, upgrade_to("3.9.7")).await.expect("the plan is not blocked");
+    let id = start_operation(services, &name, upgrade_to("3.9.7"))
+        .await
+        .expect("the plan is not blocked");
     let operation = wait_for_end(services, &id, 300).await;
     assert_succeeded(&operation);
-    let restarts: Vec<(MyId, bool)> = operation.steps.iter().filter_map(|record| restart_target(&record.step)).collect();
+    let restarts: Vec<(MyId, bool)> =
+        operation.steps.iter().filter_map(|record| restart_target(&record.step)).collect();
     assert_eq!((restarts.len(), restarts[2].1), (3, true), "{}", describe_operation(&operation));
     for record in operation.steps.iter().filter(|record| restart_target(&record.step).is_some()) {
-        let version_check = record.checks.iter().find(|check| check.condition == Condition::VersionReported).expect("a version check");
+        let version_check = record
+            .checks
+            .iter()
+            .find(|check| check.condition == Condition::VersionReported)
+            .expect("a version check");
         assert_eq!(version_check.evidence, "3.9.7");
     }
-    assert_eq!(operation.elections, 1, "one election, for the leader: {}", describe_operation(&operation));
+    assert_eq!(
+        operation.elections,
+        1,
+        "one election, for the leader: {}",
+        describe_operation(&operation)
+    );
     assert_eq!(versions(services, &name), ["3.9.7"; 3]);
-    assert!(ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)), "every pod was replaced");
+    assert!(
+        ensemble.pod_uids().await.iter().all(|uid| !before.contains(uid)),
+        "every pod was replaced"
+    );
     writer.assert_undisturbed();
     println!("{} writes accepted, longest stall {:?}", writer.accepted(), writer.longest_stall());
 
@@ -108,13 +141,22 @@ async fn upgrade_reaches_every_member_leader_last() {
     let strategy = set.spec.unwrap().update_strategy.unwrap();
     assert_eq!((strategy.type_.as_deref(), strategy.rolling_update), (Some("OnDelete"), None));
     assert_eq!(set.metadata.labels.unwrap()["app.kubernetes.io/version"], "3.9.7");
-    let findings = services.state.statuses.find(&name).expect("the ensemble is known").status.findings.clone();
-    let is_template_finding = |finding: &Finding| matches!(finding, Finding::RolloutRunning { .. } | Finding::RestartNeeded { .. });
+    let findings =
+        services.state.statuses.find(&name).expect("the ensemble is known").status.findings.clone();
+    let is_template_finding = |finding: &Finding| {
+        matches!(finding, Finding::RolloutRunning { .. } | Finding::RestartNeeded { .. })
+    };
     assert!(!findings.iter().any(is_template_finding), "{findings:?}");
 
     let downgrade = services.actions().plan(&admin(), &name, &upgrade_to("3.8.6")).await.unwrap();
     assert!(
-        matches!(downgrade.blocker(), Some(GuardFact::Upgrade(UpgradeFact::TargetVersion { change: VersionChange::Downgrade, .. }))),
+        matches!(
+            downgrade.blocker(),
+            Some(GuardFact::Upgrade(UpgradeFact::TargetVersion {
+                change: VersionChange::Downgrade,
+                ..
+            }))
+        ),
         "{:?}",
         downgrade.guards
     );
@@ -136,19 +178,32 @@ async fn unpullable_image_fails_upgrade_at_first_member() {
     let name = ensemble.name();
     create_on_old_version(services, &name).await;
 
-    let id = start_operation(services, &name, upgrade_to(UNPULLABLE_VERSION)).await.expect("the plan only warns");
+    let id = start_operation(services, &name, upgrade_to(UNPULLABLE_VERSION))
+        .await
+        .expect("the plan only warns");
     let operation = wait_for_end(services, &id, 180).await;
     assert_eq!(operation.row.state, OperationState::Failed, "{}", describe_operation(&operation));
-    let first = operation.steps.iter().find_map(|record| restart_target(&record.step)).expect("a member was restarted");
+    let first = operation
+        .steps
+        .iter()
+        .find_map(|record| restart_target(&record.step))
+        .expect("a member was restarted");
     match operation.failure.expect("a failure reason") {
         FailureReason::ImageNotPulled { pod, reason, .. } => {
-            assert_eq!((pod, reason.as_str()), (format!("{NAME}-{}", first.0 - 1), "ImagePullBackOff"));
+            assert_eq!(
+                (pod, reason.as_str()),
+                (format!("{NAME}-{}", first.0 - 1), "ImagePullBackOff")
+            );
         }
         other => panic!("{other:?}"),
     }
     let needs_restart = async || {
         let status = services.state.statuses.find(&name).expect("the ensemble is known").status;
-        status.quorum.serving == 2 && status.findings.iter().any(|finding| matches!(finding, Finding::RestartNeeded { waiting: 2 }))
+        status.quorum.serving == 2
+            && status
+                .findings
+                .iter()
+                .any(|finding| matches!(finding, Finding::RestartNeeded { waiting: 2 }))
     };
     wait_until("two members serve and wait for a restart", 30, needs_restart).await;
 }

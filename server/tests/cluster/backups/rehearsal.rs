@@ -17,17 +17,40 @@ use super::*;
 use crate::support::{credentials, users::signed_in_user};
 
 impl Fixture {
-    async fn wait_for_rehearsal(&self, description: &str, is_reached: impl Fn(&Rehearsal) -> bool) -> Rehearsal {
-        let newest = async || self.services().backups().get_rehearsals(&admin(), &self.name()).await.unwrap().all.into_iter().next();
-        wait_until(description, 300, async || newest().await.is_some_and(|rehearsal| is_reached(&rehearsal))).await;
+    async fn wait_for_rehearsal(
+        &self,
+        description: &str,
+        is_reached: impl Fn(&Rehearsal) -> bool,
+    ) -> Rehearsal {
+        let newest = async || {
+            self.services()
+                .backups()
+                .get_rehearsals(&admin(), &self.name())
+                .await
+                .unwrap()
+                .all
+                .into_iter()
+                .next()
+        };
+        wait_until(description, 300, async || {
+            newest().await.is_some_and(|rehearsal| is_reached(&rehearsal))
+        })
+        .await;
         newest().await.unwrap()
     }
 
     async fn assert_nothing_is_left(&self, target: &EnsembleName) {
         let claims = self.ensemble.claims().list(&ListParams::default()).await.unwrap();
-        assert_eq!(claims.into_iter().filter_map(|claim| claim.metadata.name).collect::<Vec<_>>(), ["data-zk-0"]);
+        assert_eq!(
+            claims.into_iter().filter_map(|claim| claim.metadata.name).collect::<Vec<_>>(),
+            ["data-zk-0"]
+        );
         assert!(self.ensemble.stateful_sets().get_opt(&target.name).await.unwrap().is_none());
-        assert_eq!(fs::read_dir(self.folder.path().join(format!("{target}/exact"))).map_or(0, Iterator::count), 0);
+        assert_eq!(
+            fs::read_dir(self.folder.path().join(format!("{target}/exact")))
+                .map_or(0, Iterator::count),
+            0
+        );
     }
 }
 
@@ -41,43 +64,117 @@ async fn scheduled_rehearsal_outlasts_its_replica_and_hides_the_copy() {
     fixture.wait_until_shipped(written).await;
     fixture.server.sign_in().await;
     let page = format!("/ensembles/{name}/backups");
-    let refused = fixture.server.post(&format!("{page}/rehearsal-schedule"), &[("every_days", "weekly")]).await;
+    let refused = fixture
+        .server
+        .post(&format!("{page}/rehearsal-schedule"), &[("every_days", "weekly")])
+        .await;
     assert!(TestServer::location(&refused).contains("every_days=weekly"));
-    let saved = fixture.server.post(&format!("{page}/rehearsal-schedule"), &[("every_days", " 7 "), ("namespace", "")]).await;
+    let saved = fixture
+        .server
+        .post(&format!("{page}/rehearsal-schedule"), &[("every_days", " 7 "), ("namespace", "")])
+        .await;
     assert_eq!(TestServer::location(&saved), page);
-    fixture.wait_for_rehearsal("the restore begins", |rehearsal| rehearsal.stage == RehearsalStage::Restore).await;
+    fixture
+        .wait_for_rehearsal("the restore begins", |rehearsal| {
+            rehearsal.stage == RehearsalStage::Restore
+        })
+        .await;
 
     let Fixture { server, ensemble, folder, database } = fixture;
     drop(server);
-    let server = TestServer::start(with_backups(config(&database.url(), vec![ensemble.cluster()]), folder.path())).await;
+    let server = TestServer::start(with_backups(
+        config(&database.url(), vec![ensemble.cluster()]),
+        folder.path(),
+    ))
+    .await;
     let fixture = Fixture { server, ensemble, folder, database };
     wait_until_healthy(fixture.services(), &name).await;
     fixture.server.sign_in().await;
     let client = api_client(&fixture.server, "admin", "*").await;
-    assert_eq!(client.post(&format!("/ensembles/{name}/rehearsals"), &json!({})).await.0, 409, "one runs at a time");
+    assert_eq!(
+        client.post(&format!("/ensembles/{name}/rehearsals"), &json!({})).await.0,
+        409,
+        "one runs at a time"
+    );
     // A policy that comes later keeps the copy alive.
     let scope = Scope::Namespace(name.cluster.clone(), name.namespace.clone());
-    let policy = Policy { rules: [(PolicyAction::Delete, Rule::NeedsApproval)].into(), ..Policy::new(scope.clone()) };
-    fixture.services().self_service().save_policy(&admin(), policy, None, "production").await.unwrap();
+    let policy = Policy {
+        rules: [(PolicyAction::Delete, Rule::NeedsApproval)].into(),
+        ..Policy::new(scope.clone())
+    };
+    fixture
+        .services()
+        .self_service()
+        .save_policy(&admin(), policy, None, "production")
+        .await
+        .unwrap();
     let waiting = fixture
-        .wait_for_rehearsal("the removal waits", |rehearsal| rehearsal.stage == RehearsalStage::Remove && rehearsal.delay.is_some())
+        .wait_for_rehearsal("the removal waits", |rehearsal| {
+            rehearsal.stage == RehearsalStage::Remove && rehearsal.delay.is_some()
+        })
         .await;
-    assert!(waiting.proof.is_some_and(|proof| proof.point >= written && proof.duration_ms > 0), "{waiting:?}");
+    assert!(
+        waiting.proof.is_some_and(|proof| proof.point >= written && proof.duration_ms > 0),
+        "{waiting:?}"
+    );
     credentials::add(&client, json!({"kind": "super", "scope": "*", "usedFor": "admin"})).await;
-    assert_eq!(credentials::read(&client, &format!("/ensembles/{name}"), "/app/private").await.0, 200);
-    assert_eq!(credentials::read(&client, &format!("/ensembles/{}", waiting.target), "/later").await.0, 403);
-    let address = fixture.ensemble.pods().get(&format!("{}-0", waiting.target.name)).await.unwrap().status.unwrap().pod_ip.unwrap();
-    let read_anonymously = async { connector().connect(&format!("{address}:2181")).await?.get_data("/later").await };
+    assert_eq!(
+        credentials::read(&client, &format!("/ensembles/{name}"), "/app/private").await.0,
+        200
+    );
+    assert_eq!(
+        credentials::read(&client, &format!("/ensembles/{}", waiting.target), "/later").await.0,
+        403
+    );
+    let address = fixture
+        .ensemble
+        .pods()
+        .get(&format!("{}-0", waiting.target.name))
+        .await
+        .unwrap()
+        .status
+        .unwrap()
+        .pod_ip
+        .unwrap();
+    let read_anonymously =
+        async { connector().connect(&format!("{address}:2181")).await?.get_data("/later").await };
     assert!(read_anonymously.await.is_err());
-    assert!(fixture.server.get(&page).await.text().await.unwrap().contains("A copy of the data may remain"));
+    assert!(
+        fixture
+            .server
+            .get(&page)
+            .await
+            .text()
+            .await
+            .unwrap()
+            .contains("A copy of the data may remain")
+    );
 
     fixture.services().self_service().delete_policy(&admin(), &scope, None, "").await.unwrap();
-    let ended = fixture.wait_for_rehearsal("it ends", |rehearsal| rehearsal.stage == RehearsalStage::Ended).await;
+    let ended = fixture
+        .wait_for_rehearsal("it ends", |rehearsal| rehearsal.stage == RehearsalStage::Ended)
+        .await;
     assert_eq!((ended.proof, ended.has_leftovers), (waiting.proof, false));
     fixture.assert_nothing_is_left(&ended.target).await;
-    let schedule = fixture.services().backups().get_rehearsals(&admin(), &name).await.unwrap().schedule.unwrap();
+    let schedule = fixture
+        .services()
+        .backups()
+        .get_rehearsals(&admin(), &name)
+        .await
+        .unwrap()
+        .schedule
+        .unwrap();
     assert!(schedule.due_at > Clock.now().plus_ms(6 * 86_400_000), "{schedule:?}");
-    assert!(fixture.server.get(&page).await.text().await.unwrap().contains("A restore gave the same data as its backup."));
+    assert!(
+        fixture
+            .server
+            .get(&page)
+            .await
+            .text()
+            .await
+            .unwrap()
+            .contains("A restore gave the same data as its backup.")
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -93,13 +190,24 @@ async fn rehearsal_proves_only_what_can_be_restored() {
     assert_eq!(narrow.post(&endpoint, &json!({})).await.1["field"], "namespace");
 
     for backup in fixture.backups().await.iter().filter(|backup| backup.is_done()) {
-        fs::write(fixture.folder.path().join(format!("{name}/exact/{}", file_name(backup.at, true))), "damaged").unwrap();
+        fs::write(
+            fixture.folder.path().join(format!("{name}/exact/{}", file_name(backup.at, true))),
+            "damaged",
+        )
+        .unwrap();
     }
     assert_eq!(client.post(&endpoint, &json!({})).await.0, 201);
-    let failed = fixture.wait_for_rehearsal("it ends", |rehearsal| rehearsal.stage == RehearsalStage::Ended).await;
+    let failed = fixture
+        .wait_for_rehearsal("it ends", |rehearsal| rehearsal.stage == RehearsalStage::Ended)
+        .await;
     assert!(failed.has_failed() && failed.operation.is_some(), "{failed:?}");
     fixture.assert_nothing_is_left(&failed.target).await;
-    let states: Vec<Value> = client.get(&endpoint).await.1["items"].as_array().unwrap().iter().map(|item| item["state"].clone()).collect();
+    let states: Vec<Value> = client.get(&endpoint).await.1["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|item| item["state"].clone())
+        .collect();
     assert_eq!(states, ["failed", "proven"]);
 
     // A schedule is no stronger than the account that has set it.
@@ -112,10 +220,17 @@ async fn rehearsal_proves_only_what_can_be_restored() {
         account: cx.account(),
         token: None,
     };
-    let schedule = RehearsalSchedule { every_days: 1, namespace: name.namespace.clone(), set_by: "mei".into(), due_at: Clock.now() };
+    let schedule = RehearsalSchedule {
+        every_days: 1,
+        namespace: name.namespace.clone(),
+        set_by: "mei".into(),
+        due_at: Clock.now(),
+    };
     let intent = AuditIntent::new(&cx, AuditAction::SetRehearsalSchedule, Clock.now());
     services.store.save_rehearsal_schedule(&owner, Some(&schedule), &intent).await.unwrap();
-    let is_refused = |rehearsal: &Rehearsal| rehearsal.stage == RehearsalStage::Ended && rehearsal.requested_by == "mei";
+    let is_refused = |rehearsal: &Rehearsal| {
+        rehearsal.stage == RehearsalStage::Ended && rehearsal.requested_by == "mei"
+    };
     let refused = fixture.wait_for_rehearsal("it is refused", is_refused).await;
     assert_eq!((refused.failure, refused.operation), (Some(Cause::RequesterLostRights), None));
 }

@@ -19,7 +19,11 @@ async fn loser_of_a_race_removes_its_segment_only_if_no_chain_lists_it() {
     fixture.run(&["zk.create('/later')"]).await;
     let folder = fixture.folder.path().join(name.to_string()).join("exact/logs");
     let files = || -> Vec<String> {
-        fs::read_dir(&folder).into_iter().flatten().map(|file| file.unwrap().file_name().into_string().unwrap()).collect()
+        fs::read_dir(&folder)
+            .into_iter()
+            .flatten()
+            .map(|file| file.unwrap().file_name().into_string().unwrap())
+            .collect()
     };
     let before = files();
     let start = next_second().await;
@@ -37,7 +41,13 @@ async fn loser_of_a_race_removes_its_segment_only_if_no_chain_lists_it() {
     assert!(services.store.add_found_logs(&found, None, &segments).await.unwrap());
     services.backups().ship_logs(&chain).await.unwrap();
     let added: Vec<String> = files().into_iter().filter(|file| !before.contains(file)).collect();
-    assert!(matches!(&added[..], [file] if segments.iter().any(|segment| *file == file_name(segment.shipped_at, true))), "{added:?}");
+    assert!(
+        matches!(
+            &added[..],
+            [file] if segments.iter().any(|segment| *file == file_name(segment.shipped_at, true))
+        ),
+        "{added:?}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -57,14 +67,20 @@ async fn sessions_without_writes_cause_no_segment_and_their_zxid_can_be_restored
     assert!(idle.last_zxid == shipped && idle.idle_zxid > shipped, "{idle:?}");
 
     fixture.server.sign_in().await;
-    let shell = Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "*").await.secret);
-    let plan = succeed(&shell, &["plan", "restore", &name.to_string(), "--to", &idle.idle_zxid.to_string()]).await;
+    let shell =
+        Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "*").await.secret);
+    let plan = succeed(
+        &shell,
+        &["plan", "restore", &name.to_string(), "--to", &idle.idle_zxid.to_string()],
+    )
+    .await;
     assert!(plan.contains(&shipped.to_string()), "{plan}");
     fixture.run(&["zk.delete('/kept')"]).await;
     fixture.wait_until_shipped(next_second().await).await;
     assert!(chain().await.last_zxid > idle.idle_zxid);
     let at = idle.covered_until.floor_to_second().rfc3339();
-    succeed(&shell, &["restore", &name.to_string(), "--to", &at, "--reason", "INC-1", "--wait"]).await;
+    succeed(&shell, &["restore", &name.to_string(), "--to", &at, "--reason", "INC-1", "--wait"])
+        .await;
     assert_eq!(fixture.dump().await, expected);
 }
 
@@ -72,7 +88,8 @@ async fn sessions_without_writes_cause_no_segment_and_their_zxid_can_be_restored
 async fn writes_before_within_and_after_the_shipped_period_are_each_counted_once() {
     let fixture = Fixture::new(1).await;
     let (services, name) = (fixture.services(), fixture.name());
-    let write = ["zk.ensure_path('/counted')", "[zk.set('/counted', b'x' * 92) for _ in range(10)]"];
+    let write =
+        ["zk.ensure_path('/counted')", "[zk.set('/counted', b'x' * 92) for _ in range(10)]"];
     fixture.run(&write).await;
     back_up(&fixture.server, &name).await;
     fixture.run(&write).await;
@@ -82,9 +99,17 @@ async fn writes_before_within_and_after_the_shipped_period_are_each_counted_once
     next_second().await;
 
     fixture.server.sign_in().await;
-    let shell = Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "*").await.secret);
-    let writes: Value = serde_json::from_str(&succeed(&shell, &["writes", &name.to_string(), "/counted", "-o", "json"]).await).unwrap();
-    assert_eq!(writes["kinds"]["set_data"], serde_json::json!({"writes": 30, "bytes": 3_000}), "{writes}");
+    let shell =
+        Shell::new(&fixture.server.url, &api_client(&fixture.server, "admin", "*").await.secret);
+    let writes: Value = serde_json::from_str(
+        &succeed(&shell, &["writes", &name.to_string(), "/counted", "-o", "json"]).await,
+    )
+    .unwrap();
+    assert_eq!(
+        writes["kinds"]["set_data"],
+        serde_json::json!({"writes": 30, "bytes": 3_000}),
+        "{writes}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -104,7 +129,15 @@ async fn logs_are_shipped_while_an_administrator_has_turned_them_on() {
     assert_eq!(backups.list_backups(&admin(), &name).await.unwrap(), [], "exact backups suffice");
 
     backups.save_backup_mode(&admin(), &name, "inherited", "").await.unwrap();
-    let has_ended = async || backups.get_exact_backups(&admin(), &name).await.unwrap().ranges.iter().all(|range| !range.is_open);
+    let has_ended = async || {
+        backups
+            .get_exact_backups(&admin(), &name)
+            .await
+            .unwrap()
+            .ranges
+            .iter()
+            .all(|range| !range.is_open)
+    };
     wait_until("the period has ended", 30, has_ended).await;
     assert!(fixture.backups().await.iter().any(ExactBackup::is_done));
 }

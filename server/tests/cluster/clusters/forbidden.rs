@@ -23,18 +23,34 @@ async fn namespaced_server_needs_only_namespace_permissions() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let name = ensemble.name();
     let namespace = &ensemble.namespace;
-    let tenant = Identity::new(&ensemble.client, namespace).await.with_namespace_role("menagerie-read").await;
-    let tenant = tenant.with_namespace_role("menagerie-act").await.with_namespace_role("menagerie-secrets").await;
+    let tenant = Identity::new(&ensemble.client, namespace)
+        .await
+        .with_namespace_role("menagerie-read")
+        .await;
+    let tenant = tenant
+        .with_namespace_role("menagerie-act")
+        .await
+        .with_namespace_role("menagerie-secrets")
+        .await;
     let cluster = ClusterConfig { namespace: Some(namespace.clone()), ..direct_cluster(&tenant) };
     let server = TestServer::start(config(&database.url(), vec![cluster])).await;
     let services = &server.app.services;
     wait_until_healthy(services, &name).await;
-    let id = start_operation(services, &name, Intent::RESTART).await.expect("the request is accepted");
+    let id =
+        start_operation(services, &name, Intent::RESTART).await.expect("the request is accepted");
     assert_succeeded(&wait_for_end(services, &id, 120).await);
-    assert_succeeded(&create(services, &EnsembleName::new("test", namespace.clone(), "zk-new"), 1).await);
+    assert_succeeded(
+        &create(services, &EnsembleName::new("test", namespace.clone(), "zk-new"), 1).await,
+    );
 
     let other_namespace = CreateForm { namespace: "default".into(), ..form(&name, 1) };
-    let error = InvalidField { field: Field::Namespace, error: FieldError::OtherNamespace { only: namespace.clone() } };
-    assert_eq!(services.actions().get_create(&admin(), other_namespace).await.unwrap().errors, [error]);
+    let error = InvalidField {
+        field: Field::Namespace,
+        error: FieldError::OtherNamespace { only: namespace.clone() },
+    };
+    assert_eq!(
+        services.actions().get_create(&admin(), other_namespace).await.unwrap().errors,
+        [error]
+    );
     tenant.remove().await;
 }

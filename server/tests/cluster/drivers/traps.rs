@@ -1,5 +1,5 @@
-//! Surprising operator behaviour, and manual changes that bypass an operator. Menagerie reports each case and overwrites nothing.
-//! `docs/ensembles/operators.md` lists them all.
+//! Surprising operator behaviour, and manual changes that bypass an operator. Menagerie reports
+//! each case and overwrites nothing. `docs/ensembles/operators.md` lists them all.
 
 use std::time::Duration;
 
@@ -33,11 +33,17 @@ use crate::{
 };
 
 async fn patch(api: &Api<DynamicObject>, change: Value) {
-    api.patch("zk", &PatchParams::default(), &Patch::Merge(change)).await.expect("the object is changed");
+    api.patch("zk", &PatchParams::default(), &Patch::Merge(change))
+        .await
+        .expect("the object is changed");
 }
 
 /// Returns the first operator problem among the ensemble's findings that matches `predicate`.
-fn find_problem(services: &Services, name: &EnsembleName, predicate: fn(&OperatorProblem) -> bool) -> Option<OperatorProblem> {
+fn find_problem(
+    services: &Services,
+    name: &EnsembleName,
+    predicate: fn(&OperatorProblem) -> bool,
+) -> Option<OperatorProblem> {
     let status = services.state.statuses.find(name)?.status;
     status.findings.iter().find_map(|finding| match finding {
         Finding::Owner { problem, .. } if predicate(problem) => Some(problem.clone()),
@@ -45,9 +51,16 @@ fn find_problem(services: &Services, name: &EnsembleName, predicate: fn(&Operato
     })
 }
 
-async fn blocks_scaling(services: &Services, name: &EnsembleName, predicate: fn(&OperatorProblem) -> bool) -> bool {
-    let plan = services.actions().plan(&admin(), name, &Intent::Scale { to: 5 }).await.expect("a plan");
-    plan.guards.iter().any(|guard| matches!(&guard.fact, GuardFact::OperatorProblem { problem } if predicate(problem)))
+async fn blocks_scaling(
+    services: &Services,
+    name: &EnsembleName,
+    predicate: fn(&OperatorProblem) -> bool,
+) -> bool {
+    let plan =
+        services.actions().plan(&admin(), name, &Intent::Scale { to: 5 }).await.expect("a plan");
+    plan.guards.iter().any(
+        |guard| matches!(&guard.fact, GuardFact::OperatorProblem { problem } if predicate(problem)),
+    )
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -62,49 +75,104 @@ async fn changes_below_middleware_are_reported_and_block_plans() {
     wait_until_healthy(services, &name).await;
     let middlewares = dynamic_api(&ensemble, "middleware.cn", "v1", "Middleware");
 
-    let package = middlewares.get("zk").await.unwrap().metadata.labels.unwrap().remove("middleware.cn/packagename").unwrap();
-    let is_package_gone: fn(&OperatorProblem) -> bool = |problem| matches!(problem, OperatorProblem::PackageGone { .. });
-    let package_label = |package: &str| json!({"metadata": {"labels": {"middleware.cn/packagename": package}}});
+    let package = middlewares
+        .get("zk")
+        .await
+        .unwrap()
+        .metadata
+        .labels
+        .unwrap()
+        .remove("middleware.cn/packagename")
+        .unwrap();
+    let is_package_gone: fn(&OperatorProblem) -> bool =
+        |problem| matches!(problem, OperatorProblem::PackageGone { .. });
+    let package_label =
+        |package: &str| json!({"metadata": {"labels": {"middleware.cn/packagename": package}}});
     patch(&middlewares, package_label("zookeeper-never-was")).await;
-    wait_until("the missing package is reported", 60, async || find_problem(services, &name, is_package_gone).is_some()).await;
-    let problem = OperatorProblem::PackageGone { object: "Middleware zk".into(), package: "zookeeper-never-was".into() };
+    wait_until("the missing package is reported", 60, async || {
+        find_problem(services, &name, is_package_gone).is_some()
+    })
+    .await;
+    let problem = OperatorProblem::PackageGone {
+        object: "Middleware zk".into(),
+        package: "zookeeper-never-was".into(),
+    };
     assert_eq!(find_problem(services, &name, is_package_gone), Some(problem));
     assert!(blocks_scaling(services, &name, is_package_gone).await);
-    let delete = services.actions().plan(&admin(), &name, &Intent::Delete { volumes: true }).await.expect("a plan");
+    let delete = services
+        .actions()
+        .plan(&admin(), &name, &Intent::Delete { volumes: true })
+        .await
+        .expect("a plan");
     assert!(
-        matches!(delete.blocker(), Some(GuardFact::OperatorProblem { problem }) if is_package_gone(problem)),
+        matches!(
+            delete.blocker(),
+            Some(GuardFact::OperatorProblem { problem }) if is_package_gone(problem)
+        ),
         "its finalizer would never be removed"
     );
     patch(&middlewares, package_label(&package)).await;
-    wait_until("the package is found", 30, async || find_problem(services, &name, is_package_gone).is_none()).await;
+    wait_until("the package is found", 30, async || {
+        find_problem(services, &name, is_package_gone).is_none()
+    })
+    .await;
 
     patch(&middlewares, json!({"spec": {"parameters": {"config": {"syncLimit": 12}}}})).await;
     let clusters = clusters(&ensemble);
-    let sync_limit = async || clusters.get("zk").await.ok()?.data["spec"]["config"]["syncLimit"].as_i64();
-    wait_until("the setting reaches the ZookeeperCluster", 30, async || sync_limit().await == Some(12)).await;
-    let is_edited: fn(&OperatorProblem) -> bool = |problem| matches!(problem, OperatorProblem::Drifted { .. });
+    let sync_limit =
+        async || clusters.get("zk").await.ok()?.data["spec"]["config"]["syncLimit"].as_i64();
+    wait_until("the setting reaches the ZookeeperCluster", 30, async || {
+        sync_limit().await == Some(12)
+    })
+    .await;
+    let is_edited: fn(&OperatorProblem) -> bool =
+        |problem| matches!(problem, OperatorProblem::Drifted { .. });
     patch(&clusters, json!({"spec": {"config": {"syncLimit": 13}}})).await;
-    wait_until("the manual edit is reported", 60, async || find_problem(services, &name, is_edited).is_some()).await;
-    let field = DriftedField { field: "config.syncLimit".into(), declared: "12".into(), actual: "13".into() };
-    let problem = OperatorProblem::Drifted { object: "ZookeeperCluster zk".into(), parent: "Middleware zk".into(), fields: vec![field] };
+    wait_until("the manual edit is reported", 60, async || {
+        find_problem(services, &name, is_edited).is_some()
+    })
+    .await;
+    let field = DriftedField {
+        field: "config.syncLimit".into(),
+        declared: "12".into(),
+        actual: "13".into(),
+    };
+    let problem = OperatorProblem::Drifted {
+        object: "ZookeeperCluster zk".into(),
+        parent: "Middleware zk".into(),
+        fields: vec![field],
+    };
     assert_eq!(find_problem(services, &name, is_edited), Some(problem));
     assert!(blocks_scaling(services, &name, is_edited).await);
     patch(&clusters, json!({"spec": {"config": {"syncLimit": 12}}})).await;
-    wait_until("nothing differs", 30, async || find_problem(services, &name, is_edited).is_none()).await;
+    wait_until("nothing differs", 30, async || find_problem(services, &name, is_edited).is_none())
+        .await;
 
-    // The platform recreates a deleted ZookeeperCluster immediately, but all members stop with the old one.
+    // The platform recreates a deleted ZookeeperCluster immediately, but all members stop with the
+    // old one.
     let uid = clusters.get("zk").await.unwrap().metadata.uid;
     clusters.delete("zk", &DeleteParams::default()).await.expect("the cluster is deleted");
-    wait_until("the cluster is recreated", 30, async || clusters.get("zk").await.is_ok_and(|cluster| cluster.metadata.uid != uid)).await;
-    let is_stale_record: fn(&OperatorProblem) -> bool = |problem| matches!(problem, OperatorProblem::RecordConflict { .. });
-    wait_until("the stale record is reported", 240, async || find_problem(services, &name, is_stale_record).is_some()).await;
+    wait_until("the cluster is recreated", 30, async || {
+        clusters.get("zk").await.is_ok_and(|cluster| cluster.metadata.uid != uid)
+    })
+    .await;
+    let is_stale_record: fn(&OperatorProblem) -> bool =
+        |problem| matches!(problem, OperatorProblem::RecordConflict { .. });
+    wait_until("the stale record is reported", 240, async || {
+        find_problem(services, &name, is_stale_record).is_some()
+    })
+    .await;
     assert!(blocks_scaling(services, &name, is_stale_record).await);
 }
 
 /// Builds a StatefulSet with the given owner references, which may be empty.
 fn stateful_set(name: &str, owner: Value) -> StatefulSet {
     let labels = json!({"app": name, "app.kubernetes.io/name": "zookeeper"});
-    let container = json!({"name": "zookeeper", "image": "docker.io/local/zookeeper:3.9.7", "command": ["zkServer.sh"]});
+    let container = json!({
+        "name": "zookeeper",
+        "image": "docker.io/local/zookeeper:3.9.7",
+        "command": ["zkServer.sh"],
+    });
     serde_json::from_value(json!({
         // The finalizer keeps Kubernetes from garbage-collecting it immediately.
         "metadata": {"name": name, "finalizers": ["example.com/kept"], "ownerReferences": owner},
@@ -120,18 +188,39 @@ fn stateful_set(name: &str, owner: Value) -> StatefulSet {
 async fn stateful_set_of_deleted_owner_is_not_listed() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
-    let server = TestServer::start(crate::drivers::pravega::server_config(&database.url(), &ensemble)).await;
+    let server =
+        TestServer::start(crate::drivers::pravega::server_config(&database.url(), &ensemble)).await;
     let services = &server.app.services;
     let namespace = &ensemble.namespace;
-    let owner = json!([{"apiVersion": "zookeeper.pravega.io/v1beta1", "kind": "ZookeeperCluster", "name": "zk", "uid": "gone", "controller": true}]);
-    let unknown_owner =
-        json!([{"apiVersion": "example.com/v1", "kind": "ZookeeperThing", "name": "zk", "uid": "gone", "controller": true}]);
+    let owner = json!([{
+        "apiVersion": "zookeeper.pravega.io/v1beta1",
+        "kind": "ZookeeperCluster",
+        "name": "zk",
+        "uid": "gone",
+        "controller": true,
+    }]);
+    let unknown_owner = json!([{
+        "apiVersion": "example.com/v1",
+        "kind": "ZookeeperThing",
+        "name": "zk",
+        "uid": "gone",
+        "controller": true,
+    }]);
     let sets = ensemble.stateful_sets();
-    for set in [stateful_set("zk", owner), stateful_set("zk-plain", json!([])), stateful_set("zk-foreign", unknown_owner)] {
+    for set in [
+        stateful_set("zk", owner),
+        stateful_set("zk-plain", json!([])),
+        stateful_set("zk-foreign", unknown_owner),
+    ] {
         sets.create(&PostParams::default(), &set).await.expect("a StatefulSet");
     }
     let listed = || {
-        let all = services.state.statuses.statuses().into_iter().filter(|status| status.name.namespace == *namespace);
+        let all = services
+            .state
+            .statuses
+            .statuses()
+            .into_iter()
+            .filter(|status| status.name.namespace == *namespace);
         all.map(|status| status.name.name.clone()).collect::<Vec<_>>()
     };
     wait_until("the others are shown", 30, async || listed() == ["zk-foreign", "zk-plain"]).await;
@@ -140,6 +229,8 @@ async fn stateful_set_of_deleted_owner_is_not_listed() {
     assert_eq!(listed(), ["zk-foreign", "zk-plain"]);
     for name in ["zk", "zk-plain", "zk-foreign"] {
         let clear_finalizers = Patch::Merge(json!({"metadata": {"finalizers": null}}));
-        sets.patch(name, &PatchParams::default(), &clear_finalizers).await.expect("the finalizer is removed");
+        sets.patch(name, &PatchParams::default(), &clear_finalizers)
+            .await
+            .expect("the finalizer is removed");
     }
 }

@@ -1,4 +1,5 @@
-//! Installs, upgrades and uninstalls the chart as the manual describes, on a node whose DNS domain isn't `cluster.local`.
+//! Installs, upgrades and uninstalls the chart as the manual describes, on a node whose DNS domain
+//! isn't `cluster.local`.
 
 use std::{
     fs,
@@ -16,7 +17,10 @@ use super::{create_admin_token, service_address, sign_in_first_admin};
 use crate::support::{
     ensemble::TestEnsemble,
     environment::{cluster_client, program, program_path, repository},
-    installed::{MENAGERIE_IMAGE, POSTGRES_IMAGE, import_archive, import_menagerie_image, import_postgres_image, kubectl, run_checked},
+    installed::{
+        MENAGERIE_IMAGE, POSTGRES_IMAGE, import_archive, import_menagerie_image,
+        import_postgres_image, kubectl, run_checked,
+    },
     operations::wait_until,
     shell::Shell,
     test_server::test_cluster,
@@ -29,7 +33,8 @@ const EXACT_PAGE: &str = include_str!("../../../../docs/backups/exact.md");
 const DOMAIN: &str = "corp.internal";
 const RELEASED_COMMIT: &str = "b3e042b4";
 
-/// A release of the chart with its default permissions, and the namespace that it creates an ensemble in.
+/// A release of the chart with its default permissions, and the namespace that it creates an
+/// ensemble in.
 struct Installation {
     home: TestEnsemble,
     ensemble: TestEnsemble,
@@ -45,10 +50,20 @@ impl Installation {
             import_postgres_image();
             import_archive(&image_in_dist());
         });
-        let claim = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "menagerie-backups"},
-            "spec": {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "1Gi"}}}});
+        let claim = json!({
+            "apiVersion": "v1",
+            "kind": "PersistentVolumeClaim",
+            "metadata": {"name": "menagerie-backups"},
+            "spec": {
+                "accessModes": ["ReadWriteMany"],
+                "resources": {"requests": {"storage": "1Gi"}},
+            },
+        });
         let installation = Self { home, ensemble, folder };
-        kubectl(&installation.home.namespace, &["apply", "-f", &installation.save("claim.json", &claim.to_string())]);
+        kubectl(
+            &installation.home.namespace,
+            &["apply", "-f", &installation.save("claim.json", &claim.to_string())],
+        );
         installation
     }
 
@@ -61,17 +76,41 @@ impl Installation {
 
     fn helm(&self, arguments: &[&str]) {
         let mut helm = cluster_client("helm");
-        block_in_place(|| run_checked(helm.args(arguments).args(["--namespace", &self.home.namespace, "--wait", "--timeout", "5m"])));
+        block_in_place(|| {
+            run_checked(helm.args(arguments).args([
+                "--namespace",
+                &self.home.namespace,
+                "--wait",
+                "--timeout",
+                "5m",
+            ]))
+        });
     }
 
     /// Installs or upgrades the release, with the first values on a page of the manual.
     fn deploy(&self, chart: &Path, page: &str, values: &[&str]) {
-        let backups = self.save("backups.yaml", page.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap());
+        let backups = self.save(
+            "backups.yaml",
+            page.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap(),
+        );
         // The node can't pull images.
-        let local = json!({"postgres": {"enabled": true, "image": POSTGRES_IMAGE},
-            "settings": {"versions": [{"version": "3.9.7", "image": "docker.io/local/zookeeper:3.9.7"}]}});
+        let local = json!({
+            "postgres": {"enabled": true, "image": POSTGRES_IMAGE},
+            "settings": {
+                "versions": [{"version": "3.9.7", "image": "docker.io/local/zookeeper:3.9.7"}],
+            },
+        });
         let local = self.save("local.json", &local.to_string());
-        let mut arguments = vec!["upgrade", "--install", "panel", chart.to_str().unwrap(), "--values", &backups, "--values", &local];
+        let mut arguments = vec![
+            "upgrade",
+            "--install",
+            "panel",
+            chart.to_str().unwrap(),
+            "--values",
+            &backups,
+            "--values",
+            &local,
+        ];
         arguments.extend(values.iter().flat_map(|value| ["--set", value]));
         self.helm(&arguments);
     }
@@ -91,7 +130,17 @@ impl Installation {
     /// Creates three members, and writes a znode through the name that has the cluster's domain.
     async fn create_ensemble(&self, shell: &Shell, fields: &[&str]) {
         let name = self.ensemble_name();
-        let create = ["create", &name, "3.9.7", "--members", "3", "cpu=20m", "--reason", "The first ensemble", "--wait"];
+        let create = [
+            "create",
+            &name,
+            "3.9.7",
+            "--members",
+            "3",
+            "cpu=20m",
+            "--reason",
+            "The first ensemble",
+            "--wait",
+        ];
         let (code, output) = shell.run(&[&create, fields].concat()).await;
         assert_eq!(code, 0, "{output}");
         self.zk_cli(&["create", "/greeting", "hello"]);
@@ -100,7 +149,10 @@ impl Installation {
     fn zk_cli(&self, command: &[&str]) -> String {
         let namespace = &self.ensemble.namespace;
         let server = format!("zk-client.{namespace}.svc.{DOMAIN}:2181");
-        kubectl(namespace, &[&["exec", "zk-0", "--", "zkCli.sh", "-server", &server], command].concat())
+        kubectl(
+            namespace,
+            &[&["exec", "zk-0", "--", "zkCli.sh", "-server", &server], command].concat(),
+        )
     }
 
     async fn assert_backup_has_greeting(&self, api: &ApiClient) {
@@ -116,12 +168,21 @@ impl Installation {
         .await;
         wait_until("the backup is done", 120, async || {
             let listed = api.get(&backups).await.1;
-            listed["items"].as_array().unwrap().iter().any(|backup| backup["at"] == started["at"] && backup["state"] == "done")
+            listed["items"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .any(|backup| backup["at"] == started["at"] && backup["state"] == "done")
         })
         .await;
         // Each request has a connection of its own, so both replicas get some.
         for _ in 0..6 {
-            let response = api.request("GET", &format!("{path}/backup")).query(&[("at", started["at"].as_str())]).send().await.unwrap();
+            let response = api
+                .request("GET", &format!("{path}/backup"))
+                .query(&[("at", started["at"].as_str())])
+                .send()
+                .await
+                .unwrap();
             let file = response.error_for_status().unwrap().bytes().await.unwrap();
             let mut text = String::new();
             MultiGzDecoder::new(&file[..]).read_to_string(&mut text).unwrap();
@@ -129,7 +190,8 @@ impl Installation {
         }
     }
 
-    /// Uninstalls the release, and checks that the same pods still serve the data and accept a write.
+    /// Uninstalls the release, and checks that the same pods still serve the data and accept a
+    /// write.
     async fn assert_ensemble_survives_uninstall(&self, pods: &[String]) {
         self.helm(&["uninstall", "panel"]);
         assert_eq!(kubectl(&self.home.namespace, &["get", "deployments", "--output", "name"]), "");
@@ -142,34 +204,65 @@ impl Installation {
 /// Returns the archive that `make image` has written.
 fn image_in_dist() -> PathBuf {
     let mut files = fs::read_dir(repository("dist")).unwrap().map(|entry| entry.unwrap().path());
-    files.find(|path| path.extension().is_some_and(|extension| extension == "tar")).expect("`make image` has run")
+    files
+        .find(|path| path.extension().is_some_and(|extension| extension == "tar"))
+        .expect("`make image` has run")
 }
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs the image of `make image` and a node of its own: `make test-all PARTS=chart` runs it"]
 async fn new_installation_creates_and_backs_up_an_ensemble_that_outlives_it() {
     let installation = Installation::new().await;
-    let key = installation.save("backup.key", &run_checked(program("openssl").args(["rand", "-base64", "32"])));
-    kubectl(&installation.home.namespace, &["create", "secret", "generic", "menagerie-backup-key", "--from-file", &format!("key={key}")]);
-    installation.deploy(&repository("deploy/chart"), EXACT_PAGE, &[&format!("settings.clusters.0.domain={DOMAIN}")]);
+    let key = installation
+        .save("backup.key", &run_checked(program("openssl").args(["rand", "-base64", "32"])));
+    kubectl(
+        &installation.home.namespace,
+        &[
+            "create",
+            "secret",
+            "generic",
+            "menagerie-backup-key",
+            "--from-file",
+            &format!("key={key}"),
+        ],
+    );
+    installation.deploy(
+        &repository("deploy/chart"),
+        EXACT_PAGE,
+        &[&format!("settings.clusters.0.domain={DOMAIN}")],
+    );
     let (shell, api) = installation.sign_in().await;
     installation.create_ensemble(&shell, &["tls=menagerie"]).await;
     let pods = installation.ensemble.pod_uids().await;
 
     let namespace = &installation.ensemble.namespace;
-    let ca = kubectl(namespace, &["get", "configmap", "zk-certificates", "--output", r"jsonpath={.data.ca\.crt}"]);
+    let ca = kubectl(
+        namespace,
+        &["get", "configmap", "zk-certificates", "--output", r"jsonpath={.data.ca\.crt}"],
+    );
     let mut handshake = program("openssl");
-    handshake.args(["s_client", "-verify_return_error", "-CAfile", &installation.save("ca.crt", &ca)]).stdin(Stdio::null());
+    handshake
+        .args(["s_client", "-verify_return_error", "-CAfile", &installation.save("ca.crt", &ca)])
+        .stdin(Stdio::null());
     handshake.args(["-connect", &format!("{}:2281", service_address(namespace, "zk-tls"))]);
-    let output = run_checked(handshake.args(["-verify_hostname", &format!("zk-tls.{namespace}.svc.{DOMAIN}")]));
+    let output = run_checked(
+        handshake.args(["-verify_hostname", &format!("zk-tls.{namespace}.svc.{DOMAIN}")]),
+    );
     assert!(output.contains("Verification: OK"), "{output}");
 
     installation.assert_backup_has_greeting(&api).await;
     let name = installation.ensemble_name();
     // The first scheduled backup may still run.
-    wait_until("an exact backup is verified", 180, async || shell.run(&["backups", "create", &name]).await.0 == 0).await;
+    wait_until("an exact backup is verified", 180, async || {
+        shell.run(&["backups", "create", &name]).await.0 == 0
+    })
+    .await;
     let newest = api.get(&format!("/ensembles/{name}/exact-backups")).await.1["items"][0].take();
-    assert_eq!((&newest["encrypted"], &newest["matchesDigest"]), (&json!(true), &json!(true)), "{newest}");
+    assert_eq!(
+        (&newest["encrypted"], &newest["matchesDigest"]),
+        (&json!(true), &json!(true)),
+        "{newest}"
+    );
     installation.assert_ensemble_survives_uninstall(&pods).await;
 }
 
@@ -179,10 +272,16 @@ async fn upgrade_from_released_chart_restarts_no_member() {
     let installation = Installation::new().await;
     let folder = installation.folder.path();
     block_in_place(|| {
-        import_menagerie_image(program_path(&format!("menagerie-{RELEASED_COMMIT}")).as_ref(), &["released"]);
+        import_menagerie_image(
+            program_path(&format!("menagerie-{RELEASED_COMMIT}")).as_ref(),
+            &["released"],
+        );
         let chart = folder.join("chart.tar");
         run_checked(
-            Command::new("git").current_dir(repository("")).args(["archive", RELEASED_COMMIT, "deploy/chart", "--output"]).arg(&chart),
+            Command::new("git")
+                .current_dir(repository(""))
+                .args(["archive", RELEASED_COMMIT, "deploy/chart", "--output"])
+                .arg(&chart),
         );
         run_checked(Command::new("tar").current_dir(folder).arg("-xf").arg(&chart));
     });
@@ -194,15 +293,32 @@ async fn upgrade_from_released_chart_restarts_no_member() {
     let (shell, api) = installation.sign_in().await;
     installation.create_ensemble(&shell, &[]).await;
     let pods = installation.ensemble.pod_uids().await;
-    let generation =
-        || kubectl(&installation.ensemble.namespace, &["get", "statefulset", "zk", "--output", "jsonpath={.metadata.generation}"]);
+    let generation = || {
+        kubectl(
+            &installation.ensemble.namespace,
+            &["get", "statefulset", "zk", "--output", "jsonpath={.metadata.generation}"],
+        )
+    };
     let generation_before = generation();
 
     installation.deploy(&repository("deploy/chart"), PORTABLE_PAGE, &[]);
-    let images = ["get", "pods", "--selector", "app.kubernetes.io/name=menagerie", "--output", "jsonpath={..image}"];
-    wait_until("the old replicas have exited", 120, async || !kubectl(&installation.home.namespace, &images).contains(":released")).await;
+    let images = [
+        "get",
+        "pods",
+        "--selector",
+        "app.kubernetes.io/name=menagerie",
+        "--output",
+        "jsonpath={..image}",
+    ];
+    wait_until("the old replicas have exited", 120, async || {
+        !kubectl(&installation.home.namespace, &images).contains(":released")
+    })
+    .await;
     let path = format!("/ensembles/{}", installation.ensemble_name());
-    wait_until("the old token shows a serving ensemble", 120, async || api.get(&path).await.1["health"] == "serves").await;
+    wait_until("the old token shows a serving ensemble", 120, async || {
+        api.get(&path).await.1["health"] == "serves"
+    })
+    .await;
     installation.assert_backup_has_greeting(&api).await;
     assert_eq!(generation(), generation_before);
     installation.assert_ensemble_survives_uninstall(&pods).await;

@@ -29,9 +29,17 @@ async fn shell(server: &TestServer, role: &str) -> Shell {
 
 /// Waits until the server sees an enabled package, and returns it as `cluster/package`.
 async fn enabled_package(server: &TestServer, shell: &Shell) -> String {
-    let list = async || serde_json::from_str::<Vec<Value>>(&shell.run(&["package", "list", "-o", "json"]).await.1).unwrap();
+    let list = async || {
+        serde_json::from_str::<Vec<Value>>(&shell.run(&["package", "list", "-o", "json"]).await.1)
+            .unwrap()
+    };
     let find_enabled = async || list().await.into_iter().find(|item| item["state"] == "enabled");
-    server.wait_until("a package is enabled (end2end/fake-opensaola/saola.sh up, operator)", async || find_enabled().await.is_some()).await;
+    server
+        .wait_until(
+            "a package is enabled (end2end/fake-opensaola/saola.sh up, operator)",
+            async || find_enabled().await.is_some(),
+        )
+        .await;
     format!("test/{}", find_enabled().await.unwrap()["name"].as_str().unwrap())
 }
 
@@ -46,41 +54,90 @@ async fn package_commands_check_publish_enable_and_remove() {
     let good = good.path().to_str().unwrap();
 
     let (code, output) = admin.run(&["package", "check", "test", good]).await;
-    assert_eq!((code, output.starts_with("zookeeper-1.3.1-7.2.0 can be published")), (0, true), "{output}");
-    assert!(output.contains(&format!("replaces {}", original.trim_start_matches("test/"))), "{output}");
+    assert_eq!(
+        (code, output.starts_with("zookeeper-1.3.1-7.2.0 can be published")),
+        (0, true),
+        "{output}"
+    );
+    assert!(
+        output.contains(&format!("replaces {}", original.trim_start_matches("test/"))),
+        "{output}"
+    );
     let mut files = example("1.3.1-7.2.0");
     files.insert("actions/broken.yaml".into(), "kind: [".into());
     let bad = write_package(&files);
-    let (code, error) = admin.run(&["package", "check", "test", bad.path().to_str().unwrap()]).await;
+    let (code, error) =
+        admin.run(&["package", "check", "test", bad.path().to_str().unwrap()]).await;
     assert_eq!((code, error.contains("would not be published")), (3, true), "{error}");
-    let (code, error) = admin.run(&["package", "publish", "test", bad.path().to_str().unwrap(), "--reason", "CHG-70"]).await;
-    assert_eq!((code, error.contains("(package_faults)") && error.contains("actions/broken.yaml")), (3, true), "{error}");
-    let (code, error) = viewer.run(&["package", "publish", "test", good, "--reason", "CHG-70"]).await;
+    let (code, error) = admin
+        .run(&["package", "publish", "test", bad.path().to_str().unwrap(), "--reason", "CHG-70"])
+        .await;
+    assert_eq!(
+        (code, error.contains("(package_faults)") && error.contains("actions/broken.yaml")),
+        (3, true),
+        "{error}"
+    );
+    let (code, error) =
+        viewer.run(&["package", "publish", "test", good, "--reason", "CHG-70"]).await;
     assert_eq!((code, error.contains("(forbidden)")), (3, true), "{error}");
 
-    let (code, output) = admin.run(&["package", "publish", "test", good, "--reason", "CHG-70"]).await;
+    let (code, output) =
+        admin.run(&["package", "publish", "test", good, "--reason", "CHG-70"]).await;
     assert_eq!((code, output.trim()), (0, "publish test/zookeeper-1.3.1-7.2.0: done"), "{output}");
     let (code, table) = admin.run(&["package", "list", "--cluster", "test"]).await;
-    assert_eq!((code, table.starts_with(" PACKAGE") && table.contains("test/zookeeper-1.3.1-7.2.0")), (0, true), "{table}");
+    assert_eq!(
+        (code, table.starts_with(" PACKAGE") && table.contains("test/zookeeper-1.3.1-7.2.0")),
+        (0, true),
+        "{table}"
+    );
     let (code, error) = admin.run(&["package", "remove", &original, "--reason", "CHG-70"]).await;
     assert_eq!((code, error.contains("(package_blocked)")), (3, true), "{error}");
     let (code, _) = admin.run(&["package", "remove", &original, "--dry-run"]).await;
     assert_eq!(code, 3, "a blocked dry run must fail");
     let (code, plan) = admin.run(&["package", "enable", &original, "--dry-run"]).await;
-    let plan = plan.trim().rsplit(' ').next().unwrap().to_owned() + if code == 0 { "" } else { "(failed)" };
-    assert_eq!(admin.run(&["package", "enable", &original, "--reason", "CHG-70", "--plan", "0"]).await.0, 5);
-    let (code, output) = admin.run(&["package", "enable", &original, "--reason", "CHG-70", "--plan", &plan]).await;
+    let plan = plan.trim().rsplit(' ').next().unwrap().to_owned()
+        + if code == 0 { "" } else { "(failed)" };
+    assert_eq!(
+        admin.run(&["package", "enable", &original, "--reason", "CHG-70", "--plan", "0"]).await.0,
+        5
+    );
+    let (code, output) =
+        admin.run(&["package", "enable", &original, "--reason", "CHG-70", "--plan", &plan]).await;
     assert_eq!((code, output.trim()), (0, &*format!("enable {original}: done")), "{output}");
     let (code, details) = admin.run(&["package", "show", &original]).await;
     assert_eq!(
-        (code, details.contains(": enabled") && details.contains("operator  middleware-operator/zk-operator")),
+        (
+            code,
+            details.contains(": enabled")
+                && details.contains("operator  middleware-operator/zk-operator")
+        ),
         (0, true),
         "{details}"
     );
-    let (code, output) = admin.run(&["package", "remove", "test/zookeeper-1.3.1-7.2.0", "--reason", "CHG-70", "-o", "json"]).await;
-    assert_eq!((code, serde_json::from_str::<Value>(&output).unwrap()["state"].as_str().map(str::to_owned)), (0, Some("done".into())));
+    let (code, output) = admin
+        .run(&[
+            "package",
+            "remove",
+            "test/zookeeper-1.3.1-7.2.0",
+            "--reason",
+            "CHG-70",
+            "-o",
+            "json",
+        ])
+        .await;
+    assert_eq!(
+        (
+            code,
+            serde_json::from_str::<Value>(&output).unwrap()["state"].as_str().map(str::to_owned)
+        ),
+        (0, Some("done".into()))
+    );
     assert_eq!(admin.run(&["package", "show", "test/zookeeper-1.3.1-7.2.0"]).await.0, 4);
-    for arguments in [&["package", "show", "zookeeper"][..], &["package", "check", "test", "/nowhere"], &["package", "explode"]] {
+    for arguments in [
+        &["package", "show", "zookeeper"][..],
+        &["package", "check", "test", "/nowhere"],
+        &["package", "explode"],
+    ] {
         assert_eq!(admin.run(arguments).await.0, 2, "{arguments:?}");
     }
 }
@@ -94,9 +151,14 @@ async fn operator_commands_create_and_remove() {
     enabled_package(&server, &admin).await;
     server.wait_until("its namespace is known", async || env.is_known(&server).await).await;
     let name = format!("test/{}/{}", env.namespace, env.name("sh"));
-    let create = ["operator", "create", &name, "--repository", "saola.local", "--watch", &env.namespace];
+    let create =
+        ["operator", "create", &name, "--repository", "saola.local", "--watch", &env.namespace];
     let (code, output) = admin.run(&[&create[..], &["--dry-run"]].concat()).await;
-    assert_eq!((code, output.contains(": planned") && output.contains("To confirm exactly this: --plan ")), (0, true), "{output}");
+    assert_eq!(
+        (code, output.contains(": planned") && output.contains("To confirm exactly this: --plan ")),
+        (0, true),
+        "{output}"
+    );
     assert_eq!(admin.run(&create).await.0, 3, "a change requires a reason");
     let (code, output) = admin.run(&[&create[..], &["--reason", "CHG-71"]].concat()).await;
     assert_eq!((code, output.trim()), (0, &*format!("create {name}: done")), "{output}");

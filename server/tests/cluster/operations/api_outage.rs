@@ -7,7 +7,9 @@ use menagerie_model::{actions::intent::Intent, operations::StepState};
 use crate::support::{
     api_proxy::ApiProxy,
     ensemble::TestEnsemble,
-    operations::{assert_succeeded, start_operation, wait_for_end, wait_for_state, wait_until_healthy},
+    operations::{
+        assert_succeeded, start_operation, wait_for_end, wait_for_state, wait_until_healthy,
+    },
     postgres::TestDatabase,
     test_server::{TestServer, config, test_cluster},
 };
@@ -24,11 +26,15 @@ async fn restart_resumes_after_api_server_outage() {
     wait_until_healthy(services, &name).await;
 
     let id = start_operation(services, &name, Intent::RESTART).await.unwrap();
-    wait_for_state(services, &id, 60, |operation| operation.steps[1].state == StepState::Running).await;
+    wait_for_state(services, &id, 60, |operation| operation.steps[1].state == StepState::Running)
+        .await;
     proxy.disconnect().await;
     tokio::time::sleep(Duration::from_secs(12)).await;
     let waiting = wait_for_state(services, &id, 5, |operation| operation.row.state.is_open()).await;
-    assert!(waiting.row.done < waiting.row.steps, "the operation cannot finish without the API server");
+    assert!(
+        waiting.row.done < waiting.row.steps,
+        "the operation cannot finish without the API server"
+    );
     proxy.reconnect().await;
     assert_succeeded(&wait_for_end(services, &id, 300).await);
 }

@@ -1,5 +1,5 @@
-//! An ensemble that starts after its create operation timed out is protected like any other: members that lose their volumes never form an
-//! empty ensemble.
+//! An ensemble that starts after its create operation timed out is protected like any other:
+//! members that lose their volumes never form an empty ensemble.
 
 use k8s_openapi::api::core::v1::{ConfigMap, Pod, ResourceQuota};
 use kube::{
@@ -22,15 +22,23 @@ use crate::support::{
     test_server::{TestServer, config, test_cluster},
 };
 
-/// Limits the number of pods in the namespace, and waits until the quota applies. It has a scope, so a plan can't foresee its refusal.
+/// Limits the number of pods in the namespace, and waits until the quota applies. It has a scope,
+/// so a plan can't foresee its refusal.
 async fn set_pod_quota(ensemble: &TestEnsemble, pods: u16) {
     let quotas: Api<ResourceQuota> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     let spec = json!({"hard": {"pods": pods.to_string()}, "scopes": ["NotTerminating"]});
-    let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "room"}, "spec": spec});
+    let quota = json!({
+        "apiVersion": "v1",
+        "kind": "ResourceQuota",
+        "metadata": {"name": "room"},
+        "spec": spec,
+    });
     quotas.patch("room", &PatchParams::apply("a-test"), &Patch::Apply(quota)).await.unwrap();
     let is_enforced = async || {
         let status = quotas.get_status("room").await.unwrap().status.unwrap_or_default();
-        status.hard.is_some_and(|hard| hard.get("pods").is_some_and(|hard| hard.0 == pods.to_string()))
+        status
+            .hard
+            .is_some_and(|hard| hard.get("pods").is_some_and(|hard| hard.0 == pods.to_string()))
     };
     wait_until("the quota applies", 30, is_enforced).await;
 }
@@ -39,7 +47,11 @@ async fn set_pod_quota(ensemble: &TestEnsemble, pods: u16) {
 async fn trigger_reconcile(ensemble: &TestEnsemble) {
     let now = Clock.now().rfc3339();
     let patch = json!({"metadata": {"annotations": {"example.org/looked": now}}});
-    ensemble.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Merge(&patch)).await.unwrap();
+    ensemble
+        .stateful_sets()
+        .patch("zk", &PatchParams::default(), &Patch::Merge(&patch))
+        .await
+        .unwrap();
 }
 
 fn has_formed(services: &Services, name: &EnsembleName) -> Option<bool> {
@@ -55,7 +67,10 @@ async fn late_ensemble_never_forms_quorum_without_data() {
     let database = TestDatabase::new().await;
     let ensemble = TestEnsemble::empty_namespace(&test_cluster()).await;
     let defaults = config(&database.url(), vec![ensemble.cluster()]);
-    let operation = menagerie_core::config::OperationConfig { step_timeout_s: 20, ..defaults.operation.clone() };
+    let operation = menagerie_core::config::OperationConfig {
+        step_timeout_s: 20,
+        ..defaults.operation.clone()
+    };
     let server = TestServer::start(Config { operation, ..defaults }).await;
     let services = &server.app.services;
     let name = ensemble.name();
@@ -63,20 +78,32 @@ async fn late_ensemble_never_forms_quorum_without_data() {
     set_pod_quota(&ensemble, 1).await;
     let timed_out = create(services, &name, 3).await;
     assert!(
-        timed_out.row.state == OperationState::Failed && matches!(timed_out.failure, Some(FailureReason::TimedOut { .. })),
+        timed_out.row.state == OperationState::Failed
+            && matches!(timed_out.failure, Some(FailureReason::TimedOut { .. })),
         "{}",
         describe_operation(&timed_out)
     );
-    assert_eq!(has_formed(services, &name), Some(false), "one member of three cannot form the ensemble");
+    assert_eq!(
+        has_formed(services, &name),
+        Some(false),
+        "one member of three cannot form the ensemble"
+    );
 
     set_pod_quota(&ensemble, 3).await;
     trigger_reconcile(&ensemble).await;
     wait_until_healthy(services, &name).await;
-    wait_until("the ensemble is marked as formed", 30, async || has_formed(services, &name) == Some(true)).await;
+    wait_until("the ensemble is marked as formed", 30, async || {
+        has_formed(services, &name) == Some(true)
+    })
+    .await;
     let config_maps: Api<ConfigMap> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
-    assert_eq!(config_maps.get("zk-start").await.unwrap().data.unwrap().get("formed").map(String::as_str), Some("yes"));
+    assert_eq!(
+        config_maps.get("zk-start").await.unwrap().data.unwrap().get("formed").map(String::as_str),
+        Some("yes")
+    );
 
-    // Delete all pods and two of the volumes. The quota keeps the member that has the data from returning.
+    // Delete all pods and two of the volumes. The quota keeps the member that has the data from
+    // returning.
     set_pod_quota(&ensemble, 2).await;
     for claim in ["data-zk-0", "data-zk-1"] {
         ensemble.claims().delete(claim, &DeleteParams::default()).await.unwrap();
@@ -89,8 +116,10 @@ async fn late_ensemble_never_forms_quorum_without_data() {
     let no_grace = DeleteParams::default().grace_period(0);
     let only_empty_members_exist = async || {
         let pods = ensemble.pods().list(&ListParams::default()).await.unwrap().items;
-        let is_new = |pod: &&Pod| pod.metadata.uid.as_ref().is_some_and(|uid| !before.contains(uid));
-        let mut new_pods: Vec<String> = pods.iter().filter(is_new).map(ResourceExt::name_any).collect();
+        let is_new =
+            |pod: &&Pod| pod.metadata.uid.as_ref().is_some_and(|uid| !before.contains(uid));
+        let mut new_pods: Vec<String> =
+            pods.iter().filter(is_new).map(ResourceExt::name_any).collect();
         if new_pods.iter().any(|pod| pod == "zk-2") {
             drop(ensemble.pods().delete("zk-2", &no_grace).await);
         }
@@ -102,10 +131,16 @@ async fn late_ensemble_never_forms_quorum_without_data() {
         let status = ensemble.pods().get(pod).await.unwrap().status.unwrap();
         status.container_statuses.iter().flatten().any(|container| container.started == Some(true))
     };
-    wait_until("both containers have started", 90, async || has_started("zk-0").await && has_started("zk-1").await).await;
+    wait_until("both containers have started", 90, async || {
+        has_started("zk-0").await && has_started("zk-1").await
+    })
+    .await;
     for _ in 0..20 {
         assert_eq!(serving_voters(services, &name), 0, "members without data must not serve");
         tokio::time::sleep(std::time::Duration::from_secs(1)).await;
     }
-    assert!(ensemble.claims().get_opt("data-zk-2").await.unwrap().is_some(), "the data is still there");
+    assert!(
+        ensemble.claims().get_opt("data-zk-2").await.unwrap().is_some(),
+        "the data is still there"
+    );
 }

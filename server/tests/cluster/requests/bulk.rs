@@ -56,12 +56,23 @@ struct Bulk {
 }
 
 impl Bulk {
-    async fn restart(server: &TestServer, client: &ApiClient, store: &Store, ensembles: &[TestEnsemble]) -> Self {
+    async fn restart(
+        server: &TestServer,
+        client: &ApiClient,
+        store: &Store,
+        ensembles: &[TestEnsemble],
+    ) -> Self {
         for ensemble in ensembles {
             wait_for_plan(&server.app.services, &ensemble.name(), &Intent::RESTART).await;
         }
-        let names: Vec<String> = ensembles.iter().map(|ensemble| ensemble.name().to_string()).collect();
-        let body = json!({"ensembles": names, "action": "restart", "concurrency": 2, "reason": "new certificates"});
+        let names: Vec<String> =
+            ensembles.iter().map(|ensemble| ensemble.name().to_string()).collect();
+        let body = json!({
+            "ensembles": names,
+            "action": "restart",
+            "concurrency": 2,
+            "reason": "new certificates",
+        });
         let (status, request) = client.post("/bulk-changes", &body).await;
         assert_eq!(status, 202, "{request}");
         Self { id: request["id"].as_str().unwrap().parse().unwrap(), store: store.clone() }
@@ -76,7 +87,11 @@ impl Bulk {
     }
 
     async fn operation(&self, index: usize) -> Operation {
-        self.store.find_operation(self.change().await.items[index].operation.as_ref().unwrap()).await.unwrap().unwrap()
+        self.store
+            .find_operation(self.change().await.items[index].operation.as_ref().unwrap())
+            .await
+            .unwrap()
+            .unwrap()
     }
 
     async fn control(&self, shell: &Shell, control: &str) {
@@ -90,14 +105,19 @@ impl Bulk {
         let page = server.get(&path).await.text().await.unwrap();
         assert!(page.contains(text), "{text}: {page}");
         for control in ["pause", "continue", "abort"] {
-            assert_eq!(page.contains(&format!("action=\"{path}/{control}\"")), buttons.contains(&control), "{control}: {page}");
+            assert_eq!(
+                page.contains(&format!("action=\"{path}/{control}\"")),
+                buttons.contains(&control),
+                "{control}: {page}"
+            );
         }
     }
 
     async fn wait_for(&self, states: [ItemState; 3]) -> RequestState {
         let has_states = async || {
             let request = self.request().await;
-            let is_reached = request.subject.bulk().unwrap().items.iter().map(|item| item.state).eq(states);
+            let is_reached =
+                request.subject.bulk().unwrap().items.iter().map(|item| item.state).eq(states);
             assert!(is_reached || !request.is_final(), "expected {states:?}: {request:#?}");
             is_reached
         };
@@ -115,7 +135,12 @@ async fn approved_bulk_restart_survives_killed_replica() {
     let rules = [(PolicyAction::Restart, Rule::NeedsApproval)].into();
     services
         .self_service()
-        .save_policy(&admin(), Policy { rules, ..Policy::new(Scope::Ensemble(ensembles[2].name())) }, None, "")
+        .save_policy(
+            &admin(),
+            Policy { rules, ..Policy::new(Scope::Ensemble(ensembles[2].name())) },
+            None,
+            "",
+        )
         .await
         .unwrap();
     let client = api_client(&server, "operator", "*").await;
@@ -124,27 +149,43 @@ async fn approved_bulk_restart_survives_killed_replica() {
 
     // The approver sees the request only with the role on every ensemble.
     let lin = signed_in_user(&server, "lin", "", "").await;
-    let approver = services.access().context_for(lin.id.0.parse().unwrap(), None).await.unwrap().unwrap();
+    let approver =
+        services.access().context_for(lin.id.0.parse().unwrap(), None).await.unwrap().unwrap();
     let id = bulk.request().await.id;
     for ensemble in &ensembles {
         assert_eq!(services.requests().inbox_count(&approver).await.unwrap(), 0);
         assert!(services.requests().bulk_progress(&approver, &id).await.is_err());
-        services.access().bind_role(&admin(), &lin.id, "approver", &ensemble.name().to_string()).await.unwrap();
+        services
+            .access()
+            .bind_role(&admin(), &lin.id, "approver", &ensemble.name().to_string())
+            .await
+            .unwrap();
     }
     assert_eq!(services.requests().inbox_count(&approver).await.unwrap(), 1);
-    services.requests().decide_request(&approver, &id, RequestAction::Approve, "", None).await.unwrap();
+    services
+        .requests()
+        .decide_request(&approver, &id, RequestAction::Approve, "", None)
+        .await
+        .unwrap();
     drop(server);
 
     let first = ServerProcess::start(&database.url(), &test_cluster());
-    wait_until("the second ensemble starts", 120, async || bulk.change().await.items[1].operation.is_some()).await;
+    wait_until("the second ensemble starts", 120, async || {
+        bulk.change().await.items[1].operation.is_some()
+    })
+    .await;
     first.kill();
     assert_eq!(bulk.request().await.state, RequestState::Started);
     let _replicas = [(); 2].map(|()| ServerProcess::start(&database.url(), &test_cluster()));
     assert_eq!(bulk.wait_for([Succeeded; 3]).await, RequestState::Done);
 
-    let operations: i64 = sqlx::query_scalar("select count(*) from operation").fetch_one(&database.pool).await.unwrap();
+    let operations: i64 = sqlx::query_scalar("select count(*) from operation")
+        .fetch_one(&database.pool)
+        .await
+        .unwrap();
     assert_eq!(operations, 3);
-    let audited = "select count(distinct namespace) from audit_event where after_state::jsonb ->> 'approved_by' = 'lin'";
+    let audited = "select count(distinct namespace) from audit_event where after_state::jsonb ->> \
+        'approved_by' = 'lin'";
     assert_eq!(sqlx::query_scalar::<_, i64>(audited).fetch_one(&database.pool).await.unwrap(), 3);
     let canary_end = bulk.operation(0).await.row.ended_at.unwrap();
     for (index, ensemble) in ensembles.iter().enumerate() {
@@ -160,9 +201,12 @@ async fn command_upgrades_and_configures_ensembles_together() {
     let server = TestServer::start(server_config(&database.url(), &home)).await;
     server.sign_in().await;
     let services = &server.app.services;
-    let names = ["current", "old"].map(|name| EnsembleName::new("test", home.namespace.clone(), name));
+    let names =
+        ["current", "old"].map(|name| EnsembleName::new("test", home.namespace.clone(), name));
     let forms = [form(&names[0], 1), CreateForm { version: "3.8.6".into(), ..form(&names[1], 1) }];
-    for operation in join_all(forms.iter().map(|form| create_from_form(services, form, "StatefulSet"))).await {
+    for operation in
+        join_all(forms.iter().map(|form| create_from_form(services, form, "StatefulSet"))).await
+    {
         assert_succeeded(&operation);
     }
     let shell = Shell::new(&server.url, &api_client(&server, "admin", "*").await.secret);
@@ -171,7 +215,8 @@ async fn command_upgrades_and_configures_ensembles_together() {
             wait_until_healthy(services, name).await;
             wait_for_plan(services, name, &Intent::RESTART).await;
         }
-        let line = format!("bulk {change} {} {} --reason CHG-1 --wait --timeout 360", names[0], names[1]);
+        let line =
+            format!("bulk {change} {} {} --reason CHG-1 --wait --timeout 360", names[0], names[1]);
         let (code, output) = shell.run(&line.split(' ').collect::<Vec<_>>()).await;
         assert_eq!(code, 0, "{change}: {output}");
     };
@@ -211,7 +256,10 @@ async fn pause_freeze_failure_and_new_rule_hold_ensembles_back() {
     freeze(services, &ensembles[1].name()).await;
     bulk.control(&shell, "continue").await;
     bulk.wait_for([Succeeded, Waiting, Running]).await;
-    assert!(matches!(bulk.change().await.items[1].cause, Some(Cause::OutsideWindow { until: Some(_) })));
+    assert!(matches!(
+        bulk.change().await.items[1].cause,
+        Some(Cause::OutsideWindow { until: Some(_) })
+    ));
     let running = format!("/operations/{}", bulk.operation(2).await.row.id.0);
     bulk.assert_page(&server, &running, ["pause", "abort"]).await;
     bulk.control(&shell, "abort").await;
@@ -219,14 +267,22 @@ async fn pause_freeze_failure_and_new_rule_hold_ensembles_back() {
 
     // A canary that doesn't succeed ends the change.
     let bulk = start().await;
-    services.operations().control_operation(&admin(), &bulk.operation(0).await.row.id, ControlRequest::Abort).await.unwrap();
+    services
+        .operations()
+        .control_operation(&admin(), &bulk.operation(0).await.row.id, ControlRequest::Abort)
+        .await
+        .unwrap();
     assert_eq!(bulk.wait_for([Failed, Cancelled, Cancelled]).await, RequestState::Failed);
     assert!(bulk.change().await.is_aborted());
 
     // So does a rule that is saved while it runs.
     let bulk = start().await;
     let rules = [(PolicyAction::Restart, Rule::NeedsApproval)].into();
-    services.self_service().save_policy(&admin(), Policy { rules, ..second }, None, "").await.unwrap();
+    services
+        .self_service()
+        .save_policy(&admin(), Policy { rules, ..second }, None, "")
+        .await
+        .unwrap();
     assert_eq!(bulk.wait_for([Succeeded, Outdated, Cancelled]).await, RequestState::Failed);
     assert_eq!(bulk.request().await.cause, Some(Cause::ApprovalRequired));
     assert_eq!(ensembles[1].pod_uids().await, untouched);
@@ -237,7 +293,11 @@ async fn downgrade_is_refused_in_bulk_and_by_apply_without_a_confirmation() {
     let database = TestDatabase::new().await;
     let home = TestEnsemble::empty_namespace(&test_cluster()).await;
     let mut config = server_config(&database.url(), &home);
-    let older = VersionOffer { version: "3.9.4".into(), image: "docker.io/local/zookeeper:3.9.4".into(), driver: Default::default() };
+    let older = VersionOffer {
+        version: "3.9.4".into(),
+        image: "docker.io/local/zookeeper:3.9.4".into(),
+        driver: Default::default(),
+    };
     config.versions.push(older);
     let server = TestServer::start(config).await;
     server.sign_in().await;
@@ -249,9 +309,14 @@ async fn downgrade_is_refused_in_bulk_and_by_apply_without_a_confirmation() {
     std::fs::write(file.path(), format!("ensembles: [{{name: {name}, version: 3.9.4}}]")).unwrap();
     let apply = ["apply", "-f", file.path().to_str().unwrap()];
 
-    for arguments in [&["bulk", "upgrade", "--to", "3.9.4", &name.to_string(), "--reason", "CHG-1"][..], &apply] {
+    for arguments in
+        [&["bulk", "upgrade", "--to", "3.9.4", &name.to_string(), "--reason", "CHG-1"][..], &apply]
+    {
         let (code, output) = shell.run(arguments).await;
-        assert!(code != 0 && output.contains("can read newer data"), "{arguments:?}: {code} {output}");
+        assert!(
+            code != 0 && output.contains("can read newer data"),
+            "{arguments:?}: {code} {output}"
+        );
     }
     let (code, output) = shell.run(&[&apply[..], &["--accept-losses", "--wait"]].concat()).await;
     assert_eq!(code, 0, "{output}");

@@ -24,9 +24,15 @@ async fn curl_command(server: &TestServer, page: &str) -> String {
         })
         .await;
     let code = html.split("<pre").find(|code| code.contains(CURL_PREFIX));
-    let text = code.and_then(|rest| rest.split_once('>')).and_then(|(_, rest)| rest.split_once("</pre>"));
-    let unescape =
-        |text: &str| text.replace("<!>", "").replace("&quot;", "\"").replace("&#x27;", "'").replace("&lt;", "<").replace("&gt;", ">");
+    let text =
+        code.and_then(|rest| rest.split_once('>')).and_then(|(_, rest)| rest.split_once("</pre>"));
+    let unescape = |text: &str| {
+        text.replace("<!>", "")
+            .replace("&quot;", "\"")
+            .replace("&#x27;", "'")
+            .replace("&lt;", "<")
+            .replace("&gt;", ">")
+    };
     unescape(text.unwrap().0).replace("&amp;", "&")
 }
 
@@ -41,7 +47,10 @@ async fn run(ci: &ApiClient, server: &TestServer, command: &str) -> Value {
 
 async fn wait_for_state(ci: &ApiClient, id: &str, state: &str) {
     let fetch = async || ci.get(&format!("/operations/{id}")).await.1;
-    wait_until(&format!("operation {id} is {state}"), 180, async || fetch().await["state"] == state).await;
+    wait_until(&format!("operation {id} is {state}"), 180, async || {
+        fetch().await["state"] == state
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -50,25 +59,40 @@ async fn curl_commands_start_operations_that_rest_controls() {
     let (server, _database) = signed_in().await;
     let namespace = ensemble.namespace.as_str();
     let ci = api_client(&server, "operator", &format!("test/{namespace}")).await;
-    let knows_namespace =
-        async || ci.get("/offer").await.1["clusters"][0]["namespaces"].as_array().is_some_and(|all| all.contains(&json!(namespace)));
+    let knows_namespace = async || {
+        ci.get("/offer").await.1["clusters"][0]["namespaces"]
+            .as_array()
+            .is_some_and(|all| all.contains(&json!(namespace)))
+    };
     wait_until("the namespace is offered", 30, knows_namespace).await;
 
     let form = format!(
         "cluster=test&namespace={namespace}&name=zk&members=1&version=3.9.7&cpu=20m&memory=256Mi&heap_mb=96&storage=100Mi&storage_class=&review=yes"
     );
     let created = run(&ci, &server, &curl_command(&server, &format!("/create?{form}")).await).await;
-    assert_eq!((&created["action"], &created["ensemble"]), (&json!("create"), &json!("zk")), "{created}");
+    assert_eq!(
+        (&created["action"], &created["ensemble"]),
+        (&json!("create"), &json!("zk")),
+        "{created}"
+    );
     wait_for_state(&ci, created["id"].as_str().unwrap(), "succeeded").await;
     wait_until_healthy(&server.app.services, &ensemble.name()).await;
 
     let page = format!("/ensembles/test/{namespace}/zk");
     let command = curl_command(&server, &format!("{page}/restart")).await;
     let restart = run(&ci, &server, &command).await;
-    assert_eq!((&restart["action"], &restart["askedBy"]), (&json!("restart"), &json!("admin")), "{restart}");
+    assert_eq!(
+        (&restart["action"], &restart["askedBy"]),
+        (&json!("restart"), &json!("admin")),
+        "{restart}"
+    );
     let id = restart["id"].as_str().unwrap().to_owned();
     let repeated = run(&ci, &server, &command).await;
-    assert_eq!((&repeated["kind"], &repeated["operation"]), (&json!("busy"), &json!(id)), "the command is refused as the button is");
+    assert_eq!(
+        (&repeated["kind"], &repeated["operation"]),
+        (&json!("busy"), &json!(id)),
+        "the command is refused as the button is"
+    );
     let (status, paused) = ci.post(&format!("/operations/{id}/pause"), &json!({})).await;
     assert_eq!((status, &paused["wish"]), (202, &json!("pause")), "{paused}");
     wait_for_state(&ci, &id, "paused").await;
@@ -78,9 +102,13 @@ async fn curl_commands_start_operations_that_rest_controls() {
     assert_eq!((status, &problem["kind"]), (409, &json!("not_now")));
 
     wait_until_healthy(&server.app.services, &ensemble.name()).await;
-    let scale = run(&ci, &server, &curl_command(&server, &format!("{page}/scale?to=3")).await).await;
+    let scale =
+        run(&ci, &server, &curl_command(&server, &format!("{page}/scale?to=3")).await).await;
     // An engine may have started the operation before the response was built.
-    assert!(scale["action"] == "scale" && (scale["state"] == "queued" || scale["state"] == "running"), "{scale}");
+    assert!(
+        scale["action"] == "scale" && (scale["state"] == "queued" || scale["state"] == "running"),
+        "{scale}"
+    );
     let id = scale["id"].as_str().unwrap();
     assert_eq!(ci.post(&format!("/operations/{id}/abort"), &json!({})).await.0, 202);
     wait_for_state(&ci, id, "aborted").await;

@@ -7,18 +7,28 @@ use menagerie_service::Services;
 use crate::support::{
     creation::{create, form},
     ensemble::{NAME, TestEnsemble},
-    operations::{admin, assert_succeeded, describe_operation, start_operation, wait_for_end, wait_until_healthy},
+    operations::{
+        admin, assert_succeeded, describe_operation, start_operation, wait_for_end,
+        wait_until_healthy,
+    },
     postgres::TestDatabase,
     test_server::{TestServer, config, test_cluster},
     writer::Writer,
 };
 
 async fn scale(services: &Services, name: &EnsembleName, size: u16) -> Operation {
-    let id = start_operation(services, name, Intent::Scale { to: size }).await.expect("the plan is not blocked");
+    let id = start_operation(services, name, Intent::Scale { to: size })
+        .await
+        .expect("the plan is not blocked");
     let operation = wait_for_end(services, &id, 240).await;
     assert_succeeded(&operation);
     let status = services.state.statuses.find(name).expect("the ensemble is known").status;
-    assert_eq!((status.quorum.voters, status.quorum.serving, status.replicas), (size, size, size), "{}", describe_operation(&operation));
+    assert_eq!(
+        (status.quorum.voters, status.quorum.serving, status.replicas),
+        (size, size, size),
+        "{}",
+        describe_operation(&operation)
+    );
     operation
 }
 
@@ -59,8 +69,14 @@ async fn scaling_between_one_and_three_skips_two_voters() {
     let writer = Writer::start(&ensemble.client_address().await).await;
     for size in [3, 1] {
         let operation = scale(services, &name, size).await;
-        let reconfigs = operation.steps.iter().filter(|record| record.step.vote_change().is_some()).count();
-        assert_eq!(reconfigs, 1, "both votes change in one commit\n{}", describe_operation(&operation));
+        let reconfigs =
+            operation.steps.iter().filter(|record| record.step.vote_change().is_some()).count();
+        assert_eq!(
+            reconfigs,
+            1,
+            "both votes change in one commit\n{}",
+            describe_operation(&operation)
+        );
     }
     assert!(writer.accepted() > 0);
 }

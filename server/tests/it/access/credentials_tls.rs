@@ -1,5 +1,5 @@
-//! Ensembles that use TLS for clients, on their only port or next to a plaintext one. Reads use certificates, and failures report the
-//! reason.
+//! Ensembles that use TLS for clients, on their only port or next to a plaintext one. Reads use
+//! certificates, and failures report the reason.
 
 use serde_json::{Value, json};
 use zookeeper_client::{Acl, Acls, AuthId, CreateMode, Permission};
@@ -19,12 +19,23 @@ const SETTINGS: &str = "serverCnxnFactory=org.apache.zookeeper.server.NettyServe
     ssl.keyStore.location=/conf/server.pem\nssl.trustStore.location=/conf/authority.pem\n";
 
 async fn tls_ensemble(authority: &Authority, port: u16) -> TestEnsemble {
-    let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
-    let options = EnsembleOptions { zoo_cfg: SETTINGS, secure_port: Some(port), files, ..EnsembleOptions::default() };
+    let files = vec![
+        ("server.pem", authority.issue("zookeeper")),
+        ("authority.pem", authority.certificate.clone()),
+    ];
+    let options = EnsembleOptions {
+        zoo_cfg: SETTINGS,
+        secure_port: Some(port),
+        files,
+        ..EnsembleOptions::default()
+    };
     TestEnsemble::with_options(&test_cluster(), 1, &options).await
 }
 
-async fn start_server(database: &TestDatabase, ensemble: &TestEnsemble) -> (TestServer, ApiClient, String) {
+async fn start_server(
+    database: &TestDatabase,
+    ensemble: &TestEnsemble,
+) -> (TestServer, ApiClient, String) {
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;
     wait_until_healthy(&server.app.services, &ensemble.name()).await;
@@ -33,7 +44,13 @@ async fn start_server(database: &TestDatabase, ensemble: &TestEnsemble) -> (Test
 }
 
 async fn add_certificates(admin: &ApiClient, certificates: &str) {
-    let credential = json!({"kind": "tls", "name": "panel", "certificates": certificates, "scope": "*", "usedFor": "znode_read"});
+    let credential = json!({
+        "kind": "tls",
+        "name": "panel",
+        "certificates": certificates,
+        "scope": "*",
+        "usedFor": "znode_read",
+    });
     let (status, body) = admin.post("/credentials", &credential).await;
     assert_eq!(status, 201, "{body}");
 }
@@ -46,7 +63,11 @@ async fn tls_only_ensemble_explains_certificate_errors() {
     let (server, admin, url) = start_server(&database, &ensemble).await;
     let read = async || {
         let (status, body) = admin.get(&format!("{url}/znode?path=/")).await;
-        (status, body["detail"].as_str().unwrap_or_default().to_owned() + body["title"].as_str().unwrap_or_default())
+        (
+            status,
+            body["detail"].as_str().unwrap_or_default().to_owned()
+                + body["title"].as_str().unwrap_or_default(),
+        )
     };
     let assert_denied = async |expected: &str| {
         let (status, message) = read().await;
@@ -63,7 +84,8 @@ async fn tls_only_ensemble_explains_certificate_errors() {
     assert!(page.contains("via zk-0, as panel"), "{page}");
     let overview = server.get(&url).await.text().await.unwrap();
     assert!(overview.contains("zookeeper.client.secure"), "Connect must use TLS: {overview}");
-    let listed = admin.get("/credentials").await.1.to_string() + &admin.get("/audit").await.1.to_string();
+    let listed =
+        admin.get("/credentials").await.1.to_string() + &admin.get("/audit").await.1.to_string();
     assert!(listed.contains("add_credential") && !listed.contains("BEGIN"), "{listed}");
 }
 
@@ -75,13 +97,17 @@ async fn client_certificate_satisfies_x509_acl() {
     let (_server, admin, url) = start_server(&database, &ensemble).await;
     let acl = [Acl::new(Permission::ALL, AuthId::new("x509", "CN=panel"))];
     let client = connector().connect(&ensemble.client_address().await).await.unwrap();
-    client.create("/guarded", b"a secret plan", &CreateMode::Persistent.with_acls(Acls::new(&acl))).await.unwrap();
+    client
+        .create("/guarded", b"a secret plan", &CreateMode::Persistent.with_acls(Acls::new(&acl)))
+        .await
+        .unwrap();
     let read = async || {
         let (status, body) = admin.get(&format!("{url}/znode?path=/guarded")).await;
         (status, body["data"]["text"].clone())
     };
     assert_eq!(read().await, (403, Value::Null));
-    // A JVM's first handshake can outlast Menagerie's time limit on a busy machine. The session would then fall back to plaintext.
+    // A JVM's first handshake can outlast Menagerie's time limit on a busy machine. The session
+    // would then fall back to plaintext.
     authority.shake_hands(&ensemble.client_address().await.replace(":2181", ":2281"));
     add_certificates(&admin, &(authority.issue("panel") + &authority.certificate)).await;
     assert_eq!(read().await, (200, json!("a secret plan")));
@@ -91,9 +117,18 @@ async fn client_certificate_satisfies_x509_acl() {
 async fn tls_only_ensemble_is_unknown_without_certificate() {
     let database = TestDatabase::new().await;
     let authority = Authority::new();
-    let files = vec![("server.pem", authority.issue("zookeeper")), ("authority.pem", authority.certificate.clone())];
+    let files = vec![
+        ("server.pem", authority.issue("zookeeper")),
+        ("authority.pem", authority.certificate.clone()),
+    ];
     let zoo_cfg = format!("{SETTINGS}admin.enableServer=false\n").leak();
-    let options = EnsembleOptions { zoo_cfg, secure_port: Some(9_443), has_no_plain_port: true, files, ..EnsembleOptions::default() };
+    let options = EnsembleOptions {
+        zoo_cfg,
+        secure_port: Some(9_443),
+        has_no_plain_port: true,
+        files,
+        ..EnsembleOptions::default()
+    };
     let ensemble = TestEnsemble::with_options(&test_cluster(), 1, &options).await;
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     server.sign_in().await;

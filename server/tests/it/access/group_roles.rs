@@ -19,12 +19,17 @@ use crate::support::{
 
 async fn start_with_oidc(database: &TestDatabase) -> TestServer {
     // There is no session to renew, so the provider is never contacted.
-    let oidc = json!({ "issuer": format!("http://{}", free_address()), "client_id": "menagerie", "client_secret": SECRET });
+    let oidc = json!({
+        "issuer": format!("http://{}", free_address()),
+        "client_id": "menagerie",
+        "client_secret": SECRET,
+    });
     let oidc = Some(serde_json::from_value(oidc).unwrap());
     TestServer::start(Config { oidc, ..config(&database.url(), vec![offline_cluster()]) }).await
 }
 
-/// Returns a database at an older schema with the user `mei`, whom the provider last confirmed a week ago as a member of `ops`.
+/// Returns a database at an older schema with the user `mei`, whom the provider last confirmed a
+/// week ago as a member of `ops`.
 async fn database_with_absent_user(schema: i64) -> (TestDatabase, String) {
     let database = TestDatabase::without_schema().await;
     let owner = PgPool::connect(&database.url()).await.unwrap();
@@ -39,8 +44,15 @@ async fn database_with_absent_user(schema: i64) -> (TestDatabase, String) {
 }
 
 async fn add_token(server: &TestServer, account: &str, role: &str) -> ApiClient {
-    let form = TokenForm { name: role.into(), role: role.into(), scope: "*".into(), days: "365".into(), account: account.into() };
-    let (_, token) = server.app.services.access().create_token(&actor::admin("admin"), &form).await.unwrap();
+    let form = TokenForm {
+        name: role.into(),
+        role: role.into(),
+        scope: "*".into(),
+        days: "365".into(),
+        account: account.into(),
+    };
+    let (_, token) =
+        server.app.services.access().create_token(&actor::admin("admin"), &form).await.unwrap();
     ApiClient::new(&server.url, &token.secret)
 }
 
@@ -64,7 +76,13 @@ async fn token_loses_group_roles_a_day_after_the_last_sign_in() {
         let user = signed_in_user(&server, name, "", "").await;
         let identity = "insert into identity (issuer, subject, account, groups, claims, seen_at)
                         values ('provider', $1, $2::uuid, '{ops}', '{}', now() - $3 * interval '1 hour')";
-        sqlx::query(identity).bind(name).bind(&user.id.0).bind(hours).execute(&database.pool).await.unwrap();
+        sqlx::query(identity)
+            .bind(name)
+            .bind(&user.id.0)
+            .bind(hours)
+            .execute(&database.pool)
+            .await
+            .unwrap();
         tokens.push(add_token(&server, &user.id.0, "viewer").await);
     }
     grant_to_ops(&server, "viewer").await;
@@ -75,7 +93,11 @@ async fn token_loses_group_roles_a_day_after_the_last_sign_in() {
     server.wait_until("the old role has expired", async || !old.can_view().await).await;
     assert!(recent.can_view().await);
 
-    database.pool.execute("update identity set seen_at = now() where subject = 'old'").await.unwrap();
+    database
+        .pool
+        .execute("update identity set seen_at = now() where subject = 'old'")
+        .await
+        .unwrap();
     server.wait_until("a sign-in restores the role", async || old.can_view().await).await;
 }
 
@@ -86,21 +108,37 @@ async fn upgrade_leaves_an_absent_user_a_day_and_lists_the_tokens_that_will_lose
     let server = start_with_oidc(&database).await;
     let services = &server.app.services;
     grant_to_ops(&server, "viewer").await;
-    services.access().bind_role(&actor::admin("admin"), &AccountId(account.clone()), "auditor", "*").await.unwrap();
-    let [viewer, auditor] = [add_token(&server, &account, "viewer").await, add_token(&server, &account, "auditor").await];
-    let may_read_znodes = async || viewer.get("/me").await.1["verbs"].as_array().unwrap().contains(&"znode_read".into());
-    let lapse = async |token: &ApiClient| token.get("/tokens").await.1["items"][0]["groupRolesEndAt"].as_str().map(str::to_owned);
+    services
+        .access()
+        .bind_role(&actor::admin("admin"), &AccountId(account.clone()), "auditor", "*")
+        .await
+        .unwrap();
+    let [viewer, auditor] = [
+        add_token(&server, &account, "viewer").await,
+        add_token(&server, &account, "auditor").await,
+    ];
+    let may_read_znodes = async || {
+        viewer.get("/me").await.1["verbs"].as_array().unwrap().contains(&"znode_read".into())
+    };
+    let lapse = async |token: &ApiClient| {
+        token.get("/tokens").await.1["items"][0]["groupRolesEndAt"].as_str().map(str::to_owned)
+    };
 
     services.accounts.renew_oidc_sessions().await.unwrap();
     services.accounts.refresh().await.unwrap();
     assert!(may_read_znodes().await);
-    let [earliest, latest] = [23, 25].map(|hours| services.clock.now().plus_ms(hours * HOUR).rfc3339());
+    let [earliest, latest] =
+        [23, 25].map(|hours| services.clock.now().plus_ms(hours * HOUR).rfc3339());
     assert!((earliest..latest).contains(&lapse(&viewer).await.unwrap()));
     assert_eq!(lapse(&auditor).await, None, "its role is bound to the account itself");
     let warned_of = services.accounts.tokens_expiring_after_upgrade().await.unwrap();
     assert_eq!(Vec::from_iter(warned_of.iter().map(|token| token.name.as_str())), ["viewer"]);
 
-    database.pool.execute("update identity set upgraded_at = upgraded_at - interval '25 hours'").await.unwrap();
+    database
+        .pool
+        .execute("update identity set upgraded_at = upgraded_at - interval '25 hours'")
+        .await
+        .unwrap();
     services.accounts.renew_oidc_sessions().await.unwrap();
     server.wait_until("the role has expired", async || !may_read_znodes().await).await;
 }
@@ -108,7 +146,11 @@ async fn upgrade_leaves_an_absent_user_a_day_and_lists_the_tokens_that_will_lose
 #[tokio::test(flavor = "multi_thread")]
 async fn later_upgrade_gives_no_further_day() {
     let (database, account) = database_with_absent_user(60).await;
-    database.pool.execute("update _sqlx_migrations set installed_on = now() - interval '2 days'").await.unwrap();
+    database
+        .pool
+        .execute("update _sqlx_migrations set installed_on = now() - interval '2 days'")
+        .await
+        .unwrap();
     database.store.migrate().await.unwrap();
     let server = start_with_oidc(&database).await;
     grant_to_ops(&server, "viewer").await;

@@ -1,4 +1,5 @@
-//! Sign-in and sign-out through the real endpoints and a real Postgres: authentication, throttling of password guesses, and session expiry.
+//! Sign-in and sign-out through the real endpoints and a real Postgres: authentication, throttling
+//! of password guesses, and session expiry.
 
 use std::time::{Duration, Instant};
 
@@ -29,12 +30,26 @@ async fn correct_password_signs_in_and_redirects() {
     let db = TestDatabase::new().await;
     let server = SignInServer::start(&db.url()).await;
     let response = server.sign_in(" Admin", PASSWORD, CLIENT_IP, "").await;
-    assert_eq!((response.status().as_u16(), redirect_target(&response).as_str()), (303, "/audit?open=3"));
+    assert_eq!(
+        (response.status().as_u16(), redirect_target(&response).as_str()),
+        (303, "/audit?open=3")
+    );
     let cookie = set_cookie(&response);
-    assert!(cookie.starts_with("menagerie_session=") && cookie.contains("HttpOnly") && cookie.contains("SameSite=Lax"), "{cookie}");
-    assert!(cookie.contains("Path=/") && !cookie.contains("Max-Age") && !cookie.contains("Secure"), "{cookie}");
+    assert!(
+        cookie.starts_with("menagerie_session=")
+            && cookie.contains("HttpOnly")
+            && cookie.contains("SameSite=Lax"),
+        "{cookie}"
+    );
+    assert!(
+        cookie.contains("Path=/") && !cookie.contains("Max-Age") && !cookie.contains("Secure"),
+        "{cookie}"
+    );
     assert_eq!(server.current_user(cookie.split(';').next().unwrap()).await, "admin");
-    assert_eq!(audit_events(&db).await, [(AuditAction::SignIn, AuditResult::Done, "admin".into(), CLIENT_IP.into())]);
+    assert_eq!(
+        audit_events(&db).await,
+        [(AuditAction::SignIn, AuditResult::Done, "admin".into(), CLIENT_IP.into())]
+    );
 }
 
 #[tokio::test]
@@ -48,9 +63,14 @@ async fn wrong_password_redirects_with_attempts_left() {
             redirect_target(&response).starts_with("/login?next=%2Faudit%3Fopen%3D3&")
                 && redirect_target(&response).contains(&expected_query)
         );
-        assert!(!redirect_target(&response).contains("hunter2") && set_cookie(&response).is_empty());
+        assert!(
+            !redirect_target(&response).contains("hunter2") && set_cookie(&response).is_empty()
+        );
     }
-    assert!(audit_events(&db).await.iter().all(|(action, result, ..)| (*action, *result) == (AuditAction::SignIn, AuditResult::Refused)));
+    assert!(
+        audit_events(&db).await.iter().all(|(action, result, ..)| (*action, *result)
+            == (AuditAction::SignIn, AuditResult::Refused))
+    );
 }
 
 #[tokio::test]
@@ -63,11 +83,20 @@ async fn sign_in_is_throttled_per_name_across_replicas() {
     let replica = SignInServer::start(&db.url()).await;
     for _ in 0..3 {
         let throttled = redirect_target(&replica.sign_in("admin", PASSWORD, CLIENT_IP, "").await);
-        assert!(throttled.contains("problem=sign_in_slowed&wait="), "the correct password is also throttled: {throttled}");
+        assert!(
+            throttled.contains("problem=sign_in_slowed&wait="),
+            "the correct password is also throttled: {throttled}"
+        );
     }
     assert_eq!(audit_events(&db).await.len(), 6, "five refusals, and one row for the whole wait");
-    db.pool.execute("update sign_in_attempt set last_at = last_at - interval '31 seconds'").await.unwrap();
-    assert_eq!(redirect_target(&replica.sign_in("admin", PASSWORD, CLIENT_IP, "").await), "/audit?open=3");
+    db.pool
+        .execute("update sign_in_attempt set last_at = last_at - interval '31 seconds'")
+        .await
+        .unwrap();
+    assert_eq!(
+        redirect_target(&replica.sign_in("admin", PASSWORD, CLIENT_IP, "").await),
+        "/audit?open=3"
+    );
     let tries = redirect_target(&replica.sign_in("admin", "wrong", CLIENT_IP, "").await);
     assert!(tries.contains("tries=4"), "the right password clears the count: {tries}");
 }
@@ -77,10 +106,19 @@ async fn sign_in_is_throttled_per_ip_address() {
     let db = TestDatabase::new().await;
     let server = SignInServer::start(&db.url()).await;
     for i in 0..20 {
-        assert!(redirect_target(&server.sign_in(&format!("name{i}"), "wrong", CLIENT_IP, "").await).contains("sign_in_refused"));
+        assert!(
+            redirect_target(&server.sign_in(&format!("name{i}"), "wrong", CLIENT_IP, "").await)
+                .contains("sign_in_refused")
+        );
     }
-    assert!(redirect_target(&server.sign_in("admin", PASSWORD, CLIENT_IP, "").await).contains("sign_in_slowed"));
-    assert_eq!(redirect_target(&server.sign_in("admin", PASSWORD, "198.51.100.1", "").await), "/audit?open=3");
+    assert!(
+        redirect_target(&server.sign_in("admin", PASSWORD, CLIENT_IP, "").await)
+            .contains("sign_in_slowed")
+    );
+    assert_eq!(
+        redirect_target(&server.sign_in("admin", PASSWORD, "198.51.100.1", "").await),
+        "/audit?open=3"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
@@ -89,7 +127,10 @@ async fn concurrent_guesses_are_limited_to_five() {
     let server = SignInServer::start(&db.url()).await;
     let guesses = (0..40).map(|_| server.sign_in("admin", "wrong", CLIENT_IP, ""));
     let responses = futures::future::join_all(guesses).await;
-    let compared = responses.iter().filter(|response| redirect_target(response).contains("sign_in_refused")).count();
+    let compared = responses
+        .iter()
+        .filter(|response| redirect_target(response).contains("sign_in_refused"))
+        .count();
     assert_eq!(compared, 5);
 }
 
@@ -103,7 +144,8 @@ async fn unknown_name_takes_as_long_as_wrong_password() {
         server.sign_in(name, "wrong", CLIENT_IP, "").await;
         started_at.elapsed()
     };
-    // Other tests add timing noise in both directions. The medians converge unless an unknown name skips the password comparison.
+    // Other tests add timing noise in both directions. The medians converge unless an unknown name
+    // skips the password comparison.
     let mut known = Vec::new();
     let mut unknown = Vec::new();
     for round in 0..20 {
@@ -123,7 +165,11 @@ async fn forged_and_malformed_cookies_are_anonymous() {
     let db = TestDatabase::new().await;
     let server = SignInServer::start(&db.url()).await;
     for value in ["", "x", "AAAAAAAAAAAAAAAAAAAAAA", "%00%ff", &"A".repeat(4000)] {
-        assert_eq!(server.current_user(&format!("menagerie_session={value}")).await, "nobody", "{value}");
+        assert_eq!(
+            server.current_user(&format!("menagerie_session={value}")).await,
+            "nobody",
+            "{value}"
+        );
     }
 }
 
@@ -138,7 +184,11 @@ async fn sign_in_prevents_session_fixation() {
     let first = set_cookie(&response).split(';').next().unwrap().to_owned();
     let second_sign_in = server.sign_in("admin", PASSWORD, CLIENT_IP, &first).await;
     assert_ne!(set_cookie(&second_sign_in).split(';').next().unwrap(), first);
-    assert_eq!(server.current_user(&first).await, "nobody", "signing in again ends the previous session");
+    assert_eq!(
+        server.current_user(&first).await,
+        "nobody",
+        "signing in again ends the previous session"
+    );
 }
 
 #[tokio::test]
@@ -147,7 +197,8 @@ async fn database_stores_no_plaintext_session_id() {
     let server = SignInServer::start(&db.url()).await;
     let cookie = server.cookie().await;
     let id = URL_SAFE_NO_PAD.decode(cookie.split_once('=').unwrap().1).unwrap();
-    let (hash, data): (Vec<u8>, Vec<u8>) = sqlx::query_as("select id_hash, data from web_session").fetch_one(&db.pool).await.unwrap();
+    let (hash, data): (Vec<u8>, Vec<u8>) =
+        sqlx::query_as("select id_hash, data from web_session").fetch_one(&db.pool).await.unwrap();
     let contains_id = |bytes: &[u8]| bytes.windows(id.len()).any(|window| window == id);
     assert!(!contains_id(&hash) && !contains_id(&data));
 }
@@ -162,7 +213,11 @@ async fn sign_out_ends_session_on_server() {
     assert_eq!(redirect_target(&response), "/login");
     assert!(set_cookie(&response).contains("Max-Age=0"), "the cookie is cleared");
     assert_eq!(server.current_user(&cookie).await, "nobody");
-    assert_eq!(SignInServer::start(&db.url()).await.current_user(&cookie).await, "nobody", "on every replica");
+    assert_eq!(
+        SignInServer::start(&db.url()).await.current_user(&cookie).await,
+        "nobody",
+        "on every replica"
+    );
     assert_eq!(audit_events(&db).await[0].0, AuditAction::SignOut);
 }
 
@@ -174,13 +229,18 @@ async fn session_ends_when_idle_or_account_is_disabled() {
         db.pool.execute(sqlx::AssertSqlSafe(statement)).await.unwrap();
         SignInServer::start(&db.url()).await.current_user(&cookie).await
     };
-    let shift = "update web_session set started_at = started_at - interval '50 min', expires_at = expires_at - interval '50 min'";
+    let shift = "update web_session set started_at = started_at - interval '50 min', expires_at = \
+        expires_at - interval '50 min'";
     assert_eq!(user_after(shift).await, "admin");
     assert_eq!(user_after(shift).await, "admin", "activity extended the session");
     assert_eq!(user_after("update account set disabled_at = created_at").await, "nobody");
     assert_eq!(user_after("update account set disabled_at = null").await, "admin");
     assert_eq!(
-        user_after("update web_session set started_at = now() - interval '2 h', expires_at = now() - interval '1 s'").await,
+        user_after(
+            "update web_session set started_at = now() - interval '2 h', expires_at = now() \
+             - interval '1 s'"
+        )
+        .await,
         "nobody"
     );
 }
@@ -189,10 +249,14 @@ async fn session_ends_when_idle_or_account_is_disabled() {
 async fn activity_cannot_extend_session_past_max_lifetime() {
     let db = TestDatabase::new().await;
     let cookie = SignInServer::start(&db.url()).await.cookie().await;
-    let shorten = "update web_session set ends_at = date_trunc('second', now()) + interval '10 min', expires_at = now() + interval '1 min'";
+    let shorten = "update web_session set ends_at = date_trunc('second', now()) + interval '10 \
+        min', expires_at = now() + interval '1 min'";
     db.pool.execute(shorten).await.unwrap();
     assert_eq!(SignInServer::start(&db.url()).await.current_user(&cookie).await, "admin");
-    let is_capped: bool = sqlx::query_scalar("select expires_at = ends_at from web_session").fetch_one(&db.pool).await.unwrap();
+    let is_capped: bool = sqlx::query_scalar("select expires_at = ends_at from web_session")
+        .fetch_one(&db.pool)
+        .await
+        .unwrap();
     assert!(is_capped);
 }
 
@@ -207,12 +271,21 @@ async fn postgres_outage_keeps_sessions_but_blocks_sign_in() {
     let started_at = Instant::now();
     assert_eq!(server.current_user(&cookie).await, "admin");
     assert!(started_at.elapsed() < Duration::from_secs(1));
-    assert!(redirect_target(&server.sign_in("admin", PASSWORD, CLIENT_IP, "").await).contains("problem=cannot_record"));
+    assert!(
+        redirect_target(&server.sign_in("admin", PASSWORD, CLIENT_IP, "").await)
+            .contains("problem=cannot_record")
+    );
     assert_eq!(redirect_target(&server.sign_out(&other).await), "/login");
     assert_eq!(server.current_user(&other).await, "nobody", "signing out needs no database");
     proxy.restore();
-    assert_eq!(redirect_target(&server.sign_in("admin", PASSWORD, CLIENT_IP, "").await), "/audit?open=3");
-    assert_eq!((server.current_user(&cookie).await.as_str(), server.current_user(&other).await.as_str()), ("admin", "nobody"));
+    assert_eq!(
+        redirect_target(&server.sign_in("admin", PASSWORD, CLIENT_IP, "").await),
+        "/audit?open=3"
+    );
+    assert_eq!(
+        (server.current_user(&cookie).await.as_str(), server.current_user(&other).await.as_str()),
+        ("admin", "nobody")
+    );
     server.accounts.sweep().await.unwrap();
     assert_eq!(
         SignInServer::start(&db.url()).await.current_user(&other).await,
@@ -224,8 +297,11 @@ async fn postgres_outage_keeps_sessions_but_blocks_sign_in() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn first_admin_is_created_only_in_empty_database() {
     let db = TestDatabase::new().await;
-    let servers = futures::future::join_all((0..4).map(|_| async { SignInServer::start(&db.url()).await })).await;
-    let accounts: i64 = sqlx::query_scalar("select count(*) from account").fetch_one(&db.pool).await.unwrap();
+    let servers =
+        futures::future::join_all((0..4).map(|_| async { SignInServer::start(&db.url()).await }))
+            .await;
+    let accounts: i64 =
+        sqlx::query_scalar("select count(*) from account").fetch_one(&db.pool).await.unwrap();
     assert_eq!(accounts, 1);
     db.pool.execute("update account set name = 'root'").await.unwrap();
     servers[0].accounts.ensure_first_admin(&admin()).await.unwrap();
@@ -238,7 +314,8 @@ async fn first_admin_waits_for_another_access_change_without_a_deadlock() {
     let mut change = db.pool.begin().await.unwrap();
     change.execute("lock table access_binding in share row exclusive mode").await.unwrap();
     let finish_change = async {
-        let is_waiting = "select exists (select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid)))";
+        let is_waiting = "select exists (select from pg_locks where not granted and \
+            pg_backend_pid() = any(pg_blocking_pids(pid)))";
         while !sqlx::query_scalar::<_, bool>(is_waiting).fetch_one(&mut *change).await.unwrap() {
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
@@ -265,18 +342,35 @@ async fn setup_link_creates_first_admin_once() {
     config.first_admin = None;
     let server = TestServer::start(config).await;
     let sign_in = async |first: &str, name: &str, password: &str| {
-        TestServer::location(&server.post("/login", &[("first", first), ("name", name), ("password", password)]).await)
+        TestServer::location(
+            &server
+                .post("/login", &[("first", first), ("name", name), ("password", password)])
+                .await,
+        )
     };
     assert!(sign_in("", "mei", PASSWORD).await.contains("nobody_yet"));
-    let secret = server.app.services.accounts.create_setup_link().await.unwrap().expect("no account exists yet");
+    let secret = server
+        .app
+        .services
+        .accounts
+        .create_setup_link()
+        .await
+        .unwrap()
+        .expect("no account exists yet");
     let page = server.get(&format!("/login?first={secret}")).await.text().await.unwrap();
     assert!(page.contains("first administrator") && page.contains(&secret), "{page}");
 
     let refused = sign_in(&secret, "mei", "short").await;
-    assert!(refused.contains("invalid") && refused.contains(&secret), "the link is still valid: {refused}");
+    assert!(
+        refused.contains("invalid") && refused.contains(&secret),
+        "the link is still valid: {refused}"
+    );
     assert!(sign_in("made up", "mei", PASSWORD).await.contains("token_refused"));
     assert_eq!(sign_in(&secret, "mei", PASSWORD).await, "/");
     assert_eq!(server.get("/access").await.status(), 200, "the user is an administrator");
-    assert!(sign_in(&secret, "li", PASSWORD).await.contains("token_refused"), "a link creates only one administrator");
+    assert!(
+        sign_in(&secret, "li", PASSWORD).await.contains("token_refused"),
+        "a link creates only one administrator"
+    );
     assert!(server.app.services.accounts.create_setup_link().await.unwrap().is_none());
 }

@@ -11,12 +11,21 @@ use crate::support::{
 };
 
 async fn operator(server: &TestServer) -> ApiClient {
-    server.wait_until("the cluster is listed", async || server.app.services.state.is_listed("test")).await;
+    server
+        .wait_until("the cluster is listed", async || server.app.services.state.is_listed("test"))
+        .await;
     api_client(server, "operator", "*").await
 }
 
 fn creation(namespace: &str, name: &str) -> Value {
-    json!({"cluster": "test", "namespace": namespace, "name": name, "members": 1, "version": "3.9.7", "reason": "a new service"})
+    json!({
+        "cluster": "test",
+        "namespace": namespace,
+        "name": name,
+        "members": 1,
+        "version": "3.9.7",
+        "reason": "a new service",
+    })
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -24,11 +33,22 @@ async fn name_of_a_rehearsal_is_reserved() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
     let operator = operator(&server).await;
     let name = "menagerie-rehearsal-0badcafe";
-    let (status, problem) = operator.post("/ensembles?dryRun=true", &creation("default", name)).await;
+    let (status, problem) =
+        operator.post("/ensembles?dryRun=true", &creation("default", name)).await;
     assert!(status == 422 && problem["field"] == "name", "{status} {problem}");
-    let page = server.get(&format!("/create?cluster=test&namespace=default&name={name}&version=3.9.7&review=yes")).await;
+    let page = server
+        .get(&format!(
+            "/create?cluster=test&namespace=default&name={name}&version=3.9.7&review=yes"
+        ))
+        .await;
     assert!(page.text().await.unwrap().contains("is reserved"));
-    assert_eq!(operator.post("/ensembles?dryRun=true", &creation("default", "menagerie-rehearsal-room")).await.0, 200);
+    assert_eq!(
+        operator
+            .post("/ensembles?dryRun=true", &creation("default", "menagerie-rehearsal-room"))
+            .await
+            .0,
+        200
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -41,11 +61,22 @@ async fn plan_does_not_reveal_a_secret_without_a_certificate() {
     let checks = async || {
         let (_, plan) = operator.post("/ensembles?dryRun=true", &body).await;
         assert_eq!(plan["verdict"], "blocked", "{plan}");
-        plan["guards"].as_array().unwrap().iter().filter(|guard| guard.to_string().contains("payroll")).cloned().collect::<Vec<_>>()
+        plan["guards"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|guard| guard.to_string().contains("payroll"))
+            .cloned()
+            .collect::<Vec<_>>()
     };
     let without_secret = checks().await;
     assert_eq!(without_secret.len(), 1);
-    let secret = from_value(json!({"metadata": {"name": "payroll"}, "stringData": {"password": "hunter2"}})).unwrap();
-    Api::<Secret>::namespaced(team.client.clone(), &team.namespace).create(&Default::default(), &secret).await.unwrap();
+    let secret =
+        from_value(json!({"metadata": {"name": "payroll"}, "stringData": {"password": "hunter2"}}))
+            .unwrap();
+    Api::<Secret>::namespaced(team.client.clone(), &team.namespace)
+        .create(&Default::default(), &secret)
+        .await
+        .unwrap();
     assert_eq!(checks().await, without_secret);
 }

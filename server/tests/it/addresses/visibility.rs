@@ -17,8 +17,13 @@ use crate::support::{
     member_proxy::{MemberProxy, Mode},
 };
 
-/// Passes each connection to the next server in turn. Like some managed services, it can drop four-letter commands.
-pub(super) async fn start_proxy(listen: &str, servers: Vec<SocketAddr>, drops_commands: bool) -> (SocketAddr, AbortOnDropHandle<()>) {
+/// Passes each connection to the next server in turn. Like some managed services, it can drop
+/// four-letter commands.
+pub(super) async fn start_proxy(
+    listen: &str,
+    servers: Vec<SocketAddr>,
+    drops_commands: bool,
+) -> (SocketAddr, AbortOnDropHandle<()>) {
     let listener = TcpListener::bind(listen).await.unwrap();
     let address = listener.local_addr().unwrap();
     let serve = async move {
@@ -44,19 +49,30 @@ impl Fixture {
     fn is_unreachable_alert_due(&self) -> bool {
         let services = &self.server.app.services;
         let status = services.status_of(&EnsembleName::by_address("vm", "zk")).unwrap();
-        let settings = Rule::Unreachable.effective_settings(&[], &"*".parse().unwrap(), &Default::default());
-        matches!(evaluate_ensemble(Rule::Unreachable, settings, &status, false, services.clock.now()), Evaluation::Active(_))
+        let settings =
+            Rule::Unreachable.effective_settings(&[], &"*".parse().unwrap(), &Default::default());
+        matches!(
+            evaluate_ensemble(Rule::Unreachable, settings, &status, false, services.clock.now()),
+            Evaluation::Active(_)
+        )
     }
 }
 
 fn states(ensemble: &Value) -> Vec<&str> {
-    ensemble["members"].as_array().unwrap().iter().map(|member| member["state"].as_str().unwrap()).collect()
+    ensemble["members"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|member| member["state"].as_str().unwrap())
+        .collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn load_balancer_leads_to_the_members_once_they_are_allowed() {
     let (fixture, machines) = tokio::join!(Fixture::new(), Machines::start("3.9.7", 3));
-    let (balancer, proxy) = start_proxy("[::1]:0", (0..3).map(|ordinal| machines.address(ordinal)).collect(), false).await;
+    let (balancer, proxy) =
+        start_proxy("[::1]:0", (0..3).map(|ordinal| machines.address(ordinal)).collect(), false)
+            .await;
     allow(&fixture.admin, "::1").await;
     fixture.add(json!({"connectString": balancer.to_string()})).await;
 
@@ -74,12 +90,21 @@ async fn load_balancer_leads_to_the_members_once_they_are_allowed() {
     drop(proxy);
     let other = TestServer::start(config(&fixture.database.url(), Vec::new())).await;
     let reader = fixture.admin.with_url(&other.url);
-    other.wait_until("the other replica polls the members", async || reader.get(ENSEMBLE).await.1["health"] == HEALTHY).await;
+    other
+        .wait_until("the other replica polls the members", async || {
+            reader.get(ENSEMBLE).await.1["health"] == HEALTHY
+        })
+        .await;
 
     let path = format!("/allowed-addresses?pattern={}", machines.subnet());
     assert_eq!(fixture.admin.request("DELETE", &path).send().await.unwrap().status(), 204);
     fixture.wait_for_health("unknown").await;
-    fixture.server.wait_until("no session reaches a member", async || fixture.read("/missing").await != "no_znode").await;
+    fixture
+        .server
+        .wait_until("no session reaches a member", async || {
+            fixture.read("/missing").await != "no_znode"
+        })
+        .await;
     assert!(fixture.is_unreachable_alert_due());
 }
 
@@ -106,17 +131,24 @@ async fn partial_list_of_an_old_release_is_not_judged() {
     let (fixture, machines) = tokio::join!(Fixture::new(), Machines::start("3.4.14", 3));
     allow(&fixture.admin, &machines.subnet()).await;
     for ordinals in [&[0][..], &[0, 1], &[1, 2], &[0, 2]] {
-        let hosts: Vec<String> = ordinals.iter().map(|ordinal| machines.address(*ordinal).to_string()).collect();
+        let hosts: Vec<String> =
+            ordinals.iter().map(|ordinal| machines.address(*ordinal).to_string()).collect();
         fixture.add(json!({"connectString": hosts.join(","), "sameTree": true})).await;
         let is_reported = |ensemble: &Value| {
-            ensemble["findings"].to_string().contains("the connect string lacks members") && !states(ensemble).contains(&"unknown")
+            ensemble["findings"].to_string().contains("the connect string lacks members")
+                && !states(ensemble).contains(&"unknown")
         };
         let ensemble = fixture.wait_for(is_reported).await;
         assert_eq!(ensemble["health"], "unknown", "{ordinals:?}");
         assert!(!fixture.is_unreachable_alert_due());
     }
 
-    let (balancer, _proxy) = start_proxy("127.0.0.1:0", (0..3).map(|ordinal| machines.address(ordinal)).collect(), false).await;
+    let (balancer, _proxy) = start_proxy(
+        "127.0.0.1:0",
+        (0..3).map(|ordinal| machines.address(ordinal)).collect(),
+        false,
+    )
+    .await;
     allow(&fixture.admin, "127.0.0.1").await;
     fixture.add(json!({"connectString": balancer.to_string(), "sameTree": true})).await;
     fixture.wait_for_finding("Different servers answer").await;
@@ -130,13 +162,26 @@ async fn removal_from_the_allowed_list_cuts_a_session_that_is_in_use() {
     allow(&fixture.admin, "127.0.0.1").await;
     fixture.add(json!({"connectString": proxy.address.to_string()})).await;
     fixture.wait_for_health(HEALTHY).await;
-    let (znodes, name, cx) = (fixture.server.app.services.znodes(), EnsembleName::by_address("vm", "zk"), actor::admin("admin"));
+    let (znodes, name, cx) = (
+        fixture.server.app.services.znodes(),
+        EnsembleName::by_address("vm", "zk"),
+        actor::admin("admin"),
+    );
     znodes.znode_data(&cx, &name, "/").await.unwrap();
     proxy.set_mode(Mode::HoldResponses);
     let mut read = Box::pin(znodes.znode_data(&cx, &name, "/"));
     assert!(futures::poll!(&mut read).is_pending());
 
-    assert_eq!(fixture.admin.request("DELETE", "/allowed-addresses?pattern=127.0.0.1").send().await.unwrap().status(), 204);
+    assert_eq!(
+        fixture
+            .admin
+            .request("DELETE", "/allowed-addresses?pattern=127.0.0.1")
+            .send()
+            .await
+            .unwrap()
+            .status(),
+        204
+    );
     fixture.wait_for_finding("isn't on the allowed list").await;
     proxy.set_mode(Mode::Forward);
 
@@ -150,7 +195,11 @@ async fn ready_replica_lists_every_address_although_they_hang() {
     let insert = "with allowed as (insert into allowed_address values ('127.0.0.1'))
         insert into ensemble_address (group_name, name, uid, connect_string, uses_tls, created_at)
         select 'vm', 'zk' || n, n, $1, false, now() from generate_series(1, 100) n";
-    sqlx::query(insert).bind(silent.local_addr().unwrap().to_string()).execute(&database.pool).await.unwrap();
+    sqlx::query(insert)
+        .bind(silent.local_addr().unwrap().to_string())
+        .execute(&database.pool)
+        .await
+        .unwrap();
 
     let server = TestServer::start(config(&database.url(), Vec::new())).await;
 

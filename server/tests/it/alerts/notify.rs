@@ -19,15 +19,23 @@ use tokio::{
 use crate::support::receivers::{notice, receiver};
 
 async fn send(to: &ReceiverConfig) -> Option<DeliveryError> {
-    Message { receiver: to, content: Content::Test, origin: "https://menagerie.example".into(), now: Timestamp::from_ms(1_700_000_000_000) }
-        .send()
-        .await
-        .error
+    Message {
+        receiver: to,
+        content: Content::Test,
+        origin: "https://menagerie.example".into(),
+        now: Timestamp::from_ms(1_700_000_000_000),
+    }
+    .send()
+    .await
+    .error
 }
 
-/// Sends a test message to a server that responds with status 200 and `response`. Returns the delivery error, and the query string and body
-/// that the server received.
-async fn post(kind: ReceiverKind, response: &'static str) -> (Option<DeliveryError>, String, Value) {
+/// Sends a test message to a server that responds with status 200 and `response`. Returns the
+/// delivery error, and the query string and body that the server received.
+async fn post(
+    kind: ReceiverKind,
+    response: &'static str,
+) -> (Option<DeliveryError>, String, Value) {
     let received = Arc::new(Mutex::new(None));
     let slot = received.clone();
     let handler = async move |uri: Uri, body: String| {
@@ -37,7 +45,8 @@ async fn post(kind: ReceiverKind, response: &'static str) -> (Option<DeliveryErr
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/robot?key=1", listener.local_addr().unwrap());
     tokio::spawn(axum::serve(listener, Router::new().fallback(handler)).into_future());
-    let error = send(&ReceiverConfig { secret: Some("SEC1".into()), ..receiver("chat", kind, &url) }).await;
+    let error =
+        send(&ReceiverConfig { secret: Some("SEC1".into()), ..receiver("chat", kind, &url) }).await;
     let (query, body) = received.lock().take().unwrap();
     (error, query, body)
 }
@@ -56,7 +65,11 @@ async fn error_code_in_200_response_fails_delivery() {
         (ReceiverKind::Dingtalk, r#"{"errcode":0,"errmsg":"ok"}"#, None),
         (ReceiverKind::Teams, "", None),
     ] {
-        assert_eq!(post(kind, response).await.0, code.map(DeliveryError::Rejected), "{kind:?} {response}");
+        assert_eq!(
+            post(kind, response).await.0,
+            code.map(DeliveryError::Rejected),
+            "{kind:?} {response}"
+        );
     }
 }
 
@@ -64,7 +77,10 @@ async fn error_code_in_200_response_fails_delivery() {
 #[tokio::test]
 async fn chat_messages_match_service_format_and_signature() {
     let (_, query, body) = post(ReceiverKind::Dingtalk, "").await;
-    assert_eq!(query, "key=1&timestamp=1700000000000&sign=ukR4%2BWoOOBTGaOauYqugxVrMSFyr92q4hPxJxuOkiio%3D");
+    assert_eq!(
+        query,
+        "key=1&timestamp=1700000000000&sign=ukR4%2BWoOOBTGaOauYqugxVrMSFyr92q4hPxJxuOkiio%3D"
+    );
     assert!(body["msgtype"] == "text" && body["text"]["content"].is_string(), "{body}");
     let (.., body) = post(ReceiverKind::Feishu, "").await;
     assert_eq!(
@@ -72,10 +88,14 @@ async fn chat_messages_match_service_format_and_signature() {
         ["text", "1700000000", "s3Va4ru9IQUY6HTJcYx7OEVyXl0V0S/y32v4ZbfOHCI="]
     );
     let (.., body) = post(ReceiverKind::Teams, "").await;
-    assert!(body["attachments"][0]["content"]["body"][0]["inlines"][0]["text"].is_string(), "{body}");
+    assert!(
+        body["attachments"][0]["content"]["body"][0]["inlines"][0]["text"].is_string(),
+        "{body}"
+    );
 }
 
-/// Starts a mail server that refuses `gone@` and defers `full@`. Returns its URL and the lines that it receives.
+/// Starts a mail server that refuses `gone@` and defers `full@`. Returns its URL and the lines that
+/// it receives.
 async fn start_mail_server() -> (String, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("smtp://{}", listener.local_addr().unwrap());
@@ -119,7 +139,11 @@ async fn full_mailbox_holds_up_notices_for_ten_minutes_at_most() {
         ("ops", 50, Some(452)),
     ] {
         let to = vec![format!("{other}@example.com"), "full@example.com".into()];
-        let receiver = ReceiverConfig { from: "menagerie@example.com".into(), to, ..receiver("mail", ReceiverKind::Email, &url) };
+        let receiver = ReceiverConfig {
+            from: "menagerie@example.com".into(),
+            to,
+            ..receiver("mail", ReceiverKind::Email, &url)
+        };
         let now = event.at().plus_ms(minutes * 60_000);
         let message = Message {
             receiver: &receiver,
@@ -127,7 +151,11 @@ async fn full_mailbox_holds_up_notices_for_ten_minutes_at_most() {
             origin: "https://menagerie.example".into(),
             now,
         };
-        assert_eq!(message.send_with(&deferrals).await.error, expected.map(DeliveryError::Refused), "{other} after {minutes} min");
+        assert_eq!(
+            message.send_with(&deferrals).await.error,
+            expected.map(DeliveryError::Refused),
+            "{other} after {minutes} min"
+        );
     }
 }
 
@@ -144,5 +172,9 @@ async fn refused_recipient_does_not_stop_mail_for_the_others() {
     assert_eq!(send(&mail_to(&["gone@example.com", "ops@example.com"])).await, None);
     let received = received.lock();
     assert_eq!(received[0], "EHLO menagerie.example");
-    assert_eq!(received.windows(2).filter(|pair| pair == &["RCPT TO:<ops@example.com>", "DATA"]).count(), 1, "{received:?}");
+    assert_eq!(
+        received.windows(2).filter(|pair| pair == &["RCPT TO:<ops@example.com>", "DATA"]).count(),
+        1,
+        "{received:?}"
+    );
 }

@@ -34,10 +34,13 @@ use crate::support::{
 };
 
 const TENANT_USER: &str = "tenant-0123456789";
-const JAAS: &str = "Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_tenant-0123456789=\"sesame\"; };";
-const SASL: &str = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nfips-mode=false\n";
+const JAAS: &str = "Server { org.apache.zookeeper.server.auth.DigestLoginModule required \
+    user_tenant-0123456789=\"sesame\"; };";
+const SASL: &str =
+    "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nfips-mode=false\n";
 
-/// An ensemble in Kubernetes, a tenant on it, one by address, and one that answers no four-letter commands. Each has the znode `/order`.
+/// An ensemble in Kubernetes, a tenant on it, one by address, and one that answers no four-letter
+/// commands. Each has the znode `/order`.
 struct EveryKind {
     names: [String; 4],
     fixture: Fixture,
@@ -51,7 +54,8 @@ impl EveryKind {
         let host = TestEnsemble::with_options(&test_cluster(), 1, &options).await;
         let create_order = ["zk.create('/order', b'paid')"];
         // Before the server starts, or its only backup of the period could come first.
-        wait_until("the host has an address", 60, async || !host.client_address().await.is_empty()).await;
+        wait_until("the host has an address", 60, async || !host.client_address().await.is_empty())
+            .await;
         kazoo(&host.client_address().await, "/", &create_order).await;
         let fixture = Fixture::start(|config| {
             config.clusters = vec![host.cluster()];
@@ -65,8 +69,18 @@ impl EveryKind {
         wait_until_healthy(&fixture.server.app.services, &host.name()).await;
         let tenant = add_tenant(&fixture, &host).await;
         let (address, proxy) = drop_commands(fixture.machine.address(0)).await;
-        assert_eq!(save_address(&fixture.admin, "silent", &json!({"connectString": address.to_string()})).await.0, 200);
-        let names = [host.name().to_string(), tenant.to_string(), SOURCE.to_owned(), "by_address/vm/silent".to_owned()];
+        assert_eq!(
+            save_address(&fixture.admin, "silent", &json!({"connectString": address.to_string()}))
+                .await
+                .0,
+            200
+        );
+        let names = [
+            host.name().to_string(),
+            tenant.to_string(),
+            SOURCE.to_owned(),
+            "by_address/vm/silent".to_owned(),
+        ];
         Self { names, fixture, _host: host, _proxy: proxy }
     }
 }
@@ -79,16 +93,27 @@ async fn add_tenant(fixture: &Fixture, host: &TestEnsemble) -> EnsembleName {
         "for path in [root + '/order', root]: zk.set_acls(path, acl)",
     ];
     kazoo(&host.client_address().await, "/tenants/cart", &lines).await;
-    let secret = json!({"metadata": {"name": format!("zk-user-{TENANT_USER}-1")}, "stringData": {"password": "sesame"}});
+    let secret = json!({
+        "metadata": {"name": format!("zk-user-{TENANT_USER}-1")},
+        "stringData": {"password": "sesame"},
+    });
     let secrets = Api::<Secret>::namespaced(host.client.clone(), &host.namespace);
     secrets.create(&PostParams::default(), &serde_json::from_value(secret).unwrap()).await.unwrap();
     let security = json!({"users": {TENANT_USER: {"current": 1}}});
-    let pod = json!({"metadata": {"annotations": {"menagerie.dev/security": security.to_string()}}});
+    let pod =
+        json!({"metadata": {"annotations": {"menagerie.dev/security": security.to_string()}}});
     let set = json!({
-        "metadata": {"labels": {"app.kubernetes.io/managed-by": "menagerie"}, "annotations": {"menagerie.dev/bundle": "2"}},
+        "metadata": {
+            "labels": {"app.kubernetes.io/managed-by": "menagerie"},
+            "annotations": {"menagerie.dev/bundle": "2"},
+        },
         "spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}, "template": pod},
     });
-    let set = host.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Merge(set)).await.unwrap();
+    let set = host
+        .stateful_sets()
+        .patch("zk", &PatchParams::default(), &Patch::Merge(set))
+        .await
+        .unwrap();
     host.pods().patch("zk-0", &PatchParams::default(), &Patch::Merge(pod)).await.unwrap();
 
     let name = EnsembleName::tenant("test", &host.namespace, "cart");
@@ -98,12 +123,17 @@ async fn add_tenant(fixture: &Fixture, host: &TestEnsemble) -> EnsembleName {
             values ($1, 'test', $2, 'zk', '{}', 100, 10000, 100, 10000, 1, gen_random_uuid()))
         insert into tenant (uid, cluster, namespace, name, host_uid, chroot, sasl_user, quota_znodes, quota_bytes, stage, adopts, created_at)
         values ('cart', 'test', $2, $3, $1, '/tenants/cart', $4, 100, 10000, 'ready', false, now())";
-    let rows = sqlx::query(rows).bind(set.metadata.uid.unwrap()).bind(&host.namespace).bind(&name.name).bind(TENANT_USER);
+    let rows = sqlx::query(rows)
+        .bind(set.metadata.uid.unwrap())
+        .bind(&host.namespace)
+        .bind(&name.name)
+        .bind(TENANT_USER);
     rows.execute(&fixture.database.pool).await.unwrap();
     name
 }
 
-/// Passes on only sessions, as some managed services do. It listens on another port of the server's address.
+/// Passes on only sessions, as some managed services do. It listens on another port of the server's
+/// address.
 async fn drop_commands(server: SocketAddr) -> (SocketAddr, AbortOnDropHandle<()>) {
     let listener = TcpListener::bind((server.ip(), 0)).await.unwrap();
     let address = listener.local_addr().unwrap();
@@ -139,16 +169,23 @@ async fn overdue_backup_raises_an_alert_for_every_kind_of_ensemble() {
     let mut all = EveryKind::start(false).await;
     all.names.sort();
     let fixture = &all.fixture;
-    let (status, threshold) = fixture.admin.post("/alert-thresholds", &json!({"scope": "*", "rule": "backup_overdue", "seconds": 1})).await;
+    let (status, threshold) = fixture
+        .admin
+        .post("/alert-thresholds", &json!({"scope": "*", "rule": "backup_overdue", "seconds": 1}))
+        .await;
     assert_eq!(status, 201, "{threshold}");
     let overdue = async || {
         let alerts = crate::support::alerts::items(&fixture.admin, "/alerts").await;
         let alerts = alerts.iter().filter(|alert| alert["rule"] == "backup_overdue");
-        let mut scopes: Vec<String> = alerts.map(|alert| alert["scope"].as_str().unwrap().to_owned()).collect();
+        let mut scopes: Vec<String> =
+            alerts.map(|alert| alert["scope"].as_str().unwrap().to_owned()).collect();
         scopes.sort();
         scopes
     };
-    wait_until("ensembles without any backup have an alert", 120, async || overdue().await == all.names).await;
+    wait_until("ensembles without any backup have an alert", 120, async || {
+        overdue().await == all.names
+    })
+    .await;
 
     std::fs::remove_file(fixture.store()).unwrap();
     for name in &all.names {
@@ -159,7 +196,12 @@ async fn overdue_backup_raises_an_alert_for_every_kind_of_ensemble() {
     std::fs::rename(fixture.store(), fixture.folder.path().join("moved")).unwrap();
     std::fs::write(fixture.store(), "no folder").unwrap();
     let has_aged = async || {
-        fixture.execute("update backup set began_at = began_at - interval '27 hours' where began_at > now() - interval '1 hour'").await;
+        fixture
+            .execute(
+                "update backup set began_at = began_at - interval '27 hours' where \
+                 began_at > now() - interval '1 hour'",
+            )
+            .await;
         overdue().await == all.names
     };
     wait_until("ensembles with an old backup have an alert", 120, has_aged).await;
@@ -176,8 +218,13 @@ async fn incomplete_backup_does_not_stand_in_for_an_overdue_complete_one() {
     backups.refresh_backups().await.unwrap();
     wait_until("no backup is overdue", 60, async || backups.overdue_backups().is_empty()).await;
 
-    fixture.execute("update backup set began_at = began_at - interval '27 hours' where denied = 0").await;
-    wait_until("the complete backup is overdue", 60, async || backups.overdue_backups() == [EnsembleName::by_address("vm", "zk")]).await;
+    fixture
+        .execute("update backup set began_at = began_at - interval '27 hours' where denied = 0")
+        .await;
+    wait_until("the complete backup is overdue", 60, async || {
+        backups.overdue_backups() == [EnsembleName::by_address("vm", "zk")]
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -200,13 +247,25 @@ async fn exact_backup_is_overdue_until_a_recent_one_exists() {
     wait_until("an ensemble without a backup is overdue", 60, is_overdue).await;
 
     let at = services.clock.now().floor_to_second().plus_ms(-HOUR);
-    let started = ExactBackup::started(at, BackupCause::Schedule, services.state.observed(&name).unwrap().uid.clone());
-    assert!(services.store.add_exact_backup(&name, &ExactBackup { state: BackupState::Done, ..started }).await.unwrap());
+    let started = ExactBackup::started(
+        at,
+        BackupCause::Schedule,
+        services.state.observed(&name).unwrap().uid.clone(),
+    );
+    assert!(
+        services
+            .store
+            .add_exact_backup(&name, &ExactBackup { state: BackupState::Done, ..started })
+            .await
+            .unwrap()
+    );
     wait_until("the recent backup counts", 60, async || !is_overdue().await).await;
 
     fixture
         .execute(
-            "update exact_backup set began_at = began_at - interval '26 hours', cut_at = cut_at - interval '26 hours' where state = 'done'",
+            "update exact_backup
+             set began_at = began_at - interval '26 hours', cut_at = cut_at - interval '26 hours'
+             where state = 'done'",
         )
         .await;
     wait_until("the old backup is overdue", 60, is_overdue).await;

@@ -1,10 +1,14 @@
-//! Access to the znodes in an exact backup, and to rehearsals. The tests pack the backup from the member's folder, because they have no `exec`.
+//! Access to the znodes in an exact backup, and to rehearsals. The tests pack the backup from the
+//! member's folder, because they have no `exec`.
 
 mod bring_back;
 
 use std::{fs, io, path::PathBuf};
 
-use menagerie_backup::{BLOCK_BYTES, Files, Keys, LogPosition, Manifest, RemoteFile, Volume, write_backup, write_segment};
+use menagerie_backup::{
+    BLOCK_BYTES, Files, Keys, LogPosition, Manifest, RemoteFile, Volume, write_backup,
+    write_segment,
+};
 use menagerie_core::{
     config::{BackupConfig, Config},
     context::RequestContext,
@@ -52,8 +56,14 @@ struct LocalVolume(PathBuf);
 
 impl Volume for LocalVolume {
     fn list(&mut self) -> io::Result<Vec<RemoteFile>> {
-        let entries = fs::read_dir(self.0.join("version-2"))?.chain(fs::read_dir(self.0.join("log/version-2"))?);
-        let describe = |entry: fs::DirEntry| Ok(RemoteFile { path: entry.path().display().to_string(), bytes: entry.metadata()?.len() });
+        let entries = fs::read_dir(self.0.join("version-2"))?
+            .chain(fs::read_dir(self.0.join("log/version-2"))?);
+        let describe = |entry: fs::DirEntry| {
+            Ok(RemoteFile {
+                path: entry.path().display().to_string(),
+                bytes: entry.metadata()?.len(),
+            })
+        };
         entries.map(|entry| describe(entry?)).collect()
     }
 
@@ -82,13 +92,21 @@ impl Fixture {
         let database = TestDatabase::new().await;
         let folder = tempfile::tempdir().unwrap();
         let mut config = config(&database.url(), vec![members.cluster()]);
-        config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles: Vec::new(), ..BackupConfig::default() };
+        config.backup = BackupConfig {
+            folder: Some(folder.path().into()),
+            ensembles: Vec::new(),
+            ..BackupConfig::default()
+        };
         configure(&mut config);
         let server = TestServer::start(config).await;
         server.sign_in().await;
         let name = EnsembleName::new("test", members.namespace.clone(), "zk");
         wait_until_healthy(&server.app.services, &name).await;
-        let owner = connector().with_auth("digest", b"app:open-sesame").connect(&members.addresses[0].to_string()).await.unwrap();
+        let owner = connector()
+            .with_auth("digest", b"app:open-sesame")
+            .connect(&members.addresses[0].to_string())
+            .await
+            .unwrap();
         Self { server, database, name, owner, folder, members }
     }
 
@@ -101,17 +119,36 @@ impl Fixture {
         let last = self.owner.set_data("/", b"", None).await.unwrap().mzxid;
         let zxid = Zxid(last.cast_unsigned());
         let uid = services.state.observed(&self.name).unwrap().uid.clone();
-        let started = ExactBackup::started(services.clock.now().floor_to_second(), BackupCause::Request, uid.clone());
+        let started = ExactBackup::started(
+            services.clock.now().floor_to_second(),
+            BackupCause::Request,
+            uid.clone(),
+        );
         let folder = self.folder.path().join(format!("{}/exact", self.name));
         fs::create_dir_all(&folder).unwrap();
         let file = fs::File::create(folder.join(file_name(started.at, false))).unwrap();
         let mut volume = LocalVolume(loopback::folder(&self.name.namespace).join("zk-0/data"));
         let files = Files::from(volume.list().unwrap());
         let manifest = Manifest::new(self.name.to_string(), uid, "zk-0".into(), started.at);
-        write_backup(&mut volume, &files, &files.snapshots[0], Some(zxid), manifest, &Keys::default(), file).unwrap();
+        write_backup(
+            &mut volume,
+            &files,
+            &files.snapshots[0],
+            Some(zxid),
+            manifest,
+            &Keys::default(),
+            file,
+        )
+        .unwrap();
         assert!(services.store.begin_exact_backup(&self.name, &started, None).await.unwrap());
         let done = ExactBackup { state: BackupState::Done, zxid, ..started };
-        assert!(services.store.update_exact_backup(&self.name, &done, services.clock.now()).await.unwrap());
+        assert!(
+            services
+                .store
+                .update_exact_backup(&self.name, &done, services.clock.now())
+                .await
+                .unwrap()
+        );
     }
 
     /// Ships what `write` does after the backup, as one segment of a closed chain.
@@ -119,15 +156,22 @@ impl Fixture {
         let services = &self.server.app.services;
         let backup = services.store.exact_backups(&self.name).await.unwrap().remove(0);
         write().await;
-        let last_zxid = Zxid(self.owner.set_data("/", b"", None).await.unwrap().mzxid.cast_unsigned());
+        let last_zxid =
+            Zxid(self.owner.set_data("/", b"", None).await.unwrap().mzxid.cast_unsigned());
         let shipped_at = services.clock.now().floor_to_second().plus_ms(1_000);
         let folder = self.folder.path().join(format!("{}/exact/logs", self.name));
         fs::create_dir_all(&folder).unwrap();
         let file = fs::File::create(folder.join(file_name(shipped_at, false))).unwrap();
         let mut volume = LocalVolume(loopback::folder(&self.name.namespace).join("zk-0/data"));
         let from = LogPosition { zxid: backup.zxid, at: None, record: None };
-        let manifest = Manifest::new(self.name.to_string(), backup.ensemble_uid.clone(), "zk-0".into(), shipped_at);
-        let copied = write_segment(&mut volume, from, last_zxid, manifest, &Keys::default(), file).unwrap();
+        let manifest = Manifest::new(
+            self.name.to_string(),
+            backup.ensemble_uid.clone(),
+            "zk-0".into(),
+            shipped_at,
+        );
+        let copied =
+            write_segment(&mut volume, from, last_zxid, manifest, &Keys::default(), file).unwrap();
         let chain = LogChain {
             id: 0,
             ensemble: self.name.clone(),
@@ -142,9 +186,17 @@ impl Fixture {
             is_open: false,
             error: None,
         };
-        let segment = LogSegment { last_zxid, shipped_at, is_encrypted: false, first_at: copied.first_at.unwrap() };
+        let segment = LogSegment {
+            last_zxid,
+            shipped_at,
+            is_encrypted: false,
+            first_at: copied.first_at.unwrap(),
+        };
         assert!(services.store.add_found_logs(&chain, None, &[segment]).await.unwrap());
-        wait_until("the segment's second has passed", 5, async || services.clock.now() > shipped_at).await;
+        wait_until("the segment's second has passed", 5, async || {
+            services.clock.now() > shipped_at
+        })
+        .await;
     }
 
     async fn history(&self, client: &ApiClient, path: &str) -> (u16, Value) {
@@ -160,7 +212,14 @@ impl Fixture {
 
     async fn new_admin(&self, name: &str) -> RequestContext {
         let account = signed_in_user(&self.server, name, "admin", "*").await.id;
-        self.server.app.services.access().context_for(account.0.parse().unwrap(), None).await.unwrap().unwrap()
+        self.server
+            .app
+            .services
+            .access()
+            .context_for(account.0.parse().unwrap(), None)
+            .await
+            .unwrap()
+            .unwrap()
     }
 }
 
@@ -184,7 +243,10 @@ async fn viewer_gets_no_data_of_a_znode_that_was_deleted_or_recreated() {
     assert_eq!(fixture.history(&viewer, "/closed").await.0, 403);
     for path in ["/deleted", "/recreated"] {
         let (_, history) = fixture.history(&viewer, path).await;
-        assert!(history["version"]["hidden"] == true && !history.to_string().contains("hunter2"), "{history}");
+        assert!(
+            history["version"]["hidden"] == true && !history.to_string().contains("hunter2"),
+            "{history}"
+        );
     }
 }
 
@@ -204,38 +266,63 @@ async fn read_is_audited_if_only_an_administrator_could_make_it() {
         assert_eq!(fixture.history(&admin, path).await.1["version"]["text"], "hunter2", "{path}");
     }
     assert_eq!(fixture.history(&admin, "/never").await.0, 200);
-    assert_eq!(admin.get(&format!("/ensembles/{}/exact-backup/compare?path=/", fixture.name)).await.0, 200);
+    assert_eq!(
+        admin.get(&format!("/ensembles/{}/exact-backup/compare?path=/", fixture.name)).await.0,
+        200
+    );
     assert_eq!(fixture.audited_paths().await, ["/closed", "/closed-later", "/deleted", "/"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn history_lists_only_the_start_of_a_large_acl() {
     let fixture = Fixture::start(Vec::new()).await;
-    let reader = |name: String| Acl::new(Permission::READ, AuthId::new("digest", &format!("{name}:xQJmxLMiHGwaqBvst5y6rkB6HQs=")));
-    let readers = (0..2_000).map(|number| format!("user{number}")).chain(["é".repeat(100_000)]).rev().map(reader);
-    let acl: Vec<Acl> = [Acl::new(Permission::ALL, AuthId::anyone())].into_iter().chain(readers).collect();
+    let reader = |name: String| {
+        Acl::new(
+            Permission::READ,
+            AuthId::new("digest", &format!("{name}:xQJmxLMiHGwaqBvst5y6rkB6HQs=")),
+        )
+    };
+    let readers = (0..2_000)
+        .map(|number| format!("user{number}"))
+        .chain(["é".repeat(100_000)])
+        .rev()
+        .map(reader);
+    let acl: Vec<Acl> =
+        [Acl::new(Permission::ALL, AuthId::anyone())].into_iter().chain(readers).collect();
     fixture.create("/shared", b"", Acls::new(&acl)).await;
     fixture.back_up().await;
 
-    let (_, history) = fixture.history(&api_client(&fixture.server, "viewer", "*").await, "/shared").await;
+    let (_, history) =
+        fixture.history(&api_client(&fixture.server, "viewer", "*").await, "/shared").await;
     assert!(history.to_string().len() < 4_000, "{} bytes", history.to_string().len());
     let version = &history["version"];
     assert_eq!(version["acl"][0], "world:anyone:cdrwa");
-    assert_eq!(version["acl"].as_array().unwrap().len() as u64 + version["moreAcl"].as_u64().unwrap(), 2_002);
+    assert_eq!(
+        version["acl"].as_array().unwrap().len() as u64 + version["moreAcl"].as_u64().unwrap(),
+        2_002
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn acl_with_a_character_above_u_ffff_is_read_live_and_from_a_backup() {
     let fixture = Fixture::start(Vec::new()).await;
-    let reader = Acl::new(Permission::READ, AuthId::new("digest", "\u{20bb7}田:xQJmxLMiHGwaqBvst5y6rkB6HQs="));
-    fixture.create("/shared", b"", Acls::new(&[Acl::new(Permission::ALL, AuthId::anyone()), reader])).await;
+    let reader = Acl::new(
+        Permission::READ,
+        AuthId::new("digest", "\u{20bb7}田:xQJmxLMiHGwaqBvst5y6rkB6HQs="),
+    );
+    fixture
+        .create("/shared", b"", Acls::new(&[Acl::new(Permission::ALL, AuthId::anyone()), reader]))
+        .await;
     fixture.back_up().await;
 
     let editor = api_client(&fixture.server, "editor", "*").await;
     let shell = Shell::new(&fixture.server.url, &editor.secret);
     // An export is what a portable backup holds.
     let (code, export) = shell.run(&["znodes", "export", &fixture.name.to_string(), "/"]).await;
-    assert!(code == 0 && export.contains("digest:\u{20bb7}田:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r"), "{export}");
+    assert!(
+        code == 0 && export.contains("digest:\u{20bb7}田:xQJmxLMiHGwaqBvst5y6rkB6HQs=:r"),
+        "{export}"
+    );
     let (_, history) = fixture.history(&editor, "/shared").await;
     assert_eq!(history["version"]["acl"][1], "digest:\u{20bb7}田:x:r", "{history}");
 }
@@ -255,7 +342,15 @@ async fn stalled_exports_delay_no_history() {
         services.backups().export_past_znodes(&ann, &fixture.name, &query).await.unwrap(),
     ];
     for reader in [admin(), mei] {
-        assert_eq!(services.backups().get_past_znode(&reader, &fixture.name, &query).await.unwrap().child_count, 9);
+        assert_eq!(
+            services
+                .backups()
+                .get_past_znode(&reader, &fixture.name, &query)
+                .await
+                .unwrap()
+                .child_count,
+            9
+        );
     }
 }
 
@@ -264,7 +359,10 @@ async fn rehearsal_is_refused_under_every_rule_that_one_of_its_operations_meets(
     let fixture = Fixture::start(vec![Scope::Everything]).await;
     let services = &fixture.server.app.services;
     for action in PolicyAction::ALL {
-        let policy = Policy { rules: [(action, Rule::NeedsApproval)].into(), ..Policy::new(Scope::Everything) };
+        let policy = Policy {
+            rules: [(action, Rule::NeedsApproval)].into(),
+            ..Policy::new(Scope::Everything)
+        };
         services.self_service().save_policy(&admin(), policy, None, "production").await.unwrap();
         let blocker = match action {
             PolicyAction::Scale
@@ -290,19 +388,55 @@ async fn recorded_sessions_keep_their_first_address_and_end_with_their_retention
         ..KnownClient::default()
     };
     let day = |n| Timestamp::from_ms(n * DAY);
-    store.save_client_sessions(&uid, &[(-1, client("10.0.0.1", None)), (2, client("10.0.0.2", None))].into(), day(1)).await.unwrap();
-    store.save_client_sessions(&uid, &[(-1, client("10.0.0.9", Some("app")))].into(), day(5)).await.unwrap();
+    store
+        .save_client_sessions(
+            &uid,
+            &[(-1, client("10.0.0.1", None)), (2, client("10.0.0.2", None))].into(),
+            day(1),
+        )
+        .await
+        .unwrap();
+    store
+        .save_client_sessions(&uid, &[(-1, client("10.0.0.9", Some("app")))].into(), day(5))
+        .await
+        .unwrap();
     store.sweep_client_sessions(day(32)).await.unwrap();
-    assert_eq!(store.client_sessions(&uid, &[-1, 2]).await.unwrap(), [(-1, client("10.0.0.1", Some("app")))].into());
+    assert_eq!(
+        store.client_sessions(&uid, &[-1, 2]).await.unwrap(),
+        [(-1, client("10.0.0.1", Some("app")))].into()
+    );
     assert!(store.client_sessions(&"other".into(), &[-1]).await.unwrap().is_empty());
 
-    store.save_client_sessions(&uid, &(10..20_010).map(|id| (id, client("10.0.0.3", None))).collect(), day(6)).await.unwrap();
+    store
+        .save_client_sessions(
+            &uid,
+            &(10..20_010).map(|id| (id, client("10.0.0.3", None))).collect(),
+            day(6),
+        )
+        .await
+        .unwrap();
     store.trim_client_sessions(&uid).await.unwrap();
-    assert_eq!(store.client_sessions(&uid, &[-1, 10]).await.unwrap().into_keys().collect::<Vec<_>>(), [10]);
+    assert_eq!(
+        store.client_sessions(&uid, &[-1, 10]).await.unwrap().into_keys().collect::<Vec<_>>(),
+        [10]
+    );
 
-    let pod = ClientPod { namespace: "shop".into(), name: "api-0".into(), node: None, workload: None, created_at: None };
+    let pod = ClientPod {
+        namespace: "shop".into(),
+        name: "api-0".into(),
+        node: None,
+        workload: None,
+        created_at: None,
+    };
     let in_pod = |address| KnownClient { pod: Some(pod.clone()), ..client(address, None) };
-    store.save_client_sessions(&uid, &[(10, in_pod("10.0.0.3")), (11, in_pod("10.0.0.4"))].into(), day(7)).await.unwrap();
+    store
+        .save_client_sessions(
+            &uid,
+            &[(10, in_pod("10.0.0.3")), (11, in_pod("10.0.0.4"))].into(),
+            day(7),
+        )
+        .await
+        .unwrap();
     assert_eq!(store.touch_client_sessions(&uid, &[10, 11], day(7)).await.unwrap(), [10]);
 }
 
@@ -318,17 +452,28 @@ async fn history_names_the_client_of_a_session_that_has_ended() {
     let admin = api_client(&fixture.server, "admin", "*").await;
     let writer = connector().connect(&fixture.members.addresses[0].to_string()).await.unwrap();
     let session = writer.session_id();
-    writer.create("/lock", b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
-    let is_recorded = async || !services.store.client_sessions(&uid, &[session.0]).await.unwrap().is_empty();
+    writer
+        .create("/lock", b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
+    let is_recorded =
+        async || !services.store.client_sessions(&uid, &[session.0]).await.unwrap().is_empty();
     wait_until("the session is recorded", 60, is_recorded).await;
     fixture.back_up().await;
-    fixture.ship_after(async || assert_eq!(writer.set_data("/lock", b"1", None).await.unwrap().version, 1)).await;
+    fixture
+        .ship_after(async || {
+            assert_eq!(writer.set_data("/lock", b"1", None).await.unwrap().version, 1)
+        })
+        .await;
     drop(writer);
 
     let (_, history) = fixture.history(&admin, "/lock").await;
     assert_eq!(history["writes"][0]["session"], session.to_string(), "{history}");
     let client = &history["clients"][session.to_string()];
-    assert!(client["address"].as_str().unwrap().starts_with("127.") && client["own"] == false, "{history}");
+    assert!(
+        client["address"].as_str().unwrap().starts_with("127.") && client["own"] == false,
+        "{history}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -352,25 +497,51 @@ async fn shipped_writes_are_counted_only_within_the_roles() {
     let team = api_client(&fixture.server, "viewer", &format!("{}:/team", fixture.name)).await;
     let to = fixture.server.app.services.clock.now().rfc3339();
     let get = async |client: &ApiClient, path: &str| loop {
-        let (code, writes) = client.get(&format!("/ensembles/{}/writes?path={path}&to={to}", fixture.name)).await;
+        let (code, writes) =
+            client.get(&format!("/ensembles/{}/writes?path={path}&to={to}", fixture.name)).await;
         if writes["readUntil"].is_null() {
             break (code, writes);
         }
     };
-    let row = |path: &str, writes: u64, bytes: u64| json!({"path": path, "example": null, "count": {"writes": writes, "bytes": bytes}});
+    let row = |path: &str, writes: u64, bytes: u64| {
+        json!({
+            "path": path,
+            "example": null,
+            "count": {"writes": writes, "bytes": bytes},
+        })
+    };
 
     let (_, all) = get(&admin, "/").await;
-    assert_eq!(all["children"], json!([row("/other", 1, 10_000), row("/team", 150, 3_150), row("/vault", 1, 12)]), "{all}");
-    assert_eq!((&all["kinds"]["failed"]["writes"], &all["clients"][0]["name"]), (&json!(1), &Value::Null), "{all}");
+    assert_eq!(
+        all["children"],
+        json!([row("/other", 1, 10_000), row("/team", 150, 3_150), row("/vault", 1, 12)]),
+        "{all}"
+    );
+    assert_eq!(
+        (&all["kinds"]["failed"]["writes"], &all["clients"][0]["name"]),
+        (&json!(1), &Value::Null),
+        "{all}"
+    );
     assert_eq!(all["gaps"][0]["from"], all["from"], "no log has the time before the backup: {all}");
     let (_, own) = get(&team, "/").await;
-    assert_eq!((&own["children"], &own["total"]["writes"]), (&json!([row("/team", 150, 3_150)]), &json!(150)), "{own}");
+    assert_eq!(
+        (&own["children"], &own["total"]["writes"]),
+        (&json!([row("/team", 150, 3_150)]), &json!(150)),
+        "{own}"
+    );
     assert_eq!(get(&team, "/other").await.0, 404);
     assert_eq!(get(&team, "/team/queue").await.1["children"][0]["path"], "/team/queue/item-*");
-    assert_eq!(get(&team, "/team/queue/item-140").await.1["total"], json!({"writes": 1, "bytes": 21}));
+    assert_eq!(
+        get(&team, "/team/queue/item-140").await.1["total"],
+        json!({"writes": 1, "bytes": 21})
+    );
 
     let (_, closed) = get(&api_client(&fixture.server, "viewer", "*").await, "/vault").await;
-    assert_eq!((&closed["children"], &closed["childrenHidden"]), (&json!([]), &json!(true)), "{closed}");
+    assert_eq!(
+        (&closed["children"], &closed["childrenHidden"]),
+        (&json!([]), &json!(true)),
+        "{closed}"
+    );
     assert_eq!(get(&admin, "/vault").await.1["children"][0]["path"], "/vault/token");
     assert_eq!(fixture.audited_paths().await, ["/vault"]);
 }

@@ -13,18 +13,38 @@ async fn two_restores_into_one_target_leave_one_tree() {
     kazoo(&second.connect_string(), "/", &["zk.create('/second')"]).await;
     fixture.back_up(SOURCE).await;
     fixture.back_up(&other).await;
-    let [first_at, second_at] = [fixture.newest_backup(SOURCE).await["at"].take(), fixture.newest_backup(&other).await["at"].take()];
+    let [first_at, second_at] = [
+        fixture.newest_backup(SOURCE).await["at"].take(),
+        fixture.newest_backup(&other).await["at"].take(),
+    ];
     kazoo(&second.connect_string(), "/", &["zk.delete('/second')"]).await;
 
-    let [first_path, second_path] = [SOURCE, &other].map(|name| format!("/ensembles/{name}/restores"));
-    let [first, latter] = [first_at, second_at].map(|at| json!({"into": other, "at": at, "reason": "a test"}));
-    tokio::join!(fixture.admin.post(&first_path, &first), fixture.admin.post(&second_path, &latter));
+    let [first_path, second_path] =
+        [SOURCE, &other].map(|name| format!("/ensembles/{name}/restores"));
+    let [first, latter] =
+        [first_at, second_at].map(|at| json!({"into": other, "at": at, "reason": "a test"}));
+    tokio::join!(
+        fixture.admin.post(&first_path, &first),
+        fixture.admin.post(&second_path, &latter)
+    );
 
-    let states = async || sqlx::query_scalar::<_, String>("select state from restore").fetch_all(&fixture.database.pool).await.unwrap();
-    wait_until("the restores have ended", 120, async || states().await.iter().all(|state| state != "running")).await;
+    let states = async || {
+        sqlx::query_scalar::<_, String>("select state from restore")
+            .fetch_all(&fixture.database.pool)
+            .await
+            .unwrap()
+    };
+    wait_until("the restores have ended", 120, async || {
+        states().await.iter().all(|state| state != "running")
+    })
+    .await;
     assert_eq!(states().await.iter().filter(|state| *state == "done").count(), 1);
-    let tree = kazoo(&second.connect_string(), "/", &["result = sorted(zk.get_children('/'))"]).await;
-    assert!(tree == json!(["first", "zookeeper"]) || tree == json!(["second", "zookeeper"]), "{tree}");
+    let tree =
+        kazoo(&second.connect_string(), "/", &["result = sorted(zk.get_children('/'))"]).await;
+    assert!(
+        tree == json!(["first", "zookeeper"]) || tree == json!(["second", "zookeeper"]),
+        "{tree}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -32,7 +52,8 @@ async fn restore_brings_back_quotas_and_a_closed_root() {
     let (fixture, target) = tokio::join!(Fixture::start(|_| {}), Machines::start("3.9.7", 1));
     let tree = [
         "zk.create('/app/a', b'12345', makepath=True)",
-        "zk.create(root + '/zookeeper_limits', b'count=10,bytes=-1=;byteHardLimit=900', makepath=True)",
+        "zk.create(root + '/zookeeper_limits', b'count=10,bytes=-1=;byteHardLimit=900', \
+         makepath=True)",
         "zk.create(root + '/zookeeper_stats', b'count=0,bytes=0')",
         "zk.set_acls('/', [make_acl('world', 'anyone', read=True)])",
     ];
@@ -41,9 +62,13 @@ async fn restore_brings_back_quotas_and_a_closed_root() {
     let into = fixture.add("new", &target).await;
 
     let shell = Shell::new(&fixture.server.url, &fixture.admin.secret);
-    let (code, output) = shell.run(&["znodes", "restore", SOURCE, &into, "--reason", "a test"]).await;
+    let (code, output) =
+        shell.run(&["znodes", "restore", SOURCE, &into, "--reason", "a test"]).await;
     assert_eq!(code, 0, "{output}");
-    let read = ["result = [zk.get_acls('/')[0]] + [zk.get(f'{root}/zookeeper_{name}')[0].decode() for name in ['limits', 'stats']]"];
+    let read = [
+        "result = [zk.get_acls('/')[0]] + [zk.get(f'{root}/zookeeper_{name}')[0].decode() for name \
+         in ['limits', 'stats']]",
+    ];
     let expected = kazoo(&fixture.machine.connect_string(), "/zookeeper/quota/app", &read).await;
     assert_eq!(kazoo(&target.connect_string(), "/zookeeper/quota/app", &read).await, expected);
 }

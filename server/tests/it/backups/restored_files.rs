@@ -1,4 +1,5 @@
-//! Real servers start on the files that a restore stages, and kazoo compares their trees with the source's.
+//! Real servers start on the files that a restore stages, and kazoo compares their trees with the
+//! source's.
 
 mod random;
 
@@ -8,7 +9,9 @@ use std::{
     path::Path,
 };
 
-use menagerie_backup::{Files, Folder, Keys, Manifest, Point, RemoteFile, Until, Volume, write_backup};
+use menagerie_backup::{
+    Files, Folder, Keys, Manifest, Point, RemoteFile, Until, Volume, write_backup,
+};
 use menagerie_datadir::parent_of;
 use menagerie_model::{Timestamp, Zxid, tenants::freeze_acl};
 use serde_json::{Value, json};
@@ -29,18 +32,36 @@ const NEW_EPOCH: u32 = 101;
 fn back_up(files: &Path, snapshot: usize, until: Option<Zxid>) -> Vec<u8> {
     let mut volume = Folder(files.into());
     let listed = Files::from(volume.list().unwrap());
-    let manifest = Manifest::new("test/test/zk".into(), "uid".into(), "zk-0".into(), Timestamp::from_ms(0));
+    let manifest =
+        Manifest::new("test/test/zk".into(), "uid".into(), "zk-0".into(), Timestamp::from_ms(0));
     let mut file = Vec::new();
-    write_backup(&mut volume, &listed, &listed.snapshots[snapshot], until, manifest, &Keys::default(), &mut file).unwrap();
+    write_backup(
+        &mut volume,
+        &listed,
+        &listed.snapshots[snapshot],
+        until,
+        manifest,
+        &Keys::default(),
+        &mut file,
+    )
+    .unwrap();
     file
 }
 
 fn to_point(backup: &[u8]) -> Point<'_> {
     let backup = Box::new(move || Ok(Box::new(Cursor::new(backup)) as _));
-    Point { backup, segments: Vec::new(), until: Until::End, keys: Keys::default(), origin: None, appended: None }
+    Point {
+        backup,
+        segments: Vec::new(),
+        until: Until::End,
+        keys: Keys::default(),
+        origin: None,
+        appended: None,
+    }
 }
 
-/// Writes a `version-2` folder as a restore does, or as `backups unpack` does unless `closes_sessions`. Returns the last zxid in it.
+/// Writes a `version-2` folder as a restore does, or as `backups unpack` does unless
+/// `closes_sessions`. Returns the last zxid in it.
 fn stage(backup: &[u8], closes_sessions: bool, folder: &Path) -> Zxid {
     let files = folder.join("version-2");
     fs::create_dir(&files).unwrap();
@@ -48,15 +69,21 @@ fn stage(backup: &[u8], closes_sessions: bool, folder: &Path) -> Zxid {
     let survey = point.survey().unwrap();
     assert_ne!(survey.summary.matches_digest, Some(false));
     let closing = closes_sessions.then(|| survey.close_sessions(NEW_EPOCH, Timestamp::from_ms(0)));
-    let mut append = |_, name: &str, bytes: &[u8]| OpenOptions::new().create(true).append(true).open(files.join(name))?.write_all(bytes);
+    let mut append = |_, name: &str, bytes: &[u8]| {
+        OpenOptions::new().create(true).append(true).open(files.join(name))?.write_all(bytes)
+    };
     point.unpack(survey, closing, &mut append).unwrap().zxid
 }
 
-/// Returns what is left of `tree` once all sessions have ended. The zxid of each deletion is taken from `restored`.
+/// Returns what is left of `tree` once all sessions have ended. The zxid of each deletion is taken
+/// from `restored`.
 fn without_sessions(mut tree: Tree, restored: &Tree) -> Tree {
     // A TTL znode has its owner too, with the highest bits set.
-    let ephemerals: Vec<String> =
-        tree.iter().filter(|(_, znode)| znode["stat"]["ephemeralOwner"].as_i64() > Some(0)).map(|(path, _)| path.clone()).collect();
+    let ephemerals: Vec<String> = tree
+        .iter()
+        .filter(|(_, znode)| znode["stat"]["ephemeralOwner"].as_i64() > Some(0))
+        .map(|(path, _)| path.clone())
+        .collect();
     for path in ephemerals {
         tree.remove(&path);
         let parent = parent_of(&path);
@@ -75,18 +102,39 @@ fn recorded_tree(recording: &Path) -> Tree {
     let text = fs::read_to_string(recording.join("client.tsv")).unwrap();
     let paths: Vec<&str> = text.lines().map(|line| line.split('\t').next().unwrap()).collect();
     let parse = |line: &str| {
-        let [path, data, acl, stat] = line.split('\t').collect::<Vec<_>>()[..] else { panic!("{line}") };
+        let [path, data, acl, stat] = line.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{line}")
+        };
         let entry = |entry: &str| {
             let (scheme, rest) = entry.split_once(':').unwrap();
             let (id, permissions) = rest.rsplit_once(':').unwrap();
             json!([scheme, id, permissions.parse::<u8>().unwrap()])
         };
-        let number = |text: &str| Zxid::parse_hex(text).map_or_else(|| text.parse().unwrap(), |hex| hex.0.cast_signed());
-        let names = ["czxid", "mzxid", "pzxid", "ctime", "mtime", "version", "cversion", "aversion", "ephemeralOwner"];
+        let number = |text: &str| {
+            Zxid::parse_hex(text).map_or_else(|| text.parse().unwrap(), |hex| hex.0.cast_signed())
+        };
+        let names = [
+            "czxid",
+            "mzxid",
+            "pzxid",
+            "ctime",
+            "mtime",
+            "version",
+            "cversion",
+            "aversion",
+            "ephemeralOwner",
+        ];
         let mut stat: Value = names.into_iter().zip(stat.split(' ').map(number)).collect();
-        stat["numChildren"] = json!(paths.iter().filter(|child| **child != "/" && parent_of(child) == path).count());
-        stat["dataLength"] = json!(if data == "null" { 0 } else { data.trim_end_matches('=').len() * 3 / 4 });
-        json!({"path": path, "data": (data != "null").then_some(data), "acl": acl.split(',').map(entry).collect::<Value>(), "stat": stat})
+        stat["numChildren"] =
+            json!(paths.iter().filter(|child| **child != "/" && parent_of(child) == path).count());
+        stat["dataLength"] =
+            json!(if data == "null" { 0 } else { data.trim_end_matches('=').len() * 3 / 4 });
+        json!({
+            "path": path,
+            "data": (data != "null").then_some(data),
+            "acl": acl.split(',').map(entry).collect::<Value>(),
+            "stat": stat,
+        })
     };
     to_tree(text.lines().map(parse).collect())
 }
@@ -124,8 +172,10 @@ async fn files_of_releases_before_3_6_are_restored_exactly() {
         let writes = [
             "zk.create('/app/订单', b'\\x00\\xff', makepath=True); zk.create('/app/null', None)",
             "zk.create('/app/private', b'mine', acl=[make_digest_acl('ann', 'secret', all=True)])",
-            "for n in range(100): zk.create('/app/queue/item-', b'%d' % n, sequence=True, makepath=True)",
-            "multi = zk.transaction(); multi.create('/app/new'); multi.delete('/app/queue/item-0000000003'); multi.commit()",
+            "for n in range(100): zk.create('/app/queue/item-', b'%d' % n, sequence=True, \
+             makepath=True)",
+            "multi = zk.transaction(); multi.create('/app/new'); \
+             multi.delete('/app/queue/item-0000000003'); multi.commit()",
             // These releases don't log which znodes the end of this session deletes.
             "zk.create('/app/queue/lock', ephemeral=True)",
         ];
@@ -144,26 +194,39 @@ async fn files_of_releases_before_3_6_are_restored_exactly() {
 #[tokio::test(flavor = "multi_thread")]
 async fn tenant_that_was_frozen_for_its_last_backup_is_restored_with_its_own_acls() {
     let folder = tempfile::tempdir().unwrap();
-    let sasl = "-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
+    let sasl =
+        "-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
     let source = Standalone::start("3.9.7", folder.path(), &[sasl]).await;
     let frozen = freeze_acl(vec!["world:anyone:rw".parse().unwrap()]).remove(0).id;
-    let freeze = format!("zk.set_acls(root, [make_acl('sasl', '{frozen}', read=True, write=True)])");
+    let freeze =
+        format!("zk.set_acls(root, [make_acl('sasl', '{frozen}', read=True, write=True)])");
     kazoo(&source.address, "/cart", &["zk.create(root, b'precious')", &freeze]).await;
     let staged = tempfile::tempdir().unwrap();
     stage(&back_up(&source.files, 0, None), true, staged.path());
     let target = Standalone::start("3.9.7", staged.path(), &[]).await;
-    let read = ["result = [zk.get(root)[0].decode(), [[entry.id.id, entry.perms] for entry in zk.get_acls(root)[0]]]"];
+    let read = ["result = [zk.get(root)[0].decode(), [[entry.id.id, entry.perms] for entry in \
+        zk.get_acls(root)[0]]]"];
     assert_eq!(kazoo(&target.address, "/cart", &read).await, json!(["precious", [["anyone", 3]]]));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn large_znode_that_the_logs_delete_needs_no_larger_buffer() {
     let folder = tempfile::tempdir().unwrap();
-    let source = Standalone::start("3.9.7", folder.path(), &["-Djute.maxbuffer=4194304", "-Dzookeeper.snapCount=20"]).await;
-    let writes = ["zk.create('/large', b'x' * 3000000)", "for n in range(30): zk.set('/', b'%d' % n)"];
+    let source = Standalone::start(
+        "3.9.7",
+        folder.path(),
+        &["-Djute.maxbuffer=4194304", "-Dzookeeper.snapCount=20"],
+    )
+    .await;
+    let writes =
+        ["zk.create('/large', b'x' * 3000000)", "for n in range(30): zk.set('/', b'%d' % n)"];
     kazoo(&source.address, "/", &writes).await;
-    let is_large = |file: &RemoteFile| file.name().starts_with("snapshot.") && file.bytes > 3_000_000;
-    wait_until("a snapshot has the znode", 60, async || Folder(source.files.clone()).list().unwrap().iter().any(is_large)).await;
+    let is_large =
+        |file: &RemoteFile| file.name().starts_with("snapshot.") && file.bytes > 3_000_000;
+    wait_until("a snapshot has the znode", 60, async || {
+        Folder(source.files.clone()).list().unwrap().iter().any(is_large)
+    })
+    .await;
     kazoo(&source.address, "/", &["zk.delete('/large')"]).await;
     let expected = read_tree(&source.address).await;
 
@@ -181,16 +244,34 @@ fn load_check_gives_the_verdict_and_the_message_of_each_version() {
     let zxid = stage(&back_up(source.path(), 0, None), true, folder.path());
     let check = |version: &str, max_buffer: u32| {
         let script = repository("end2end/services/zookeeper.sh");
-        let home = std::process::Command::new(script).args(["home", version]).output().unwrap().stdout;
-        let class_path =
-            format!("{}/lib/*:{}", String::from_utf8(home).unwrap().trim(), repository("server/kubernetes/src/bundle").display());
+        let home =
+            std::process::Command::new(script).args(["home", version]).output().unwrap().stdout;
+        let class_path = format!(
+            "{}/lib/*:{}",
+            String::from_utf8(home).unwrap().trim(),
+            repository("server/kubernetes/src/bundle").display()
+        );
         let mut java = program("java");
-        java.args(["-XX:TieredStopAtLevel=1", &format!("-Djute.maxbuffer={max_buffer}"), "-cp", &class_path, "LoadCheck"]);
-        let output = java.arg(repository("server/kubernetes/src/bundle/zoo.cfg")).args([folder.path(); 2]).output().unwrap();
+        java.args([
+            "-XX:TieredStopAtLevel=1",
+            &format!("-Djute.maxbuffer={max_buffer}"),
+            "-cp",
+            &class_path,
+            "LoadCheck",
+        ]);
+        let output = java
+            .arg(repository("server/kubernetes/src/bundle/zoo.cfg"))
+            .args([folder.path(); 2])
+            .output()
+            .unwrap();
         String::from_utf8(output.stdout).unwrap().lines().last().unwrap_or_default().to_owned()
     };
     for version in VERSIONS {
-        assert_eq!(check(version, 1 << 20), "refused java.io.IOException: Unreasonable length = 3000000", "{version}");
+        assert_eq!(
+            check(version, 1 << 20),
+            "refused java.io.IOException: Unreasonable length = 3000000",
+            "{version}"
+        );
         assert_eq!(check(version, 4 << 20), format!("loaded {} 4", zxid.0), "{version}");
     }
 }

@@ -1,9 +1,12 @@
-//! Backups that no present ensemble has made: found in the store by a server with an empty database, or uploaded.
+//! Backups that no present ensemble has made: found in the store by a server with an empty
+//! database, or uploaded.
 
 use std::{fs, path::Path, process::Command};
 
 use futures::{StreamExt, stream};
-use menagerie_backup::{Copied, Files, Folder, Keys, Manifest, Volume, write_backup, write_segment};
+use menagerie_backup::{
+    Copied, Files, Folder, Keys, Manifest, Volume, write_backup, write_segment,
+};
 use menagerie_core::config::{BackupConfig, ExactBackupConfig};
 use menagerie_model::{
     EnsembleName, Timestamp, Zxid,
@@ -34,7 +37,15 @@ const GONE: &str = "beta/app-kafka/zk";
 fn place_files(store: &Path, name: &str) {
     let folder = store.join(name);
     fs::create_dir_all(&folder).unwrap();
-    assert!(Command::new("cp").arg("-r").arg(repository(RELEASED)).arg(folder).status().unwrap().success());
+    assert!(
+        Command::new("cp")
+            .arg("-r")
+            .arg(repository(RELEASED))
+            .arg(folder)
+            .status()
+            .unwrap()
+            .success()
+    );
 }
 
 fn recorded_files() -> Folder {
@@ -51,7 +62,16 @@ fn place_backup(store: &TempDir, name: &EnsembleName, uid: &str, at: Timestamp) 
     let files = Files::from(recorded_files().list().unwrap());
     let manifest = Manifest::new(name.to_string(), uid.into(), "zk-0".into(), at);
     let file = create_file(store, &format!("{name}/exact"), at);
-    write_backup(&mut recorded_files(), &files, &files.snapshots[0], Some(Zxid(5)), manifest, &Keys::default(), file).unwrap()
+    write_backup(
+        &mut recorded_files(),
+        &files,
+        &files.snapshots[0],
+        Some(Zxid(5)),
+        manifest,
+        &Keys::default(),
+        file,
+    )
+    .unwrap()
 }
 
 struct Fixture {
@@ -64,7 +84,10 @@ struct Fixture {
 impl Fixture {
     async fn start(backup: BackupConfig, ensemble: Option<&TestEnsemble>) -> Self {
         let database = TestDatabase::new().await;
-        let mut config = config(&database.url(), vec![ensemble.map_or_else(offline_cluster, TestEnsemble::cluster)]);
+        let mut config = config(
+            &database.url(),
+            vec![ensemble.map_or_else(offline_cluster, TestEnsemble::cluster)],
+        );
         config.backup = BackupConfig { ensembles: Vec::new(), ..backup };
         let server = TestServer::start(config).await;
         server.sign_in().await;
@@ -76,11 +99,16 @@ impl Fixture {
     }
 
     async fn with_folder(store: &TempDir, ensemble: Option<&TestEnsemble>) -> Self {
-        Self::start(BackupConfig { folder: Some(store.path().into()), ..BackupConfig::default() }, ensemble).await
+        Self::start(
+            BackupConfig { folder: Some(store.path().into()), ..BackupConfig::default() },
+            ensemble,
+        )
+        .await
     }
 
     async fn run(&self, arguments: &[&str]) -> Value {
-        let (code, output) = self.shell.run(&[&["backups"], arguments, &["-o", "json"]].concat()).await;
+        let (code, output) =
+            self.shell.run(&[&["backups"], arguments, &["-o", "json"]].concat()).await;
         assert_eq!(code, 0, "{arguments:?}: {output}");
         serde_json::from_str(&output).unwrap_or(Value::String(output))
     }
@@ -96,24 +124,40 @@ impl Fixture {
 async fn empty_database_finds_the_backups_and_logs_in_a_bucket() {
     let bucket = TestBucket::start().await;
     let archive = menagerie_integrations::archive::from_config(&bucket.config).unwrap().unwrap();
-    let logs = fs::read_dir(repository(RELEASED).join("logs")).unwrap().map(|log| format!("logs/{}", log.unwrap().file_name().display()));
+    let logs = fs::read_dir(repository(RELEASED).join("logs"))
+        .unwrap()
+        .map(|log| format!("logs/{}", log.unwrap().file_name().display()));
     for file in logs.chain([BACKUP.to_owned()]) {
-        let content = stream::iter([Ok(fs::read(repository(RELEASED).join(&file)).unwrap().into())]).boxed();
+        let content =
+            stream::iter([Ok(fs::read(repository(RELEASED).join(&file)).unwrap().into())]).boxed();
         archive.put(&format!("{GONE}/exact/{file}"), content).await.unwrap();
     }
-    let exact = ExactBackupConfig { ensembles: vec!["*".parse().unwrap()], ..ExactBackupConfig::default() };
+    let exact =
+        ExactBackupConfig { ensembles: vec!["*".parse().unwrap()], ..ExactBackupConfig::default() };
     let fixture = Fixture::start(BackupConfig { exact, ..bucket.config.clone() }, None).await;
-    let is_scanned = async || fixture.admin.get("/backup-store/scans").await.1["items"][0]["state"] == "done";
+    let is_scanned =
+        async || fixture.admin.get("/backup-store/scans").await.1["items"][0]["state"] == "done";
     wait_until("the server has scanned the store unasked", 120, is_scanned).await;
 
     let backup = &fixture.run(&["list", GONE]).await[0];
-    let listed = ["cause", "ownership", "zxid", "znodes", "matchesDigest"].map(|field| backup[field].clone());
-    assert_eq!(listed, [json!("found"), json!("earlier"), json!("0x100000065"), json!(79), json!(true)]);
-    let range =
-        json!({"from": "2027-01-01T15:26:03Z", "until": "2027-01-01T15:30:03Z", "lastZxid": "0x200000103", "open": false, "error": null});
+    let listed = ["cause", "ownership", "zxid", "znodes", "matchesDigest"]
+        .map(|field| backup[field].clone());
+    assert_eq!(
+        listed,
+        [json!("found"), json!("earlier"), json!("0x100000065"), json!(79), json!(true)]
+    );
+    let range = json!({
+        "from": "2027-01-01T15:26:03Z",
+        "until": "2027-01-01T15:30:03Z",
+        "lastZxid": "0x200000103",
+        "open": false,
+        "error": null,
+    });
     assert_eq!(fixture.run(&["ranges", GONE]).await, json!([range]));
     // The recursive delete began late in the second before the one that the parent's history shows.
-    let history = fixture.run(&["history", GONE, "/kafka/brokers/topics", "--at", "2027-01-01T15:29:03Z"]).await;
+    let history = fixture
+        .run(&["history", GONE, "/kafka/brokers/topics", "--at", "2027-01-01T15:29:03Z"])
+        .await;
     let series = &history["series"][0];
     assert_eq!(
         (&history["writes"][0]["at"], &series["beganAt"]),
@@ -122,7 +166,11 @@ async fn empty_database_finds_the_backups_and_logs_in_a_bucket() {
     );
     assert_eq!(series["before"], "0x2000000a5", "{history}");
     let again = fixture.run(&["scan"]).await;
-    assert_eq!(["backups", "segments", "skipped"].map(|count| again[count].as_u64()), [Some(0); 3], "{again}");
+    assert_eq!(
+        ["backups", "segments", "skipped"].map(|count| again[count].as_u64()),
+        [Some(0); 3],
+        "{again}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -138,7 +186,10 @@ async fn only_the_scan_needs_to_list_the_bucket() {
     fixture.server.app.services.backups().archive().unwrap().check().await.unwrap();
     let backup = fixture.run(&["upload", &name, recorded_files().0.to_str().unwrap()]).await;
     let at = backup["at"].as_str().unwrap();
-    assert_eq!(fixture.run(&["history", &name, "/app/secret", "--at", at]).await["version"]["text"], "s3cret");
+    assert_eq!(
+        fixture.run(&["history", &name, "/app/secret", "--at", at]).await["version"]["text"],
+        "s3cret"
+    );
     fixture.run(&["delete-upload", &name, at]).await;
 }
 
@@ -152,12 +203,19 @@ async fn scan_names_a_damaged_file_and_covers_nothing_behind_it() {
     let fixture = Fixture::with_folder(&store, None).await;
 
     let message = fixture.fail(&["scan"]).await;
-    assert!(message.contains("skipped files: 3") && message.contains("logs/20270101T152802Z.tar.gz: "), "{message}");
+    assert!(
+        message.contains("skipped files: 3") && message.contains("logs/20270101T152802Z.tar.gz: "),
+        "{message}"
+    );
     assert_eq!(fixture.run(&["ranges", GONE]).await[0]["until"], "2027-01-01T15:27:01Z");
     fs::write(&segment, whole).unwrap();
     assert_eq!(fixture.run(&["scan", "beta/app-kafka"]).await["segments"], 3);
     let ranges = fixture.run(&["ranges", GONE]).await;
-    assert_eq!((ranges.as_array().unwrap().len(), &ranges[0]["lastZxid"]), (1, &json!("0x200000103")), "{ranges}");
+    assert_eq!(
+        (ranges.as_array().unwrap().len(), &ranges[0]["lastZxid"]),
+        (1, &json!("0x200000103")),
+        "{ranges}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -167,18 +225,31 @@ async fn scan_adds_what_an_older_dump_of_the_database_lacks() {
     let store = tempfile::tempdir().unwrap();
     // Shipping is off, so its next turn would close the chain.
     let exact = ExactBackupConfig { ship_every_s: u16::MAX, ..ExactBackupConfig::default() };
-    let fixture =
-        Fixture::start(BackupConfig { folder: Some(store.path().into()), exact, ..BackupConfig::default() }, Some(&ensemble)).await;
+    let fixture = Fixture::start(
+        BackupConfig { folder: Some(store.path().into()), exact, ..BackupConfig::default() },
+        Some(&ensemble),
+    )
+    .await;
     let services = &fixture.server.app.services;
     let uid = services.status_of(&name).unwrap().uid.clone();
     let now = services.clock.now().floor_to_second();
     let dumped_at = now.plus_ms(-HOUR);
     let last = place_backup(&store, &name, &uid, dumped_at).last;
-    let manifest = Manifest::new(name.to_string(), uid.clone(), "zk-0".into(), now.plus_ms(-2 * MINUTE));
+    let manifest =
+        Manifest::new(name.to_string(), uid.clone(), "zk-0".into(), now.plus_ms(-2 * MINUTE));
     let file = create_file(&store, &format!("{name}/exact/logs"), manifest.taken_at);
-    write_segment(&mut recorded_files(), last.clone(), Zxid(9), manifest, &Keys::default(), file).unwrap();
+    write_segment(&mut recorded_files(), last.clone(), Zxid(9), manifest, &Keys::default(), file)
+        .unwrap();
     // The dump has the backup as running, and a chain that is still open.
-    services.store.begin_exact_backup(&name, &ExactBackup::started(dumped_at, BackupCause::Schedule, uid.clone()), None).await.unwrap();
+    services
+        .store
+        .begin_exact_backup(
+            &name,
+            &ExactBackup::started(dumped_at, BackupCause::Schedule, uid.clone()),
+            None,
+        )
+        .await
+        .unwrap();
     services.store.sweep_backups(now).await.unwrap();
     let chain = LogChain {
         id: 0,
@@ -201,7 +272,10 @@ async fn scan_adds_what_an_older_dump_of_the_database_lacks() {
     assert_eq!(services.store.log_chains(&name).await.unwrap()[0].last_zxid, Zxid(9));
     assert_eq!(fixture.run(&["list", &name.to_string()]).await[0]["state"], "done");
     let message = fixture.fail(&["history", &name.to_string(), "/", "--at", &now.rfc3339()]).await;
-    assert!(message.contains("aren't shipped yet") && message.contains("The next segment is due"), "{message}");
+    assert!(
+        message.contains("aren't shipped yet") && message.contains("The next segment is due"),
+        "{message}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -211,40 +285,94 @@ async fn backups_of_a_deleted_ensemble_are_found_and_deleted_once_confirmed() {
     let fixture = Fixture::with_folder(&store, None).await;
     fixture.run(&["scan"]).await;
     let listed = &fixture.run(&["earlier"]).await[0];
-    assert_eq!((&listed["ensemble"], &listed["mayStillRun"]), (&json!(GONE), &json!(true)), "its cluster isn't configured");
+    assert_eq!(
+        (&listed["ensemble"], &listed["mayStillRun"]),
+        (&json!(GONE), &json!(true)),
+        "its cluster isn't configured"
+    );
     for page in ["/objects", "/search?q=app-kafka"] {
-        assert!(fixture.server.get(page).await.text().await.unwrap().contains(&format!("/ensembles/{GONE}/backups")), "{page}");
+        assert!(
+            fixture
+                .server
+                .get(page)
+                .await
+                .text()
+                .await
+                .unwrap()
+                .contains(&format!("/ensembles/{GONE}/backups")),
+            "{page}"
+        );
     }
 
     for count in ["0", "2"] {
-        assert!(fixture.fail(&["delete-earlier", GONE, "--count", count, "--reason", "CHG-1"]).await.contains("--count 1"));
+        assert!(
+            fixture
+                .fail(&["delete-earlier", GONE, "--count", count, "--reason", "CHG-1"])
+                .await
+                .contains("--count 1")
+        );
     }
     assert!(store.path().join(GONE).join("exact").join(BACKUP).exists());
-    let deleted = fixture.server.post(&format!("/ensembles/{GONE}/backups/delete-earlier"), &[("count", " 1"), ("reason", "CHG-1")]).await;
+    let deleted = fixture
+        .server
+        .post(
+            &format!("/ensembles/{GONE}/backups/delete-earlier"),
+            &[("count", " 1"), ("reason", "CHG-1")],
+        )
+        .await;
     assert_eq!(TestServer::location(&deleted), "/objects");
     let left = Command::new("find").arg(store.path()).args(["-type", "f"]).output().unwrap().stdout;
-    assert_eq!((String::from_utf8(left).unwrap(), fixture.run(&["earlier"]).await), (String::new(), json!([])));
+    assert_eq!(
+        (String::from_utf8(left).unwrap(), fixture.run(&["earlier"]).await),
+        (String::new(), json!([]))
+    );
     // Its clients may still be running.
-    assert_eq!(fixture.database.store.highest_epoch(&EnsembleName::new("beta", "app-kafka", "zk")).await.unwrap(), 2);
-    assert_eq!(fixture.admin.get("/audit?action=delete_backups").await.1["items"][0]["reason"], "CHG-1");
+    assert_eq!(
+        fixture
+            .database
+            .store
+            .highest_epoch(&EnsembleName::new("beta", "app-kafka", "zk"))
+            .await
+            .unwrap(),
+        2
+    );
+    assert_eq!(
+        fixture.admin.get("/audit?action=delete_backups").await.1["items"][0]["reason"],
+        "CHG-1"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn scan_tells_running_and_unseen_ensembles_from_deleted_ones() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let store = tempfile::tempdir().unwrap();
-    let exact = ExactBackupConfig { key: Some("dGhpcyBpcyBvbmx5IGZvciB0aGUgdGVzdHMgaGVyZQ==".into()), ..ExactBackupConfig::default() };
-    let fixture =
-        Fixture::start(BackupConfig { folder: Some(store.path().into()), exact, ..BackupConfig::default() }, Some(&ensemble)).await;
+    let exact = ExactBackupConfig {
+        key: Some("dGhpcyBpcyBvbmx5IGZvciB0aGUgdGVzdHMgaGVyZQ==".into()),
+        ..ExactBackupConfig::default()
+    };
+    let fixture = Fixture::start(
+        BackupConfig { folder: Some(store.path().into()), exact, ..BackupConfig::default() },
+        Some(&ensemble),
+    )
+    .await;
     let services = &fixture.server.app.services;
     let uid = services.status_of(&ensemble.name()).unwrap().uid.clone();
     let deleted = EnsembleName::new("test", &ensemble.namespace, "deleted");
-    for name in [&ensemble.name(), &deleted, &EnsembleName::new("test", "unwatched", "zk"), &EnsembleName::new("unknown", "orders", "zk")] {
+    for name in [
+        &ensemble.name(),
+        &deleted,
+        &EnsembleName::new("test", "unwatched", "zk"),
+        &EnsembleName::new("unknown", "orders", "zk"),
+    ] {
         place_backup(&store, name, &uid, services.clock.now().floor_to_second());
     }
 
     let message = fixture.fail(&["scan"]).await;
-    assert!(message.contains("skipped files: 1") && message.contains("names the ensemble that runs now"), "{message}");
+    assert!(
+        message.contains("skipped files: 1")
+            && message.contains("names the ensemble that runs now"),
+        "{message}"
+    );
     let listed = fixture.run(&["earlier"]).await;
     assert_eq!(listed.as_array().unwrap().len(), 3, "{listed}");
     for earlier in listed.as_array().unwrap() {
@@ -269,17 +397,34 @@ async fn found_backups_reach_a_new_ensemble_only_by_assignment() {
     fixture.run(&["assign", &name]).await;
     assert_eq!(team.get(&path("exact-backups")).await.1["items"][0]["ownership"], "assigned");
     assert_eq!(team.get(&path("exact-backup/znode?path=/app")).await.1["childCount"], 9);
-    assert!(fixture.fail(&["delete-earlier", &name, "--count", "1", "--reason", "CHG-2"]).await.contains("no such backup"));
+    assert!(
+        fixture
+            .fail(&["delete-earlier", &name, "--count", "1", "--reason", "CHG-2"])
+            .await
+            .contains("no such backup")
+    );
 
     let deletion = json!({"count": 1, "assigned": true, "reason": "CHG-2"});
     assert_eq!(team.post(&path("earlier-backups/delete"), &deletion).await.0, 403);
-    assert!(fixture.server.get(&path("backups")).await.text().await.unwrap().contains(r#"name="assigned""#));
-    fixture.run(&["delete-earlier", &name, "--assigned", "--count", "1", "--reason", "CHG-2"]).await;
+    assert!(
+        fixture
+            .server
+            .get(&path("backups"))
+            .await
+            .text()
+            .await
+            .unwrap()
+            .contains(r#"name="assigned""#)
+    );
+    fixture
+        .run(&["delete-earlier", &name, "--assigned", "--count", "1", "--reason", "CHG-2"])
+        .await;
     let left = Command::new("find").arg(store.path()).args(["-type", "f"]).output().unwrap().stdout;
     assert_eq!(String::from_utf8(left).unwrap(), "");
 }
 
-/// Makes the reading of backups fail once an upload is being recorded as done, and that recording too.
+/// Makes the reading of backups fail once an upload is being recorded as done, and that recording
+/// too.
 const FAIL_AFTER_UPLOAD_SQL: &str = "
     create sequence failures;
     create function fail_recording() returns trigger language plpgsql security definer as $$
@@ -299,7 +444,10 @@ async fn upload_is_kept_if_the_database_may_have_recorded_it() {
     sqlx::raw_sql(FAIL_AFTER_UPLOAD_SQL).execute(&fixture.database.pool).await.unwrap();
 
     fixture.fail(&["upload", &name, recorded_files().0.to_str().unwrap()]).await;
-    let has_ended = async || fixture.admin.get("/audit?action=upload_backup&result=failed").await.1["items"][0].is_object();
+    let has_ended = async || {
+        fixture.admin.get("/audit?action=upload_backup&result=failed").await.1["items"][0]
+            .is_object()
+    };
     wait_until("the upload has failed", 60, has_ended).await;
     assert_eq!(fs::read_dir(store.path().join(&name).join("exact")).unwrap().count(), 1);
 }
@@ -309,25 +457,44 @@ async fn uploaded_folder_becomes_a_verified_backup_until_it_is_deleted() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let name = ensemble.name().to_string();
     let store = tempfile::tempdir().unwrap();
-    let fixture = Fixture::start(BackupConfig { folder: Some(store.path().into()), ..BackupConfig::default() }, Some(&ensemble)).await;
+    let fixture = Fixture::start(
+        BackupConfig { folder: Some(store.path().into()), ..BackupConfig::default() },
+        Some(&ensemble),
+    )
+    .await;
     let recording = repository("server/datadir/fixtures/recorded/3.9.4");
 
     let snapshot_only = tempfile::tempdir().unwrap();
-    fs::copy(recording.join("version-2/snapshot.35"), snapshot_only.path().join("snapshot.35")).unwrap();
+    fs::copy(recording.join("version-2/snapshot.35"), snapshot_only.path().join("snapshot.35"))
+        .unwrap();
     // This one is whole, but must not stand in for the other.
-    fs::copy(recording.join("version-2/snapshot.0"), snapshot_only.path().join("snapshot.0")).unwrap();
+    fs::copy(recording.join("version-2/snapshot.0"), snapshot_only.path().join("snapshot.0"))
+        .unwrap();
     let snapshot_only = snapshot_only.path().to_str().unwrap();
     assert!(fixture.fail(&["upload", &name, snapshot_only]).await.contains("--without-logs"));
     // Clients wrote while this snapshot was written.
-    assert!(fixture.fail(&["upload", &name, snapshot_only, "--without-logs"]).await.contains("the logs end at 0x35"));
-    assert_eq!(fs::read_dir(store.path().join(&name).join("exact")).unwrap().count(), 0, "a scan would accept the file");
+    assert!(
+        fixture
+            .fail(&["upload", &name, snapshot_only, "--without-logs"])
+            .await
+            .contains("the logs end at 0x35")
+    );
+    assert_eq!(
+        fs::read_dir(store.path().join(&name).join("exact")).unwrap().count(),
+        0,
+        "a scan would accept the file"
+    );
 
     let backup = fixture.run(&["upload", &name, recording.to_str().unwrap()]).await;
     let znodes = fs::read_to_string(recording.join("client.tsv")).unwrap().lines().count();
-    let listed = ["cause", "ownership", "znodes", "matchesDigest"].map(|field| backup[field].clone());
+    let listed =
+        ["cause", "ownership", "znodes", "matchesDigest"].map(|field| backup[field].clone());
     assert_eq!(listed, [json!("upload"), json!("assigned"), json!(znodes), json!(true)]);
     let at = backup["at"].as_str().unwrap();
-    assert_eq!(fixture.run(&["history", &name, "/app/secret", "--at", at]).await["version"]["text"], "s3cret");
+    assert_eq!(
+        fixture.run(&["history", &name, "/app/secret", "--at", at]).await["version"]["text"],
+        "s3cret"
+    );
     let upload = ["upload", &name, recording.to_str().unwrap()];
     fixture.run(&upload).await;
     fixture.run(&upload).await;

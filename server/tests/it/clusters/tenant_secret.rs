@@ -22,7 +22,10 @@ use crate::support::{
 async fn interrupted_replacement_keeps_what_the_team_has_added() {
     let team = TestEnsemble::empty_namespace(&test_cluster()).await;
     let (server, _database) = signed_in_to(empty_namespace()).await;
-    wait_until("the cluster is connected", 30, async || server.app.services.clusters.find("test").is_some()).await;
+    wait_until("the cluster is connected", 30, async || {
+        server.app.services.clusters.find("test").is_some()
+    })
+    .await;
     let cluster = server.app.services.clusters.find("test").unwrap();
     let tenant = Tenant {
         name: EnsembleName::tenant("test", &team.namespace, "cart"),
@@ -36,21 +39,36 @@ async fn interrupted_replacement_keeps_what_the_team_has_added() {
         failure: None,
         created_at: Timestamp::from_ms(0),
     };
-    let content =
-        |password: &str| TenantSecret { connect_string: "zk:2181/cart".into(), login: "cart".into(), password: password.into(), tls: None };
+    let content = |password: &str| TenantSecret {
+        connect_string: "zk:2181/cart".into(),
+        login: "cart".into(),
+        password: password.into(),
+        tls: None,
+    };
     let secrets = Api::<Secret>::namespaced(team.client.clone(), &team.namespace);
-    let patch = async |patch| secrets.patch("cart-zookeeper", &PatchParams::default(), &Patch::Merge(patch)).await.unwrap();
+    let patch = async |patch| {
+        secrets
+            .patch("cart-zookeeper", &PatchParams::default(), &Patch::Merge(patch))
+            .await
+            .unwrap()
+    };
     cluster.write_tenant_secret(&tenant, &content("old")).await.unwrap();
 
     // The finalizer ends the attempt between the deletion and the creation, as a crash would.
-    patch(json!({"metadata": {"labels": {"team": "shop"}, "finalizers": ["example.com/hold"]}, "stringData": {"own": "kept"}})).await;
+    patch(json!({
+        "metadata": {"labels": {"team": "shop"}, "finalizers": ["example.com/hold"]},
+        "stringData": {"own": "kept"},
+    }))
+    .await;
     assert!(cluster.write_tenant_secret(&tenant, &content("new")).await.is_err());
     patch(json!({"metadata": {"finalizers": null}})).await;
     assert_eq!(secrets.get_opt("cart-zookeeper").await.unwrap(), None);
 
     cluster.write_tenant_secret(&tenant, &content("new")).await.unwrap();
     let all = secrets.list(&ListParams::default()).await.unwrap().items;
-    let [Secret { metadata, data: Some(data), .. }] = all.as_slice() else { panic!("{} Secrets are left", all.len()) };
+    let [Secret { metadata, data: Some(data), .. }] = all.as_slice() else {
+        panic!("{} Secrets are left", all.len())
+    };
     assert_eq!(data["password"].0, b"new");
     assert_eq!(data.get("own").map(|value| value.0.as_slice()), Some(b"kept".as_slice()));
     assert_eq!(metadata.labels.as_ref().unwrap()["team"], "shop");

@@ -41,23 +41,37 @@ impl Fixture {
 
     /// Returns the number of transactions in the current epoch.
     fn transactions(&self) -> u32 {
-        self.status().members.iter().filter_map(|member| member.srvr.as_ref()).map(|srvr| srvr.value.zxid.counter()).max().unwrap()
+        self.status()
+            .members
+            .iter()
+            .filter_map(|member| member.srvr.as_ref())
+            .map(|srvr| srvr.value.zxid.counter())
+            .max()
+            .unwrap()
     }
 
     async fn await_sessions(&self, count: u32) {
         let target = self.transactions() + 2 * count;
-        wait_until("the canary has opened more sessions", 90, async || self.transactions() >= target).await;
+        wait_until("the canary has opened more sessions", 90, async || {
+            self.transactions() >= target
+        })
+        .await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_member_gets_a_session_that_writes_nothing_and_counts_as_no_load() {
     let fixture = Fixture::start(3, EnsembleOptions::default()).await;
-    let has_latencies = async || fixture.status().members.iter().all(|member| member.diagnostics.canary_latency.is_some());
+    let has_latencies = async || {
+        fixture.status().members.iter().all(|member| member.diagnostics.canary_latency.is_some())
+    };
     wait_until("every member has served the canary", 90, has_latencies).await;
     let connects = || {
         let members = fixture.status().members;
-        members.iter().map(|member| member.mntr.as_ref().unwrap().value.load.activity.unwrap().connects).sum::<u64>()
+        members
+            .iter()
+            .map(|member| member.mntr.as_ref().unwrap().value.load.activity.unwrap().connects)
+            .sum::<u64>()
     };
     fixture.await_sessions(3).await;
     let before = connects();
@@ -73,9 +87,12 @@ async fn every_member_gets_a_session_that_writes_nothing_and_counts_as_no_load()
 #[tokio::test(flavor = "multi_thread")]
 async fn member_that_answers_polls_but_grants_no_session_changes_the_health() {
     // The server grants 12 sessions, and gets no more tokens.
-    let jvm_flags = "-Dzookeeper.connection_throttle_tokens=12 -Dzookeeper.connection_throttle_fill_time=3600000";
-    let fixture = Fixture::start(1, EnsembleOptions { jvm_flags, ..EnsembleOptions::default() }).await;
-    wait_until("the health has changed", 120, async || fixture.status().health == Health::AtRisk).await;
+    let jvm_flags = "-Dzookeeper.connection_throttle_tokens=12 \
+        -Dzookeeper.connection_throttle_fill_time=3600000";
+    let fixture =
+        Fixture::start(1, EnsembleOptions { jvm_flags, ..EnsembleOptions::default() }).await;
+    wait_until("the health has changed", 120, async || fixture.status().health == Health::AtRisk)
+        .await;
 
     let (_, ensemble) = fixture.admin.get(&format!("/ensembles/{}", fixture.ensemble.name())).await;
     let finding = &ensemble["findings"][0];
@@ -88,15 +105,36 @@ async fn member_that_answers_polls_but_grants_no_session_changes_the_health() {
 #[tokio::test(flavor = "multi_thread")]
 async fn missing_login_leaves_the_health_alone() {
     let jaas = r#"Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_app="open-sesame"; };"#;
-    let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true";
-    let fixture =
-        Fixture::start(1, EnsembleOptions { jaas, zoo_cfg, jvm_flags: "-Dzookeeper.fips-mode=false", ..EnsembleOptions::default() }).await;
+    let zoo_cfg = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n\
+        sessionRequireClientSASLAuth=true";
+    let fixture = Fixture::start(
+        1,
+        EnsembleOptions {
+            jaas,
+            zoo_cfg,
+            jvm_flags: "-Dzookeeper.fips-mode=false",
+            ..EnsembleOptions::default()
+        },
+    )
+    .await;
     fixture.await_sessions(4).await;
     let status = fixture.status();
-    assert_eq!((status.health, status.members[0].diagnostics.canary_latency), (Health::Healthy, None));
+    assert_eq!(
+        (status.health, status.members[0].diagnostics.canary_latency),
+        (Health::Healthy, None)
+    );
 
-    let credential = json!({"kind": "sasl", "name": "app", "password": "open-sesame", "scope": "*", "usedFor": "znode_read"});
+    let credential = json!({
+        "kind": "sasl",
+        "name": "app",
+        "password": "open-sesame",
+        "scope": "*",
+        "usedFor": "znode_read",
+    });
     let (code, body) = fixture.admin.post("/credentials", &credential).await;
     assert_eq!(code, 201, "{body}");
-    wait_until("the canary logs in", 90, async || fixture.status().members[0].diagnostics.canary_latency.is_some()).await;
+    wait_until("the canary logs in", 90, async || {
+        fixture.status().members[0].diagnostics.canary_latency.is_some()
+    })
+    .await;
 }

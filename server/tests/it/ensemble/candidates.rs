@@ -30,11 +30,22 @@ impl Coordinator {
     async fn create(env: &TestNamespace) -> Self {
         let client_port = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let admin_port = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let port = |name: &str, listener: &TcpListener| json!({"name": name, "containerPort": listener.local_addr().unwrap().port()});
+        let port = |name: &str, listener: &TcpListener| {
+            json!({
+                "name": name,
+                "containerPort": listener.local_addr().unwrap().port(),
+            })
+        };
         let ports = [port("client", &client_port), port("admin", &admin_port)];
         let pod: Pod = serde_json::from_value(json!({
             "metadata": {"name": NAME, "labels": {"app": "zookeeper"}},
-            "spec": {"containers": [{"name": "zookeeper", "image": "example/coordinator:1", "ports": ports}]},
+            "spec": {
+                "containers": [{
+                    "name": "zookeeper",
+                    "image": "example/coordinator:1",
+                    "ports": ports,
+                }],
+            },
         }))
         .unwrap();
         env.pods().create(&PostParams::default(), &pod).await.unwrap();
@@ -80,7 +91,10 @@ async fn starting_pod_is_listed_once_it_answers_a_retry() {
     drop(pod.client_port.accept().await.unwrap());
     assert!(!is_listed(&server, &env).await, "a closed connection is no evidence");
 
-    pod.serve_until(server.wait_until("the pod is listed", async || is_listed(&server, &env).await)).await;
+    pod.serve_until(
+        server.wait_until("the pod is listed", async || is_listed(&server, &env).await),
+    )
+    .await;
     env.remove().await;
 }
 
@@ -105,7 +119,10 @@ async fn confirmed_workload_expires_unless_seen_again() {
     let database = TestDatabase::new().await;
     let store = &database.store;
     let day = |number: i64| Timestamp::from_ms(number * DAY);
-    store.save_confirmed_workloads("alpha", &["deleted".into(), "running".into()].into(), day(0)).await.unwrap();
+    store
+        .save_confirmed_workloads("alpha", &["deleted".into(), "running".into()].into(), day(0))
+        .await
+        .unwrap();
     store.save_confirmed_workloads("alpha", &["running".into()].into(), day(29)).await.unwrap();
     store.sweep_confirmed_workloads(day(31)).await.unwrap();
     assert_eq!(store.confirmed_workloads("alpha").await.unwrap(), ["running"]);

@@ -49,23 +49,40 @@ impl Fixture {
 
     async fn find(&self, caller: &ApiClient, kind: &str) -> Option<Value> {
         let (_, ensemble) = caller.get(&self.url()).await;
-        ensemble["findings"].as_array().unwrap().iter().find(|finding| finding["kind"] == kind).cloned()
+        ensemble["findings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|finding| finding["kind"] == kind)
+            .cloned()
     }
 
     /// Waits for a finding whose sentence has these words.
     async fn await_finding(&self, kind: &str, words: &str) -> Value {
-        let found = async || self.find(&self.admin, kind).await.filter(|finding| finding["fact"].as_str().unwrap().contains(words));
+        let found = async || {
+            self.find(&self.admin, kind)
+                .await
+                .filter(|finding| finding["fact"].as_str().unwrap().contains(words))
+        };
         wait_until(&format!("{kind} says {words:?}"), 90, async || found().await.is_some()).await;
         found().await.unwrap()
     }
 
     async fn await_end(&self, kind: &str) {
-        wait_until(&format!("{kind} has ended"), 90, async || self.find(&self.admin, kind).await.is_none()).await;
+        wait_until(&format!("{kind} has ended"), 90, async || {
+            self.find(&self.admin, kind).await.is_none()
+        })
+        .await;
     }
 }
 
 fn clues(finding: &Value) -> Vec<Option<&str>> {
-    finding["diagnosis"]["evidence"].as_array().unwrap().iter().map(|clue| clue["text"].as_str()).collect()
+    finding["diagnosis"]["evidence"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|clue| clue["text"].as_str())
+        .collect()
 }
 
 async fn create(client: &Client, path: &str) -> Result<(), Error> {
@@ -74,27 +91,43 @@ async fn create(client: &Client, path: &str) -> Result<(), Error> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn session_with_many_ephemeral_paths_is_named_until_it_deletes_them() {
-    let fixture = Fixture::start(EnsembleOptions { max_buffer: Some(400_000), ..EnsembleOptions::default() }).await;
+    let fixture =
+        Fixture::start(EnsembleOptions { max_buffer: Some(400_000), ..EnsembleOptions::default() })
+            .await;
     let client = fixture.connect().await;
     create(&client, "/consumers").await.unwrap();
-    let paths: Vec<String> = (0..300).map(|n| format!("/consumers/{n:03}-{}", "q".repeat(781))).collect();
+    let paths: Vec<String> =
+        (0..300).map(|n| format!("/consumers/{n:03}-{}", "q".repeat(781))).collect();
     for path in &paths {
-        client.create(path, b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
+        client
+            .create(path, b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all()))
+            .await
+            .unwrap();
     }
 
-    let finding = fixture.await_finding("ephemeral_paths", "300 ephemeral znodes with 240 kB of paths").await;
+    let finding =
+        fixture.await_finding("ephemeral_paths", "300 ephemeral znodes with 240 kB of paths").await;
     assert!(finding["fact"].as_str().unwrap().ends_with("jute.maxbuffer is 400 kB."), "{finding}");
     let [Some(owner), parent] = clues(&finding)[..] else { panic!("{finding}") };
-    assert!(owner.ends_with(&client.session_id().to_string()) && parent == Some("/consumers"), "{finding}");
+    assert!(
+        owner.ends_with(&client.session_id().to_string()) && parent == Some("/consumers"),
+        "{finding}"
+    );
     assert_eq!(fixture.admin.get(&fixture.url()).await.1["health"], "serves");
 
-    futures::future::try_join_all(paths.iter().map(|path| client.delete(path, None))).await.unwrap();
+    futures::future::try_join_all(paths.iter().map(|path| client.delete(path, None)))
+        .await
+        .unwrap();
     fixture.await_end("ephemeral_paths").await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn quota_is_reported_before_and_while_it_rejects_writes() {
-    let fixture = Fixture::start(EnsembleOptions { zoo_cfg: "enforceQuota=true", ..EnsembleOptions::default() }).await;
+    let fixture = Fixture::start(EnsembleOptions {
+        zoo_cfg: "enforceQuota=true",
+        ..EnsembleOptions::default()
+    })
+    .await;
     let client = fixture.connect().await;
     create(&client, "/team-a").await.unwrap();
     let editor = api_client(&fixture.server, "editor", "*").await;
@@ -116,7 +149,9 @@ async fn quota_is_reported_before_and_while_it_rejects_writes() {
     wait_until("the alert fires", 90, async || alert().await.is_some()).await;
     assert_eq!(clues(&alert().await.unwrap()), [Some("/team-a")]);
 
-    let neighbour = api_client(&fixture.server, "viewer", &format!("{}:/team-b", fixture.ensemble.name())).await;
+    let neighbour =
+        api_client(&fixture.server, "viewer", &format!("{}:/team-b", fixture.ensemble.name()))
+            .await;
     assert_eq!(clues(&fixture.find(&neighbour, "quota").await.unwrap()), [None]);
     for path in [fixture.url(), "/alerts".to_owned(), "/findings".to_owned()] {
         assert!(!neighbour.get(&path).await.1.to_string().contains("team-a"), "{path}");
@@ -126,13 +161,18 @@ async fn quota_is_reported_before_and_while_it_rejects_writes() {
 #[tokio::test(flavor = "multi_thread")]
 async fn long_list_of_children_leads_to_its_clean_up() {
     let fixture = Fixture::start(EnsembleOptions::default()).await;
-    let fill = "for first in range(0, 6_000, 500): t = zk.transaction(); [t.create(f'/queue/{n:0150}') for n in range(first, first + 500)]; t.commit()";
+    let fill = "for first in range(0, 6_000, 500): t = zk.transaction(); \
+        [t.create(f'/queue/{n:0150}') for n in range(first, first + 500)]; t.commit()";
     kazoo(&fixture.ensemble.client_address().await, "/", &["zk.create('/queue')", fill]).await;
-    let finding = fixture.await_finding("child_list", "6,000 children of one znode takes 924 kB").await;
+    let finding =
+        fixture.await_finding("child_list", "6,000 children of one znode takes 924 kB").await;
     assert_eq!(clues(&finding), [Some("/queue")]);
 
     let editor = api_client(&fixture.server, "editor", "*").await;
-    assert_eq!(fixture.find(&editor, "child_list").await.unwrap()["diagnosis"]["remedies"][0]["label"], "Clean up its children");
+    assert_eq!(
+        fixture.find(&editor, "child_list").await.unwrap()["diagnosis"]["remedies"][0]["label"],
+        "Clean up its children"
+    );
     let clear = json!({ "path": "/queue", "confirm": "queue", "keepNewest": 100, "reason": "x" });
     assert_eq!(editor.post(&format!("{}/znode/clear", fixture.url()), &clear).await.0, 200);
     fixture.await_end("child_list").await;
@@ -142,21 +182,27 @@ async fn long_list_of_children_leads_to_its_clean_up() {
 async fn jump_of_written_bytes_names_the_path() {
     let fixture = Fixture::start(EnsembleOptions::default()).await;
     let client = fixture.connect().await;
-    // A jump needs a calm past, and lasts only for two periods. So calm and storm alternate until one was seen.
+    // A jump needs a calm past, and lasts only for two periods. So calm and storm alternate until
+    // one was seen.
     let storms = async {
         for storm in 0..u32::MAX {
             tokio::time::sleep(Duration::from_secs(14)).await;
             let path = format!("/heartbeats-{storm}");
             create(&client, &path).await.unwrap();
             for _ in 0..150 {
-                client.set_data(&path, &vec![0; 20_000 * 6_usize.pow(storm.min(2))], None).await.unwrap();
+                client
+                    .set_data(&path, &vec![0; 20_000 * 6_usize.pow(storm.min(2))], None)
+                    .await
+                    .unwrap();
                 tokio::time::sleep(Duration::from_millis(80)).await;
             }
         }
     };
     let names_path = async || {
         let finding = fixture.find(&fixture.admin, "load_jump").await;
-        finding.is_some_and(|finding| clues(&finding).into_iter().flatten().any(|clue| clue.starts_with("/heartbeats-")))
+        finding.is_some_and(|finding| {
+            clues(&finding).into_iter().flatten().any(|clue| clue.starts_with("/heartbeats-"))
+        })
     };
     tokio::select! {
         () = storms => {}
@@ -165,14 +211,25 @@ async fn jump_of_written_bytes_names_the_path() {
 }
 
 impl Fixture {
-    /// Starts a member with so small a heap that a minute of growth supports a forecast. It equals `ZK_SERVER_HEAP`, or the size would be
-    /// unknown.
+    /// Starts a member with so small a heap that a minute of growth supports a forecast. It equals
+    /// `ZK_SERVER_HEAP`, or the size would be unknown.
     async fn with_small_heap() -> Self {
-        Self::start(EnsembleOptions { heap_mb: Some(96), zoo_cfg: "maxClientCnxns=0", ..EnsembleOptions::default() }).await
+        Self::start(EnsembleOptions {
+            heap_mb: Some(96),
+            zoo_cfg: "maxClientCnxns=0",
+            ..EnsembleOptions::default()
+        })
+        .await
     }
 
-    /// Calls `grow` ten times a second until a finding about growth has these words and this many clues. Returns that finding.
-    async fn grow_until_reported(&self, words: &str, clue_count: usize, mut grow: impl AsyncFnMut(u32)) -> Value {
+    /// Calls `grow` ten times a second until a finding about growth has these words and this many
+    /// clues. Returns that finding.
+    async fn grow_until_reported(
+        &self,
+        words: &str,
+        clue_count: usize,
+        mut grow: impl AsyncFnMut(u32),
+    ) -> Value {
         let growth = async {
             let mut ticks = tokio::time::interval(Duration::from_millis(100));
             for step in 0..u32::MAX {
@@ -206,17 +263,29 @@ async fn growing_branch_fires_an_alert_and_leads_to_its_clean_up() {
         create(&client, path).await.unwrap();
     }
     let mode = CreateMode::PersistentSequential.with_acls(Acls::anyone_all());
-    let mut add_job = async |_| _ = client.create("/app/jobs/job-", &[0; 12_000], &mode).await.unwrap();
+    let mut add_job =
+        async |_| _ = client.create("/app/jobs/job-", &[0; 12_000], &mode).await.unwrap();
 
     let finding = fixture.grow_until_reported("The znodes keep growing", 1, &mut add_job).await;
-    assert!(finding["fact"].as_str().unwrap().ends_with("could fill a member's heap in about 1 h."), "{finding}");
+    assert!(
+        finding["fact"].as_str().unwrap().ends_with("could fill a member's heap in about 1 h."),
+        "{finding}"
+    );
     assert_eq!(clues(&finding), [Some("/app/jobs")]);
     let page = fixture.server.get(&fixture.url()).await.text().await.unwrap();
-    assert!(page.contains("/znodes/clear?path=%2Fapp%2Fjobs") || page.contains("/znodes/clear?path=/app/jobs"), "{page}");
+    assert!(
+        page.contains("/znodes/clear?path=%2Fapp%2Fjobs")
+            || page.contains("/znodes/clear?path=/app/jobs"),
+        "{page}"
+    );
 
     let fires = async || {
         add_job(0).await;
-        fixture.admin.get("/alerts").await.1["items"].as_array().unwrap().iter().any(|alert| alert["rule"] == "growth")
+        fixture.admin.get("/alerts").await.1["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .any(|alert| alert["rule"] == "growth")
     };
     wait_until("the alert fires", 60, fires).await;
     let clear = json!({ "path": "/app/jobs", "confirm": "jobs", "keepNewest": 10, "reason": "x" });
@@ -235,7 +304,10 @@ async fn growing_watches_give_the_time_until_the_heap_is_full() {
     };
     // A member that has this many is asked for their holders only on request.
     let finding = fixture.grow_until_reported("Watches keep growing", 0, leak).await;
-    assert!(finding["fact"].as_str().unwrap().ends_with("could fill a member's heap in about 1 h."), "{finding}");
+    assert!(
+        finding["fact"].as_str().unwrap().ends_with("could fill a member's heap in about 1 h."),
+        "{finding}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -244,7 +316,13 @@ async fn growing_sessions_name_their_address() {
     let address = fixture.ensemble.client_address().await;
     let connector = connector();
     let mut clients = Vec::new();
-    let leak = async |_| clients.extend(futures::future::try_join_all((0..2).map(|_| connector.clone().connect(&address))).await.unwrap());
+    let leak = async |_| {
+        clients.extend(
+            futures::future::try_join_all((0..2).map(|_| connector.clone().connect(&address)))
+                .await
+                .unwrap(),
+        )
+    };
     let finding = fixture.grow_until_reported("Sessions keep growing", 1, leak).await;
     assert!(clues(&finding)[0].is_some_and(|holder| holder.starts_with("127.")), "{finding}");
 }

@@ -1,5 +1,5 @@
-//! Requests every endpoint anonymously and as the administrator. Anonymous users get only the sign-in page or a 401, and no request causes
-//! a server error.
+//! Requests every endpoint anonymously and as the administrator. Anonymous users get only the
+//! sign-in page or a 401, and no request causes a server error.
 
 use leptos::server_fn::axum::server_fn_paths;
 use reqwest::Method;
@@ -10,7 +10,8 @@ use crate::support::{
     test_server::{TestServer, config, empty_namespace},
 };
 
-/// Endpoints other than pages that require sign-in, with a placeholder for each parameter. [`protected_endpoints`] adds the generated ones.
+/// Endpoints other than pages that require sign-in, with a placeholder for each parameter.
+/// [`protected_endpoints`] adds the generated ones.
 const PROTECTED_ENDPOINTS: [(&str, &str); 82] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
@@ -129,7 +130,8 @@ fn protected_endpoints() -> Vec<(String, String)> {
 }
 
 fn fill_parameters(path: &str) -> String {
-    let parts = path.split('/').map(|part| if part.starts_with(['{', ':']) { "nothing" } else { part });
+    let parts =
+        path.split('/').map(|part| if part.starts_with(['{', ':']) { "nothing" } else { part });
     parts.collect::<Vec<_>>().join("/")
 }
 
@@ -145,7 +147,10 @@ async fn start_server() -> (TestServer, TestDatabase) {
 
 async fn send(server: &TestServer, method: &str, path: &str) -> reqwest::Response {
     let method = Method::from_bytes(method.as_bytes()).unwrap();
-    let request = server.client.request(method, format!("{}{path}", server.url)).header("sec-fetch-site", "same-origin");
+    let request = server
+        .client
+        .request(method, format!("{}{path}", server.url))
+        .header("sec-fetch-site", "same-origin");
     request.timeout(std::time::Duration::from_secs(10)).send().await.unwrap()
 }
 
@@ -158,19 +163,34 @@ fn endpoint_lists_cover_every_route() {
         .filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next())
         .map(fill_parameters)
         .collect();
-    let mut covered: Vec<String> =
-        PROTECTED_ENDPOINTS.iter().map(|(_, path)| *path).chain(LINKS).chain(PUBLIC_PATHS).map(str::to_owned).collect();
+    let mut covered: Vec<String> = PROTECTED_ENDPOINTS
+        .iter()
+        .map(|(_, path)| *path)
+        .chain(LINKS)
+        .chain(PUBLIC_PATHS)
+        .map(str::to_owned)
+        .collect();
     routes.sort();
     covered.sort();
     assert_eq!(covered, routes, "decide who may use the new route, and add it to a list above");
-    assert_eq!(router_source.matches(".route(").count(), routes.len() + 1, "only actions may have a computed path");
-    assert!(server_functions().len() > 5, "server functions are registered: {:?}", server_functions());
+    assert_eq!(
+        router_source.matches(".route(").count(),
+        routes.len() + 1,
+        "only actions may have a computed path"
+    );
+    assert!(
+        server_functions().len() > 5,
+        "server functions are registered: {:?}",
+        server_functions()
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn anonymous_requests_require_sign_in() {
     let (server, _database) = start_server().await;
-    for path in pages().iter().map(String::as_str).filter(|path| !PUBLIC_PATHS.contains(path)).chain(LINKS) {
+    for path in
+        pages().iter().map(String::as_str).filter(|path| !PUBLIC_PATHS.contains(path)).chain(LINKS)
+    {
         let response = send(&server, "GET", path).await;
         assert_eq!(response.status(), 303, "{path}");
         assert!(TestServer::location(&response).starts_with("/login"), "{path}");
@@ -194,7 +214,11 @@ async fn unknown_names_cause_no_server_error() {
     }
     for (method, path) in protected_endpoints() {
         let response = send(&server, &method, &path).await;
-        assert!(response.status().as_u16() < 500 && response.status() != 401, "{method} {path} returned {}", response.status());
+        assert!(
+            response.status().as_u16() < 500 && response.status() != 401,
+            "{method} {path} returned {}",
+            response.status()
+        );
     }
 }
 
@@ -202,7 +226,13 @@ async fn unknown_names_cause_no_server_error() {
 async fn cross_site_form_is_rejected() {
     let (server, _database) = start_server().await;
     server.sign_in().await;
-    let cross_site = server.client.post(format!("{}/logout", server.url)).header("sec-fetch-site", "cross-site").send().await.unwrap();
+    let cross_site = server
+        .client
+        .post(format!("{}/logout", server.url))
+        .header("sec-fetch-site", "cross-site")
+        .send()
+        .await
+        .unwrap();
     assert_eq!(cross_site.status(), 400);
     assert_eq!(server.get("/").await.status(), 200, "the session is still valid");
 }
@@ -210,6 +240,12 @@ async fn cross_site_form_is_rejected() {
 #[tokio::test(flavor = "multi_thread")]
 async fn forged_cookie_is_anonymous() {
     let (server, _database) = start_server().await;
-    let forged = server.client.get(&server.url).header("cookie", "menagerie_session=AAAAAAAAAAAAAAAAAAAAAA").send().await.unwrap();
+    let forged = server
+        .client
+        .get(&server.url)
+        .header("cookie", "menagerie_session=AAAAAAAAAAAAAAAAAAAAAA")
+        .send()
+        .await
+        .unwrap();
     assert_eq!(forged.status(), 303);
 }

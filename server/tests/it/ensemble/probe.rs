@@ -50,11 +50,15 @@ impl Fixture {
     async fn start_with(subnet: u8, with_admin: bool, timeout_ms: u64) -> Self {
         let servers = Members::shared().await.addresses.clone();
         let proxies = start_proxies(subnet, &servers).await;
-        let admin_servers: Vec<SocketAddr> = servers.iter().map(|server| SocketAddr::new(server.ip(), 8080)).collect();
-        let admin_proxies = if with_admin { start_proxies(subnet, &admin_servers).await } else { vec![] };
+        let admin_servers: Vec<SocketAddr> =
+            servers.iter().map(|server| SocketAddr::new(server.ip(), 8080)).collect();
+        let admin_proxies =
+            if with_admin { start_proxies(subnet, &admin_servers).await } else { vec![] };
         let state = Arc::new(FleetState::default());
-        let observed =
-            ObservedEnsemble { admin_port: admin_proxies.first().map(|proxy| proxy.address.port()), ..observed_ensemble(&proxies) };
+        let observed = ObservedEnsemble {
+            admin_port: admin_proxies.first().map(|proxy| proxy.address.port()),
+            ..observed_ensemble(&proxies)
+        };
         let name = observed.name.clone();
         state.observe(observed, None, Clock.now());
         let config = ProbeConfig {
@@ -75,10 +79,21 @@ impl Fixture {
         };
         let stop = CancellationToken::new();
         tokio::spawn(prober.run(stop.clone()));
-        Self { proxies: proxies.into_iter().map(Some).collect(), admin_proxies, servers, state, name, _stop: stop.drop_guard() }
+        Self {
+            proxies: proxies.into_iter().map(Some).collect(),
+            admin_proxies,
+            servers,
+            state,
+            name,
+            _stop: stop.drop_guard(),
+        }
     }
 
-    async fn wait_until(&self, description: &str, condition: impl Fn(&EnsembleStatus) -> bool) -> Arc<EnsembleStatus> {
+    async fn wait_until(
+        &self,
+        description: &str,
+        condition: impl Fn(&EnsembleStatus) -> bool,
+    ) -> Arc<EnsembleStatus> {
         let mut last = None;
         for _ in 0..6_000 {
             last = self.state.statuses.find(&self.name).map(|row| row.status);
@@ -102,10 +117,17 @@ impl Fixture {
 
 /// Starts one proxy for each server, all on the same port.
 async fn start_proxies(subnet: u8, servers: &[SocketAddr]) -> Vec<MemberProxy> {
-    let mut proxies = vec![MemberProxy::start_at(servers[0], SocketAddr::from(([127, 0, subnet, 1], 0))).await];
+    let mut proxies =
+        vec![MemberProxy::start_at(servers[0], SocketAddr::from(([127, 0, subnet, 1], 0))).await];
     let port = proxies[0].address.port();
     for (index, server) in servers.iter().enumerate().skip(1) {
-        proxies.push(MemberProxy::start_at(*server, SocketAddr::from(([127, 0, subnet, index as u8 + 1], port))).await);
+        proxies.push(
+            MemberProxy::start_at(
+                *server,
+                SocketAddr::from(([127, 0, subnet, index as u8 + 1], port)),
+            )
+            .await,
+        );
     }
     proxies
 }
@@ -127,7 +149,13 @@ fn tcp_connector() -> Connector {
 fn observed_ensemble(proxies: &[MemberProxy]) -> ObservedEnsemble {
     let member = |(ordinal, proxy): (usize, &MemberProxy)| {
         let ip = Some(proxy.address.ip().to_string());
-        let facts = PodFacts { uid: format!("uid-{ordinal}").into(), phase: "Running".into(), ready: true, ip, ..PodFacts::default() };
+        let facts = PodFacts {
+            uid: format!("uid-{ordinal}").into(),
+            phase: "Running".into(),
+            ready: true,
+            ip,
+            ..PodFacts::default()
+        };
         ObservedMember {
             myid: ordinal as u16 + 1,
             ordinal: ordinal as u16,
@@ -193,12 +221,25 @@ async fn hanging_member_becomes_unknown_and_recovers() {
     let fixture = Fixture::start(11).await;
     fixture.wait_until("all members are serving", |status| status.health == Health::Healthy).await;
     fixture.proxy(2).set_mode(Mode::Hang);
-    let status = fixture.wait_until("the member's state is unknown", |status| status.members[2].state == MemberState::Unknown).await;
+    let status = fixture
+        .wait_until("the member's state is unknown", |status| {
+            status.members[2].state == MemberState::Unknown
+        })
+        .await;
     assert_eq!(status.quorum.voters, 3);
-    assert!(status.findings.iter().any(|finding| matches!(finding, Finding::MemberUnreachable { myid: 3, .. })), "{:?}", status.findings);
+    assert!(
+        status
+            .findings
+            .iter()
+            .any(|finding| matches!(finding, Finding::MemberUnreachable { myid: 3, .. })),
+        "{:?}",
+        status.findings
+    );
     assert!(status.members[2].srvr.is_some(), "the last response is kept with its age");
     fixture.proxy(2).set_mode(Mode::Forward);
-    fixture.wait_until("the member is serving again", |status| status.health == Health::Healthy).await;
+    fixture
+        .wait_until("the member is serving again", |status| status.health == Health::Healthy)
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -206,12 +247,18 @@ async fn refused_connection_marks_member_down() {
     let mut fixture = Fixture::start(12).await;
     fixture.wait_until("all members are serving", |status| status.health == Health::Healthy).await;
     let address = fixture.close(1);
-    let status = fixture.wait_until("the member is down", |status| status.members[1].state == MemberState::Down).await;
-    let is_refused = |finding: &Finding| matches!(finding, Finding::MemberDown { myid: 2, cause: DownCause::ConnectionRefused, .. });
+    let status = fixture
+        .wait_until("the member is down", |status| status.members[1].state == MemberState::Down)
+        .await;
+    let is_refused = |finding: &Finding| {
+        matches!(finding, Finding::MemberDown { myid: 2, cause: DownCause::ConnectionRefused, .. })
+    };
     assert!(status.findings.iter().any(is_refused), "{:?}", status.findings);
     let server = fixture.servers[1];
     fixture.proxies[1] = Some(MemberProxy::start_at(server, address).await);
-    fixture.wait_until("the member is serving again", |status| status.health == Health::Healthy).await;
+    fixture
+        .wait_until("the member is serving again", |status| status.health == Health::Healthy)
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -229,7 +276,9 @@ async fn poll_requests_use_one_connection_at_a_time() {
             }
         }
     };
-    let (total, peak) = timeout(Duration::from_secs(60), request_polls).await.expect("the member is polled repeatedly");
+    let (total, peak) = timeout(Duration::from_secs(60), request_polls)
+        .await
+        .expect("the member is polled repeatedly");
     // One connection may still be closing when the next one opens.
     assert!(peak <= 2, "{peak} of {total} at once");
 }
@@ -238,7 +287,9 @@ async fn poll_requests_use_one_connection_at_a_time() {
 async fn idle_member_is_polled_at_configured_rate() {
     let fixture = Fixture::start(14).await;
     fixture
-        .wait_until("all members are serving and fully polled", |status| status.health == Health::Healthy && status.data_size.is_some())
+        .wait_until("all members are serving and fully polled", |status| {
+            status.health == Health::Healthy && status.data_size.is_some()
+        })
         .await;
     sleep(Duration::from_millis(500)).await;
     let (before, _) = fixture.proxy(0).connections();
@@ -254,7 +305,9 @@ async fn probe_prefers_admin_server_over_client_port() {
     // An AdminServer that times out once is skipped for a minute, so no request may time out here.
     let fixture = Fixture::start_with(15, true, 120_000).await;
     fixture
-        .wait_until("all members are serving and fully polled", |status| status.health == Health::Healthy && status.data_size.is_some())
+        .wait_until("all members are serving and fully polled", |status| {
+            status.health == Health::Healthy && status.data_size.is_some()
+        })
         .await;
     let client_connections = || fixture.proxy(0).connections().0;
     let admin_connections = || fixture.admin_proxies[0].connections().0;
@@ -266,8 +319,14 @@ async fn probe_prefers_admin_server_over_client_port() {
         };
         timeout(Duration::from_secs(60), reached).await.expect("the member is polled repeatedly");
     };
-    let last_srvr =
-        || fixture.state.statuses.find(&fixture.name).and_then(|row| row.status.members[0].srvr.clone()).expect("the member has responded");
+    let last_srvr = || {
+        fixture
+            .state
+            .statuses
+            .find(&fixture.name)
+            .and_then(|row| row.status.members[0].srvr.clone())
+            .expect("the member has responded")
+    };
     // The second round runs after the server has closed the keep-alive connection.
     for _ in 0..2 {
         let before = (client_connections(), admin_connections());
@@ -276,7 +335,10 @@ async fn probe_prefers_admin_server_over_client_port() {
             wait_for_count(&|| usize::from(last_srvr().at > last), 1).await;
         }
         let opened = (client_connections() - before.0, admin_connections() - before.1);
-        assert!(opened.0 <= 2 && opened.1 <= 1, "{opened:?} connections to the client port and the AdminServer");
+        assert!(
+            opened.0 <= 2 && opened.1 <= 1,
+            "{opened:?} connections to the client port and the AdminServer"
+        );
         fixture.admin_proxies[0].close_connections();
     }
 }
@@ -285,8 +347,12 @@ async fn probe_prefers_admin_server_over_client_port() {
 async fn probe_falls_back_to_client_port_when_admin_server_hangs() {
     let fixture = Fixture::start_with(16, true, 3_000).await;
     fixture.admin_proxies[0].set_mode(Mode::Hang);
-    fixture.wait_until("the AdminServer is tried", |_| fixture.admin_proxies[0].connections().0 > 0).await;
+    fixture
+        .wait_until("the AdminServer is tried", |_| fixture.admin_proxies[0].connections().0 > 0)
+        .await;
     let before = fixture.proxy(0).connections().0;
-    let is_polled = |status: &EnsembleStatus| status.health == Health::Healthy && fixture.proxy(0).connections().0 >= before + 10;
+    let is_polled = |status: &EnsembleStatus| {
+        status.health == Health::Healthy && fixture.proxy(0).connections().0 >= before + 10
+    };
     fixture.wait_until("the client port is polled instead", is_polled).await;
 }

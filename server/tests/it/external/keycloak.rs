@@ -30,7 +30,8 @@ struct Fixture {
 }
 
 impl Fixture {
-    /// Signs in Mei as a member of `GROUP` only. She may use offline tokens, as Keycloak users can by default.
+    /// Signs in Mei as a member of `GROUP` only. She may use offline tokens, as Keycloak users can
+    /// by default.
     async fn new() -> Self {
         Self::with_user(&[GROUP.into()], &["offline_access"]).await
     }
@@ -40,10 +41,20 @@ impl Fixture {
         let listen = free_address();
         let url = format!("http://{listen}");
         let realm = Realm::create(&url, groups, roles).await;
-        let oidc = json!({ "issuer": realm.issuer(), "client_id": "menagerie", "client_secret": SECRET, "renew_s": 1 });
+        let oidc = json!({
+            "issuer": realm.issuer(),
+            "client_id": "menagerie",
+            "client_secret": SECRET,
+            "renew_s": 1,
+        });
         let oidc = Some(serde_json::from_value(oidc).unwrap());
-        let server =
-            TestServer::start(Config { listen, public_url: Some(url), oidc, ..config(&database.url(), vec![test_cluster()]) }).await;
+        let server = TestServer::start(Config {
+            listen,
+            public_url: Some(url),
+            oidc,
+            ..config(&database.url(), vec![test_cluster()])
+        })
+        .await;
         server.sign_in().await;
 
         let admin = actor::admin("admin");
@@ -64,7 +75,10 @@ impl Fixture {
     async fn create_token(&self) -> ApiClient {
         let form = [("name", "script"), ("role", "viewer"), ("scope", "*"), ("days", "365")];
         let page = self.mei.post_form("/access/tokens", &form).await.text().await.unwrap();
-        let (_, secret) = page.split_once("class=\"secret\"").and_then(|(_, rest)| rest.split_once('>')).expect("a secret is shown");
+        let (_, secret) = page
+            .split_once("class=\"secret\"")
+            .and_then(|(_, rest)| rest.split_once('>'))
+            .expect("a secret is shown");
         let token = ApiClient::new(&self.server.url, secret.split('<').next().unwrap());
         assert!(token.can_view().await);
         token
@@ -87,7 +101,11 @@ impl Fixture {
 }
 
 fn header_bytes(response: &reqwest::Response) -> usize {
-    response.headers().iter().map(|(name, value)| name.as_str().len() + value.len() + ": \r\n".len()).sum()
+    response
+        .headers()
+        .iter()
+        .map(|(name, value)| name.as_str().len() + value.len() + ": \r\n".len())
+        .sum()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -113,9 +131,19 @@ async fn sign_out_revokes_token_and_ends_keycloak_session() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Keycloak: `make test-all PARTS=keycloak`"]
 async fn user_with_300_groups_signs_in_and_out() {
-    let groups: Vec<String> = (1..300).map(|number| format!("department-of-something-long-{number:03}")).chain([GROUP.into()]).collect();
+    let groups: Vec<String> = (1..300)
+        .map(|number| format!("department-of-something-long-{number:03}"))
+        .chain([GROUP.into()])
+        .collect();
     let fixture = Fixture::with_user(&groups, &["offline_access"]).await;
-    let page = fixture.server.app.services.access().get_oidc(&actor::admin("admin"), &OidcQuery::default()).await.unwrap();
+    let page = fixture
+        .server
+        .app
+        .services
+        .access()
+        .get_oidc(&actor::admin("admin"), &OidcQuery::default())
+        .await
+        .unwrap();
     assert_eq!((page.users[0].name.as_str(), &page.users[0].groups), ("mei", &groups));
     fixture.create_token().await;
     fixture.sign_out().await;
@@ -127,7 +155,8 @@ async fn user_signed_out_in_keycloak_loses_session_and_group_roles() {
     let fixture = Fixture::new().await;
     let token = fixture.create_token().await;
     fixture.realm.sign_out_user().await;
-    wait_until("the session has ended", RENEWAL_TIMEOUT_S, async || !fixture.has_session().await).await;
+    wait_until("the session has ended", RENEWAL_TIMEOUT_S, async || !fixture.has_session().await)
+        .await;
     fixture.server.wait_until("the role is gone", async || !token.can_view().await).await;
 
     assert_eq!(fixture.mei.sign_in("/").await, "/");
@@ -140,7 +169,8 @@ async fn user_disabled_in_keycloak_loses_session_and_group_roles() {
     let fixture = Fixture::new().await;
     let token = fixture.create_token().await;
     fixture.realm.disable_user().await;
-    wait_until("the session has ended", RENEWAL_TIMEOUT_S, async || !fixture.has_session().await).await;
+    wait_until("the session has ended", RENEWAL_TIMEOUT_S, async || !fixture.has_session().await)
+        .await;
     fixture.server.wait_until("the role is gone", async || !token.can_view().await).await;
 }
 
@@ -150,6 +180,9 @@ async fn user_without_offline_access_signs_in_and_is_renewed() {
     let fixture = Fixture::with_user(&[GROUP.into()], &[]).await;
     let token = fixture.create_token().await;
     fixture.realm.remove_user_from_groups().await;
-    fixture.server.wait_until("a renewal has removed the role", async || !token.can_view().await).await;
+    fixture
+        .server
+        .wait_until("a renewal has removed the role", async || !token.can_view().await)
+        .await;
     assert_eq!(fixture.realm.client_sessions().await, 1);
 }

@@ -1,6 +1,8 @@
 //! Postgres behind PgBouncer.
 
-use std::{fs::Permissions, net::SocketAddr, os::unix::fs::PermissionsExt, process::Child, str::FromStr};
+use std::{
+    fs::Permissions, net::SocketAddr, os::unix::fs::PermissionsExt, process::Child, str::FromStr,
+};
 
 use menagerie_store::Store;
 use secrecy::SecretString;
@@ -32,14 +34,19 @@ impl Pooler {
         let database = options.get_database().unwrap().to_owned();
         let file = folder.path().join("pgbouncer.ini");
         let text = format!(
-            "[databases]\n{database} = host={socket} user=menagerie\n[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nunix_socket_dir =\n\
-             auth_type = any\npool_mode = {mode}\nignore_startup_parameters = extra_float_digits\n",
+            "[databases]\n{database} = host={socket} user=menagerie\n[pgbouncer]\nlisten_addr = \
+             127.0.0.1\nlisten_port = {}\nunix_socket_dir =\nauth_type = any\npool_mode = {mode}\n\
+             ignore_startup_parameters = extra_float_digits\n",
             address.port()
         );
         std::fs::write(&file, text).unwrap();
         // PgBouncer refuses to run as root, so another user must be able to read its configuration.
         std::fs::set_permissions(folder.path(), Permissions::from_mode(0o755)).unwrap();
-        let child = unprivileged(&program_path("pgbouncer").canonicalize().unwrap()).arg("--quiet").arg(&file).spawn().unwrap();
+        let child = unprivileged(&program_path("pgbouncer").canonicalize().unwrap())
+            .arg("--quiet")
+            .arg(&file)
+            .spawn()
+            .unwrap();
         let started = Self { child, address, database, _folder: folder };
         wait_until_listening(address).await;
         started
@@ -66,7 +73,11 @@ async fn pgbouncer_requires_session_pooling() {
     let server = TestServer::start(config(&session_pooler.url(), vec![])).await;
     server.sign_in().await;
     let transaction_pooler = Pooler::start(&database.url(), "transaction").await;
-    let error =
-        Store::connect_lazy(&SecretString::from(transaction_pooler.url())).unwrap().check_connection().await.unwrap_err().to_string();
+    let error = Store::connect_lazy(&SecretString::from(transaction_pooler.url()))
+        .unwrap()
+        .check_connection()
+        .await
+        .unwrap_err()
+        .to_string();
     assert!(error.contains("`pool_mode = session`"), "{error}");
 }

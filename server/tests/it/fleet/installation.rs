@@ -37,7 +37,11 @@ async fn fleet_shows_the_checklist_only_while_the_installation_is_new() {
     let (server, database) = signed_in_to(offline_cluster()).await;
     assert!(has_checklist(&server).await);
 
-    database.pool.execute("update account set created_at = now() - interval '15 days'").await.unwrap();
+    database
+        .pool
+        .execute("update account set created_at = now() - interval '15 days'")
+        .await
+        .unwrap();
     let later = TestServer::start(config(&database.url(), vec![offline_cluster()])).await;
     later.sign_in().await;
     assert!(!has_checklist(&later).await);

@@ -34,16 +34,29 @@ fn search_reaches_every_page() {
     let name = || EnsembleName::new("CLUSTER", "NAMESPACE", "NAME");
     let mut hits = vec![
         SearchHit::Ensemble { name: name(), health: Health::Healthy },
-        SearchHit::Znode { ensemble: name(), path: ZnodePath::root(), action: Some(ZnodeAction::Write) },
+        SearchHit::Znode {
+            ensemble: name(),
+            path: ZnodePath::root(),
+            action: Some(ZnodeAction::Write),
+        },
     ];
-    hits.extend(GlobalPage::ALL.iter().map(|&page| SearchHit::Page { page, cluster: "CLUSTER".into() }));
+    hits.extend(
+        GlobalPage::ALL.iter().map(|&page| SearchHit::Page { page, cluster: "CLUSTER".into() }),
+    );
     hits.extend(Subpage::ALL.iter().map(|&page| SearchHit::Subpage { ensemble: name(), page }));
     hits.extend(ActionKind::MENU.map(|action| SearchHit::Action { ensemble: name(), action }));
-    let urls: Vec<_> = hits.iter().map(|hit| menagerie_routes::search_result(hit).to_string()).collect();
+    let urls: Vec<_> =
+        hits.iter().map(|hit| menagerie_routes::search_result(hit).to_string()).collect();
     for pattern in server::http::ui::page_routes().iter().map(|route| route.path()) {
-        let path = pattern.replace("{cluster}", "CLUSTER").replace("{namespace}/{name}", "NAMESPACE/NAME").replace("{deed}", "write");
+        let path = pattern
+            .replace("{cluster}", "CLUSTER")
+            .replace("{namespace}/{name}", "NAMESPACE/NAME")
+            .replace("{deed}", "write");
         let is_reached = urls.iter().any(|url| url.split(['?', '#']).next() == Some(path.as_str()));
-        assert!(is_reached || NOT_SEARCHED.contains(&pattern), "add {pattern} to `GlobalPage` or `Subpage`");
+        assert!(
+            is_reached || NOT_SEARCHED.contains(&pattern),
+            "add {pattern} to `GlobalPage` or `Subpage`"
+        );
     }
 }
 
@@ -56,7 +69,15 @@ async fn search_offers_only_pages_that_open() {
     for url in hits.iter().map(|hit| menagerie_routes::search_result(hit).to_string()) {
         assert_eq!(mei.get(&url).await.status(), 200, "{url}");
     }
-    assert!(server.get("/search?q=credentials").await.text().await.unwrap().contains("/access/credentials"));
+    assert!(
+        server
+            .get("/search?q=credentials")
+            .await
+            .text()
+            .await
+            .unwrap()
+            .contains("/access/credentials")
+    );
     assert!(!mei.get_text("/search?q=credentials").await.contains("/access/credentials"));
 }
 
@@ -64,7 +85,8 @@ async fn search_offers_only_pages_that_open() {
 async fn pickers_list_only_visible_names() {
     let (server, _database) = signed_in_to(offline_cluster()).await;
     let mei = signed_in_user(&server, "mei", "viewer", "test/orders").await;
-    for (url, name) in [("/ui/list_names?kind=User", "mei"), ("/ui/list_names?kind=Scope", "test")] {
+    for (url, name) in [("/ui/list_names?kind=User", "mei"), ("/ui/list_names?kind=Scope", "test")]
+    {
         assert!(server.get(url).await.text().await.unwrap().contains(name), "{url}");
         assert_eq!(mei.get_text(url).await, "[]", "{url}");
     }

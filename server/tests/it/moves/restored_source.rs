@@ -4,12 +4,14 @@ use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn copy_has_the_acls_of_a_source_that_was_restored_after_the_rehearsal() {
-    let closed = "for path in ['/set', '/recreated']: zk.create(path, acl=[make_acl('world', 'anyone', read=True, admin=True)])";
+    let closed = "for path in ['/set', '/recreated']: zk.create(path, acl=[make_acl('world', \
+        'anyone', read=True, admin=True)])";
     let mut fixture = Fixture::new(&["zk.create('/first')", closed]).await;
     let files = fs::read_dir(&fixture.source.files).unwrap().map(|entry| entry.unwrap().path());
     let saved: Vec<_> = files.map(|path| (fs::read(&path).unwrap(), path)).collect();
     fixture
-        .on_source(&["zk.set_acls('/set', [make_acl('world', 'anyone', all=True)]); zk.delete('/recreated'); zk.create('/recreated')"])
+        .on_source(&["zk.set_acls('/set', [make_acl('world', 'anyone', all=True)]); \
+            zk.delete('/recreated'); zk.create('/recreated')"])
         .await;
     fixture.succeed("begin").await;
 

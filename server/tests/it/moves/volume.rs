@@ -7,9 +7,18 @@ async fn counters_that_would_fill_the_volumes_block_the_move() {
     let fixture = Fixture::new(&[]).await;
     fixture.succeed("begin").await;
     let capacity = Patch::Merge(json!({"status": {"capacity": {"storage": "4Mi"}}}));
-    fixture.target.claims().patch_status("data-zk-0", &PatchParams::default(), &capacity).await.unwrap();
-    let members = || fixture.server.app.services.status_of(&fixture.target.name()).unwrap().members.clone();
-    wait_until("the volume is small", 60, async || members()[0].volume.as_ref().unwrap().size.as_deref() == Some("4Mi")).await;
+    fixture
+        .target
+        .claims()
+        .patch_status("data-zk-0", &PatchParams::default(), &capacity)
+        .await
+        .unwrap();
+    let members =
+        || fixture.server.app.services.status_of(&fixture.target.name()).unwrap().members.clone();
+    wait_until("the volume is small", 60, async || {
+        members()[0].volume.as_ref().unwrap().size.as_deref() == Some("4Mi")
+    })
+    .await;
     // Each step logs this path twice, so all take 6 MB.
     let lines = [
         "parent = zk.create('/' + 'p' * 1000)",

@@ -1,4 +1,5 @@
-//! `build.rs` embeds the frontend only if its `erase_components` setting matches the server's. Hydration fails otherwise.
+//! `build.rs` embeds the frontend only if its `erase_components` setting matches the server's.
+//! Hydration fails otherwise.
 
 use std::{
     fs::{self, Permissions},
@@ -13,7 +14,8 @@ use crate::support::environment::repository;
 
 const MARKER: &str = "erases_components";
 
-/// A fake Cargo for the two nested runs, which take many minutes. The first compiles the frontend and the second writes its JavaScript.
+/// A fake Cargo for the two nested runs, which take many minutes. The first compiles the frontend
+/// and the second writes its JavaScript.
 const FAKE_CARGO: &str = r#"#!/bin/sh
 if [ "$1" = build ]; then echo "$RUSTFLAGS" >"$OUT_DIR/flags"; exit; fi
 mkdir -p "$OUT_DIR/page"
@@ -28,7 +30,13 @@ impl BuildScript {
     fn compile() -> Self {
         let folder = tempfile::tempdir().unwrap();
         let mut rustc = Command::new(Path::new(env!("CARGO")).with_file_name("rustc"));
-        let output = rustc.arg("--edition=2024").arg(repository("server/build.rs")).arg("--out-dir").arg(folder.path()).output().unwrap();
+        let output = rustc
+            .arg("--edition=2024")
+            .arg(repository("server/build.rs"))
+            .arg("--out-dir")
+            .arg(folder.path())
+            .output()
+            .unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         for (name, script) in [("cargo", FAKE_CARGO), ("rustc", FAKE_RUSTC)] {
             fs::write(folder.path().join(name), script).unwrap();
@@ -40,10 +48,15 @@ impl BuildScript {
     fn run_for_release(&self, server_erases: bool, page: Option<&Path>) -> Output {
         let folder = self.0.path();
         let mut command = Command::new(folder.join("build"));
-        command.env("PROFILE", "release").env("OUT_DIR", folder).env("CARGO_MANIFEST_DIR", repository("server"));
+        command
+            .env("PROFILE", "release")
+            .env("OUT_DIR", folder)
+            .env("CARGO_MANIFEST_DIR", repository("server"));
         command.env("CARGO", folder.join("cargo")).env("RUSTC", folder.join("rustc"));
         command.env_remove("CARGO_CFG_ERASE_COMPONENTS").env_remove("MENAGERIE_PAGE");
-        command.envs(server_erases.then_some(("CARGO_CFG_ERASE_COMPONENTS", ""))).envs(page.map(|page| ("MENAGERIE_PAGE", page)));
+        command
+            .envs(server_erases.then_some(("CARGO_CFG_ERASE_COMPONENTS", "")))
+            .envs(page.map(|page| ("MENAGERIE_PAGE", page)));
         command.output().unwrap()
     }
 }
@@ -61,10 +74,15 @@ fn release_build_passes_erase_setting_to_frontend() {
 
 #[test]
 fn release_build_rejects_mismatched_prebuilt_frontend() {
-    assert!(fs::read_to_string(repository("frontend/src/lib.rs")).unwrap().contains(&format!("pub fn {MARKER}()")));
+    assert!(
+        fs::read_to_string(repository("frontend/src/lib.rs"))
+            .unwrap()
+            .contains(&format!("pub fn {MARKER}()"))
+    );
     let script = BuildScript::compile();
     let page = tempfile::tempdir().unwrap();
-    for (server_erases, page_erases) in [(true, true), (true, false), (false, true), (false, false)] {
+    for (server_erases, page_erases) in [(true, true), (true, false), (false, true), (false, false)]
+    {
         fs::write(page.path().join("menagerie.js"), if page_erases { MARKER } else { "" }).unwrap();
         let output = script.run_for_release(server_erases, Some(page.path()));
         assert_eq!(output.status.success(), server_erases == page_erases, "{output:?}");

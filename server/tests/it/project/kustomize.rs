@@ -9,8 +9,13 @@ fn render_overlay() -> String {
     let overlay = folder.path().join("overlay");
     std::fs::create_dir(&overlay).unwrap();
     symlink(repository("deploy"), folder.path().join("deploy")).unwrap();
-    std::fs::write(overlay.join("kustomization.yaml"), "namespace: orders\nresources: [../deploy/kubernetes]\n").unwrap();
-    let output = Command::new(program_path("kubectl")).arg("kustomize").arg(&overlay).output().unwrap();
+    std::fs::write(
+        overlay.join("kustomization.yaml"),
+        "namespace: orders\nresources: [../deploy/kubernetes]\n",
+    )
+    .unwrap();
+    let output =
+        Command::new(program_path("kubectl")).arg("kustomize").arg(&overlay).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
 }
@@ -18,7 +23,10 @@ fn render_overlay() -> String {
 #[test]
 fn server_can_write_uploads_despite_its_read_only_root() {
     let objects = render_overlay();
-    assert!(objects.contains("readOnlyRootFilesystem: true") && objects.contains("mountPath: /tmp"), "{objects}");
+    assert!(
+        objects.contains("readOnlyRootFilesystem: true") && objects.contains("mountPath: /tmp"),
+        "{objects}"
+    );
 }
 
 #[test]

@@ -10,7 +10,10 @@ use crate::support::environment::repository;
 /// Runs shell commands after sourcing the library that every tier's script uses.
 fn run(lines: &str) -> Output {
     let logs = tempfile::tempdir().unwrap();
-    let script = format!("set -euo pipefail\n. \"$1\"\nclean_up() {{ echo cleaned up; }}\n{lines}\necho reached the end");
+    let script = format!(
+        "set -euo pipefail\n. \"$1\"\nclean_up() {{ echo cleaned up; }}\n{lines}\necho reached the \
+         end"
+    );
     let mut bash = Command::new("bash");
     bash.args(["-c", &script, "tier"]).arg(repository("end2end/tiers/lib.sh"));
     // A script may signal its whole process group.
@@ -34,7 +37,10 @@ fn failed_step_fails_the_script_and_cleans_up() {
         let output = run(lines);
         let stdout = String::from_utf8_lossy(&output.stdout);
         assert_eq!(output.status.code(), Some(status), "{lines}: {output:?}");
-        assert!(stdout.contains("FAILED") && !stdout.contains("reached the end"), "{lines}: {stdout}");
+        assert!(
+            stdout.contains("FAILED") && !stdout.contains("reached the end"),
+            "{lines}: {stdout}"
+        );
         assert_eq!(stdout.matches("cleaned up").count(), 1, "{lines}: {stdout}");
     }
 }
@@ -63,14 +69,23 @@ fn summary_lists_the_steps_that_passed() {
 fn all_missing_programs_are_named_at_once() {
     let output = run("need no-such-one 'Get one.' bash 'Get bash.' no-such-other 'Get the other.'");
     let expected = "no-such-one is missing. Get one.\nno-such-other is missing. Get the other.\n";
-    assert_eq!((output.status.code(), String::from_utf8_lossy(&output.stderr).as_ref()), (Some(1), expected));
+    assert_eq!(
+        (output.status.code(), String::from_utf8_lossy(&output.stderr).as_ref()),
+        (Some(1), expected)
+    );
 }
 
 #[test]
 fn step_in_the_background_shows_its_last_line_while_it_runs() {
     let until_shown = r#"build() { echo first; echo '  Compiling x'; until grep -q 'Compiling x' "$LOGS/shown"; do sleep .1; done; }"#;
-    let output =
-        run(&format!(r#"PROGRESS_S=1; {until_shown}; meanwhile beside step Build build; joined beside >"$LOGS/shown"; cat "$LOGS/shown""#));
+    let output = run(&format!(
+        r#"PROGRESS_S=1; {until_shown}; meanwhile beside step Build build; joined beside >"$LOGS/shown"; cat "$LOGS/shown""#
+    ));
     let stdout = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success() && stdout.contains("  Build, for ") && stdout.contains(" s: Compiling x\n"), "{output:?}");
+    assert!(
+        output.status.success()
+            && stdout.contains("  Build, for ")
+            && stdout.contains(" s: Compiling x\n"),
+        "{output:?}"
+    );
 }

@@ -43,7 +43,11 @@ async fn assert_matches_backup(ensemble: &TestEnsemble) {
         };
         assert_eq!(client.get_data(path).await.unwrap().0, data, "{path}");
         assert_eq!(znode["acl"], serde_json::json!(["world:anyone:cdrwa"]), "{path}");
-        assert_eq!(client.get_acl(path).await.unwrap().0, [Acl::new(Permission::ALL, AuthId::anyone())], "{path}");
+        assert_eq!(
+            client.get_acl(path).await.unwrap().0,
+            [Acl::new(Permission::ALL, AuthId::anyone())],
+            "{path}"
+        );
     }
 }
 
@@ -57,7 +61,8 @@ async fn released_backup_is_restored_from_the_archive() {
     let mut config = config(&database.url(), vec![test_cluster()]);
     // Match no ensemble, so that no new backup replaces the old one.
     let ensembles = vec!["test/none".parse().unwrap()];
-    config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
+    config.backup =
+        BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
     let server = TestServer::start(config).await;
     server.sign_in().await;
     for name in [old.clone(), new.name()] {
@@ -65,7 +70,9 @@ async fn released_backup_is_restored_from_the_archive() {
     }
 
     let shell = Shell::new(&server.url, &api_client(&server, "admin", "*").await.secret);
-    let (code, output) = shell.run(&["znodes", "restore", &old.to_string(), &new.name().to_string(), "--reason", "test"]).await;
+    let (code, output) = shell
+        .run(&["znodes", "restore", &old.to_string(), &new.name().to_string(), "--reason", "test"])
+        .await;
     assert!(code == 0 && output.contains("has no sequence counters"), "{code} {output}");
     assert_matches_backup(&new).await;
 }
@@ -78,7 +85,8 @@ async fn place_backup(database: &TestDatabase, folder: &std::path::Path, name: &
     let bytes = fs::copy(repository(FILE), file).unwrap();
     let claim = BackupClaim { name: name.clone(), uid: Uid::default(), slot_ms: 0, at };
     assert!(database.store.begin_backup(&claim, at).await.unwrap());
-    let backup = Backup { state: BackupState::Done, znodes: ZNODES as u64, bytes, ..Backup::started(at) };
+    let backup =
+        Backup { state: BackupState::Done, znodes: ZNODES as u64, bytes, ..Backup::started(at) };
     assert!(database.store.update_backup(&claim, at, &backup).await.unwrap());
     sqlx::query("update backup set ensemble_uid = null").execute(&database.pool).await.unwrap();
 }
@@ -93,7 +101,16 @@ async fn released_backup_is_imported_by_the_command() {
 
     let shell = Shell::new(&server.url, &api_client(&server, "editor", "*").await.secret);
     let file = repository(FILE);
-    let (code, output) = shell.run(&["znodes", "import", &ensemble.name().to_string(), file.to_str().unwrap(), "--reason", "test"]).await;
+    let (code, output) = shell
+        .run(&[
+            "znodes",
+            "import",
+            &ensemble.name().to_string(),
+            file.to_str().unwrap(),
+            "--reason",
+            "test",
+        ])
+        .await;
     assert_eq!(code, 0, "{output}");
     assert_matches_backup(&ensemble).await;
 }

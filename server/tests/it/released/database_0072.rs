@@ -1,4 +1,5 @@
-//! A database in which commit c78db390 stored a tenant, an ensemble by address and an open move still has all of them.
+//! A database in which commit c78db390 stored a tenant, an ensemble by address and an open move
+//! still has all of them.
 
 use std::fs::File;
 
@@ -28,19 +29,40 @@ struct RecordingWithTenants {
 #[tokio::test(flavor = "multi_thread")]
 async fn released_database_keeps_its_tenant_address_and_move() {
     let file = File::open(repository("end2end/released/answers-c78db390.json.gz")).unwrap();
-    let RecordingWithTenants { recording, tenants } = serde_json::from_reader(GzDecoder::new(file)).unwrap();
+    let RecordingWithTenants { recording, tenants } =
+        serde_json::from_reader(GzDecoder::new(file)).unwrap();
     let database = restore_and_migrate("database-0072.sql.gz", &recording).await;
 
-    let server = TestServer::start(Config { first_admin: None, ..config(&database.url(), vec![offline_cluster()]) }).await;
+    let server = TestServer::start(Config {
+        first_admin: None,
+        ..config(&database.url(), vec![offline_cluster()])
+    })
+    .await;
 
     // The move's source doesn't run here, so its clients are unknown.
-    assert_recorded_responses(&server, &recording, &[VOLATILE, AGE_DEPENDENT, &["connected"]].concat()).await;
+    assert_recorded_responses(
+        &server,
+        &recording,
+        &[VOLATILE, AGE_DEPENDENT, &["connected"]].concat(),
+    )
+    .await;
     let store = &server.app.services.store;
-    let [stored] = &store.tenants(None).await.unwrap()[..] else { panic!("there isn't exactly one tenant") };
+    let [stored] = &store.tenants(None).await.unwrap()[..] else {
+        panic!("there isn't exactly one tenant")
+    };
     let tenant = &stored.tenant;
     assert_eq!(
-        json!([tenant.name.to_string(), tenant.host.to_string(), tenant.chroot.as_str(), tenant.user, tenant.quota.znodes]),
-        json!(["/ensemble", "/sharedEnsemble", "/chroot", "/user", "/quota/znodes"].map(|field| tenants[0].pointer(field))),
+        json!([
+            tenant.name.to_string(),
+            tenant.host.to_string(),
+            tenant.chroot.as_str(),
+            tenant.user,
+            tenant.quota.znodes
+        ]),
+        json!(
+            ["/ensemble", "/sharedEnsemble", "/chroot", "/user", "/quota/znodes"]
+                .map(|field| tenants[0].pointer(field))
+        ),
     );
     assert_eq!(store.sharings(Some(&tenant.host_uid)).await.unwrap().len(), 1);
     assert_eq!(store.unreadable.counts(), []);

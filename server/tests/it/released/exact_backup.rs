@@ -1,4 +1,5 @@
-//! The exact backups and log segments that commit b3e042b4 stored give the trees that kazoo read from their ensembles.
+//! The exact backups and log segments that commit b3e042b4 stored give the trees that kazoo read
+//! from their ensembles.
 
 use std::{
     fs::{self, File},
@@ -18,7 +19,8 @@ use crate::support::{
 pub const FOLDER: &str = "end2end/released/exact-b3e042b4";
 
 fn recorded_tree(file: &str) -> Tree {
-    let lines = BufReader::new(GzDecoder::new(File::open(repository(FOLDER).join(file)).unwrap())).lines();
+    let lines =
+        BufReader::new(GzDecoder::new(File::open(repository(FOLDER).join(file)).unwrap())).lines();
     to_tree(lines.map(|line| serde_json::from_str(&line.unwrap()).unwrap()).collect())
 }
 
@@ -26,7 +28,8 @@ fn recorded_tree(file: &str) -> Tree {
 async fn unpack(exact: &str, backup: &str, to: &Path, options: &[&str]) -> String {
     let exact = repository(FOLDER).join(exact);
     let [backup, logs] = [backup, "logs"].map(|name| exact.join(name).display().to_string());
-    let mut arguments = [&["backups", "unpack", &backup, to.to_str().unwrap(), "--logs", &logs], options].concat();
+    let mut arguments =
+        [&["backups", "unpack", &backup, to.to_str().unwrap(), "--logs", &logs], options].concat();
     if !options.contains(&"--epoch") {
         arguments.push("--keep-epoch");
     }
@@ -44,7 +47,11 @@ async fn released_backup_and_logs_give_the_recorded_tree() {
     let folder = tempfile::tempdir().unwrap();
     unpack_plain(folder.path(), &["--until", "2027-01-01T15:29:01Z"]).await;
     let server = Standalone::start("3.9.7", folder.path(), &[]).await;
-    assert_same_tree(&read_tree(&server.address).await, &recorded_tree("tree-until-20270101T152901Z.jsonl.gz"), "plain");
+    assert_same_tree(
+        &read_tree(&server.address).await,
+        &recorded_tree("tree-until-20270101T152901Z.jsonl.gz"),
+        "plain",
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -52,9 +59,14 @@ async fn released_encrypted_backup_and_logs_give_the_recorded_tree() {
     let folder = tempfile::tempdir().unwrap();
     let key = repository(FOLDER).join("key");
     let options = ["--until", "0x200000030", "--key-file", key.to_str().unwrap()];
-    unpack("encrypted/test/shop/zk/exact", "20270101T183209Z.tar.gz.enc", folder.path(), &options).await;
+    unpack("encrypted/test/shop/zk/exact", "20270101T183209Z.tar.gz.enc", folder.path(), &options)
+        .await;
     let server = Standalone::start("3.7.2", folder.path(), &[]).await;
-    assert_same_tree(&read_tree(&server.address).await, &recorded_tree("tree-until-20270101T183244Z.jsonl.gz"), "encrypted");
+    assert_same_tree(
+        &read_tree(&server.address).await,
+        &recorded_tree("tree-until-20270101T183244Z.jsonl.gz"),
+        "encrypted",
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -66,7 +78,11 @@ async fn released_logs_lead_to_each_recorded_point() {
         (&[], 270, "0x200000103"),
     ] {
         let report = unpack_plain(tempfile::tempdir().unwrap().path(), options).await;
-        assert!(report.contains(&format!("has {znodes} znodes of beta/app-kafka/zk, up to zxid {zxid}")), "{report}");
+        assert!(
+            report
+                .contains(&format!("has {znodes} znodes of beta/app-kafka/zk, up to zxid {zxid}")),
+            "{report}"
+        );
     }
 }
 
@@ -79,10 +95,26 @@ async fn missing_segment_stops_only_the_times_that_need_it() {
     }
     for (until, is_reached) in [("2027-01-01T15:27:01Z", true), ("2027-01-01T15:27:30Z", false)] {
         let (backup, to) = (exact.join("20270101T152602Z.tar.gz"), tempfile::tempdir().unwrap());
-        let [backup, to, logs] = [backup.as_path(), to.path(), logs.path()].map(|path| path.to_str().unwrap());
-        let arguments = ["backups", "unpack", backup, to, "--logs", logs, "--until", until, "--keep-epoch", "--accept-losses"];
+        let [backup, to, logs] =
+            [backup.as_path(), to.path(), logs.path()].map(|path| path.to_str().unwrap());
+        let arguments = [
+            "backups",
+            "unpack",
+            backup,
+            to,
+            "--logs",
+            logs,
+            "--until",
+            until,
+            "--keep-epoch",
+            "--accept-losses",
+        ];
         let (code, report) = Shell::new("http://127.0.0.1:1", "").run(&arguments).await;
-        assert_eq!((code == 0, report.contains("Stop there with --until")), (is_reached, !is_reached), "{until}: {report}");
+        assert_eq!(
+            (code == 0, report.contains("Stop there with --until")),
+            (is_reached, !is_reached),
+            "{until}: {report}"
+        );
     }
 }
 
@@ -100,15 +132,20 @@ async fn unpacking_into_a_new_epoch_ends_the_sessions() {
 #[tokio::test(flavor = "multi_thread")]
 async fn unpacking_writes_nothing_until_the_epoch_is_chosen_and_losses_are_accepted() {
     let exact = repository(FOLDER).join("plain/beta/app-kafka/zk/exact");
-    let (backup, logs, folder) = (exact.join("20270101T152602Z.tar.gz"), exact.join("logs"), tempfile::tempdir().unwrap());
-    let [backup, logs, to] = [backup.as_path(), &logs, folder.path()].map(|path| path.to_str().unwrap());
-    let beyond_the_logs = ["backups", "unpack", backup, to, "--logs", logs, "--until", "2027-01-02T00:00:00Z"];
+    let (backup, logs, folder) =
+        (exact.join("20270101T152602Z.tar.gz"), exact.join("logs"), tempfile::tempdir().unwrap());
+    let [backup, logs, to] =
+        [backup.as_path(), &logs, folder.path()].map(|path| path.to_str().unwrap());
+    let beyond_the_logs =
+        ["backups", "unpack", backup, to, "--logs", logs, "--until", "2027-01-02T00:00:00Z"];
     for (options, expected, message) in [
         (&["--accept-losses"][..], 2, "use zxids twice"),
         (&["--epoch", "102"], 3, "later writes may be missing"),
         (&["--epoch", "102", "--accept-losses"], 0, "later writes may be missing"),
     ] {
-        let (code, report) = Shell::new("http://127.0.0.1:1", "").run(&[&beyond_the_logs[..], options].concat()).await;
+        let (code, report) = Shell::new("http://127.0.0.1:1", "")
+            .run(&[&beyond_the_logs[..], options].concat())
+            .await;
         assert_eq!((code, report.contains(message)), (expected, true), "{report}");
         assert_eq!(fs::read_dir(to).unwrap().count(), usize::from(expected == 0));
     }

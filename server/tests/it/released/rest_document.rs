@@ -7,13 +7,19 @@ use serde_json::{Value, json};
 
 use crate::support::environment::repository;
 
-const RELEASED: [&str; 4] = ["openapi-released.json", "openapi-8ac5f9c.json", "openapi-b3e042b4.json", "openapi-c78db390.json"];
+const RELEASED: [&str; 4] = [
+    "openapi-released.json",
+    "openapi-8ac5f9c.json",
+    "openapi-b3e042b4.json",
+    "openapi-c78db390.json",
+];
 
 /// OpenAPI keywords that are only documentation.
 const DOC_KEYWORDS: [&str; 6] = ["description", "summary", "example", "examples", "title", "tags"];
 
 fn load_released(file: &str) -> Value {
-    serde_json::from_str(&fs::read_to_string(repository("end2end/released").join(file)).unwrap()).unwrap()
+    serde_json::from_str(&fs::read_to_string(repository("end2end/released").join(file)).unwrap())
+        .unwrap()
 }
 
 /// Lists the changes that would break an API client written against the old document.
@@ -23,7 +29,12 @@ fn breaking_changes(old: &Value, new: &Value) -> Vec<String> {
         compare(&format!("/{section}"), &old[section], &new[section], &mut breaks);
     }
     for name in request_schemas(old) {
-        let required = |document: &Value| document["components"]["schemas"][&name]["required"].as_array().cloned().unwrap_or_default();
+        let required = |document: &Value| {
+            document["components"]["schemas"][&name]["required"]
+                .as_array()
+                .cloned()
+                .unwrap_or_default()
+        };
         let added = required(new).into_iter().filter(|field| !required(old).contains(field));
         breaks.extend(added.map(|field| format!("{name}: requests now need {field}")));
     }
@@ -34,15 +45,25 @@ fn compare(pointer: &str, old: &Value, new: &Value, breaks: &mut Vec<String>) {
     match (old, new) {
         (Value::Object(old), Value::Object(new)) => {
             // Keys under `properties` are field names, and a field may be called `title`.
-            for (key, value) in old.iter().filter(|(key, _)| pointer.ends_with("/properties") || !DOC_KEYWORDS.contains(&key.as_str())) {
-                compare(&format!("{pointer}/{key}"), value, new.get(key).unwrap_or(&Value::Null), breaks);
+            for (key, value) in old.iter().filter(|(key, _)| {
+                pointer.ends_with("/properties") || !DOC_KEYWORDS.contains(&key.as_str())
+            }) {
+                compare(
+                    &format!("{pointer}/{key}"),
+                    value,
+                    new.get(key).unwrap_or(&Value::Null),
+                    breaks,
+                );
             }
             let required_names = |parameters: Option<&Value>| -> Vec<Value> {
                 let list = parameters.and_then(Value::as_array).into_iter().flatten();
-                list.filter(|parameter| parameter["required"] == true).map(|parameter| parameter["name"].clone()).collect()
+                list.filter(|parameter| parameter["required"] == true)
+                    .map(|parameter| parameter["name"].clone())
+                    .collect()
             };
-            let added =
-                required_names(new.get("parameters")).into_iter().filter(|name| !required_names(old.get("parameters")).contains(name));
+            let added = required_names(new.get("parameters"))
+                .into_iter()
+                .filter(|name| !required_names(old.get("parameters")).contains(name));
             breaks.extend(added.map(|name| format!("{pointer}: requests now need {name}")));
         }
         // Lists may grow, except for `type`: making a type nullable is a breaking change.
@@ -52,7 +73,9 @@ fn compare(pointer: &str, old: &Value, new: &Value, breaks: &mut Vec<String>) {
                 compare(pointer, item, candidate, &mut item_breaks);
                 item_breaks.is_empty()
             };
-            let removed = old.iter().filter(|item| !new.iter().any(|candidate| is_compatible(item, candidate)));
+            let removed = old
+                .iter()
+                .filter(|item| !new.iter().any(|candidate| is_compatible(item, candidate)));
             breaks.extend(removed.map(|item| format!("{pointer}: lost {item}")));
         }
         _ if old != new => breaks.push(format!("{pointer}: {old} became {new}")),
@@ -62,7 +85,11 @@ fn compare(pointer: &str, old: &Value, new: &Value, breaks: &mut Vec<String>) {
 
 /// Lists the names of the schemas that request bodies use, directly or indirectly.
 fn request_schemas(document: &Value) -> Vec<String> {
-    let operations = document["paths"].as_object().unwrap().values().flat_map(|item| item.as_object().unwrap().values());
+    let operations = document["paths"]
+        .as_object()
+        .unwrap()
+        .values()
+        .flat_map(|item| item.as_object().unwrap().values());
     let mut pending: Vec<&Value> = operations.map(|operation| &operation["requestBody"]).collect();
     let mut names = Vec::new();
     while let Some(value) = pending.pop() {
@@ -70,7 +97,10 @@ fn request_schemas(document: &Value) -> Vec<String> {
             Value::Object(fields) => pending.extend(fields.values()),
             Value::Array(items) => pending.extend(items),
             Value::String(text) => {
-                if let Some(name) = text.strip_prefix("#/components/schemas/").filter(|name| !names.iter().any(|known| known == name)) {
+                if let Some(name) = text
+                    .strip_prefix("#/components/schemas/")
+                    .filter(|name| !names.iter().any(|known| known == name))
+                {
                     names.push(name.to_owned());
                     pending.push(&document["components"]["schemas"][name]);
                 }

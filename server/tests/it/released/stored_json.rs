@@ -67,7 +67,8 @@ const FORMATS: [(&str, RoundTrip); 22] = [
     ("znode-usage", round_trip::<Usage>),
 ];
 
-const BACKUP_STATES: [BackupState; 3] = [BackupState::Running, BackupState::Done, BackupState::Failed { reason: String::new() }];
+const BACKUP_STATES: [BackupState; 3] =
+    [BackupState::Running, BackupState::Done, BackupState::Failed { reason: String::new() }];
 
 struct Sample {
     /// The sample's file name and line number.
@@ -85,20 +86,29 @@ fn read_golden(file: &str) -> String {
 fn samples() -> Vec<Sample> {
     let mut samples = Vec::new();
     for (name, round_trip) in FORMATS {
-        let lines: Vec<(String, Value)> =
-            read_golden(&format!("{name}.jsonl")).lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+        let lines: Vec<(String, Value)> = read_golden(&format!("{name}.jsonl"))
+            .lines()
+            .map(|line| serde_json::from_str(line).unwrap())
+            .collect();
         for (index, (pointer, part)) in lines.iter().enumerate() {
             let value = with_replacement(&lines[0].1, pointer, part.clone());
-            samples.push(Sample { origin: format!("{name}.jsonl:{}", index + 1), value, pointer: pointer.clone(), round_trip });
+            samples.push(Sample {
+                origin: format!("{name}.jsonl:{}", index + 1),
+                value,
+                pointer: pointer.clone(),
+                round_trip,
+            });
         }
     }
     samples.extend(audit_action_samples());
     samples
 }
 
-/// A request for a znode change stores an audit action. Its samples come from `keys.txt`, so that a new action is listed only once.
+/// A request for a znode change stores an audit action. Its samples come from `keys.txt`, so that a
+/// new action is listed only once.
 fn audit_action_samples() -> Vec<Sample> {
-    let (_, subject): (String, Value) = serde_json::from_str(read_golden("request-subject.jsonl").lines().next().unwrap()).unwrap();
+    let (_, subject): (String, Value) =
+        serde_json::from_str(read_golden("request-subject.jsonl").lines().next().unwrap()).unwrap();
     let pointer = "/direct/effect/znodes/action";
     let sample = |key: &str| Sample {
         origin: format!("keys.txt: {key}"),
@@ -106,7 +116,12 @@ fn audit_action_samples() -> Vec<Sample> {
         pointer: pointer.into(),
         round_trip: round_trip::<Subject>,
     };
-    read_golden("keys.txt").lines().filter_map(|line| line.strip_prefix("audit_event.action ")).chain(["unreadable"]).map(sample).collect()
+    read_golden("keys.txt")
+        .lines()
+        .filter_map(|line| line.strip_prefix("audit_event.action "))
+        .chain(["unreadable"])
+        .map(sample)
+        .collect()
 }
 
 fn with_replacement(value: &Value, pointer: &str, part: Value) -> Value {
@@ -128,9 +143,15 @@ struct Name {
 fn names(root: &Value, pointer: &str) -> Vec<Name> {
     match root.pointer(pointer).unwrap() {
         Value::String(text) => {
-            vec![Name { text: text.clone(), pointer: pointer.into(), masked: with_replacement(root, pointer, json!("?")) }]
+            vec![Name {
+                text: text.clone(),
+                pointer: pointer.into(),
+                masked: with_replacement(root, pointer, json!("?")),
+            }]
         }
-        Value::Array(items) => (0..items.len()).flat_map(|index| names(root, &format!("{pointer}/{index}"))).collect(),
+        Value::Array(items) => {
+            (0..items.len()).flat_map(|index| names(root, &format!("{pointer}/{index}"))).collect()
+        }
         Value::Object(fields) => {
             let mut all_names = Vec::new();
             for (key, value) in fields {
@@ -152,7 +173,15 @@ fn names(root: &Value, pointer: &str) -> Vec<Name> {
 
 /// Parses an enum's variants from serde's error for the unknown variant `?`.
 fn expected_variants(error: &str) -> Option<Vec<String>> {
-    Some(error.strip_prefix("unknown variant `?`")?.split('`').skip(1).step_by(2).map(str::to_owned).collect())
+    Some(
+        error
+            .strip_prefix("unknown variant `?`")?
+            .split('`')
+            .skip(1)
+            .step_by(2)
+            .map(str::to_owned)
+            .collect(),
+    )
 }
 
 /// Returns the variants of `T` that are missing from `list`.
@@ -160,29 +189,36 @@ fn missing_variants<T: Serialize + DeserializeOwned>(list: &[T]) -> Vec<String> 
     let error = T::deserialize(json!("?")).err().unwrap();
     let mut variants = expected_variants(&error.to_string()).unwrap();
     let values: Vec<_> = list.iter().map(|value| json!(value)).collect();
-    variants.retain(|variant| !values.iter().any(|value| value == variant || value.get(variant).is_some()));
+    variants.retain(|variant| {
+        !values.iter().any(|value| value == variant || value.get(variant).is_some())
+    });
     variants
 }
 
 /// Lists the variants that have no sample, for every enum that occurs in the samples.
 ///
-/// Serde's error for an unknown variant lists the known ones, so replacing each name with `?` finds the enums, however they are tagged or
-/// nested.
+/// Serde's error for an unknown variant lists the known ones, so replacing each name with `?` finds
+/// the enums, however they are tagged or nested.
 fn variants_without_sample(samples: &[Sample]) -> Vec<String> {
     let mut covered: BTreeMap<(Vec<String>, bool), BTreeSet<String>> = BTreeMap::new();
     for sample in samples {
-        let error_of = |value: &Value| (sample.round_trip)(value).err().map(|error| error.to_string()).unwrap_or_default();
+        let error_of = |value: &Value| {
+            (sample.round_trip)(value).err().map(|error| error.to_string()).unwrap_or_default()
+        };
         for name in names(&sample.value, &sample.pointer) {
             if let Some(variants) = expected_variants(&error_of(&name.masked)) {
                 // Distinguishes `Intent` from `ActionKind`, which have the same variants.
-                let is_tag = error_of(&with_replacement(&sample.value, &name.pointer, json!(true))).contains("variant identifier");
+                let is_tag = error_of(&with_replacement(&sample.value, &name.pointer, json!(true)))
+                    .contains("variant identifier");
                 covered.entry((variants, is_tag)).or_default().insert(name.text);
             }
         }
     }
     covered
         .into_iter()
-        .flat_map(|((variants, _), sampled)| variants.into_iter().filter(move |variant| !sampled.contains(variant)))
+        .flat_map(|((variants, _), sampled)| {
+            variants.into_iter().filter(move |variant| !sampled.contains(variant))
+        })
         .collect()
 }
 
@@ -191,9 +227,11 @@ fn every_sample_round_trips_unchanged() {
     let mut errors = Vec::new();
     for Sample { origin, value, round_trip, .. } in samples() {
         match round_trip(&value) {
-            Ok(written) => {
-                errors.extend(differences(&value, &written, &[]).into_iter().map(|difference| format!("{origin}: {difference}")))
-            }
+            Ok(written) => errors.extend(
+                differences(&value, &written, &[])
+                    .into_iter()
+                    .map(|difference| format!("{origin}: {difference}")),
+            ),
             Err(error) => errors.push(format!("{origin}: {error}")),
         }
     }
@@ -202,7 +240,11 @@ fn every_sample_round_trips_unchanged() {
 
 #[test]
 fn every_stored_variant_has_a_sample() {
-    assert_eq!(variants_without_sample(&samples()), [""; 0], "add a line for each to tests/golden/stored");
+    assert_eq!(
+        variants_without_sample(&samples()),
+        [""; 0],
+        "add a line for each to tests/golden/stored"
+    );
 }
 
 #[test]
@@ -213,17 +255,28 @@ fn variant_without_sample_is_detected() {
         part == "SingleMember" || part["action"] == "scale"
     };
     let remaining: Vec<_> = samples().into_iter().filter(|sample| !is_excluded(sample)).collect();
-    assert_eq!(BTreeSet::from_iter(variants_without_sample(&remaining)), BTreeSet::from(["SingleMember".into(), "scale".into()]));
+    assert_eq!(
+        BTreeSet::from_iter(variants_without_sample(&remaining)),
+        BTreeSet::from(["SingleMember".into(), "scale".into()])
+    );
 }
 
 #[test]
 fn every_stored_field_has_a_sample() {
     let samples = samples();
-    let names_in = |value: &Value, pointer: &str| names(value, pointer).into_iter().map(|name| name.text);
-    let known: BTreeSet<_> = samples.iter().flat_map(|sample| names_in(&sample.value, &sample.pointer)).collect();
-    let written: BTreeSet<_> =
-        samples.iter().flat_map(|sample| names_in(&(sample.round_trip)(&sample.value).unwrap(), &sample.pointer)).collect();
-    assert_eq!(written.difference(&known).collect::<Vec<_>>(), [""; 0], "add a line with each to tests/golden/stored");
+    let names_in =
+        |value: &Value, pointer: &str| names(value, pointer).into_iter().map(|name| name.text);
+    let known: BTreeSet<_> =
+        samples.iter().flat_map(|sample| names_in(&sample.value, &sample.pointer)).collect();
+    let written: BTreeSet<_> = samples
+        .iter()
+        .flat_map(|sample| names_in(&(sample.round_trip)(&sample.value).unwrap(), &sample.pointer))
+        .collect();
+    assert_eq!(
+        written.difference(&known).collect::<Vec<_>>(),
+        [""; 0],
+        "add a line with each to tests/golden/stored"
+    );
 }
 
 /// The next test and the `from_key` functions see only the variants in these lists.
@@ -251,7 +304,9 @@ fn stored_enum_lists_have_every_variant() {
 #[test]
 fn column_keys_match_released_values() {
     let mut current = BTreeSet::new();
-    let mut add = |column: &str, keys: &[&str]| current.extend(keys.iter().map(|key| format!("{column} {key}")));
+    let mut add = |column: &str, keys: &[&str]| {
+        current.extend(keys.iter().map(|key| format!("{column} {key}")))
+    };
     add("account.kind", &AccountKind::ALL.map(AccountKind::key));
     add("audit_event.action", &AuditAction::ALL.map(AuditAction::key));
     add("audit_event.result", &AuditResult::ALL.map(AuditResult::key));
@@ -263,9 +318,24 @@ fn column_keys_match_released_values() {
     add("role_binding.role", &Role::ALL.map(Role::key));
     add("zookeeper_credential.scheme", &Scheme::ALL.map(Scheme::key));
     add("zookeeper_credential.used_for", &Verb::ALL.map(Verb::key));
-    current.extend(Metric::ALL.map(|metric| format!("series.metric {} {}", metric as u8, json!(metric))));
-    current.extend(ROLES.iter().enumerate().map(|(number, role)| format!("series.role {number} {}", json!(role))));
+    current.extend(
+        Metric::ALL.map(|metric| format!("series.metric {} {}", metric as u8, json!(metric))),
+    );
+    current.extend(
+        ROLES
+            .iter()
+            .enumerate()
+            .map(|(number, role)| format!("series.role {number} {}", json!(role))),
+    );
     let golden: BTreeSet<_> = read_golden("keys.txt").lines().map(str::to_owned).collect();
-    assert_eq!(golden.difference(&current).collect::<Vec<_>>(), [""; 0], "released keys were removed");
-    assert_eq!(current.difference(&golden).collect::<Vec<_>>(), [""; 0], "new: add them to tests/golden/stored/keys.txt");
+    assert_eq!(
+        golden.difference(&current).collect::<Vec<_>>(),
+        [""; 0],
+        "released keys were removed"
+    );
+    assert_eq!(
+        current.difference(&golden).collect::<Vec<_>>(),
+        [""; 0],
+        "new: add them to tests/golden/stored/keys.txt"
+    );
 }

@@ -1,4 +1,5 @@
-//! Plans and files a bulk change through REST. It is scheduled for tomorrow, so the shared ensemble never restarts.
+//! Plans and files a bulk change through REST. It is scheduled for tomorrow, so the shared ensemble
+//! never restarts.
 
 use menagerie_model::{
     EnsembleName,
@@ -19,10 +20,15 @@ use crate::support::{
 async fn bulk_change_is_filed_only_as_planned() {
     let (server, _database) = signed_in_to(shared_namespace().await).await;
     let services = &server.app.services;
-    let name = EnsembleName::new("test", shared_ensemble_path(&server).await.split('/').nth(3).unwrap(), "zk");
+    let name = EnsembleName::new(
+        "test",
+        shared_ensemble_path(&server).await.split('/').nth(3).unwrap(),
+        "zk",
+    );
     wait_for_plan(services, &name, &Intent::RESTART).await;
     let client = api_client(&server, "operator", &format!("test/{}", name.namespace)).await;
-    let mut body = json!({"ensembles": [name.to_string()], "action": "restart", "reason": "new certificates"});
+    let mut body =
+        json!({"ensembles": [name.to_string()], "action": "restart", "reason": "new certificates"});
     let (_, plan) = client.post("/bulk-changes?dryRun=true", &body).await;
     assert_eq!(plan["isBlocked"], false, "{plan}");
     body["plan"] = plan["fingerprint"].clone();
@@ -43,10 +49,23 @@ async fn bulk_change_is_filed_only_as_planned() {
     assert_eq!((status, request["state"].as_str()), (202, Some("approved")), "{request}");
 
     for (action, affected) in [(PolicyAction::Restart, 1), (PolicyAction::Delete, 0)] {
-        let policy = Policy { rules: [(action, Rule::NeedsApproval)].into(), ..Policy::new(Scope::Everything) };
-        assert_eq!(services.self_service().preview_policy(&admin(), policy).await.unwrap().requests.total, affected, "{action:?}");
+        let policy = Policy {
+            rules: [(action, Rule::NeedsApproval)].into(),
+            ..Policy::new(Scope::Everything)
+        };
+        assert_eq!(
+            services.self_service().preview_policy(&admin(), policy).await.unwrap().requests.total,
+            affected,
+            "{action:?}"
+        );
     }
     let url = format!("/requests/{}", request["id"].as_str().unwrap());
-    assert_eq!(client.post(&format!("{url}/pause"), &json!({})).await.1["kind"], "wrong_request_state");
-    assert_eq!(client.post(&format!("{url}/withdraw"), &json!({})).await.1["bulk"]["items"][0]["state"], "cancelled");
+    assert_eq!(
+        client.post(&format!("{url}/pause"), &json!({})).await.1["kind"],
+        "wrong_request_state"
+    );
+    assert_eq!(
+        client.post(&format!("{url}/withdraw"), &json!({})).await.1["bulk"]["items"][0]["state"],
+        "cancelled"
+    );
 }

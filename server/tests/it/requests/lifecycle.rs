@@ -1,4 +1,5 @@
-//! Change requests from filing to their end, through REST. They ask for new ensembles, so most tests run no ZooKeeper.
+//! Change requests from filing to their end, through REST. They ask for new ensembles, so most
+//! tests run no ZooKeeper.
 
 mod bulk;
 mod notices;
@@ -55,7 +56,11 @@ impl Team {
     async fn new() -> Self {
         let home = TestEnsemble::empty_namespace(&test_cluster()).await;
         let (server, database) = signed_in_to(home.cluster()).await;
-        server.wait_until("the cluster is listed", async || server.app.services.state.is_listed("test")).await;
+        server
+            .wait_until("the cluster is listed", async || {
+                server.app.services.state.is_listed("test")
+            })
+            .await;
         let team = Self { server, database, scope: format!("test/{}", home.namespace), home };
         team.set_policy(Rule::NeedsApproval, &[]).await;
         team
@@ -67,7 +72,13 @@ impl Team {
             freezes: freezes.iter().map(|freeze| freeze.parse().unwrap()).collect(),
             ..Policy::new(self.scope.parse().unwrap())
         };
-        self.server.app.services.self_service().save_policy(&admin(), policy, None, "a test wants it").await.unwrap();
+        self.server
+            .app
+            .services
+            .self_service()
+            .save_policy(&admin(), policy, None, "a test wants it")
+            .await
+            .unwrap();
     }
 
     async fn person(&self, name: &str, role: &str) -> Member {
@@ -76,38 +87,86 @@ impl Team {
 
     async fn member(&self, creator: &RequestContext, name: &str, kind: &str, role: &str) -> Member {
         let services = &self.server.app.services;
-        let account = AccountForm { name: name.into(), kind: kind.into(), role: role.into(), scope: "*".into() };
+        let account = AccountForm {
+            name: name.into(),
+            kind: kind.into(),
+            role: role.into(),
+            scope: "*".into(),
+        };
         let (id, _) = services.access().add_account(creator, &account).await.unwrap();
         let cx = services.access().context_for(id.0.parse().unwrap(), None).await.unwrap().unwrap();
-        let token = TokenForm { name: "t".into(), role: role.into(), scope: self.scope.clone(), days: "9".into(), account: id.0.clone() };
-        let (_, token) = services.access().create_token(if kind == "person" { &cx } else { creator }, &token).await.unwrap();
+        let token = TokenForm {
+            name: "t".into(),
+            role: role.into(),
+            scope: self.scope.clone(),
+            days: "9".into(),
+            account: id.0.clone(),
+        };
+        let (_, token) = services
+            .access()
+            .create_token(if kind == "person" { &cx } else { creator }, &token)
+            .await
+            .unwrap();
         Member { id, cx, api: ApiClient::new(&self.server.url, &token.secret) }
     }
 
     async fn narrowed_token(&self, owner: &Member, role: Role, scope: &str) -> ApiClient {
         let name = format!("t{:08x}", rand::random::<u32>());
-        let form = TokenForm { name, role: role.key().into(), scope: scope.into(), days: "1".into(), account: String::new() };
-        let (_, token) = self.server.app.services.access().create_token(&owner.cx, &form).await.unwrap();
+        let form = TokenForm {
+            name,
+            role: role.key().into(),
+            scope: scope.into(),
+            days: "1".into(),
+            account: String::new(),
+        };
+        let (_, token) =
+            self.server.app.services.access().create_token(&owner.cx, &form).await.unwrap();
         ApiClient::new(&self.server.url, &token.secret)
     }
 
     fn creation(&self, name: &str) -> Value {
-        json!({"cluster": "test", "namespace": self.home.namespace, "name": name, "members": 1, "version": "3.9.7",
-            "cpu": "20m", "memory": "256Mi", "heapMb": 96, "storage": "100Mi", "reason": "a new service"})
+        json!({
+            "cluster": "test",
+            "namespace": self.home.namespace,
+            "name": name,
+            "members": 1,
+            "version": "3.9.7",
+            "cpu": "20m",
+            "memory": "256Mi",
+            "heapMb": 96,
+            "storage": "100Mi",
+            "reason": "a new service",
+        })
     }
 
     /// Adds an ensemble whose pod no node takes, so no member ever reports its clients.
     async fn unschedulable_ensemble(&self) -> EnsembleName {
-        let labels = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk"});
+        let labels =
+            json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk"});
         let container = json!({"name": "zookeeper", "image": "zookeeper:3.9.7",
             "ports": [{"containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]});
-        let set = json!({"metadata": {"name": "zk", "labels": labels}, "spec": {
-            "replicas": 1, "serviceName": "zk", "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels}, "spec": {"nodeSelector": {"pool": "none"}, "containers": [container]}},
-        }});
-        self.home.stateful_sets().create(&Default::default(), &serde_json::from_value(set).unwrap()).await.unwrap();
+        let set = json!({
+            "metadata": {"name": "zk", "labels": labels},
+            "spec": {
+                "replicas": 1,
+                "serviceName": "zk",
+                "selector": {"matchLabels": labels},
+                "template": {
+                    "metadata": {"labels": labels},
+                    "spec": {"nodeSelector": {"pool": "none"}, "containers": [container]},
+                },
+            },
+        });
+        self.home
+            .stateful_sets()
+            .create(&Default::default(), &serde_json::from_value(set).unwrap())
+            .await
+            .unwrap();
         let name = self.home.name();
-        let has_pod = async || !self.home.pod_uids().await.is_empty() && self.server.app.services.state.statuses.find(&name).is_some();
+        let has_pod = async || {
+            !self.home.pod_uids().await.is_empty()
+                && self.server.app.services.state.statuses.find(&name).is_some()
+        };
         self.server.wait_until("the ensemble is discovered", has_pod).await;
         name
     }
@@ -117,7 +176,8 @@ impl Team {
     }
 
     async fn file(&self, by: &Member, name: &str, query: &str) -> String {
-        let (status, request) = by.api.post(&format!("/ensembles?{query}"), &self.creation(name)).await;
+        let (status, request) =
+            by.api.post(&format!("/ensembles?{query}"), &self.creation(name)).await;
         assert_eq!((status, request["kind"].as_str()), (202, Some("request")), "{request}");
         request["id"].as_str().unwrap().to_owned()
     }
@@ -128,7 +188,15 @@ impl Team {
 
     /// Waits for a request's end, and returns its state and the kind of its cause.
     async fn outcome(&self, id: &str) -> (RequestState, &'static str) {
-        let find = async || self.server.app.services.requests().find_request(&admin(), &RequestId(id.into())).await.unwrap();
+        let find = async || {
+            self.server
+                .app
+                .services
+                .requests()
+                .find_request(&admin(), &RequestId(id.into()))
+                .await
+                .unwrap()
+        };
         self.server.wait_until("the request is final", async || find().await.is_final()).await;
         let request = find().await;
         (request.state, request.cause.map_or("", |cause| cause.key()))
@@ -140,14 +208,17 @@ impl Team {
 
     /// Makes the warnings of all open requests new, as if the plans had had none so far.
     async fn forget_warnings(&self) {
-        let query = "update change_request set subject = jsonb_set(subject, '{operation,warnings}', '[]') where ended_at is null";
+        let query = "update change_request set subject = jsonb_set(subject, \
+            '{operation,warnings}', '[]') where ended_at is null";
         self.database.pool.execute(query).await.unwrap();
     }
 }
 
 impl Member {
     async fn decide(&self, action: &str, id: &str) -> String {
-        kind_of(self.api.post(&format!("/requests/{id}/{action}"), &json!({"reason": "CHG-1"})).await)
+        kind_of(
+            self.api.post(&format!("/requests/{id}/{action}"), &json!({"reason": "CHG-1"})).await,
+        )
     }
 }
 
@@ -173,13 +244,22 @@ async fn request_is_filed_on_opt_in_and_started_once_by_two_replicas() {
     let approvals = join_all((0..4).map(|_| lin.decide("approve", &id))).await;
     assert_eq!(approvals.iter().filter(|outcome| *outcome == "ok").count(), 1, "{approvals:?}");
     let replicas = [&team.server.app.services, &replica.app.services];
-    for attempt in join_all(replicas.iter().cycle().take(12).map(|services| services.requests().advance_request(stale.id))).await {
+    for attempt in join_all(
+        replicas
+            .iter()
+            .cycle()
+            .take(12)
+            .map(|services| services.requests().advance_request(stale.id)),
+    )
+    .await
+    {
         attempt.unwrap();
     }
     assert_eq!(team.outcome(&id).await, (RequestState::Started, ""));
     assert_eq!(mei.decide("withdraw", &id).await, "wrong_request_state");
 
-    // Under another name the ensemble isn't busy, as after the operation's end. Only the revision refuses this start.
+    // Under another name the ensemble isn't busy, as after the operation's end. Only the revision
+    // refuses this start.
     let request = replicas[0].requests().find_request(&mei.cx, &stale.request.id).await.unwrap();
     let operation = get_operation(replicas[0], request.operation.as_ref().unwrap()).await;
     assert_eq!(operation.row.requested_by, "mei");
@@ -194,9 +274,16 @@ async fn request_is_filed_on_opt_in_and_started_once_by_two_replicas() {
     };
     again.ensemble.name = "other".into();
     let options = BeginOptions { request: Some(stale), ..BeginOptions::default() };
-    assert!(matches!(team.database.store.begin_operation_with(&again, &audit, &options).await, Err(BeginError::RequestChanged)));
+    assert!(matches!(
+        team.database.store.begin_operation_with(&again, &audit, &options).await,
+        Err(BeginError::RequestChanged)
+    ));
     assert_eq!(team.count("select count(*) from operation").await, 1);
-    assert_eq!(team.count("select count(*) from notice").await, 3, "requested, approved and started");
+    assert_eq!(
+        team.count("select count(*) from notice").await,
+        3,
+        "requested, approved and started"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -212,7 +299,10 @@ async fn nobody_approves_through_an_account_that_they_control() {
     assert_ne!(lin.decide("approve?dryRun=true", &id).await, "ok", "a decision has no dry run");
     assert_eq!(mei.decide("override", &id).await, "wrong_request_state");
     assert_eq!(lin.decide("approve", &id).await, "ok");
-    assert_eq!(lin.decide("approve", &team.file_for_tomorrow(&robot, "b").await).await, "approval_refused");
+    assert_eq!(
+        lin.decide("approve", &team.file_for_tomorrow(&robot, "b").await).await,
+        "approval_refused"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -272,23 +362,51 @@ async fn freeze_holds_requests_but_not_an_emergency() {
     let mei = team.person("mei", "operator").await;
     let lin = team.person("lin", "approver").await;
     let before_freeze = team.file_for_tomorrow(&mei, "early").await;
-    team.set_policy(Rule::Free, &[&format!("{}..{}", &team.in_days(-1)[..10], &team.in_days(20)[..10])]).await;
+    team.set_policy(
+        Rule::Free,
+        &[&format!("{}..{}", &team.in_days(-1)[..10], &team.in_days(20)[..10])],
+    )
+    .await;
     assert_eq!(lin.decide("approve", &before_freeze).await, "outside_window");
     for path in ["/ensembles".to_owned(), format!("/ensembles?startAt={}", team.in_days(1))] {
-        assert_eq!(mei.api.post(&path, &team.creation("zk")).await.1["kind"], "outside_window", "{path}");
+        assert_eq!(
+            mei.api.post(&path, &team.creation("zk")).await.1["kind"],
+            "outside_window",
+            "{path}"
+        );
     }
 
     let id = team.file(&mei, "waiting", "startAt=window").await;
     team.server.app.services.requests().advance_request(id.parse().unwrap()).await.unwrap();
     let (_, request) = mei.api.get(&format!("/requests/{id}")).await;
-    assert_eq!((&request["state"], &request["cause"]["kind"]), (&json!("approved"), &json!("outside_window")));
-    assert!(request["expiresAt"].as_str().unwrap() > team.in_days(21).as_str(), "it outlasts the freeze");
-    team.database.pool.execute("update change_request set expires_at = now(), due_at = now(), revision = revision + 1").await.unwrap();
+    assert_eq!(
+        (&request["state"], &request["cause"]["kind"]),
+        (&json!("approved"), &json!("outside_window"))
+    );
+    assert!(
+        request["expiresAt"].as_str().unwrap() > team.in_days(21).as_str(),
+        "it outlasts the freeze"
+    );
+    team.database
+        .pool
+        .execute(
+            "update change_request set expires_at = now(), due_at = now(), revision = revision + 1",
+        )
+        .await
+        .unwrap();
     assert_eq!(team.outcome(&id).await, (RequestState::Expired, "outside_window"));
 
-    let (status, operation) = mei.api.post("/ensembles?emergency=INC-7", &team.creation("zk")).await;
+    let (status, operation) =
+        mei.api.post("/ensembles?emergency=INC-7", &team.creation("zk")).await;
     assert!(status == 202 && operation["steps"].is_number(), "{operation}");
-    assert_eq!(team.count("select count(*) from audit_event where action = 'emergency_override' and reason = 'INC-7'").await, 1);
+    assert_eq!(
+        team.count(
+            "select count(*) from audit_event where action = 'emergency_override' \
+             and reason = 'INC-7'"
+        )
+        .await,
+        1
+    );
     assert_eq!(team.count("select count(*) from notice where body like '%INC-7%'").await, 1);
 }
 
@@ -297,28 +415,60 @@ async fn lists_show_exactly_the_requests_that_can_be_opened() {
     let team = Team::new().await;
     let services = &team.server.app.services;
     let mei = team.person("mei", "operator").await;
-    let role = json!({"role": "editor", "scope": format!("{}:/config", team.scope), "duration": "2h", "reason": "CHG-1"});
+    let role = json!({
+        "role": "editor",
+        "scope": format!("{}:/config", team.scope),
+        "duration": "2h",
+        "reason": "CHG-1",
+    });
     let (status, role) = mei.api.post("/role-requests", &role).await;
     assert_eq!(status, 202, "{role}");
     let withdrawn = team.file_for_tomorrow(&mei, "a").await;
     assert_eq!(mei.decide("withdraw", &withdrawn).await, "ok");
-    let ids = [team.file_for_tomorrow(&mei, "b").await, withdrawn, role["id"].as_str().unwrap().into()].map(RequestId);
+    let ids =
+        [team.file_for_tomorrow(&mei, "b").await, withdrawn, role["id"].as_str().unwrap().into()]
+            .map(RequestId);
 
     let scope = &team.scope;
     for role in Role::ALL {
-        for scope in ["*".into(), scope.clone(), format!("{scope}/a"), format!("{scope}:/config"), format!("{scope}x")] {
-            let cx = actor::with_roles("lin", vec![Binding { role, scope: scope.parse().unwrap() }]);
+        for scope in [
+            "*".into(),
+            scope.clone(),
+            format!("{scope}/a"),
+            format!("{scope}:/config"),
+            format!("{scope}x"),
+        ] {
+            let cx =
+                actor::with_roles("lin", vec![Binding { role, scope: scope.parse().unwrap() }]);
             let pages: Vec<_> =
-                join_all(ids.iter().map(|id| services.requests().get_request(&cx, id))).await.into_iter().flatten().collect();
-            let list =
-                services.requests().list_requests(&cx, &RequestQuery { view: "all".into(), ..RequestQuery::default() }).await.unwrap();
-            assert!(list.rows.iter().eq(pages.iter().map(|page| &page.request)), "{role:?} of {scope}: {:?}", list.rows);
-            assert_eq!(list.inbox as usize, pages.iter().filter(|page| !page.abilities.actions.is_empty()).count(), "{role:?} of {scope}");
+                join_all(ids.iter().map(|id| services.requests().get_request(&cx, id)))
+                    .await
+                    .into_iter()
+                    .flatten()
+                    .collect();
+            let list = services
+                .requests()
+                .list_requests(&cx, &RequestQuery { view: "all".into(), ..RequestQuery::default() })
+                .await
+                .unwrap();
+            assert!(
+                list.rows.iter().eq(pages.iter().map(|page| &page.request)),
+                "{role:?} of {scope}: {:?}",
+                list.rows
+            );
+            assert_eq!(
+                list.inbox as usize,
+                pages.iter().filter(|page| !page.abilities.actions.is_empty()).count(),
+                "{role:?} of {scope}"
+            );
         }
     }
 
     let (_, first) = mei.api.get("/requests?view=mine&limit=2").await;
-    let (_, rest) = mei.api.get(&format!("/requests?view=mine&limit=2&cursor={}", first["next"].as_str().unwrap())).await;
+    let (_, rest) = mei
+        .api
+        .get(&format!("/requests?view=mine&limit=2&cursor={}", first["next"].as_str().unwrap()))
+        .await;
     assert_eq!((&rest["items"][0]["id"], &rest["next"]), (&json!(ids[2]), &Value::Null));
     assert_eq!(mei.api.get("/requests?state=open").await.1["field"], "state");
 }
@@ -328,7 +478,11 @@ async fn retry_finds_request_whose_response_was_lost() {
     let team = Team::new().await;
     let mei = team.person("mei", "operator").await;
     let send = async || {
-        let request = mei.api.request("POST", "/ensembles?request=true").header("idempotency-key", "k").json(&team.creation("zk"));
+        let request = mei
+            .api
+            .request("POST", "/ensembles?request=true")
+            .header("idempotency-key", "k")
+            .json(&team.creation("zk"));
         status_and_json(request.send().await.unwrap()).await.1
     };
     let first = send().await;
@@ -347,13 +501,17 @@ async fn scheduled_deletion_waits_while_clients_are_uncounted() {
     let name = team.unschedulable_ensemble().await;
 
     let path = format!("/ensembles/{name}/delete?startAt={}", team.in_days(1));
-    let (status, request) = mei.api.post(&path, &json!({"volumes": true, "reason": "unused"})).await;
+    let (status, request) =
+        mei.api.post(&path, &json!({"volumes": true, "reason": "unused"})).await;
     assert_eq!(status, 202, "{request}");
     let id = request["id"].as_str().unwrap();
     team.database.pool.execute(r#"update change_request set start = '{"at": 0}'"#).await.unwrap();
     services.requests().advance_request(id.parse().unwrap()).await.unwrap();
     let waiting = services.requests().find_request(&mei.cx, &RequestId(id.into())).await.unwrap();
-    assert_eq!((waiting.state, waiting.cause), (RequestState::Approved, Some(Cause::Blocked { fact: Box::new(GuardFact::StateUnknown) })));
+    assert_eq!(
+        (waiting.state, waiting.cause),
+        (RequestState::Approved, Some(Cause::Blocked { fact: Box::new(GuardFact::StateUnknown) }))
+    );
 
     assert_eq!(mei.decide("override", id).await, "ok");
     assert_eq!(team.outcome(id).await, (RequestState::Started, ""));
@@ -371,19 +529,25 @@ async fn request_approved_by_command_starts_once_its_window_is_open() {
             windows: vec![format!("{days} 00:00-24:00").parse().unwrap()],
             ..Policy::new(team.scope.parse().unwrap())
         };
-        services.self_service().save_policy(&admin(), policy, None, "a test wants it").await.unwrap();
+        services
+            .self_service()
+            .save_policy(&admin(), policy, None, "a test wants it")
+            .await
+            .unwrap();
     };
     let shell = Shell::new(&team.server.url, &lin.api.secret);
     let file_and_decide = async |decision: &str| {
         let path = format!("/ensembles/{name}/delete?startAt=window");
-        let (status, request) = mei.api.post(&path, &json!({"volumes": true, "reason": "unused"})).await;
+        let (status, request) =
+            mei.api.post(&path, &json!({"volumes": true, "reason": "unused"})).await;
         assert_eq!(status, 202, "{request}");
         let id = request["id"].as_str().unwrap();
         let (code, output) = shell.run(&["requests", decision, id, "--reason", "CHG-1"]).await;
         assert_eq!(code, 0, "{output}");
         RequestId(id.into())
     };
-    let opening = services.clock.now().plus_ms(2 * DAY).to_datetime().date().midnight().assume_utc();
+    let opening =
+        services.clock.now().plus_ms(2 * DAY).to_datetime().date().midnight().assume_utc();
     set_window(&opening.weekday().to_string()).await;
     let declined = file_and_decide("decline").await;
     assert_eq!(team.outcome(&declined.0).await.0, RequestState::Declined);
@@ -391,7 +555,10 @@ async fn request_approved_by_command_starts_once_its_window_is_open() {
     let id = file_and_decide("approve").await;
     services.requests().advance_request(id.0.parse().unwrap()).await.unwrap();
     let waiting = services.requests().find_request(&mei.cx, &id).await.unwrap();
-    assert_eq!((waiting.state, waiting.cause), (RequestState::Approved, Some(Cause::OutsideWindow { until: Some(opening.into()) })));
+    assert_eq!(
+        (waiting.state, waiting.cause),
+        (RequestState::Approved, Some(Cause::OutsideWindow { until: Some(opening.into()) }))
+    );
 
     set_window("Mon-Sun").await;
     // The next attempt would be in a minute.
@@ -407,10 +574,15 @@ async fn narrowed_token_neither_files_nor_withdraws_role_requests() {
     let body = json!({"role": "admin", "scope": team.scope, "duration": "2h", "reason": "INC-7"});
     let (_, request) = mei.api.post("/role-requests", &body).await;
     let id = request["id"].as_str().unwrap();
-    for (role, scope, withdrawal, listed) in [(Role::Viewer, "*", "forbidden", 1), (Role::Operator, "test/elsewhere", "no_request", 0)] {
+    for (role, scope, withdrawal, listed) in
+        [(Role::Viewer, "*", "forbidden", 1), (Role::Operator, "test/elsewhere", "no_request", 0)]
+    {
         let token = team.narrowed_token(&mei, role, scope).await;
         assert_eq!(token.post("/role-requests", &body).await.1["field"], "scope");
-        assert_eq!(kind_of(token.post(&format!("/requests/{id}/withdraw"), &json!({})).await), withdrawal);
+        assert_eq!(
+            kind_of(token.post(&format!("/requests/{id}/withdraw"), &json!({})).await),
+            withdrawal
+        );
         assert_eq!(token.get("/requests").await.1["items"].as_array().unwrap().len(), listed);
     }
     assert_eq!(mei.decide("withdraw", id).await, "ok");

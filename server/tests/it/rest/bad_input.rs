@@ -1,4 +1,5 @@
-//! Invalid input over HTTP gets a clear error that names the field and preserves the form's values. It never causes a server error.
+//! Invalid input over HTTP gets a clear error that names the field and preserves the form's values.
+//! It never causes a server error.
 
 use menagerie_core::config::ClusterConfig;
 use menagerie_model::actions::intent::Intent;
@@ -44,9 +45,24 @@ async fn start_server(clusters: Vec<ClusterConfig>) -> (TestServer, TestDatabase
 }
 
 fn form_with(field: &str, value: &str) -> Vec<(String, String)> {
-    let valid = [("cluster", "test"), ("namespace", "shop"), ("name", "zk-shop"), ("members", "3"), ("version", "3.9.7"), ("cpu", "250m")];
-    let more = [("memory", "512Mi"), ("heap_mb", "256"), ("storage", "1Gi"), ("storage_class", ""), ("volumes", "retain")];
-    let to_pair = |(key, valid): &(&str, &str)| (key.to_string(), if *key == field { value } else { valid }.to_owned());
+    let valid = [
+        ("cluster", "test"),
+        ("namespace", "shop"),
+        ("name", "zk-shop"),
+        ("members", "3"),
+        ("version", "3.9.7"),
+        ("cpu", "250m"),
+    ];
+    let more = [
+        ("memory", "512Mi"),
+        ("heap_mb", "256"),
+        ("storage", "1Gi"),
+        ("storage_class", ""),
+        ("volumes", "retain"),
+    ];
+    let to_pair = |(key, valid): &(&str, &str)| {
+        (key.to_string(), if *key == field { value } else { valid }.to_owned())
+    };
     valid.iter().chain(&more).map(to_pair).collect()
 }
 
@@ -57,7 +73,8 @@ fn query_pairs(location: &str) -> Vec<(String, String)> {
 
 /// Returns the opening tag of the element whose ID is `field`.
 fn input_tag<'a>(html: &'a str, field: &str) -> &'a str {
-    let id_offset = html.find(&format!(" id=\"{field}\"")).unwrap_or_else(|| panic!("no field {field}"));
+    let id_offset =
+        html.find(&format!(" id=\"{field}\"")).unwrap_or_else(|| panic!("no field {field}"));
     let start = html[..id_offset].rfind('<').unwrap_or(id_offset);
     &html[start..start + html[start..].find('>').unwrap_or(0)]
 }
@@ -77,7 +94,9 @@ async fn create_form_marks_invalid_field_and_keeps_input() {
         assert!(page.status().as_u16() < 500, "{field}={value}: {}", page.status());
         let html = body_text(page).await;
         match field {
-            "members" => assert!(html.contains("id=\"members-err\""), "{field}={value} is not marked"),
+            "members" => {
+                assert!(html.contains("id=\"members-err\""), "{field}={value} is not marked")
+            }
             _ => assert!(
                 input_tag(&html, field).contains("aria-invalid=\"true\""),
                 "{field}={value} is not marked: {}",
@@ -85,14 +104,23 @@ async fn create_form_marks_invalid_field_and_keeps_input() {
             ),
         }
 
-        let mut params: Vec<(&str, &str)> = form.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
+        let mut params: Vec<(&str, &str)> =
+            form.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
         params.extend([("review", "yes"), ("reason", "CHG-9"), ("fingerprint", "")]);
         let refused = server.post("/create", &params).await;
         assert_eq!(refused.status(), StatusCode::SEE_OTHER, "{field}={value}");
         let redirect_query = query_pairs(&TestServer::location(&refused));
-        assert!(redirect_query.contains(&("problem".into(), "invalid".into())), "{field}={value}: {redirect_query:?}");
-        assert!(redirect_query.contains(&("reason".into(), "CHG-9".into())), "{field}={value}: the reason is lost");
-        let is_preserved = |(key, value): &(String, String)| value.is_empty() || redirect_query.iter().any(|(k, v)| (k, v) == (key, value));
+        assert!(
+            redirect_query.contains(&("problem".into(), "invalid".into())),
+            "{field}={value}: {redirect_query:?}"
+        );
+        assert!(
+            redirect_query.contains(&("reason".into(), "CHG-9".into())),
+            "{field}={value}: the reason is lost"
+        );
+        let is_preserved = |(key, value): &(String, String)| {
+            value.is_empty() || redirect_query.iter().any(|(k, v)| (k, v) == (key, value))
+        };
         assert!(form.iter().all(is_preserved), "{field}={value}: {redirect_query:?}");
     }
 }
@@ -123,10 +151,15 @@ async fn znode_page_handles_bad_paths_and_large_binary_data() {
     wait_until_healthy(&server.app.services, &ensemble.name()).await;
     let client = connector().connect(&ensemble.client_address().await).await.unwrap();
     let binary: Vec<u8> = (0..1_000_000_u32).map(|n| (n % 251) as u8).collect();
-    client.create("/blob", &binary, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    client
+        .create("/blob", &binary, &CreateMode::Persistent.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
 
     let open = async |path: &str| {
-        let mut url = Url::parse(&format!("{}/ensembles/test/{}/zk/znodes", server.url, ensemble.namespace)).unwrap();
+        let mut url =
+            Url::parse(&format!("{}/ensembles/test/{}/zk/znodes", server.url, ensemble.namespace))
+                .unwrap();
         url.query_pairs_mut().append_pair("path", path);
         server.client.get(url).send().await.unwrap()
     };
@@ -135,18 +168,33 @@ async fn znode_page_handles_bad_paths_and_large_binary_data() {
         assert_eq!(response.status(), StatusCode::UNPROCESSABLE_ENTITY, "{malformed:.20}");
     }
     for pasted in ["/blob/", "zk-0:2181/blob"] {
-        assert!(TestServer::location(&open(pasted).await).ends_with("/znodes?path=%2Fblob"), "{pasted}");
+        assert!(
+            TestServer::location(&open(pasted).await).ends_with("/znodes?path=%2Fblob"),
+            "{pasted}"
+        );
     }
-    client.create("/a\u{202e}b", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
-    assert!(body_text(open("/").await).await.contains(r">a\u{202e}b<"), "a right-to-left override in a name is escaped");
+    client
+        .create("/a\u{202e}b", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
+    assert!(
+        body_text(open("/").await).await.contains(r">a\u{202e}b<"),
+        "a right-to-left override in a name is escaped"
+    );
     let search_response = open("no-slash").await;
-    assert!(TestServer::location(&search_response).contains("/znodes/find?text=no-slash"), "input that is not a path starts a search");
+    assert!(
+        TestServer::location(&search_response).contains("/znodes/find?text=no-slash"),
+        "input that is not a path starts a search"
+    );
     for gone in ["/no/such", &"/x".repeat(256)] {
         assert_eq!(open(gone).await.status(), StatusCode::NOT_FOUND, "{gone:.20}");
     }
     let missing = body_text(open("/blob/gone").await).await;
     let link = missing.split("<a ").find(|link| link.contains(">Open its parent<")).unwrap();
-    assert!(link.contains(&format!("/ensembles/{}/znodes?path=%2Fblob\"", ensemble.name())), "{link}");
+    assert!(
+        link.contains(&format!("/ensembles/{}/znodes?path=%2Fblob\"", ensemble.name())),
+        "{link}"
+    );
     let blob_page = open("/blob").await;
     assert_eq!(blob_page.status(), StatusCode::OK);
     let html = body_text(blob_page).await;
@@ -157,10 +205,15 @@ async fn znode_page_handles_bad_paths_and_large_binary_data() {
 #[tokio::test(flavor = "multi_thread")]
 async fn unreachable_cluster_does_not_affect_others() {
     let kubeconfig_file = tempfile::NamedTempFile::new().unwrap();
-    let kubeconfig = "{apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c, user: u}}], \
-         clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}], users: [{name: u, user: {token: none}}]}";
+    let kubeconfig = "{apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, \
+        context: {cluster: c, user: u}}], clusters: [{name: c, cluster: {server: \
+        'https://127.0.0.1:1'}}], users: [{name: u, user: {token: none}}]}";
     std::fs::write(kubeconfig_file.path(), kubeconfig).unwrap();
-    let unreachable = ClusterConfig { name: "silent".into(), kubeconfig: Some(kubeconfig_file.path().into()), ..test_cluster() };
+    let unreachable = ClusterConfig {
+        name: "silent".into(),
+        kubeconfig: Some(kubeconfig_file.path().into()),
+        ..test_cluster()
+    };
     let ensemble = Members::shared().await;
     let (server, _database) = start_server(vec![ensemble.cluster(), unreachable]).await;
     wait_until_healthy(&server.app.services, &ensemble_name(ensemble)).await;
@@ -170,9 +223,13 @@ async fn unreachable_cluster_does_not_affect_others() {
     let plan = server.get(&format!("/ensembles/test/{}/zk/restart", ensemble.namespace)).await;
     assert_eq!(plan.status(), StatusCode::OK);
     let form: Vec<(String, String)> = form_with("cluster", "silent");
-    let mut params: Vec<(&str, &str)> = form.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
+    let mut params: Vec<(&str, &str)> =
+        form.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
     params.extend([("review", "yes"), ("reason", "CHG-9"), ("fingerprint", "")]);
     let refused = server.get(&TestServer::location(&server.post("/create", &params).await)).await;
     assert_eq!(refused.status(), StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(input_tag(&body_text(refused).await, "cluster").contains("aria-invalid=\"true\""), "an unreachable cluster is not offered");
+    assert!(
+        input_tag(&body_text(refused).await, "cluster").contains("aria-invalid=\"true\""),
+        "an unreachable cluster is not offered"
+    );
 }

@@ -27,17 +27,33 @@ use crate::support::{
 async fn service_client(server: &TestServer) -> ApiClient {
     let services = &server.app.services;
     let admin = actor::admin("admin");
-    let form = AccountForm { name: "ci".into(), kind: "service".into(), role: "viewer".into(), scope: "*".into() };
+    let form = AccountForm {
+        name: "ci".into(),
+        kind: "service".into(),
+        role: "viewer".into(),
+        scope: "*".into(),
+    };
     let (account, _) = services.access().add_account(&admin, &form).await.unwrap();
-    let form = TokenForm { name: "t".into(), role: "viewer".into(), scope: "*".into(), days: "1".into(), account: account.0 };
-    ApiClient::new(&server.url, &services.access().create_token(&admin, &form).await.unwrap().1.secret)
+    let form = TokenForm {
+        name: "t".into(),
+        role: "viewer".into(),
+        scope: "*".into(),
+        days: "1".into(),
+        account: account.0,
+    };
+    ApiClient::new(
+        &server.url,
+        &services.access().create_token(&admin, &form).await.unwrap().1.secret,
+    )
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn rate_limited_response_has_retry_after() {
     let database = TestDatabase::new().await;
     let limits = LimitsConfig { per_second: 1, burst: 3, ..LimitsConfig::default() };
-    let server = TestServer::start(Config { limits, ..config(&database.url(), vec![empty_namespace()]) }).await;
+    let server =
+        TestServer::start(Config { limits, ..config(&database.url(), vec![empty_namespace()]) })
+            .await;
     let ci = service_client(&server).await;
     let started_at = Instant::now();
     let responses = join_all((0..20).map(|_| ci.request("GET", "/me").send())).await;
@@ -46,7 +62,13 @@ async fn rate_limited_response_has_retry_after() {
     let served = responses.iter().filter(|response| response.status() == 200).count();
     assert!(allowed.contains(&served), "{served} were served, not {allowed:?}");
     let refused = responses.iter().find(|response| response.status() == 429).unwrap();
-    assert_eq!((refused.headers()["retry-after"].to_str().unwrap(), refused.headers()["ratelimit-limit"].to_str().unwrap()), ("1", "3"));
+    assert_eq!(
+        (
+            refused.headers()["retry-after"].to_str().unwrap(),
+            refused.headers()["ratelimit-limit"].to_str().unwrap()
+        ),
+        ("1", "3")
+    );
     tokio::time::sleep(Duration::from_millis(1_100)).await;
     assert_eq!(ci.get("/me").await.0, 200);
 }
@@ -55,14 +77,23 @@ async fn rate_limited_response_has_retry_after() {
 async fn anonymous_requests_are_limited_by_ip_address() {
     let database = TestDatabase::new().await;
     let limits = LimitsConfig { per_second: 1, burst: 5, ..LimitsConfig::default() };
-    let server = TestServer::start(Config { limits, ..config(&database.url(), vec![empty_namespace()]) }).await;
+    let server =
+        TestServer::start(Config { limits, ..config(&database.url(), vec![empty_namespace()]) })
+            .await;
     let anonymous = http_client().redirect(reqwest::redirect::Policy::none()).build().unwrap();
     let paths = ["/login", "/", "/api/v1/me", "/events/fleet", "/ui/get_viewer"];
-    let get = |path: &str| anonymous.get(format!("{}{path}", server.url)).bearer_auth("mng_forged").send();
+    let get = |path: &str| {
+        anonymous.get(format!("{}{path}", server.url)).bearer_auth("mng_forged").send()
+    };
     let responses = join_all(paths.iter().cycle().take(20).map(|path| get(path))).await;
-    let refused: Vec<_> = responses.iter().flatten().filter(|response| response.status() == 429).collect();
+    let refused: Vec<_> =
+        responses.iter().flatten().filter(|response| response.status() == 429).collect();
     assert!(refused.len() >= 14, "{} of 20 were refused", refused.len());
-    assert!(refused.iter().all(|response| response.headers()["content-type"] == "application/problem+json"));
+    assert!(
+        refused
+            .iter()
+            .all(|response| response.headers()["content-type"] == "application/problem+json")
+    );
     assert_eq!(server.get("/healthz").await.status(), 200, "health checks are not rate limited");
 }
 
@@ -86,10 +117,15 @@ async fn flood(address: SocketAddr, request: &str, count: usize) -> Vec<(u16, us
         text.extend_from_slice(&bytes[..read]);
         let head = b"HTTP/1.1 ";
         let mut from = 0;
-        while let Some(offset) =
-            text[from..].windows(head.len()).position(|part| part == head).filter(|offset| text.len() >= from + offset + 12)
+        while let Some(offset) = text[from..]
+            .windows(head.len())
+            .position(|part| part == head)
+            .filter(|offset| text.len() >= from + offset + 12)
         {
-            let status = std::str::from_utf8(&text[from + offset + 9..from + offset + 12]).unwrap().parse().unwrap();
+            let status = std::str::from_utf8(&text[from + offset + 9..from + offset + 12])
+                .unwrap()
+                .parse()
+                .unwrap();
             *statuses.entry(status).or_default() += 1;
             responses += 1;
             from += offset + 12;
@@ -106,10 +142,14 @@ async fn request_flood_leaks_no_memory() {
     let database = TestDatabase::new().await;
     let server = ServerProcess::start(&database.url(), &empty_namespace());
     let address = server.address().await;
-    let request = |path: &str, token: &str| format!("GET {path} HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {token}\r\n\r\n");
+    let request = |path: &str, token: &str| {
+        format!("GET {path} HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {token}\r\n\r\n")
+    };
     let anonymous = request("/login", "");
     let forged = request("/api/v1/ensembles", "mng_forged");
-    let round = async || join_all([flood(address, &anonymous, 5_000), flood(address, &forged, 5_000)]).await.concat();
+    let round = async || {
+        join_all([flood(address, &anonymous, 5_000), flood(address, &forged, 5_000)]).await.concat()
+    };
     round().await;
     let before = server.resident_kb();
     let started_at = Instant::now();
@@ -119,8 +159,17 @@ async fn request_flood_leaks_no_memory() {
     }
     let after = server.resident_kb();
     let elapsed = started_at.elapsed();
-    let count_status = |expected: u16| responses.iter().filter(|(status, _)| *status == expected).map(|(_, count)| count).sum::<usize>();
-    println!("30,000 requests in {elapsed:?}: {} refused, resident before {before} kB, after {after} kB", count_status(429));
+    let count_status = |expected: u16| {
+        responses
+            .iter()
+            .filter(|(status, _)| *status == expected)
+            .map(|(_, count)| count)
+            .sum::<usize>()
+    };
+    println!(
+        "30,000 requests in {elapsed:?}: {} refused, resident before {before} kB, after {after} kB",
+        count_status(429)
+    );
     assert_eq!(count_status(200) + count_status(401) + count_status(429), 30_000, "{responses:?}");
     assert!(count_status(429) > 15_000, "{responses:?}");
     assert!(after < before + 16 * 1024, "resident before {before} kB, after {after} kB");
@@ -131,7 +180,11 @@ async fn shutdown_does_not_wait_for_stalled_client() {
     let database = TestDatabase::new().await;
     let mut server = ServerProcess::start(&database.url(), &empty_namespace());
     let address = server.address().await;
-    let _stalled_client = stalled_client::connect(address, &format!("GET /login HTTP/1.1\r\nhost: {address}\r\n\r\n").repeat(150)).await;
+    let _stalled_client = stalled_client::connect(
+        address,
+        &format!("GET /login HTTP/1.1\r\nhost: {address}\r\n\r\n").repeat(150),
+    )
+    .await;
     tokio::time::sleep(Duration::from_secs(1)).await;
     let started_at = Instant::now();
     tokio::task::block_in_place(|| server.terminate());

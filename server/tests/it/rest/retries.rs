@@ -1,4 +1,5 @@
-//! A request with an idempotency key runs once, even if the client disconnects, sends it concurrently or reaches another replica.
+//! A request with an idempotency key runs once, even if the client disconnects, sends it
+//! concurrently or reaches another replica.
 
 use futures::future::join_all;
 use serde_json::{Value, json};
@@ -15,7 +16,11 @@ async fn idempotency_key_is_bound_to_one_request() {
     let (server, _database) = signed_in_with_full_pool(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
     let add = |name: &str, key: &str| {
-        admin.request("POST", "/people").header("idempotency-key", key).json(&json!({ "name": name, "kind": "service" })).send()
+        admin
+            .request("POST", "/people")
+            .header("idempotency-key", key)
+            .json(&json!({ "name": name, "kind": "service" }))
+            .send()
     };
     let responses = join_all((0..10).map(|_| add("worker", "k-1"))).await;
     let responses: Vec<_> = responses.into_iter().map(Result::unwrap).collect();
@@ -25,7 +30,10 @@ async fn idempotency_key_is_bound_to_one_request() {
         responses.iter().map(|response| response.status()).collect::<Vec<_>>()
     );
     assert_eq!(
-        responses.iter().filter(|response| !response.headers().contains_key("idempotency-replayed")).count(),
+        responses
+            .iter()
+            .filter(|response| !response.headers().contains_key("idempotency-replayed"))
+            .count(),
         1,
         "exactly one request was executed"
     );
@@ -42,11 +50,22 @@ async fn conflict_response_is_not_replayed() {
     let (server, _database) = signed_in_to(shared.cluster()).await;
     let ci = api_client(&server, "operator", &format!("test/{}", shared.namespace)).await;
     let url = format!("/ensembles/test/{}/zk", shared.namespace);
-    server.wait_until("the ensemble is serving", async || ci.get(&url).await.1["health"] == "serves").await;
+    server
+        .wait_until("the ensemble is serving", async || ci.get(&url).await.1["health"] == "serves")
+        .await;
     for _ in 0..2 {
         let body = json!({ "members": 5, "reason": "a test wants it" });
-        let response = ci.request("POST", &format!("{url}/scale")).header("idempotency-key", "k-1").json(&body).send().await.unwrap();
-        assert_eq!((response.status().as_u16(), response.headers().contains_key("idempotency-replayed")), (409, false));
+        let response = ci
+            .request("POST", &format!("{url}/scale"))
+            .header("idempotency-key", "k-1")
+            .json(&body)
+            .send()
+            .await
+            .unwrap();
+        assert_eq!(
+            (response.status().as_u16(), response.headers().contains_key("idempotency-replayed")),
+            (409, false)
+        );
     }
 }
 
@@ -54,7 +73,13 @@ async fn conflict_response_is_not_replayed() {
 async fn replayed_response_omits_secret() {
     let (server, _database) = signed_in_to(offline_cluster()).await;
     let admin = api_client(&server, "admin", "*").await;
-    let add = || admin.request("POST", "/people").header("idempotency-key", "k-1").json(&json!({ "name": "mei", "kind": "person" })).send();
+    let add = || {
+        admin
+            .request("POST", "/people")
+            .header("idempotency-key", "k-1")
+            .json(&json!({ "name": "mei", "kind": "person" }))
+            .send()
+    };
     let (_, first) = status_and_json(add().await.unwrap()).await;
     let (status, second) = status_and_json(add().await.unwrap()).await;
     assert!(first["secret"].is_string());
@@ -69,9 +94,11 @@ async fn retry_after_disconnect_gets_original_response() {
         let name = format!("worker-{number}");
         let key = format!("k-{number}");
         let body = json!({ "name": name, "kind": "service" });
-        let add = || admin.request("POST", "/people").header("idempotency-key", &key).json(&body).send();
+        let add =
+            || admin.request("POST", "/people").header("idempotency-key", &key).json(&body).send();
         // Disconnect at some point between connecting and the response, a little later each time.
-        let cancelled = tokio::time::timeout(std::time::Duration::from_millis(2 * number), add()).await;
+        let cancelled =
+            tokio::time::timeout(std::time::Duration::from_millis(2 * number), add()).await;
         drop(cancelled);
         assert_eq!(add().await.unwrap().status(), 201, "{name}");
         assert_eq!(admin.get(&format!("/people?q={name}")).await.1["total"], 1, "{name}");

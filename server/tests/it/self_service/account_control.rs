@@ -19,23 +19,50 @@ use crate::support::{
 };
 
 async fn controllers(database: &TestDatabase, name: &str) -> Vec<String> {
-    let id = sqlx::query_scalar("select id from account where name = $1").bind(name).fetch_one(&database.pool).await.unwrap();
-    database.store.controllers(id, Clock.now()).await.unwrap().into_iter().map(|(_, name)| name).collect()
+    let id = sqlx::query_scalar("select id from account where name = $1")
+        .bind(name)
+        .fetch_one(&database.pool)
+        .await
+        .unwrap();
+    database
+        .store
+        .controllers(id, Clock.now())
+        .await
+        .unwrap()
+        .into_iter()
+        .map(|(_, name)| name)
+        .collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn control_lasts_until_password_and_tokens_are_replaced() {
     let (server, database) = signed_in_to(offline_cluster()).await;
     let services = &server.app.services;
-    let account = |name: &str, kind: &str| AccountForm { name: name.into(), kind: kind.into(), role: "admin".into(), scope: "*".into() };
-    let token =
-        |id: &AccountId| TokenForm { name: "t".into(), role: "admin".into(), scope: "*".into(), days: "1".into(), account: id.0.clone() };
+    let account = |name: &str, kind: &str| AccountForm {
+        name: name.into(),
+        kind: kind.into(),
+        role: "admin".into(),
+        scope: "*".into(),
+    };
+    let token = |id: &AccountId| TokenForm {
+        name: "t".into(),
+        role: "admin".into(),
+        scope: "*".into(),
+        days: "1".into(),
+        account: id.0.clone(),
+    };
     let admin = database.store.find_account("admin").await.unwrap().unwrap().id;
     let admin = services.access().context_for(admin, None).await.unwrap().unwrap();
-    let (mei_id, password) = services.access().add_account(&admin, &account("mei", "person")).await.unwrap();
+    let (mei_id, password) =
+        services.access().add_account(&admin, &account("mei", "person")).await.unwrap();
     let password = password.unwrap().secret;
-    let mei = services.access().context_for(mei_id.0.parse().unwrap(), None).await.unwrap().unwrap();
-    services.access().change_password(&mei, password.clone().into(), password.clone().into()).await.unwrap();
+    let mei =
+        services.access().context_for(mei_id.0.parse().unwrap(), None).await.unwrap().unwrap();
+    services
+        .access()
+        .change_password(&mei, password.clone().into(), password.clone().into())
+        .await
+        .unwrap();
     assert_eq!(controllers(&database, "mei").await, ["admin"], "the password is the same");
 
     let (ci, _) = services.access().add_account(&admin, &account("ci", "service")).await.unwrap();
@@ -44,10 +71,21 @@ async fn control_lasts_until_password_and_tokens_are_replaced() {
 
     let (early_token, _) = services.access().create_token(&mei, &token(&mei_id)).await.unwrap();
     services.access().change_password(&mei, password.into(), PASSWORD.into()).await.unwrap();
-    assert_eq!(controllers(&database, "mei").await, ["admin"], "either of them may have created the token");
+    assert_eq!(
+        controllers(&database, "mei").await,
+        ["admin"],
+        "either of them may have created the token"
+    );
     services.access().revoke_token(&mei, &early_token).await.unwrap();
     assert_eq!(services.access().controllers(mei.account()).await.unwrap(), [mei.account()]);
-    assert!(services.access().context_for(mei.account(), early_token.0.parse().ok()).await.unwrap().is_none());
+    assert!(
+        services
+            .access()
+            .context_for(mei.account(), early_token.0.parse().ok())
+            .await
+            .unwrap()
+            .is_none()
+    );
 }
 
 #[tokio::test]
@@ -79,12 +117,18 @@ async fn migration_reads_controllers_from_the_audit() {
         ("li", CreateToken, "ci"),
         ("admin", AddAccount, "not valid as jsonb: \0"),
     ] {
-        database.store.record_audit(&intent(by, action, account), &AuditOutcome::done(now)).await.unwrap();
+        database
+            .store
+            .record_audit(&intent(by, action, account), &AuditOutcome::done(now))
+            .await
+            .unwrap();
     }
     database.store.record_refused(&intent("mei", AddAccount, "li"), "invalid").await.unwrap();
 
     database.store.migrate().await.unwrap();
-    for (account, expected) in [("admin", ""), ("mei", "admin"), ("li", ""), ("ana", "admin"), ("ci", "li")] {
+    for (account, expected) in
+        [("admin", ""), ("mei", "admin"), ("li", ""), ("ana", "admin"), ("ci", "li")]
+    {
         assert_eq!(controllers(&database, account).await.join(" "), expected, "{account}");
     }
     let query = "select issuer.name || ' for ' || a.name from issued_password p

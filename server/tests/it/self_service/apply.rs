@@ -41,19 +41,35 @@ async fn apply_writes_once_and_only_from_a_good_file() {
     let before = audit_rows().await;
     let (code, errors) = run(&shell, "apply", &TEAM.replace("Admin", "nobody")).await;
     assert_eq!((code, audit_rows().await), (3, before), "{errors}");
-    assert!(errors.contains("team.yaml:5: bindings[0].account: ") && errors.contains("team.yaml:8: receivers[0].urlFrom: "), "{errors}");
+    assert!(
+        errors.contains("team.yaml:5: bindings[0].account: ")
+            && errors.contains("team.yaml:8: receivers[0].urlFrom: "),
+        "{errors}"
+    );
 
     assert_eq!(admin.post("/alert-hosts", &json!({"host": "chat.invalid"})).await.0, 200);
     assert_eq!(run(&shell, "diff", TEAM).await.0, 9);
     let (code, output) = run(&shell, "apply", TEAM).await;
-    assert_eq!((code, output.matches(": applied").count(), output.contains("hunter2")), (0, 4, false), "{output}");
+    assert_eq!(
+        (code, output.matches(": applied").count(), output.contains("hunter2")),
+        (0, 4, false),
+        "{output}"
+    );
 
     let applied = audit_rows().await;
-    server.wait_until("the cluster is listed", async || admin.get("/clusters").await.1["items"][0]["ready"] == true).await;
+    server
+        .wait_until("the cluster is listed", async || {
+            admin.get("/clusters").await.1["items"][0]["ready"] == true
+        })
+        .await;
     let (_, exported) = shell.run(&["get", "--scope", "test/shop", "-o", "yaml"]).await;
     for (text, entries) in [("policies: []", 0), (TEAM, 4), (&exported, 4)] {
         let (code, output) = run(&shell, "apply", text).await;
-        assert_eq!((code, output.matches(": unchanged").count(), audit_rows().await), (0, entries, applied), "{output}");
+        assert_eq!(
+            (code, output.matches(": unchanged").count(), audit_rows().await),
+            (0, entries, applied),
+            "{output}"
+        );
     }
 }
 
@@ -67,7 +83,12 @@ async fn second_apply_files_no_second_request() {
     assert_eq!(run(&shell, "apply", &exported).await, (0, format!("ensemble {name}: unchanged\n")));
 
     assert_eq!(shell.run(&["policies", "set", "test", "rules.create=needs_approval"]).await.0, 0);
-    let file = |members: u16| format!("ensembles: [{{name: {name}-new, version: 3.9.7, members: {members}, pods: {{cpu: 50m}}}}]");
+    let file = |members: u16| {
+        format!(
+            "ensembles: [{{name: {name}-new, version: 3.9.7, members: {members}, pods: {{cpu: \
+             50m}}}}]"
+        )
+    };
     let operator = Shell::new(&server.url, &api_client(&server, "operator", "test").await.secret);
     for (shell, members, expected) in [(&operator, 1, 8), (&shell, 1, 8), (&operator, 3, 3)] {
         let (code, output) = run(shell, "apply", &file(members)).await;
@@ -79,25 +100,45 @@ async fn second_apply_files_no_second_request() {
 #[tokio::test(flavor = "multi_thread")]
 async fn entries_that_fail_only_together_change_nothing() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
-    server.wait_until("the cluster is listed", async || server.app.services.state.is_listed("test")).await;
+    server
+        .wait_until("the cluster is listed", async || server.app.services.state.is_listed("test"))
+        .await;
     let admin = api_client(&server, "admin", "*").await;
     let shell = Shell::new(&server.url, &admin.secret);
     // The approval keeps a faulty apply from creating ensembles in this shared namespace.
-    assert_eq!(shell.run(&["policies", "set", "test", "rules.create=needs_approval", "ceilings.members=1"]).await.0, 0);
+    assert_eq!(
+        shell
+            .run(&["policies", "set", "test", "rules.create=needs_approval", "ceilings.members=1"])
+            .await
+            .0,
+        0
+    );
     let audit_rows = async || admin.get("/audit").await.1["total"].as_u64().unwrap();
     let before = audit_rows().await;
-    let ensemble = |name: &str| format!("- {{name: test/default/{name}, version: 3.9.7, members: 1, pods: {{cpu: 50m}}}}\n");
+    let ensemble = |name: &str| {
+        format!("- {{name: test/default/{name}, version: 3.9.7, members: 1, pods: {{cpu: 50m}}}}\n")
+    };
     for (rest, entry, cause) in [
         (ensemble("second").as_str(), "ensembles[1]", "needs 1 more, with 0 left"),
         ("policies: [{scope: test/default, versions: [3.8]}]", "ensembles[0]", "Allowed: 3.8."),
-        ("schedules: [{ensemble: test/default/first, everyHours: 6, keep: 4}]", "schedules[0]", "backup.folder"),
+        (
+            "schedules: [{ensemble: test/default/first, everyHours: 6, keep: 4}]",
+            "schedules[0]",
+            "backup.folder",
+        ),
     ] {
-        let (code, errors) = run(&shell, "apply", &format!("ensembles:\n{}{rest}", ensemble("first"))).await;
+        let (code, errors) =
+            run(&shell, "apply", &format!("ensembles:\n{}{rest}", ensemble("first"))).await;
         assert_eq!((code, audit_rows().await), (3, before), "{errors}");
         assert!(errors.contains(entry) && errors.contains(cause), "{errors}");
     }
     for query in ["dryRun=true", "allowMissing=true"] {
-        let request = admin.request("PUT", &format!("/ensembles/test/default/first/backup-schedule?{query}"));
-        assert_eq!(request.json(&json!({"everyHours": 6, "keep": 4})).send().await.unwrap().status(), 404, "{query}");
+        let request =
+            admin.request("PUT", &format!("/ensembles/test/default/first/backup-schedule?{query}"));
+        assert_eq!(
+            request.json(&json!({"everyHours": 6, "keep": 4})).send().await.unwrap().status(),
+            404,
+            "{query}"
+        );
     }
 }

@@ -19,7 +19,9 @@ use crate::support::{
     operations::admin,
     postgres::TestDatabase,
     postgres_proxy::PostgresProxy,
-    test_server::{TestServer, config, empty_namespace, shared_ensemble_path, shared_namespace, signed_in_to},
+    test_server::{
+        TestServer, config, empty_namespace, shared_ensemble_path, shared_namespace, signed_in_to,
+    },
 };
 
 fn policy(scope: &str) -> Policy {
@@ -40,7 +42,9 @@ async fn shared_ensemble(server: &TestServer) -> EnsembleName {
 }
 
 fn refusal(plan: &Plan) -> Option<&PolicyCheck> {
-    plan.guards.iter().find_map(|guard| if let GuardFact::Policy(check) = &guard.fact { Some(&**check) } else { None })
+    plan.guards.iter().find_map(|guard| {
+        if let GuardFact::Policy(check) = &guard.fact { Some(&**check) } else { None }
+    })
 }
 
 #[tokio::test]
@@ -54,23 +58,50 @@ async fn team_sees_its_policies_and_changes_only_narrower_ones() {
     services.self_service().save_policy(&team, policy("test/orders/zk"), None, "").await.unwrap();
     let own = policy("test/orders");
     let forbidden = AppError::Forbidden { verb: Verb::Admin };
-    assert_eq!(services.self_service().delete_policy(&team, &own.scope, None, "").await.unwrap_err().kind, forbidden);
-    assert_eq!(services.self_service().preview_policy(&team, own.clone()).await.unwrap_err().kind, forbidden);
-    assert_eq!(services.self_service().save_policy(&team, own, None, "").await.unwrap_err().kind, forbidden);
+    assert_eq!(
+        services.self_service().delete_policy(&team, &own.scope, None, "").await.unwrap_err().kind,
+        forbidden
+    );
+    assert_eq!(
+        services.self_service().preview_policy(&team, own.clone()).await.unwrap_err().kind,
+        forbidden
+    );
+    assert_eq!(
+        services.self_service().save_policy(&team, own, None, "").await.unwrap_err().kind,
+        forbidden
+    );
 
     let first = services.self_service().list_policies(&team, None, 2).await.unwrap();
-    let second = services.self_service().list_policies(&team, first.next.as_ref(), 2).await.unwrap();
-    let scopes: Vec<String> = first.policies.iter().chain(&second.policies).map(|stored| stored.policy.scope.to_string()).collect();
+    let second =
+        services.self_service().list_policies(&team, first.next.as_ref(), 2).await.unwrap();
+    let scopes: Vec<String> = first
+        .policies
+        .iter()
+        .chain(&second.policies)
+        .map(|stored| stored.policy.scope.to_string())
+        .collect();
     assert_eq!(scopes, ["*", "test", "test/orders", "test/orders/zk"]);
     assert_eq!(second.next, None);
-    assert_eq!(services.self_service().get_policy(&team, &"test/orders-eu".parse().unwrap()).await.unwrap(), None);
+    assert_eq!(
+        services
+            .self_service()
+            .get_policy(&team, &"test/orders-eu".parse().unwrap())
+            .await
+            .unwrap(),
+        None
+    );
 }
 
 #[tokio::test]
 async fn stale_revision_is_refused_and_only_changes_are_audited() {
     let (server, database) = signed_in_to(empty_namespace()).await;
     let services = &server.app.services;
-    let save = async |rule, expected| services.self_service().save_policy(&admin(), restart_policy("test", rule), expected, "").await;
+    let save = async |rule, expected| {
+        services
+            .self_service()
+            .save_policy(&admin(), restart_policy("test", rule), expected, "")
+            .await
+    };
     let absent = Some(StoredPolicy::ABSENT);
     let (left, right) = tokio::join!(save(Rule::Forbidden, absent), save(Rule::Forbidden, absent));
     assert_ne!(left.is_ok(), right.is_ok());
@@ -78,15 +109,20 @@ async fn stale_revision_is_refused_and_only_changes_are_audited() {
     assert_eq!(save(Rule::Forbidden, None).await.unwrap(), first);
 
     let second = save(Rule::Free, Some(first.revision)).await.unwrap();
-    let delete = async |revision| services.self_service().delete_policy(&admin(), &first.policy.scope, Some(revision), "").await;
+    let delete = async |revision| {
+        services
+            .self_service()
+            .delete_policy(&admin(), &first.policy.scope, Some(revision), "")
+            .await
+    };
     assert_eq!(delete(first.revision).await.unwrap_err().kind, AppError::Changed);
     delete(second.revision).await.unwrap();
     assert_eq!(delete(second.revision).await.unwrap_err().kind, AppError::NoPolicy);
     save(Rule::Forbidden, absent).await.unwrap();
     assert_eq!(save(Rule::Free, Some(first.revision)).await.unwrap_err().kind, AppError::Changed);
 
-    let audited =
-        "select count(*), count(before_state), count(after_state) from audit_event where action like '%policy' and actor = 'admin'";
+    let audited = "select count(*), count(before_state), count(after_state) from audit_event where \
+        action like '%policy' and actor = 'admin'";
     let counts: (i64, i64, i64) = sqlx::query_as(audited).fetch_one(&database.pool).await.unwrap();
     assert_eq!(counts, (4, 2, 3));
 }
@@ -100,7 +136,11 @@ async fn preview_and_plan_show_all_covering_policies() {
     let free = plan(Intent::RESTART).await;
     assert_eq!(free.policy, None);
 
-    services.self_service().save_policy(&admin(), restart_policy("*", Rule::NeedsApproval), None, "").await.unwrap();
+    services
+        .self_service()
+        .save_policy(&admin(), restart_policy("*", Rule::NeedsApproval), None, "")
+        .await
+        .unwrap();
     let strict = Policy {
         contact: "#platform".into(),
         versions: vec!["2".into()],
@@ -111,14 +151,21 @@ async fn preview_and_plan_show_all_covering_policies() {
     let preview = services.self_service().preview_policy(&admin(), strict.clone()).await.unwrap();
     assert_eq!((preview.fields.len(), preview.rules.len(), preview.wider_scopes.len()), (4, 1, 1));
     assert_eq!((preview.ensembles.total, preview.unlisted_versions.total), (1, 1));
-    assert_eq!(preview.over_ceiling, [OverCeiling { resource: Resource::Ensembles, used: 1, limit: 0 }]);
+    assert_eq!(
+        preview.over_ceiling,
+        [OverCeiling { resource: Resource::Ensembles, used: 1, limit: 0 }]
+    );
     assert_eq!(preview.timing, Timing::NoOpening);
     let to_approve = plan(Intent::RESTART).await;
     assert_eq!(refusal(&to_approve), None);
     assert_ne!(to_approve.fingerprint, free.fingerprint);
     assert!(to_approve.policy.unwrap().needs_approval());
 
-    services.self_service().save_policy(&admin(), strict.clone(), Some(preview.revision), "").await.unwrap();
+    services
+        .self_service()
+        .save_policy(&admin(), strict.clone(), Some(preview.revision), "")
+        .await
+        .unwrap();
     assert!(services.self_service().preview_policy(&admin(), strict).await.unwrap().is_unchanged());
     assert_eq!(refusal(&plan(Intent::RESTART).await).unwrap().contact, "#platform");
     assert_eq!(plan(Intent::Stop).await.policy.unwrap().timing(), Timing::NoOpening);
@@ -135,9 +182,15 @@ async fn policies_that_cannot_be_loaded_refuse_changes() {
     let plan = async || services.actions().plan(&admin(), &name, &Intent::RESTART).await.unwrap();
     services.self_service().save_policy(&admin(), policy("test"), None, "").await.unwrap();
 
-    sqlx::query(r#"update policy set document = document || '{"newer_rule": true}'"#).execute(&database.pool).await.unwrap();
+    sqlx::query(r#"update policy set document = document || '{"newer_rule": true}'"#)
+        .execute(&database.pool)
+        .await
+        .unwrap();
     assert_eq!(refusal(&plan().await).unwrap().fact, PolicyFact::Unreadable);
-    assert_eq!(services.self_service().list_policies(&admin(), None, 10).await.unwrap().unreadable, [policy("test").scope]);
+    assert_eq!(
+        services.self_service().list_policies(&admin(), None, 10).await.unwrap().unreadable,
+        [policy("test").scope]
+    );
     services.self_service().save_policy(&admin(), policy("test"), None, "").await.unwrap();
     assert_eq!(refusal(&plan().await), None);
 

@@ -37,7 +37,10 @@ fn host(url: &str) -> &str {
 }
 
 async fn allow(admin: &ApiClient, url: &str) {
-    assert_eq!(admin.post("/alert-hosts", &json!({"host": host(url), "internal": true})).await.0, 200);
+    assert_eq!(
+        admin.post("/alert-hosts", &json!({"host": host(url), "internal": true})).await.0,
+        200
+    );
 }
 
 fn webhook(url: &str, scope: &str, topics: &[&str]) -> Value {
@@ -45,7 +48,10 @@ fn webhook(url: &str, scope: &str, topics: &[&str]) -> Value {
 }
 
 async fn put(client: &ApiClient, name: &str, body: &Value) -> (u16, Value) {
-    status_and_json(client.request("PUT", &format!("/alert-receivers/{name}")).json(body).send().await.unwrap()).await
+    status_and_json(
+        client.request("PUT", &format!("/alert-receivers/{name}")).json(body).send().await.unwrap(),
+    )
+    .await
 }
 
 async fn delete(client: &ApiClient, path: &str) -> u16 {
@@ -54,7 +60,8 @@ async fn delete(client: &ApiClient, path: &str) -> u16 {
 
 /// Sends a test message and returns its failure.
 async fn send_test(client: &ApiClient, name: &str) -> Value {
-    let (status, delivery) = client.post(&format!("/alert-receivers/{name}/test"), &json!({})).await;
+    let (status, delivery) =
+        client.post(&format!("/alert-receivers/{name}/test"), &json!({})).await;
     assert_eq!(status, 200, "{delivery}");
     delivery["failure"].clone()
 }
@@ -81,44 +88,77 @@ async fn team_manages_only_its_own_receivers_and_never_sees_secrets() {
     let body = webhook(&hook.url, "test/orders", &["requests"]);
 
     assert_eq!(put(&team, "chat", &body).await.1["field"], "url", "the host isn't allowed yet");
-    let refused = server.post("/alerts/receivers", &[("name", "a"), ("scope", "*"), ("topics", "alerts"), ("url", &hook.url)]).await;
+    let refused = server
+        .post(
+            "/alerts/receivers",
+            &[("name", "a"), ("scope", "*"), ("topics", "alerts"), ("url", &hook.url)],
+        )
+        .await;
     let location = TestServer::location(&refused);
     assert!(location.contains("name=a") && !location.contains("hunter2"), "{location}");
     allow(&admin, &hook.url).await;
     let (status, saved) = put(&team, "chat", &body).await;
     assert_eq!(status, 200, "{saved}");
     assert_eq!(put(&team, "chat", &saved["settings"]).await, (200, saved.clone()));
-    let unchanged = json!({"before": saved["settings"], "after": saved["settings"], "newSecrets": false});
+    let unchanged =
+        json!({"before": saved["settings"], "after": saved["settings"], "newSecrets": false});
     assert_eq!(team.post("/alert-receivers/chat/preview", &body).await, (200, unchanged));
     assert_eq!(team.post("/alert-receivers/new/preview", &body).await.1["newSecrets"], true);
     assert_eq!(items(&admin, "/audit?action=save_receiver").await.len(), 1);
     assert_eq!(send_test(&team, "chat").await, Value::Null);
 
-    for (field, value) in [("scope", json!("test/orders/zk")), ("kind", json!("email")), ("topics", json!([])), ("secret", json!("x"))] {
+    for (field, value) in [
+        ("scope", json!("test/orders/zk")),
+        ("kind", json!("email")),
+        ("topics", json!([])),
+        ("secret", json!("x")),
+    ] {
         let mut body = body.clone();
         body[field] = value;
         assert_eq!(put(&team, "chat", &body).await.1["field"], field);
     }
     assert_eq!(put(&admin, "file", &body).await.1["field"], "name");
-    assert_eq!(put(&outsider, "chat", &webhook(&hook.url, "test/shop", &["alerts"])).await.1["field"], "name");
+    assert_eq!(
+        put(&outsider, "chat", &webhook(&hook.url, "test/shop", &["alerts"])).await.1["field"],
+        "name"
+    );
     assert_eq!(delete(&outsider, "/alert-receivers/chat").await, 404);
     for path in ["/alert-receivers", "/alert-deliveries"] {
-        assert_eq!((items(&team, path).await.len(), items(&outsider, path).await.len()), (1, 0), "{path}");
+        assert_eq!(
+            (items(&team, path).await.len(), items(&outsider, path).await.len()),
+            (1, 0),
+            "{path}"
+        );
     }
     let audit = webhook(&hook.url, "test/orders", &["audit"]);
-    assert_eq!((put(&team, "siem", &audit).await.0, put(&admin, "siem", &audit).await.0), (403, 200));
-    assert_eq!((put(&team, "siem", &body).await.0, delete(&team, "/alert-receivers/siem").await), (403, 403));
+    assert_eq!(
+        (put(&team, "siem", &audit).await.0, put(&admin, "siem", &audit).await.0),
+        (403, 200)
+    );
+    assert_eq!(
+        (put(&team, "siem", &body).await.0, delete(&team, "/alert-receivers/siem").await),
+        (403, 403)
+    );
 
-    let stored: String = sqlx::query_scalar("select string_agg(r::text, '') from receiver r").fetch_one(&database.pool).await.unwrap();
+    let stored: String = sqlx::query_scalar("select string_agg(r::text, '') from receiver r")
+        .fetch_one(&database.pool)
+        .await
+        .unwrap();
     let page = server.get("/alerts/receivers").await.text().await.unwrap();
     for text in [stored, page, saved.to_string(), admin.get("/audit").await.1.to_string()] {
-        assert!(text.contains("chat") && !text.contains("hunter2") && !text.contains(SECRET), "{text}");
+        assert!(
+            text.contains("chat") && !text.contains("hunter2") && !text.contains(SECRET),
+            "{text}"
+        );
     }
 
     assert_eq!(delete(&team, "/alert-receivers/chat?dryRun=true").await, 400);
     assert_eq!(delete(&team, "/alert-receivers/chat").await, 204);
     assert_eq!(put(&outsider, "chat", &webhook(&hook.url, "test/shop", &["alerts"])).await.0, 200);
-    assert!(items(&outsider, "/alert-deliveries").await.is_empty(), "a namesake inherits no deliveries");
+    assert!(
+        items(&outsider, "/alert-deliveries").await.is_empty(),
+        "a namesake inherits no deliveries"
+    );
 }
 
 #[tokio::test]
@@ -128,8 +168,15 @@ async fn operator_manages_alerts_but_cannot_divert_overrides() {
     allow(&api_client(&server, "admin", "*").await, &hook.url).await;
     let owner = api_client(&server, "admin", "test/orders").await;
     let operator = api_client(&server, "operator", "test/orders").await;
-    let policy = Policy { contact: "#platform".into(), ..Policy::new("test/orders/zk".parse().unwrap()) };
-    server.app.services.self_service().save_policy(&operations::admin(), policy, None, "onboarding").await.unwrap();
+    let policy =
+        Policy { contact: "#platform".into(), ..Policy::new("test/orders/zk".parse().unwrap()) };
+    server
+        .app
+        .services
+        .self_service()
+        .save_policy(&operations::admin(), policy, None, "onboarding")
+        .await
+        .unwrap();
     let body = webhook(&hook.url, "test/orders", &["alerts", "requests"]);
     assert_eq!(put(&operator, "chat", &body).await.0, 200);
 
@@ -145,7 +192,11 @@ async fn operator_manages_alerts_but_cannot_divert_overrides() {
         let mut body = body.clone();
         body[field] = value;
         let (status, response) = put(&operator, "chat", &body).await;
-        assert_eq!((status == 200, response.to_string().contains("reports emergency overrides")), (is_allowed, !is_allowed), "{body}");
+        assert_eq!(
+            (status == 200, response.to_string().contains("reports emergency overrides")),
+            (is_allowed, !is_allowed),
+            "{body}"
+        );
     }
     assert_ne!(delete(&operator, "/alert-receivers/chat").await, 204);
     assert_eq!(delete(&owner, "/alert-receivers/chat").await, 204);
@@ -169,7 +220,17 @@ async fn command_manages_hosts_and_receivers() {
         path.display().to_string()
     });
     let host = host(&hook.url);
-    let set = ["set", "chat", "--scope=test/orders", "--kind=webhook", "--topics=requests", "--url-file", &url, "--secret-file", &secret];
+    let set = [
+        "set",
+        "chat",
+        "--scope=test/orders",
+        "--kind=webhook",
+        "--topics=requests",
+        "--url-file",
+        &url,
+        "--secret-file",
+        &secret,
+    ];
     let steps: [(&[&str], i32, &str); 10] = [
         (&["allow-host", host, "--internal"], 0, host),
         (&["hosts"], 0, host),
@@ -184,7 +245,10 @@ async fn command_manages_hosts_and_receivers() {
     ];
     for (arguments, expected_code, expected_text) in steps {
         let (code, output) = shell.run(&[&["receivers"], arguments].concat()).await;
-        assert!(code == expected_code && output.contains(expected_text), "{arguments:?} exited with {code}: {output}");
+        assert!(
+            code == expected_code && output.contains(expected_text),
+            "{arguments:?} exited with {code}: {output}"
+        );
     }
     assert_eq!(hook.requests().len(), 1);
     assert!(items(&admin, "/alert-receivers").await.is_empty());
@@ -220,21 +284,32 @@ async fn another_replica_delivers_failed_notices_signed_and_in_order() {
     announce(&database, NoticeKind::Requested, "test/orders/zk").await;
     announce(&database, NoticeKind::Declined, "test/orders-2/zk").await;
     announce(&database, NoticeKind::Overridden, "test/orders/zk").await;
-    wait_until("a delivery fails", 30, async || !items(&admin, "/alert-deliveries").await.is_empty()).await;
+    wait_until("a delivery fails", 30, async || {
+        !items(&admin, "/alert-deliveries").await.is_empty()
+    })
+    .await;
 
     drop(first);
     hook.status.store(200, Ordering::SeqCst);
-    wait_until("the override arrives", 60, async || bodies(&hook).iter().any(|body| body["type"] == "policy.overridden")).await;
+    wait_until("the override arrives", 60, async || {
+        bodies(&hook).iter().any(|body| body["type"] == "policy.overridden")
+    })
+    .await;
     let mut types: Vec<Value> = bodies(&hook).iter().map(|body| body["type"].clone()).collect();
     types.dedup();
     assert_eq!(types, ["request.requested", "policy.overridden"]);
     assert!(bodies(&hook)[0]["data"]["url"].as_str().unwrap().ends_with("/requests/r1"));
     let requests = hook.requests();
     let (headers, body) = &requests[1];
-    let [id, timestamp, signature] = ["webhook-id", "webhook-timestamp", "webhook-signature"].map(|name| headers[name].to_str().unwrap());
+    let [id, timestamp, signature] = ["webhook-id", "webhook-timestamp", "webhook-signature"]
+        .map(|name| headers[name].to_str().unwrap());
     assert_eq!(requests[0].0["webhook-id"], id);
     let sign = r#"printf %s "$0" | openssl dgst -sha256 -hmac "$1" -binary"#;
-    let openssl = Command::new("sh").args(["-c", sign, &format!("{id}.{timestamp}.{body}"), SECRET]).output().await.unwrap();
+    let openssl = Command::new("sh")
+        .args(["-c", sign, &format!("{id}.{timestamp}.{body}"), SECRET])
+        .output()
+        .await
+        .unwrap();
     assert_eq!(signature, format!("v1,{}", STANDARD.encode(openssl.stdout)));
 }
 
@@ -263,12 +338,19 @@ async fn receiver_that_returns_to_the_file_gets_no_old_events() {
     subscribe("kept").await;
     subscribe("removed").await;
     announce(&database, NoticeKind::Requested, "test").await;
-    sqlx::query("update subscription set due_at = now() - interval '8 days'").execute(&database.pool).await.unwrap();
+    sqlx::query("update subscription set due_at = now() - interval '8 days'")
+        .execute(&database.pool)
+        .await
+        .unwrap();
 
     subscribe("kept").await;
     store.sweep_subscriptions().await.unwrap();
     subscribe("removed").await;
-    let known = ["kept", "removed"].map(|receiver| Subscription { receiver, topic: Topic::Requests, revision: None });
+    let known = ["kept", "removed"].map(|receiver| Subscription {
+        receiver,
+        topic: Topic::Requests,
+        revision: None,
+    });
     let leases = store.lease_subscriptions(&known, 2).await.unwrap();
     assert_eq!(leases.iter().map(|lease| lease.receiver.as_str()).collect::<Vec<_>>(), ["kept"]);
 }
@@ -288,16 +370,33 @@ async fn each_topic_reaches_a_new_receiver_within_its_scope() {
     let alerts = add("alerts", "test").await;
     set_file_threshold(&admin, 0).await;
     // No engine serves this cluster, so the test ends the operation's audit event itself.
-    let id = begin(&database.store, &EnsembleName::new("alpha", "orders", "zk"), Intent::Stop).await.unwrap();
+    let id = begin(&database.store, &EnsembleName::new("alpha", "orders", "zk"), Intent::Stop)
+        .await
+        .unwrap();
     let number = items(&admin, "/audit?action=stop").await[0]["number"].as_i64().unwrap();
     database.store.complete_audit(number, &AuditOutcome::done(Clock.now())).await.unwrap();
     let intent = AuditIntent::new(&operations::admin(), AuditAction::Scale, Clock.now());
-    database.store.record_refused(&intent.with_ensemble(&EnsembleName::new("test", "orders", "zk")), "busy").await.unwrap();
+    database
+        .store
+        .record_refused(&intent.with_ensemble(&EnsembleName::new("test", "orders", "zk")), "busy")
+        .await
+        .unwrap();
 
-    wait_until("the events arrive", 30, async || bodies(&audit).len() >= 2 && bodies(&operations).len() >= 2).await;
-    let summary = |hook: &Webhook, key: &str| Value::from_iter(bodies(hook).iter().map(|body| json!([body["type"], body["data"][key]])));
-    assert_eq!(summary(&operations, "operation"), json!([["operation.started", id], ["operation.done", id]]));
-    assert_eq!(summary(&audit, "result"), json!([["audit.intent", "started"], ["audit.outcome", "refused"]]));
+    wait_until("the events arrive", 30, async || {
+        bodies(&audit).len() >= 2 && bodies(&operations).len() >= 2
+    })
+    .await;
+    let summary = |hook: &Webhook, key: &str| {
+        Value::from_iter(bodies(hook).iter().map(|body| json!([body["type"], body["data"][key]])))
+    };
+    assert_eq!(
+        summary(&operations, "operation"),
+        json!([["operation.started", id], ["operation.done", id]])
+    );
+    assert_eq!(
+        summary(&audit, "result"),
+        json!([["audit.intent", "started"], ["audit.outcome", "refused"]])
+    );
     wait_until("the alert arrives", 120, async || alerts.states() == ["firing"]).await;
 }
 
@@ -306,7 +405,8 @@ async fn standard_output_catches_up_on_the_audit_after_a_restart() {
     let database = TestDatabase::new().await;
     database.store.subscribe("(stdout)", &[Topic::Audit]).await.unwrap();
     // More rows than one batch holds.
-    let intent = AuditIntent::new(&operations::admin(), AuditAction::Scale, Clock.now()).with_reason("two\nlines");
+    let intent = AuditIntent::new(&operations::admin(), AuditAction::Scale, Clock.now())
+        .with_reason("two\nlines");
     for _ in 0..30 {
         database.store.record_refused(&intent, "busy").await.unwrap();
     }
@@ -319,13 +419,25 @@ async fn standard_output_catches_up_on_the_audit_after_a_restart() {
         cluster.kubeconfig.unwrap().display(),
         cluster.namespace.unwrap(),
     );
-    let mut server = ServerProcess::start_prepared(listen, &config, |command| command.stdout(Stdio::piped()));
+    let mut server =
+        ServerProcess::start_prepared(listen, &config, |command| command.stdout(Stdio::piped()));
 
     let mut lines = server.stdout_lines();
     let mut previous_hash = json!("0".repeat(64));
     for number in 1..=60 {
-        let row: Value = timeout(Duration::from_secs(60), lines.next_line()).await.unwrap().unwrap().unwrap().parse().unwrap();
-        assert!(row["number"] == number && row["previousHash"] == previous_hash && row["reason"] == "two\nlines", "{row}");
+        let row: Value = timeout(Duration::from_secs(60), lines.next_line())
+            .await
+            .unwrap()
+            .unwrap()
+            .unwrap()
+            .parse()
+            .unwrap();
+        assert!(
+            row["number"] == number
+                && row["previousHash"] == previous_hash
+                && row["reason"] == "two\nlines",
+            "{row}"
+        );
         previous_hash = row["hash"].clone();
     }
 }
@@ -337,17 +449,28 @@ async fn team_page_warns_until_a_receiver_gets_all_its_requests() {
     let services = &server.app.services;
     services
         .self_service()
-        .save_policy(&operations::admin(), Policy::new("test/orders".parse().unwrap()), None, "a new team")
+        .save_policy(
+            &operations::admin(),
+            Policy::new("test/orders".parse().unwrap()),
+            None,
+            "a new team",
+        )
         .await
         .unwrap();
     let admin = api_client(&server, "admin", "*").await;
     allow(&admin, &hook.url).await;
-    for (name, scope, topic, warns) in
-        [("alerts", "test/orders", "alerts", true), ("narrow", "test/orders/zk", "requests", true), ("wide", "test", "requests", false)]
-    {
+    for (name, scope, topic, warns) in [
+        ("alerts", "test/orders", "alerts", true),
+        ("narrow", "test/orders/zk", "requests", true),
+        ("wide", "test", "requests", false),
+    ] {
         assert_eq!(put(&admin, name, &webhook(&hook.url, scope, &[topic])).await.0, 200);
         services.alerts().refresh_receivers().await.unwrap();
         let page = server.get("/teams/home?scope=test/orders").await.text().await.unwrap();
-        assert_eq!([page.contains("No receiver for requests"), page.contains("topics=requests")], [warns; 2], "{name}");
+        assert_eq!(
+            [page.contains("No receiver for requests"), page.contains("topics=requests")],
+            [warns; 2],
+            "{name}"
+        );
     }
 }

@@ -34,14 +34,18 @@ use crate::support::{
 #[tokio::test(flavor = "multi_thread")]
 async fn sign_in_is_audited_without_database_ownership() {
     let database = TestDatabase::without_schema().await;
-    let role = "do $$ begin create role menagerie_app login; exception when duplicate_object then null; end $$";
+    let role = "do $$ begin create role menagerie_app login; exception when duplicate_object then \
+        null; end $$";
     database.pool.execute(role).await.unwrap();
     database.store.migrate().await.unwrap();
     let url = database.url_for_role("menagerie_app");
     let server = TestServer::start(config(&url, vec![empty_namespace()])).await;
     server.sign_in().await;
     let recorded: i64 =
-        sqlx::query_scalar("select count(*) from audit_event where action = 'sign_in'").fetch_one(&database.pool).await.unwrap();
+        sqlx::query_scalar("select count(*) from audit_event where action = 'sign_in'")
+            .fetch_one(&database.pool)
+            .await
+            .unwrap();
     assert_eq!(recorded, 1);
     let mut connection = PgConnection::connect(&url).await.unwrap();
     let error = connection.execute("create table more ()").await.unwrap_err().to_string();
@@ -59,9 +63,13 @@ async fn postgres_connection_honours_tls_options_in_url() {
     let url = |mode: &str, ca: &str| {
         let key = file("menagerie.key");
         let certificate = file("menagerie.crt");
-        format!("postgres://menagerie@{}/{name}?sslmode={mode}&sslrootcert={ca}&sslcert={certificate}&sslkey={key}", address.trim())
+        format!(
+            "postgres://menagerie@{}/{name}?sslmode={mode}&sslrootcert={ca}&sslcert={certificate}&sslkey={key}",
+            address.trim()
+        )
     };
-    let connect = async |url: String| Store::connect_lazy(&SecretString::from(url)).unwrap().migrate().await;
+    let connect =
+        async |url: String| Store::connect_lazy(&SecretString::from(url)).unwrap().migrate().await;
     let ca = file("ca.crt");
     let wrong_ca = file("menagerie.crt");
     for mode in ["require", "verify-ca", "verify-full"] {
@@ -77,12 +85,19 @@ async fn administrators_see_why_postgres_is_unavailable() {
     let mut proxy = PostgresProxy::start(&database.url());
     let server = TestServer::start(config(&proxy.url(), vec![])).await;
     server.sign_in().await;
-    let page_contains = async |text: &str| server.get("/").await.text().await.unwrap().contains(text);
+    let page_contains =
+        async |text: &str| server.get("/").await.text().await.unwrap().contains(text);
     assert!(!page_contains("could not connect to Postgres").await);
     proxy.cut().await;
-    wait_until("the reason is shown", 15, async || page_contains("could not connect to Postgres at ").await).await;
+    wait_until("the reason is shown", 15, async || {
+        page_contains("could not connect to Postgres at ").await
+    })
+    .await;
     proxy.restore();
-    wait_until("the reason is no longer shown", 15, async || !page_contains("could not connect to Postgres").await).await;
+    wait_until("the reason is no longer shown", 15, async || {
+        !page_contains("could not connect to Postgres").await
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -90,18 +105,31 @@ async fn cluster_client_honours_proxy_settings() {
     let database = TestDatabase::new().await;
     let proxy = Proxy::start().await;
     let kubeconfig = changed_kubeconfig(|kubeconfig| {
-        kubeconfig.clusters[0].cluster.as_mut().unwrap().proxy_url = Some(format!("http://{}", proxy.address));
+        kubeconfig.clusters[0].cluster.as_mut().unwrap().proxy_url =
+            Some(format!("http://{}", proxy.address));
     });
     let cluster = ClusterConfig { kubeconfig: Some(kubeconfig.path().into()), ..test_cluster() };
     drop(TestServer::start(config(&database.url(), vec![cluster])).await);
-    let api_server = Kubeconfig::read_from(server_kubeconfig()).unwrap().clusters[0].cluster.clone().unwrap().server.unwrap();
+    let api_server = Kubeconfig::read_from(server_kubeconfig()).unwrap().clusters[0]
+        .cluster
+        .clone()
+        .unwrap()
+        .server
+        .unwrap();
     let api_server = api_server.trim_start_matches("https://");
-    assert!(proxy.targets().iter().all(|target| target == api_server) && !proxy.targets().is_empty(), "{:?}", proxy.targets());
+    assert!(
+        proxy.targets().iter().all(|target| target == api_server) && !proxy.targets().is_empty(),
+        "{:?}",
+        proxy.targets()
+    );
 
     let host = api_server.split(':').next().unwrap();
     for (no_proxy, is_proxied) in [("localhost", true), (host, false)] {
         let proxy = Proxy::start().await;
-        let variables = [("HTTPS_PROXY", format!("http://{}", proxy.address)), ("NO_PROXY", no_proxy.to_owned())];
+        let variables = [
+            ("HTTPS_PROXY", format!("http://{}", proxy.address)),
+            ("NO_PROXY", no_proxy.to_owned()),
+        ];
         let server = ServerProcess::start_with_env(&database.url(), &test_cluster(), &variables);
         let address = server.address().await;
         let ready = async || {
@@ -114,23 +142,39 @@ async fn cluster_client_honours_proxy_settings() {
                 .is_ok_and(|response| response.status() == StatusCode::OK)
         };
         wait_until("the server is ready", 30, ready).await;
-        assert_eq!(!proxy.targets().is_empty(), is_proxied, "NO_PROXY={no_proxy}: {:?}", proxy.targets());
+        assert_eq!(
+            !proxy.targets().is_empty(),
+            is_proxied,
+            "NO_PROXY={no_proxy}: {:?}",
+            proxy.targets()
+        );
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn server_reports_starting_until_accounts_are_loaded() {
     let stop = CancellationToken::new();
-    let server = server::build(config("postgres:///nowhere?host=/nonexistent", vec![]), &TaskTracker::new(), &stop).unwrap();
+    let server = server::build(
+        config("postgres:///nowhere?host=/nonexistent", vec![]),
+        &TaskTracker::new(),
+        &stop,
+    )
+    .unwrap();
     let get = async |path: &str| {
-        let request = Request::get(path).header("authorization", "Bearer mng_somebodys").body(Body::empty()).unwrap();
+        let request = Request::get(path)
+            .header("authorization", "Bearer mng_somebodys")
+            .body(Body::empty())
+            .unwrap();
         let response = server.router.clone().oneshot(request).await.unwrap();
         let has_retry_after = response.headers().contains_key("retry-after");
         let body = to_bytes(response.into_body(), 10_000).await.unwrap();
         (has_retry_after, String::from_utf8(body.to_vec()).unwrap())
     };
     let (has_retry_after, problem) = get("/api/v1/ensembles").await;
-    assert!(has_retry_after && problem.contains("urn:menagerie:starting") && problem.contains("503"), "{problem}");
+    assert!(
+        has_retry_after && problem.contains("urn:menagerie:starting") && problem.contains("503"),
+        "{problem}"
+    );
     assert_eq!(get("/readyz").await.1, "reading accounts\n");
     stop.cancel();
 }
@@ -142,12 +186,17 @@ async fn sign_in_over_http_explains_https_requirement() {
     config.session.secure_cookie = true;
     let server = TestServer::start(config).await;
     let form = [("name", "admin"), ("password", "whatever it is"), ("next", "/audit")];
-    let request =
-        server.client.post(format!("{}/login", server.url)).header("host", "10.9.8.7:8080").header("origin", "http://10.9.8.7:8080");
+    let request = server
+        .client
+        .post(format!("{}/login", server.url))
+        .header("host", "10.9.8.7:8080")
+        .header("origin", "http://10.9.8.7:8080");
     let response = request.form(&form).send().await.unwrap();
     let location = TestServer::location(&response);
     assert_eq!(location, "/login?next=%2Faudit&problem=sign_in_insecure&name=admin");
-    assert!(server.get(&location).await.text().await.unwrap().contains("Signing in requires HTTPS."));
+    assert!(
+        server.get(&location).await.text().await.unwrap().contains("Signing in requires HTTPS.")
+    );
 }
 
 /// An HTTP `CONNECT` proxy that records the target of each tunnel.

@@ -37,10 +37,15 @@ impl Fixture {
         let (database, store) = (TestDatabase::new().await, tempfile::tempdir().unwrap());
         let cluster = ClusterConfig { namespace: Some(env.namespace.clone()), ..test_cluster() };
         let backup = BackupConfig { folder: Some(store.path().into()), ..BackupConfig::default() };
-        let server = TestServer::start(Config { backup, ..config(&database.url(), vec![cluster]) }).await;
+        let server =
+            TestServer::start(Config { backup, ..config(&database.url(), vec![cluster]) }).await;
         server.sign_in().await;
         let statuses = &server.app.services.state.statuses;
-        server.wait_until("the ensemble is listed", async || statuses.find(&name).is_some_and(|row| row.status.is_native())).await;
+        server
+            .wait_until("the ensemble is listed", async || {
+                statuses.find(&name).is_some_and(|row| row.status.is_native())
+            })
+            .await;
         Self { env, server, url: format!("/ensembles/{name}"), _database: database, _store: store }
     }
 
@@ -63,7 +68,8 @@ async fn plan_has_only_the_edited_fields() {
 
     let config_maps = fixture.env.config_maps();
     let mut all = config_maps.list(&Default::default()).await.unwrap().into_iter();
-    let (name, zoo_cfg) = all.find_map(|map| Some((map.metadata.name?, map.data?.remove("zoo.cfg")?))).unwrap();
+    let (name, zoo_cfg) =
+        all.find_map(|map| Some((map.metadata.name?, map.data?.remove("zoo.cfg")?))).unwrap();
     let theirs = json!({"data": {"zoo.cfg": zoo_cfg + "\nglobalOutstandingLimit=777\n"}});
     config_maps.patch(&name, &PatchParams::default(), &Patch::Merge(theirs)).await.unwrap();
     let theirs = json!({"spec": {"template": {"spec": {"nodeSelector": {"pool": "theirs"}}}}});
@@ -73,16 +79,27 @@ async fn plan_has_only_the_edited_fields() {
     let reviews = [
         fixture.review(&settings, &[("syncLimit", "12")]).await.contains("Change 1 setting of"),
         fixture.review(&pods, &[("cpu", "30m")]).await.contains("Change 1 field in"),
-        !find_link(&fixture.review(&security, &[("addUsers", "app")]).await, "addUsers=app").contains("requireSasl=no"),
+        !find_link(&fixture.review(&security, &[("addUsers", "app")]).await, "addUsers=app")
+            .contains("requireSasl=no"),
     ];
     assert_eq!(reviews, [true; 3]);
 
     let rejected = fixture.review(&pods, &[("cpu", "lots"), ("nodeSelector", "disk=mine")]).await;
     let review = PageForm::read(&rejected, "cpu").submit(&fixture.server, &[("cpu", "20m")]).await;
     let form = PodForm::from_pairs(review.url().query_pairs().into_owned().collect());
-    let plan = fixture.server.app.services.actions().plan_input(&admin(), &fixture.env.name("zk"), form).await.unwrap();
+    let plan = fixture
+        .server
+        .app
+        .services
+        .actions()
+        .plan_input(&admin(), &fixture.env.name("zk"), form)
+        .await
+        .unwrap();
     let Intent::PodTemplate { changes } = plan.intent else { panic!("{:?}", plan.intent) };
-    assert_eq!(Vec::from_iter(changes.iter().map(|change| change.after.as_deref())), [Some("disk=mine\npool=theirs")]);
+    assert_eq!(
+        Vec::from_iter(changes.iter().map(|change| change.after.as_deref())),
+        [Some("disk=mine\npool=theirs")]
+    );
     fixture.env.remove().await;
 }
 
@@ -90,14 +107,19 @@ async fn plan_has_only_the_edited_fields() {
 async fn schedule_and_terms_keep_an_edit_from_meanwhile() {
     let fixture = Fixture::start().await;
     let mut kept = Vec::new();
-    for (page, theirs, mine) in
-        [("backups", ("keep", "33"), ("every_hours", "5")), ("sharing", ("spareLogins", "3"), ("maxZnodes", "77777"))]
-    {
+    for (page, theirs, mine) in [
+        ("backups", ("keep", "33"), ("every_hours", "5")),
+        ("sharing", ("spareLogins", "3"), ("maxZnodes", "77777")),
+    ] {
         let form = fixture.open(page, mine.0).await;
         form.save(&fixture.server, &[theirs]).await;
         // The form must still know where it began after it was rejected.
-        let rejected = TestServer::location(&form.submit(&fixture.server, &[(mine.0, "many")]).await);
-        PageForm::open(&fixture.server, &rejected, mine.0).await.save(&fixture.server, &[mine]).await;
+        let rejected =
+            TestServer::location(&form.submit(&fixture.server, &[(mine.0, "many")]).await);
+        PageForm::open(&fixture.server, &rejected, mine.0)
+            .await
+            .save(&fixture.server, &[mine])
+            .await;
         let saved = fixture.open(page, mine.0).await;
         kept.push([theirs, mine].map(|(field, value)| saved.value(field) == value));
     }
@@ -110,8 +132,22 @@ async fn receiver_and_alert_rule_keep_an_edit_from_meanwhile() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
     let admin = api_client(&server, "admin", "*").await;
     assert_eq!(admin.post("/alert-hosts", &json!({"host": "chat.invalid"})).await.0, 200);
-    let receiver = json!({"scope": "test", "kind": "slack", "topics": ["requests"], "url": "https://chat.invalid/hook"});
-    assert!(admin.request("PUT", "/alert-receivers/shop").json(&receiver).send().await.unwrap().status().is_success());
+    let receiver = json!({
+        "scope": "test",
+        "kind": "slack",
+        "topics": ["requests"],
+        "url": "https://chat.invalid/hook",
+    });
+    assert!(
+        admin
+            .request("PUT", "/alert-receivers/shop")
+            .json(&receiver)
+            .send()
+            .await
+            .unwrap()
+            .status()
+            .is_success()
+    );
     let mut kept = Vec::new();
     for (list, link, theirs, mine) in [
         ("/alerts/receivers", "name=shop", ("labels", "tier=1"), ("severity", "critical")),
@@ -131,7 +167,8 @@ async fn receiver_and_alert_rule_keep_an_edit_from_meanwhile() {
 async fn policy_keeps_an_edit_from_meanwhile() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
     let admin = api_client(&server, "admin", "*").await;
-    let open = async || PageForm::open(&server, "/policies/edit?scope=test/shop", "max_memory").await;
+    let open =
+        async || PageForm::open(&server, "/policies/edit?scope=test/shop", "max_memory").await;
     open().await.save(&server, &[("team", "Shop"), ("step", "save")]).await;
     let form = open().await;
     form.save(&server, &[("max_memory", "7Gi"), ("delete", "forbidden"), ("step", "save")]).await;
@@ -139,7 +176,10 @@ async fn policy_keeps_an_edit_from_meanwhile() {
     let review = form.submit(&server, &[("contact", "#shop")]).await.text().await.unwrap();
     PageForm::read(&review, "contact").save(&server, &[("step", "save")]).await;
     let policy = admin.get("/policy?scope=test/shop").await.1["policy"].take();
-    assert_eq!(json!([policy["contact"], policy["ceilings"]["memory"], policy["rules"]["delete"]]), json!(["#shop", "7Gi", "forbidden"]));
+    assert_eq!(
+        json!([policy["contact"], policy["ceilings"]["memory"], policy["rules"]["delete"]]),
+        json!(["#shop", "7Gi", "forbidden"])
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -160,9 +200,14 @@ async fn backup_mode_and_rehearsal_schedule_keep_an_edit_from_meanwhile() {
 #[tokio::test(flavor = "multi_thread")]
 async fn email_settings_keep_an_edit_from_meanwhile() {
     let database = TestDatabase::new().await;
-    let mail = json!({"url": "smtp://127.0.0.1:1", "from": "menagerie@example.com", "allowed_domains": ["example.com"]});
+    let mail = json!({
+        "url": "smtp://127.0.0.1:1",
+        "from": "menagerie@example.com",
+        "allowed_domains": ["example.com"],
+    });
     let mail: MailConfig = serde_json::from_value(mail).unwrap();
-    let server = TestServer::start(Config { mail: Some(mail), ..config(&database.url(), Vec::new()) }).await;
+    let server =
+        TestServer::start(Config { mail: Some(mail), ..config(&database.url(), Vec::new()) }).await;
     server.sign_in().await;
     let open = async || PageForm::open(&server, "/access/sessions", "address").await;
     open().await.save(&server, &[("address", "first@example.com"), ("wanted", "yes")]).await;

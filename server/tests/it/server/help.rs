@@ -7,7 +7,12 @@ use crate::support::{kube::offline_cluster, test_server::signed_in_to};
 #[tokio::test(flavor = "multi_thread")]
 async fn manual_is_served_inside_the_frame() {
     let (server, _database) = signed_in_to(offline_cluster()).await;
-    for (path, status) in [("/help", 200), ("/help/runbooks", 200), ("/help/nothing", 404), ("/manual/images/nothing.png", 404)] {
+    for (path, status) in [
+        ("/help", 200),
+        ("/help/runbooks", 200),
+        ("/help/nothing", 404),
+        ("/manual/images/nothing.png", 404),
+    ] {
         assert_eq!(server.get(path).await.status(), status, "{path}");
     }
     let page = server.get("/help/runbooks/no-quorum").await.text().await.unwrap();

@@ -1,9 +1,11 @@
-//! The roles in `deploy/kubernetes/` grant exactly the permissions that Menagerie uses. All tests run with those roles.
+//! The roles in `deploy/kubernetes/` grant exactly the permissions that Menagerie uses. All tests
+//! run with those roles.
 
 use std::collections::BTreeSet;
 
 use menagerie_kubernetes::{
-    EVICT, MANAGE_CERTIFICATES, MANAGE_LEASE, MANAGE_NETWORK_POLICY, MANAGE_SERVICE_MONITORS, required_permissions, restart_permissions,
+    EVICT, MANAGE_CERTIFICATES, MANAGE_LEASE, MANAGE_NETWORK_POLICY, MANAGE_SERVICE_MONITORS,
+    required_permissions, restart_permissions,
 };
 use menagerie_model::{
     Permission,
@@ -15,8 +17,12 @@ use crate::support::roles::granted_permissions;
 
 #[test]
 fn act_role_grants_exactly_what_actions_need() {
-    let action_permissions = |action| DriverKind::ALL.into_iter().flat_map(move |driver| required_permissions(action, driver));
-    let trigger_permissions = |method| DriverKind::ALL.into_iter().flat_map(move |driver| restart_permissions(method, driver));
+    let action_permissions = |action| {
+        DriverKind::ALL.into_iter().flat_map(move |driver| required_permissions(action, driver))
+    };
+    let trigger_permissions = |method| {
+        DriverKind::ALL.into_iter().flat_map(move |driver| restart_permissions(method, driver))
+    };
     let restarts = RestartBy::ALL.into_iter().flat_map(trigger_permissions);
     let needed: BTreeSet<Permission> = ActionKind::ALL
         .into_iter()
@@ -35,6 +41,9 @@ fn act_role_grants_exactly_what_actions_need() {
 #[test]
 fn read_role_grants_no_writes_or_secrets() {
     let read = granted_permissions("read.yaml");
-    assert!(read.iter().all(|permission| ["get", "list", "watch"].contains(&&*permission.verb)), "{read:?}");
+    assert!(
+        read.iter().all(|permission| ["get", "list", "watch"].contains(&&*permission.verb)),
+        "{read:?}"
+    );
     assert!(!read.iter().any(|permission| permission.resource == "secrets"), "{read:?}");
 }

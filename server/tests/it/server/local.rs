@@ -15,8 +15,8 @@ use crate::support::{environment::program_path, kube, process::unprivileged};
 
 /// Builds a `menagerie local` command that runs as an unprivileged user.
 ///
-/// Tests often run as root, which Postgres refuses. The unprivileged user can't read the binary or the kubeconfig, so both are copied to
-/// `home`.
+/// Tests often run as root, which Postgres refuses. The unprivileged user can't read the binary or
+/// the kubeconfig, so both are copied to `home`.
 fn local_command(home: &Path) -> Command {
     let binary = home.join("menagerie");
     if !binary.exists() {
@@ -28,7 +28,11 @@ fn local_command(home: &Path) -> Command {
     let mut command = unprivileged(&binary);
     command.env("PATH", format!("{}:/usr/bin:/bin", postgres.display()));
     command.args(["local", "--no-browser", "--listen", "127.0.0.1:0"]);
-    command.current_dir(home).env("HOME", home).env("XDG_DATA_HOME", home.join("data")).env("KUBECONFIG", home.join("kubeconfig"));
+    command
+        .current_dir(home)
+        .env("HOME", home)
+        .env("XDG_DATA_HOME", home.join("data"))
+        .env("KUBECONFIG", home.join("kubeconfig"));
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
     command
 }
@@ -68,7 +72,8 @@ fn spawn(command: &mut Command) -> (Server, String) {
     // Discard stderr, because an unread pipe would block the process once it is full.
     let mut child = command.stderr(Stdio::null()).spawn().unwrap();
     let lines = BufReader::new(child.stdout.take().unwrap()).lines().map_while(Result::ok);
-    let sign_in_url = lines.map(|line| line.trim().to_owned()).find(|line| line.starts_with("http://"));
+    let sign_in_url =
+        lines.map(|line| line.trim().to_owned()).find(|line| line.starts_with("http://"));
     (Server(child), sign_in_url.expect("a sign-in URL"))
 }
 
@@ -82,19 +87,37 @@ async fn local_mode_runs_postgres_and_persists_data() {
     let home = tempfile::Builder::new().tempdir_in("/var/tmp").unwrap();
     let (first, sign_in_url) = start(home.path());
     let browser = http_client().cookie_store(true).build().unwrap();
-    assert_eq!(browser.get(&sign_in_url).send().await.unwrap().url().path(), "/", "the link redirects to the fleet page");
-    let reused = http_client().cookie_store(true).build().unwrap().get(&sign_in_url).send().await.unwrap();
-    assert!(reused.url().path() == "/login" && reused.status() == StatusCode::UNAUTHORIZED, "the link works only once");
+    assert_eq!(
+        browser.get(&sign_in_url).send().await.unwrap().url().path(),
+        "/",
+        "the link redirects to the fleet page"
+    );
+    let reused =
+        http_client().cookie_store(true).build().unwrap().get(&sign_in_url).send().await.unwrap();
+    assert!(
+        reused.url().path() == "/login" && reused.status() == StatusCode::UNAUTHORIZED,
+        "the link works only once"
+    );
 
     let second = local_command(home.path()).output().unwrap();
     let stderr = String::from_utf8(second.stderr).unwrap();
-    assert!(!second.status.success() && stderr.contains("already running: http://127.0.0.1:"), "{stderr}");
+    assert!(
+        !second.status.success() && stderr.contains("already running: http://127.0.0.1:"),
+        "{stderr}"
+    );
     assert_stops_cleanly(first);
 
     let (third, sign_in_url) = start(home.path());
     let browser = http_client().cookie_store(true).build().unwrap();
     browser.get(&sign_in_url).send().await.unwrap();
-    let audit = browser.get(sign_in_url.split("/enter/").next().unwrap().to_owned() + "/audit").send().await.unwrap().text().await.unwrap();
+    let audit = browser
+        .get(sign_in_url.split("/enter/").next().unwrap().to_owned() + "/audit")
+        .send()
+        .await
+        .unwrap()
+        .text()
+        .await
+        .unwrap();
     assert_eq!(audit.matches("'action':'sign_in'").count(), 2, "{audit}");
     assert_stops_cleanly(third);
 }
@@ -103,12 +126,22 @@ async fn local_mode_runs_postgres_and_persists_data() {
 async fn local_mode_opens_an_ensemble_by_its_address_without_a_kubeconfig() {
     let machines = crate::support::machines::Machines::start("3.9.7", 1).await;
     let home = tempfile::Builder::new().tempdir_in("/var/tmp").unwrap();
-    let (server, sign_in_url) =
-        spawn(local_command(home.path()).env_remove("KUBECONFIG").args(["--zookeeper", &machines.connect_string()]));
+    let (server, sign_in_url) = spawn(
+        local_command(home.path())
+            .env_remove("KUBECONFIG")
+            .args(["--zookeeper", &machines.connect_string()]),
+    );
     let browser = http_client().cookie_store(true).build().unwrap();
     let url = browser.get(&sign_in_url).send().await.unwrap().url().clone();
     assert!(url.path().starts_with("/ensembles/by_address/local/127-"), "{url}");
-    let explorer = browser.get(format!("{url}/znodes?path=/zookeeper")).send().await.unwrap().text().await.unwrap();
+    let explorer = browser
+        .get(format!("{url}/znodes?path=/zookeeper"))
+        .send()
+        .await
+        .unwrap()
+        .text()
+        .await
+        .unwrap();
     assert!(explorer.contains("/zookeeper/quota"), "{explorer}");
     assert_stops_cleanly(server);
 }

@@ -16,7 +16,10 @@ use menagerie_view::{
     fleet::{FleetQuery, object_action::ObjectAction},
     opensaola::operator::check::OperatorForm,
     requests::page::RequestQuery,
-    znodes::{ZnodeQuery, change::action::ZnodeAction, compare::CompareQuery, search::FindQuery, usage::UsageQuery},
+    znodes::{
+        ZnodeQuery, change::action::ZnodeAction, compare::CompareQuery, search::FindQuery,
+        usage::UsageQuery,
+    },
 };
 
 fn name() -> EnsembleName {
@@ -121,5 +124,9 @@ fn every_link_matches_a_page_route() {
 fn matches(pattern: &str, path: &str) -> bool {
     let pattern: Vec<_> = pattern.split('/').collect();
     let path: Vec<_> = path.split('/').collect();
-    pattern.len() == path.len() && pattern.iter().zip(&path).all(|(expected, actual)| expected.starts_with('{') || expected == actual)
+    pattern.len() == path.len()
+        && pattern
+            .iter()
+            .zip(&path)
+            .all(|(expected, actual)| expected.starts_with('{') || expected == actual)
 }

@@ -19,13 +19,21 @@ async fn embedded_assets_are_served_with_cache_headers() {
         let source = std::fs::read_to_string(format!("../style/{file}")).unwrap();
         assert!(text.contains(&source), "{file} is missing from the stylesheet");
     }
-    let revalidated =
-        server.client.get(format!("{}/pkg/menagerie.css", server.url)).header(header::IF_NONE_MATCH, etag).send().await.unwrap();
+    let revalidated = server
+        .client
+        .get(format!("{}/pkg/menagerie.css", server.url))
+        .header(header::IF_NONE_MATCH, etag)
+        .send()
+        .await
+        .unwrap();
     assert_eq!(revalidated.status(), StatusCode::NOT_MODIFIED);
 
     let font = server.get("/fonts/geist.woff2").await;
     assert_eq!(font.headers()[header::CACHE_CONTROL], "public, max-age=31536000, immutable");
-    assert_eq!(font.bytes().await.unwrap(), std::fs::read("../style/assets/fonts/geist.woff2").unwrap());
+    assert_eq!(
+        font.bytes().await.unwrap(),
+        std::fs::read("../style/assets/fonts/geist.woff2").unwrap()
+    );
     let editor = server.get("/editor/editor.js").await;
     assert_eq!(editor.headers()[header::CONTENT_TYPE], "text/javascript");
     assert!(editor.text().await.unwrap().contains("znode-editor"));
@@ -48,6 +56,9 @@ async fn site_root_overrides_embedded_assets() {
     config.site_root = Some(folder.path().into());
     let server = TestServer::start(config).await;
     assert_eq!(server.get("/pkg/menagerie.css").await.text().await.unwrap(), "menagerie.css");
-    assert_eq!(server.get("/pkg/menagerie.wasm").await.headers()[header::CONTENT_TYPE], "application/wasm");
+    assert_eq!(
+        server.get("/pkg/menagerie.wasm").await.headers()[header::CONTENT_TYPE],
+        "application/wasm"
+    );
     assert!(server.get("/login").await.text().await.unwrap().contains("/pkg/menagerie.js"));
 }

@@ -1,4 +1,5 @@
-//! Changes to znodes of the shared ensemble, through the REST API and the pages. Each test has its own tree.
+//! Changes to znodes of the shared ensemble, through the REST API and the pages. Each test has its
+//! own tree.
 
 mod acls;
 mod clear;
@@ -58,7 +59,11 @@ impl Fixture {
         let (server, database) = signed_in_to(cluster).await;
         let ensemble_url = shared_ensemble_path(&server).await;
         let editor = api_client(&server, "editor", "*").await;
-        server.wait_until("the ensemble is serving", async || editor.get(&ensemble_url).await.1["health"] == "serves").await;
+        server
+            .wait_until("the ensemble is serving", async || {
+                editor.get(&ensemble_url).await.1["health"] == "serves"
+            })
+            .await;
         let root = format!("/{name}-{:08x}", rand::random::<u32>());
         let fixture = Self { server, database, editor, ensemble_url, root };
         fixture.apply("create", json!({ "path": fixture.root, "text": "root" })).await;
@@ -88,7 +93,12 @@ impl Fixture {
     }
 
     async fn undo(&self, change: &Value) -> (u16, Value) {
-        self.editor.post(&format!("{}/znode/undo", self.ensemble_url), &json!({ "number": change["number"] })).await
+        self.editor
+            .post(
+                &format!("{}/znode/undo", self.ensemble_url),
+                &json!({ "number": change["number"] }),
+            )
+            .await
     }
 
     async fn znode(&self, subpath: &str) -> (u16, Value) {
@@ -106,12 +116,22 @@ impl Fixture {
     /// Runs `menagerie znodes VERB ENSEMBLE ARGUMENTS`.
     async fn command(&self, verb: &str, arguments: &[&str]) -> (i32, String) {
         let ensemble = self.ensemble_url.trim_start_matches("/ensembles/");
-        Shell::new(&self.server.url, &self.editor.secret).run(&[&["znodes", verb, ensemble], arguments].concat()).await
+        Shell::new(&self.server.url, &self.editor.secret)
+            .run(&[&["znodes", verb, ensemble], arguments].concat())
+            .await
     }
 
     /// Creates a znode with an open ACL, using an independent client.
     async fn seed(&self, subpath: &str, data: &[u8]) {
-        self.zk_client().await.create(&self.path(subpath), data, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+        self.zk_client()
+            .await
+            .create(
+                &self.path(subpath),
+                data,
+                &CreateMode::Persistent.with_acls(Acls::anyone_all()),
+            )
+            .await
+            .unwrap();
     }
 
     /// Reads a znode with an independent client.
@@ -128,21 +148,45 @@ impl Fixture {
         self.server.client.get(url).send().await.unwrap().text().await.unwrap()
     }
 
-    /// Submits a page's hidden fields together with `fields`. Returns the status, and the new page or the redirect URL.
+    /// Submits a page's hidden fields together with `fields`. Returns the status, and the new page
+    /// or the redirect URL.
     async fn submit(&self, action: &str, page: &str, fields: &[(&str, &str)]) -> (u16, String) {
         let attribute = |tag: &str, name: &str| {
             let value = tag.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0;
-            Some(value.replace("&quot;", "\"").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&"))
+            Some(
+                value
+                    .replace("&quot;", "\"")
+                    .replace("&lt;", "<")
+                    .replace("&gt;", ">")
+                    .replace("&amp;", "&"),
+            )
         };
-        let form = page.rsplit_once("multipart/form-data").unwrap_or_else(|| panic!("{page}")).1.split_once("</form>").unwrap().0;
+        let form = page
+            .rsplit_once("multipart/form-data")
+            .unwrap_or_else(|| panic!("{page}"))
+            .1
+            .split_once("</form>")
+            .unwrap()
+            .0;
         let hidden = form.split('<').filter(|tag| tag.contains("type=\"hidden\""));
-        let hidden: Vec<_> = hidden.filter_map(|tag| Some((attribute(tag, "name")?, attribute(tag, "value")?))).collect();
-        let mut form_fields: Vec<_> = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        let hidden: Vec<_> = hidden
+            .filter_map(|tag| Some((attribute(tag, "name")?, attribute(tag, "value")?)))
+            .collect();
+        let mut form_fields: Vec<_> =
+            hidden.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         form_fields.extend(fields);
         form_fields.push(("reason", "CHG-7"));
-        let response = self.server.post(&format!("{}/znodes/{action}", self.ensemble_url), &form_fields).await;
+        let response =
+            self.server.post(&format!("{}/znodes/{action}", self.ensemble_url), &form_fields).await;
         let status = response.status().as_u16();
-        (status, if status == 303 { TestServer::location(&response) } else { response.text().await.unwrap() })
+        (
+            status,
+            if status == 303 {
+                TestServer::location(&response)
+            } else {
+                response.text().await.unwrap()
+            },
+        )
     }
 
     /// Connects an independent ZooKeeper client to the ensemble.

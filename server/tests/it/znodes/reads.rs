@@ -1,4 +1,5 @@
-//! Reads znodes from a real ensemble: 20,000 children, ACLs, ephemerals, a megabyte of binary data, and a broken session.
+//! Reads znodes from a real ensemble: 20,000 children, ACLs, ephemerals, a megabyte of binary data,
+//! and a broken session.
 
 use std::{cell::Cell, sync::Arc, time::Duration};
 
@@ -58,11 +59,27 @@ async fn large_child_list_is_cached_until_it_changes() {
     let session = reader(&znode_caches, members).await;
     let many = path("/many");
     let stat = session.stat(&many).await.unwrap();
-    let names = znode_caches.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
-    let first = session.children(&many, &Vec::from_iter(names.range(0..200).map(str::to_owned))).await.unwrap();
-    assert_eq!((names.len(), first.len(), first[0].name.as_str(), first[0].num_children), (20_000, 200, "n-00000", Some(0)));
+    let names = znode_caches
+        .names
+        .get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES)
+        .await
+        .unwrap()
+        .unwrap();
+    let first = session
+        .children(&many, &Vec::from_iter(names.range(0..200).map(str::to_owned)))
+        .await
+        .unwrap();
+    assert_eq!(
+        (names.len(), first.len(), first[0].name.as_str(), first[0].num_children),
+        (20_000, 200, "n-00000", Some(0))
+    );
 
-    let cached = znode_caches.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
+    let cached = znode_caches
+        .names
+        .get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES)
+        .await
+        .unwrap()
+        .unwrap();
     assert!(Arc::ptr_eq(&names, &cached), "the list was fetched twice");
     client.delete("/many/n-00000", None).await.unwrap();
     let updated_stat = async {
@@ -73,8 +90,15 @@ async fn large_child_list_is_cached_until_it_changes() {
             }
         }
     };
-    let stat = timeout(Duration::from_secs(60), updated_stat).await.expect("the session's server sees the deletion");
-    let fresh = znode_caches.names.get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES).await.unwrap().unwrap();
+    let stat = timeout(Duration::from_secs(60), updated_stat)
+        .await
+        .expect("the session's server sees the deletion");
+    let fresh = znode_caches
+        .names
+        .get(&orders(), &session, &many, &stat, MAX_CHILD_LIST_BYTES)
+        .await
+        .unwrap()
+        .unwrap();
     assert_eq!((fresh.len(), fresh.iter().next()), (19_999, Some("n-00001")));
 }
 
@@ -82,20 +106,37 @@ async fn large_child_list_is_cached_until_it_changes() {
 async fn reads_respect_acls_and_mask_digests() {
     let members = Members::shared().await;
     let client = writer(members).await;
-    let secret = [Acl::new(Permission::ALL, AuthId::new("digest", "ann:xQJmxLMiHGwaqBvst5y6rkB6HQs="))];
-    client.create("/secret", b"hush", &CreateMode::Persistent.with_acls(Acls::new(&secret))).await.unwrap();
+    let secret =
+        [Acl::new(Permission::ALL, AuthId::new("digest", "ann:xQJmxLMiHGwaqBvst5y6rkB6HQs="))];
+    client
+        .create("/secret", b"hush", &CreateMode::Persistent.with_acls(Acls::new(&secret)))
+        .await
+        .unwrap();
     let readable = [Acl::new(Permission::READ, AuthId::anyone()), secret[0].clone()];
-    client.create("/shown", b"hello", &CreateMode::Persistent.with_acls(Acls::new(&readable))).await.unwrap();
+    client
+        .create("/shown", b"hello", &CreateMode::Persistent.with_acls(Acls::new(&readable)))
+        .await
+        .unwrap();
 
     let session = reader(&ZnodeCaches::default(), members).await;
     assert!(matches!(session.data(&path("/secret")).await, Err(ReadError::NoAuth)));
-    assert!(matches!(session.names(&path("/secret"), NameRange::default()).await, Err(ReadError::NoAuth)));
+    assert!(matches!(
+        session.names(&path("/secret"), NameRange::default()).await,
+        Err(ReadError::NoAuth)
+    ));
     let stats = session.stats(&[path("/secret"), path("/shown"), path("/nowhere")]).await.unwrap();
-    assert!(matches!(stats[..], [StatResult::Denied, StatResult::Stat(_), StatResult::NotFound]), "{stats:?}");
-    let listed = session.children(&ZnodePath::root(), &["secret".into(), "shown".into()]).await.unwrap();
+    assert!(
+        matches!(stats[..], [StatResult::Denied, StatResult::Stat(_), StatResult::NotFound]),
+        "{stats:?}"
+    );
+    let listed =
+        session.children(&ZnodePath::root(), &["secret".into(), "shown".into()]).await.unwrap();
     assert_eq!(listed.iter().map(|child| child.num_children).collect::<Vec<_>>(), [None, Some(0)]);
     let acl = session.acl(&path("/shown")).await.unwrap();
-    assert!(acl.iter().any(|entry| entry.scheme == "digest" && entry.clone().masked().id == "ann:x"), "{acl:?}");
+    assert!(
+        acl.iter().any(|entry| entry.scheme == "digest" && entry.clone().masked().id == "ann:x"),
+        "{acl:?}"
+    );
     assert!(matches!(session.stat(&path("/nowhere")).await, Err(ReadError::NoNode)));
 }
 
@@ -103,9 +144,15 @@ async fn reads_respect_acls_and_mask_digests() {
 async fn reads_return_ephemeral_owner_and_large_data() {
     let members = Members::shared().await;
     let client = writer(members).await;
-    client.create("/held", b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
+    client
+        .create("/held", b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
     let binary: Vec<u8> = (0..1_000_000_u32).map(|n| n.to_le_bytes()[0]).collect();
-    client.create("/binary", &binary, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+    client
+        .create("/binary", &binary, &CreateMode::Persistent.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
 
     let session = reader(&ZnodeCaches::default(), members).await;
     let stat = session.stat(&path("/held")).await.unwrap();
@@ -119,8 +166,11 @@ async fn shared_session_reconnects_through_another_member() {
     let proxy = MemberProxy::start(members.addresses[0]).await;
     let znode_caches = ZnodeCaches::default();
     let first = open_session(&znode_caches, &orders(), || hosts(&[proxy.address])).await;
-    let second =
-        znode_caches.sessions.get(&orders(), CredentialIds::default(), async || panic!("a second session was opened")).await.unwrap();
+    let second = znode_caches
+        .sessions
+        .get(&orders(), CredentialIds::default(), async || panic!("a second session was opened"))
+        .await
+        .unwrap();
     assert!(second.stat(&ZnodePath::root()).await.is_ok());
 
     proxy.set_mode(proxy::Mode::Cut);
@@ -131,9 +181,13 @@ async fn shared_session_reconnects_through_another_member() {
             }
         }
     };
-    let error = timeout(Duration::from_secs(60), first_error).await.expect("the session is lost once its connection is cut");
+    let error = timeout(Duration::from_secs(60), first_error)
+        .await
+        .expect("the session is lost once its connection is cut");
     assert!(matches!(error, ReadError::NoResponse(_)), "{error:?}");
-    let third = open_session(&znode_caches, &orders(), || hosts(&[proxy.address, members.addresses[1]])).await;
+    let third =
+        open_session(&znode_caches, &orders(), || hosts(&[proxy.address, members.addresses[1]]))
+            .await;
     assert_eq!(third.pod, members.addresses[1].to_string());
     assert!(third.stat(&ZnodePath::root()).await.is_ok());
 }
@@ -153,11 +207,21 @@ async fn session_in_use_gains_a_login_that_was_unreadable_at_first() {
     let read = async |password: Option<&str>| {
         let logins = Vec::from_iter(password.map(|password| (credential.clone(), password.into())));
         let open = async || SessionParams { logins, ..hosts(&members.addresses) };
-        let session = znode_caches.sessions.get(&orders(), [credential.id.clone()].into(), open).await.ok()?;
+        let session = znode_caches
+            .sessions
+            .get(&orders(), [credential.id.clone()].into(), open)
+            .await
+            .ok()?;
         Some(session.data(&protected).await)
     };
-    wait_until("the session without the login is refused", 60, async || matches!(read(None).await, Some(Err(ReadError::NoAuth)))).await;
-    wait_until("the session has the login", 50, async || matches!(read(Some("s3cret")).await, Some(Ok(_)))).await;
+    wait_until("the session without the login is refused", 60, async || {
+        matches!(read(None).await, Some(Err(ReadError::NoAuth)))
+    })
+    .await;
+    wait_until("the session has the login", 50, async || {
+        matches!(read(Some("s3cret")).await, Some(Ok(_)))
+    })
+    .await;
 }
 
 #[tokio::test]
@@ -209,7 +273,13 @@ async fn waiting_callers_share_one_failed_attempt() {
 async fn session_fails_fast_without_reachable_member() {
     let started = Instant::now();
     let closed_port = [std::net::SocketAddr::from(([127, 0, 0, 1], 9))];
-    assert!(ZnodeCaches::default().sessions.get(&orders(), CredentialIds::default(), async || hosts(&closed_port)).await.is_err());
+    assert!(
+        ZnodeCaches::default()
+            .sessions
+            .get(&orders(), CredentialIds::default(), async || hosts(&closed_port))
+            .await
+            .is_err()
+    );
     assert!(started.elapsed() < Duration::from_secs(3));
 }
 
@@ -236,7 +306,8 @@ async fn walk_visits_every_znode_once_in_order() {
     let client = writer(members).await;
     let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
     let root = format!("/walk-{:08x}", rand::random::<u32>());
-    // Each znode is a child of an earlier one. The names include characters that sort before and after a slash.
+    // Each znode is a child of an earlier one. The names include characters that sort before and
+    // after a slash.
     let mut paths = vec![root.clone()];
     let mut seed = 7_u32;
     for n in 0..400_usize {
@@ -271,7 +342,10 @@ async fn resumed_walk_reports_unreadable_ancestor() {
     for znode in ["/resumed/a/b", "/resumed/a/c", "/resumed/d"] {
         client.mkdir(znode, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
     }
-    client.set_acl("/resumed/a", &[Acl::new(Permission::ADMIN, AuthId::anyone())], None).await.unwrap();
+    client
+        .set_acl("/resumed/a", &[Acl::new(Permission::ADMIN, AuthId::anyone())], None)
+        .await
+        .unwrap();
     let session = reader(&ZnodeCaches::default(), members).await;
     session.sync().await.unwrap();
     let mut walk = Walk::after(&session, &path("/resumed"), &path("/resumed/a/b")).await.unwrap();

@@ -19,7 +19,10 @@ async fn watch_reports_changes_between_sessions() {
     let proxy = MemberProxy::start(member).await;
     let client = connector().connect(&member.to_string()).await.unwrap();
     let path = ZnodePath::parse(&format!("/watched-{:08x}", rand::random::<u32>())).unwrap();
-    client.create(path.as_str(), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
+    client
+        .create(path.as_str(), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
     let mut watches = Watches::new(vec![path.clone()]);
     let lost = connect_session(proxy.address).await;
     assert_eq!(watches.poll(&lost).await.unwrap(), []);
@@ -28,6 +31,11 @@ async fn watch_reports_changes_between_sessions() {
     let next = connect_session(member).await;
     assert_eq!(watches.poll(&next).await.unwrap(), [(path.clone(), ZnodeRowChange::Changed)]);
     client.delete(path.as_str(), None).await.unwrap();
-    wait_until("it is gone", 60, async || watches.poll(&next).await.is_ok_and(|changes| changes == [(path.clone(), ZnodeRowChange::Gone)]))
-        .await;
+    wait_until("it is gone", 60, async || {
+        watches
+            .poll(&next)
+            .await
+            .is_ok_and(|changes| changes == [(path.clone(), ZnodeRowChange::Gone)])
+    })
+    .await;
 }

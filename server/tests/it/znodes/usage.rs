@@ -28,7 +28,9 @@ async fn usage_reports_size_growth_and_wide_parents() {
     for thousand in 0..10 {
         let mut writes = client.new_multi_writer();
         for n in 0..1_000 {
-            writes.add_create(&format!("/queue/{thousand}{n:075}"), &vec![0; n % 2 * 200], &open).unwrap();
+            writes
+                .add_create(&format!("/queue/{thousand}{n:075}"), &vec![0; n % 2 * 200], &open)
+                .unwrap();
         }
         writes.commit().await.unwrap();
     }
@@ -42,12 +44,34 @@ async fn usage_reports_size_growth_and_wide_parents() {
         })
         .await;
     let queue = &usage["branches"][0];
-    assert!(queue["znodes"] == 10_001 && queue["earlierZnodes"] == 1 && queue["estimated"] == true, "{usage}");
-    assert!(queue["bytes"].as_u64().unwrap().abs_diff(1_830_000) < 50_000 && usage["read"].as_u64() < Some(4_010), "{usage}");
-    let fresh =
-        json!({"path": "/fresh", "bytes": 5_006, "znodes": 1, "children": 0, "estimated": false, "earlierBytes": 0, "earlierZnodes": 0});
+    assert!(
+        queue["znodes"] == 10_001 && queue["earlierZnodes"] == 1 && queue["estimated"] == true,
+        "{usage}"
+    );
+    assert!(
+        queue["bytes"].as_u64().unwrap().abs_diff(1_830_000) < 50_000
+            && usage["read"].as_u64() < Some(4_010),
+        "{usage}"
+    );
+    let fresh = json!({
+        "path": "/fresh",
+        "bytes": 5_006,
+        "znodes": 1,
+        "children": 0,
+        "estimated": false,
+        "earlierBytes": 0,
+        "earlierZnodes": 0,
+    });
     assert_eq!(usage["branches"][1], fresh);
-    assert_eq!(usage["wide"], json!([{"path": "/queue", "children": 10_000, "listBytes": 800_020}]));
-    let page = server.get(&format!("/ensembles/{name}/znodes/usage?by=children")).await.text().await.unwrap();
+    assert_eq!(
+        usage["wide"],
+        json!([{"path": "/queue", "children": 10_000, "listBytes": 800_020}])
+    );
+    let page = server
+        .get(&format!("/ensembles/{name}/znodes/usage?by=children"))
+        .await
+        .text()
+        .await
+        .unwrap();
     assert!(page.contains("+10,000") && page.contains("76% of the default packet limit"), "{page}");
 }

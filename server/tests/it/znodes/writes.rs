@@ -13,7 +13,10 @@ use crate::support::{
 };
 
 pub async fn connect_session(address: std::net::SocketAddr) -> Session {
-    open_session(&ZnodeCaches::default(), &EnsembleName::new("test", "it", "orders"), || hosts(&[address])).await
+    open_session(&ZnodeCaches::default(), &EnsembleName::new("test", "it", "orders"), || {
+        hosts(&[address])
+    })
+    .await
 }
 
 #[tokio::test]
@@ -37,11 +40,21 @@ async fn write_with_lost_response_is_detected_as_applied() {
     proxied.write(&[create(""), create("/there")], &mut Vec::new()).await.unwrap();
 
     proxy.set_mode(Mode::HoldResponses);
-    let set = |version| Write::Set { path: path("/there"), data: Some(b"second".to_vec()), version, czxid: None, final_version: None };
-    let batch = [set(0), create("/new"), Write::Delete { path: path("/new"), version: 0, czxid: None }];
+    let set = |version| Write::Set {
+        path: path("/there"),
+        data: Some(b"second".to_vec()),
+        version,
+        czxid: None,
+        final_version: None,
+    };
+    let batch =
+        [set(0), create("/new"), Write::Delete { path: path("/new"), version: 0, czxid: None }];
     let error = proxied.write(&batch, &mut Vec::new()).await.expect_err("no response arrives");
     assert_eq!((error.done, error.sent), (0, 3));
-    assert_eq!((direct.is_applied(&batch[0]).await, direct.is_applied(&batch[2]).await), (Some(true), Some(true)));
+    assert_eq!(
+        (direct.is_applied(&batch[0]).await, direct.is_applied(&batch[2]).await),
+        (Some(true), Some(true))
+    );
     assert_eq!(direct.is_applied(&set(1)).await, Some(false));
 }
 
@@ -59,7 +72,12 @@ async fn acl_of_another_client_is_not_taken_for_the_lost_write() {
         sequence: None,
         final_version: None,
     };
-    let set_acl = |entry: &str| Write::Acl { path: path.clone(), acl: [entry.parse().unwrap()].into(), version: 0, czxid: None };
+    let set_acl = |entry: &str| Write::Acl {
+        path: path.clone(),
+        acl: [entry.parse().unwrap()].into(),
+        version: 0,
+        czxid: None,
+    };
     session.write(&[create], &mut Vec::new()).await.unwrap();
     assert_eq!(session.is_applied(&set_acl("world:anyone:r")).await, Some(false));
 

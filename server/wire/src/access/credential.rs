@@ -9,18 +9,30 @@ use utoipa::ToSchema;
 /// A credential that Menagerie uses to read and write znodes on behalf of users.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000006", "kind": "digest", "name": "app", "scope": "alpha/orders", "usedFor": "znode_write", "unconfirmed": ["alpha/orders/zk-new"]}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000006",
+        "kind": "digest",
+        "name": "app",
+        "scope": "alpha/orders",
+        "usedFor": "znode_write",
+        "unconfirmed": ["alpha/orders/zk-new"]
+    })
+)]
 pub struct Credential {
     pub id: String,
     /// `digest`, `sasl`, `tls`, or `super`: the ensemble's own super-user.
     pub kind: &'static str,
     /// The user name in ZooKeeper.
     pub name: String,
-    /// The ensembles it applies to: `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
+    /// The ensembles it applies to: `*`, `cluster`, `cluster/namespace` or
+    /// `cluster/namespace/ensemble`.
     pub scope: String,
-    /// The verb that a user needs on the ensemble to use the credential: `znode_read`, `znode_write` or `admin`.
+    /// The verb that a user needs on the ensemble to use the credential: `znode_read`,
+    /// `znode_write` or `admin`.
     pub used_for: &'static str,
-    /// Ensembles in its scope that appeared after it was added. It isn't used for them until `confirmCredential`.
+    /// Ensembles in its scope that appeared after it was added. It isn't used for them until
+    /// `confirmCredential`.
     pub unconfirmed: Vec<String>,
 }
 
@@ -28,14 +40,29 @@ impl From<CredentialRow> for Credential {
     fn from(row: CredentialRow) -> Self {
         let access::Credential { id, scope, scheme, user, verb } = row.credential;
         let unconfirmed = row.unconfirmed.iter().map(ToString::to_string).collect();
-        Self { id: id.0, kind: scheme.key(), name: user, scope: scope.to_string(), used_for: verb.key(), unconfirmed }
+        Self {
+            id: id.0,
+            kind: scheme.key(),
+            name: user,
+            scope: scope.to_string(),
+            used_for: verb.key(),
+            unconfirmed,
+        }
     }
 }
 
 /// A request to add a credential.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"kind": "digest", "name": "app", "password": "correct horse", "scope": "alpha/orders", "usedFor": "znode_write"}))]
+#[schema(
+    example = json!({
+        "kind": "digest",
+        "name": "app",
+        "password": "correct horse",
+        "scope": "alpha/orders",
+        "usedFor": "znode_write"
+    })
+)]
 pub struct NewCredential {
     #[schema(example = "digest")]
     pub kind: String,
@@ -47,7 +74,8 @@ pub struct NewCredential {
     #[serde(default)]
     #[schema(value_type = String)]
     pub password: SecretString,
-    /// For `tls`, in PEM: the CA certificate and, if required, a client certificate with its key. Stored encrypted and never returned.
+    /// For `tls`, in PEM: the CA certificate and, if required, a client certificate with its key.
+    /// Stored encrypted and never returned.
     #[serde(default)]
     #[schema(value_type = String)]
     pub certificates: SecretString,

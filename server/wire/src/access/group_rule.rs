@@ -7,7 +7,15 @@ use utoipa::ToSchema;
 /// A rule that grants the members of an OIDC group a role within a scope.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000005", "group": "zk-operators", "role": "operator", "scope": "alpha/orders", "inForce": true}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000005",
+        "group": "zk-operators",
+        "role": "operator",
+        "scope": "alpha/orders",
+        "inForce": true
+    })
+)]
 pub struct GroupRule {
     pub id: String,
     /// The group's name at the identity provider. `*` matches all OIDC users.
@@ -23,7 +31,13 @@ pub struct GroupRule {
 impl From<access::GroupRule> for GroupRule {
     fn from(rule: access::GroupRule) -> Self {
         let access::GroupRule { id, group, binding, enforced: in_force, .. } = rule;
-        Self { id: id.0, group, role: binding.role.key().into(), scope: binding.scope.to_string(), in_force }
+        Self {
+            id: id.0,
+            group,
+            role: binding.role.key().into(),
+            scope: binding.scope.to_string(),
+            in_force,
+        }
     }
 }
 

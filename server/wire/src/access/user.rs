@@ -12,8 +12,20 @@ use crate::Binding;
 /// A user or a service account.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000003", "name": "mei", "kind": "person", "bindings": [{"id": "0199c0de-0000-7000-8000-000000000004", "role": "operator", "scope": "alpha/orders"}],
-    "disabled": false, "seenAt": "2026-11-25T14:02:17Z"}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000003",
+        "name": "mei",
+        "kind": "person",
+        "bindings": [{
+            "id": "0199c0de-0000-7000-8000-000000000004",
+            "role": "operator",
+            "scope": "alpha/orders"
+        }],
+        "disabled": false,
+        "seenAt": "2026-11-25T14:02:17Z"
+    })
+)]
 pub struct Account {
     pub id: String,
     pub name: String,
@@ -29,14 +41,23 @@ impl From<AccountRow> for Account {
     fn from(row: AccountRow) -> Self {
         let bindings = row.bindings.into_iter().map(Binding::from).collect();
         let seen_at = row.seen_at.map(|at| at.rfc3339());
-        Self { id: row.id.0, name: row.name, kind: row.kind.key().into(), bindings, disabled: row.disabled_at.is_some(), seen_at }
+        Self {
+            id: row.id.0,
+            name: row.name,
+            kind: row.kind.key().into(),
+            bindings,
+            disabled: row.disabled_at.is_some(),
+            seen_at,
+        }
     }
 }
 
 /// A request to add an account.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"name": "mei", "kind": "person", "role": "operator", "scope": "alpha/orders"}))]
+#[schema(
+    example = json!({"name": "mei", "kind": "person", "role": "operator", "scope": "alpha/orders"})
+)]
 pub struct NewAccount {
     #[schema(example = "mei", min_length = 1, max_length = 100)]
     pub name: String,
@@ -56,7 +77,15 @@ pub struct NewAccount {
 /// A user's web session.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"key": "5f1c7a0e", "startedAt": "2026-11-25T14:02:17Z", "expiresAt": "2026-11-25T15:02:17Z", "origin": "10.0.3.7", "own": true}))]
+#[schema(
+    example = json!({
+        "key": "5f1c7a0e",
+        "startedAt": "2026-11-25T14:02:17Z",
+        "expiresAt": "2026-11-25T15:02:17Z",
+        "origin": "10.0.3.7",
+        "own": true
+    })
+)]
 pub struct Session {
     /// An identifier for ending the session. It cannot be used to authenticate.
     pub key: String,
@@ -91,7 +120,8 @@ pub struct NewPassword {
     pub new: SecretString,
 }
 
-/// Your e-mail address, and whether you get mail about requests. A response can be sent back unchanged.
+/// Your e-mail address, and whether you get mail about requests. A response can be sent back
+/// unchanged.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"address": "mei@example.com", "enabled": true, "language": "en"}))]
@@ -111,7 +141,12 @@ pub struct Email {
 
 impl From<EmailSettings> for Email {
     fn from(settings: EmailSettings) -> Self {
-        Self { address: settings.typed, enabled: settings.is_wanted, language: settings.language, recipient: settings.recipient }
+        Self {
+            address: settings.typed,
+            enabled: settings.is_wanted,
+            language: settings.language,
+            recipient: settings.recipient,
+        }
     }
 }
 
@@ -139,7 +174,14 @@ pub struct NewBinding {
 /// A request for a temporary role for the caller.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"role": "editor", "scope": "alpha/orders:/config", "duration": "2h", "reason": "Fix the feature flag"}))]
+#[schema(
+    example = json!({
+        "role": "editor",
+        "scope": "alpha/orders:/config",
+        "duration": "2h",
+        "reason": "Fix the feature flag"
+    })
+)]
 pub struct NewRoleRequest {
     #[schema(example = "editor")]
     pub role: String,

@@ -13,16 +13,32 @@ use crate::{ensemble::member::variant_name, language::messages};
 /// A preview of a change.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "action": "restart", "verdict": "allowed",
-    "guards": [{"outcome": "passes", "fact": "All 3 voters serve.", "note": ""}],
-    "steps": [{"says": "Member 1 · zk-orders-0", "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0", "aboutS": 20}],
-    "writes": [], "fingerprint": "3f1c9a", "plannedAt": "2026-11-25T14:02:17Z", "lastTime": null}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "namespace": "orders",
+        "ensemble": "zk-orders",
+        "action": "restart",
+        "verdict": "allowed",
+        "guards": [{"outcome": "passes", "fact": "All 3 voters serve.", "note": ""}],
+        "steps": [{
+            "says": "Member 1 · zk-orders-0",
+            "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0",
+            "aboutS": 20
+        }],
+        "writes": [],
+        "fingerprint": "3f1c9a",
+        "plannedAt": "2026-11-25T14:02:17Z",
+        "lastTime": null
+    })
+)]
 pub struct Plan {
     pub cluster: String,
     pub namespace: String,
     pub ensemble: String,
-    /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`, `replace`, `expand_volumes`, `adopt`,
-    /// `undo_adoption`, `restore`, `recover`, `stop`, `start` or `delete`.
+    /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`,
+    /// `replace`, `expand_volumes`, `adopt`, `undo_adoption`, `restore`, `recover`, `stop`, `start`
+    /// or `delete`.
     pub action: String,
     /// `allowed`, `warned` or `blocked`.
     pub verdict: String,
@@ -55,7 +71,9 @@ pub struct Plan {
 /// The timings of an action's last successful run.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"endedAt": "2026-07-01T09:12:44Z", "tookS": 48, "longestLeaderlessMs": 1240}))]
+#[schema(
+    example = json!({"endedAt": "2026-07-01T09:12:44Z", "tookS": 48, "longestLeaderlessMs": 1240})
+)]
 #[schema(as = LastTime)]
 pub struct LastRun {
     #[schema(format = DateTime)]
@@ -68,7 +86,11 @@ pub struct LastRun {
 
 impl From<plan::LastRun> for LastRun {
     fn from(last: plan::LastRun) -> Self {
-        Self { ended_at: last.ended_at.rfc3339(), took_s: last.took_s, longest_leaderless_ms: last.longest_leaderless_ms }
+        Self {
+            ended_at: last.ended_at.rfc3339(),
+            took_s: last.took_s,
+            longest_leaderless_ms: last.longest_leaderless_ms,
+        }
     }
 }
 
@@ -78,7 +100,11 @@ impl From<plan::Plan> for Plan {
             action: plan.intent.action().key().into(),
             verdict: variant_name(&plan.verdict),
             values_to_deploy: plan.values_to_deploy(),
-            restores_to: if let Intent::Restore { at, zxid: None, .. } = plan.intent { Some(at.rfc3339()) } else { None },
+            restores_to: if let Intent::Restore { at, zxid: None, .. } = plan.intent {
+                Some(at.rfc3339())
+            } else {
+                None
+            },
             losses: plan.losses().cloned().map(Guard::warns).map(GuardResult::from).collect(),
             guards: plan.guards.into_iter().map(GuardResult::from).collect(),
             steps: plan.steps.into_iter().map(PlanStep::from).collect(),
@@ -119,12 +145,25 @@ impl From<Guard> for GuardResult {
 /// What the policies that cover an ensemble say about a change.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"needsApproval": true, "timing": "open", "opensAt": null,
-    "checks": [{"scope": "alpha/orders", "contact": "#platform", "rule": "action", "result": "needs_approval",
-        "fact": "The policy of alpha/orders requires approval for restarts.", "note": "Ask #platform about this rule."}]}))]
+#[schema(
+    example = json!({
+        "needsApproval": true,
+        "timing": "open",
+        "opensAt": null,
+        "checks": [{
+            "scope": "alpha/orders",
+            "contact": "#platform",
+            "rule": "action",
+            "result": "needs_approval",
+            "fact": "The policy of alpha/orders requires approval for restarts.",
+            "note": "Ask #platform about this rule."
+        }]
+    })
+)]
 pub struct PolicyDecision {
     pub needs_approval: bool,
-    /// `open` if windows and freezes allow a start now, `waits` if they do at `opensAt`, or `no_opening` if not within a year.
+    /// `open` if windows and freezes allow a start now, `waits` if they do at `opensAt`, or
+    /// `no_opening` if not within a year.
     pub timing: String,
     #[schema(format = DateTime)]
     pub opens_at: Option<String>,
@@ -150,15 +189,24 @@ impl From<policy::PolicyDecision> for PolicyDecision {
 
 /// The result of one rule of one policy.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"scope": "alpha/orders", "contact": "#platform", "rule": "version", "result": "refuses",
-    "fact": "The policy of alpha/orders forbids ZooKeeper 3.8.4.", "note": "Allowed: 3.9. Ask #platform about this rule."}))]
+#[schema(
+    example = json!({
+        "scope": "alpha/orders",
+        "contact": "#platform",
+        "rule": "version",
+        "result": "refuses",
+        "fact": "The policy of alpha/orders forbids ZooKeeper 3.8.4.",
+        "note": "Allowed: 3.9. Ask #platform about this rule."
+    })
+)]
 pub struct PolicyCheck {
     /// The scope of the policy.
     pub scope: String,
     /// Whom to ask; may be empty.
     pub contact: String,
-    /// `action`, `restarts_members`, `preset`, `custom_size`, `version`, `pod_entries`, `ceiling`, `hides_usage`, `window` or `freeze`.
-    /// It is `unreadable` or `unavailable` if the policy couldn't be loaded.
+    /// `action`, `restarts_members`, `preset`, `custom_size`, `version`, `pod_entries`, `ceiling`,
+    /// `hides_usage`, `window` or `freeze`. It is `unreadable` or `unavailable` if the policy
+    /// couldn't be loaded.
     pub rule: String,
     /// `refuses`, `needs_approval`, `waits` or `passes`.
     pub result: String,
@@ -183,7 +231,13 @@ impl From<policy::PolicyCheck> for PolicyCheck {
 /// A planned step and the quorum while it runs.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"says": "Member 1 · zk-orders-0", "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0", "aboutS": 20}))]
+#[schema(
+    example = json!({
+        "says": "Member 1 · zk-orders-0",
+        "quorum": "3 voters, 2 serving, 2 needed, 1 down; survives 0",
+        "aboutS": 20
+    })
+)]
 #[schema(as = Planned)]
 pub struct PlanStep {
     pub says: String,
@@ -202,7 +256,13 @@ impl From<PlannedStep> for PlanStep {
 
 /// The diff of an object that would be written. It never contains secrets.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"object": "StatefulSet orders/zk-orders", "step": 1, "diff": ["-  replicas: 3", "+  replicas: 5"]}))]
+#[schema(
+    example = json!({
+        "object": "StatefulSet orders/zk-orders",
+        "step": 1,
+        "diff": ["-  replicas: 3", "+  replicas: 5"]
+    })
+)]
 #[schema(as = Written)]
 pub struct ObjectDiff {
     /// The object's kind and name.
@@ -220,6 +280,10 @@ impl From<Write> for ObjectDiff {
             DiffLine::Added(text) => format!("+{text}"),
             DiffLine::Removed(text) => format!("-{text}"),
         };
-        Self { object: write.object, step: write.step, diff: write.lines.into_iter().map(line).collect() }
+        Self {
+            object: write.object,
+            step: write.step,
+            diff: write.lines.into_iter().map(line).collect(),
+        }
     }
 }

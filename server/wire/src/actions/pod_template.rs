@@ -9,10 +9,18 @@ use crate::ensemble::member::variant_name;
 /// An ensemble's current pod template.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"object": "StatefulSet zk-orders", "items": [{"key": "heapMb", "value": "256", "refused": null}],
-    "volumeSize": "10Gi", "storageClass": "standard", "readAt": "2026-11-25T14:02:17Z"}))]
+#[schema(
+    example = json!({
+        "object": "StatefulSet zk-orders",
+        "items": [{"key": "heapMb", "value": "256", "refused": null}],
+        "volumeSize": "10Gi",
+        "storageClass": "standard",
+        "readAt": "2026-11-25T14:02:17Z"
+    })
+)]
 pub struct PodTemplate {
-    /// The object that holds the template. If Menagerie cannot change it for this kind of ensemble, this is `null` and `items` is empty.
+    /// The object that holds the template. If Menagerie cannot change it for this kind of ensemble,
+    /// this is `null` and `items` is empty.
     #[schema(example = "StatefulSet zk-orders")]
     pub object: Option<String>,
     pub items: Vec<PodField>,
@@ -29,8 +37,9 @@ pub struct PodTemplate {
 #[serde(rename_all = "camelCase")]
 #[schema(example = json!({"key": "heapMb", "value": "256", "refused": null}))]
 pub struct PodField {
-    /// `cpu`, `memory`, `heapMb`, `nodeSelector`, `tolerations`, `antiAffinity`, `labels`, `annotations`, `logLevel`, `logFormat`,
-    /// `jvmOptions`, `nodeAffinity`, `zoneSpread`, `cpuLimit`, `imagePullSecrets`, `priorityClass`, `serviceAccount`, `readOnlyRoot` or
+    /// `cpu`, `memory`, `heapMb`, `nodeSelector`, `tolerations`, `antiAffinity`, `labels`,
+    /// `annotations`, `logLevel`, `logFormat`, `jvmOptions`, `nodeAffinity`, `zoneSpread`,
+    /// `cpuLimit`, `imagePullSecrets`, `priorityClass`, `serviceAccount`, `readOnlyRoot` or
     /// `probeType`; for OpenSaola also `logCollection`, `livenessProbe` or `readinessProbe`.
     #[schema(example = "heapMb")]
     pub key: String,
@@ -54,6 +63,10 @@ impl From<PodTemplatePage> for PodTemplate {
 
 impl From<CurrentPodField> for PodField {
     fn from(field: CurrentPodField) -> Self {
-        Self { key: field.key.key().into(), value: field.value, refused: field.read_only_reason.map(|reason| variant_name(&reason)) }
+        Self {
+            key: field.key.key().into(),
+            value: field.value,
+            refused: field.read_only_reason.map(|reason| variant_name(&reason)),
+        }
     }
 }

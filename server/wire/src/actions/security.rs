@@ -11,9 +11,23 @@ use utoipa::ToSchema;
 /// An ensemble's TLS and SASL.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"tls": "menagerie", "certificateExpiresAt": "2027-11-23T14:02:17Z", "plaintext": true,
-    "plaintextClients": ["10.42.0.17:47776"], "memberSasl": true, "requireSasl": false, "unfinished": false,
-    "passwords": [{"user": "solr", "login": "solr@2", "secret": "zk-user-solr-2", "current": true}]}))]
+#[schema(
+    example = json!({
+        "tls": "menagerie",
+        "certificateExpiresAt": "2027-11-23T14:02:17Z",
+        "plaintext": true,
+        "plaintextClients": ["10.42.0.17:47776"],
+        "memberSasl": true,
+        "requireSasl": false,
+        "unfinished": false,
+        "passwords": [{
+            "user": "solr",
+            "login": "solr@2",
+            "secret": "zk-user-solr-2",
+            "current": true
+        }]
+    })
+)]
 pub struct Security {
     /// `off`, `menagerie`, `secret/NAME`, `issuer/NAME` or `cluster-issuer/NAME`.
     pub tls: String,
@@ -21,8 +35,8 @@ pub struct Security {
     pub certificate_expires_at: Option<String>,
     /// Whether the plaintext client port is open.
     pub plaintext: bool,
-    /// The addresses of the sessions on that port. Null unless it is open beside the TLS port, you may read znodes, and every serving
-    /// member has reported them.
+    /// The addresses of the sessions on that port. Null unless it is open beside the TLS port, you
+    /// may read znodes, and every serving member has reported them.
     pub plaintext_clients: Option<Vec<String>>,
     pub member_sasl: bool,
     pub require_sasl: bool,
@@ -39,7 +53,14 @@ pub struct Security {
 /// The SASL user of OpenSaola's package. To replace its password, rotate `super`.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"user": "super", "middleware": "zk-orders", "defaultPassword": false, "accepted": true}))]
+#[schema(
+    example = json!({
+        "user": "super",
+        "middleware": "zk-orders",
+        "defaultPassword": false,
+        "accepted": true
+    })
+)]
 pub struct PlatformUser {
     pub user: String,
     /// The object that has the password, in `spec.parameters.sasl.password`.
@@ -52,7 +73,14 @@ pub struct PlatformUser {
 
 /// Where one password is.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"user": "solr", "login": "solr@2", "secret": "zk-user-solr-2", "current": true}))]
+#[schema(
+    example = json!({
+        "user": "solr",
+        "login": "solr@2",
+        "secret": "zk-user-solr-2",
+        "current": true
+    })
+)]
 pub struct Password {
     /// The ID in ACLs.
     pub user: String,
@@ -76,17 +104,30 @@ impl Security {
             };
             passwords.all().map(password).collect()
         };
-        let users = security.users.iter().map(|(user, passwords)| (user.as_str(), passwords)).chain([(SUPER_USER, &security.super_user)]);
+        let users = security
+            .users
+            .iter()
+            .map(|(user, passwords)| (user.as_str(), passwords))
+            .chain([(SUPER_USER, &security.super_user)]);
         let clients = overview.plaintext_clients.filter(|clients| clients.unreachable.is_empty());
         Self {
             tls: security.certificate_source().map_or_else(|| "off".into(), ToString::to_string),
             certificate_expires_at: overview.certificate_expires_at.map(|at| at.rfc3339()),
             plaintext: security.allows_plaintext(),
-            plaintext_clients: clients
-                .and_then(|clients| clients.sessions.into_iter().map(|session| session.uses_tls.map(|_| session.address)).collect()),
+            plaintext_clients: clients.and_then(|clients| {
+                clients
+                    .sessions
+                    .into_iter()
+                    .map(|session| session.uses_tls.map(|_| session.address))
+                    .collect()
+            }),
             member_sasl: security.member_sasl != Enforcement::Off,
             require_sasl: security.requires_sasl,
-            passwords: if overview.platform.is_none() { users.flat_map(passwords_of).collect() } else { Vec::new() },
+            passwords: if overview.platform.is_none() {
+                users.flat_map(passwords_of).collect()
+            } else {
+                Vec::new()
+            },
             unfinished: overview.is_unfinished,
             platform_user: overview.platform.map(|login| PlatformUser {
                 user: login.user,
@@ -101,9 +142,18 @@ impl Security {
 /// A request to change TLS or SASL. Omitted fields are unchanged.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"tls": "menagerie", "memberSasl": true, "addUsers": ["solr"], "reason": "SEC-31: encrypt", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({
+        "tls": "menagerie",
+        "memberSasl": true,
+        "addUsers": ["solr"],
+        "reason": "SEC-31: encrypt",
+        "plan": "3f1c9a"
+    })
+)]
 pub struct ChangeSecurity {
-    /// `off`, or the source of the members' certificate: `menagerie`, `secret/NAME`, `issuer/NAME` or `cluster-issuer/NAME`.
+    /// `off`, or the source of the members' certificate: `menagerie`, `secret/NAME`, `issuer/NAME`
+    /// or `cluster-issuer/NAME`.
     #[schema(example = "menagerie")]
     pub tls: Option<String>,
     /// Whether the plaintext client port stays open beside the TLS port.

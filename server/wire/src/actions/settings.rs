@@ -10,10 +10,24 @@ use crate::ensemble::member::variant_name;
 /// An ensemble's current settings.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"object": "ConfigMap zk-orders-start", "items": [{"key": "syncLimit", "value": "10", "default": null, "unit": "ticks",
-    "least": 1, "most": 1000, "changeable": true}], "readAt": "2026-11-25T14:02:17Z"}))]
+#[schema(
+    example = json!({
+        "object": "ConfigMap zk-orders-start",
+        "items": [{
+            "key": "syncLimit",
+            "value": "10",
+            "default": null,
+            "unit": "ticks",
+            "least": 1,
+            "most": 1000,
+            "changeable": true
+        }],
+        "readAt": "2026-11-25T14:02:17Z"
+    })
+)]
 pub struct Settings {
-    /// The object that holds the settings. If Menagerie cannot change them for this kind of ensemble, this is `null` and `items` is empty.
+    /// The object that holds the settings. If Menagerie cannot change them for this kind of
+    /// ensemble, this is `null` and `items` is empty.
     #[schema(example = "ConfigMap zk-orders-start")]
     pub object: Option<String>,
     pub items: Vec<Setting>,
@@ -24,7 +38,17 @@ pub struct Settings {
 /// A ZooKeeper setting.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"key": "syncLimit", "value": "10", "default": null, "unit": "ticks", "least": 1, "most": 1000, "changeable": true}))]
+#[schema(
+    example = json!({
+        "key": "syncLimit",
+        "value": "10",
+        "default": null,
+        "unit": "ticks",
+        "least": 1,
+        "most": 1000,
+        "changeable": true
+    })
+)]
 pub struct Setting {
     /// The key in `zoo.cfg`.
     #[schema(example = "syncLimit")]
@@ -40,7 +64,8 @@ pub struct Setting {
     pub least: Option<u32>,
     /// The maximum value; `null` for text.
     pub most: Option<u32>,
-    /// Whether the setting can be changed; members read it at startup. False if the ensemble's owner does not pass it on to them.
+    /// Whether the setting can be changed; members read it at startup. False if the ensemble's
+    /// owner does not pass it on to them.
     pub changeable: bool,
 }
 

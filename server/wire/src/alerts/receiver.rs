@@ -9,8 +9,20 @@ use crate::language::messages;
 
 /// A receiver of alerts and events. Its URL and secret are never returned.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"name": "on-call", "kind": "webhook", "ensembles": ["alpha"], "labels": "", "severity": "critical", "quiet": null,
-    "topics": ["alerts"], "host": null, "failure": null, "settings": null}))]
+#[schema(
+    example = json!({
+        "name": "on-call",
+        "kind": "webhook",
+        "ensembles": ["alpha"],
+        "labels": "",
+        "severity": "critical",
+        "quiet": null,
+        "topics": ["alerts"],
+        "host": null,
+        "failure": null,
+        "settings": null
+    })
+)]
 pub struct Receiver {
     pub name: String,
     /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams`, `alertmanager` or `email`.
@@ -24,11 +36,13 @@ pub struct Receiver {
     pub quiet: Option<String>,
     /// Any of `alerts`, `requests`, `operations` and `audit`.
     pub topics: Vec<String>,
-    /// The URL's host, or the recipients of e-mail; null for a receiver from the configuration file.
+    /// The URL's host, or the recipients of e-mail; null for a receiver from the configuration
+    /// file.
     pub host: Option<String>,
     /// Why every delivery will fail, if that is known without sending.
     pub failure: Option<String>,
-    /// The body of a PUT that changes nothing; null for a receiver from the configuration file, which is read-only.
+    /// The body of a PUT that changes nothing; null for a receiver from the configuration file,
+    /// which is read-only.
     pub settings: Option<ReceiverSettings>,
 }
 
@@ -67,13 +81,21 @@ impl From<page::Receiver> for Receiver {
 /// The settings of a receiver that isn't from the configuration file.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"scope": "alpha/orders", "kind": "slack", "topics": ["alerts", "requests"], "url": "https://hooks.example/T0/B0/key"}))]
+#[schema(
+    example = json!({
+        "scope": "alpha/orders",
+        "kind": "slack",
+        "topics": ["alerts", "requests"],
+        "url": "https://hooks.example/T0/B0/key"
+    })
+)]
 pub struct ReceiverSettings {
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`. Can't be changed.
     pub scope: String,
     /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams`, `alertmanager` or `email`.
     pub kind: String,
-    /// At least one of `alerts`, `requests`, `operations` and `audit`. The last needs a webhook and permission to read the audit.
+    /// At least one of `alerts`, `requests`, `operations` and `audit`. The last needs a webhook and
+    /// permission to read the audit.
     pub topics: Vec<String>,
     /// The minimum severity of alerts: `warning` (the default) or `critical`.
     #[serde(default)]
@@ -87,10 +109,12 @@ pub struct ReceiverSettings {
     /// For `email`, in place of `url`: up to 20 addresses in the allowed domains.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub to: Vec<String>,
-    /// A URL on an allowed host. Stored encrypted and never returned. If it is absent and the kind is unchanged, the stored one is kept.
+    /// A URL on an allowed host. Stored encrypted and never returned. If it is absent and the kind
+    /// is unchanged, the stored one is kept.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
-    /// The signing key or token. Stored encrypted and never returned. The stored one is kept only if `url` is absent or unchanged.
+    /// The signing key or token. Stored encrypted and never returned. The stored one is kept only
+    /// if `url` is absent or unchanged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub secret: Option<String>,
 }
@@ -114,8 +138,20 @@ impl From<receiver::ReceiverSettings> for ReceiverSettings {
 /// What saving a receiver would change.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"before": null, "newSecrets": true,
-    "after": {"scope": "alpha/orders", "kind": "slack", "topics": ["alerts"], "severity": "warning", "labels": "", "language": "en"}}))]
+#[schema(
+    example = json!({
+        "before": null,
+        "newSecrets": true,
+        "after": {
+            "scope": "alpha/orders",
+            "kind": "slack",
+            "topics": ["alerts"],
+            "severity": "warning",
+            "labels": "",
+            "language": "en"
+        }
+    })
+)]
 pub struct ReceiverPreview {
     /// Null if the receiver is new.
     pub before: Option<ReceiverSettings>,
@@ -126,7 +162,11 @@ pub struct ReceiverPreview {
 
 impl From<view::ReceiverPreview> for ReceiverPreview {
     fn from(preview: view::ReceiverPreview) -> Self {
-        Self { before: preview.before.map(Into::into), after: preview.after.into(), new_secrets: preview.has_new_secrets }
+        Self {
+            before: preview.before.map(Into::into),
+            after: preview.after.into(),
+            new_secrets: preview.has_new_secrets,
+        }
     }
 }
 
@@ -135,7 +175,8 @@ impl From<view::ReceiverPreview> for ReceiverPreview {
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"host": "*.chat.example:8443", "internal": false}))]
 pub struct AllowedHost {
-    /// A name, `*.` and a domain, or an IP address. Without a port, only the default port is allowed.
+    /// A name, `*.` and a domain, or an IP address. Without a port, only the default port is
+    /// allowed.
     pub host: String,
     /// Whether private addresses and plain HTTP are allowed.
     #[serde(default)]
@@ -150,7 +191,17 @@ impl From<receiver::AllowedHost> for AllowedHost {
 
 /// The delivery of one notification, including all retries.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"id": "0199c0de-0000-7000-8000-000000000007", "receiver": "on-call", "at": "2026-12-25T03:05:14Z", "attempts": 2, "alerts": 1, "event": null, "failure": "refused with status 503"}))]
+#[schema(
+    example = json!({
+        "id": "0199c0de-0000-7000-8000-000000000007",
+        "receiver": "on-call",
+        "at": "2026-12-25T03:05:14Z",
+        "attempts": 2,
+        "alerts": 1,
+        "event": null,
+        "failure": "refused with status 503"
+    })
+)]
 pub struct Delivery {
     /// The ID, which webhooks receive as `webhook-id`.
     pub id: String,
@@ -168,7 +219,17 @@ pub struct Delivery {
 }
 
 impl From<alerts::Delivery> for Delivery {
-    fn from(alerts::Delivery { id, receiver, at, tries: attempts, error, alerts, event, .. }: alerts::Delivery) -> Self {
-        Self { id, receiver, at: at.rfc3339(), attempts, alerts, event, failure: error.map(messages().alerts.delivery_error) }
+    fn from(
+        alerts::Delivery { id, receiver, at, tries: attempts, error, alerts, event, .. }: alerts::Delivery,
+    ) -> Self {
+        Self {
+            id,
+            receiver,
+            at: at.rfc3339(),
+            attempts,
+            alerts,
+            event,
+            failure: error.map(messages().alerts.delivery_error),
+        }
     }
 }

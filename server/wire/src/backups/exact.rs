@@ -15,18 +15,34 @@ use crate::SessionClient;
 /// ZooKeeper's own snapshot and transaction logs, up to one transaction.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"at": "2027-01-01T00:00:31Z", "state": "done", "cause": "schedule", "ownership": "own", "member": "zk-1", "zxid": "0x300001a2f",
-    "znodes": 12345, "bytes": 418000, "encrypted": true, "matchesDigest": true, "applications": ["kafka"], "precedesDrop": false, "error": null}))]
+#[schema(
+    example = json!({
+        "at": "2027-01-01T00:00:31Z",
+        "state": "done",
+        "cause": "schedule",
+        "ownership": "own",
+        "member": "zk-1",
+        "zxid": "0x300001a2f",
+        "znodes": 12345,
+        "bytes": 418000,
+        "encrypted": true,
+        "matchesDigest": true,
+        "applications": ["kafka"],
+        "precedesDrop": false,
+        "error": null
+    })
+)]
 pub struct ExactBackup {
     /// The start time, which identifies the backup.
     #[schema(format = DateTime)]
     pub at: String,
     /// `running`, `done` or `failed`. It is done once the stored file was read back and replayed.
     pub state: String,
-    /// `schedule`, `request`, `gap` after a restore or a gap in the logs, `restore` for the data that a restore or a recovery found,
-    /// `found` if a scan of the store added it, or `upload`.
+    /// `schedule`, `request`, `gap` after a restore or a gap in the logs, `restore` for the data
+    /// that a restore or a recovery found, `found` if a scan of the store added it, or `upload`.
     pub cause: String,
-    /// `own`, `earlier` if it is of a deleted ensemble of this name, or `assigned` if it was given to this one or uploaded for it.
+    /// `own`, `earlier` if it is of a deleted ensemble of this name, or `assigned` if it was given
+    /// to this one or uploaded for it.
     #[serde(default)]
     pub ownership: String,
     /// The pod that the files are from.
@@ -37,7 +53,8 @@ pub struct ExactBackup {
     /// The file size.
     pub bytes: u64,
     pub encrypted: bool,
-    /// Whether the replayed tree has the digest that ZooKeeper recorded. Null if there is none to compare with.
+    /// Whether the replayed tree has the digest that ZooKeeper recorded. Null if there is none to
+    /// compare with.
     pub matches_digest: Option<bool>,
     /// Those found in the tree: `bookkeeper`, `kafka`, `clickhouse`, `solr` or `hbase`.
     pub applications: Vec<String>,
@@ -60,7 +77,12 @@ impl From<exact::ExactBackup> for ExactBackup {
             bytes: backup.bytes,
             encrypted: backup.is_encrypted,
             matches_digest: backup.matches_digest,
-            applications: backup.contents.applications.iter().map(|application| application.key().into()).collect(),
+            applications: backup
+                .contents
+                .applications
+                .iter()
+                .map(|application| application.key().into())
+                .collect(),
             precedes_drop: backup.precedes_drop,
             error: backup.state.failure_reason().map(str::to_owned),
         }
@@ -69,7 +91,15 @@ impl From<exact::ExactBackup> for ExactBackup {
 
 /// A period in which every second can be restored. What lies between two is a gap.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"from": "2026-12-19T00:00:33Z", "until": "2027-01-01T09:14:02Z", "lastZxid": "0x300001a2f", "open": true, "error": null}))]
+#[schema(
+    example = json!({
+        "from": "2026-12-19T00:00:33Z",
+        "until": "2027-01-01T09:14:02Z",
+        "lastZxid": "0x300001a2f",
+        "open": true,
+        "error": null
+    })
+)]
 pub struct RestoreRange {
     #[schema(format = DateTime)]
     pub from: String,
@@ -99,8 +129,22 @@ impl From<page::RestoreRange> for RestoreRange {
 /// A znode as it was, and the writes that led there.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"path": "/orders/config", "at": "2027-01-01T09:14:02Z", "zxid": "0x300001a2f", "version": null, "children": [],
-    "childCount": 0, "writes": [], "clients": {}, "writesSince": "2027-01-01T00:00:33Z", "earlier": null, "series": [], "nextSegmentSeconds": 41}))]
+#[schema(
+    example = json!({
+        "path": "/orders/config",
+        "at": "2027-01-01T09:14:02Z",
+        "zxid": "0x300001a2f",
+        "version": null,
+        "children": [],
+        "childCount": 0,
+        "writes": [],
+        "clients": {},
+        "writesSince": "2027-01-01T00:00:33Z",
+        "earlier": null,
+        "series": [],
+        "nextSegmentSeconds": 41
+    })
+)]
 pub struct PastZnode {
     pub path: String,
     #[schema(format = DateTime)]
@@ -114,7 +158,8 @@ pub struct PastZnode {
     pub child_count: u64,
     /// The last 50 writes by any client, newest first.
     pub writes: Vec<PastWrite>,
-    /// The clients of the sessions in `writes` and `series`, by session. It lacks those that Menagerie never saw.
+    /// The clients of the sessions in `writes` and `series`, by session. It lacks those that
+    /// Menagerie never saw.
     #[serde(default)]
     pub clients: BTreeMap<String, SessionClient>,
     /// The time from which `writes` is complete.
@@ -123,7 +168,8 @@ pub struct PastZnode {
     /// The `at` that gives earlier writes, if the logs cover it.
     #[schema(format = DateTime)]
     pub earlier: Option<String>,
-    /// The last ten series of changes to the znode and those below it, newest first. Only for administrators.
+    /// The last ten series of changes to the znode and those below it, newest first. Only for
+    /// administrators.
     #[serde(default)]
     pub series: Vec<ChangeSeries>,
     /// If later writes aren't shipped yet, the seconds until the next segment is due.
@@ -134,8 +180,16 @@ pub struct PastZnode {
 /// Writes of one session with pauses of at most two seconds, such as those of a recursive delete.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"session": "0x1000a3b2c4d0007", "before": "0x300001a0c", "beganAt": "2027-01-01T09:13:57Z",
-    "endedAt": "2027-01-01T09:13:58Z", "changes": 35, "deletes": 35}))]
+#[schema(
+    example = json!({
+        "session": "0x1000a3b2c4d0007",
+        "before": "0x300001a0c",
+        "beganAt": "2027-01-01T09:13:57Z",
+        "endedAt": "2027-01-01T09:13:58Z",
+        "changes": 35,
+        "deletes": 35
+    })
+)]
 pub struct ChangeSeries {
     pub session: String,
     /// The zxid to restore to, to leave out the whole series.
@@ -150,8 +204,17 @@ pub struct ChangeSeries {
 }
 
 impl From<past::ChangeSeries> for ChangeSeries {
-    fn from(past::ChangeSeries { session, before, began_at, ended_at, changes, deletes }: past::ChangeSeries) -> Self {
-        Self { session, before: before.to_string(), began_at: began_at.rfc3339(), ended_at: ended_at.rfc3339(), changes, deletes }
+    fn from(
+        past::ChangeSeries { session, before, began_at, ended_at, changes, deletes }: past::ChangeSeries,
+    ) -> Self {
+        Self {
+            session,
+            before: before.to_string(),
+            began_at: began_at.rfc3339(),
+            ended_at: ended_at.rfc3339(),
+            changes,
+            deletes,
+        }
     }
 }
 
@@ -165,7 +228,11 @@ impl From<PastPage> for PastZnode {
             children: page.children,
             child_count: page.child_count,
             writes: page.writes.into_iter().map(PastWrite::from).collect(),
-            clients: page.clients.into_iter().map(|(session, client)| (session, client.into())).collect(),
+            clients: page
+                .clients
+                .into_iter()
+                .map(|(session, client)| (session, client.into()))
+                .collect(),
             writes_since: page.writes_since.rfc3339(),
             earlier: page.earlier.map(|at| at.rfc3339()),
             series: page.series.into_iter().map(ChangeSeries::from).collect(),
@@ -174,7 +241,8 @@ impl From<PastPage> for PastZnode {
     }
 }
 
-/// How a live subtree differs from its past, in data and not in ACLs. Ephemeral znodes are left out.
+/// How a live subtree differs from its past, in data and not in ACLs. Ephemeral znodes are left
+/// out.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"same": 1204, "changed": 0, "deleted": 1, "created": 0, "denied": 0,
     "differences": [{"path": "/orders/config", "then": 18, "now": null}]}))]
@@ -201,15 +269,29 @@ pub struct PastDifference {
 }
 
 impl From<view::PastComparison> for PastComparison {
-    fn from(view::PastComparison { same, changed, deleted, created, denied, rows }: view::PastComparison) -> Self {
-        let differences = rows.into_iter().map(|row| PastDifference { path: row.relative_path, then: row.bytes, now: row.other_bytes });
+    fn from(
+        view::PastComparison { same, changed, deleted, created, denied, rows }: view::PastComparison,
+    ) -> Self {
+        let differences = rows.into_iter().map(|row| PastDifference {
+            path: row.relative_path,
+            then: row.bytes,
+            now: row.other_bytes,
+        });
         Self { same, changed, deleted, created, denied, differences: differences.collect() }
     }
 }
 
 /// One write to a znode.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"zxid": "0x300001a2f", "at": "2027-01-01T09:13:58.214Z", "session": "0x1000a3b2c4d0007", "before": null, "after": null}))]
+#[schema(
+    example = json!({
+        "zxid": "0x300001a2f",
+        "at": "2027-01-01T09:13:58.214Z",
+        "session": "0x1000a3b2c4d0007",
+        "before": null,
+        "after": null
+    })
+)]
 pub struct PastWrite {
     pub zxid: String,
     /// On the leader's clock.
@@ -225,15 +307,30 @@ pub struct PastWrite {
 
 impl From<view::PastWrite> for PastWrite {
     fn from(view::PastWrite { zxid, at, session, before, after, .. }: view::PastWrite) -> Self {
-        Self { zxid: zxid.to_string(), at: at.rfc3339(), session, before: before.map(Into::into), after: after.map(Into::into) }
+        Self {
+            zxid: zxid.to_string(),
+            at: at.rfc3339(),
+            session,
+            before: before.map(Into::into),
+            after: after.map(Into::into),
+        }
     }
 }
 
 /// A znode's data and ACL at one time.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"hidden": false, "bytes": 9, "text": "timeout=5", "hex": null, "acl": ["world:anyone:cdrwa"]}))]
+#[schema(
+    example = json!({
+        "hidden": false,
+        "bytes": 9,
+        "text": "timeout=5",
+        "hex": null,
+        "acl": ["world:anyone:cdrwa"]
+    })
+)]
 pub struct PastVersion {
-    /// Whether an ACL or `znodes.secret` keeps the data from the caller. Only administrators see that of a deleted znode.
+    /// Whether an ACL or `znodes.secret` keeps the data from the caller. Only administrators see
+    /// that of a deleted znode.
     pub hidden: bool,
     /// The data's size. Null if the data is null or hidden.
     pub bytes: Option<u64>,
@@ -250,9 +347,18 @@ pub struct PastVersion {
 
 impl From<view::PastVersion> for PastVersion {
     fn from(view::PastVersion { data, acl, more_acl }: view::PastVersion) -> Self {
-        let empty = Self { hidden: data == PastData::Hidden, bytes: None, text: None, hex: None, acl, more_acl };
+        let empty = Self {
+            hidden: data == PastData::Hidden,
+            bytes: None,
+            text: None,
+            hex: None,
+            acl,
+            more_acl,
+        };
         match data {
-            PastData::Text { start, bytes } => Self { bytes: Some(bytes), text: Some(start), ..empty },
+            PastData::Text { start, bytes } => {
+                Self { bytes: Some(bytes), text: Some(start), ..empty }
+            }
             PastData::Binary { hex, bytes } => Self { bytes: Some(bytes), hex: Some(hex), ..empty },
             PastData::Null | PastData::Hidden => empty,
         }
@@ -262,18 +368,27 @@ impl From<view::PastVersion> for PastVersion {
 /// A request to replace an ensemble's data with that of an exact backup.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"time": "2027-01-01T09:13:58Z", "reason": "INC-230: /orders was deleted", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({
+        "time": "2027-01-01T09:13:58Z",
+        "reason": "INC-230: /orders was deleted",
+        "plan": "3f1c9a"
+    })
+)]
 pub struct RestoreTo {
-    /// The ensemble that was backed up, as `cluster/namespace/name`. Defaults to the one that is restored.
+    /// The ensemble that was backed up, as `cluster/namespace/name`. Defaults to the one that is
+    /// restored.
     #[serde(default)]
     #[schema(nullable = false)]
     pub source: String,
-    /// A backup's `at`, or a time in a restore range. Writes from that time on are left out. A time without a zone is in UTC.
+    /// A backup's `at`, or a time in a restore range. Writes from that time on are left out. A time
+    /// without a zone is in UTC.
     ///
     /// Or a zxid such as `0x300001a2f`, which is the last write that is kept.
     #[schema(example = "2027-01-01T09:13:58Z")]
     pub time: String,
-    /// For a zxid that several ensembles of that name have had: the `at` of any backup of the one that is meant.
+    /// For a zxid that several ensembles of that name have had: the `at` of any backup of the one
+    /// that is meant.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     #[schema(nullable = false)]
     pub backup: String,
@@ -286,7 +401,9 @@ pub struct RestoreTo {
 /// A request to rebuild an ensemble that has lost its quorum for good.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"lost": [2, 3], "reason": "INC-231: the rack is gone", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({"lost": [2, 3], "reason": "INC-231: the rack is gone", "plan": "3f1c9a"})
+)]
 pub struct Recover {
     /// The `myid` of each member whose pod can't run. Their volumes are deleted.
     #[serde(default)]

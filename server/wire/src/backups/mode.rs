@@ -6,7 +6,8 @@ use utoipa::ToSchema;
 
 use crate::language::messages;
 
-/// An ensemble's own choice of backups. It adds to what the configuration file and policies turn on. A response can be sent back unchanged.
+/// An ensemble's own choice of backups. It adds to what the configuration file and policies turn
+/// on. A response can be sent back unchanged.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"mode": "continuous"}))]
@@ -22,7 +23,14 @@ pub struct BackupMode {
 
 /// The backups that an ensemble gets.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"portable": false, "exact": true, "logs": true, "explanation": "The configuration file turns on exact backups and shipped logs."}))]
+#[schema(
+    example = json!({
+        "portable": false,
+        "exact": true,
+        "logs": true,
+        "explanation": "The configuration file turns on exact backups and shipped logs."
+    })
+)]
 pub struct BackupModeStatus {
     pub portable: bool,
     pub exact: bool,
@@ -37,7 +45,12 @@ impl From<Coverage> for BackupMode {
         let BackupKinds { portable, exact, logs } = coverage.kinds();
         Self {
             mode: coverage.own.map_or(mode::BackupMode::INHERITED, mode::BackupMode::key).into(),
-            status: Some(BackupModeStatus { portable, exact, logs, explanation: (messages().protection.coverage)(&coverage) }),
+            status: Some(BackupModeStatus {
+                portable,
+                exact,
+                logs,
+                explanation: (messages().protection.coverage)(&coverage),
+            }),
         }
     }
 }

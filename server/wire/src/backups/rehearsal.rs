@@ -9,9 +9,21 @@ use crate::RequestCause;
 /// A restore into a temporary ensemble, which is then removed.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"beganAt": "2027-01-01T09:20:00Z", "requestedBy": "mei", "into": "alpha/orders/menagerie-rehearsal-1f0c77a2",
-    "state": "proven", "stage": "ended", "operation": "0199c0de-0000-7000-8000-000000000001", "point": "2027-01-01T09:19:41.214Z",
-    "durationMs": 61000, "failure": null, "delay": null, "hasLeftovers": false}))]
+#[schema(
+    example = json!({
+        "beganAt": "2027-01-01T09:20:00Z",
+        "requestedBy": "mei",
+        "into": "alpha/orders/menagerie-rehearsal-1f0c77a2",
+        "state": "proven",
+        "stage": "ended",
+        "operation": "0199c0de-0000-7000-8000-000000000001",
+        "point": "2027-01-01T09:19:41.214Z",
+        "durationMs": 61000,
+        "failure": null,
+        "delay": null,
+        "hasLeftovers": false
+    })
+)]
 pub struct Rehearsal {
     #[schema(format = DateTime)]
     pub began_at: String,
@@ -88,11 +100,19 @@ pub struct SetRehearsalSchedule {
 /// How often an ensemble's restore is rehearsed. All fields are null without a schedule.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"everyDays": 7, "namespace": "rehearsals", "setBy": "mei", "dueAt": "2027-01-08T09:20:00Z"}))]
+#[schema(
+    example = json!({
+        "everyDays": 7,
+        "namespace": "rehearsals",
+        "setBy": "mei",
+        "dueAt": "2027-01-08T09:20:00Z"
+    })
+)]
 pub struct RehearsalSchedule {
     pub every_days: Option<u16>,
     pub namespace: Option<String>,
-    /// The account whose permissions the rehearsals use. If a token has set the schedule, they also need that token.
+    /// The account whose permissions the rehearsals use. If a token has set the schedule, they also
+    /// need that token.
     pub set_by: Option<String>,
     #[schema(format = DateTime)]
     pub due_at: Option<String>,

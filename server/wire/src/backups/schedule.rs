@@ -5,7 +5,8 @@ use menagerie_view::backups::schedule::{ScheduleForm, SchedulePlan};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// How often an ensemble is backed up, and how many backups are kept. A response can be sent back unchanged.
+/// How often an ensemble is backed up, and how many backups are kept. A response can be sent back
+/// unchanged.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"everyHours": 6, "keep": 28}))]
@@ -25,15 +26,24 @@ pub struct BackupSchedule {
 /// The origin and the consequences of a backup schedule.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"source": "console", "defaultEveryHours": 24, "defaultKeep": 14, "deletes": []}))]
+#[schema(
+    example = json!({
+        "source": "console",
+        "defaultEveryHours": 24,
+        "defaultKeep": 14,
+        "deletes": []
+    })
+)]
 pub struct BackupScheduleStatus {
-    /// `file` for the default from the configuration file, or `console` if the schedule was set for this ensemble.
+    /// `file` for the default from the configuration file, or `console` if the schedule was set for
+    /// this ensemble.
     pub source: String,
     /// The interval in the configuration file.
     pub default_every_hours: u32,
     /// The retention in the configuration file.
     pub default_keep: u32,
-    /// The interval of an earlier ensemble of this name. Until the schedule is set or reset, that one is combined with the default.
+    /// The interval of an earlier ensemble of this name. Until the schedule is set or reset, that
+    /// one is combined with the default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, example = 6)]
     pub earlier_every_hours: Option<u32>,
@@ -56,12 +66,20 @@ impl From<SchedulePlan> for BackupSchedule {
             deletes: deletes.into_iter().map(Timestamp::rfc3339).collect(),
         };
         let schedule = settings.effective();
-        Self { every_hours: schedule.every_hours.into(), keep: schedule.keep.into(), status: Some(status) }
+        Self {
+            every_hours: schedule.every_hours.into(),
+            keep: schedule.keep.into(),
+            status: Some(status),
+        }
     }
 }
 
 impl From<BackupSchedule> for ScheduleForm {
     fn from(schedule: BackupSchedule) -> Self {
-        Self { every_hours: schedule.every_hours.to_string(), keep: schedule.keep.to_string(), reset: false }
+        Self {
+            every_hours: schedule.every_hours.to_string(),
+            keep: schedule.keep.to_string(),
+            reset: false,
+        }
     }
 }

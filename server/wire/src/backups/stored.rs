@@ -7,8 +7,16 @@ use utoipa::ToSchema;
 
 /// The backups of the deleted ensembles of one name, exact and portable.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"ensemble": "alpha/orders/zk", "count": 14, "bytes": 5852000, "newest": "2027-01-01T00:00:31Z", "recreated": false,
-    "mayStillRun": false}))]
+#[schema(
+    example = json!({
+        "ensemble": "alpha/orders/zk",
+        "count": 14,
+        "bytes": 5852000,
+        "newest": "2027-01-01T00:00:31Z",
+        "recreated": false,
+        "mayStillRun": false
+    })
+)]
 pub struct EarlierBackups {
     /// `cluster/namespace/name`.
     pub ensemble: String,
@@ -18,14 +26,24 @@ pub struct EarlierBackups {
     pub newest: String,
     /// Whether another ensemble has the name now.
     pub recreated: bool,
-    /// Whether its deletion isn't proven, because Menagerie doesn't watch or can't reach the place where it would run.
+    /// Whether its deletion isn't proven, because Menagerie doesn't watch or can't reach the place
+    /// where it would run.
     #[serde(default, rename = "mayStillRun")]
     pub may_still_run: bool,
 }
 
 impl From<view::EarlierBackups> for EarlierBackups {
-    fn from(view::EarlierBackups { name, count, bytes, newest, is_recreated, may_still_run }: view::EarlierBackups) -> Self {
-        Self { ensemble: name.to_string(), count, bytes, newest: newest.rfc3339(), recreated: is_recreated, may_still_run }
+    fn from(
+        view::EarlierBackups { name, count, bytes, newest, is_recreated, may_still_run }: view::EarlierBackups,
+    ) -> Self {
+        Self {
+            ensemble: name.to_string(),
+            count,
+            bytes,
+            newest: newest.rfc3339(),
+            recreated: is_recreated,
+            may_still_run,
+        }
     }
 }
 
@@ -36,7 +54,8 @@ impl From<view::EarlierBackups> for EarlierBackups {
 pub struct DeleteEarlierBackups {
     /// The `count` from `listEarlierBackups`, as confirmation.
     pub count: u32,
-    /// Deletes the backups that were assigned to the present ensemble, instead of the others. `count` is then their number.
+    /// Deletes the backups that were assigned to the present ensemble, instead of the others.
+    /// `count` is then their number.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub assigned: bool,
     #[schema(example = "CHG-88: the service is retired")]
@@ -57,8 +76,18 @@ pub struct NewStoreScan {
 /// A search of the store for exact backups and log segments that the database doesn't list.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"scope": "*", "beganAt": "2027-01-01T09:13:58Z", "state": "done", "backups": 14, "segments": 1440, "skipped": 0,
-    "problems": [], "error": null}))]
+#[schema(
+    example = json!({
+        "scope": "*",
+        "beganAt": "2027-01-01T09:13:58Z",
+        "state": "done",
+        "backups": 14,
+        "segments": 1440,
+        "skipped": 0,
+        "problems": [],
+        "error": null
+    })
+)]
 pub struct StoreScan {
     pub scope: String,
     #[schema(format = DateTime)]
@@ -78,7 +107,9 @@ pub struct StoreScan {
 }
 
 impl From<stored::StoreScan> for StoreScan {
-    fn from(stored::StoreScan { scope, began_at, state, backups, segments, skipped, problems }: stored::StoreScan) -> Self {
+    fn from(
+        stored::StoreScan { scope, began_at, state, backups, segments, skipped, problems }: stored::StoreScan,
+    ) -> Self {
         let error = state.failure_reason().map(str::to_owned);
         Self {
             scope: scope.to_string(),

@@ -9,10 +9,19 @@ use utoipa::ToSchema;
 /// The connection to a cluster, without its token. See `listClusters` for its status.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"name": "gamma", "source": "console", "server": "https://gamma.example:6443", "certificateAuthority": "", "namespace": ""}))]
+#[schema(
+    example = json!({
+        "name": "gamma",
+        "source": "console",
+        "server": "https://gamma.example:6443",
+        "certificateAuthority": "",
+        "namespace": ""
+    })
+)]
 pub struct ClusterConnection {
     pub name: String,
-    /// `console`, or `file` for a cluster of the configuration file, which is read-only and shows neither server nor authority.
+    /// `console`, or `file` for a cluster of the configuration file, which is read-only and shows
+    /// neither server nor authority.
     pub source: String,
     pub server: String,
     pub certificate_authority: String,
@@ -21,7 +30,9 @@ pub struct ClusterConnection {
 }
 
 impl From<model::ClusterConnection> for ClusterConnection {
-    fn from(model::ClusterConnection { name, server, certificate_authority, namespace }: model::ClusterConnection) -> Self {
+    fn from(
+        model::ClusterConnection { name, server, certificate_authority, namespace }: model::ClusterConnection,
+    ) -> Self {
         Self { name, source: "console".into(), server, certificate_authority, namespace }
     }
 }
@@ -43,7 +54,8 @@ pub struct SaveClusterConnection {
     /// PEM, or PEM in base64, up to 32 KiB. Empty to trust the system's authorities.
     #[serde(default)]
     pub certificate_authority: String,
-    /// Stored encrypted and never returned. May be left out while server and authority stay the same.
+    /// Stored encrypted and never returned. May be left out while server and authority stay the
+    /// same.
     #[serde(default)]
     #[schema(value_type = String)]
     pub token: SecretString,

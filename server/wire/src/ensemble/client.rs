@@ -8,9 +8,29 @@ use utoipa::ToSchema;
 /// A ZooKeeper client session.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"session": "0x300004f1a2b0007", "member": "zk-orders-2", "address": "10.20.4.18:51522", "timeoutMs": 18000, "since": "2026-12-21T14:02:17Z",
-    "requests": 51234, "rate": 12.5, "writeRate": 0.5, "reconnects": 0, "own": false, "user": null, "ephemerals": 1, "outstanding": 0, "latencyMs": 0.6, "watches": 12, "pod": "streaming/kafka-broker-2", "workload": "StatefulSet kafka-broker", "node": "eu-w-06",
-    "znodes": ["/brokers/ids/2"]}))]
+#[schema(
+    example = json!({
+        "session": "0x300004f1a2b0007",
+        "member": "zk-orders-2",
+        "address": "10.20.4.18:51522",
+        "timeoutMs": 18000,
+        "since": "2026-12-21T14:02:17Z",
+        "requests": 51234,
+        "rate": 12.5,
+        "writeRate": 0.5,
+        "reconnects": 0,
+        "own": false,
+        "user": null,
+        "ephemerals": 1,
+        "outstanding": 0,
+        "latencyMs": 0.6,
+        "watches": 12,
+        "pod": "streaming/kafka-broker-2",
+        "workload": "StatefulSet kafka-broker",
+        "node": "eu-w-06",
+        "znodes": ["/brokers/ids/2"]
+    })
+)]
 pub struct Client {
     pub session: String,
     /// The pod of the member that it is connected to.
@@ -25,7 +45,8 @@ pub struct Client {
     pub requests: u64,
     /// Requests per second between the last two readings, pings included.
     pub rate: Option<f64>,
-    /// Writes per second in the last minute whose logs are shipped; null without those, or without the right to read every znode.
+    /// Writes per second in the last minute whose logs are shipped; null without those, or without
+    /// the right to read every znode.
     pub write_rate: Option<f64>,
     /// How often the session has moved to another connection while the list was being read.
     pub reconnects: u32,
@@ -37,7 +58,8 @@ pub struct Client {
     pub outstanding: u64,
     /// The average response time.
     pub latency_ms: f64,
-    /// The number of data watches; null if the member doesn't list them, or has more than 20,000 and wasn't asked to.
+    /// The number of data watches; null if the member doesn't list them, or has more than 20,000
+    /// and wasn't asked to.
     pub watches: Option<u64>,
     /// The pod with the client's address, as `namespace/name`; null if Kubernetes knows none.
     pub pod: Option<String>,
@@ -52,8 +74,9 @@ pub struct Client {
 
 impl From<ClientSession> for Client {
     fn from(session: ClientSession) -> Self {
-        let (pod, workload, node) =
-            session.pod.map_or((None, None, None), |pod| (Some(format!("{}/{}", pod.namespace, pod.name)), pod.workload, pod.node));
+        let (pod, workload, node) = session.pod.map_or((None, None, None), |pod| {
+            (Some(format!("{}/{}", pod.namespace, pod.name)), pod.workload, pod.node)
+        });
         Self {
             session: session.session,
             member: session.member,
@@ -80,8 +103,16 @@ impl From<ClientSession> for Client {
 
 /// What Menagerie has seen of the client behind a session.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"name": "shop/api-7d9f8b6c5-x2x4z", "address": "10.20.4.18", "pod": "shop/api-7d9f8b6c5-x2x4z",
-    "workload": "Deployment api", "user": "api", "own": false}))]
+#[schema(
+    example = json!({
+        "name": "shop/api-7d9f8b6c5-x2x4z",
+        "address": "10.20.4.18",
+        "pod": "shop/api-7d9f8b6c5-x2x4z",
+        "workload": "Deployment api",
+        "user": "api",
+        "own": false
+    })
+)]
 pub struct SessionClient {
     /// `Menagerie`, or the first that is known of pod, address and user.
     pub name: String,

@@ -9,9 +9,30 @@ use super::client::Client;
 /// The current load by workload and by top-level path.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"total": {"sessions": 0, "rate": 0.0, "writeRate": null, "outstanding": 0, "latencyMs": 0.0, "watches": 0, "ephemerals": 0, "reconnects": 0},
-    "workloads": [], "moreWorkloads": 0, "paths": [], "watches": 0, "crowdedMembers": [], "watchesCountedAt": null, "watchesCountMs": null,
-    "unlistedWatches": [], "unreachable": [], "at": "2026-12-21T14:02:17Z"}))]
+#[schema(
+    example = json!({
+        "total": {
+            "sessions": 0,
+            "rate": 0.0,
+            "writeRate": null,
+            "outstanding": 0,
+            "latencyMs": 0.0,
+            "watches": 0,
+            "ephemerals": 0,
+            "reconnects": 0
+        },
+        "workloads": [],
+        "moreWorkloads": 0,
+        "paths": [],
+        "watches": 0,
+        "crowdedMembers": [],
+        "watchesCountedAt": null,
+        "watchesCountMs": null,
+        "unlistedWatches": [],
+        "unreachable": [],
+        "at": "2026-12-21T14:02:17Z"
+    })
+)]
 pub struct ClientLoad {
     /// All sessions but Menagerie's own, whatever the filter.
     pub total: ClientFigures,
@@ -41,12 +62,24 @@ pub struct ClientLoad {
 /// The sums over some sessions. A sum is null if one of its parts is unknown.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"sessions": 3, "rate": 42.5, "writeRate": null, "outstanding": 0, "latencyMs": 1.0, "watches": 120, "ephemerals": 3, "reconnects": 0}))]
+#[schema(
+    example = json!({
+        "sessions": 3,
+        "rate": 42.5,
+        "writeRate": null,
+        "outstanding": 0,
+        "latencyMs": 1.0,
+        "watches": 120,
+        "ephemerals": 3,
+        "reconnects": 0
+    })
+)]
 pub struct ClientFigures {
     pub sessions: u64,
     /// Requests per second, pings included.
     pub rate: Option<f64>,
-    /// Writes per second in the last minute whose logs are shipped; null without those, or without the right to read every znode.
+    /// Writes per second in the last minute whose logs are shipped; null without those, or without
+    /// the right to read every znode.
     pub write_rate: Option<f64>,
     /// Queued requests.
     pub outstanding: u64,
@@ -61,8 +94,24 @@ pub struct ClientFigures {
 /// The clients of one controller, or of an address without a pod.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"name": "streaming/StatefulSet kafka", "own": false, "hostCount": 3, "hosts": [],
-    "figures": {"sessions": 3, "rate": 42.5, "writeRate": null, "outstanding": 0, "latencyMs": 1.0, "watches": 120, "ephemerals": 3, "reconnects": 0}}))]
+#[schema(
+    example = json!({
+        "name": "streaming/StatefulSet kafka",
+        "own": false,
+        "hostCount": 3,
+        "hosts": [],
+        "figures": {
+            "sessions": 3,
+            "rate": 42.5,
+            "writeRate": null,
+            "outstanding": 0,
+            "latencyMs": 1.0,
+            "watches": 120,
+            "ephemerals": 3,
+            "reconnects": 0
+        }
+    })
+)]
 pub struct ClientWorkload {
     /// `namespace/Kind name`, an address, or `Menagerie`.
     pub name: String,
@@ -77,8 +126,23 @@ pub struct ClientWorkload {
 
 /// A pod or an address with clients.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"address": "10.20.4.18", "pod": "streaming/kafka-2", "sessions": [],
-    "figures": {"sessions": 1, "rate": 12.5, "writeRate": null, "outstanding": 0, "latencyMs": 1.0, "watches": 40, "ephemerals": 1, "reconnects": 0}}))]
+#[schema(
+    example = json!({
+        "address": "10.20.4.18",
+        "pod": "streaming/kafka-2",
+        "sessions": [],
+        "figures": {
+            "sessions": 1,
+            "rate": 12.5,
+            "writeRate": null,
+            "outstanding": 0,
+            "latencyMs": 1.0,
+            "watches": 40,
+            "ephemerals": 1,
+            "reconnects": 0
+        }
+    })
+)]
 pub struct ClientHost {
     pub address: String,
     /// `namespace/name`; null if Kubernetes knows no pod with that address.
@@ -91,7 +155,9 @@ pub struct ClientHost {
 /// The requests per second for a top-level znode and everything below it.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"path": "/heartbeats", "reads": 0.0, "writes": 9.8, "writtenBytes": 196200.0}))]
+#[schema(
+    example = json!({"path": "/heartbeats", "reads": 0.0, "writes": 9.8, "writtenBytes": 196200.0})
+)]
 pub struct PathLoad {
     pub path: String,
     pub reads: f64,
@@ -120,15 +186,46 @@ impl From<view::ClientLoad> for ClientLoad {
 
 impl From<view::LoadFigures> for ClientFigures {
     fn from(
-        view::LoadFigures { sessions, rate, write_rate, outstanding, latency_ms, watches, ephemerals, reconnects }: view::LoadFigures,
+        view::LoadFigures {
+            sessions,
+            rate,
+            write_rate,
+            outstanding,
+            latency_ms,
+            watches,
+            ephemerals,
+            reconnects,
+        }: view::LoadFigures,
     ) -> Self {
-        Self { sessions, rate, write_rate, outstanding, latency_ms, watches, ephemerals, reconnects }
+        Self {
+            sessions,
+            rate,
+            write_rate,
+            outstanding,
+            latency_ms,
+            watches,
+            ephemerals,
+            reconnects,
+        }
     }
 }
 
 impl From<&Client> for ClientFigures {
-    fn from(&Client { rate, write_rate, outstanding, latency_ms, watches, ephemerals, reconnects, .. }: &Client) -> Self {
-        Self { sessions: 1, rate, write_rate, outstanding, latency_ms, watches, ephemerals, reconnects: reconnects.into() }
+    fn from(
+        &Client {
+            rate, write_rate, outstanding, latency_ms, watches, ephemerals, reconnects, ..
+        }: &Client,
+    ) -> Self {
+        Self {
+            sessions: 1,
+            rate,
+            write_rate,
+            outstanding,
+            latency_ms,
+            watches,
+            ephemerals,
+            reconnects: reconnects.into(),
+        }
     }
 }
 

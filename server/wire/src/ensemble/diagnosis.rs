@@ -15,11 +15,28 @@ use crate::language::messages;
 /// The cause of a finding, its evidence, and what the caller can do.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", default)]
-#[schema(example = json!({"cause": "disk_full", "evidence": [{"member": 3, "source": "log", "at": "2026-11-25T14:02:17Z",
-    "text": "java.io.IOException: No space left on device"}], "consequences": ["Voter 3 is down: zk-orders-2 keeps crashing."],
-    "causeUnknown": null, "remedies": [{"label": "Expand volumes", "action": "expand_volumes", "member": null, "command": null}]}))]
+#[schema(
+    example = json!({
+        "cause": "disk_full",
+        "evidence": [{
+            "member": 3,
+            "source": "log",
+            "at": "2026-11-25T14:02:17Z",
+            "text": "java.io.IOException: No space left on device"
+        }],
+        "consequences": ["Voter 3 is down: zk-orders-2 keeps crashing."],
+        "causeUnknown": null,
+        "remedies": [{
+            "label": "Expand volumes",
+            "action": "expand_volumes",
+            "member": null,
+            "command": null
+        }]
+    })
+)]
 pub struct Diagnosis {
-    /// A stable identifier of the fault that the evidence shows, such as `disk_full`. Null if the finding names none.
+    /// A stable identifier of the fault that the evidence shows, such as `disk_full`. Null if the
+    /// finding names none.
     pub cause: Option<String>,
     pub evidence: Vec<Clue>,
     /// The findings that follow from this one, and aren't listed beside it.
@@ -37,7 +54,11 @@ impl Diagnosis {
         Self {
             cause: finding.fault().map(|fault| fault.key().into()),
             evidence: explanation.clues.iter().map(Clue::from).collect(),
-            consequences: explanation.consequences.iter().map(|finding| (text.fact)(finding, now)).collect(),
+            consequences: explanation
+                .consequences
+                .iter()
+                .map(|finding| (text.fact)(finding, now))
+                .collect(),
             cause_unknown: text.unknown_cause(explanation),
             remedies: diagnosis.remedies.iter().map(Remedy::from).collect(),
         }
@@ -46,7 +67,14 @@ impl Diagnosis {
 
 /// One piece of evidence.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"member": 3, "source": "log", "at": "2026-11-25T14:02:17Z", "text": "java.io.IOException: No space left on device"}))]
+#[schema(
+    example = json!({
+        "member": 3,
+        "source": "log",
+        "at": "2026-11-25T14:02:17Z",
+        "text": "java.io.IOException: No space left on device"
+    })
+)]
 pub struct Clue {
     /// The member's `myid`.
     pub member: u16,
@@ -67,7 +95,14 @@ impl From<&explanation::Clue> for Clue {
 
 /// An action that can be planned now, a command to run, or a page of the console.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"label": "Replace member 3", "action": "replace", "member": 3, "command": null}))]
+#[schema(
+    example = json!({
+        "label": "Replace member 3",
+        "action": "replace",
+        "member": 3,
+        "command": null
+    })
+)]
 pub struct Remedy {
     pub label: String,
     /// As in the ensemble's `actions`.
@@ -84,7 +119,11 @@ impl From<&remedy::Remedy> for Remedy {
         Self {
             label: (messages().finding.remedy)(remedy),
             action: remedy.action().map(|action| action.key().into()),
-            member: if let RestartMember(myid) | ReplaceMember(myid) = remedy { Some(*myid) } else { None },
+            member: if let RestartMember(myid) | ReplaceMember(myid) = remedy {
+                Some(*myid)
+            } else {
+                None
+            },
             command: if let Command(_, lines) = remedy { Some(lines.clone()) } else { None },
         }
     }
@@ -97,19 +136,31 @@ pub fn report_text(Report { summary, objects, logs }: Report) -> String {
     let verdict = (messages().verdict)(status, now);
     let about = [
         format!("Written by Menagerie {} at {}", env!("CARGO_PKG_VERSION"), now.rfc3339()),
-        format!("Driver: {}, image: {}", status.driver.key(), status.image.as_deref().unwrap_or("unknown")),
+        format!(
+            "Driver: {}, image: {}",
+            status.driver.key(),
+            status.image.as_deref().unwrap_or("unknown")
+        ),
         verdict.headline,
         verdict.detail,
     ];
-    let findings = status.findings.iter().zip(&summary.diagnoses).flat_map(|(finding, diagnosis)| {
-        let below = std::iter::once(text.advice_for(finding, &diagnosis.remedies)).chain(text.details(&diagnosis.explanation, now));
-        std::iter::once((text.fact)(finding, now)).chain(below.map(|line| format!("    {line}")))
+    let findings =
+        status.findings.iter().zip(&summary.diagnoses).flat_map(|(finding, diagnosis)| {
+            let below = std::iter::once(text.advice_for(finding, &diagnosis.remedies))
+                .chain(text.details(&diagnosis.explanation, now));
+            std::iter::once((text.fact)(finding, now))
+                .chain(below.map(|line| format!("    {line}")))
+        });
+    let members =
+        status.members.iter().map(|member| json_line(&crate::Member::from(member.clone())));
+    let operations =
+        summary.operations.iter().map(|row| json_line(&crate::OperationRow::from(row.clone())));
+    let events = status.events.iter().map(|event| {
+        format!("{} {} {}: {}", event.at.rfc3339(), event.object, event.reason, event.message)
     });
-    let members = status.members.iter().map(|member| json_line(&crate::Member::from(member.clone())));
-    let operations = summary.operations.iter().map(|row| json_line(&crate::OperationRow::from(row.clone())));
-    let events = status.events.iter().map(|event| format!("{} {} {}: {}", event.at.rfc3339(), event.object, event.reason, event.message));
-    let part =
-        |title: String, content: Result<String, AppError>| section(&title, [content.unwrap_or_else(|error| format!("Left out: {error}"))]);
+    let part = |title: String, content: Result<String, AppError>| {
+        section(&title, [content.unwrap_or_else(|error| format!("Left out: {error}"))])
+    };
     let sections = [
         section(&status.name.to_string(), about),
         section("Findings", findings),

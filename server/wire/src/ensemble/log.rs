@@ -23,7 +23,16 @@ pub struct Logs {
 
 /// A log line, with any stack trace.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"at": "2026-12-25T03:04:11Z", "pod": "zk-orders-1", "previous": false, "level": "info", "text": "LEADING", "explanation": null}))]
+#[schema(
+    example = json!({
+        "at": "2026-12-25T03:04:11Z",
+        "pod": "zk-orders-1",
+        "previous": false,
+        "level": "info",
+        "text": "LEADING",
+        "explanation": null
+    })
+)]
 pub struct LogEntry {
     #[schema(format = DateTime)]
     pub at: String,
@@ -49,7 +58,10 @@ impl From<LogPage> for Logs {
 
 impl From<log::LogEntry> for LogEntry {
     fn from(entry: log::LogEntry) -> Self {
-        let explanation = entry.known.as_ref().map(|known_line| (messages().logs.explain)(entry.myid, known_line));
+        let explanation = entry
+            .known
+            .as_ref()
+            .map(|known_line| (messages().logs.explain)(entry.myid, known_line));
         Self {
             at: entry.at().rfc3339(),
             pod: entry.pod,

@@ -4,11 +4,20 @@ use menagerie_view::ensemble::manifest;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// One of an ensemble's Kubernetes objects, without passwords, environment variable values or managed fields.
+/// One of an ensemble's Kubernetes objects, without passwords, environment variable values or
+/// managed fields.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"kind": "ZookeeperCluster", "apiVersion": "zookeeper.pravega.io/v1beta1", "name": "zk-orders", "resourceVersion": "4711",
-    "yaml": "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\n", "readAt": "2026-11-25T14:02:17Z"}))]
+#[schema(
+    example = json!({
+        "kind": "ZookeeperCluster",
+        "apiVersion": "zookeeper.pravega.io/v1beta1",
+        "name": "zk-orders",
+        "resourceVersion": "4711",
+        "yaml": "apiVersion: zookeeper.pravega.io/v1beta1\nkind: ZookeeperCluster\n",
+        "readAt": "2026-11-25T14:02:17Z"
+    })
+)]
 pub struct Manifest {
     #[schema(example = "ZookeeperCluster")]
     pub kind: String,

@@ -7,9 +7,27 @@ use utoipa::ToSchema;
 /// A ZooKeeper server in an ensemble. The values it reported are as of `askedAt`.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"myid": 1, "pod": "zk-orders-0", "votes": true, "state": "follower", "behind": 0, "zxid": "0x100000042",
-    "latencyAvgMs": 0.4, "connections": 4, "outstanding": 0, "version": "3.9.4", "askedAt": "2026-11-25T14:02:17Z", "askedBy": "srvr",
-    "node": "worker-1", "ready": true, "restarts": 0, "volume": "data-zk-orders-0", "dataOutlivesPod": true}))]
+#[schema(
+    example = json!({
+        "myid": 1,
+        "pod": "zk-orders-0",
+        "votes": true,
+        "state": "follower",
+        "behind": 0,
+        "zxid": "0x100000042",
+        "latencyAvgMs": 0.4,
+        "connections": 4,
+        "outstanding": 0,
+        "version": "3.9.4",
+        "askedAt": "2026-11-25T14:02:17Z",
+        "askedBy": "srvr",
+        "node": "worker-1",
+        "ready": true,
+        "restarts": 0,
+        "volume": "data-zk-orders-0",
+        "dataOutlivesPod": true
+    })
+)]
 pub struct Member {
     /// The server's ID, from its file `myid`.
     pub myid: u16,
@@ -17,10 +35,12 @@ pub struct Member {
     pub pod: String,
     /// Whether it votes; observers do not.
     pub votes: bool,
-    /// `leader`, `follower`, `observer`, `standalone`, `read_only`, `not_serving`, `starting`, `down`, `unknown` or `stopped`.
+    /// `leader`, `follower`, `observer`, `standalone`, `read_only`, `not_serving`, `starting`,
+    /// `down`, `unknown` or `stopped`.
     #[schema(example = "follower")]
     pub state: String,
-    /// The number of transactions behind the leader; null if the epochs differ, because the difference is then meaningless.
+    /// The number of transactions behind the leader; null if the epochs differ, because the
+    /// difference is then meaningless.
     pub behind: Option<u32>,
     #[schema(example = "0x100000042")]
     pub zxid: Option<String>,
@@ -71,7 +91,11 @@ impl From<menagerie_model::Member> for Member {
     }
 }
 
-/// Returns the serde name of a unit variant, or an empty string if the value doesn't serialise to a string.
+/// Returns the serde name of a unit variant, or an empty string if the value doesn't serialise to a
+/// string.
 pub fn variant_name(value: &impl Serialize) -> String {
-    serde_json::to_value(value).ok().and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
+    serde_json::to_value(value)
+        .ok()
+        .and_then(|value| value.as_str().map(str::to_owned))
+        .unwrap_or_default()
 }

@@ -12,27 +12,44 @@ use crate::SessionClient;
 /// The writes at and below a path, by child, client and kind.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"path": "/", "from": "2027-01-03T22:00:00Z", "to": "2027-01-04T06:00:00Z", "readUntil": null, "gaps": [], "cut": false,
-    "total": {"writes": 0, "bytes": 0}, "kinds": {}, "children": [], "childrenHidden": false, "clients": []}))]
+#[schema(
+    example = json!({
+        "path": "/",
+        "from": "2027-01-03T22:00:00Z",
+        "to": "2027-01-04T06:00:00Z",
+        "readUntil": null,
+        "gaps": [],
+        "cut": false,
+        "total": {"writes": 0, "bytes": 0},
+        "kinds": {},
+        "children": [],
+        "childrenHidden": false,
+        "clients": []
+    })
+)]
 pub struct Writes {
     pub path: String,
     #[schema(format = DateTime)]
     pub from: String,
     #[schema(format = DateTime)]
     pub to: String,
-    /// While the logs are being read, the time that the figures have reached. Ask again with this `from` and `to` until it is null.
+    /// While the logs are being read, the time that the figures have reached. Ask again with this
+    /// `from` and `to` until it is null.
     #[schema(format = DateTime)]
     pub read_until: Option<String>,
     /// The parts of the period that aren't counted.
     pub gaps: Vec<LogGap>,
-    /// Whether small paths or sessions were dropped, so that any figure but the totals of the root may be too low.
+    /// Whether small paths or sessions were dropped, so that any figure but the totals of the root
+    /// may be too low.
     pub cut: bool,
     pub total: WriteCount,
-    /// By `create`, `set_data`, `delete`, `set_acl` and `failed`. Failed requests have no path, so only the root has them.
+    /// By `create`, `set_data`, `delete`, `set_acl` and `failed`. Failed requests have no path, so
+    /// only the root has them.
     pub kinds: BTreeMap<String, WriteCount>,
     /// The 50 with the most bytes.
     pub children: Vec<WrittenPath>,
-    /// Whether they are left out, because the caller can't list `path` now. An administrator gets them once the logs are read.
+    /// Whether they are left out, because the caller can't list `path` now. An administrator gets
+    /// them once the logs are read.
     pub children_hidden: bool,
     /// The 50 with the most bytes.
     pub clients: Vec<Writer>,
@@ -50,7 +67,13 @@ pub struct WriteCount {
 
 /// The writes to a child and everything below it.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"path": "/queue/item-*", "example": "item-0000000017", "count": {"writes": 9000, "bytes": 720000}}))]
+#[schema(
+    example = json!({
+        "path": "/queue/item-*",
+        "example": "item-0000000017",
+        "count": {"writes": 9000, "bytes": 720000}
+    })
+)]
 pub struct WrittenPath {
     /// In a pattern, `*` stands for numbers and IDs. It can be passed as `path` too.
     pub path: String,
@@ -62,10 +85,18 @@ pub struct WrittenPath {
 /// The sessions of one workload, or else of one pod or address.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"name": "shop/Deployment api", "count": {"writes": 9000, "bytes": 720000}, "sessions": 3,
-    "mainSession": "0x1000a3b2c4d0007", "mainClient": null}))]
+#[schema(
+    example = json!({
+        "name": "shop/Deployment api",
+        "count": {"writes": 9000, "bytes": 720000},
+        "sessions": 3,
+        "mainSession": "0x1000a3b2c4d0007",
+        "mainClient": null
+    })
+)]
 pub struct Writer {
-    /// `namespace/Kind name`, a pod, an address, a user, `Menagerie` or `ZooKeeper`; null for the sessions that Menagerie never saw.
+    /// `namespace/Kind name`, a pod, an address, a user, `Menagerie` or `ZooKeeper`; null for the
+    /// sessions that Menagerie never saw.
     pub name: Option<String>,
     pub count: WriteCount,
     pub sessions: u64,
@@ -76,8 +107,14 @@ pub struct Writer {
 
 /// A part of a period whose writes weren't read.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"from": "2027-01-03T22:00:00Z", "to": "2027-01-03T23:12:40Z", "cause": "no_log",
-    "advice": "The member's logs don't cover that time. Ship the logs to keep them longer."}))]
+#[schema(
+    example = json!({
+        "from": "2027-01-03T22:00:00Z",
+        "to": "2027-01-03T23:12:40Z",
+        "cause": "no_log",
+        "advice": "The member's logs don't cover that time. Ship the logs to keep them longer."
+    })
+)]
 pub struct LogGap {
     #[schema(format = DateTime)]
     pub from: String,
@@ -90,7 +127,8 @@ pub struct LogGap {
 
 impl From<WritesPage> for Writes {
     fn from(page: WritesPage) -> Self {
-        let kinds = WriteKind::ALL.into_iter().zip(page.kinds).filter(|(_, count)| count.writes > 0);
+        let kinds =
+            WriteKind::ALL.into_iter().zip(page.kinds).filter(|(_, count)| count.writes > 0);
         Self {
             total: page.total().into(),
             path: page.path.into(),
@@ -99,7 +137,9 @@ impl From<WritesPage> for Writes {
             read_until: page.read_until.map(|at| at.rfc3339()),
             gaps: page.gaps.into_iter().map(LogGap::from).collect(),
             cut: page.is_cut,
-            kinds: kinds.map(|(kind, count)| (<&str>::from(kind).to_owned(), count.into())).collect(),
+            kinds: kinds
+                .map(|(kind, count)| (<&str>::from(kind).to_owned(), count.into()))
+                .collect(),
             children: page.children.into_iter().map(WrittenPath::from).collect(),
             children_hidden: page.hides_children,
             clients: page.writers.into_iter().map(Writer::from).collect(),
@@ -120,19 +160,32 @@ impl From<model::WrittenPath> for WrittenPath {
 }
 
 impl From<view::Writer> for Writer {
-    fn from(view::Writer { source, count, sessions, main_session, main_client }: view::Writer) -> Self {
+    fn from(
+        view::Writer { source, count, sessions, main_session, main_client }: view::Writer,
+    ) -> Self {
         let name = match source {
             WriteSource::Client(name) => Some(name),
             WriteSource::ZooKeeper => Some("ZooKeeper".to_owned()),
             WriteSource::Unseen => None,
         };
-        Self { name, count: count.into(), sessions, main_session, main_client: main_client.map(Into::into) }
+        Self {
+            name,
+            count: count.into(),
+            sessions,
+            main_session,
+            main_client: main_client.map(Into::into),
+        }
     }
 }
 
 impl From<model::LogGap> for LogGap {
     fn from(gap: model::LogGap) -> Self {
         let advice = (crate::language::messages().writes.gap_advice)(&gap).to_owned();
-        Self { from: gap.from.rfc3339(), to: gap.to.rfc3339(), cause: <&str>::from(gap.cause).to_owned(), advice }
+        Self {
+            from: gap.from.rfc3339(),
+            to: gap.to.rfc3339(),
+            cause: <&str>::from(gap.cause).to_owned(),
+            advice,
+        }
     }
 }

@@ -10,9 +10,16 @@ use crate::language::messages;
 
 /// A kind of finding, and the ensembles that have it.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"kind": "single_member", "advice": "scale to an odd number of voters, 3 or more.", "severity": "serves", "ensembles": 1,
-    "runbook": "/help/runbooks/risks",
-    "found": [{"ensemble": "alpha/legacy/zk-single", "fact": "Single member: no redundancy."}]}))]
+#[schema(
+    example = json!({
+        "kind": "single_member",
+        "advice": "scale to an odd number of voters, 3 or more.",
+        "severity": "serves",
+        "ensembles": 1,
+        "runbook": "/help/runbooks/risks",
+        "found": [{"ensemble": "alpha/legacy/zk-single", "fact": "Single member: no redundancy."}]
+    })
+)]
 pub struct FindingKind {
     /// A stable identifier.
     #[schema(example = "single_member")]
@@ -31,7 +38,12 @@ pub struct FindingKind {
 
 /// An ensemble affected by a finding.
 #[derive(Serialize, ToSchema)]
-#[schema(example = json!({"ensemble": "alpha/legacy/zk-single", "fact": "Single member: no redundancy."}))]
+#[schema(
+    example = json!({
+        "ensemble": "alpha/legacy/zk-single",
+        "fact": "Single member: no redundancy."
+    })
+)]
 pub struct FoundIn {
     /// `cluster/namespace/name`.
     pub ensemble: String,
@@ -49,7 +61,17 @@ impl FindingKind {
         let advice = text.advice_text(first, &row.remedies);
         let runbook = Runbook::for_finding(first).href().to_string();
         let severity = first.severity().key();
-        let found = group.rows.iter().map(|row| FoundIn { ensemble: row.ensemble.to_string(), fact: (text.fact)(&row.finding, now) });
-        Some(Self { kind, advice, runbook, severity, ensembles: group.ensembles, found: found.collect() })
+        let found = group.rows.iter().map(|row| FoundIn {
+            ensemble: row.ensemble.to_string(),
+            fact: (text.fact)(&row.finding, now),
+        });
+        Some(Self {
+            kind,
+            advice,
+            runbook,
+            severity,
+            ensembles: group.ensembles,
+            found: found.collect(),
+        })
     }
 }

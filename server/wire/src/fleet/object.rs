@@ -9,8 +9,16 @@ use crate::actions::plan::PolicyDecision;
 /// A ZooKeeper object that belongs to no listed ensemble.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "namespace": "orders", "name": "zk-old", "kind": "volumes",
-    "volumes": ["data-zk-old-0", "data-zk-old-1", "data-zk-old-2"], "members": 3}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "namespace": "orders",
+        "name": "zk-old",
+        "kind": "volumes",
+        "volumes": ["data-zk-old-0", "data-zk-old-1", "data-zk-old-2"],
+        "members": 3
+    })
+)]
 pub struct OtherObject {
     pub cluster: String,
     pub namespace: String,
@@ -19,10 +27,12 @@ pub struct OtherObject {
     ///
     /// - `volumes`: volumes left by a deleted ensemble of this name.
     /// - `hidden`: a StatefulSet labelled as not being an ensemble.
-    /// - `unanswered`: a StatefulSet that might run ZooKeeper, but did not respond as a ZooKeeper server.
+    /// - `unanswered`: a StatefulSet that might run ZooKeeper, but did not respond as a ZooKeeper
+    ///   server.
     pub kind: String,
     pub volumes: Vec<String>,
-    /// The number of members that a new ensemble needs to reuse the volumes (`takeOver`); null if they cannot be reused.
+    /// The number of members that a new ensemble needs to reuse the volumes (`takeOver`); null if
+    /// they cannot be reused.
     pub members: Option<u16>,
 }
 
@@ -31,21 +41,41 @@ impl From<RetainedRow> for OtherObject {
         let members = retained.members();
         let volumes = retained.volumes.into_iter().map(|volume| volume.claim).collect();
         let name = retained.ensemble;
-        Self { cluster: name.cluster, namespace: name.namespace, name: name.name, kind: "volumes".into(), volumes, members }
+        Self {
+            cluster: name.cluster,
+            namespace: name.namespace,
+            name: name.name,
+            kind: "volumes".into(),
+            volumes,
+            members,
+        }
     }
 }
 
 impl From<HiddenRow> for OtherObject {
     fn from(HiddenRow { name, is_labelled, .. }: HiddenRow) -> Self {
         let kind = if is_labelled { "hidden" } else { "unanswered" }.to_owned();
-        Self { cluster: name.cluster, namespace: name.namespace, name: name.name, kind, volumes: Vec::new(), members: None }
+        Self {
+            cluster: name.cluster,
+            namespace: name.namespace,
+            name: name.name,
+            kind,
+            volumes: Vec::new(),
+            members: None,
+        }
     }
 }
 
 /// A planned or completed change to an object.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"deed": "remove", "state": "done", "objects": ["data-zk-old-0", "data-zk-old-1", "data-zk-old-2"]}))]
+#[schema(
+    example = json!({
+        "deed": "remove",
+        "state": "done",
+        "objects": ["data-zk-old-0", "data-zk-old-1", "data-zk-old-2"]
+    })
+)]
 pub struct ObjectChange {
     /// `remove`, `show` or `hide`.
     pub deed: String,

@@ -9,16 +9,32 @@ use crate::Problem;
 /// A planned or applied change to a package.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "package": "zookeeper-1.3.1-1.0.1", "deed": "heal", "state": "planned", "writes": [
-    {"secret": "zookeeper-1.3.1-1.0.1", "delete": true, "annotate": null},
-    {"secret": "zookeeper-1.3.1-1.0.0", "delete": false, "annotate": "middleware.cn/install=true"}], "replaces": null, "blockedBy": null,
-    "plan": "84213"}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "package": "zookeeper-1.3.1-1.0.1",
+        "deed": "heal",
+        "state": "planned",
+        "writes": [
+            {"secret": "zookeeper-1.3.1-1.0.1", "delete": true, "annotate": null},
+            {
+                "secret": "zookeeper-1.3.1-1.0.0",
+                "delete": false,
+                "annotate": "middleware.cn/install=true"
+            }
+        ],
+        "replaces": null,
+        "blockedBy": null,
+        "plan": "84213"
+    })
+)]
 pub struct PackageChange {
     pub cluster: String,
     pub package: String,
     /// `publish`, `enable`, `disable`, `remove` or `heal`.
     pub deed: String,
-    /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
+    /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but
+    /// OpenSaola has not responded yet).
     pub state: String,
     /// The planned writes, in order.
     pub writes: Vec<PackageWrite>,
@@ -32,7 +48,13 @@ pub struct PackageChange {
 
 /// A write to a package's Secret.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"secret": "zookeeper-1.3.1-1.0.0", "delete": false, "annotate": "middleware.cn/install=true"}))]
+#[schema(
+    example = json!({
+        "secret": "zookeeper-1.3.1-1.0.0",
+        "delete": false,
+        "annotate": "middleware.cn/install=true"
+    })
+)]
 pub struct PackageWrite {
     pub secret: String,
     /// Whether the Secret is deleted.
@@ -60,13 +82,20 @@ impl PackageChange {
 impl From<opensaola::PackagePlan> for PackageChange {
     fn from(plan: opensaola::PackagePlan) -> Self {
         let write = |write: opensaola::PackageWrite| match write {
-            opensaola::PackageWrite::Delete { secret } => PackageWrite { secret, delete: true, annotate: None },
-            opensaola::PackageWrite::Annotate { secret, annotation } => PackageWrite { secret, delete: false, annotate: Some(annotation) },
-            opensaola::PackageWrite::CancelInstall { secret } => {
-                PackageWrite { secret, delete: false, annotate: Some("middleware.cn/install-".into()) }
+            opensaola::PackageWrite::Delete { secret } => {
+                PackageWrite { secret, delete: true, annotate: None }
             }
+            opensaola::PackageWrite::Annotate { secret, annotation } => {
+                PackageWrite { secret, delete: false, annotate: Some(annotation) }
+            }
+            opensaola::PackageWrite::CancelInstall { secret } => PackageWrite {
+                secret,
+                delete: false,
+                annotate: Some("middleware.cn/install-".into()),
+            },
         };
-        let blocked_by = plan.blocker.map(|blocker| Problem::new(&AppError::PackageBlocked { blocker }).detail);
+        let blocked_by =
+            plan.blocker.map(|blocker| Problem::new(&AppError::PackageBlocked { blocker }).detail);
         Self {
             cluster: plan.cluster,
             package: plan.package,

@@ -10,11 +10,31 @@ use crate::language::messages;
 /// The result of validating a package archive.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "name": "zookeeper-1.3.1-1.0.1", "component": "ZooKeeper", "version": "1.3.1-1.0.1",
-    "appVersions": ["3.7.2"], "files": 27, "bytes": 54210, "sha256": "9f2c61", "brings": ["MiddlewareBaseline zookeeper-cluster"],
-    "definitions": ["zookeeperclusters.zookeeper.pravega.io"], "replaces": {"name": "zookeeper-1.3.1-1.0.0",
-    "users": [{"namespace": "orders", "name": "zk-orders"}], "lacks": []}, "faults": [{"file": "baselines/cluster.yaml", "kind": "template",
-    "detail": "The template cannot be read: `if` has no `end`."}], "clean": false}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "name": "zookeeper-1.3.1-1.0.1",
+        "component": "ZooKeeper",
+        "version": "1.3.1-1.0.1",
+        "appVersions": ["3.7.2"],
+        "files": 27,
+        "bytes": 54210,
+        "sha256": "9f2c61",
+        "brings": ["MiddlewareBaseline zookeeper-cluster"],
+        "definitions": ["zookeeperclusters.zookeeper.pravega.io"],
+        "replaces": {
+            "name": "zookeeper-1.3.1-1.0.0",
+            "users": [{"namespace": "orders", "name": "zk-orders"}],
+            "lacks": []
+        },
+        "faults": [{
+            "file": "baselines/cluster.yaml",
+            "kind": "template",
+            "detail": "The template cannot be read: `if` has no `end`."
+        }],
+        "clean": false
+    })
+)]
 pub struct PackageCheck {
     pub cluster: String,
     /// The name that the package's Secret would have; empty if the metadata cannot be read.
@@ -43,7 +63,13 @@ pub struct PackageCheck {
 
 /// A package that would be replaced.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"name": "zookeeper-1.3.1-1.0.0", "users": [{"namespace": "orders", "name": "zk-orders"}], "lacks": []}))]
+#[schema(
+    example = json!({
+        "name": "zookeeper-1.3.1-1.0.0",
+        "users": [{"namespace": "orders", "name": "zk-orders"}],
+        "lacks": []
+    })
+)]
 pub struct ReplacedPackage {
     pub name: String,
     /// The ensembles that reference this package. Changes to them continue to use it.
@@ -54,7 +80,13 @@ pub struct ReplacedPackage {
 
 /// A validation error in a package.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"file": "metadata.yaml", "kind": "field", "detail": "`version` is missing, or is not like `1.3.1-1.0.0`."}))]
+#[schema(
+    example = json!({
+        "file": "metadata.yaml",
+        "kind": "field",
+        "detail": "`version` is missing, or is not like `1.3.1-1.0.0`."
+    })
+)]
 #[schema(as = PackageFault)]
 pub struct PackageError {
     /// The file within the package; empty for the archive itself.
@@ -72,7 +104,10 @@ impl From<opensaola::PackageCheck> for PackageCheck {
             kind: error.kind.key().into(),
             file: error.file,
         };
-        let user = |name: menagerie_model::EnsembleName| PackageUser { namespace: name.namespace, name: name.name };
+        let user = |name: menagerie_model::EnsembleName| PackageUser {
+            namespace: name.namespace,
+            name: name.name,
+        };
         let replaced = |old: opensaola::PreviousPackage| ReplacedPackage {
             name: old.name,
             users: old.users.into_iter().map(user).collect(),

@@ -13,14 +13,26 @@ use crate::{Problem, language::messages};
 /// A request to create a MiddlewareOperator.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"namespace": "middleware-operator", "name": "zk-operator", "topology": "highly-available",
-    "repository": "registry.example:443", "project": "middleware", "watch": "orders", "reason": "CHG-1060: the operator of orders", "plan": null}))]
+#[schema(
+    example = json!({
+        "namespace": "middleware-operator",
+        "name": "zk-operator",
+        "topology": "highly-available",
+        "repository": "registry.example:443",
+        "project": "middleware",
+        "watch": "orders",
+        "reason": "CHG-1060: the operator of orders",
+        "plan": null
+    })
+)]
 pub struct NewOperator {
     /// An existing namespace.
     pub namespace: String,
-    /// The name. It must be unique in the cluster, because the operator's cluster-wide permissions are bound under it.
+    /// The name. It must be unique in the cluster, because the operator's cluster-wide permissions
+    /// are bound under it.
     pub name: String,
-    /// `standard` (one operator pod) or `highly-available` (three). It does not affect the size of ensembles.
+    /// `standard` (one operator pod) or `highly-available` (three). It does not affect the size of
+    /// ensembles.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, example = "standard")]
     pub topology: Option<String>,
@@ -62,17 +74,34 @@ impl NewOperator {
 /// A planned or applied change to a MiddlewareOperator.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "namespace": "middleware-operator", "name": "zk-operator", "deed": "upgrade", "state": "planned",
-    "baseline": "zookeeper-operator-standard", "from": "zookeeper-1.3.1-1.0.0", "to": "zookeeper-1.3.1-1.0.1",
-    "writes": ["MiddlewareOperator middleware-operator/zk-operator: annotation middleware.cn/update=1.3.1-1.0.1"],
-    "own": [{"path": "spec.replicas", "value": "2"}], "warnings": [], "blockedBy": null, "plan": "84213"}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "namespace": "middleware-operator",
+        "name": "zk-operator",
+        "deed": "upgrade",
+        "state": "planned",
+        "baseline": "zookeeper-operator-standard",
+        "from": "zookeeper-1.3.1-1.0.0",
+        "to": "zookeeper-1.3.1-1.0.1",
+        "writes": [
+            "MiddlewareOperator middleware-operator/zk-operator: annotation \
+             middleware.cn/update=1.3.1-1.0.1"
+        ],
+        "own": [{"path": "spec.replicas", "value": "2"}],
+        "warnings": [],
+        "blockedBy": null,
+        "plan": "84213"
+    })
+)]
 pub struct OperatorChange {
     pub cluster: String,
     pub namespace: String,
     pub name: String,
     /// `create`, `upgrade`, `restore` or `remove`.
     pub deed: String,
-    /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
+    /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but
+    /// OpenSaola has not responded yet).
     pub state: String,
     pub baseline: Option<String>,
     /// The current package.
@@ -105,7 +134,13 @@ pub struct FieldOverride {
 
 impl OperatorChange {
     /// Describes a change that has been written.
-    pub fn new(cluster: &str, namespace: &str, name: &str, action: OperatorAction, is_done: bool) -> Self {
+    pub fn new(
+        cluster: &str,
+        namespace: &str,
+        name: &str,
+        action: OperatorAction,
+        is_done: bool,
+    ) -> Self {
         Self {
             cluster: cluster.to_owned(),
             namespace: namespace.to_owned(),
@@ -127,7 +162,8 @@ impl OperatorChange {
 impl From<operator::OperatorPlan> for OperatorChange {
     fn from(plan: operator::OperatorPlan) -> Self {
         let non_empty = |text: String| Some(text).filter(|text| !text.is_empty());
-        let to_override = |field: operator::FieldOverride| FieldOverride { path: field.path, value: field.value };
+        let to_override =
+            |field: operator::FieldOverride| FieldOverride { path: field.path, value: field.value };
         Self {
             state: "planned".into(),
             baseline: non_empty(plan.baseline),
@@ -138,9 +174,17 @@ impl From<operator::OperatorPlan> for OperatorChange {
             warnings: plan
                 .overlaps
                 .iter()
-                .map(|other| format!("{} {}", (messages().operator.overlap)(other), (messages().operator.overlap_advice)(other)))
+                .map(|other| {
+                    format!(
+                        "{} {}",
+                        (messages().operator.overlap)(other),
+                        (messages().operator.overlap_advice)(other)
+                    )
+                })
                 .collect(),
-            blocked_by: plan.blocker.map(|blocker| Problem::new(&AppError::OperatorBlocked { blocker }).detail),
+            blocked_by: plan
+                .blocker
+                .map(|blocker| Problem::new(&AppError::OperatorBlocked { blocker }).detail),
             plan: Some(plan.observed_version),
             ..Self::new(&plan.cluster, &plan.namespace, &plan.name, plan.action, false)
         }

@@ -7,9 +7,22 @@ use utoipa::ToSchema;
 /// A ZooKeeper operator that OpenSaola runs.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "namespace": "middleware-operator", "name": "zk-operator", "package": "zookeeper-1.3.1-1.0.0",
-    "baseline": "zookeeper-operator-standard", "watches": ["orders"], "ready": true, "available": "1/1", "runtime": "Ready", "trouble": null,
-    "waitsFor": null, "deeds": ["remove"]}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "namespace": "middleware-operator",
+        "name": "zk-operator",
+        "package": "zookeeper-1.3.1-1.0.0",
+        "baseline": "zookeeper-operator-standard",
+        "watches": ["orders"],
+        "ready": true,
+        "available": "1/1",
+        "runtime": "Ready",
+        "trouble": null,
+        "waitsFor": null,
+        "deeds": ["remove"]
+    })
+)]
 pub struct PlatformOperator {
     pub cluster: String,
     pub namespace: String,
@@ -21,7 +34,8 @@ pub struct PlatformOperator {
     pub watches: Vec<String>,
     /// Whether its pods are ready.
     pub ready: bool,
-    /// Another operator that holds the lock in this namespace, if any. This operator is inactive while it waits.
+    /// Another operator that holds the lock in this namespace, if any. This operator is inactive
+    /// while it waits.
     pub waits_for: Option<String>,
     /// The number of available pods, out of the total.
     #[schema(example = "1/1")]
@@ -37,8 +51,19 @@ pub struct PlatformOperator {
 /// An action on an ensemble that was requested from OpenSaola.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"cluster": "alpha", "namespace": "orders", "ensemble": "zk-orders", "name": "orders-restart-1",
-    "baseline": "zookeeper-restart", "at": "2026-11-25T14:02:17Z", "state": "Available", "said": ["STEP-restart: command completed; outputBytes=53"], "collected": false}))]
+#[schema(
+    example = json!({
+        "cluster": "alpha",
+        "namespace": "orders",
+        "ensemble": "zk-orders",
+        "name": "orders-restart-1",
+        "baseline": "zookeeper-restart",
+        "at": "2026-11-25T14:02:17Z",
+        "state": "Available",
+        "said": ["STEP-restart: command completed; outputBytes=53"],
+        "collected": false
+    })
+)]
 pub struct PlatformAction {
     pub cluster: String,
     pub namespace: String,
@@ -47,13 +72,13 @@ pub struct PlatformAction {
     pub baseline: String,
     #[schema(format = DateTime)]
     pub at: Option<String>,
-    /// The state reported by OpenSaola; empty if it has not processed the action yet. `Available` means that the commands finished, not
-    /// that they succeeded.
+    /// The state reported by OpenSaola; empty if it has not processed the action yet. `Available`
+    /// means that the commands finished, not that they succeeded.
     pub state: String,
     /// The step results reported by OpenSaola, verbatim.
     pub said: Vec<String>,
-    /// Whether OpenSaola has garbage-collected the action, which it does ten minutes after the action ends. Menagerie keeps the last
-    /// observed status for 90 days.
+    /// Whether OpenSaola has garbage-collected the action, which it does ten minutes after the
+    /// action ends. Menagerie keeps the last observed status for 90 days.
     pub collected: bool,
 }
 
@@ -78,7 +103,16 @@ impl PlatformOperator {
 
 impl From<opensaola::ActionRow> for PlatformAction {
     fn from(row: opensaola::ActionRow) -> Self {
-        let opensaola::ActionRow { uid: _, ensemble, name, baseline, at, state, messages, is_collected: collected } = row;
+        let opensaola::ActionRow {
+            uid: _,
+            ensemble,
+            name,
+            baseline,
+            at,
+            state,
+            messages,
+            is_collected: collected,
+        } = row;
         let at = at.map(|at| at.rfc3339());
         Self {
             cluster: ensemble.cluster,

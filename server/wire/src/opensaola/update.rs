@@ -9,8 +9,17 @@ use crate::{Problem, actions::plan::PolicyDecision};
 /// A planned or applied update of an OpenSaola ensemble's package.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"from": "zookeeper-1.3.1-1.0.0", "to": "zookeeper-1.3.1-1.0.1", "asked": null, "said": null, "blockedBy": null,
-    "plan": "84213", "state": "planned"}))]
+#[schema(
+    example = json!({
+        "from": "zookeeper-1.3.1-1.0.0",
+        "to": "zookeeper-1.3.1-1.0.1",
+        "asked": null,
+        "said": null,
+        "blockedBy": null,
+        "plan": "84213",
+        "state": "planned"
+    })
+)]
 pub struct PackageUpdate {
     /// The ensemble's current package.
     pub from: String,
@@ -24,7 +33,8 @@ pub struct PackageUpdate {
     pub blocked_by: Option<String>,
     /// The plan's fingerprint. Send it back as `plan` to apply only this exact plan.
     pub plan: String,
-    /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but OpenSaola has not responded yet).
+    /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but
+    /// OpenSaola has not responded yet).
     pub state: String,
     /// What the policies say, in a dry run. Absent without a policy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -34,7 +44,9 @@ pub struct PackageUpdate {
 
 impl PackageUpdate {
     pub fn new(update: opensaola::PackageUpdate, state: &str) -> Self {
-        let blocked_by = update.blocker.map(|blocker| Problem::new(&AppError::PackageBlocked { blocker }).detail);
+        let blocked_by = update
+            .blocker
+            .map(|blocker| Problem::new(&AppError::PackageBlocked { blocker }).detail);
         Self {
             from: update.from,
             to: update.to,
@@ -51,7 +63,9 @@ impl PackageUpdate {
 /// A request to update an ensemble's package.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"takeBack": false, "reason": "CHG-1052: the newest package", "plan": "84213"}))]
+#[schema(
+    example = json!({"takeBack": false, "reason": "CHG-1052: the newest package", "plan": "84213"})
+)]
 pub struct ChangePackage {
     /// Withdraw a requested version that OpenSaola has not applied.
     #[serde(default)]

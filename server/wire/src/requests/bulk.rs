@@ -14,8 +14,16 @@ use crate::{Plan, RequestCause, SettingValue, actions::plan::PolicyDecision};
 /// A request to restart, upgrade or configure many ensembles.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"ensembles": ["alpha/orders/zk-orders", "alpha/search/zk-search"], "action": "upgrade", "version": "3.9.4",
-    "concurrency": 2, "reason": "CHG-1050: security patch", "plan": "3f1c9a"}))]
+#[schema(
+    example = json!({
+        "ensembles": ["alpha/orders/zk-orders", "alpha/search/zk-search"],
+        "action": "upgrade",
+        "version": "3.9.4",
+        "concurrency": 2,
+        "reason": "CHG-1050: security patch",
+        "plan": "3f1c9a"
+    })
+)]
 pub struct NewBulkChange {
     /// 1 to 100 ensembles as `cluster/namespace/name`, in the order in which they start.
     pub ensembles: Vec<String>,
@@ -28,7 +36,8 @@ pub struct NewBulkChange {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schema(value_type = BTreeMap<String, Option<String>>)]
     pub settings: BTreeMap<String, SettingValue>,
-    /// The ensemble that must succeed before the others start. Defaults to the first that needs the change.
+    /// The ensemble that must succeed before the others start. Defaults to the first that needs the
+    /// change.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub canary: Option<String>,
     /// How many ensembles change at once after the canary, 1 to 10. Defaults to 1.
@@ -45,8 +54,22 @@ pub struct NewBulkChange {
 /// A preview of a bulk change.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"action": "upgrade", "concurrency": 2, "isBlocked": true, "aboutS": 0, "policy": null, "fingerprint": "3f1c9a",
-    "items": [{"ensemble": "alpha/orders/zk-orders", "isUnchanged": true, "blocker": null, "plan": null}]}))]
+#[schema(
+    example = json!({
+        "action": "upgrade",
+        "concurrency": 2,
+        "isBlocked": true,
+        "aboutS": 0,
+        "policy": null,
+        "fingerprint": "3f1c9a",
+        "items": [{
+            "ensemble": "alpha/orders/zk-orders",
+            "isUnchanged": true,
+            "blocker": null,
+            "plan": null
+        }]
+    })
+)]
 pub struct BulkPlan {
     pub action: String,
     pub concurrency: u16,
@@ -78,7 +101,14 @@ impl From<model::BulkPlan> for BulkPlan {
 /// What a bulk change would do to one ensemble.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"ensemble": "alpha/orders/zk-orders", "isUnchanged": true, "blocker": null, "plan": null}))]
+#[schema(
+    example = json!({
+        "ensemble": "alpha/orders/zk-orders",
+        "isUnchanged": true,
+        "blocker": null,
+        "plan": null
+    })
+)]
 pub struct BulkPlanItem {
     /// `cluster/namespace/name`.
     pub ensemble: String,
@@ -102,8 +132,18 @@ impl From<(EnsembleName, ItemPlan)> for BulkPlanItem {
 /// The progress of a bulk change.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"concurrency": 2, "pausedBy": null,
-    "items": [{"ensemble": "alpha/orders/zk-orders", "state": "waiting", "cause": null, "operation": null}]}))]
+#[schema(
+    example = json!({
+        "concurrency": 2,
+        "pausedBy": null,
+        "items": [{
+            "ensemble": "alpha/orders/zk-orders",
+            "state": "waiting",
+            "cause": null,
+            "operation": null
+        }]
+    })
+)]
 pub struct BulkChange {
     pub concurrency: u16,
     /// Who paused it, while it is paused.
@@ -129,7 +169,8 @@ impl From<model::BulkChange> for BulkChange {
 pub struct BulkItem {
     /// `cluster/namespace/name`.
     pub ensemble: String,
-    /// `waiting`, `running`, `paused`, `succeeded`, `unchanged`, `failed`, `outdated` or `cancelled`.
+    /// `waiting`, `running`, `paused`, `succeeded`, `unchanged`, `failed`, `outdated` or
+    /// `cancelled`.
     pub state: String,
     /// Why it still waits, or why it is outdated.
     pub cause: Option<RequestCause>,

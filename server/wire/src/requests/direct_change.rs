@@ -18,13 +18,22 @@ use utoipa::ToSchema;
 /// A requested change that isn't an operation.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"action": "write_znode", "path": "/config/limits", "objects": [], "backupAt": null, "package": null}))]
+#[schema(
+    example = json!({
+        "action": "write_znode",
+        "path": "/config/limits",
+        "objects": [],
+        "backupAt": null,
+        "package": null
+    })
+)]
 pub struct DirectChange {
     /// The action under which the change is audited.
     pub action: String,
     /// The selected znode, which is the source of a copy or a move.
     pub path: Option<String>,
-    /// The volume claims to delete, the StatefulSets to hide, the source of a move, or the shared ensemble that gets a tenant or keeps its znodes.
+    /// The volume claims to delete, the StatefulSets to hide, the source of a move, or the shared
+    /// ensemble that gets a tenant or keeps its znodes.
     pub objects: Vec<String>,
     /// The time of the backup to restore.
     pub backup_at: Option<String>,
@@ -40,14 +49,25 @@ impl From<direct_change::DirectChange> for DirectChange {
         let base = Self { action: change.audit_action().key().into(), ..Self::default() };
         match change.effect {
             Effect::Znodes(znodes) => Self { path: Some(znodes.path.into()), ..base },
-            Effect::Restore { backup_at, .. } => Self { backup_at: Some(backup_at.rfc3339()), ..base },
-            Effect::Move { source, .. } => Self { objects: vec![source.to_string()], ..base },
-            Effect::Tenant(TenantChange::Create { host, path, quota, .. }) => {
-                Self { path: path.map(Into::into), objects: vec![host.to_string()], quota: Some(quota.into()), ..base }
+            Effect::Restore { backup_at, .. } => {
+                Self { backup_at: Some(backup_at.rfc3339()), ..base }
             }
-            Effect::Tenant(TenantChange::Resize { quota }) => Self { quota: Some(quota.into()), ..base },
-            Effect::Tenant(TenantChange::Delete { left_to }) => Self { objects: left_to.iter().map(ToString::to_string).collect(), ..base },
-            Effect::RemoveVolumes { claims } => Self { objects: claims.into_iter().map(|claim| claim.name).collect(), ..base },
+            Effect::Move { source, .. } => Self { objects: vec![source.to_string()], ..base },
+            Effect::Tenant(TenantChange::Create { host, path, quota, .. }) => Self {
+                path: path.map(Into::into),
+                objects: vec![host.to_string()],
+                quota: Some(quota.into()),
+                ..base
+            },
+            Effect::Tenant(TenantChange::Resize { quota }) => {
+                Self { quota: Some(quota.into()), ..base }
+            }
+            Effect::Tenant(TenantChange::Delete { left_to }) => {
+                Self { objects: left_to.iter().map(ToString::to_string).collect(), ..base }
+            }
+            Effect::RemoveVolumes { claims } => {
+                Self { objects: claims.into_iter().map(|claim| claim.name).collect(), ..base }
+            }
             Effect::Hide { stateful_sets } => Self { objects: stateful_sets, ..base },
             Effect::UpdatePackage { to, .. } => Self { package: Some(to), ..base },
         }
@@ -57,10 +77,21 @@ impl From<direct_change::DirectChange> for DirectChange {
 /// What a requested change that isn't an operation would do now.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"objects": ["data-zk-0"], "writes": [], "omitted": 0, "counters": 0, "noUndo": null, "backupOf": null,
-    "backupZnodes": null, "substituteAcl": []}))]
+#[schema(
+    example = json!({
+        "objects": ["data-zk-0"],
+        "writes": [],
+        "omitted": 0,
+        "counters": 0,
+        "noUndo": null,
+        "backupOf": null,
+        "backupZnodes": null,
+        "substituteAcl": []
+    })
+)]
 pub struct DirectPreview {
-    /// The volume claims to delete, the StatefulSets to hide, the source of a move, or the shared ensemble that gets a tenant or keeps its znodes.
+    /// The volume claims to delete, the StatefulSets to hide, the source of a move, or the shared
+    /// ensemble that gets a tenant or keeps its znodes.
     pub objects: Vec<String>,
     /// The writes to znodes, in order. Includes all that set data.
     pub writes: Vec<RequestedWrite>,
@@ -81,7 +112,11 @@ pub struct DirectPreview {
 impl From<view::DirectPreview> for DirectPreview {
     fn from(preview: view::DirectPreview) -> Self {
         Self {
-            backup_of: if let Effect::Restore { source, .. } = &preview.change.effect { Some(source.to_string()) } else { None },
+            backup_of: if let Effect::Restore { source, .. } = &preview.change.effect {
+                Some(source.to_string())
+            } else {
+                None
+            },
             objects: DirectChange::from(preview.change).objects,
             writes: preview.writes.into_iter().map(RequestedWrite::from).collect(),
             omitted: preview.omitted,
@@ -98,22 +133,47 @@ impl fmt::Display for DirectPreview {
         let mut lines = self.objects.clone();
         lines.extend(self.writes.iter().flat_map(RequestedWrite::lines));
         lines.extend((self.omitted > 0).then(|| format!("and {} more", self.omitted)));
-        lines.extend((self.counters > 0).then(|| format!("sequence counters to advance: up to {}", self.counters)));
-        lines.extend(self.no_undo.iter().map(|reason| format!("warning: this can't be undone: {}", reason.replace('_', " "))));
+        lines.extend(
+            (self.counters > 0)
+                .then(|| format!("sequence counters to advance: up to {}", self.counters)),
+        );
+        lines.extend(
+            self.no_undo.iter().map(|reason| {
+                format!("warning: this can't be undone: {}", reason.replace('_', " "))
+            }),
+        );
         lines.extend(self.backup_of.iter().map(|source| format!("backup of {source}")));
         lines.extend(self.backup_znodes.map(|count| format!("znodes in the backup: {count}")));
         lines.extend(self.substitute_acl.iter().map(|entry| format!("substitute ACL: {entry}")));
         // Control characters in the requester's data could hide lines on the approver's terminal.
-        let printable = |c: char| if c.is_control() && c != '\t' { c.escape_default().to_string() } else { c.to_string() };
-        f.write_str(&lines.iter().map(|line| line.chars().map(printable).collect()).collect::<Vec<String>>().join("\n"))
+        let printable = |c: char| {
+            if c.is_control() && c != '\t' { c.escape_default().to_string() } else { c.to_string() }
+        };
+        f.write_str(
+            &lines
+                .iter()
+                .map(|line| line.chars().map(printable).collect())
+                .collect::<Vec<String>>()
+                .join("\n"),
+        )
     }
 }
 
 /// One requested write to a znode.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"path": "/config/limits", "kind": "set_data", "diff": ["-max=10", "+max=20"], "bytes": null, "sha256": null,
-    "acl": [], "mode": null, "ttlSeconds": null}))]
+#[schema(
+    example = json!({
+        "path": "/config/limits",
+        "kind": "set_data",
+        "diff": ["-max=10", "+max=20"],
+        "bytes": null,
+        "sha256": null,
+        "acl": [],
+        "mode": null,
+        "ttlSeconds": null
+    })
+)]
 pub struct RequestedWrite {
     /// The znode's path.
     pub path: String,
@@ -135,7 +195,8 @@ pub struct RequestedWrite {
 
 impl RequestedWrite {
     fn lines(&self) -> Vec<String> {
-        let mut lines = vec![format!("{} {}", self.kind.replace('_', " "), escape_invisible(&self.path))];
+        let mut lines =
+            vec![format!("{} {}", self.kind.replace('_', " "), escape_invisible(&self.path))];
         lines.extend(self.mode.iter().map(|mode| format!("  {mode}")));
         lines.extend(self.ttl_seconds.map(|seconds| format!("  TTL {seconds} s")));
         lines.extend(self.diff.iter().map(|line| format!("  {line}")));
@@ -164,7 +225,9 @@ impl From<WritePreview> for RequestedWrite {
         match write.data {
             None => base,
             Some(DataPreview::Diff(lines)) => Self { diff: format_diff(lines), ..base },
-            Some(DataPreview::Hashed { bytes, sha256 }) => Self { bytes: Some(bytes), sha256: Some(sha256), ..base },
+            Some(DataPreview::Hashed { bytes, sha256 }) => {
+                Self { bytes: Some(bytes), sha256: Some(sha256), ..base }
+            }
             Some(DataPreview::Hidden { bytes }) => Self { bytes: Some(bytes), ..base },
         }
     }

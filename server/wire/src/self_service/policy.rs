@@ -12,7 +12,9 @@ use menagerie_model::{
         policy::{self, PodAllowLists, PolicyField},
     },
 };
-use menagerie_view::self_service::policy_form::{parse_ceiling, parse_choice, parse_entries, parse_rule, parse_scope};
+use menagerie_view::self_service::policy_form::{
+    parse_ceiling, parse_choice, parse_entries, parse_rule, parse_scope,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -23,9 +25,20 @@ pub use preview::{PolicyDifference, PolicyPreview};
 /// The rules of one scope. A field that is absent restricts nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"scope": "alpha/orders", "team": "Checkout", "contact": "#platform", "presets": ["production"], "versions": ["3.9"],
-    "ceilings": {"ensembles": 3, "memory": "36Gi"}, "rules": {"restart": "needs_approval"}, "timeZone": "Europe/Berlin",
-    "windows": ["Mon-Thu 22:00-02:00"], "freezes": ["2027-12-20..2028-01-03 Holidays"]}))]
+#[schema(
+    example = json!({
+        "scope": "alpha/orders",
+        "team": "Checkout",
+        "contact": "#platform",
+        "presets": ["production"],
+        "versions": ["3.9"],
+        "ceilings": {"ensembles": 3, "memory": "36Gi"},
+        "rules": {"restart": "needs_approval"},
+        "timeZone": "Europe/Berlin",
+        "windows": ["Mon-Thu 22:00-02:00"],
+        "freezes": ["2027-12-20..2028-01-03 Holidays"]
+    })
+)]
 pub struct Policy {
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     pub scope: String,
@@ -35,7 +48,8 @@ pub struct Policy {
     /// Whom to ask about the rules.
     #[serde(default, skip_serializing_if = "is_default")]
     pub contact: String,
-    /// The sizes that can be created: `development` or `production`. With any listed, a custom size at least needs approval.
+    /// The sizes that can be created: `development` or `production`. With any listed, a custom size
+    /// at least needs approval.
     #[serde(default, skip_serializing_if = "is_default")]
     pub presets: Vec<String>,
     /// The versions (`3.9.4`) or series (`3.9`) that can be installed. Empty allows all.
@@ -45,12 +59,14 @@ pub struct Policy {
     pub ceilings: PolicyCeilings,
     #[serde(default, skip_serializing_if = "is_default")]
     pub pods: PolicyPods,
-    /// The values that new `stateful_set` ensembles get unless they have their own, for `cpuLimit`, `imagePullSecrets` (separated by
-    /// commas), `priorityClass`, `serviceAccount` and `readOnlyRoot`.
+    /// The values that new `stateful_set` ensembles get unless they have their own, for `cpuLimit`,
+    /// `imagePullSecrets` (separated by commas), `priorityClass`, `serviceAccount` and
+    /// `readOnlyRoot`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub pod_defaults: BTreeMap<String, String>,
-    /// `free`, `needs_approval` or `forbidden` for each of `create`, `custom_size`, `scale`, `restart`, `configure`, `pod_template`,
-    /// `upgrade`, `stop`, `start`, `repair`, `replace`, `delete`, `znode_write`, `znode_delete` and `restore`.
+    /// `free`, `needs_approval` or `forbidden` for each of `create`, `custom_size`, `scale`,
+    /// `restart`, `configure`, `pod_template`, `upgrade`, `stop`, `start`, `repair`, `replace`,
+    /// `delete`, `znode_write`, `znode_delete` and `restore`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub rules: BTreeMap<String, String>,
     /// The IANA time zone of windows and freezes. The default is UTC.
@@ -65,7 +81,8 @@ pub struct Policy {
     /// Turns on the backups of each ensemble: `scheduled`, or `continuous` to ship logs too.
     #[serde(default, skip_serializing_if = "is_default")]
     pub backups: String,
-    /// `optional` lets znodes be changed without a reason, unless another policy says `required`. By default they need one.
+    /// `optional` lets znodes be changed without a reason, unless another policy says `required`.
+    /// By default they need one.
     #[serde(default, skip_serializing_if = "is_default")]
     pub znode_reasons: String,
 }
@@ -73,7 +90,15 @@ pub struct Policy {
 /// The most that a scope can use. CPU, memory and storage are Kubernetes quantities.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"ensembles": 3, "members": 9, "cpu": "18", "memory": "36Gi", "storage": "500Gi"}))]
+#[schema(
+    example = json!({
+        "ensembles": 3,
+        "members": 9,
+        "cpu": "18",
+        "memory": "36Gi",
+        "storage": "500Gi"
+    })
+)]
 pub struct PolicyCeilings {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -92,7 +117,8 @@ pub struct PolicyCeilings {
     pub storage: Option<String>,
 }
 
-/// What teams can add to pods, as `key`, `key=value` or `prefix*`. An absent list allows all, and an empty one allows none.
+/// What teams can add to pods, as `key`, `key=value` or `prefix*`. An absent list allows all, and
+/// an empty one allows none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(example = json!({"tolerations": [], "labels": ["team=checkout", "example.com/*"]}))]
@@ -122,8 +148,16 @@ pub struct PolicyPods {
 impl From<policy::Policy> for Policy {
     fn from(policy: policy::Policy) -> Self {
         let ceilings = policy.ceilings;
-        let quantity = |resource: Resource| ceilings.get(resource).map(|limit| resource.format(limit));
-        let PodAllowLists { tolerations, node_selectors, labels, annotations, service_accounts, priority_classes } = policy.pods;
+        let quantity =
+            |resource: Resource| ceilings.get(resource).map(|limit| resource.format(limit));
+        let PodAllowLists {
+            tolerations,
+            node_selectors,
+            labels,
+            annotations,
+            service_accounts,
+            priority_classes,
+        } = policy.pods;
         Self {
             scope: policy.scope.to_string(),
             team: policy.team,
@@ -137,18 +171,32 @@ impl From<policy::Policy> for Policy {
                 memory: quantity(Resource::Memory),
                 storage: quantity(Resource::Storage),
             },
-            pods: PolicyPods { tolerations, node_selectors, labels, annotations, service_accounts, priority_classes },
+            pods: PolicyPods {
+                tolerations,
+                node_selectors,
+                labels,
+                annotations,
+                service_accounts,
+                priority_classes,
+            },
             pod_defaults: policy
                 .pod_defaults
                 .iter()
                 .filter_map(|line| line.split_once('='))
                 .map(|(field, value)| (field.into(), value.into()))
                 .collect(),
-            rules: policy.rules.iter().map(|(action, rule)| (action.key().to_owned(), rule.key().to_owned())).collect(),
+            rules: policy
+                .rules
+                .iter()
+                .map(|(action, rule)| (action.key().to_owned(), rule.key().to_owned()))
+                .collect(),
             time_zone: policy.time_zone,
             windows: policy.windows.iter().map(ToString::to_string).collect(),
             freezes: policy.freezes.iter().map(ToString::to_string).collect(),
-            znode_reasons: policy.znode_reasons.map(|rule| rule.key().to_owned()).unwrap_or_default(),
+            znode_reasons: policy
+                .znode_reasons
+                .map(|rule| rule.key().to_owned())
+                .unwrap_or_default(),
             backups: policy.backups.map(|mode| mode.key().to_owned()).unwrap_or_default(),
         }
     }
@@ -157,7 +205,14 @@ impl From<policy::Policy> for Policy {
 impl Policy {
     /// Fails with the first malformed field.
     pub fn parse(self) -> Result<policy::Policy, InvalidField> {
-        let PolicyPods { tolerations, node_selectors, labels, annotations, service_accounts, priority_classes } = self.pods;
+        let PolicyPods {
+            tolerations,
+            node_selectors,
+            labels,
+            annotations,
+            service_accounts,
+            priority_classes,
+        } = self.pods;
         Ok(policy::Policy {
             scope: parse_scope(&self.scope)?,
             team: self.team,
@@ -171,9 +226,24 @@ impl Policy {
                 memory_bytes: parse_ceiling(Resource::Memory, self.ceilings.memory.as_deref())?,
                 storage_bytes: parse_ceiling(Resource::Storage, self.ceilings.storage.as_deref())?,
             },
-            pods: PodAllowLists { tolerations, node_selectors, labels, annotations, service_accounts, priority_classes },
-            pod_defaults: self.pod_defaults.iter().map(|(field, value)| format!("{field}={value}")).collect(),
-            rules: self.rules.iter().map(|(action, rule)| parse_rule(action, rule)).collect::<Result<_, _>>()?,
+            pods: PodAllowLists {
+                tolerations,
+                node_selectors,
+                labels,
+                annotations,
+                service_accounts,
+                priority_classes,
+            },
+            pod_defaults: self
+                .pod_defaults
+                .iter()
+                .map(|(field, value)| format!("{field}={value}"))
+                .collect(),
+            rules: self
+                .rules
+                .iter()
+                .map(|(action, rule)| parse_rule(action, rule))
+                .collect::<Result<_, _>>()?,
             time_zone: self.time_zone,
             windows: parse_entries(PolicyField::Windows, self.windows)?,
             freezes: parse_entries(PolicyField::Freezes, self.freezes)?,
@@ -212,7 +282,14 @@ fn parse_preset(key: String) -> Result<Preset, InvalidField> {
 /// A policy as it was last saved.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"policy": {"scope": "alpha/orders", "timeZone": "UTC"}, "revision": 7, "updatedBy": "mei", "updatedAt": "2027-01-04T09:00:00Z"}))]
+#[schema(
+    example = json!({
+        "policy": {"scope": "alpha/orders", "timeZone": "UTC"},
+        "revision": 7,
+        "updatedBy": "mei",
+        "updatedAt": "2027-01-04T09:00:00Z"
+    })
+)]
 pub struct StoredPolicy {
     pub policy: Policy,
     /// Changes whenever the policy does.
@@ -235,7 +312,13 @@ impl From<policy::StoredPolicy> for StoredPolicy {
 /// A request to create or replace a policy.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"policy": {"scope": "alpha/orders", "rules": {"delete": "forbidden"}}, "revision": 7, "reason": "CHG-1042"}))]
+#[schema(
+    example = json!({
+        "policy": {"scope": "alpha/orders", "rules": {"delete": "forbidden"}},
+        "revision": 7,
+        "reason": "CHG-1042"
+    })
+)]
 pub struct SavePolicy {
     pub policy: Policy,
     /// Save only if this is the stored revision. 0 stands for no policy.

@@ -8,17 +8,27 @@ use utoipa::ToSchema;
 /// A team's use against its ceilings.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"scope": "alpha/orders", "team": "Orders", "contact": "#platform", "current": true,
-    "ensembles": {"used": 1, "reserved": 0, "ceiling": 3}, "members": {"used": 3, "reserved": 0, "ceiling": 9},
-    "cpuMillicores": {"used": 750, "reserved": 0, "ceiling": null}, "memoryBytes": {"used": 1_610_612_736, "reserved": 0, "ceiling": null},
-    "storageBytes": {"used": 3_221_225_472_u64, "reserved": 0, "ceiling": null}}))]
+#[schema(
+    example = json!({
+        "scope": "alpha/orders",
+        "team": "Orders",
+        "contact": "#platform",
+        "current": true,
+        "ensembles": {"used": 1, "reserved": 0, "ceiling": 3},
+        "members": {"used": 3, "reserved": 0, "ceiling": 9},
+        "cpuMillicores": {"used": 750, "reserved": 0, "ceiling": null},
+        "memoryBytes": {"used": 1_610_612_736, "reserved": 0, "ceiling": null},
+        "storageBytes": {"used": 3_221_225_472_u64, "reserved": 0, "ceiling": null}
+    })
+)]
 pub struct TeamUsage {
     pub scope: String,
     /// Empty if the policy names no team.
     pub team: String,
     /// Whom to ask about the policy.
     pub contact: String,
-    /// False if a cluster of the scope is unreachable or still loading. The figures are then the last known ones.
+    /// False if a cluster of the scope is unreachable or still loading. The figures are then the
+    /// last known ones.
     pub current: bool,
     pub ensembles: ResourceUsage,
     pub members: ResourceUsage,
@@ -63,8 +73,16 @@ impl From<team::Team> for TeamUsage {
 /// One ensemble's share of a team's use, including what is reserved for it.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"ensemble": "alpha/orders/zk-orders", "state": "exists", "members": 3, "cpuMillicores": 750,
-    "memoryBytes": 1_610_612_736, "storageBytes": 3_221_225_472_u64}))]
+#[schema(
+    example = json!({
+        "ensemble": "alpha/orders/zk-orders",
+        "state": "exists",
+        "members": 3,
+        "cpuMillicores": 750,
+        "memoryBytes": 1_610_612_736,
+        "storageBytes": 3_221_225_472_u64
+    })
+)]
 pub struct EnsembleUsage {
     /// `cluster/namespace/name`.
     pub ensemble: String,
@@ -84,6 +102,13 @@ impl From<team::EnsembleUsage> for EnsembleUsage {
             UsageState::KeptVolumes => "kept_volumes",
         };
         let Footprint { members, cpu_milli, memory_bytes, storage_bytes, .. } = usage.used;
-        Self { ensemble: usage.ensemble.to_string(), state: state.into(), members, cpu_millicores: cpu_milli, memory_bytes, storage_bytes }
+        Self {
+            ensemble: usage.ensemble.to_string(),
+            state: state.into(),
+            members,
+            cpu_millicores: cpu_milli,
+            memory_bytes,
+            storage_bytes,
+        }
     }
 }

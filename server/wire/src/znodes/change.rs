@@ -16,7 +16,17 @@ use crate::{Problem, actions::plan::PolicyDecision};
 /// A planned or applied znode change.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"number": 4711, "path": "/config/orders", "below": null, "noUndo": null, "locksOut": false, "countersBehind": [], "cleared": null}))]
+#[schema(
+    example = json!({
+        "number": 4711,
+        "path": "/config/orders",
+        "below": null,
+        "noUndo": null,
+        "locksOut": false,
+        "countersBehind": [],
+        "cleared": null
+    })
+)]
 #[schema(as = ZnodeChangeMade)]
 pub struct ZnodeChangeResult {
     /// The change's number in the audit log, used to undo it; null in a dry run.
@@ -27,17 +37,21 @@ pub struct ZnodeChangeResult {
     pub path: String,
     /// A summary of the subtree; null if there is none, or once the change has been applied.
     pub below: Option<Subtree>,
-    /// In a dry run of an ACL change, why it could not be applied to the subtree. `below` is then null.
+    /// In a dry run of an ACL change, why it could not be applied to the subtree. `below` is then
+    /// null.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub below_refused: Option<Problem>,
-    /// Why the change cannot be undone: `too_large`, `secret`, `unreadable`, `ephemeral` or `nothing_deleted`. Null if it can.
+    /// Why the change cannot be undone: `too_large`, `secret`, `unreadable`, `ephemeral` or
+    /// `nothing_deleted`. Null if it can.
     pub no_undo: Option<String>,
-    /// In a dry run of an ACL change, whether Menagerie could lose READ or ADMIN and so be unable to undo it.
+    /// In a dry run of an ACL change, whether Menagerie could lose READ or ADMIN and so be unable
+    /// to undo it.
     #[serde(default)]
     #[schema(required = true)]
     pub locks_out: bool,
-    /// Parents whose sequence counters are not carried over, so new sequential children would reuse numbers.
+    /// Parents whose sequence counters are not carried over, so new sequential children would reuse
+    /// numbers.
     #[serde(default)]
     #[schema(required = true)]
     pub counters_behind: Vec<String>,
@@ -58,7 +72,8 @@ pub struct ZnodeChangeResult {
 #[schema(example = json!({"deleted": 50000, "skipped": 2, "remaining": 949998}))]
 pub struct ChildrenCleared {
     pub deleted: u64,
-    /// The number of children skipped: newer ones, those that the filter leaves out, and subtrees with ephemeral, unreadable or more than 100,000 znodes.
+    /// The number of children skipped: newer ones, those that the filter leaves out, and subtrees
+    /// with ephemeral, unreadable or more than 100,000 znodes.
     pub skipped: u64,
     /// The number of children left for later batches to examine.
     pub remaining: u64,
@@ -70,7 +85,16 @@ pub struct ChildrenCleared {
 
 /// The children that a filter selects.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"children": 2999, "znodes": 2999, "bytes": 0, "skipped": 2, "first": ["/locks/run-0-0"], "partial": false}))]
+#[schema(
+    example = json!({
+        "children": 2999,
+        "znodes": 2999,
+        "bytes": 0,
+        "skipped": 2,
+        "first": ["/locks/run-0-0"],
+        "partial": false
+    })
+)]
 pub struct ChildrenToClear {
     pub children: u64,
     /// The number of those children and their descendants.
@@ -87,7 +111,15 @@ pub struct ChildrenToClear {
 
 /// A summary of a znode and its descendants.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"count": 2, "bytes": 18, "ephemeral": 0, "first": ["/config/orders", "/config/orders/eu"], "newest": "0x100000042"}))]
+#[schema(
+    example = json!({
+        "count": 2,
+        "bytes": 18,
+        "ephemeral": 0,
+        "first": ["/config/orders", "/config/orders/eu"],
+        "newest": "0x100000042"
+    })
+)]
 #[schema(as = ZnodesBelow)]
 pub struct Subtree {
     /// The number of znodes, including the subtree's root.
@@ -104,8 +136,18 @@ pub struct Subtree {
 
 /// An entry in a znode's change history.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"number": 4711, "at": "2026-12-21T14:02:17Z", "actor": "mei", "action": "write_znode", "path": "/config/orders", "result": "done",
-    "undoable": true, "undone": false}))]
+#[schema(
+    example = json!({
+        "number": 4711,
+        "at": "2026-12-21T14:02:17Z",
+        "actor": "mei",
+        "action": "write_znode",
+        "path": "/config/orders",
+        "result": "done",
+        "undoable": true,
+        "undone": false
+    })
+)]
 pub struct ZnodeChangeRow {
     pub number: i64,
     #[schema(format = DateTime)]
@@ -148,8 +190,17 @@ impl From<ClearOutcome> for ChildrenCleared {
 }
 
 impl From<ClearPreview> for ChildrenToClear {
-    fn from(ClearPreview { children, znodes, bytes, skipped, samples, is_partial }: ClearPreview) -> Self {
-        Self { children, znodes, bytes, skipped, first: samples.into_iter().map(String::from).collect(), partial: is_partial }
+    fn from(
+        ClearPreview { children, znodes, bytes, skipped, samples, is_partial }: ClearPreview,
+    ) -> Self {
+        Self {
+            children,
+            znodes,
+            bytes,
+            skipped,
+            first: samples.into_iter().map(String::from).collect(),
+            partial: is_partial,
+        }
     }
 }
 

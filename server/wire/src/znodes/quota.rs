@@ -7,14 +7,27 @@ use utoipa::ToSchema;
 /// A subtree's quota and current usage.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"path": "/config", "znodes": 1000, "bytes": null, "hardZnodes": null, "hardBytes": null, "version": 0, "usedZnodes": 120, "usedBytes": 48211}))]
+#[schema(
+    example = json!({
+        "path": "/config",
+        "znodes": 1000,
+        "bytes": null,
+        "hardZnodes": null,
+        "hardBytes": null,
+        "version": 0,
+        "usedZnodes": 120,
+        "usedBytes": 48211
+    })
+)]
 pub struct ZnodeQuota {
     /// The znode that the quota is set on.
     pub path: String,
-    /// The soft limit on znodes; null if unset. Servers log a warning when this or `bytes` is exceeded.
+    /// The soft limit on znodes; null if unset. Servers log a warning when this or `bytes` is
+    /// exceeded.
     pub znodes: Option<u64>,
     pub bytes: Option<u64>,
-    /// The hard limit on znodes. With `enforceQuota=true`, ZooKeeper 3.7 and later rejects writes that exceed this or `hardBytes`.
+    /// The hard limit on znodes. With `enforceQuota=true`, ZooKeeper 3.7 and later rejects writes
+    /// that exceed this or `hardBytes`.
     pub hard_znodes: Option<u64>,
     pub hard_bytes: Option<u64>,
     pub version: i32,
@@ -42,7 +55,14 @@ impl From<Quota> for ZnodeQuota {
 /// A request to set a subtree's quota. Omit all limits to remove the quota.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase", default)]
-#[schema(example = json!({"path": "/config/orders", "znodes": 1000, "bytes": 10_000_000, "reason": "CHG-1107"}))]
+#[schema(
+    example = json!({
+        "path": "/config/orders",
+        "znodes": 1000,
+        "bytes": 10_000_000,
+        "reason": "CHG-1107"
+    })
+)]
 pub struct SetZnodeQuota {
     #[schema(example = "/config/orders")]
     pub path: String,
@@ -54,7 +74,8 @@ pub struct SetZnodeQuota {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub bytes: Option<u64>,
-    /// The hard limit on znodes. With `enforceQuota=true`, ZooKeeper 3.7 and later rejects writes that exceed it.
+    /// The hard limit on znodes. With `enforceQuota=true`, ZooKeeper 3.7 and later rejects writes
+    /// that exceed it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub hard_znodes: Option<u64>,
@@ -73,7 +94,8 @@ pub struct SetZnodeQuota {
     /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
-    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
+    /// optional.
     #[serde(default)]
     #[schema(example = "CHG-1107", nullable = false)]
     pub reason: String,

@@ -6,7 +6,13 @@ use utoipa::ToSchema;
 /// A znode in an export or import.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"path": "/config/orders", "text": "{\"retries\": 3}", "acl": ["world:anyone:cdrwa"]}))]
+#[schema(
+    example = json!({
+        "path": "/config/orders",
+        "text": "{\"retries\": 3}",
+        "acl": ["world:anyone:cdrwa"]
+    })
+)]
 pub struct ZnodeRecord {
     #[schema(example = "/config/orders")]
     pub path: String,
@@ -18,23 +24,28 @@ pub struct ZnodeRecord {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub base64: Option<String>,
-    /// Whether empty data is null. If omitted, the znode is created with empty data, and existing null data counts as equal.
+    /// Whether empty data is null. If omitted, the znode is created with empty data, and existing
+    /// null data counts as equal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub null: Option<bool>,
-    /// Keep an existing znode's data, even with `replace`. Intended for parents whose data is unknown.
+    /// Keep an existing znode's data, even with `replace`. Intended for parents whose data is
+    /// unknown.
     #[serde(default, rename = "keepData", skip_serializing_if = "crate::is_default")]
     #[schema(nullable = false)]
     pub keep_data: bool,
-    /// ACL entries such as `sasl:kafka:cdrwa`. Defaults to `world:anyone:cdrwa`, which is unrestricted.
+    /// ACL entries such as `sasl:kafka:cdrwa`. Defaults to `world:anyone:cdrwa`, which is
+    /// unrestricted.
     #[serde(default)]
     #[schema(nullable = false)]
     pub acl: Vec<String>,
-    /// The number of its next sequential child. Its counter is advanced to this after the request's znodes are created.
+    /// The number of its next sequential child. Its counter is advanced to this after the request's
+    /// znodes are created.
     #[serde(default, skip_serializing_if = "crate::is_default")]
     #[schema(nullable = false)]
     pub sequence: u32,
-    /// The version that the znode is raised to. An export has it where ClickHouse or Kafka depends on it; at most 20,000.
+    /// The version that the znode is raised to. An export has it where ClickHouse or Kafka depends
+    /// on it; at most 20,000.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub version: Option<i32>,
@@ -42,7 +53,8 @@ pub struct ZnodeRecord {
     #[serde(default, skip_serializing_if = "crate::is_default")]
     #[schema(nullable = false)]
     pub first: bool,
-    /// Marks the last line of an export. Without it, the export has ended early. `importZnodes` ignores it.
+    /// Marks the last line of an export. Without it, the export has ended early. `importZnodes`
+    /// ignores it.
     #[serde(default, skip_serializing_if = "crate::is_default")]
     #[schema(nullable = false)]
     pub last: bool,
@@ -62,11 +74,22 @@ pub struct ZnodeCounter {
 /// A request to import znodes.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schema(example = json!({"znodes": [{"path": "/config/orders", "text": "{\"retries\": 3}", "acl": ["world:anyone:cdrwa"]}], "replace": false, "reason": "CHG-1107"}))]
+#[schema(
+    example = json!({
+        "znodes": [{
+            "path": "/config/orders",
+            "text": "{\"retries\": 3}",
+            "acl": ["world:anyone:cdrwa"]
+        }],
+        "replace": false,
+        "reason": "CHG-1107"
+    })
+)]
 pub struct ImportZnodes {
     /// The znodes in export format, parents first.
     pub znodes: Vec<ZnodeRecord>,
-    /// Counters to advance. If a tree takes several requests, send them with the last, instead of with their znodes.
+    /// Counters to advance. If a tree takes several requests, send them with the last, instead of
+    /// with their znodes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(nullable = false)]
     pub counters: Vec<ZnodeCounter>,
@@ -87,7 +110,17 @@ pub struct ImportZnodes {
 /// The result of an import or of its dry run.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"number": 4712, "created": 1, "replaced": 0, "same": 0, "conflicts": 0, "first": [], "countersBehind": []}))]
+#[schema(
+    example = json!({
+        "number": 4712,
+        "created": 1,
+        "replaced": 0,
+        "same": 0,
+        "conflicts": 0,
+        "first": [],
+        "countersBehind": []
+    })
+)]
 pub struct ZnodesImported {
     /// The import's number in the audit log, used to undo it; null if nothing was written.
     pub number: Option<i64>,
@@ -99,7 +132,8 @@ pub struct ZnodesImported {
     pub conflicts: u64,
     /// The first 20 conflicting paths.
     pub first: Vec<String>,
-    /// Parents whose sequence counters are not carried over, so new sequential children would reuse numbers.
+    /// Parents whose sequence counters are not carried over, so new sequential children would reuse
+    /// numbers.
     #[serde(default)]
     #[schema(required = true)]
     pub counters_behind: Vec<String>,

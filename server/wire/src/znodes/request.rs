@@ -6,7 +6,9 @@ use utoipa::ToSchema;
 /// A request to create a znode.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase", default)]
-#[schema(example = json!({"path": "/config/orders", "text": "{\"retries\": 3}", "reason": "CHG-1102"}))]
+#[schema(
+    example = json!({"path": "/config/orders", "text": "{\"retries\": 3}", "reason": "CHG-1102"})
+)]
 pub struct CreateZnode {
     /// The path. The parent must exist.
     #[schema(example = "/config/orders")]
@@ -32,10 +34,12 @@ pub struct CreateZnode {
     /// ACL entries such as `sasl:kafka:cdrwa`. Defaults to the parent's ACL.
     #[schema(nullable = false)]
     pub acl: Vec<String>,
-    /// Accept an ACL that may leave Menagerie without READ or ADMIN, so that it can't undo the change.
+    /// Accept an ACL that may leave Menagerie without READ or ADMIN, so that it can't undo the
+    /// change.
     #[serde(rename = "allowLockout", skip_serializing_if = "crate::is_default")]
     pub allow_lockout: bool,
-    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
+    /// optional.
     #[serde(default)]
     #[schema(example = "CHG-1102", nullable = false)]
     pub reason: String,
@@ -44,7 +48,14 @@ pub struct CreateZnode {
 /// A request to replace a znode's data. It needs `text`, `base64` or `null`.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
-#[schema(example = json!({"path": "/config/orders", "version": 3, "text": "{\"retries\": 5}", "reason": "CHG-1103"}))]
+#[schema(
+    example = json!({
+        "path": "/config/orders",
+        "version": 3,
+        "text": "{\"retries\": 5}",
+        "reason": "CHG-1103"
+    })
+)]
 pub struct WriteZnode {
     #[schema(example = "/config/orders")]
     pub path: String,
@@ -72,7 +83,8 @@ pub struct WriteZnode {
     /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
-    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
+    /// optional.
     #[serde(default)]
     #[schema(example = "CHG-1103", nullable = false)]
     pub reason: String,
@@ -81,7 +93,14 @@ pub struct WriteZnode {
 /// A request to replace a znode's ACL.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
-#[schema(example = json!({"path": "/config/orders", "version": 0, "acl": ["sasl:orders:cdrwa", "world:anyone:r"], "reason": "CHG-1104"}))]
+#[schema(
+    example = json!({
+        "path": "/config/orders",
+        "version": 0,
+        "acl": ["sasl:orders:cdrwa", "world:anyone:r"],
+        "reason": "CHG-1104"
+    })
+)]
 pub struct SetZnodeAcl {
     #[schema(example = "/config/orders")]
     pub path: String,
@@ -90,7 +109,8 @@ pub struct SetZnodeAcl {
     pub version: i32,
     /// ACL entries such as `sasl:kafka:cdrwa`.
     pub acl: Vec<String>,
-    /// To set the ACL recursively, the number of znodes in the subtree: `below.count` from a dry run.
+    /// To set the ACL recursively, the number of znodes in the subtree: `below.count` from a dry
+    /// run.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub below: Option<u64>,
@@ -108,11 +128,13 @@ pub struct SetZnodeAcl {
     /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
-    /// Accept an ACL that may leave Menagerie without READ or ADMIN, so that it can't undo the change.
+    /// Accept an ACL that may leave Menagerie without READ or ADMIN, so that it can't undo the
+    /// change.
     // Always sent, so that a server without this check rejects the request.
     #[serde(rename = "allowLockout")]
     pub allow_lockout: bool,
-    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
+    /// optional.
     #[serde(default)]
     #[schema(example = "CHG-1104", nullable = false)]
     pub reason: String,
@@ -121,7 +143,9 @@ pub struct SetZnodeAcl {
 /// A request to copy or move a subtree.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
-#[schema(example = json!({"path": "/config/orders", "to": "/config/orders-2", "reason": "CHG-1105"}))]
+#[schema(
+    example = json!({"path": "/config/orders", "to": "/config/orders-2", "reason": "CHG-1105"})
+)]
 pub struct CopyZnode {
     #[schema(example = "/config/orders")]
     pub path: String,
@@ -138,7 +162,8 @@ pub struct CopyZnode {
     /// Reject the change if no undo data can be stored.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
-    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
+    /// optional.
     #[serde(default)]
     #[schema(example = "CHG-1105", nullable = false)]
     pub reason: String,
@@ -170,14 +195,16 @@ pub struct DeleteZnode {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000042", nullable = false)]
     pub newest: String,
-    /// Reject the change if no undo data can be stored, even for an ephemeral znode or with `withoutUndo`.
+    /// Reject the change if no undo data can be stored, even for an ephemeral znode or with
+    /// `withoutUndo`.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
     /// Delete even if that can't be undone. Without it, such a delete is refused.
     // Always sent, so that a server without this check rejects the request.
     #[serde(rename = "withoutUndo")]
     pub without_undo: bool,
-    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
+    /// optional.
     #[serde(default)]
     #[schema(example = "CHG-1106", nullable = false)]
     pub reason: String,
@@ -186,7 +213,15 @@ pub struct DeleteZnode {
 /// A request to delete a znode's children.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "camelCase")]
-#[schema(example = json!({"path": "/queue", "batch": 50000, "pzxid": "0x100000042", "confirm": "queue", "reason": "CHG-1108"}))]
+#[schema(
+    example = json!({
+        "path": "/queue",
+        "batch": 50000,
+        "pzxid": "0x100000042",
+        "confirm": "queue",
+        "reason": "CHG-1108"
+    })
+)]
 pub struct ClearZnode {
     #[schema(example = "/queue")]
     pub path: String,
@@ -201,11 +236,13 @@ pub struct ClearZnode {
     /// The `stat.pzxid` that was read. Children created since then are not deleted.
     #[schema(example = "0x100000042", nullable = false)]
     pub pzxid: String,
-    /// The `cleared.last` of the previous batch. Without it, the children that stayed are examined again.
+    /// The `cleared.last` of the previous batch. Without it, the children that stayed are examined
+    /// again.
     #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "item-0000049999", nullable = false)]
     pub after: String,
-    /// Only delete children in which nothing was created or written for this long, such as `90m`, `12h` or `7d`.
+    /// Only delete children in which nothing was created or written for this long, such as `90m`,
+    /// `12h` or `7d`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "7d", nullable = false)]
     pub older_than: Option<String>,
@@ -215,7 +252,8 @@ pub struct ClearZnode {
     /// Only delete children in which no znode has data.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub no_data: bool,
-    /// Only delete children whose whole name matches. `*` stands for any text, and `?` for one character.
+    /// Only delete children whose whole name matches. `*` stands for any text, and `?` for one
+    /// character.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "run-*", nullable = false)]
     pub name_pattern: Option<String>,
@@ -231,7 +269,8 @@ pub struct ClearZnode {
     pub without_undo: bool,
     /// The parent's name, as confirmation.
     pub confirm: String,
-    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it optional.
+    /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
+    /// optional.
     #[serde(default)]
     #[schema(example = "CHG-1108", nullable = false)]
     pub reason: String,

@@ -8,13 +8,31 @@ use utoipa::ToSchema;
 /// A breakdown of a subtree's size.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"total": {"path": "/config", "bytes": 21, "znodes": 1, "children": 0, "estimated": false, "earlierBytes": 21, "earlierZnodes": 1},
-    "branches": [], "wide": [], "counters": [], "read": 1, "partial": false, "earlierAt": "2026-12-22T00:04:10Z"}))]
+#[schema(
+    example = json!({
+        "total": {
+            "path": "/config",
+            "bytes": 21,
+            "znodes": 1,
+            "children": 0,
+            "estimated": false,
+            "earlierBytes": 21,
+            "earlierZnodes": 1
+        },
+        "branches": [],
+        "wide": [],
+        "counters": [],
+        "read": 1,
+        "partial": false,
+        "earlierAt": "2026-12-22T00:04:10Z"
+    })
+)]
 pub struct ZnodeUsage {
     pub total: ZnodeBranch,
     /// Up to 90 of its children: the largest by bytes, by znodes and by children.
     pub branches: Vec<ZnodeBranch>,
-    /// Up to five parents whose list of children takes more than half of the default `jute.maxbuffer`.
+    /// Up to five parents whose list of children takes more than half of the default
+    /// `jute.maxbuffer`.
     pub wide: Vec<WideZnode>,
     /// Up to five znodes that have used more than half of their sequence counter or their version.
     #[serde(default)]
@@ -32,7 +50,17 @@ pub struct ZnodeUsage {
 /// The size of a znode and its descendants.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(example = json!({"path": "/brokers", "bytes": 918000, "znodes": 7210, "children": 3, "estimated": false, "earlierBytes": 902000, "earlierZnodes": 7090}))]
+#[schema(
+    example = json!({
+        "path": "/brokers",
+        "bytes": 918000,
+        "znodes": 7210,
+        "children": 3,
+        "estimated": false,
+        "earlierBytes": 902000,
+        "earlierZnodes": 7090
+    })
+)]
 pub struct ZnodeBranch {
     pub path: String,
     /// The total size of paths and data.
@@ -72,12 +100,31 @@ pub struct ZnodeCounters {
 impl From<UsagePage> for ZnodeUsage {
     fn from(UsagePage { now: current, earlier, .. }: UsagePage) -> Self {
         let branch = |Branch { path, bytes, znodes, children, is_estimate }| {
-            let (earlier_bytes, earlier_znodes) =
-                earlier.as_ref().and_then(|earlier| earlier.branch(&path)).map(|previous| (previous.bytes, previous.znodes)).unzip();
-            ZnodeBranch { path: path.into(), bytes, znodes, children, estimated: is_estimate, earlier_bytes, earlier_znodes }
+            let (earlier_bytes, earlier_znodes) = earlier
+                .as_ref()
+                .and_then(|earlier| earlier.branch(&path))
+                .map(|previous| (previous.bytes, previous.znodes))
+                .unzip();
+            ZnodeBranch {
+                path: path.into(),
+                bytes,
+                znodes,
+                children,
+                estimated: is_estimate,
+                earlier_bytes,
+                earlier_znodes,
+            }
         };
-        let wide = |WideParent { path, children, list_bytes }| WideZnode { path: path.into(), children, list_bytes };
-        let counters = |HighCounter { path, sequence, version }| ZnodeCounters { path: path.into(), sequence, version };
+        let wide = |WideParent { path, children, list_bytes }| WideZnode {
+            path: path.into(),
+            children,
+            list_bytes,
+        };
+        let counters = |HighCounter { path, sequence, version }| ZnodeCounters {
+            path: path.into(),
+            sequence,
+            version,
+        };
         Self {
             total: branch(current.total),
             branches: current.branches.into_iter().map(branch).collect(),

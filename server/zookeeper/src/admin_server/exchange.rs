@@ -1,4 +1,5 @@
-//! Sends one GET request, limited in size and time. A borrowed stream can be reused; no buffer is kept between requests.
+//! Sends one GET request, limited in size and time. A borrowed stream can be reused; no buffer is
+//! kept between requests.
 
 use std::{
     io::{self, BufReader, Read},
@@ -31,15 +32,29 @@ pub fn request(command: &str) -> http::request::Builder {
 }
 
 /// Returns the body of `/commands/<command>`, whatever the status.
-pub async fn get(stream: impl Stream, command: &str, time_limit: Duration) -> Result<Bytes, AdminError> {
+pub async fn get(
+    stream: impl Stream,
+    command: &str,
+    time_limit: Duration,
+) -> Result<Bytes, AdminError> {
     Ok(get_with_date(stream, command, time_limit).await?.0)
 }
 
 /// Like [`get`], and also returns the `Date` header, which is accurate to a second.
-pub async fn get_with_date(stream: impl Stream, command: &str, time_limit: Duration) -> Result<(Bytes, Option<Timestamp>), AdminError> {
+pub async fn get_with_date(
+    stream: impl Stream,
+    command: &str,
+    time_limit: Duration,
+) -> Result<(Bytes, Option<Timestamp>), AdminError> {
     let read = move |response: Response<Incoming>| async move {
-        let date = response.headers().get(header::DATE).and_then(|date| httpdate::parse_http_date(date.to_str().ok()?).ok());
-        let body = Limited::new(response.into_body(), MAX_RESPONSE_BYTES).collect().await.map_err(body_error)?;
+        let date = response
+            .headers()
+            .get(header::DATE)
+            .and_then(|date| httpdate::parse_http_date(date.to_str().ok()?).ok());
+        let body = Limited::new(response.into_body(), MAX_RESPONSE_BYTES)
+            .collect()
+            .await
+            .map_err(body_error)?;
         Ok((body.to_bytes(), date.map(|date| OffsetDateTime::from(date).into())))
     };
     exchange(stream, command, time_limit, read).await
@@ -54,7 +69,9 @@ pub async fn get_parsed<T: Send + 'static>(
 ) -> Result<T, AdminError> {
     let read = move |response: Response<Incoming>| async move {
         let (sender, chunks) = mpsc::channel(2);
-        let parser = spawn_blocking(move || parse(BufReader::new(ChunkReader { chunks, current: Bytes::new() })));
+        let parser = spawn_blocking(move || {
+            parse(BufReader::new(ChunkReader { chunks, current: Bytes::new() }))
+        });
         let mut body = Limited::new(response.into_body(), MAX_STREAMED_BYTES);
         let mut unquoted_bytes = 0;
         while let Some(frame) = body.frame().await {
@@ -122,15 +139,22 @@ mod tests {
     #[tokio::test]
     async fn stream_can_be_reused() {
         let (mut client_end, mut server_end) = duplex(256);
-        for body in ["content-length: 2\r\n\r\n{}", "transfer-encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n", "content-length: 2\r\n\r\n{}"]
-        {
+        for body in [
+            "content-length: 2\r\n\r\n{}",
+            "transfer-encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n",
+            "content-length: 2\r\n\r\n{}",
+        ] {
             let server = async {
                 let mut request = vec![0; 512];
                 let read = server_end.read(&mut request).await.unwrap();
-                server_end.write_all(format!("HTTP/1.1 200 OK\r\n{body}").as_bytes()).await.unwrap();
+                server_end
+                    .write_all(format!("HTTP/1.1 200 OK\r\n{body}").as_bytes())
+                    .await
+                    .unwrap();
                 String::from_utf8(request[..read].to_vec()).unwrap()
             };
-            let (result, request) = tokio::join!(get(&mut client_end, "voting_view", Duration::from_secs(20)), server);
+            let (result, request) =
+                tokio::join!(get(&mut client_end, "voting_view", Duration::from_secs(20)), server);
             assert_eq!(result.unwrap(), "{}");
             assert!(request.starts_with("GET /commands/voting_view HTTP/1.1\r\n"), "{request}");
         }
@@ -139,6 +163,9 @@ mod tests {
     #[tokio::test]
     async fn unresponsive_port_times_out() {
         let (client_end, _server_end) = duplex(256);
-        assert!(matches!(get(client_end, "monitor", Duration::from_millis(50)).await, Err(AdminError::Timeout(_))));
+        assert!(matches!(
+            get(client_end, "monitor", Duration::from_millis(50)).await,
+            Err(AdminError::Timeout(_))
+        ));
     }
 }

@@ -91,7 +91,8 @@ pub fn enforced_rules(body: &[u8]) -> Result<EnforcedRules, AdminError> {
     })
 }
 
-/// Parses `jute.maxbuffer`. Like the server, it takes the default in place of a value that is no number.
+/// Parses `jute.maxbuffer`. Like the server, it takes the default in place of a value that is no
+/// number.
 pub fn max_buffer(body: &[u8]) -> Result<u64, AdminError> {
     let properties = SystemProperties::parse(body)?;
     let parse = |text: String| match text.to_ascii_lowercase().strip_prefix("0x") {
@@ -110,7 +111,14 @@ pub fn max_client_connections(body: &[u8]) -> Result<u32, AdminError> {
 /// Parses the running settings; `None` while the server does not serve.
 pub fn conf(body: &[u8]) -> Result<Option<RunningConfig>, AdminError> {
     let Some(config) = parse::<Configuration>(body)? else { return Ok(None) };
-    let settings = [config.tick_time, config.max_client_cnxns, config.min_session_timeout, config.max_session_timeout, None, None];
+    let settings = [
+        config.tick_time,
+        config.max_client_cnxns,
+        config.min_session_timeout,
+        config.max_session_timeout,
+        None,
+        None,
+    ];
     let directories = Directories::new(&config.data_dir, &config.data_log_dir);
     Ok(Some(RunningConfig { directories, settings: settings.map(|value| value?.try_into().ok()) }))
 }
@@ -118,7 +126,8 @@ pub fn conf(body: &[u8]) -> Result<Option<RunningConfig>, AdminError> {
 /// Parses the participants, sorted by ID; `None` while the server does not serve.
 pub fn voting_view(body: &[u8]) -> Result<Option<Vec<MyId>>, AdminError> {
     let Some(view) = parse::<VotingView>(body)? else { return Ok(None) };
-    let voter_id = |(id, server): (MyId, Server)| (server.learner_type == "participant").then_some(id);
+    let voter_id =
+        |(id, server): (MyId, Server)| (server.learner_type == "participant").then_some(id);
     Ok(Some(view.current_config.into_iter().filter_map(voter_id).collect()))
 }
 
@@ -130,19 +139,24 @@ pub fn monitor(body: &[u8]) -> Result<Option<Mntr>, AdminError> {
     }
     // Parsing from `str` validates UTF-8 once instead of once per string.
     match serde_json::from_str::<Pairs>(str::from_utf8(body).unwrap_or_default()) {
-        Ok(pairs) if pairs.iter().rev().any(|pair| pair == ("error", "null")) => Ok(Some(mntr::from_pairs(pairs.iter()))),
+        Ok(pairs) if pairs.iter().rev().any(|pair| pair == ("error", "null")) => {
+            Ok(Some(mntr::from_pairs(pairs.iter())))
+        }
         _ => parse::<ErrorField>(body).map(|_| None),
     }
 }
 
 /// Parses the same figures as `srvr` has.
 pub fn server_stats(body: &[u8]) -> Result<ProbeOutcome, AdminError> {
-    // Thousands of these arrive per second. A response with figures has no error, so the common case is parsed only once.
-    let Some(stats) = serde_json::from_slice::<Stats>(body).map(Some).or_else(|_| parse(body))? else {
+    // Thousands of these arrive per second. A response with figures has no error, so the common
+    // case is parsed only once.
+    let Some(stats) = serde_json::from_slice::<Stats>(body).map(Some).or_else(|_| parse(body))?
+    else {
         return Ok(ProbeOutcome::NotServing);
     };
     let counters = stats.server_stats;
-    let mode = srvr::parse_mode(&counters.server_state).ok_or(AdminError::UnexpectedResponse(counters.server_state))?;
+    let mode = srvr::parse_mode(&counters.server_state)
+        .ok_or(AdminError::UnexpectedResponse(counters.server_state))?;
     let srvr = Srvr {
         version: srvr::parse_version(&stats.version),
         zxid: Zxid(counters.last_processed_zxid),
@@ -157,7 +171,11 @@ pub fn server_stats(body: &[u8]) -> Result<ProbeOutcome, AdminError> {
 
 /// Parses the body as `T`. Returns `None` if the server reports that it isn't serving.
 pub fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<Option<T>, AdminError> {
-    let unexpected = |_| AdminError::UnexpectedResponse(String::from_utf8_lossy(&body[..body.len().min(80)]).into_owned());
+    let unexpected = |_| {
+        AdminError::UnexpectedResponse(
+            String::from_utf8_lossy(&body[..body.len().min(80)]).into_owned(),
+        )
+    };
     match serde_json::from_slice::<ErrorField>(body).map_err(unexpected)?.error {
         Some(error) if error == NOT_SERVING => Ok(None),
         Some(error) => Err(AdminError::Reported(error)),
@@ -165,7 +183,8 @@ pub fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<Option<T>, AdminError> 
     }
 }
 
-/// The borrowed keys and values of a flat JSON object, in document order. `monitor` has about 500, of which only 20 are needed.
+/// The borrowed keys and values of a flat JSON object, in document order. `monitor` has about 500,
+/// of which only 20 are needed.
 struct Pairs<'a>(Vec<(Key<'a>, &'a RawValue)>);
 
 /// A key, copied only if it contains an escape.
@@ -178,7 +197,9 @@ impl<'a> Pairs<'a> {
 
     /// Iterates over the pairs, without the quotes around string values.
     fn iter(&self) -> impl DoubleEndedIterator<Item = (&str, &str)> {
-        let unquote = |raw: &&'a RawValue| raw.get().strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(raw.get());
+        let unquote = |raw: &&'a RawValue| {
+            raw.get().strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(raw.get())
+        };
         self.0.iter().map(move |(key, value)| (&*key.0, unquote(value)))
     }
 }
@@ -225,19 +246,35 @@ mod tests {
     #[test]
     fn configuration_has_directories_and_settings() {
         let config = conf(fixture!("3.8.0-leader.configuration.json")).unwrap().unwrap();
-        assert_eq!(config.directories, Directories::new("/var/lib/zookeeper/s2/data", "/var/lib/zookeeper/s2/datalog"));
+        assert_eq!(
+            config.directories,
+            Directories::new("/var/lib/zookeeper/s2/data", "/var/lib/zookeeper/s2/datalog")
+        );
         assert_eq!(config.settings, [Some(2_000), Some(0), Some(4_000), Some(40_000), None, None]);
     }
 
     #[test]
     fn monitor_parses_like_mntr() {
         let mntr = monitor(fixture!("3.8.0-leader.monitor.json")).unwrap().unwrap();
-        assert_eq!((mntr.quorum_size, mntr.synced_voters, mntr.data_size), (Some(3), Some(2), Some(224_633_983)));
+        assert_eq!(
+            (mntr.quorum_size, mntr.synced_voters, mntr.data_size),
+            (Some(3), Some(2), Some(224_633_983))
+        );
         let prometheus = monitor(fixture!("3.9.4-leader.monitor.json")).unwrap().unwrap();
-        assert_eq!((prometheus.quorum_size, prometheus.peer_state.as_deref()), (Some(3), Some("leading - broadcast")));
-        let heap = monitor(br#"{"jvm_memory_bytes_used{area=\"heap\"}": 2.5E8, "error": null}"#).unwrap().unwrap().load.heap;
+        assert_eq!(
+            (prometheus.quorum_size, prometheus.peer_state.as_deref()),
+            (Some(3), Some("leading - broadcast"))
+        );
+        let heap = monitor(br#"{"jvm_memory_bytes_used{area=\"heap\"}": 2.5E8, "error": null}"#)
+            .unwrap()
+            .unwrap()
+            .load
+            .heap;
         assert_eq!(heap, Some(250_000_000));
-        assert!(matches!(monitor(br#"{"error": "Unknown command"}"#), Err(AdminError::Reported(_))));
+        assert!(matches!(
+            monitor(br#"{"error": "Unknown command"}"#),
+            Err(AdminError::Reported(_))
+        ));
     }
 
     #[test]
@@ -259,7 +296,11 @@ mod tests {
             (r#"{"zookeeper.skipACL": "yes", "zookeeper.enforceQuota": "TRUE"}"#, false, true),
             (r#"{"zookeeper.skipACL": "true", "zookeeper.enforceQuota": "yes"}"#, true, false),
         ] {
-            assert_eq!(enforced_rules(json.as_bytes()).unwrap(), EnforcedRules { acls, quotas }, "{json}");
+            assert_eq!(
+                enforced_rules(json.as_bytes()).unwrap(),
+                EnforcedRules { acls, quotas },
+                "{json}"
+            );
         }
     }
 
@@ -270,14 +311,27 @@ mod tests {
 
     #[test]
     fn server_stats_parses_like_srvr() {
-        let ProbeOutcome::Serving { mode, srvr } = server_stats(fixture!("3.9.4-follower.server_stats.json")).unwrap() else { panic!() };
-        assert_eq!((mode, srvr.version.as_str(), srvr.zxid), (Mode::Follower, "3.9.4", Zxid(0x1_0003_0d70)));
-        assert_eq!(server_stats(fixture!("not-serving.server_stats.json")).unwrap(), ProbeOutcome::NotServing);
+        let ProbeOutcome::Serving { mode, srvr } =
+            server_stats(fixture!("3.9.4-follower.server_stats.json")).unwrap()
+        else {
+            panic!()
+        };
+        assert_eq!(
+            (mode, srvr.version.as_str(), srvr.zxid),
+            (Mode::Follower, "3.9.4", Zxid(0x1_0003_0d70))
+        );
+        assert_eq!(
+            server_stats(fixture!("not-serving.server_stats.json")).unwrap(),
+            ProbeOutcome::NotServing
+        );
     }
 
     #[test]
     fn unknown_command_and_non_json_are_errors() {
-        assert!(matches!(voting_view(br#"{"error":"Unknown command: voting_view"}"#), Err(AdminError::Reported(_))));
+        assert!(matches!(
+            voting_view(br#"{"error":"Unknown command: voting_view"}"#),
+            Err(AdminError::Reported(_))
+        ));
         assert!(matches!(voting_view(b"hello"), Err(AdminError::UnexpectedResponse(_))));
     }
 }

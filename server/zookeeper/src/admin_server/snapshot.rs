@@ -1,4 +1,5 @@
-//! `snapshot` (3.9 on): the server writes its database to disk and sends the file. Unlike for other commands, the status code matters.
+//! `snapshot` (3.9 on): the server writes its database to disk and sends the file. Unlike for other
+//! commands, the status code matters.
 
 use std::{io, time::Duration};
 
@@ -39,16 +40,30 @@ pub enum SnapshotError {
 }
 
 /// Requests a snapshot with `digest` credentials.
-pub async fn snapshot(stream: impl Stream + 'static, user: &str, password: &SecretString) -> Result<Snapshot, SnapshotError> {
+pub async fn snapshot(
+    stream: impl Stream + 'static,
+    user: &str,
+    password: &SecretString,
+) -> Result<Snapshot, SnapshotError> {
     let response = timeout(TIMEOUT, send_request(stream, user, password))
         .await
         .unwrap_or(Err(AdminError::Timeout(TIMEOUT)))
         .map_err(SnapshotError::Failed)?;
-    let number = |name, radix| u64::from_str_radix(response.headers().get(name)?.to_str().ok()?.trim_start_matches("0x"), radix).ok();
+    let number = |name, radix| {
+        u64::from_str_radix(
+            response.headers().get(name)?.to_str().ok()?.trim_start_matches("0x"),
+            radix,
+        )
+        .ok()
+    };
     let bytes = number("snapshot_size", 10);
     match (response.status(), number("last_zxid", 16)) {
         (StatusCode::OK, Some(zxid)) => {
-            let content = response.into_body().into_data_stream().timeout(TIMEOUT).map(|chunk| chunk?.map_err(io::Error::other));
+            let content = response
+                .into_body()
+                .into_data_stream()
+                .timeout(TIMEOUT)
+                .map(|chunk| chunk?.map_err(io::Error::other));
             Ok(Snapshot { zxid, bytes, content: Box::pin(content) })
         }
         (StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN, _) => Err(SnapshotError::Denied),
@@ -58,10 +73,15 @@ pub async fn snapshot(stream: impl Stream + 'static, user: &str, password: &Secr
     }
 }
 
-async fn send_request(stream: impl Stream + 'static, user: &str, password: &SecretString) -> Result<Response<Incoming>, AdminError> {
+async fn send_request(
+    stream: impl Stream + 'static,
+    user: &str,
+    password: &SecretString,
+) -> Result<Response<Incoming>, AdminError> {
+    let request = exchange::request("snapshot?streaming=true")
+        .header(header::AUTHORIZATION, format!("digest {user}:{}", password.expose_secret()));
     let request =
-        exchange::request("snapshot?streaming=true").header(header::AUTHORIZATION, format!("digest {user}:{}", password.expose_secret()));
-    let request = request.body(Empty::<Bytes>::new()).map_err(|error| AdminError::Body(error.to_string()))?;
+        request.body(Empty::<Bytes>::new()).map_err(|error| AdminError::Body(error.to_string()))?;
     let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
     // The task ends when the response has been read or dropped.
     tokio::spawn(connection);

@@ -1,7 +1,8 @@
 use super::*;
 
 const AUTHORITY: &str = include_str!("fixtures/authority.pem");
-/// As `openssl pkcs12 -nodes` prints a keystore: attributes, the client's certificate, its authority's, the key.
+/// As `openssl pkcs12 -nodes` prints a keystore: attributes, the client's certificate, its
+/// authority's, the key.
 const CLIENT: &str = include_str!("fixtures/client.pem");
 const ENCRYPTED: &str = include_str!("fixtures/encrypted.pem");
 
@@ -27,7 +28,11 @@ fn unusable_pem_reports_the_cause() {
     assert_eq!(read(key), Err(PemError::OtherKey));
     assert_eq!(read(&format!("{AUTHORITY}{key}")), Err(PemError::OtherKey));
     assert_eq!(read(&format!("{certificates}{ENCRYPTED}")), Err(PemError::EncryptedKey));
-    assert_eq!(read(&format!("{client_only}{key}")), Err(PemError::NoAuthority), "the client certificate is not a CA");
+    assert_eq!(
+        read(&format!("{client_only}{key}")),
+        Err(PemError::NoAuthority),
+        "the client certificate is not a CA"
+    );
     let broken = "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n";
     assert_eq!(read(&format!("{AUTHORITY}{broken}")), Err(PemError::BadKey));
 }

@@ -13,8 +13,8 @@ use rustls::{
 
 /// Accepts a server whose certificate is a trusted one or is signed by one.
 ///
-/// A signed one must name the host, unless that is the unspecified address. That stands for a member whose address Kubernetes has
-/// supplied, and many of their certificates name no host.
+/// A signed one must name the host, unless that is the unspecified address. That stands for a
+/// member whose address Kubernetes has supplied, and many of their certificates name no host.
 #[derive(Debug)]
 pub(super) struct ServerVerifier {
     provider: Arc<CryptoProvider>,
@@ -24,7 +24,10 @@ pub(super) struct ServerVerifier {
 
 impl ServerVerifier {
     /// Returns `None` if no certificate is usable as a trust anchor.
-    pub(super) fn new(provider: Arc<CryptoProvider>, trusted: Vec<CertificateDer<'static>>) -> Option<Self> {
+    pub(super) fn new(
+        provider: Arc<CryptoProvider>,
+        trusted: Vec<CertificateDer<'static>>,
+    ) -> Option<Self> {
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(trusted.iter().cloned());
         (!roots.is_empty()).then_some(Self { provider, trusted, roots })
@@ -43,7 +46,13 @@ impl ServerCertVerifier for ServerVerifier {
         if !self.trusted.iter().any(|trusted| trusted == end_entity) {
             let algorithms = self.provider.signature_verification_algorithms.all;
             let certificate = ParsedCertificate::try_from(end_entity)?;
-            verify_server_cert_signed_by_trust_anchor(&certificate, &self.roots, intermediates, now, algorithms)?;
+            verify_server_cert_signed_by_trust_anchor(
+                &certificate,
+                &self.roots,
+                intermediates,
+                now,
+                algorithms,
+            )?;
             if *server_name != ServerName::IpAddress(Ipv4Addr::UNSPECIFIED.into()) {
                 verify_server_name(&certificate, server_name)?;
             }

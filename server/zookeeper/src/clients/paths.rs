@@ -1,4 +1,5 @@
-//! The ephemeral znodes or the watches of each session. They are counted at any size, while only the first paths are kept.
+//! The ephemeral znodes or the watches of each session. They are counted at any size, while only
+//! the first paths are kept.
 
 use std::{collections::HashMap, fmt, io::Read};
 
@@ -59,7 +60,8 @@ impl PathsBySession {
         }
     }
 
-    /// Parses the output of `wchc`: each session on a line, followed by its paths after a tab. Stops at any other line.
+    /// Parses the output of `wchc`: each session on a line, followed by its paths after a tab.
+    /// Stops at any other line.
     pub fn from_lines<'a>(lines: impl Iterator<Item = &'a str>) -> Self {
         let mut paths = Self::default();
         let mut session = None;
@@ -75,14 +77,16 @@ impl PathsBySession {
         paths
     }
 
-    /// Parses the ephemeral znodes in the output of `dump`. Returns `None` if it has no such section.
+    /// Parses the ephemeral znodes in the output of `dump`. Returns `None` if it has no such
+    /// section.
     pub fn from_dump(text: &str) -> Option<Self> {
         let mut lines = text.lines();
         lines.find(|line| line.starts_with("Sessions with Ephemerals"))?;
         Some(Self::from_lines(lines))
     }
 
-    /// Parses the AdminServer's `dump` or `watches` while it arrives. Returns `None` if it has no paths, as while the server doesn't serve.
+    /// Parses the AdminServer's `dump` or `watches` while it arrives. Returns `None` if it has no
+    /// paths, as while the server doesn't serve.
     pub fn from_json(json: impl Read) -> serde_json::Result<Option<Self>> {
         serde_json::Deserializer::from_reader(json).deserialize_map(ResponseVisitor)
     }
@@ -100,7 +104,10 @@ impl<'de> Visitor<'de> for ResponseVisitor {
     fn visit_map<M: MapAccess<'de>>(self, mut fields: M) -> Result<Self::Value, M::Error> {
         let mut paths = None;
         while let Some(key) = fields.next_key::<String>()? {
-            if matches!(key.as_str(), "session_id_to_ephemeral_paths" | "session_id_to_watched_paths") {
+            if matches!(
+                key.as_str(),
+                "session_id_to_ephemeral_paths" | "session_id_to_watched_paths"
+            ) {
                 paths = Some(fields.next_value_seed(PathsBySession::default())?);
             } else {
                 fields.next_value::<IgnoredAny>()?;
@@ -170,16 +177,39 @@ mod tests {
 
     #[test]
     fn dump_matches_admin_server() {
-        let admin = PathsBySession::from_json(&include_bytes!("../fixtures/3.9.4-standalone.dump.json")[..]).unwrap();
-        assert_eq!(PathsBySession::from_dump(include_str!("../fixtures/3.9.4-standalone.dump.txt")), admin);
-        assert_eq!(admin.unwrap().get(0x0100_0242_1002_0001).unwrap().paths, ["/app/brokers/ids/2", "/app/locks/lock-0000000000"]);
+        let admin = PathsBySession::from_json(
+            &include_bytes!("../fixtures/3.9.4-standalone.dump.json")[..],
+        )
+        .unwrap();
+        assert_eq!(
+            PathsBySession::from_dump(include_str!("../fixtures/3.9.4-standalone.dump.txt")),
+            admin
+        );
+        assert_eq!(
+            admin.unwrap().get(0x0100_0242_1002_0001).unwrap().paths,
+            ["/app/brokers/ids/2", "/app/locks/lock-0000000000"]
+        );
     }
 
     #[test]
     fn response_without_paths_is_not_an_empty_list() {
-        assert_eq!(PathsBySession::from_json(&include_bytes!("../fixtures/not-serving.voting_view.json")[..]).unwrap(), None);
-        assert_eq!(PathsBySession::from_dump("This ZooKeeper instance is not currently serving requests\n"), None);
-        assert!(PathsBySession::from_json(&br#"{"session_id_to_watched_paths": {"1": ["/a""#[..]).is_err());
+        assert_eq!(
+            PathsBySession::from_json(
+                &include_bytes!("../fixtures/not-serving.voting_view.json")[..]
+            )
+            .unwrap(),
+            None
+        );
+        assert_eq!(
+            PathsBySession::from_dump(
+                "This ZooKeeper instance is not currently serving requests\n"
+            ),
+            None
+        );
+        assert!(
+            PathsBySession::from_json(&br#"{"session_id_to_watched_paths": {"1": ["/a""#[..])
+                .is_err()
+        );
     }
 
     #[test]
@@ -187,6 +217,9 @@ mod tests {
         let mut paths = PathsBySession { free_bytes: 100, ..PathsBySession::default() };
         (0..10).for_each(|n| paths.add(-7, &format!("/locks/{n}")));
         let session = paths.get(-7).unwrap();
-        assert_eq!((session.count, session.bytes, session.paths.len(), session.is_cut()), (10, 80, 3, true));
+        assert_eq!(
+            (session.count, session.bytes, session.paths.len(), session.is_cut()),
+            (10, 80, 3, true)
+        );
     }
 }

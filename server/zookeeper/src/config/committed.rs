@@ -1,4 +1,5 @@
-//! Reads the committed configuration in a short session with the first member that accepts one. Any client may read it from 3.5.3 on.
+//! Reads the committed configuration in a short session with the first member that accepts one. Any
+//! client may read it from 3.5.3 on.
 //!
 //! Opening a session is a write for the whole ensemble, so callers do this rarely.
 
@@ -20,7 +21,8 @@ pub async fn read_committed(hosts: &Hosts) -> Option<Option<EnsembleConfig>> {
     for host in &hosts.hosts {
         match timeout(MEMBER_TIMEOUT, read(host)).await {
             Ok(Ok(text)) => return Some(str::from_utf8(&text).ok().and_then(parse)),
-            // Standalone servers and those before 3.5 have no such znode. Before 3.5.3 only the super-user may read it.
+            // Standalone servers and those before 3.5 have no such znode. Before 3.5.3 only the
+            // super-user may read it.
             Ok(Err(Error::NoNode | Error::NoAuth)) => return Some(None),
             Ok(Err(_)) | Err(_) => {}
         }
@@ -29,6 +31,11 @@ pub async fn read_committed(hosts: &Hosts) -> Option<Option<EnsembleConfig>> {
 }
 
 async fn read(host: &Host) -> Result<Vec<u8>, Error> {
-    let client = host.connector().with_session_timeout(SESSION_TIMEOUT).with_fail_eagerly().connect(&host.address.to_string()).await?;
+    let client = host
+        .connector()
+        .with_session_timeout(SESSION_TIMEOUT)
+        .with_fail_eagerly()
+        .connect(&host.address.to_string())
+        .await?;
     client.get_config().await.map(|(text, _)| text)
 }

@@ -1,4 +1,5 @@
-//! BookKeeper's ledger metadata: a version line, then `LedgerMetadataFormat` as text (version 2) or length-delimited protobuf (version 3).
+//! BookKeeper's ledger metadata: a version line, then `LedgerMetadataFormat` as text (version 2) or
+//! length-delimited protobuf (version 3).
 
 use super::{
     lines::Lines,
@@ -26,7 +27,8 @@ const LEDGER: Schema = &[
 ];
 
 pub fn decode(_: &str, bytes: &[u8]) -> Option<String> {
-    let (version, metadata) = bytes.strip_prefix(b"BookieMetadataFormatVersion\t")?.split_at_checked(2)?;
+    let (version, metadata) =
+        bytes.strip_prefix(b"BookieMetadataFormatVersion\t")?.split_at_checked(2)?;
     let mut lines = Lines::default();
     match version {
         b"2\n" => as_text(metadata)?.lines().for_each(|line| add_text_line(&mut lines, line)),
@@ -43,7 +45,9 @@ pub fn decode(_: &str, bytes: &[u8]) -> Option<String> {
 fn add_text_line(lines: &mut Lines, line: &str) {
     match line.split_once(": ") {
         Some(("password", _)) => lines.add(0, format_args!("password: ***")),
-        Some(("ctime", time)) if let Ok(time) = time.parse() => lines.add(0, format_args!("ctime: {}", MaybeTimestamp(time))),
+        Some(("ctime", time)) if let Ok(time) = time.parse() => {
+            lines.add(0, format_args!("ctime: {}", MaybeTimestamp(time)))
+        }
         _ => lines.add(0, format_args!("{line}")),
     }
 }
@@ -58,12 +62,21 @@ mod tests {
         let binary = hex::decode(include_str!("fixtures/bookkeeper-3.hex").trim()).unwrap();
         for bytes in [binary.as_slice(), include_bytes!("fixtures/bookkeeper-2.txt")] {
             let text = decode("/ledgers/00/0000/L0005", bytes).unwrap();
-            for line in
-                ["ensembleSize: 2", "lastEntryId: -1", "state: OPEN", "ctime: 1700000000000 (2023-11-14 22:13:20 UTC)", "password: ***"]
-            {
+            for line in [
+                "ensembleSize: 2",
+                "lastEntryId: -1",
+                "state: OPEN",
+                "ctime: 1700000000000 (2023-11-14 22:13:20 UTC)",
+                "password: ***",
+            ] {
                 assert!(text.lines().any(|text| text == line), "{line}\n{text}");
             }
-            assert!(text.contains("bookie-1:3181") && text.contains("pulsar") && !text.contains("secret"), "{text}");
+            assert!(
+                text.contains("bookie-1:3181")
+                    && text.contains("pulsar")
+                    && !text.contains("secret"),
+                "{text}"
+            );
         }
         assert_eq!(decode("/ledgers", &binary[..binary.len() - 1]), None);
         assert_eq!(decode("/ledgers", b"BookieMetadataFormatVersion\t1\n2\n"), None);

@@ -1,4 +1,5 @@
-//! ClickHouse's replicated tables: entries of the log and of a replica's queue, and the headers of parts.
+//! ClickHouse's replicated tables: entries of the log and of a replica's queue, and the headers of
+//! parts.
 
 use super::{lines::Lines, wire::read_varint};
 use crate::decode::as_text;
@@ -44,7 +45,8 @@ pub fn decode_entry(_: &str, bytes: &[u8]) -> Option<String> {
 fn explain_part(name: &str) -> Option<String> {
     let (partition, numbers) = name.split_once('_')?;
     partition.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-').then_some(())?;
-    let numbers: Vec<u64> = numbers.split('_').map(|number| number.parse().ok()).collect::<Option<_>>()?;
+    let numbers: Vec<u64> =
+        numbers.split('_').map(|number| number.parse().ok()).collect::<Option<_>>()?;
     let (first, last, level, mutation) = match numbers[..] {
         [first, last, level] => (first, last, level, String::new()),
         // Tables of the old syntax begin names with two dates.
@@ -57,7 +59,8 @@ fn explain_part(name: &str) -> Option<String> {
 
 /// Decodes a part's file counts and hashes. Hash bytes stay in their stored order.
 pub fn decode_header(_: &str, bytes: &[u8]) -> Option<String> {
-    let (columns, mut rest) = bytes.strip_prefix(b"part header format version: 1\n")?.split_first_chunk::<16>()?;
+    let (columns, mut rest) =
+        bytes.strip_prefix(b"part header format version: 1\n")?.split_first_chunk::<16>()?;
     let mut lines = Lines::default();
     lines.add(0, format_args!("part header format version: 1"));
     lines.add(0, format_args!("columns_hash: {}", hex::encode(columns)));
@@ -66,7 +69,9 @@ pub fn decode_header(_: &str, bytes: &[u8]) -> Option<String> {
         lines.add(0, format_args!("{name}: {count}"));
         rest = after;
     }
-    for name in ["hash_of_all_files", "hash_of_uncompressed_files", "uncompressed_hash_of_compressed_files"] {
+    for name in
+        ["hash_of_all_files", "hash_of_uncompressed_files", "uncompressed_hash_of_compressed_files"]
+    {
         let (hash, after) = rest.split_first_chunk::<16>()?;
         lines.add(0, format_args!("{name}: {}", hex::encode(hash)));
         rest = after;
@@ -84,15 +89,25 @@ mod tests {
     #[test]
     fn entry_explains_part_names() {
         let text = decode_entry("/a", MERGE.as_bytes()).unwrap();
-        assert!(text.contains("merge (MERGE_PARTS)\n  202311_0_4_1 (partition 202311, blocks 0 to 4, level 1)\n"), "{text}");
+        assert!(
+            text.contains(
+                "merge (MERGE_PARTS)\n  202311_0_4_1 (partition 202311, blocks 0 to 4, level 1)\n"
+            ),
+            "{text}"
+        );
         assert_eq!(text.lines().count(), MERGE.lines().count());
-        assert_eq!(explain_part("all_1_2_3_9").as_deref(), Some(" (partition all, blocks 1 to 2, level 3, mutation 9)"));
+        assert_eq!(
+            explain_part("all_1_2_3_9").as_deref(),
+            Some(" (partition all, blocks 1 to 2, level 3, mutation 9)")
+        );
         assert_eq!(explain_part("20231101_20231114_1_5_2"), None);
     }
 
     #[test]
     fn unknown_versions_and_actions_stay_text() {
-        for (known, other) in [("version: 4", "version: 40"), ("merge", "split"), ("source replica", "source")] {
+        for (known, other) in
+            [("version: 4", "version: 40"), ("merge", "split"), ("source replica", "source")]
+        {
             assert_eq!(decode_entry("/a", MERGE.replace(known, other).as_bytes()), None, "{other}");
         }
     }

@@ -1,4 +1,5 @@
-//! Decodes HBase messages: 0xff, the length-prefixed writer ID, `PBUF`, then a protobuf message whose schema depends on the path.
+//! Decodes HBase messages: 0xff, the length-prefixed writer ID, `PBUF`, then a protobuf message
+//! whose schema depends on the path.
 
 use super::{
     lines::Lines,
@@ -10,9 +11,12 @@ use super::{
 use crate::decode::as_text;
 
 const SERVER: Schema = &[(1, "host_name", Plain), (2, "port", Plain), (3, "start_code", Time)];
-const MASTER: Schema = &[(1, "master", Message(SERVER)), (2, "rpc_version", Plain), (3, "info_port", Plain)];
-const META: Schema = &[(1, "server", Message(SERVER)), (2, "rpc_version", Plain), (3, "state", Enum(REGION_STATES))];
-const REGION_STATES: &[&str] = &["OFFLINE", "PENDING_OPEN", "OPENING", "OPEN", "PENDING_CLOSE", "CLOSING", "CLOSED"];
+const MASTER: Schema =
+    &[(1, "master", Message(SERVER)), (2, "rpc_version", Plain), (3, "info_port", Plain)];
+const META: Schema =
+    &[(1, "server", Message(SERVER)), (2, "rpc_version", Plain), (3, "state", Enum(REGION_STATES))];
+const REGION_STATES: &[&str] =
+    &["OFFLINE", "PENDING_OPEN", "OPENING", "OPEN", "PENDING_CLOSE", "CLOSING", "CLOSED"];
 const REGION_SERVER: Schema = &[(1, "info_port", Plain), (2, "version_info", Message(VERSION))];
 const VERSION: Schema = &[
     (1, "version", Plain),
@@ -25,10 +29,17 @@ const VERSION: Schema = &[
     (8, "version_minor", Plain),
 ];
 const TABLE: Schema = &[(1, "state", Enum(&["ENABLED", "DISABLED", "DISABLING", "ENABLING"]))];
-const SPLIT: Schema =
-    &[(1, "state", Enum(&["UNASSIGNED", "OWNED", "RESIGNED", "DONE", "ERR"])), (2, "server_name", Message(SERVER)), (3, "mode", Plain)];
-const PEER: Schema =
-    &[(1, "clusterkey", Plain), (2, "replicationEndpointImpl", Plain), (7, "bandwidth", Plain), (8, "replicate_all", Plain)];
+const SPLIT: Schema = &[
+    (1, "state", Enum(&["UNASSIGNED", "OWNED", "RESIGNED", "DONE", "ERR"])),
+    (2, "server_name", Message(SERVER)),
+    (3, "mode", Plain),
+];
+const PEER: Schema = &[
+    (1, "clusterkey", Plain),
+    (2, "replicationEndpointImpl", Plain),
+    (7, "bandwidth", Plain),
+    (8, "replicate_all", Plain),
+];
 const PEER_STATE: Schema = &[(1, "state", Enum(&["ENABLED", "DISABLED"]))];
 const BOOLEAN: &[&str] = &["false", "true"];
 
@@ -56,7 +67,9 @@ fn schema_for(path: &str) -> Schema {
 /// Renders the writer's name and the message's fields.
 pub fn decode(path: &str, bytes: &[u8]) -> Option<String> {
     let (writer, message) = match bytes {
-        [0xff, a, b, c, d, rest @ ..] => rest.split_at_checked(u32::from_be_bytes([*a, *b, *c, *d]) as usize)?,
+        [0xff, a, b, c, d, rest @ ..] => {
+            rest.split_at_checked(u32::from_be_bytes([*a, *b, *c, *d]) as usize)?
+        }
         _ => (&[][..], bytes),
     };
     let message = message.strip_prefix(b"PBUF")?;
@@ -83,20 +96,36 @@ mod tests {
         assert_eq!(
             decode_hex("/hbase/master", include_str!("fixtures/hbase-master.hex")),
             "writer: master:16000\nmaster\n  host_name: hbase-master-0.hbase\n  port: 16000\n  \
-             start_code: 1700000000000 (2023-11-14 22:13:20 UTC)\nrpc_version: 0\ninfo_port: 16010\n"
+             start_code: 1700000000000 (2023-11-14 22:13:20 UTC)\nrpc_version: 0\ninfo_port: \
+             16010\n"
         );
-        let meta = decode_hex("/hbase-secure/meta-region-server", include_str!("fixtures/hbase-meta.hex"));
-        assert!(meta.contains("host_name: hbase-rs-1\n") && meta.ends_with("state: OPEN\n"), "{meta}");
-        let server = decode_hex("/hbase/rs/hbase-rs-1,16020,1700000000000", include_str!("fixtures/hbase-rs.hex"));
+        let meta =
+            decode_hex("/hbase-secure/meta-region-server", include_str!("fixtures/hbase-meta.hex"));
+        assert!(
+            meta.contains("host_name: hbase-rs-1\n") && meta.ends_with("state: OPEN\n"),
+            "{meta}"
+        );
+        let server = decode_hex(
+            "/hbase/rs/hbase-rs-1,16020,1700000000000",
+            include_str!("fixtures/hbase-rs.hex"),
+        );
         assert!(server.contains("info_port: 16030\nversion_info\n  version: 2.6.4\n"), "{server}");
-        let table = decode_hex("/hbase/table/default:orders", include_str!("fixtures/hbase-table.hex"));
+        let table =
+            decode_hex("/hbase/table/default:orders", include_str!("fixtures/hbase-table.hex"));
         assert_eq!(table, "writer: master:16000\nstate: DISABLED\n");
     }
 
     #[test]
     fn unknown_schema_uses_numbers_and_corrupt_data_fails() {
         assert_eq!(decode("/hbase/new", b"PBUF\x08\x05").as_deref(), Some("1: 5\n"));
-        for broken in [&b"PBUF\x08"[..], b"\xff\0\0\0\x05abcdePBU", b"\xff\xff\xff\xff\xffPBUF", b"\xff\0\0", b"PBUF", b""] {
+        for broken in [
+            &b"PBUF\x08"[..],
+            b"\xff\0\0\0\x05abcdePBU",
+            b"\xff\xff\xff\xff\xffPBUF",
+            b"\xff\0\0",
+            b"PBUF",
+            b"",
+        ] {
             assert_eq!(decode("/hbase/master", broken), None, "{broken:?}");
         }
     }

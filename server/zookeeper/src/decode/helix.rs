@@ -1,4 +1,5 @@
-//! Decodes Helix's `ZNRecord`, in which Pinot stores ideal states, external views, live instances and segment metadata.
+//! Decodes Helix's `ZNRecord`, in which Pinot stores ideal states, external views, live instances
+//! and segment metadata.
 
 use std::collections::BTreeMap;
 
@@ -15,10 +16,11 @@ pub fn decode(path: &str, bytes: &[u8]) -> Option<String> {
         ["mapFields"] if has_states => summarise_states(value).map_or(Style::Plain, Style::Note),
         ["mapFields", _] if has_states => Style::Row,
         // Use the same format as a znode's ephemeral owner.
-        ["simpleFields", "SESSION_ID"] => {
-            parse_session_id(value).map_or(Style::Plain, |id| Style::Note(format!("ZooKeeper session {id:#x}")))
+        ["simpleFields", "SESSION_ID"] => parse_session_id(value)
+            .map_or(Style::Plain, |id| Style::Note(format!("ZooKeeper session {id:#x}"))),
+        [.., name] if name.to_ascii_lowercase().trim_end_matches("stamp").ends_with("time") => {
+            Style::Time
         }
-        [.., name] if name.to_ascii_lowercase().trim_end_matches("stamp").ends_with("time") => Style::Time,
         _ => Style::Plain,
     })
 }
@@ -43,16 +45,29 @@ mod tests {
     /// The samples were written by Helix 1.3.1.
     #[test]
     fn segments_show_rows_and_replica_counts() {
-        let view = decode("/pinot/EXTERNALVIEW/orders_OFFLINE", include_bytes!("fixtures/helix-view.json")).unwrap();
-        let expected = "mapFields (replicas: 1 ERROR, 3 ONLINE)\n  orders_0: {Server_a_8098: ONLINE, Server_b_8098: ONLINE}\n";
+        let view = decode(
+            "/pinot/EXTERNALVIEW/orders_OFFLINE",
+            include_bytes!("fixtures/helix-view.json"),
+        )
+        .unwrap();
+        let expected = "mapFields (replicas: 1 ERROR, 3 ONLINE)\n  orders_0: {Server_a_8098: \
+            ONLINE, Server_b_8098: ONLINE}\n";
         assert!(view.contains(expected), "{view}");
-        let ideal = decode("/pinot/IDEALSTATES/orders_OFFLINE", include_bytes!("fixtures/helix-ideal.json")).unwrap();
+        let ideal = decode(
+            "/pinot/IDEALSTATES/orders_OFFLINE",
+            include_bytes!("fixtures/helix-ideal.json"),
+        )
+        .unwrap();
         assert!(ideal.contains("mapFields (replicas: 4 ONLINE)\n"), "{ideal}");
     }
 
     #[test]
     fn live_instance_shows_session_id() {
-        let text = decode("/pinot/LIVEINSTANCES/Server_a_8098", include_bytes!("fixtures/helix-live.json")).unwrap();
+        let text = decode(
+            "/pinot/LIVEINSTANCES/Server_a_8098",
+            include_bytes!("fixtures/helix-live.json"),
+        )
+        .unwrap();
         assert!(text.contains("(ZooKeeper session 0x100000a1b2c0003)\n"), "{text}");
     }
 

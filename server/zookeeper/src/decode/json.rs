@@ -1,4 +1,5 @@
-//! A JSON tree that preserves field order and duplicate keys. Druid writes `type` twice, and a map would keep only one.
+//! A JSON tree that preserves field order and duplicate keys. Druid writes `type` twice, and a map
+//! would keep only one.
 
 use std::fmt;
 
@@ -17,9 +18,12 @@ impl Json {
     /// Parses a JSON object. Returns `None` unless it has all the fields in `names`.
     pub fn parse_with_fields(bytes: &[u8], names: &[&str]) -> Option<Self> {
         // A substring search rejects other applications' JSON more cheaply than parsing it.
-        let text =
-            str::from_utf8(bytes).ok().filter(|text| text.trim_start().starts_with('{') && names.iter().all(|name| text.contains(name)))?;
-        serde_json::from_str(text).ok().filter(|json: &Self| names.iter().all(|name| json.get(name).is_some()))
+        let text = str::from_utf8(bytes).ok().filter(|text| {
+            text.trim_start().starts_with('{') && names.iter().all(|name| text.contains(name))
+        })?;
+        serde_json::from_str(text)
+            .ok()
+            .filter(|json: &Self| names.iter().all(|name| json.get(name).is_some()))
     }
 
     /// Returns an object's fields, or an empty slice for any other value.
@@ -78,10 +82,14 @@ impl<'de> Visitor<'de> for JsonVisitor {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Json, A::Error> {
-        std::iter::from_fn(|| items.next_element().transpose()).collect::<Result<_, _>>().map(Json::List)
+        std::iter::from_fn(|| items.next_element().transpose())
+            .collect::<Result<_, _>>()
+            .map(Json::List)
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<Json, A::Error> {
-        std::iter::from_fn(|| fields.next_entry().transpose()).collect::<Result<_, _>>().map(Json::Object)
+        std::iter::from_fn(|| fields.next_entry().transpose())
+            .collect::<Result<_, _>>()
+            .map(Json::Object)
     }
 }

@@ -44,7 +44,8 @@ impl Lines {
         self.is_full = false;
     }
 
-    /// Returns the text, or `None` if it is empty. Truncated or incomplete text ends with a `…` line.
+    /// Returns the text, or `None` if it is empty. Truncated or incomplete text ends with a `…`
+    /// line.
     pub fn into_text(mut self, is_complete: bool) -> Option<String> {
         if self.text.is_empty() {
             return None;
@@ -73,7 +74,9 @@ impl Write for Lines {
                     self.indent();
                     self.text.push_str("  ");
                 }
-                char if char.is_control() && char != '\t' => self.text.extend(char.escape_default()),
+                char if char.is_control() && char != '\t' => {
+                    self.text.extend(char.escape_default())
+                }
                 char => self.text.push(char),
             }
         }

@@ -37,7 +37,8 @@ pub enum Kind {
 
 /// Writes one line per field, and returns the number of bytes that are text.
 ///
-/// Returns `None` if the bytes aren't a message that a protobuf library would write. Libraries write fields in numeric order.
+/// Returns `None` if the bytes aren't a message that a protobuf library would write. Libraries
+/// write fields in numeric order.
 pub fn write(lines: &mut Lines, depth: usize, bytes: &[u8], schema: Schema) -> Option<usize> {
     let mut rest = bytes;
     let mut last_number = 0;
@@ -57,12 +58,19 @@ pub fn write(lines: &mut Lines, depth: usize, bytes: &[u8], schema: Schema) -> O
     Some(text_bytes)
 }
 
-/// Guesses the kind of an unknown field. A number in the range of millisecond timestamps is rarely anything else.
+/// Guesses the kind of an unknown field. A number in the range of millisecond timestamps is rarely
+/// anything else.
 const fn guess_kind(value: Value) -> Kind {
     if matches!(value, Value::Varint(_)) { Kind::Time } else { Kind::Plain }
 }
 
-fn write_field(lines: &mut Lines, depth: usize, name: &str, value: Value, kind: Kind) -> Option<usize> {
+fn write_field(
+    lines: &mut Lines,
+    depth: usize,
+    name: &str,
+    value: Value,
+    kind: Kind,
+) -> Option<usize> {
     match (value, kind) {
         (_, Kind::Secret) => lines.add(depth, format_args!("{name}: ***")),
         (Value::Bytes(bytes), Kind::Message(schema)) => {
@@ -71,12 +79,18 @@ fn write_field(lines: &mut Lines, depth: usize, name: &str, value: Value, kind: 
         }
         (Value::Bytes(bytes), _) => return Some(write_delimited(lines, depth, name, bytes)),
         (_, Kind::Message(_)) => return None,
-        (Value::Varint(value), Kind::Enum(variants)) => match usize::try_from(value).ok().and_then(|value| variants.get(value)) {
-            Some(variant) => lines.add(depth, format_args!("{name}: {variant}")),
-            None => lines.add(depth, format_args!("{name}: {value}")),
-        },
-        (Value::Varint(value), Kind::Time) => lines.add(depth, format_args!("{name}: {}", MaybeTimestamp(value.cast_signed()))),
-        (Value::Varint(value), Kind::Plain) => lines.add(depth, format_args!("{name}: {}", value.cast_signed())),
+        (Value::Varint(value), Kind::Enum(variants)) => {
+            match usize::try_from(value).ok().and_then(|value| variants.get(value)) {
+                Some(variant) => lines.add(depth, format_args!("{name}: {variant}")),
+                None => lines.add(depth, format_args!("{name}: {value}")),
+            }
+        }
+        (Value::Varint(value), Kind::Time) => {
+            lines.add(depth, format_args!("{name}: {}", MaybeTimestamp(value.cast_signed())))
+        }
+        (Value::Varint(value), Kind::Plain) => {
+            lines.add(depth, format_args!("{name}: {}", value.cast_signed()))
+        }
         // Treat small fixed-width values as integers: as floats they would be almost zero.
         (Value::Fixed64(bytes), _) => match u64::from_le_bytes(bytes) {
             integer if integer >> 48 == 0 => lines.add(depth, format_args!("{name}: {integer}")),
@@ -90,7 +104,8 @@ fn write_field(lines: &mut Lines, depth: usize, name: &str, value: Value, kind: 
     Some(0)
 }
 
-/// Writes a length-delimited value as text, a nested message or hex, whichever fits first. Returns the number of bytes that are text.
+/// Writes a length-delimited value as text, a nested message or hex, whichever fits first. Returns
+/// the number of bytes that are text.
 fn write_delimited(lines: &mut Lines, depth: usize, name: &str, bytes: &[u8]) -> usize {
     if let Some(text) = as_text(bytes) {
         lines.add(depth, format_args!("{name}: {}", quote_if_empty(text)));

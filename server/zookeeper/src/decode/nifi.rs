@@ -1,4 +1,5 @@
-//! Decodes the state of a NiFi component: version 1, an entry count, then keys and values, each preceded by a presence flag.
+//! Decodes the state of a NiFi component: version 1, an entry count, then keys and values, each
+//! preceded by a presence flag.
 
 use super::{
     lines::{Lines, quote_if_empty},
@@ -17,7 +18,9 @@ pub fn decode(path: &str, bytes: &[u8]) -> Option<String> {
         let (key, after) = read_nullable(rest)?;
         let (value, after) = read_nullable(after)?;
         match parse_millis(&value) {
-            Some(time) if key.to_ascii_lowercase().contains("time") => lines.add(1, format_args!("{key}: {}", MaybeTimestamp(time))),
+            Some(time) if key.to_ascii_lowercase().contains("time") => {
+                lines.add(1, format_args!("{key}: {}", MaybeTimestamp(time)))
+            }
             _ => lines.add(1, format_args!("{}: {}", quote_if_empty(&key), quote_if_empty(&value))),
         }
         rest = after;
@@ -46,7 +49,8 @@ mod tests {
 
     #[test]
     fn state_shows_one_line_per_entry() {
-        let expected = "state (3)\n  listing.timestamp: 1700000000000 (2023-11-14 22:13:20 UTC)\n  id.0: /in/ü中😀.csv\n  cursor: null\n";
+        let expected = "state (3)\n  listing.timestamp: 1700000000000 (2023-11-14 22:13:20 UTC)\n  \
+            id.0: /in/ü中😀.csv\n  cursor: null\n";
         assert_eq!(decode(PATH, &sample()).as_deref(), Some(expected));
         assert_eq!(decode(PATH, &[1, 0, 0, 0, 0]).as_deref(), Some("state (0)\n"));
     }

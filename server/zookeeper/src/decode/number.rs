@@ -1,4 +1,5 @@
-//! Decodes single numbers: millisecond timestamps, and Java's big-endian integers of four or eight bytes.
+//! Decodes single numbers: millisecond timestamps, and Java's big-endian integers of four or eight
+//! bytes.
 
 use std::fmt::{Display, Formatter, Result};
 
@@ -56,7 +57,9 @@ mod tests {
         let expected = Some("1700000000000 (2023-11-14 22:13:20 UTC)\n".to_owned());
         assert_eq!(decode_time("/a", b"1700000000000\n"), expected);
         assert_eq!(decode_time("/a", &1_700_000_000_000_i64.to_be_bytes()), expected);
-        for other in [&b"1700000000"[..], b"17000000000000", b"2181", b"", b"1700000000000 a", &[0xff; 8]] {
+        for other in
+            [&b"1700000000"[..], b"17000000000000", b"2181", b"", b"1700000000000 a", &[0xff; 8]]
+        {
             assert_eq!(decode_time("/a", other), None, "{other:?}");
         }
     }

@@ -1,4 +1,5 @@
-//! Renders JSON as an indented outline. No field is hidden: a decoder only chooses what shares a line, and adds notes.
+//! Renders JSON as an indented outline. No field is hidden: a decoder only chooses what shares a
+//! line, and adds notes.
 
 use std::fmt::{Display, Formatter, Result};
 
@@ -42,7 +43,8 @@ fn write<'a>(lines: &mut Lines, names: &mut Vec<&'a str>, object: &'a Json, styl
         names.push(name);
         let name = quote_if_empty(name);
         let field_style = style(names, value);
-        let note = if let Style::Note(note) = &field_style { format!(" ({note})") } else { String::new() };
+        let note =
+            if let Style::Note(note) = &field_style { format!(" ({note})") } else { String::new() };
         if let (Style::Time, Some(time)) = (&field_style, value.text().and_then(parse_millis)) {
             lines.add(depth, format_args!("{name}: {}", MaybeTimestamp(time)));
         } else if matches!(field_style, Style::Row) || value.fields().is_empty() {
@@ -66,7 +68,10 @@ impl Display for Row<'_> {
             Json::Literal(text) | Json::Text(text) => f.write_str(quote_if_empty(text)),
             Json::List(items) => {
                 f.write_str("[")?;
-                items.iter().enumerate().try_for_each(|(index, item)| write!(f, "{}{}", comma(index), Row(item)))?;
+                items
+                    .iter()
+                    .enumerate()
+                    .try_for_each(|(index, item)| write!(f, "{}{}", comma(index), Row(item)))?;
                 f.write_str("]")
             }
             Json::Object(fields) => {
@@ -86,8 +91,13 @@ mod tests {
 
     #[test]
     fn outline_keeps_empty_and_duplicate_fields() {
-        let json = Json::parse_with_fields(br#"{"a":{},"a":null,"":"","b":{"c":[1.0,-2,"x, y","null",{"d":true}]}}"#, &[]).unwrap();
-        let expected = "a: {}\na: null\n\"\": \"\"\nb\n  c: [1.0, -2, \"x, y\", \"null\", {d: true}]\n";
+        let json = Json::parse_with_fields(
+            br#"{"a":{},"a":null,"":"","b":{"c":[1.0,-2,"x, y","null",{"d":true}]}}"#,
+            &[],
+        )
+        .unwrap();
+        let expected =
+            "a: {}\na: null\n\"\": \"\"\nb\n  c: [1.0, -2, \"x, y\", \"null\", {d: true}]\n";
         assert_eq!(render_outline(&json, &|_, _| Style::Time).as_deref(), Some(expected));
     }
 }

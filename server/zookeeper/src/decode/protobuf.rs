@@ -3,7 +3,8 @@
 use super::{lines::Lines, message::write};
 use crate::decode::as_text;
 
-/// More than one in this many bytes must be text, because random bytes occasionally parse as a message of numbers.
+/// More than one in this many bytes must be text, because random bytes occasionally parse as a
+/// message of numbers.
 const TEXT_RATIO: usize = 4;
 
 /// Renders the fields if the entire value is one message.

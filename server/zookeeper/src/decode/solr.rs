@@ -19,7 +19,9 @@ fn decode_state(collection: &str, bytes: &[u8]) -> Option<String> {
     json.get(collection)?.get("shards")?;
     // Don't count replicas by state: a replica stays `active` here after its node has crashed.
     render_outline(&json, &|names, value| match (names, value) {
-        ([_, "shards"] | [_, "shards", _, "replicas"], Json::Object(fields)) => Style::Note(fields.len().to_string()),
+        ([_, "shards"] | [_, "shards", _, "replicas"], Json::Object(fields)) => {
+            Style::Note(fields.len().to_string())
+        }
         ([_, "shards", _, "replicas", _], _) => Style::Row,
         _ => Style::Plain,
     })
@@ -44,14 +46,27 @@ mod tests {
         let sample = include_bytes!("fixtures/solr-state.json");
         let text = decode("/solr/collections/books/state.json", sample).unwrap();
         assert!(text.contains("      replicas (2)\n        core_node1: {"), "{text}");
-        assert!(text.lines().any(|line| line.contains("core_node2: {") && line.contains("state: recovering")), "{text}");
+        assert!(
+            text.lines()
+                .any(|line| line.contains("core_node2: {") && line.contains("state: recovering")),
+            "{text}"
+        );
         assert_eq!(decode("/collections/films/state.json", sample), None);
         assert_eq!(decode("/collections/books/state.json", br#"{"books":{}}"#), None);
     }
 
     #[test]
     fn leader_shows_core_url() {
-        let text = decode("/collections/books/leaders/shard1/leader", include_bytes!("fixtures/solr-leader.json")).unwrap();
-        assert!(text.contains("core: books_shard1_replica_n1 (http://solr-1:8983/solr/books_shard1_replica_n1)\n"), "{text}");
+        let text = decode(
+            "/collections/books/leaders/shard1/leader",
+            include_bytes!("fixtures/solr-leader.json"),
+        )
+        .unwrap();
+        assert!(
+            text.contains(
+                "core: books_shard1_replica_n1 (http://solr-1:8983/solr/books_shard1_replica_n1)\n"
+            ),
+            "{text}"
+        );
     }
 }

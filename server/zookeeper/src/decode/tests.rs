@@ -2,10 +2,15 @@ use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
 use super::*;
 
-/// Binary samples in hex, each with a path that its application would use. docs/znodes/formats.md lists their origins.
+/// Binary samples in hex, each with a path that its application would use. docs/znodes/formats.md
+/// lists their origins.
 const HEX_SAMPLES: [(DataFormat, &str, &str); 17] = [
     (DataFormat::Bookkeeper, "/ledgers/00/0000/L0005", include_str!("fixtures/bookkeeper-3.hex")),
-    (DataFormat::Hadoop, "/hadoop-ha/mycluster/ActiveBreadCrumb", include_str!("fixtures/hadoop.hex")),
+    (
+        DataFormat::Hadoop,
+        "/hadoop-ha/mycluster/ActiveBreadCrumb",
+        include_str!("fixtures/hadoop.hex"),
+    ),
     (DataFormat::Hbase, "/hbase/master", include_str!("fixtures/hbase-master.hex")),
     (DataFormat::Hbase, "/hbase/meta-region-server", include_str!("fixtures/hbase-meta.hex")),
     (DataFormat::Hbase, "/hbase/rs/a,16020,1", include_str!("fixtures/hbase-rs.hex")),
@@ -26,16 +31,28 @@ const TEXT_SAMPLES: [(DataFormat, &str, &str); 15] = [
     (DataFormat::Clickhouse, "/a", include_str!("fixtures/clickhouse-merge.txt")),
     (DataFormat::Curator, "/a", include_str!("fixtures/curator-instance.json")),
     (DataFormat::Druid, "/druid/announcements/a", include_str!("fixtures/druid-announcement.json")),
-    (DataFormat::Druid, "/druid/internal-discovery/HISTORICAL/a", include_str!("fixtures/druid-node.json")),
+    (
+        DataFormat::Druid,
+        "/druid/internal-discovery/HISTORICAL/a",
+        include_str!("fixtures/druid-node.json"),
+    ),
     (DataFormat::Helix, "/pinot/IDEALSTATES/a", include_str!("fixtures/helix-ideal.json")),
     (DataFormat::Helix, "/pinot/LIVEINSTANCES/a", include_str!("fixtures/helix-live.json")),
     (DataFormat::Helix, "/pinot/EXTERNALVIEW/a", include_str!("fixtures/helix-view.json")),
     (DataFormat::Kafka, "/brokers/ids/1", include_str!("fixtures/kafka-broker.json")),
     (DataFormat::Kafka, "/controller", include_str!("fixtures/kafka-controller.json")),
-    (DataFormat::Kafka, "/brokers/topics/a/partitions/0/state", include_str!("fixtures/kafka-state.json")),
+    (
+        DataFormat::Kafka,
+        "/brokers/topics/a/partitions/0/state",
+        include_str!("fixtures/kafka-state.json"),
+    ),
     (DataFormat::Kafka, "/brokers/topics/a", include_str!("fixtures/kafka-topic.json")),
     (DataFormat::Properties, "/a.properties", include_str!("fixtures/java.properties")),
-    (DataFormat::Solr, "/collections/books/leaders/shard1/leader", include_str!("fixtures/solr-leader.json")),
+    (
+        DataFormat::Solr,
+        "/collections/books/leaders/shard1/leader",
+        include_str!("fixtures/solr-leader.json"),
+    ),
     (DataFormat::Solr, "/collections/books/state.json", include_str!("fixtures/solr-state.json")),
     (DataFormat::Xml, "/a", include_str!("fixtures/java.xml")),
 ];
@@ -43,8 +60,12 @@ const TEXT_SAMPLES: [(DataFormat, &str, &str); 15] = [
 const MAX_OUTPUT_BYTES: usize = lines::MAX_BYTES + 100;
 
 fn samples() -> Vec<(DataFormat, &'static str, Vec<u8>)> {
-    let binary = HEX_SAMPLES.map(|(format, path, sample)| (format, path, hex::decode(sample.trim()).unwrap()));
-    binary.into_iter().chain(TEXT_SAMPLES.map(|(format, path, sample)| (format, path, sample.into()))).collect()
+    let binary = HEX_SAMPLES
+        .map(|(format, path, sample)| (format, path, hex::decode(sample.trim()).unwrap()));
+    binary
+        .into_iter()
+        .chain(TEXT_SAMPLES.map(|(format, path, sample)| (format, path, sample.into())))
+        .collect()
 }
 
 #[test]
@@ -81,7 +102,11 @@ fn corrupt_samples_give_bounded_output() {
                 _ => bytes.extend_from_within(index..),
             }
         }
-        assert!(decode(path, &bytes).is_none_or(|(_, text)| text.len() < MAX_OUTPUT_BYTES), "{path} {}", hex::encode(bytes));
+        assert!(
+            decode(path, &bytes).is_none_or(|(_, text)| text.len() < MAX_OUTPUT_BYTES),
+            "{path} {}",
+            hex::encode(bytes)
+        );
     }
 }
 
@@ -129,16 +154,29 @@ fn protobuf_nesting_is_limited() {
 
 #[test]
 fn java_nesting_is_limited() {
-    // Each pair has the outermost value, then the repeated inner one, which refers back to the outer value's class.
-    let array = (&b"\x75\x72\0\x13[Ljava.lang.Object;12345678\x02\0\0\x78\x70\0\0\0\x01"[..], &b"\x75\x71\0\x7e\0\0\0\0\0\x01"[..]);
-    let object = (&b"\x73\x72\0\x01a12345678\x02\0\x01L\0\x05value\x74\0\x01b\x78\x70"[..], &b"\x73\x71\0\x7e\0\0"[..]);
-    let boxed = (&b"\x73\x72\0\x0bjava.lang.a12345678\x02\0\x01L\0\x05value\x74\0\x01b\x78\x70"[..], object.1);
+    // Each pair has the outermost value, then the repeated inner one, which refers back to the
+    // outer value's class.
+    let array = (
+        &b"\x75\x72\0\x13[Ljava.lang.Object;12345678\x02\0\0\x78\x70\0\0\0\x01"[..],
+        &b"\x75\x71\0\x7e\0\0\0\0\0\x01"[..],
+    );
+    let object = (
+        &b"\x73\x72\0\x01a12345678\x02\0\x01L\0\x05value\x74\0\x01b\x78\x70"[..],
+        &b"\x73\x71\0\x7e\0\0"[..],
+    );
+    let boxed = (
+        &b"\x73\x72\0\x0bjava.lang.a12345678\x02\0\x01L\0\x05value\x74\0\x01b\x78\x70"[..],
+        object.1,
+    );
     let constant = (&b"\x7e\x72\0\x01a12345678\x12\0\0\x78\x70"[..], &b"\x7e\x71\0\x7e\0\0"[..]);
     let class = (&b"\x73"[..], &b"\x72\0\x01a12345678\x02\0\0\x78"[..]);
     for (first, next) in [array, object, boxed, constant, class] {
         let result = decode("/a", &[b"\xac\xed\0\x05", first, &next.repeat(200_000)].concat());
         let is_short = |text: &str| text.lines().count() < 50 && text.ends_with("\n…\n");
-        assert!(result.is_none_or(|(format, text)| format == DataFormat::Java && is_short(&text)), "{first:?}");
+        assert!(
+            result.is_none_or(|(format, text)| format == DataFormat::Java && is_short(&text)),
+            "{first:?}"
+        );
     }
 }
 
@@ -148,7 +186,10 @@ fn long_output_is_truncated_with_marker() {
     let fields = [b"PBUF".as_slice(), &b"\x0a\x05hello".repeat(100_000)].concat();
     let items = [b"\0\x01\0\x01".as_slice(), &b"\x01\0\0\0\x01a".repeat(100_000), b"\x02"].concat();
     let xml = "<a>".repeat(100_000) + &"</a>".repeat(100_000);
-    let record = format!(r#"{{"id":"a","simpleFields":{{}},"mapFields":{{}},"listFields":[{}1]}}"#, "1,".repeat(100_000));
+    let record = format!(
+        r#"{{"id":"a","simpleFields":{{}},"mapFields":{{}},"listFields":[{}1]}}"#,
+        "1,".repeat(100_000)
+    );
     for bytes in [texts, fields, items, xml.into(), record.into(), b"a.b=c\n".repeat(100_000)] {
         let (_, text) = decode("/a", &bytes).unwrap();
         assert!(text.len() < MAX_OUTPUT_BYTES && text.ends_with("\n…\n"), "{}", text.len());

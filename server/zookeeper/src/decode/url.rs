@@ -1,4 +1,5 @@
-//! Decodes percent-encoded URLs, which Dubbo and others use as znode names. Renders the base URL, then one parameter per line.
+//! Decodes percent-encoded URLs, which Dubbo and others use as znode names. Renders the base URL,
+//! then one parameter per line.
 
 use std::net::IpAddr;
 
@@ -13,15 +14,20 @@ pub fn decode_data(_: &str, bytes: &[u8]) -> Option<String> {
     render(as_text(bytes)?.trim())
 }
 
-/// Decodes a URL in the znode's name, if the data is empty or an IP address, which Curator writes by default.
+/// Decodes a URL in the znode's name, if the data is empty or an IP address, which Curator writes
+/// by default.
 pub fn decode_name(path: &str, bytes: &[u8]) -> Option<String> {
     as_text(bytes).filter(|text| text.is_empty() || text.parse::<IpAddr>().is_ok())?;
     render(path.rsplit('/').next()?)
 }
 
 fn render(encoded: &str) -> Option<String> {
-    let (scheme, _) = encoded.split_once("%3A%2F%2F").or_else(|| encoded.split_once("%3a%2f%2f"))?;
-    scheme.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+-.".contains(&byte)).then_some(())?;
+    let (scheme, _) =
+        encoded.split_once("%3A%2F%2F").or_else(|| encoded.split_once("%3a%2f%2f"))?;
+    scheme
+        .bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || b"+-.".contains(&byte))
+        .then_some(())?;
     let url = percent_decode(encoded)?;
     let (base, parameters) = url.split_once('?').unwrap_or((&url, ""));
     let mut lines = Lines::default();
@@ -31,7 +37,10 @@ fn render(encoded: &str) -> Option<String> {
         let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));
         match parse_millis(value) {
             Some(time) => lines.add(1, format_args!("{name}: {}", MaybeTimestamp(time))),
-            None => lines.add(1, format_args!("{name}: {}", percent_decode(value).as_deref().unwrap_or(value))),
+            None => lines.add(
+                1,
+                format_args!("{name}: {}", percent_decode(value).as_deref().unwrap_or(value)),
+            ),
         }
     }
     lines.into_text(true)
@@ -43,7 +52,9 @@ fn percent_decode(encoded: &str) -> Option<String> {
     let mut parts = encoded.split('%');
     bytes.extend(parts.next()?.bytes());
     for part in parts {
-        let (code, rest) = part.split_at_checked(2).filter(|(code, _)| code.bytes().all(|byte| byte.is_ascii_hexdigit()))?;
+        let (code, rest) = part
+            .split_at_checked(2)
+            .filter(|(code, _)| code.bytes().all(|byte| byte.is_ascii_hexdigit()))?;
         bytes.push(u8::from_str_radix(code, 16).ok()?);
         bytes.extend(rest.bytes());
     }
@@ -54,9 +65,9 @@ fn percent_decode(encoded: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    const PROVIDER: &str =
-        "dubbo%3A%2F%2F10.0.0.7%3A20880%2Fcom.example.Orders%3Fapplication%3Dshop%26methods%3Dfind%2Csave%26timestamp%3D1700000000000";
-    const EXPECTED: &str = "dubbo://10.0.0.7:20880/com.example.Orders\n  application: shop\n  methods: find,save\n  timestamp: 1700000000000 (2023-11-14 22:13:20 UTC)\n";
+    const PROVIDER: &str = "dubbo%3A%2F%2F10.0.0.7%3A20880%2Fcom.example.Orders%3Fapplication%3Dshop%26methods%3Dfind%2Csave%26timestamp%3D1700000000000";
+    const EXPECTED: &str = "dubbo://10.0.0.7:20880/com.example.Orders\n  application: shop\n  \
+        methods: find,save\n  timestamp: 1700000000000 (2023-11-14 22:13:20 UTC)\n";
 
     #[test]
     fn provider_shows_base_url_and_parameters() {
@@ -70,7 +81,15 @@ mod tests {
 
     #[test]
     fn other_text_is_not_decoded() {
-        for other in ["http://a/b?c=d", "a%20b", "a%3A%2F%2Fb%2", "a%3A%2F%2F%ff", "a b%3A%2F%2F", "100%", ""] {
+        for other in [
+            "http://a/b?c=d",
+            "a%20b",
+            "a%3A%2F%2Fb%2",
+            "a%3A%2F%2F%ff",
+            "a b%3A%2F%2F",
+            "100%",
+            "",
+        ] {
             assert_eq!(decode_data("/a", other.as_bytes()), None, "{other}");
         }
     }

@@ -1,4 +1,5 @@
-//! Modified UTF-8, as written by Java's `DataOutput.writeUTF`: a two-byte length, then each UTF-16 code unit in one to three bytes.
+//! Modified UTF-8, as written by Java's `DataOutput.writeUTF`: a two-byte length, then each UTF-16
+//! code unit in one to three bytes.
 
 /// Returns the string and the remaining bytes, or `None` if it is malformed.
 pub fn read_string(bytes: &[u8]) -> Option<(String, &[u8])> {
@@ -13,9 +14,9 @@ pub fn read_string(bytes: &[u8]) -> Option<(String, &[u8])> {
             _ => return None,
         };
         let (continuation, after) = after.split_at_checked(continuation)?;
-        units.push(
-            continuation.iter().try_fold(u16::from(bits), |unit, byte| (byte >> 6 == 2).then(|| unit << 6 | u16::from(byte & 0x3f)))?,
-        );
+        units.push(continuation.iter().try_fold(u16::from(bits), |unit, byte| {
+            (byte >> 6 == 2).then(|| unit << 6 | u16::from(byte & 0x3f))
+        })?);
         encoded = after;
     }
     Some((String::from_utf16(&units).ok()?, rest))

@@ -31,7 +31,8 @@ pub fn read_delimited(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
     rest.split_at_checked(usize::try_from(length).ok()?)
 }
 
-/// Returns a varint and the remaining bytes. Accepts only the shortest encoding, which is what libraries write.
+/// Returns a varint and the remaining bytes. Accepts only the shortest encoding, which is what
+/// libraries write.
 pub fn read_varint(bytes: &[u8]) -> Option<(u64, &[u8])> {
     let end = bytes.iter().take(10).position(|byte| byte & 0x80 == 0)?;
     let (number, rest) = bytes.split_at(end + 1);

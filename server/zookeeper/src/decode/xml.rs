@@ -1,4 +1,5 @@
-//! Indents XML. Tags and text are sliced from the source, so no entity is expanded and nothing is fetched.
+//! Indents XML. Tags and text are sliced from the source, so no entity is expanded and nothing is
+//! fetched.
 
 use quick_xml::{Reader, events::Event};
 
@@ -9,7 +10,9 @@ const MAX_INDENT_LEVELS: usize = 32;
 
 /// Renders one line per element, if the document has a single root and all tags match.
 pub fn decode(_: &str, bytes: &[u8]) -> Option<String> {
-    let source = as_text(bytes).map(|text| text.trim_start_matches('\u{feff}').trim()).filter(|text| text.starts_with('<'))?;
+    let source = as_text(bytes)
+        .map(|text| text.trim_start_matches('\u{feff}').trim())
+        .filter(|text| text.starts_with('<'))?;
     let mut reader = Reader::from_str(source);
     let mut lines = Lines::default();
     let mut depth = 0_usize;
@@ -38,8 +41,13 @@ pub fn decode(_: &str, bytes: &[u8]) -> Option<String> {
         }
         add(&mut lines, depth, text.trim());
         if let Event::Start(element) | Event::Empty(element) = &event {
-            tag.strip_prefix('<')?.strip_prefix(|first: char| first.is_alphabetic() || first == '_')?;
-            element.attributes().with_checks(false).all(|attribute| attribute.is_ok()).then_some(())?;
+            tag.strip_prefix('<')?
+                .strip_prefix(|first: char| first.is_alphabetic() || first == '_')?;
+            element
+                .attributes()
+                .with_checks(false)
+                .all(|attribute| attribute.is_ok())
+                .then_some(())?;
             roots += usize::from(depth == 0);
         }
         match event {
@@ -72,18 +80,45 @@ mod tests {
     #[test]
     fn elements_are_indented() {
         let text = decode("/a", include_bytes!("fixtures/java.xml")).unwrap();
-        assert!(text.ends_with("?>\n<config>\n  <!--limits-->\n  <query name=\"q\">a &lt; b</query>\n  <cache/>\n</config>\n"), "{text}");
+        assert!(
+            text.ends_with(
+                "?>\n<config>\n  <!--limits-->\n  <query name=\"q\">a &lt; \
+                 b</query>\n  <cache/>\n</config>\n"
+            ),
+            "{text}"
+        );
     }
 
     #[test]
     fn entities_and_mixed_content_are_preserved() {
-        let text = decode("/a", "\u{feff}<!DOCTYPE a [<!ENTITY e \"x\">]><a>ü &e; <b> <![CDATA[<c>]]></b>\n end</a>".as_bytes());
-        assert_eq!(text.as_deref(), Some("<!DOCTYPE a [<!ENTITY e \"x\">]>\n<a>\n  ü &e;\n  <b> <![CDATA[<c>]]></b>\n  end\n</a>\n"));
+        let text = decode(
+            "/a",
+            "\u{feff}<!DOCTYPE a [<!ENTITY e \"x\">]><a>ü &e; <b> <![CDATA[<c>]]></b>\n end</a>"
+                .as_bytes(),
+        );
+        assert_eq!(
+            text.as_deref(),
+            Some(
+                "<!DOCTYPE a [<!ENTITY e \"x\">]>\n<a>\n  ü &e;\n  <b> <![CDATA[<c>]]></b>\n  end\n\
+                 </a>\n"
+            )
+        );
     }
 
     #[test]
     fn malformed_xml_is_not_decoded() {
-        for other in ["<none>", "<a></b>", "<a/><b/>", "<a/>b", "</a>", "<a b/>", "<1/>", "<!-- a -->", "a<b/>", ""] {
+        for other in [
+            "<none>",
+            "<a></b>",
+            "<a/><b/>",
+            "<a/>b",
+            "</a>",
+            "<a b/>",
+            "<1/>",
+            "<!-- a -->",
+            "a<b/>",
+            "",
+        ] {
             assert_eq!(decode("/a", other.as_bytes()), None, "{other}");
         }
     }

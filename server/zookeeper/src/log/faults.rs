@@ -1,4 +1,5 @@
-//! Recognises the faults that servers log just before they exit, or repeatedly while they can't join.
+//! Recognises the faults that servers log just before they exit, or repeatedly while they can't
+//! join.
 
 use menagerie_model::ServerFault;
 
@@ -49,7 +50,8 @@ const CAUSES: &[(&str, ServerFault)] = &[
 ];
 /// Messages that follow many causes.
 const GENERAL: &[(&str, ServerFault)] = &[
-    // A server says so too if it has snapshots that it may not read, or whose znodes are too large for it.
+    // A server says so too if it has snapshots that it may not read, or whose znodes are too large
+    // for it.
     ("No snapshot found, but there are log entries", ServerFault::SnapshotMissing),
     ("Not able to find valid snapshots", ServerFault::DataBroken),
     ("Unable to access datadir", ServerFault::DataForbidden),
@@ -57,9 +59,12 @@ const GENERAL: &[(&str, ServerFault)] = &[
     ("Invalid config, exiting abnormally", ServerFault::ConfigInvalid),
     ("Could not create the Java Virtual Machine", ServerFault::JvmOptionsInvalid),
 ];
-/// The threads that handle what clients and other peers send. Their errors say nothing about this server, and can quote a client's text.
-const FOREIGN_THREADS: [&str; 4] = ["EventLoopGroup", "NIOWorkerThread", "ProcessThread", "LearnerHandler-"];
-/// A larger length is taken for damage: four bytes of text give at least twice as much, and no heap would hold such a transaction.
+/// The threads that handle what clients and other peers send. Their errors say nothing about this
+/// server, and can quote a client's text.
+const FOREIGN_THREADS: [&str; 4] =
+    ["EventLoopGroup", "NIOWorkerThread", "ProcessThread", "LearnerHandler-"];
+/// A larger length is taken for damage: four bytes of text give at least twice as much, and no heap
+/// would hold such a transaction.
 const MIN_GARBAGE_LENGTH: i64 = 0x1000_0000;
 /// The maximum length of a host name or address, including the port.
 const MAX_ADDRESS_LEN: usize = 300;
@@ -78,9 +83,13 @@ pub(super) fn find<'a>(lines: &[&'a str]) -> Option<LoggedFault<'a>> {
     if is_from_foreign_thread(head) {
         return None;
     }
-    let parsed = |parse: fn(&str) -> Option<ServerFault>| lines.iter().find_map(|line| Some((parse(line)?, *line)));
+    let parsed = |parse: fn(&str) -> Option<ServerFault>| {
+        lines.iter().find_map(|line| Some((parse(line)?, *line)))
+    };
     let listed = |table: &[(&str, ServerFault)]| {
-        table.iter().find_map(|(pattern, fault)| Some((fault.clone(), *lines.iter().find(|line| line.contains(pattern))?)))
+        table.iter().find_map(|(pattern, fault)| {
+            Some((fault.clone(), *lines.iter().find(|line| line.contains(pattern))?))
+        })
     };
     let cause = parsed(parse_unlisted_id)
         .or_else(|| parsed(parse_denied_file))
@@ -91,7 +100,11 @@ pub(super) fn find<'a>(lines: &[&'a str]) -> Option<LoggedFault<'a>> {
         return Some(LoggedFault { fault, is_general: false, line });
     }
     // The innermost exception says more than the message.
-    listed(GENERAL).map(|(fault, line)| LoggedFault { fault, is_general: true, line: lines.last().unwrap_or(&line) })
+    listed(GENERAL).map(|(fault, line)| LoggedFault {
+        fault,
+        is_general: true,
+        line: lines.last().unwrap_or(&line),
+    })
 }
 
 pub(super) fn is_from_foreign_thread(line: &str) -> bool {
@@ -105,42 +118,69 @@ fn parse_unlisted_id(line: &str) -> Option<ServerFault> {
 
 /// Counts only the data files. A server that can't write its log file or a heap dump goes on.
 fn parse_denied_file(line: &str) -> Option<ServerFault> {
-    let is_denied = ["Permission denied", "Read-only file system", "AccessDeniedException"].iter().any(|reason| line.contains(reason));
+    let is_denied = ["Permission denied", "Read-only file system", "AccessDeniedException"]
+        .iter()
+        .any(|reason| line.contains(reason));
     (is_denied && line.contains("/version-2")).then_some(ServerFault::DataForbidden)
 }
 
-/// Tells an oversized transaction from a damaged file. A client's oversized request is logged as "Len error" instead.
+/// Tells an oversized transaction from a damaged file. A client's oversized request is logged as
+/// "Len error" instead.
 fn parse_length(line: &str) -> Option<ServerFault> {
-    let length: i64 = line.split_once("Unreasonable length = ")?.1.split(|c: char| !c.is_ascii_digit() && c != '-').next()?.parse().ok()?;
+    let length: i64 = line
+        .split_once("Unreasonable length = ")?
+        .1
+        .split(|c: char| !c.is_ascii_digit() && c != '-')
+        .next()?
+        .parse()
+        .ok()?;
     let bytes = if length < MIN_GARBAGE_LENGTH { u32::try_from(length).ok() } else { None };
     Some(bytes.map_or(ServerFault::DataBroken, |bytes| ServerFault::TransactionTooLarge { bytes }))
 }
 
-/// Detects a failure to bind. A server listens on the address that its server list gives for its ID, and that name might not resolve, or
-/// might resolve to another pod.
+/// Detects a failure to bind. A server listens on the address that its server list gives for its
+/// ID, and that name might not resolve, or might resolve to another pod.
 fn find_bind_failure<'a>(lines: &[&'a str]) -> Option<(ServerFault, &'a str)> {
-    let is_failure =
-        |line: &&&str| line.contains("Cannot assign requested address") || line.contains("SocketException: Unresolved address");
+    let is_failure = |line: &&&str| {
+        line.contains("Cannot assign requested address")
+            || line.contains("SocketException: Unresolved address")
+    };
     let failure = *lines.iter().find(is_failure)?;
     let head = *lines.first()?;
-    Some(match head.split_once("while listening to address ").and_then(|(_, address)| parse_address(address)) {
-        Some((host, None, _)) => (ServerFault::HostsUnknown { hosts: vec![host] }, head),
-        Some((host, Some(ip), port)) => {
-            (ServerFault::CannotListen { address: Some(format!("{}:{port}", if host.is_empty() { ip } else { host })) }, head)
-        }
-        None => (ServerFault::CannotListen { address: None }, failure),
-    })
+    Some(
+        match head
+            .split_once("while listening to address ")
+            .and_then(|(_, address)| parse_address(address))
+        {
+            Some((host, None, _)) => (ServerFault::HostsUnknown { hosts: vec![host] }, head),
+            Some((host, Some(ip), port)) => (
+                ServerFault::CannotListen {
+                    address: Some(format!("{}:{port}", if host.is_empty() { ip } else { host })),
+                },
+                head,
+            ),
+            None => (ServerFault::CannotListen { address: None }, failure),
+        },
+    )
 }
 
-/// Parses a Java socket address into host, IP address and port: `zk-1.zk/10.0.0.7:3888` or `/10.0.0.7:3888`. An unresolved name appears as
-/// `zk-1.zk/<unresolved>:3888`, or as `zk-1.zk:3888` in older versions.
+/// Parses a Java socket address into host, IP address and port: `zk-1.zk/10.0.0.7:3888` or
+/// `/10.0.0.7:3888`. An unresolved name appears as `zk-1.zk/<unresolved>:3888`, or as
+/// `zk-1.zk:3888` in older versions.
 pub(super) fn parse_address(text: &str) -> Option<(String, Option<String>, String)> {
     let token = text.split_whitespace().next().filter(|word| word.len() <= MAX_ADDRESS_LEN)?;
     let (host_and_ip, port) = token.rsplit_once(':').filter(|(_, port)| is_number(port))?;
-    let (host, address) = host_and_ip.split_once('/').map_or((host_and_ip, None), |(host, address)| (host, Some(address)));
-    let address = address.map(|address| address.trim_matches(['[', ']'])).filter(|address| *address != "<unresolved>");
-    let is_valid = |text: &str| text.chars().all(|char| char.is_ascii_alphanumeric() || "-._:%".contains(char));
-    (is_valid(host) && address.is_none_or(is_valid)).then(|| (host.to_owned(), address.map(str::to_owned), port.to_owned()))
+    let (host, address) = host_and_ip
+        .split_once('/')
+        .map_or((host_and_ip, None), |(host, address)| (host, Some(address)));
+    let address = address
+        .map(|address| address.trim_matches(['[', ']']))
+        .filter(|address| *address != "<unresolved>");
+    let is_valid = |text: &str| {
+        text.chars().all(|char| char.is_ascii_alphanumeric() || "-._:%".contains(char))
+    };
+    (is_valid(host) && address.is_none_or(is_valid))
+        .then(|| (host.to_owned(), address.map(str::to_owned), port.to_owned()))
 }
 
 fn is_number(text: &str) -> bool {

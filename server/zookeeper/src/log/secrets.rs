@@ -1,5 +1,5 @@
-//! Masks secrets in the formats that servers and their start scripts print. A bare secret without a label can't be distinguished from other
-//! text.
+//! Masks secrets in the formats that servers and their start scripts print. A bare secret without a
+//! label can't be distinguished from other text.
 
 use std::sync::LazyLock;
 
@@ -14,13 +14,19 @@ const PATTERNS: [(&str, &str); 12] = [
         r#"(?:passw(?:or)?d|passphrase|storepass|keypass|[_.]pass\b|_pass|[_.]pwd|secret|token|superdigest|super_digest|credential|(?:private|access|api)[_.-]?key)[a-z0-9_.-]*\\?["']?\s*[=:]\s*"#,
         r"\S.*",
     ),
-    (r"(?:authorization:|bearer|addauth digest|-(?:src|dest)?(?:storepass|keypass|password|passin|passout))\s+", r"\S.*"),
+    (
+        r"(?:authorization:|bearer|addauth digest|-(?:src|dest)?(?:storepass|keypass|password|passin|passout))\s+",
+        r"\S.*",
+    ),
     // JAAS.
     (r#"user_[a-z0-9_.-]+\s*=\s*\\?["']"#, ".+"),
     (r"\b(?-i:user_)[a-z0-9_.-]+\s*=\s*", r"\S.*"),
     // The output of DigestAuthenticationProvider: `user:PASSWORD->user:HASH`.
     (r#"(?:^|[\s'"=])[a-z0-9_.@-]+:"#, r"\S*->[^\s:]+:[a-z0-9+/]{27,}=*"),
-    (r#"(?:\s(?:-u|--user|(?-i:-[a-zA-Z]{1,5}u)\s)[\s=]*["']?[^\s:]+|DigestAuthenticationProvider\s+["']?[^\s:]+):"#, r"\S.*"),
+    (
+        r#"(?:\s(?:-u|--user|(?-i:-[a-zA-Z]{1,5}u)\s)[\s=]*["']?[^\s:]+|DigestAuthenticationProvider\s+["']?[^\s:]+):"#,
+        r"\S.*",
+    ),
     (r"\b(?:auth|digest):[^\s:]+:", r"\S+:[cdrwa]+\b"),
     (r"<[a-z0-9_.:-]*(?:passw(?:or)?d|passphrase|secret|token)[a-z0-9_.-]*>", ".+"),
     (r"://[^\s/:@]+:", r"[^\s/]+@"),
@@ -30,8 +36,12 @@ const PATTERNS: [(&str, &str); 12] = [
     ("", r"eyJ[a-z0-9_-]{8,}\.[a-z0-9_-]+\.[a-z0-9_-]+"),
 ];
 
-static SECRET: LazyLock<Result<Regex, regex::Error>> =
-    LazyLock::new(|| Regex::new(&format!("(?i){}", PATTERNS.map(|(prefix, secret)| format!("({prefix}){secret}")).join("|"))));
+static SECRET: LazyLock<Result<Regex, regex::Error>> = LazyLock::new(|| {
+    Regex::new(&format!(
+        "(?i){}",
+        PATTERNS.map(|(prefix, secret)| format!("({prefix}){secret}")).join("|")
+    ))
+});
 
 /// Replaces each secret in a line with [`MASK`].
 pub fn mask_secrets(line: &str) -> String {
@@ -39,8 +49,9 @@ pub fn mask_secrets(line: &str) -> String {
     if !secret.is_match(line) {
         return line.into();
     }
-    let prefix =
-        |captures: &regex::Captures<'_>| captures.iter().skip(1).flatten().map(|prefix| prefix.as_str()).collect::<String>() + MASK;
+    let prefix = |captures: &regex::Captures<'_>| {
+        captures.iter().skip(1).flatten().map(|prefix| prefix.as_str()).collect::<String>() + MASK
+    };
     secret.replace_all(line, prefix).into_owned()
 }
 
@@ -76,7 +87,12 @@ mod tests {
             "sent eyJhbGciOiJSUzI1.eyJzdWIi.hunter2",
         ] {
             let output = mask_secrets(line);
-            assert!(!output.contains("hunter2") && output.contains(MASK) && output.starts_with(&line[..5]), "{output}");
+            assert!(
+                !output.contains("hunter2")
+                    && output.contains(MASK)
+                    && output.starts_with(&line[..5]),
+                "{output}"
+            );
         }
         let plain = [
             "zookeeper.digest.enabled = true",

@@ -1,4 +1,5 @@
-//! Collects the signs in a container's log. It keeps only lines that it recognises, because the rest of a log can contain anything.
+//! Collects the signs in a container's log. It keeps only lines that it recognises, because the
+//! rest of a log can contain anything.
 
 use menagerie_core::observed::{ConnectFailure, Inspection, Peer, Sighting, Sign};
 use menagerie_model::{
@@ -37,15 +38,27 @@ impl LogScanner {
         if is_stack_frame(text) {
             return;
         }
-        let Ok(at) = OffsetDateTime::parse(timestamp, &Rfc3339).map(Timestamp::from) else { return };
+        let Ok(at) = OffsetDateTime::parse(timestamp, &Rfc3339).map(Timestamp::from) else {
+            return;
+        };
         self.inspection.log_until = self.inspection.log_until.max(Some(at));
         match (json::parse(text), &mut self.pending) {
             // The thread is a field of its own.
             (Some(_), _) if faults::is_from_foreign_thread(text) => {}
             (Some((_, entry)), _) => {
-                self.begin(at, entry.lines().filter(|line| !is_stack_frame(line)).take(MAX_ENTRY_LINES).map(str::to_owned).collect());
+                self.begin(
+                    at,
+                    entry
+                        .lines()
+                        .filter(|line| !is_stack_frame(line))
+                        .take(MAX_ENTRY_LINES)
+                        .map(str::to_owned)
+                        .collect(),
+                );
             }
-            (None, Some((_, lines))) if is_trace_line(text) => lines.extend((lines.len() < MAX_ENTRY_LINES).then(|| text.to_owned())),
+            (None, Some((_, lines))) if is_trace_line(text) => {
+                lines.extend((lines.len() < MAX_ENTRY_LINES).then(|| text.to_owned()))
+            }
             (None, _) => self.begin(at, vec![text.to_owned()]),
         }
     }
@@ -74,7 +87,11 @@ impl LogScanner {
 
 /// Makes a text fit to be shown as evidence: short, on one line, and with secrets masked.
 pub fn quote(text: &str) -> String {
-    let line: String = text.chars().map(|c| if c.is_control() { ' ' } else { c }).filter(|c| !is_bidi_control(*c)).collect();
+    let line: String = text
+        .chars()
+        .map(|c| if c.is_control() { ' ' } else { c })
+        .filter(|c| !is_bidi_control(*c))
+        .collect();
     let masked = mask_secrets(line.trim());
     match masked.char_indices().nth(MAX_QUOTE_CHARS) {
         Some((end, _)) => format!("{}…", &masked[..end]),
@@ -83,7 +100,10 @@ pub fn quote(text: &str) -> String {
 }
 
 const fn is_bidi_control(c: char) -> bool {
-    matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    matches!(
+        c,
+        '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'
+    )
 }
 
 pub(super) fn is_stack_frame(line: &str) -> bool {
@@ -100,7 +120,10 @@ fn find_sign(lines: &[&str]) -> Option<(Sign, String)> {
         return Some((sign, message.to_owned()));
     }
     if let Some(found) = faults::find(lines) {
-        return Some((Sign::Fault { fault: found.fault, is_general: found.is_general }, message_of(found.line).to_owned()));
+        return Some((
+            Sign::Fault { fault: found.fault, is_general: found.is_general },
+            message_of(found.line).to_owned(),
+        ));
     }
     let exception = trace.first().copied().unwrap_or_default();
     Some((parse_connect_failure(message, exception)?, format!("{message}: {exception}")))
@@ -108,7 +131,9 @@ fn find_sign(lines: &[&str]) -> Option<(Sign, String)> {
 
 /// Parses the lines that tell how far a server has got.
 fn parse_progress(message: &str) -> Option<Sign> {
-    let number_after = |label: &str| message.split_once(label)?.1.split(|c: char| !c.is_ascii_alphanumeric()).next();
+    let number_after = |label: &str| {
+        message.split_once(label)?.1.split(|c: char| !c.is_ascii_alphanumeric()).next()
+    };
     if let Some(myid) = number_after("; n.sid:") {
         return myid.parse().ok().map(Sign::VoteOf);
     }
@@ -116,31 +141,45 @@ fn parse_progress(message: &str) -> Option<Sign> {
         return Zxid::parse_hex(zxid).map(Sign::LastZxid);
     }
     if let Some(ms) = number_after("): pause of approximately ") {
-        return (ms.trim_end_matches("ms").parse::<u64>().ok()? >= LONG_PAUSE_MS).then_some(Sign::LongPause);
+        return (ms.trim_end_matches("ms").parse::<u64>().ok()? >= LONG_PAUSE_MS)
+            .then_some(Sign::LongPause);
     }
     if let Some((_, address)) = message.split_once("election bind port: ") {
-        let is_loopback = parse_address(address)?.1?.parse::<std::net::IpAddr>().ok()?.is_loopback();
+        let is_loopback =
+            parse_address(address)?.1?.parse::<std::net::IpAddr>().ok()?.is_loopback();
         return is_loopback.then_some(Sign::ElectionPortOnLoopback);
     }
     if message.contains("Unexpected empty data tree") {
         return Some(Sign::EmptyTree);
     }
-    (message.contains("Peer state changed: ") && message.ends_with(" - broadcast")).then_some(Sign::Served)
+    (message.contains("Peer state changed: ") && message.ends_with(" - broadcast"))
+        .then_some(Sign::Served)
 }
 
-/// Parses `Cannot open channel to 2 at election address zk-1.zk/10.0.0.7:3888`, and a follower's attempts to reach its leader.
+/// Parses `Cannot open channel to 2 at election address zk-1.zk/10.0.0.7:3888`, and a follower's
+/// attempts to reach its leader.
 fn parse_connect_failure(message: &str, exception: &str) -> Option<Sign> {
     let failure = if exception.contains("Connection refused") {
         ConnectFailure::Refused
-    } else if exception.to_ascii_lowercase().contains("connect timed out") || exception.contains("NoRouteToHostException") {
+    } else if exception.to_ascii_lowercase().contains("connect timed out")
+        || exception.contains("NoRouteToHostException")
+    {
         ConnectFailure::NoAnswer
     } else {
         ConnectFailure::Other
     };
     if let Some((_, rest)) = message.split_once("remaining init limit") {
-        return Some(Sign::LeaderUnreachable(parse_address(rest.split_once("connecting to ")?.1)?.1?, failure));
+        return Some(Sign::LeaderUnreachable(
+            parse_address(rest.split_once("connecting to ")?.1)?.1?,
+            failure,
+        ));
     }
-    let (myid, address) = message.split_once("Cannot open ")?.1.split_once("channel to ")?.1.split_once(" at election address ")?;
+    let (myid, address) = message
+        .split_once("Cannot open ")?
+        .1
+        .split_once("channel to ")?
+        .1
+        .split_once(" at election address ")?;
     let (host, address, _) = parse_address(address)?;
     let host = if host.is_empty() { address.clone()? } else { host };
     Some(Sign::PeerUnreachable(Peer { myid: myid.parse().ok()?, host, address }, failure))
@@ -186,9 +225,13 @@ mod tests {
             "epoch-outdated" => ServerFault::EpochOutdated,
             "heap-exhausted" => ServerFault::HeapExhausted,
             "id-missing" | "id-no-number" => ServerFault::IdMissing,
-            "own-name-unknown" => ServerFault::HostsUnknown { hosts: vec!["zk-0.zk.invalid".into()] },
+            "own-name-unknown" => {
+                ServerFault::HostsUnknown { hosts: vec!["zk-0.zk.invalid".into()] }
+            }
             "transaction-too-large" => ServerFault::TransactionTooLarge { bytes: 3_060_048 },
-            "id-of-another" => ServerFault::CannotListen { address: Some("203.0.113.9:22311".into()) },
+            "id-of-another" => {
+                ServerFault::CannotListen { address: Some("203.0.113.9:22311".into()) }
+            }
             "id-taken" => ServerFault::IdTaken,
             "id-unlisted" => ServerFault::IdUnlisted { id: "4".into() },
             _ => return None,
@@ -202,12 +245,18 @@ mod tests {
     }
 
     fn fault(log: &str) -> Option<ServerFault> {
-        scan(log).into_iter().find_map(|sighting| if let Sign::Fault { fault, .. } = sighting.sign { Some(fault) } else { None })
+        scan(log).into_iter().find_map(|sighting| {
+            if let Sign::Fault { fault, .. } = sighting.sign { Some(fault) } else { None }
+        })
     }
 
     fn peers(log: &str) -> Vec<Peer> {
         let signs = scan(log).into_iter().map(|sighting| sighting.sign);
-        signs.filter_map(|sign| if let Sign::PeerUnreachable(peer, _) = sign { Some(peer) } else { None }).collect()
+        signs
+            .filter_map(
+                |sign| if let Sign::PeerUnreachable(peer, _) = sign { Some(peer) } else { None },
+            )
+            .collect()
     }
 
     #[test]
@@ -219,43 +268,75 @@ mod tests {
 
     #[test]
     fn sync_is_recorded_after_the_fault_that_it_may_have_ended() {
-        let sightings = scan(&format!("{}\nINFO [QuorumPeer@920] - Peer state changed: following - broadcast", SAMPLES[6].1));
-        assert!(matches!(sightings[..], [Sighting { sign: Sign::Fault { .. }, .. }, Sighting { sign: Sign::Served, .. }]), "{sightings:?}");
+        let sightings = scan(&format!(
+            "{}\nINFO [QuorumPeer@920] - Peer state changed: following - broadcast",
+            SAMPLES[6].1
+        ));
+        assert!(
+            matches!(
+                sightings[..],
+                [Sighting { sign: Sign::Fault { .. }, .. }, Sighting { sign: Sign::Served, .. }]
+            ),
+            "{sightings:?}"
+        );
     }
 
     #[test]
     fn text_of_a_client_is_no_fault() {
-        assert_eq!(fault("INFO [ProcessThread(sid:0 cport:2181)::PrepRequestProcessor@653] - Error Path:/No space left on device"), None);
+        assert_eq!(
+            fault(
+                "INFO [ProcessThread(sid:0 cport:2181)::PrepRequestProcessor@653] - Error Path:/No \
+                 space left on device"
+            ),
+            None
+        );
     }
 
     #[test]
     fn only_a_denied_data_file_is_a_fault() {
-        let denied = |path: &str| fault(&format!("java.io.FileNotFoundException: {path} (Permission denied)"));
-        assert_eq!([denied("/data/version-2/log.1"), denied("/logs/zookeeper.log")], [Some(ServerFault::DataForbidden), None]);
+        let denied = |path: &str| {
+            fault(&format!("java.io.FileNotFoundException: {path} (Permission denied)"))
+        };
+        assert_eq!(
+            [denied("/data/version-2/log.1"), denied("/logs/zookeeper.log")],
+            [Some(ServerFault::DataForbidden), None]
+        );
     }
 
     #[test]
     fn length_that_no_client_can_write_means_a_damaged_file() {
         for length in ["1633771873", "-2"] {
-            assert_eq!(fault(&format!("java.io.IOException: Unreasonable length = {length}")), Some(ServerFault::DataBroken));
+            assert_eq!(
+                fault(&format!("java.io.IOException: Unreasonable length = {length}")),
+                Some(ServerFault::DataBroken)
+            );
         }
     }
 
     #[test]
     fn quote_is_masked_before_it_is_cut() {
-        let sightings = scan(&format!("Unrecognized option: --password=hunter2\u{202e}{}", "x".repeat(500)));
+        let sightings =
+            scan(&format!("Unrecognized option: --password=hunter2\u{202e}{}", "x".repeat(500)));
         assert_eq!(sightings[0].text, "Unrecognized option: --password=[masked]");
         assert_eq!(quote(&"词".repeat(500)).chars().count(), MAX_QUOTE_CHARS + 1);
     }
 
     #[test]
     fn unreachable_peers_include_attempted_address() {
-        let local_peer = |myid| Peer { myid, host: "127.0.0.1".into(), address: Some("127.0.0.1".into()) };
+        let local_peer =
+            |myid| Peer { myid, host: "127.0.0.1".into(), address: Some("127.0.0.1".into()) };
         assert_eq!(peers(SAMPLES[14].1), [local_peer(2), local_peer(3)]);
-        let parse = |address: &str| peers(&format!("WARN - Cannot open channel to 2 at election address {address}")).pop();
-        let peer = |host: &str, address: Option<&str>| Some(Peer { myid: 2, host: host.into(), address: address.map(str::to_owned) });
+        let parse = |address: &str| {
+            peers(&format!("WARN - Cannot open channel to 2 at election address {address}")).pop()
+        };
+        let peer = |host: &str, address: Option<&str>| {
+            Some(Peer { myid: 2, host: host.into(), address: address.map(str::to_owned) })
+        };
         assert_eq!(parse("zk-1.zk/10.0.0.7:3888"), peer("zk-1.zk", Some("10.0.0.7")));
-        assert_eq!(parse("zk-1.zk/[fd00:0:0:0:0:0:0:7]:3888"), peer("zk-1.zk", Some("fd00:0:0:0:0:0:0:7")));
+        assert_eq!(
+            parse("zk-1.zk/[fd00:0:0:0:0:0:0:7]:3888"),
+            peer("zk-1.zk", Some("fd00:0:0:0:0:0:0:7"))
+        );
         assert_eq!(parse("zk-1.zk/<unresolved>:3888"), peer("zk-1.zk", None));
         assert_eq!(parse("zk-1.zk:3888"), peer("zk-1.zk", None));
         assert_eq!(parse("<b>zk</b>:3888"), None);
@@ -280,9 +361,16 @@ mod tests {
             "4",
         ];
         for _ in 0..5_000 {
-            let text: String = (0..rng.random_range(0..12)).map(|_| fragments[rng.random_range(0..fragments.len())]).collect();
+            let text: String = (0..rng.random_range(0..12))
+                .map(|_| fragments[rng.random_range(0..fragments.len())])
+                .collect();
             assert!(peers(&text).iter().all(|peer| peer.host.is_ascii()), "{text:?}");
-            assert!(scan(&text).iter().all(|sighting| sighting.text.chars().count() <= MAX_QUOTE_CHARS + 1), "{text:?}");
+            assert!(
+                scan(&text)
+                    .iter()
+                    .all(|sighting| sighting.text.chars().count() <= MAX_QUOTE_CHARS + 1),
+                "{text:?}"
+            );
         }
     }
 }

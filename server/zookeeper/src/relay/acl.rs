@@ -8,7 +8,11 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, Take};
 use super::{REPLY_HEADER_BYTES, int_at};
 
 /// Forwards the reply. `from` holds everything after the xid.
-pub async fn forward_reply(xid: i32, mut from: Take<impl AsyncRead + Unpin>, to: &mut (impl AsyncWrite + Unpin)) -> io::Result<()> {
+pub async fn forward_reply(
+    xid: i32,
+    mut from: Take<impl AsyncRead + Unpin>,
+    to: &mut (impl AsyncWrite + Unpin),
+) -> io::Result<()> {
     let mut body = vec![0; from.limit() as usize];
     from.read_exact(&mut body).await?;
     // A refusal has no entries, and a malformed reply is for the library to report.
@@ -37,7 +41,8 @@ fn convert(body: &[u8]) -> Option<Vec<u8>> {
 /// Appends the string at the start of `bytes`, and returns what follows it. Null becomes empty.
 fn convert_string<'a>(bytes: &'a [u8], converted: &mut Vec<u8>) -> Option<&'a [u8]> {
     let (length, rest) = bytes.split_first_chunk()?;
-    let (text, rest) = rest.split_at_checked(usize::try_from(i32::from_be_bytes(*length)).unwrap_or(0))?;
+    let (text, rest) =
+        rest.split_at_checked(usize::try_from(i32::from_be_bytes(*length)).unwrap_or(0))?;
     let text = join_surrogates(text);
     converted.extend((text.len() as u32).to_be_bytes());
     converted.extend(text.bytes());

@@ -1,10 +1,15 @@
-//! The body of a reply, parsed as it streams through: null data is marked, and data beyond the budget is left out.
+//! The body of a reply, parsed as it streams through: null data is marked, and data beyond the
+//! budget is left out.
 
 use std::io;
 
-use tokio::io::{AsyncBufRead, AsyncBufReadExt, AsyncReadExt, AsyncWrite, AsyncWriteExt, copy_buf, sink};
+use tokio::io::{
+    AsyncBufRead, AsyncBufReadExt, AsyncReadExt, AsyncWrite, AsyncWriteExt, copy_buf, sink,
+};
 
-use super::{DataBudget, ERROR, GET_CHILDREN, GET_DATA, NULL, REPLY_HEADER_BYTES, STAT_BYTES, int_at};
+use super::{
+    DataBudget, ERROR, GET_CHILDREN, GET_DATA, NULL, REPLY_HEADER_BYTES, STAT_BYTES, int_at,
+};
 
 /// Each result in a multi starts with operation, end flag and error code.
 const MULTI_HEADER_BYTES: usize = 9;
@@ -17,7 +22,8 @@ pub struct Frame<R, W> {
 }
 
 impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
-    /// Forwards the reply to a read, omitting what exceeds a [`DataBudget`]. Leaves unread what follows an error's header.
+    /// Forwards the reply to a read, omitting what exceeds a [`DataBudget`]. Leaves unread what
+    /// follows an error's header.
     pub async fn forward_limited(&mut self, operation: i32) -> io::Result<()> {
         let mut budget = DataBudget::default();
         let header = self.forward_array::<{ REPLY_HEADER_BYTES - 4 }>().await?;
@@ -59,7 +65,8 @@ impl<R: AsyncBufRead + Unpin, W: AsyncWrite + Unpin> Frame<R, W> {
         self.to.write_all(&stat).await
     }
 
-    /// Forwards a length-prefixed buffer, or an empty one if it exceeds the budget. Returns the original length.
+    /// Forwards a length-prefixed buffer, or an empty one if it exceeds the budget. Returns the
+    /// original length.
     async fn forward_buffer(&mut self, budget: &mut DataBudget) -> io::Result<i32> {
         let length = self.from.read_i32().await?;
         let bytes = u64::try_from(length).unwrap_or(0);

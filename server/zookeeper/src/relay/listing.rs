@@ -1,7 +1,9 @@
-//! Streams lists of children to the caller, bypassing the client library, which would hold three copies of each list.
+//! Streams lists of children to the caller, bypassing the client library, which would hold three
+//! copies of each list.
 //!
-//! The caller requests the children of a random path, its [`Ticket`]. The relay sends the real path instead, passes the names in the reply
-//! to the caller's [`NameSink`] as they arrive, and gives the library the real stat.
+//! The caller requests the children of a random path, its [`Ticket`]. The relay sends the real path
+//! instead, passes the names in the reply to the caller's [`NameSink`] as they arrive, and gives
+//! the library the real stat.
 
 use std::{collections::HashMap, io, sync::Arc};
 
@@ -43,8 +45,12 @@ impl Listings {
     pub fn redeem(&self, request: &mut Vec<u8>) -> Option<OnName> {
         // The xid and the operation come first.
         let path_end = 12 + usize::try_from(int_at(request, 8)?).ok()?;
-        let (parent, on_name) = self.0.lock().remove(str::from_utf8(request.get(12..path_end)?).ok()?)?;
-        request.splice(8..path_end, (parent.len() as u32).to_be_bytes().into_iter().chain(parent.bytes()));
+        let (parent, on_name) =
+            self.0.lock().remove(str::from_utf8(request.get(12..path_end)?).ok()?)?;
+        request.splice(
+            8..path_end,
+            (parent.len() as u32).to_be_bytes().into_iter().chain(parent.bytes()),
+        );
         Some(on_name)
     }
 }
@@ -65,7 +71,8 @@ impl<S> Drop for Ticket<'_, S> {
 
 /// Forwards the reply to a ticket's request. `from` holds everything after the xid.
 ///
-/// The library drops a connection that stays idle, so instead of the names it receives one empty name for each buffer that has arrived.
+/// The library drops a connection that stays idle, so instead of the names it receives one empty
+/// name for each buffer that has arrived.
 pub async fn forward_reply(
     xid: i32,
     mut from: Take<impl AsyncBufRead + Unpin>,
@@ -103,7 +110,11 @@ pub async fn forward_reply(
 }
 
 /// Reads the names that are buffered, at least one and at most `max`, and returns their number.
-async fn read_buffered_names(from: &mut (impl AsyncBufRead + Unpin), max: i32, on_name: &mut OnName) -> io::Result<i32> {
+async fn read_buffered_names(
+    from: &mut (impl AsyncBufRead + Unpin),
+    max: i32,
+    on_name: &mut OnName,
+) -> io::Result<i32> {
     let buffered = from.fill_buf().await?;
     let mut rest = buffered;
     let mut count = 0;

@@ -7,6 +7,11 @@ pub fn serialize<S: Serializer>(data: &Option<Vec<u8>>, serializer: S) -> Result
     data.as_ref().map(|bytes| STANDARD.encode(bytes)).serialize(serializer)
 }
 
-pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Vec<u8>>, D::Error> {
-    Option::<String>::deserialize(deserializer)?.map(|text| STANDARD.decode(text)).transpose().map_err(D::Error::custom)
+pub fn deserialize<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Option<Vec<u8>>, D::Error> {
+    Option::<String>::deserialize(deserializer)?
+        .map(|text| STANDARD.decode(text))
+        .transpose()
+        .map_err(D::Error::custom)
 }

@@ -1,4 +1,5 @@
-//! Caches sorted child names until a child is created or deleted, so that paging through 20,000 children lists them only once.
+//! Caches sorted child names until a child is created or deleted, so that paging through 20,000
+//! children lists them only once.
 
 use std::{sync::Arc, time::Duration};
 
@@ -38,17 +39,21 @@ enum Listing {
 }
 
 impl CacheEntry {
-    /// Returns whether the entry is still valid. Creating or deleting a child changes `pzxid`, and recreating the parent changes `czxid`.
+    /// Returns whether the entry is still valid. Creating or deleting a child changes `pzxid`, and
+    /// recreating the parent changes `czxid`.
     fn is_current(&self, stat: &Stat) -> bool {
         self.stat.pzxid == stat.pzxid && self.has_same_parent_and_acl(stat)
     }
 
     fn has_same_parent_and_acl(&self, stat: &Stat) -> bool {
-        self.stat.czxid == stat.czxid && self.stat.ctime == stat.ctime && self.stat.aversion == stat.aversion
+        self.stat.czxid == stat.czxid
+            && self.stat.ctime == stat.ctime
+            && self.stat.aversion == stat.aversion
     }
 
     fn memory_bytes(&self) -> usize {
-        size_of::<Self>() + if let Listing::Complete(list) = &self.listing { list.memory_bytes() } else { 0 }
+        size_of::<Self>()
+            + if let Listing::Complete(list) = &self.listing { list.memory_bytes() } else { 0 }
     }
 }
 
@@ -61,7 +66,9 @@ pub struct NamesCache {
 impl Default for NamesCache {
     fn default() -> Self {
         let lists = Cache::builder()
-            .weigher(|(_, _, path): &(_, _, ZnodePath), entry: &CacheEntry| (path.as_str().len() + entry.memory_bytes()) as u32)
+            .weigher(|(_, _, path): &(_, _, ZnodePath), entry: &CacheEntry| {
+                (path.as_str().len() + entry.memory_bytes()) as u32
+            })
             .max_capacity(CACHE_BYTES)
             .time_to_idle(CACHE_IDLE)
             .time_to_live(CACHE_TTL)
@@ -71,15 +78,28 @@ impl Default for NamesCache {
 }
 
 impl NamesCache {
-    /// Returns the stat at which a large parent was listed, if that was too recent to list it again for a page that only follows it.
-    /// With that stat, [`Self::get`] returns the cached names.
-    pub async fn recent_stat(&self, ensemble: &EnsembleName, session: &Session, path: &ZnodePath, stat: &Stat) -> Option<Stat> {
-        let entry = self.lists.get(&(ensemble.clone(), session.credential_ids.clone(), path.clone())).await?;
-        let max_age = Duration::from_secs((stat.num_children.unsigned_abs() / RELISTED_NAMES_PER_SECOND).into());
-        (entry.has_same_parent_and_acl(stat) && entry.listed_at.elapsed() < max_age).then_some(entry.stat)
+    /// Returns the stat at which a large parent was listed, if that was too recent to list it again
+    /// for a page that only follows it. With that stat, [`Self::get`] returns the cached names.
+    pub async fn recent_stat(
+        &self,
+        ensemble: &EnsembleName,
+        session: &Session,
+        path: &ZnodePath,
+        stat: &Stat,
+    ) -> Option<Stat> {
+        let entry = self
+            .lists
+            .get(&(ensemble.clone(), session.credential_ids.clone(), path.clone()))
+            .await?;
+        let max_age = Duration::from_secs(
+            (stat.num_children.unsigned_abs() / RELISTED_NAMES_PER_SECOND).into(),
+        );
+        (entry.has_same_parent_and_acl(stat) && entry.listed_at.elapsed() < max_age)
+            .then_some(entry.stat)
     }
 
-    /// Returns the names of the children of a znode whose stat was just read, or `None` if they take more than `max_bytes`.
+    /// Returns the names of the children of a znode whose stat was just read, or `None` if they
+    /// take more than `max_bytes`.
     pub async fn get(
         &self,
         ensemble: &EnsembleName,
@@ -89,13 +109,24 @@ impl NamesCache {
         max_bytes: usize,
     ) -> Result<Option<Arc<NameList>>, ReadError> {
         let key = (ensemble.clone(), session.credential_ids.clone(), path.clone());
-        match self.lists.get(&key).await.filter(|entry| entry.is_current(stat)).map(|entry| entry.listing) {
-            Some(Listing::Complete(list)) => return Ok((list.memory_bytes() <= max_bytes).then_some(list)),
+        match self
+            .lists
+            .get(&key)
+            .await
+            .filter(|entry| entry.is_current(stat))
+            .map(|entry| entry.listing)
+        {
+            Some(Listing::Complete(list)) => {
+                return Ok((list.memory_bytes() <= max_bytes).then_some(list));
+            }
             Some(Listing::Exceeds(bytes)) if bytes >= max_bytes => return Ok(None),
             _ => {}
         }
-        let (selection, stat) = session.list_into(path, Selection::new(NameRange::default(), max_bytes)).await?;
-        let list = Some(selection.finish()).filter(|list| list.rest().is_none() && list.memory_bytes() <= max_bytes).map(Arc::new);
+        let (selection, stat) =
+            session.list_into(path, Selection::new(NameRange::default(), max_bytes)).await?;
+        let list = Some(selection.finish())
+            .filter(|list| list.rest().is_none() && list.memory_bytes() <= max_bytes)
+            .map(Arc::new);
         let listing = list.clone().map_or(Listing::Exceeds(max_bytes), Listing::Complete);
         self.lists.insert(key, CacheEntry { listing, stat, listed_at: Instant::now() }).await;
         Ok(list)

@@ -7,7 +7,8 @@ use menagerie_model::{
 use zookeeper_client::{Acl as ClientAcl, AuthId, Permission, Stat as ClientStat};
 
 pub fn stat(stat: &ClientStat) -> Stat {
-    let owner = (stat.ephemeral_owner != 0).then(|| format!("{:#x}", stat.ephemeral_owner.cast_unsigned()));
+    let owner =
+        (stat.ephemeral_owner != 0).then(|| format!("{:#x}", stat.ephemeral_owner.cast_unsigned()));
     Stat {
         czxid: Zxid(stat.czxid.cast_unsigned()),
         mzxid: Zxid(stat.mzxid.cast_unsigned()),
@@ -45,7 +46,10 @@ pub fn client_acl(acl: &Acl) -> ClientAcl {
         (acl.delete, Permission::DELETE),
         (acl.admin, Permission::ADMIN),
     ];
-    let granted = granted.into_iter().filter(|(granted, _)| *granted).fold(Permission::NONE, |all, (_, permission)| all | permission);
+    let granted = granted
+        .into_iter()
+        .filter(|(granted, _)| *granted)
+        .fold(Permission::NONE, |all, (_, permission)| all | permission);
     ClientAcl::new(granted, AuthId::new(&acl.scheme, &acl.id))
 }
 
@@ -55,7 +59,9 @@ mod tests {
 
     #[test]
     fn acl_conversion_round_trips() {
-        for text in ["world:anyone:cdrwa", "digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:rw", "ip:10.0.0.0/8:d"] {
+        for text in
+            ["world:anyone:cdrwa", "digest:ann:xQJmxLMiHGwaqBvst5y6rkB6HQs=:rw", "ip:10.0.0.0/8:d"]
+        {
             assert_eq!(acl(&client_acl(&text.parse().unwrap())).to_string(), text);
         }
     }

@@ -1,4 +1,5 @@
-//! Batches reads into multi-read requests, which cost a server a twentieth as much as individual reads.
+//! Batches reads into multi-read requests, which cost a server a twentieth as much as individual
+//! reads.
 
 use std::time::Duration;
 
@@ -22,7 +23,8 @@ const READ_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_REQUEST_PATH_BYTES: usize = 512 << 10;
 /// The number of znodes per request if their sizes are unknown.
 const DEFAULT_BATCH_SIZE: usize = 32;
-/// The number of znodes that a bulk read of stats has in flight. It bounds the data that a wrong guess of their size can cost.
+/// The number of znodes that a bulk read of stats has in flight. It bounds the data that a wrong
+/// guess of their size can cost.
 const STATS_PER_ROUND: usize = 4 * DEFAULT_BATCH_SIZE;
 const MAX_SMALL_BYTES: u32 = 2_048;
 
@@ -57,7 +59,9 @@ impl Reply {
     /// Returns the size of the znode's data, if this is the reply to a data read.
     pub const fn data_bytes(&self) -> Option<usize> {
         match self {
-            Self::Complete(ReadOutcome::Data(_, stat)) | Self::Omitted(stat) => Some(stat.data_length.unsigned_abs() as usize),
+            Self::Complete(ReadOutcome::Data(_, stat)) | Self::Omitted(stat) => {
+                Some(stat.data_length.unsigned_abs() as usize)
+            }
             Self::Complete(_) | Self::OmittedNames => None,
         }
     }
@@ -80,7 +84,8 @@ impl Session {
         let mut results = Vec::with_capacity(paths.len());
         for paths in paths.chunks(DEFAULT_BATCH_SIZE) {
             let reads: Vec<Read> = paths.iter().cloned().map(Read::Data).collect();
-            for (path, reply) in paths.iter().zip(self.read_many(&reads, DEFAULT_BATCH_SIZE).await?) {
+            for (path, reply) in paths.iter().zip(self.read_many(&reads, DEFAULT_BATCH_SIZE).await?)
+            {
                 let outcome = match reply {
                     Reply::Complete(outcome) => outcome,
                     Reply::Omitted(_) | Reply::OmittedNames => self.read_one(path).await?,
@@ -93,12 +98,17 @@ impl Session {
 
     /// Like [`Self::stats`], but faster for many small znodes.
     ///
-    /// ZooKeeper can't batch stats alone, so a multi-read makes it copy the data too. One is sent only after a round of small znodes.
+    /// ZooKeeper can't batch stats alone, so a multi-read makes it copy the data too. One is sent
+    /// only after a round of small znodes.
     pub async fn stats_in_bulk(&self, paths: &[ZnodePath]) -> Result<Vec<StatResult>, ReadError> {
         let mut stats = Vec::with_capacity(paths.len());
         let mut are_small = false;
         for paths in paths.chunks(STATS_PER_ROUND) {
-            let round = if are_small && self.supports_multi_read { self.stats_with_data(paths).await? } else { self.stats(paths).await? };
+            let round = if are_small && self.supports_multi_read {
+                self.stats_with_data(paths).await?
+            } else {
+                self.stats(paths).await?
+            };
             are_small = round.iter().all(is_small);
             stats.extend(round);
         }
@@ -108,11 +118,14 @@ impl Session {
     async fn stats_with_data(&self, paths: &[ZnodePath]) -> Result<Vec<StatResult>, ReadError> {
         let reads: Vec<Read> = paths.iter().cloned().map(Read::Data).collect();
         let to_stat = |reply| match reply {
-            Reply::Complete(ReadOutcome::Data(_, stat)) | Reply::Omitted(stat) => StatResult::Stat(stat),
+            Reply::Complete(ReadOutcome::Data(_, stat)) | Reply::Omitted(stat) => {
+                StatResult::Stat(stat)
+            }
             Reply::Complete(ReadOutcome::NotFound) => StatResult::NotFound,
             Reply::Complete(_) | Reply::OmittedNames => StatResult::Denied,
         };
-        let stats: Vec<StatResult> = self.read_many(&reads, DEFAULT_BATCH_SIZE).await?.into_iter().map(to_stat).collect();
+        let stats: Vec<StatResult> =
+            self.read_many(&reads, DEFAULT_BATCH_SIZE).await?.into_iter().map(to_stat).collect();
         // Older servers reveal the stat of a znode whose data they refuse.
         if stats.contains(&StatResult::Denied) { self.stats(paths).await } else { Ok(stats) }
     }
@@ -125,7 +138,11 @@ impl Session {
     }
 
     /// Lists a parent that may have more children than fit into memory.
-    pub(super) async fn read_names(&self, parent: &ZnodePath, range: NameRange) -> Result<Reply, ReadError> {
+    pub(super) async fn read_names(
+        &self,
+        parent: &ZnodePath,
+        range: NameRange,
+    ) -> Result<Reply, ReadError> {
         let outcome = match self.names(parent, range).await {
             Ok(names) => ReadOutcome::Children(names),
             Err(ReadError::NoAuth) => ReadOutcome::Denied,
@@ -135,14 +152,29 @@ impl Session {
         Ok(Reply::Complete(outcome))
     }
 
-    /// Sends the reads as concurrent requests of up to `batch_size` reads each. Returns the replies in the order of `reads`.
-    pub(super) async fn read_many(&self, reads: &[Read], batch_size: usize) -> Result<Vec<Reply>, ReadError> {
+    /// Sends the reads as concurrent requests of up to `batch_size` reads each. Returns the replies
+    /// in the order of `reads`.
+    pub(super) async fn read_many(
+        &self,
+        reads: &[Read],
+        batch_size: usize,
+    ) -> Result<Vec<Reply>, ReadError> {
         let max_path_len = reads.iter().map(|read| read.path().as_str().len()).max().unwrap_or(1);
-        let requests: Vec<_> =
-            reads.chunks(batch_size.min(MAX_REQUEST_PATH_BYTES / max_path_len).max(1)).map(|reads| self.send_batch(reads)).collect();
-        let results = timeout(READ_TIMEOUT, try_join_all(requests)).await.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)?;
-        let replies: Vec<Reply> = results.into_iter().flatten().map(to_reply).collect::<Result<_, _>>()?;
-        if replies.len() == reads.len() { Ok(replies) } else { Err(map_error(Error::RuntimeInconsistent)) }
+        let requests: Vec<_> = reads
+            .chunks(batch_size.min(MAX_REQUEST_PATH_BYTES / max_path_len).max(1))
+            .map(|reads| self.send_batch(reads))
+            .collect();
+        let results = timeout(READ_TIMEOUT, try_join_all(requests))
+            .await
+            .map_err(|_| ReadError::NoResponse(None))?
+            .map_err(map_error)?;
+        let replies: Vec<Reply> =
+            results.into_iter().flatten().map(to_reply).collect::<Result<_, _>>()?;
+        if replies.len() == reads.len() {
+            Ok(replies)
+        } else {
+            Err(map_error(Error::RuntimeInconsistent))
+        }
     }
 
     async fn send_batch(&self, reads: &[Read]) -> Result<Vec<MultiReadResult>, Error> {
@@ -158,36 +190,55 @@ impl Session {
             }
         }
         match reader.commit().await {
-            // From 3.8.8 and 3.9.7 on, a server refuses more than `multiRead.maxResponseBytes` or `multiRead.maxOps`.
+            // From 3.8.8 and 3.9.7 on, a server refuses more than `multiRead.maxResponseBytes` or
+            // `multiRead.maxOps`.
             Err(Error::BadArguments(_)) => Ok(self.send_individually(reads).await),
             results => results,
         }
     }
 
-    /// Sends each read as its own request. Before 3.6, a server closes a session that sends a multi-read.
+    /// Sends each read as its own request. Before 3.6, a server closes a session that sends a
+    /// multi-read.
     async fn send_individually(&self, reads: &[Read]) -> Vec<MultiReadResult> {
         let mut requests = Vec::with_capacity(reads.len());
         for (read, omitted) in reads.iter().zip(self.stats_beyond_budget(reads).await) {
             requests.push(match (read, omitted) {
-                (_, Some(stat)) => ready(Ok(MultiReadResult::Data { data: Vec::new(), stat })).boxed(),
-                (Read::Data(path), None) => {
-                    self.client.get_data(path.as_str()).map_ok(|(data, stat)| MultiReadResult::Data { data, stat }).boxed()
+                (_, Some(stat)) => {
+                    ready(Ok(MultiReadResult::Data { data: Vec::new(), stat })).boxed()
                 }
-                (Read::Children(path), None) => {
-                    self.client.list_children(path.as_str()).map_ok(|children| MultiReadResult::Children { children }).boxed()
-                }
+                (Read::Data(path), None) => self
+                    .client
+                    .get_data(path.as_str())
+                    .map_ok(|(data, stat)| MultiReadResult::Data { data, stat })
+                    .boxed(),
+                (Read::Children(path), None) => self
+                    .client
+                    .list_children(path.as_str())
+                    .map_ok(|children| MultiReadResult::Children { children })
+                    .boxed(),
             });
         }
-        join_all(requests).await.into_iter().map(|result| result.unwrap_or_else(|err| MultiReadResult::Error { err })).collect()
+        join_all(requests)
+            .await
+            .into_iter()
+            .map(|result| result.unwrap_or_else(|err| MultiReadResult::Error { err }))
+            .collect()
     }
 
     /// Returns the stat for each read whose data the relay would leave out of a multi-read.
     async fn stats_beyond_budget(&self, reads: &[Read]) -> Vec<Option<zookeeper_client::Stat>> {
         let needs_stat = |read: &Read| reads.len() > 1 && matches!(read, Read::Data(_));
-        let requests = reads.iter().map(|read| OptionFuture::from(needs_stat(read).then(|| self.client.check_stat(read.path().as_str()))));
+        let requests = reads.iter().map(|read| {
+            OptionFuture::from(
+                needs_stat(read).then(|| self.client.check_stat(read.path().as_str())),
+            )
+        });
         let stats = join_all(requests.collect::<Vec<_>>()).await;
         let mut budget = DataBudget::default();
-        stats.into_iter().map(|stat| stat?.ok()?.filter(|stat| !budget.try_take(stat.data_length))).collect()
+        stats
+            .into_iter()
+            .map(|stat| stat?.ok()?.filter(|stat| !budget.try_take(stat.data_length)))
+            .collect()
     }
 }
 
@@ -201,10 +252,18 @@ const fn is_small(result: &StatResult) -> bool {
 
 fn to_reply(result: MultiReadResult) -> Result<Reply, ReadError> {
     let outcome = match result {
-        MultiReadResult::Data { data, stat } if relay::is_omitted(&data, &stat) => return Ok(Reply::Omitted(convert::stat(&stat))),
-        MultiReadResult::Data { data, stat } => ReadOutcome::Data(relay::from_wire(data, &stat), convert::stat(&stat)),
-        MultiReadResult::Children { children } if relay::has_omitted_names(&children) => return Ok(Reply::OmittedNames),
-        MultiReadResult::Children { children } => ReadOutcome::Children(NameList::from_iter(children)),
+        MultiReadResult::Data { data, stat } if relay::is_omitted(&data, &stat) => {
+            return Ok(Reply::Omitted(convert::stat(&stat)));
+        }
+        MultiReadResult::Data { data, stat } => {
+            ReadOutcome::Data(relay::from_wire(data, &stat), convert::stat(&stat))
+        }
+        MultiReadResult::Children { children } if relay::has_omitted_names(&children) => {
+            return Ok(Reply::OmittedNames);
+        }
+        MultiReadResult::Children { children } => {
+            ReadOutcome::Children(NameList::from_iter(children))
+        }
         MultiReadResult::Error { err: Error::NoAuth } => ReadOutcome::Denied,
         MultiReadResult::Error { err: Error::NoNode } => ReadOutcome::NotFound,
         MultiReadResult::Error { err } => return Err(map_error(err)),

@@ -1,4 +1,5 @@
-//! ZooKeeper's quota format. A znode's path is mirrored under `/zookeeper/quota`, with one record for its limits and one for its usage.
+//! ZooKeeper's quota format. A znode's path is mirrored under `/zookeeper/quota`, with one record
+//! for its limits and one for its usage.
 
 use menagerie_model::znodes::{
     ZnodePath,
@@ -34,20 +35,34 @@ pub fn target_path(quota_path: &ZnodePath) -> Option<ZnodePath> {
 
 /// Returns whether the path is a limits or usage record, as opposed to one of their ancestors.
 pub fn is_record(quota_path: &ZnodePath) -> bool {
-    quota_path.as_str().starts_with(QUOTA_ROOT) && [LIMITS_NODE, STATS_NODE].contains(&quota_path.name())
+    quota_path.as_str().starts_with(QUOTA_ROOT)
+        && [LIMITS_NODE, STATS_NODE].contains(&quota_path.name())
 }
 
 pub fn is_limits_record(quota_path: &ZnodePath) -> bool {
     is_record(quota_path) && quota_path.name() == LIMITS_NODE
 }
 
-/// Encodes limits in ZooKeeper's format. Servers before 3.7 read only up to the second `=` after `bytes`.
+/// Encodes limits in ZooKeeper's format. Servers before 3.7 read only up to the second `=` after
+/// `bytes`.
 pub fn encode(limits: &QuotaLimits) -> Vec<u8> {
-    let format_limit = |limit: QuotaLimit| format!("{}={}", key(limit), limits.get(&limit).map_or(-1, |value| i128::from(*value)));
+    let format_limit = |limit: QuotaLimit| {
+        format!("{}={}", key(limit), limits.get(&limit).map_or(-1, |value| i128::from(*value)))
+    };
     let [znodes, bytes, hard @ ..] = QuotaLimit::ALL;
-    let hard: Vec<String> =
-        hard.into_iter().filter(|limit| limits.contains_key(limit)).map(|limit| format!(";{}", format_limit(limit))).collect();
-    format!("{},{}{}{}", format_limit(znodes), format_limit(bytes), if hard.is_empty() { "" } else { "=" }, hard.concat()).into_bytes()
+    let hard: Vec<String> = hard
+        .into_iter()
+        .filter(|limit| limits.contains_key(limit))
+        .map(|limit| format!(";{}", format_limit(limit)))
+        .collect();
+    format!(
+        "{},{}{}{}",
+        format_limit(znodes),
+        format_limit(bytes),
+        if hard.is_empty() { "" } else { "=" },
+        hard.concat()
+    )
+    .into_bytes()
 }
 
 /// Parses a limits or usage record. Skips unknown keys and values of -1.
@@ -71,7 +86,10 @@ const fn key(limit: QuotaLimit) -> &'static str {
 }
 
 fn quota_root() -> ZnodePath {
-    QUOTA_ROOT.trim_matches('/').split('/').fold(ZnodePath::root(), |parent, name| parent.child(name))
+    QUOTA_ROOT
+        .trim_matches('/')
+        .split('/')
+        .fold(ZnodePath::root(), |parent, name| parent.child(name))
 }
 
 impl Session {
@@ -88,7 +106,13 @@ impl Session {
             let Some(path) = target_path(&record.path) else { continue };
             let values = parse(record.bytes());
             if is_limits_record(&record.path) {
-                quotas.push(Quota { path, limits: values, version: record.stat.version, znodes: None, bytes: None });
+                quotas.push(Quota {
+                    path,
+                    limits: values,
+                    version: record.stat.version,
+                    znodes: None,
+                    bytes: None,
+                });
             } else if let Some(quota) = quotas.last_mut().filter(|quota| quota.path == path) {
                 quota.znodes = values.get(&QuotaLimit::Znodes).copied();
                 quota.bytes = values.get(&QuotaLimit::Bytes).copied();
@@ -110,9 +134,15 @@ impl Session {
     }
 
     async fn find_quota(&self, paths: &[ZnodePath]) -> Result<Option<Quota>, ReadError> {
-        let limits: Vec<ZnodePath> = paths.iter().map(|path| record_paths(path)[0].clone()).collect();
+        let limits: Vec<ZnodePath> =
+            paths.iter().map(|path| record_paths(path)[0].clone()).collect();
         let stats = self.stats(&limits).await?;
-        let Some(path) = paths.iter().zip(stats).rev().find(|(_, result)| matches!(result, StatResult::Stat(_))).map(|(path, _)| path)
+        let Some(path) = paths
+            .iter()
+            .zip(stats)
+            .rev()
+            .find(|(_, result)| matches!(result, StatResult::Stat(_)))
+            .map(|(path, _)| path)
         else {
             return Ok(None);
         };
@@ -124,8 +154,15 @@ impl Session {
             limits => limits?,
         };
         let used = used.map(|used| parse(&used)).unwrap_or_default();
-        let [znodes, bytes] = [QuotaLimit::Znodes, QuotaLimit::Bytes].map(|limit| used.get(&limit).copied());
-        Ok(Some(Quota { path: path.clone(), limits: parse(&limits.unwrap_or_default()), version: stat.version, znodes, bytes }))
+        let [znodes, bytes] =
+            [QuotaLimit::Znodes, QuotaLimit::Bytes].map(|limit| used.get(&limit).copied());
+        Ok(Some(Quota {
+            path: path.clone(),
+            limits: parse(&limits.unwrap_or_default()),
+            version: stat.version,
+            znodes,
+            bytes,
+        }))
     }
 }
 
@@ -143,15 +180,26 @@ mod tests {
     fn quota_path_mirrors_znode_path() {
         let [limits, used] = record_paths(&path("/app/orders"));
         assert_eq!(limits.as_str(), "/zookeeper/quota/app/orders/zookeeper_limits");
-        assert_eq!([&limits, &used, &storage_path(&path("/app/orders"))].map(target_path), [(); 3].map(|()| Some(path("/app/orders"))));
+        assert_eq!(
+            [&limits, &used, &storage_path(&path("/app/orders"))].map(target_path),
+            [(); 3].map(|()| Some(path("/app/orders")))
+        );
         assert_eq!(target_path(&path("/app/zookeeper_limits")), None);
     }
 
     #[test]
     fn old_and_new_record_formats_parse() {
-        let limits = |text: &str| parse(text.as_bytes()).into_iter().map(|(limit, value)| (limit.key(), value)).collect::<Vec<_>>();
+        let limits = |text: &str| {
+            parse(text.as_bytes())
+                .into_iter()
+                .map(|(limit, value)| (limit.key(), value))
+                .collect::<Vec<_>>()
+        };
         assert_eq!(limits("count=5,bytes=-1"), [("znodes", 5)]);
-        assert_eq!(limits("count=-1,bytes=9=;byteHardLimit=10;countHardLimit=7\n"), [("bytes", 9), ("hardBytes", 10), ("hardZnodes", 7)]);
+        assert_eq!(
+            limits("count=-1,bytes=9=;byteHardLimit=10;countHardLimit=7\n"),
+            [("bytes", 9), ("hardBytes", 10), ("hardZnodes", 7)]
+        );
         assert_eq!(limits("nonsense"), []);
     }
 
@@ -159,14 +207,28 @@ mod tests {
     fn limits_round_trip_and_parse_on_old_servers() {
         let mut rng = StdRng::seed_from_u64(19);
         for _ in 0..1_000 {
-            let amounts = [(); 4].map(|()| rng.random_bool(0.5).then(|| rng.random_range(0..=i64::MAX as u64)));
-            let limits: QuotaLimits = QuotaLimit::ALL.into_iter().zip(amounts).filter_map(|(limit, value)| Some((limit, value?))).collect();
+            let amounts = [(); 4]
+                .map(|()| rng.random_bool(0.5).then(|| rng.random_range(0..=i64::MAX as u64)));
+            let limits: QuotaLimits = QuotaLimit::ALL
+                .into_iter()
+                .zip(amounts)
+                .filter_map(|(limit, value)| Some((limit, value?)))
+                .collect();
             let record = encode(&limits);
             assert_eq!(parse(&record), limits);
             // Parse the record like a server before 3.7.
             let text = String::from_utf8(record).unwrap();
-            let parts: Vec<i64> = text.split(',').map(|part| part.split('=').nth(1).unwrap().parse().unwrap()).collect();
-            assert_eq!(parts, amounts[..2].iter().map(|value| value.map_or(-1, |value| value as i64)).collect::<Vec<_>>());
+            let parts: Vec<i64> = text
+                .split(',')
+                .map(|part| part.split('=').nth(1).unwrap().parse().unwrap())
+                .collect();
+            assert_eq!(
+                parts,
+                amounts[..2]
+                    .iter()
+                    .map(|value| value.map_or(-1, |value| value as i64))
+                    .collect::<Vec<_>>()
+            );
         }
     }
 

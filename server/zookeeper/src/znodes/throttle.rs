@@ -10,8 +10,8 @@ use crate::session::Session;
 
 /// An ensemble counts as busy if a trivial request takes this long.
 const BUSY_LATENCY: Duration = Duration::from_millis(50);
-/// The pause as a multiple of the measured latency. It is capped, because a multi-read loads the ensemble less than one of its own clients
-/// does.
+/// The pause as a multiple of the measured latency. It is capped, because a multi-read loads the
+/// ensemble less than one of its own clients does.
 const PAUSE_FACTOR: u32 = 3;
 const MAX_PAUSE: Duration = Duration::from_millis(500);
 

@@ -30,7 +30,8 @@ use crate::{name_list::NameSink, session::Session};
 
 /// The number of znodes sampled per level.
 const SAMPLES_PER_LEVEL: usize = 4_000;
-/// The maximum number of reads, and of names in their responses, between two checks of whether the ensemble is busy.
+/// The maximum number of reads, and of names in their responses, between two checks of whether the
+/// ensemble is busy.
 const MAX_BATCH_READS: usize = 200;
 const MAX_BATCH_NAMES: usize = 20_000;
 /// After this time the measurement stops with a partial result.
@@ -48,7 +49,11 @@ struct Measurement<'a> {
 
 impl Session {
     /// Measures the tree at a znode.
-    pub async fn usage(&self, root: &ZnodePath, at: Timestamp) -> Result<(Usage, UsageDetail), ReadError> {
+    pub async fn usage(
+        &self,
+        root: &ZnodePath,
+        at: Timestamp,
+    ) -> Result<(Usage, UsageDetail), ReadError> {
         let stat = self.stat(root).await?;
         let mut measurement = Measurement {
             session: self,
@@ -56,7 +61,8 @@ impl Session {
             detail: DetailTally::new(root, &stat),
             deadline: Instant::now() + MAX_DURATION,
         };
-        let mut parents = vec![(SampledZnode::root(root), stat.num_children.unsigned_abs() as usize)];
+        let mut parents =
+            vec![(SampledZnode::root(root), stat.num_children.unsigned_abs() as usize)];
         while !parents.is_empty() {
             let level = measurement.sample_children(&parents).await?;
             parents = measurement.count(&level).await?;
@@ -68,8 +74,14 @@ impl Session {
 }
 
 impl Measurement<'_> {
-    async fn sample_children(&mut self, mut parents: &[Parent]) -> Result<Vec<SampledZnode>, ReadError> {
-        let per_parent = per_parent_limit(parents.iter().map(|(_, children)| *children).collect(), SAMPLES_PER_LEVEL);
+    async fn sample_children(
+        &mut self,
+        mut parents: &[Parent],
+    ) -> Result<Vec<SampledZnode>, ReadError> {
+        let per_parent = per_parent_limit(
+            parents.iter().map(|(_, children)| *children).collect(),
+            SAMPLES_PER_LEVEL,
+        );
         let mut level = Vec::new();
         while !parents.is_empty() && self.should_continue().await? {
             let (batch, rest) = parents.split_at(next_batch_len(parents));
@@ -83,13 +95,20 @@ impl Measurement<'_> {
     }
 
     /// Lists parents in one request, and samples at most `per_parent` children of each.
-    async fn list(&mut self, parents: &[Parent], per_parent: usize) -> Result<Vec<Sampler>, ReadError> {
+    async fn list(
+        &mut self,
+        parents: &[Parent],
+        per_parent: usize,
+    ) -> Result<Vec<Sampler>, ReadError> {
         if let [(parent, _)] = parents {
             return Ok(Vec::from_iter(self.list_one(parent, per_parent).await?));
         }
-        let reads: Vec<Read> = parents.iter().map(|(parent, _)| Read::Children(parent.path.clone())).collect();
+        let reads: Vec<Read> =
+            parents.iter().map(|(parent, _)| Read::Children(parent.path.clone())).collect();
         let mut samplers = Vec::new();
-        for ((parent, _), reply) in parents.iter().zip(self.session.read_many(&reads, MAX_BATCH_READS).await?) {
+        for ((parent, _), reply) in
+            parents.iter().zip(self.session.read_many(&reads, MAX_BATCH_READS).await?)
+        {
             match reply {
                 Reply::Complete(ReadOutcome::Children(names)) => {
                     let mut sampler = Sampler::new(parent, per_parent);
@@ -98,14 +117,19 @@ impl Measurement<'_> {
                 }
                 Reply::OmittedNames => samplers.extend(self.list_one(parent, per_parent).await?),
                 Reply::Complete(ReadOutcome::Denied) => self.tally.is_partial = true,
-                Reply::Complete(ReadOutcome::NotFound | ReadOutcome::Data(..)) | Reply::Omitted(_) => {}
+                Reply::Complete(ReadOutcome::NotFound | ReadOutcome::Data(..))
+                | Reply::Omitted(_) => {}
             }
         }
         Ok(samplers)
     }
 
     /// Samples the children of a parent that may have millions.
-    async fn list_one(&mut self, parent: &SampledZnode, per_parent: usize) -> Result<Option<Sampler>, ReadError> {
+    async fn list_one(
+        &mut self,
+        parent: &SampledZnode,
+        per_parent: usize,
+    ) -> Result<Option<Sampler>, ReadError> {
         match self.session.list_into(&parent.path, Sampler::new(parent, per_parent)).await {
             Ok((sampler, _)) => return Ok(Some(sampler)),
             Err(ReadError::NoAuth) => self.tally.is_partial = true,
@@ -129,7 +153,10 @@ impl Measurement<'_> {
                 let StatResult::Stat(stat) = result else { continue };
                 self.detail.count(znode, &stat);
                 let counted = self.tally.count(znode.clone(), &stat);
-                parents.extend((stat.num_children > 0).then(|| (counted, stat.num_children.unsigned_abs() as usize)));
+                parents.extend(
+                    (stat.num_children > 0)
+                        .then(|| (counted, stat.num_children.unsigned_abs() as usize)),
+                );
             }
         }
         Ok(parents)

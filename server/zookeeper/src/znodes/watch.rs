@@ -1,7 +1,7 @@
 //! Detects data changes and deletions in a set of znodes.
 //!
-//! Each znode has one watch, which is set again by the first poll after it fires, and removed on drop. So a thousand writes between two
-//! polls cost one event.
+//! Each znode has one watch, which is set again by the first poll after it fires, and removed on
+//! drop. So a thousand writes between two polls cost one event.
 
 use std::collections::BTreeMap;
 
@@ -36,12 +36,18 @@ struct WatchState {
 impl Watches {
     /// Creates the set. No watch is registered until the first poll.
     pub fn new(paths: Vec<ZnodePath>) -> Self {
-        Self { session: None, znodes: paths.into_iter().map(|path| (path, WatchState::default())).collect() }
+        Self {
+            session: None,
+            znodes: paths.into_iter().map(|path| (path, WatchState::default())).collect(),
+        }
     }
 
-    /// Returns the changes since the first poll. Sets no watches on servers before 3.6, because the oldest of them close a session that
-    /// removes one.
-    pub async fn poll(&mut self, session: &Session) -> Result<Vec<(ZnodePath, ZnodeRowChange)>, ReadError> {
+    /// Returns the changes since the first poll. Sets no watches on servers before 3.6, because the
+    /// oldest of them close a session that removes one.
+    pub async fn poll(
+        &mut self,
+        session: &Session,
+    ) -> Result<Vec<(ZnodePath, ZnodeRowChange)>, ReadError> {
         if !session.supports_multi_read {
             return Ok(Vec::new());
         }
@@ -49,28 +55,36 @@ impl Watches {
         let is_same_session = self.session.replace(id) == Some(id);
         let mut requests = Vec::new();
         for (path, znode) in &mut self.znodes {
-            znode.event.take_if(|event| !is_same_session || unconstrained(event).now_or_never().is_some());
+            znode
+                .event
+                .take_if(|event| !is_same_session || unconstrained(event).now_or_never().is_some());
             if znode.event.is_none() {
                 requests.push(znode.watch(session, path));
             }
         }
         join_all(requests).await.into_iter().collect::<Result<(), _>>()?;
-        Ok(self.znodes.iter().filter_map(|(path, znode)| Some((path.clone(), znode.change?))).collect())
+        Ok(self
+            .znodes
+            .iter()
+            .filter_map(|(path, znode)| Some((path.clone(), znode.change?)))
+            .collect())
     }
 }
 
 impl WatchState {
     async fn watch(&mut self, session: &Session, path: &ZnodePath) -> Result<(), ReadError> {
-        let (stat, watcher) = match with_timeout(session.client.check_and_watch_stat(path.as_str())).await {
-            Err(ReadError::NoAuth) => {
-                self.event = Some(std::future::pending().boxed());
-                return Ok(());
-            }
-            result => result?,
-        };
+        let (stat, watcher) =
+            match with_timeout(session.client.check_and_watch_stat(path.as_str())).await {
+                Err(ReadError::NoAuth) => {
+                    self.event = Some(std::future::pending().boxed());
+                    return Ok(());
+                }
+                result => result?,
+            };
         self.event = Some(watcher.changed().map(drop).boxed());
         self.change = match stat.map(|stat| convert::stat(&stat).mzxid) {
-            Some(mzxid) => (*self.initial_mzxid.get_or_insert(mzxid) != mzxid).then_some(ZnodeRowChange::Changed),
+            Some(mzxid) => (*self.initial_mzxid.get_or_insert(mzxid) != mzxid)
+                .then_some(ZnodeRowChange::Changed),
             None => Some(ZnodeRowChange::Gone),
         };
         Ok(())

@@ -1,4 +1,5 @@
-//! Writes znodes. Related writes are sent as one transaction if they fit, and otherwise as several in sequence.
+//! Writes znodes. Related writes are sent as one transaction if they fit, and otherwise as several
+//! in sequence.
 
 mod clear;
 mod verify;
@@ -11,7 +12,9 @@ use menagerie_model::{
 };
 use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
-use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriteResult};
+use zookeeper_client::{
+    Acls, Client, CreateMode, CreateOptions, Error, MultiWriteError, MultiWriteResult,
+};
 
 use super::{ReadError, base64_text, convert, map_error};
 use crate::{relay::to_wire, session::Session};
@@ -22,14 +25,16 @@ const WRITE_TIMEOUT: Duration = Duration::from_secs(15);
 /// The limits of one transaction, even if the ensemble accepts more.
 const MAX_TRANSACTION_BYTES: usize = 900_000;
 const MAX_TRANSACTION_WRITES: usize = 1_000;
-/// The overhead of each write in a transaction compared with a separate request, and the overhead of the transaction itself.
+/// The overhead of each write in a transaction compared with a separate request, and the overhead
+/// of the transaction itself.
 const PER_WRITE_BYTES: usize = 1;
 const PER_TRANSACTION_BYTES: usize = 17;
 
-/// A write. It carries the expected version, so that it never overwrites a change that hasn't been read.
+/// A write. It carries the expected version, so that it never overwrites a change that hasn't been
+/// read.
 ///
-/// A recreated znode starts at version 0 again, so a write also carries the `czxid`. ZooKeeper can't check that; it is compared just before
-/// sending.
+/// A recreated znode starts at version 0 again, so a write also carries the `czxid`. ZooKeeper
+/// can't check that; it is compared just before sending.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Write {
@@ -41,7 +46,8 @@ pub enum Write {
         acl: Vec<Acl>,
         mode: ZnodeMode,
         ttl_s: Option<u32>,
-        /// The sequence counter that the znode should have once its children exist. [`Session::write`] ignores it.
+        /// The sequence counter that the znode should have once its children exist.
+        /// [`Session::write`] ignores it.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         sequence: Option<u32>,
         /// The version to raise the znode to afterwards. [`Session::write`] ignores it.
@@ -81,12 +87,23 @@ pub enum Write {
 impl Write {
     /// Creates a persistent znode, without a sequence counter or a version to reach.
     pub const fn create(path: ZnodePath, data: Option<Vec<u8>>, acl: Vec<Acl>) -> Self {
-        Self::Create { path, data, acl, mode: ZnodeMode::Persistent, ttl_s: None, sequence: None, final_version: None }
+        Self::Create {
+            path,
+            data,
+            acl,
+            mode: ZnodeMode::Persistent,
+            ttl_s: None,
+            sequence: None,
+            final_version: None,
+        }
     }
 
     pub const fn path(&self) -> &ZnodePath {
         match self {
-            Write::Create { path, .. } | Write::Set { path, .. } | Write::Acl { path, .. } | Write::Delete { path, .. } => path,
+            Write::Create { path, .. }
+            | Write::Set { path, .. }
+            | Write::Acl { path, .. }
+            | Write::Delete { path, .. } => path,
         }
     }
 
@@ -103,25 +120,34 @@ impl Write {
     pub const fn czxid(&self) -> Option<Zxid> {
         match self {
             Write::Create { .. } => None,
-            Write::Set { czxid, .. } | Write::Acl { czxid, .. } | Write::Delete { czxid, .. } => *czxid,
+            Write::Set { czxid, .. } | Write::Acl { czxid, .. } | Write::Delete { czxid, .. } => {
+                *czxid
+            }
         }
     }
 
     /// Returns the version to raise the znode to after this write.
     pub const fn final_version(&self) -> Option<i32> {
         match self {
-            Write::Create { final_version, .. } | Write::Set { final_version, .. } => *final_version,
+            Write::Create { final_version, .. } | Write::Set { final_version, .. } => {
+                *final_version
+            }
             Write::Acl { .. } | Write::Delete { .. } => None,
         }
     }
 
     /// Returns the request's size, as a server counts it against `jute.maxbuffer`.
     pub fn bytes(&self) -> usize {
-        // Each string and list has a 4-byte length prefix, and each ACL entry has 4 bytes of permissions.
+        // Each string and list has a 4-byte length prefix, and each ACL entry has 4 bytes of
+        // permissions.
         let data_bytes = |data: &Option<Vec<u8>>| 4 + data.as_ref().map_or(0, Vec::len);
-        let acl_bytes = |acl: &[Acl]| 4 + acl.iter().map(|entry| 12 + entry.scheme.len() + entry.id.len()).sum::<usize>();
+        let acl_bytes = |acl: &[Acl]| {
+            4 + acl.iter().map(|entry| 12 + entry.scheme.len() + entry.id.len()).sum::<usize>()
+        };
         let body = match self {
-            Write::Create { data, acl, ttl_s, .. } => data_bytes(data) + acl_bytes(acl) + ttl_s.map_or(0, |_| 8),
+            Write::Create { data, acl, ttl_s, .. } => {
+                data_bytes(data) + acl_bytes(acl) + ttl_s.map_or(0, |_| 8)
+            }
             Write::Set { data, .. } => data_bytes(data),
             Write::Acl { acl, .. } => acl_bytes(acl),
             Write::Delete { .. } => 0,
@@ -132,7 +158,10 @@ impl Write {
 
     /// Returns the size of the largest transaction that these writes should be sent in.
     pub fn transaction_bytes(writes: &[Write]) -> usize {
-        MAX_TRANSACTION_BYTES.min(PER_TRANSACTION_BYTES + writes.iter().map(|write| write.bytes() + PER_WRITE_BYTES).sum::<usize>())
+        MAX_TRANSACTION_BYTES.min(
+            PER_TRANSACTION_BYTES
+                + writes.iter().map(|write| write.bytes() + PER_WRITE_BYTES).sum::<usize>(),
+        )
     }
 }
 
@@ -170,7 +199,11 @@ impl Session {
     /// Applies writes in order, and appends each new znode to `created`.
     ///
     /// Fails with [`Error::BadVersion`] if a znode has been recreated.
-    pub async fn write(&self, writes: &[Write], created: &mut Vec<Created>) -> Result<(), WriteError> {
+    pub async fn write(
+        &self,
+        writes: &[Write],
+        created: &mut Vec<Created>,
+    ) -> Result<(), WriteError> {
         let mut done = 0;
         let has_create = writes.iter().any(|write| matches!(write, Write::Create { .. }));
         let batches = if self.lacks_create2 && has_create {
@@ -179,15 +212,24 @@ impl Session {
             split_batches(writes, self.request_limit.accepted_bytes())
         };
         for batch in batches {
-            let to_error =
-                |sent: usize, (index, cause): (usize, Error)| WriteError { path: batch[index].path().clone(), done, sent, cause };
-            let checked = timeout(WRITE_TIMEOUT, check_czxids(&self.client, batch)).await.unwrap_or(Err((0, Error::Timeout)));
+            let to_error = |sent: usize, (index, cause): (usize, Error)| WriteError {
+                path: batch[index].path().clone(),
+                done,
+                sent,
+                cause,
+            };
+            let checked = timeout(WRITE_TIMEOUT, check_czxids(&self.client, batch))
+                .await
+                .unwrap_or(Err((0, Error::Timeout)));
             checked.map_err(|failure| to_error(0, failure))?;
             let sent = match batch {
-                [write] => {
-                    timeout(WRITE_TIMEOUT, write_one(&self.client, write)).await.unwrap_or(Err(Error::Timeout)).map_err(|cause| (0, cause))
-                }
-                multiple => timeout(WRITE_TIMEOUT, write_transaction(&self.client, multiple)).await.unwrap_or(Err((0, Error::Timeout))),
+                [write] => timeout(WRITE_TIMEOUT, write_one(&self.client, write))
+                    .await
+                    .unwrap_or(Err(Error::Timeout))
+                    .map_err(|cause| (0, cause)),
+                multiple => timeout(WRITE_TIMEOUT, write_transaction(&self.client, multiple))
+                    .await
+                    .unwrap_or(Err((0, Error::Timeout))),
             };
             created.extend(sent.map_err(|failure| to_error(batch.len(), failure))?);
             done += batch.len();
@@ -195,7 +237,8 @@ impl Session {
         Ok(())
     }
 
-    /// Returns whether the servers know the scheme of an entry, by creating and deleting a znode with it in one transaction.
+    /// Returns whether the servers know the scheme of an entry, by creating and deleting a znode
+    /// with it in one transaction.
     pub async fn accepts_acl(&self, entry: &Acl) -> Result<bool, ReadError> {
         if self.lacks_create2 {
             // The real writes will tell.
@@ -204,18 +247,24 @@ impl Session {
         let path = ZnodePath::root().child(&format!("menagerie-{:08x}", rand::random::<u32>()));
         let create = Write::create(path.clone(), None, vec![entry.clone()]);
         let writes = [create, Write::Delete { path, version: 0, czxid: None }];
-        let result = timeout(WRITE_TIMEOUT, write_transaction(&self.client, &writes)).await.map_err(|_| ReadError::NoResponse(None))?;
+        let result = timeout(WRITE_TIMEOUT, write_transaction(&self.client, &writes))
+            .await
+            .map_err(|_| ReadError::NoResponse(None))?;
         // Ignore other errors, because the real writes will hit them too.
         Ok(!matches!(result, Err((_, Error::InvalidAcl))))
     }
 
     /// Waits until this session's member has everything that the leader has committed.
     pub async fn sync(&self) -> Result<(), ReadError> {
-        timeout(WRITE_TIMEOUT, self.client.sync("/")).await.map_err(|_| ReadError::NoResponse(None))?.map_err(map_error)
+        timeout(WRITE_TIMEOUT, self.client.sync("/"))
+            .await
+            .map_err(|_| ReadError::NoResponse(None))?
+            .map_err(map_error)
     }
 }
 
-/// Checks that no target znode has been deleted or recreated. Fails with the index of the first affected write.
+/// Checks that no target znode has been deleted or recreated. Fails with the index of the first
+/// affected write.
 async fn check_czxids(client: &Client, writes: &[Write]) -> Result<(), (usize, Error)> {
     if writes.iter().all(|write| write.czxid().is_none()) {
         return Ok(());
@@ -224,7 +273,9 @@ async fn check_czxids(client: &Client, writes: &[Write]) -> Result<(), (usize, E
     let synced = client.sync("/");
     let mut requests = Vec::new();
     for (index, write) in writes.iter().enumerate() {
-        requests.extend(write.czxid().map(|czxid| (index, czxid, client.check_stat(write.path().as_str()))));
+        requests.extend(
+            write.czxid().map(|czxid| (index, czxid, client.check_stat(write.path().as_str()))),
+        );
     }
     synced.await.map_err(|cause| (0, cause))?;
     for (index, czxid, response) in requests {
@@ -245,8 +296,18 @@ async fn write_one(client: &Client, write: &Write) -> Result<Vec<Created>, Error
     match write {
         Write::Create { path, data, acl, mode, ttl_s, .. } => {
             let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
-            let (stat, number) = client.create(path.as_str(), to_wire(data.as_deref()), &create_options(&acl, *mode, *ttl_s)).await?;
-            let numbered = if *mode == ZnodeMode::Sequential { ZnodePath::parse(&format!("{path}{number}")).ok() } else { None };
+            let (stat, number) = client
+                .create(
+                    path.as_str(),
+                    to_wire(data.as_deref()),
+                    &create_options(&acl, *mode, *ttl_s),
+                )
+                .await?;
+            let numbered = if *mode == ZnodeMode::Sequential {
+                ZnodePath::parse(&format!("{path}{number}")).ok()
+            } else {
+                None
+            };
             return Ok(vec![to_created(numbered.unwrap_or_else(|| path.clone()), &stat)]);
         }
         Write::Set { path, data, version, .. } => {
@@ -261,15 +322,24 @@ async fn write_one(client: &Client, write: &Write) -> Result<Vec<Created>, Error
     Ok(Vec::new())
 }
 
-async fn write_transaction(client: &Client, writes: &[Write]) -> Result<Vec<Created>, (usize, Error)> {
+async fn write_transaction(
+    client: &Client,
+    writes: &[Write],
+) -> Result<Vec<Created>, (usize, Error)> {
     let mut writer = client.new_multi_writer();
     for (index, write) in writes.iter().enumerate() {
         let added = match write {
             Write::Create { path, data, acl, mode, ttl_s, .. } => {
                 let acl = acl.iter().map(convert::client_acl).collect::<Vec<_>>();
-                writer.add_create(path.as_str(), to_wire(data.as_deref()), &create_options(&acl, *mode, *ttl_s))
+                writer.add_create(
+                    path.as_str(),
+                    to_wire(data.as_deref()),
+                    &create_options(&acl, *mode, *ttl_s),
+                )
             }
-            Write::Set { path, data, version, .. } => writer.add_set_data(path.as_str(), to_wire(data.as_deref()), Some(*version)),
+            Write::Set { path, data, version, .. } => {
+                writer.add_set_data(path.as_str(), to_wire(data.as_deref()), Some(*version))
+            }
             Write::Delete { path, version, .. } => writer.add_delete(path.as_str(), Some(*version)),
             // Unreachable: `split_batches` puts each ACL write in a batch of its own.
             Write::Acl { .. } => Err(Error::Unimplemented),
@@ -287,7 +357,11 @@ async fn write_transaction(client: &Client, writes: &[Write]) -> Result<Vec<Crea
     Ok(creations.collect())
 }
 
-fn create_options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<u32>) -> CreateOptions<'_> {
+fn create_options(
+    acl: &[zookeeper_client::Acl],
+    mode: ZnodeMode,
+    ttl_s: Option<u32>,
+) -> CreateOptions<'_> {
     let mode = match mode {
         ZnodeMode::Persistent => CreateMode::Persistent,
         ZnodeMode::Sequential => CreateMode::PersistentSequential,
@@ -300,7 +374,8 @@ fn create_options(acl: &[zookeeper_client::Acl], mode: ZnodeMode, ttl_s: Option<
     }
 }
 
-/// Splits writes into batches of one request each. An ACL write gets its own, because ZooKeeper doesn't allow it in a transaction.
+/// Splits writes into batches of one request each. An ACL write gets its own, because ZooKeeper
+/// doesn't allow it in a transaction.
 fn split_batches(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
     let max_bytes = accepted_bytes.min(MAX_TRANSACTION_BYTES) - PER_TRANSACTION_BYTES;
     let mut starts = Vec::new();
@@ -308,7 +383,8 @@ fn split_batches(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
     let mut bytes = 0;
     let is_acl = |write: &Write| matches!(write, Write::Acl { .. });
     for (index, write) in writes.iter().enumerate() {
-        let is_full = bytes + write.bytes() + PER_WRITE_BYTES > max_bytes || index - start == MAX_TRANSACTION_WRITES;
+        let is_full = bytes + write.bytes() + PER_WRITE_BYTES > max_bytes
+            || index - start == MAX_TRANSACTION_WRITES;
         let is_acl_boundary = is_acl(write) || index > start && is_acl(&writes[index - 1]);
         if index > start && (is_full || is_acl_boundary) {
             starts.push(start);
@@ -319,7 +395,12 @@ fn split_batches(writes: &[Write], accepted_bytes: usize) -> Vec<&[Write]> {
     }
     starts.push(start);
     let ends = starts.iter().copied().skip(1).chain(once(writes.len()));
-    starts.iter().zip(ends).map(|(start, end)| &writes[*start..end]).filter(|batch| !batch.is_empty()).collect()
+    starts
+        .iter()
+        .zip(ends)
+        .map(|(start, end)| &writes[*start..end])
+        .filter(|batch| !batch.is_empty())
+        .collect()
 }
 
 #[cfg(test)]

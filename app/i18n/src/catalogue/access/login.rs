@@ -12,7 +12,10 @@ pub const LOGIN: LoginMessages = LoginMessages {
     ],
     choose_password: [
         text!("Choose your own password", "设置你自己的密码"),
-        text!("An administrator has seen the one that you were given.", "管理员见过你收到的那个密码。"),
+        text!(
+            "An administrator has seen the one that you were given.",
+            "管理员见过你收到的那个密码。"
+        ),
     ],
     oidc_sign_in: |name| message!("Sign in with {name}", "使用 {name} 登录"),
     or: text!("or", "或"),

@@ -14,7 +14,10 @@ pub fn fact(data: &DataAtRisk) -> String {
     match &data.storage {
         VolatileStorage::InPods => plural!(
             data.pods.len(),
-            ["The data of {pod_names} is stored in its pod.", "The data of {pod_names} is stored in their pods."],
+            [
+                "The data of {pod_names} is stored in its pod.",
+                "The data of {pod_names} is stored in their pods."
+            ],
             ["{pod_names} 的数据存放在 Pod 内部。"]
         ),
 
@@ -50,12 +53,14 @@ pub fn note(data: &DataAtRisk) -> String {
     let note = match DataNote::choose(data) {
         DataNote::ReplicatedInPods => {
             text!(
-                "They restart one at a time, and each copies the data from the others. If all pods stop at once, the data is lost.",
+                "They restart one at a time, and each copies the data from the others. If all pods \
+                 stop at once, the data is lost.",
                 "成员逐个重启，每个都会从其他成员复制数据。若所有 Pod 同时停止，数据会丢失。"
             )
         }
         DataNote::ReplicatedOnNodes => text!(
-            "They restart one at a time. A pod that starts on another node copies the data from the others.",
+            "They restart one at a time. A pod that starts on another node copies the data from \
+             the others.",
             "成员逐个重启。在其他节点上启动的 Pod 会从其他成员复制数据。"
         ),
         DataNote::ReplicatedOnDeletedVolumes => text!(
@@ -67,22 +72,28 @@ pub fn note(data: &DataAtRisk) -> String {
             "成员逐个重启，每个都会从其他成员复制所缺的数据。"
         ),
         DataNote::CheckMounts => {
-            text!("Check first that volumes are mounted at dataDir and dataLogDir.", "请先确认 dataDir 和 dataLogDir 上挂载了卷。")
+            text!(
+                "Check first that volumes are mounted at dataDir and dataLogDir.",
+                "请先确认 dataDir 和 dataLogDir 上挂载了卷。"
+            )
         }
         DataNote::ShrinkLosesLastCopy => {
             text!(
-                "No other copy on a volume would be left. Restart the members one at a time first, or give them volumes.",
+                "No other copy on a volume would be left. Restart the members one at a time first, \
+                 or give them volumes.",
                 "其他卷上不会再有副本。请先逐个重启成员，或为它们配置卷。"
             )
         }
         DataNote::RestartForNewVolumes => {
             text!(
-                "Restart the members one at a time first: each gets a new volume and copies the data from the others.",
+                "Restart the members one at a time first: each gets a new volume and copies the \
+                 data from the others.",
                 "请先逐个重启成员：每个成员会得到新卷，并从其他成员复制数据。"
             )
         }
         DataNote::DeleteLosesLastVolume => text!(
-            "All data would be lost. Add members first, which copy it, or choose to delete the data.",
+            "All data would be lost. Add members first, which copy it, or choose to delete the \
+             data.",
             "全部数据会丢失。请先增加成员来复制数据，或选择一并删除数据。"
         ),
         DataNote::OnlyCopyOnDeletedVolume => text!(
@@ -91,16 +102,19 @@ pub fn note(data: &DataAtRisk) -> String {
         ),
         DataNote::DeleteUnknownStorage => {
             text!(
-                "If a volume is mounted at dataDir and dataLogDir, the data is kept: then delete the StatefulSet with kubectl. Else choose to \
-             delete the data.",
-                "如果 dataDir 和 dataLogDir 上挂载了卷，数据会保留：请用 kubectl 删除 StatefulSet。否则请选择一并删除数据。"
+                "If a volume is mounted at dataDir and dataLogDir, the data is kept: then delete \
+                 the StatefulSet with kubectl. Else choose to delete the data.",
+                "如果 dataDir 和 dataLogDir 上挂载了卷，数据会保留：请用 kubectl 删除 StatefulSet。\
+                 否则请选择一并删除数据。"
             )
         }
         DataNote::OnlyCopyOnUnknownStorage => {
             text!(
-                "It has the only copy, and does not say where. If a volume is mounted at dataDir and dataLogDir, delete the pod with kubectl. Else \
-             add members first, which copy the data.",
-                "它有唯一的副本，却没有说明存放位置。如果 dataDir 和 dataLogDir 上挂载了卷，可用 kubectl 删除该 Pod。否则请先增加成员来复制数据。"
+                "It has the only copy, and does not say where. If a volume is mounted at dataDir \
+                 and dataLogDir, delete the pod with kubectl. Else add members first, which copy \
+                 the data.",
+                "它有唯一的副本，却没有说明存放位置。如果 dataDir 和 dataLogDir 上挂载了卷，可用 \
+                 kubectl 删除该 Pod。否则请先增加成员来复制数据。"
             )
         }
         DataNote::DeleteWithoutVolume => text!(
@@ -109,27 +123,37 @@ pub fn note(data: &DataAtRisk) -> String {
         ),
         DataNote::RolloutOutrunsSync => {
             text!(
-                "Kubernetes replaces the next pod before the last one has copied the data. Let Menagerie restart the members one at a time.",
-                "上一个 Pod 还没有复制完数据，Kubernetes 就会替换下一个。请让 Menagerie 逐个重启成员。"
+                "Kubernetes replaces the next pod before the last one has copied the data. Let \
+                 Menagerie restart the members one at a time.",
+                "上一个 Pod 还没有复制完数据，Kubernetes 就会替换下一个。请让 Menagerie \
+                 逐个重启成员。"
             )
         }
         DataNote::DeclaredEphemeral => text!(
-            "Its object declares so (storageType: ephemeral): the data is deleted with the ensemble.",
+            "Its object declares so (storageType: ephemeral): the data is deleted with the \
+             ensemble.",
             "其对象如此声明（storageType: ephemeral）：数据会随集群一起删除。"
         ),
         DataNote::StopLosesAllCopies => {
-            text!("All copies would be lost at once. Move the data to volumes first.", "所有副本会同时丢失。请先把数据移到卷上。")
+            text!(
+                "All copies would be lost at once. Move the data to volumes first.",
+                "所有副本会同时丢失。请先把数据移到卷上。"
+            )
         }
         DataNote::OnlyCopyOnNode => {
             text!(
-                "The new pod may start on another node, without the data. Keep it on its node first (nodeSelector kubernetes.io/hostname).",
-                "新 Pod 可能在其他节点上启动，那里没有数据。请先用 nodeSelector kubernetes.io/hostname 把它固定在原节点。"
+                "The new pod may start on another node, without the data. Keep it on its node \
+                 first (nodeSelector kubernetes.io/hostname).",
+                "新 Pod 可能在其他节点上启动，那里没有数据。请先用 nodeSelector \
+                 kubernetes.io/hostname 把它固定在原节点。"
             )
         }
         DataNote::OnlyCopyInPod => {
             text!(
-                "It is the only copy and would be lost. Add members first, which copy it, or back it up. Another pod template replaces the pod, too.",
-                "这是唯一的副本，会丢失。请先增加成员来复制数据，或先备份。修改 Pod 模板同样会替换该 Pod。"
+                "It is the only copy and would be lost. Add members first, which copy it, or back \
+                 it up. Another pod template replaces the pod, too.",
+                "这是唯一的副本，会丢失。请先增加成员来复制数据，或先备份。修改 Pod \
+                 模板同样会替换该 Pod。"
             )
         }
     };
@@ -138,10 +162,17 @@ pub fn note(data: &DataAtRisk) -> String {
 
 /// Describes data loss that was detected after a pod was replaced.
 pub fn data_lost(pod: &str, before: &DataWatermark, after: &DataWatermark) -> String {
-    let watermark =
-        |watermark: &DataWatermark| message!("{} at zxid {}", "zxid 为 {1}，共 {0}", count::znodes(watermark.znodes), watermark.zxid);
+    let watermark = |watermark: &DataWatermark| {
+        message!(
+            "{} at zxid {}",
+            "zxid 为 {1}，共 {0}",
+            count::znodes(watermark.znodes),
+            watermark.zxid
+        )
+    };
     message!(
-        "Data was lost: {pod} has {}, and there were {} before. Stop the clients, then restore a backup or the volume of another member.",
+        "Data was lost: {pod} has {}, and there were {} before. Stop the clients, then restore a \
+         backup or the volume of another member.",
         "数据丢失：{pod} 现在是 {}，之前是 {}。请停止客户端，然后恢复备份或其他成员的卷。",
         watermark(after),
         watermark(before)

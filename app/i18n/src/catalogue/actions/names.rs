@@ -58,22 +58,45 @@ pub const fn action_noun(action: ActionKind) -> &'static str {
 pub fn title(plan: &Plan) -> String {
     match &plan.intent {
         Intent::Restart { .. } => message!("Restart {NAME}", "重启 {NAME}"),
-        Intent::RestartMember { myid } => message!("Restart member {myid} of {NAME}", "重启 {NAME} 的成员 {myid}"),
-        Intent::Upgrade { version, .. } => message!("Upgrade {NAME} to {version}", "升级 {NAME} 到 {version}"),
+        Intent::RestartMember { myid } => {
+            message!("Restart member {myid} of {NAME}", "重启 {NAME} 的成员 {myid}")
+        }
+        Intent::Upgrade { version, .. } => {
+            message!("Upgrade {NAME} to {version}", "升级 {NAME} 到 {version}")
+        }
         Intent::Scale { to } => {
-            message!("Scale {NAME} from {} to {}", "扩缩容 {NAME} 从 {} 到 {}", plan.now.voters.len(), count::voters(*to))
+            message!(
+                "Scale {NAME} from {} to {}",
+                "扩缩容 {NAME} 从 {} 到 {}",
+                plan.now.voters.len(),
+                count::voters(*to)
+            )
         }
         Intent::ScaleWithObservers { to, observers } => {
             let observers = count!(*observers, ["observer", "observers"], ["个 Observer"]);
-            message!("Scale {NAME} to {} and {observers}", "扩缩容 {NAME} 到 {}和 {observers}", count::voters(*to))
+            message!(
+                "Scale {NAME} to {} and {observers}",
+                "扩缩容 {NAME} 到 {}和 {observers}",
+                count::voters(*to)
+            )
         }
         Intent::Delete { volumes: false } => message!("Delete {NAME}", "删除 {NAME}"),
-        Intent::Delete { volumes: true } => message!("Delete {NAME} with its volumes", "删除 {NAME} 及其卷"),
-        Intent::Configure { changes, .. } if changes.is_empty() => message!("Configure {NAME}", "修改配置 {NAME}"),
-        Intent::Configure { changes, .. } => {
-            message!("Change {} of {NAME}", "修改 {NAME} 的 {}", count!(changes.len() as u64, ["setting", "settings"], ["项配置"]))
+        Intent::Delete { volumes: true } => {
+            message!("Delete {NAME} with its volumes", "删除 {NAME} 及其卷")
         }
-        Intent::PodTemplate { changes } if changes.is_empty() => message!("Change the pod template of {NAME}", "修改 Pod 模板 {NAME}"),
+        Intent::Configure { changes, .. } if changes.is_empty() => {
+            message!("Configure {NAME}", "修改配置 {NAME}")
+        }
+        Intent::Configure { changes, .. } => {
+            message!(
+                "Change {} of {NAME}",
+                "修改 {NAME} 的 {}",
+                count!(changes.len() as u64, ["setting", "settings"], ["项配置"])
+            )
+        }
+        Intent::PodTemplate { changes } if changes.is_empty() => {
+            message!("Change the pod template of {NAME}", "修改 Pod 模板 {NAME}")
+        }
         Intent::PodTemplate { changes } => {
             let fields = count!(changes.len() as u64, ["field", "fields"], ["个 Pod 模板字段"]);
             message!("Change {fields} in the pod template of {NAME}", "修改 {NAME} 的 {fields}")
@@ -82,19 +105,35 @@ pub fn title(plan: &Plan) -> String {
         Intent::Repair => message!("Repair {NAME}", "修复 {NAME}"),
         Intent::Adopt => message!("Adopt {NAME}", "接管 {NAME}"),
         Intent::UndoAdoption => message!("Undo the adoption of {NAME}", "撤销接管 {NAME}"),
-        Intent::Restore { zxid: Some(zxid), .. } => message!("Restore {NAME} to zxid {zxid}", "恢复 {NAME} 到 zxid {zxid}"),
-        Intent::Restore { at, .. } => message!("Restore {NAME} to {}", "恢复 {NAME} 到 {}", at.format_utc()),
+        Intent::Restore { zxid: Some(zxid), .. } => {
+            message!("Restore {NAME} to zxid {zxid}", "恢复 {NAME} 到 zxid {zxid}")
+        }
+        Intent::Restore { at, .. } => {
+            message!("Restore {NAME} to {}", "恢复 {NAME} 到 {}", at.format_utc())
+        }
         Intent::Recover { .. } => message!("Recover {NAME} from its lost quorum", "重建 {NAME}"),
-        Intent::Security(_) => message!("Change TLS and SASL of {NAME}", "修改 {NAME} 的 TLS 和 SASL"),
-        Intent::Replace { myid } => message!("Replace member {myid} of {NAME}", "替换 {NAME} 的成员 {myid}"),
+        Intent::Security(_) => {
+            message!("Change TLS and SASL of {NAME}", "修改 {NAME} 的 TLS 和 SASL")
+        }
+        Intent::Replace { myid } => {
+            message!("Replace member {myid} of {NAME}", "替换 {NAME} 的成员 {myid}")
+        }
         Intent::ExpandVolumes { volume: VolumePurpose::Data, storage } => {
-            message!("Expand the data volumes of {NAME} to {storage}", "扩容 {NAME} 的数据卷到 {storage}")
+            message!(
+                "Expand the data volumes of {NAME} to {storage}",
+                "扩容 {NAME} 的数据卷到 {storage}"
+            )
         }
         Intent::ExpandVolumes { volume: VolumePurpose::Log, storage } => {
-            message!("Expand the log volumes of {NAME} to {storage}", "扩容 {NAME} 的日志卷到 {storage}")
+            message!(
+                "Expand the log volumes of {NAME} to {storage}",
+                "扩容 {NAME} 的日志卷到 {storage}"
+            )
         }
         Intent::Start => message!("Start {NAME}", "启动 {NAME}"),
-        Intent::Create(spec) => message!("Create {NAME} with {}", "创建 {NAME} 并配置 {}", count::voters(spec.members)),
+        Intent::Create(spec) => {
+            message!("Create {NAME} with {}", "创建 {NAME} 并配置 {}", count::voters(spec.members))
+        }
     }
 }
 
@@ -110,11 +149,15 @@ pub fn confirm_button(intent: &Intent) -> String {
                 count!(*observers, ["observer", "observers"], ["个 Observer"])
             )
         }
-        Intent::Restart { by: RestartBy::Menagerie } => message!("Restart every member", "重启所有成员"),
+        Intent::Restart { by: RestartBy::Menagerie } => {
+            message!("Restart every member", "重启所有成员")
+        }
         Intent::Restart { .. } => message!("Start the restart", "让其重启所有成员"),
         Intent::RestartMember { myid } => message!("Restart member {myid}", "重启成员 {myid}"),
         Intent::Delete { volumes: false } => message!("Delete the ensemble", "删除集群"),
-        Intent::Delete { volumes: true } => message!("Delete the ensemble and its data", "删除集群及其数据"),
+        Intent::Delete { volumes: true } => {
+            message!("Delete the ensemble and its data", "删除集群及其数据")
+        }
         Intent::Upgrade { version, .. } => message!("Upgrade to {version}", "升级到 {version}"),
         Intent::Stop => message!("Stop every member", "停止所有成员"),
         Intent::Repair => message!("Repair", "修复"),
@@ -124,17 +167,23 @@ pub fn confirm_button(intent: &Intent) -> String {
         Intent::Recover { .. } => message!("Rebuild every member", "重建所有成员"),
         Intent::Security(_) => message!("Change TLS and SASL", "修改 TLS 和 SASL"),
         Intent::Replace { myid } => message!("Replace member {myid}", "替换成员 {myid}"),
-        Intent::ExpandVolumes { storage, .. } => message!("Expand to {storage}", "扩容到 {storage}"),
+        Intent::ExpandVolumes { storage, .. } => {
+            message!("Expand to {storage}", "扩容到 {storage}")
+        }
         Intent::Start => message!("Start every member", "启动所有成员"),
         Intent::PodTemplate { .. } => message!("Change the pod template", "修改 Pod 模板"),
-        Intent::Configure { later: false, .. } => message!("Save settings and restart", "写入配置并重启"),
+        Intent::Configure { later: false, .. } => {
+            message!("Save settings and restart", "写入配置并重启")
+        }
         Intent::Configure { later: true, .. } => message!("Save settings", "写入配置"),
     }
 }
 
 pub fn running(operation: &OperationRow) -> String {
     match (operation.action, operation.sizes) {
-        (ActionKind::Scale, Some((from, to))) => message!("Scale from {from} to {to}", "扩缩容 {from} → {to}"),
+        (ActionKind::Scale, Some((from, to))) => {
+            message!("Scale from {from} to {to}", "扩缩容 {from} → {to}")
+        }
         (ActionKind::Scale, None) => message!("Scale", "扩缩容"),
         (ActionKind::Stop, _) => message!("Stop", "停止"),
         (ActionKind::Repair, _) => message!("Repair", "修复"),

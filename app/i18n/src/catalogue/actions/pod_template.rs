@@ -1,5 +1,7 @@
 use menagerie_model::{
-    actions::pod_template::{AntiAffinity, PodFieldError, PodKey, PodTemplateFact, PodTemplateSource, ReadOnlyReason},
+    actions::pod_template::{
+        AntiAffinity, PodFieldError, PodKey, PodTemplateFact, PodTemplateSource, ReadOnlyReason,
+    },
     ensemble::driver::DriverKind,
 };
 use menagerie_view::actions::pod_template::{CurrentPodField, CurrentVolume};
@@ -9,9 +11,16 @@ use crate::actions::pod_template::PodTemplateMessages;
 pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     title: text!("Pod template", "Pod 模板"),
     stored_in: |object| match object.source {
-        PodTemplateSource::StatefulSet => message!("Stored in the template of {}.", "它在 {} 的模板中。", object.title()),
+        PodTemplateSource::StatefulSet => {
+            message!("Stored in the template of {}.", "它在 {} 的模板中。", object.title())
+        }
         PodTemplateSource::Stackable => {
-            message!("Stored in role group {} of {}.", "它在 {1} 的角色组 {0} 中。", object.group, object.title())
+            message!(
+                "Stored in role group {} of {}.",
+                "它在 {1} 的角色组 {0} 中。",
+                object.group,
+                object.title()
+            )
         }
         _ => message!("Stored in {}.", "它在 {} 中。", object.title()),
     },
@@ -27,7 +36,8 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     volume: text!("Volume", "卷"),
     volume_text,
     volume_note: text!(
-        "To make the volumes larger, choose Expand volumes under More. Their StorageClass can't be changed.",
+        "To make the volumes larger, choose Expand volumes under More. Their StorageClass can't be \
+         changed.",
         "如需增大卷，请在“更多”中选择“卷扩容”。卷的 StorageClass 无法修改。"
     ),
     label,
@@ -37,18 +47,25 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
     facts_note: text!("nothing is changed yet", "尚未写入"),
     restarts: |source| match source {
         PodTemplateSource::StatefulSet => {
-            text!("Every change restarts the members one at a time, leader last.", "每项改动都会逐个重启成员，Leader 最后。")
+            text!(
+                "Every change restarts the members one at a time, leader last.",
+                "每项改动都会逐个重启成员，Leader 最后。"
+            )
         }
         PodTemplateSource::Pravega | PodTemplateSource::OpenSaola => {
             text!(
-                "With every change, the operator replaces all pods: one at a time, highest number first, regardless of the leader.",
-                "每项改动都会使 Operator 自行替换所有 Pod：一次一个，从编号最大的开始，不考虑谁是 Leader。"
+                "With every change, the operator replaces all pods: one at a time, highest number \
+                 first, regardless of the leader.",
+                "每项改动都会使 Operator 自行替换所有 Pod：一次一个，从编号最大的开始，不考虑谁是 \
+                 Leader。"
             )
         }
         PodTemplateSource::Stackable => {
             text!(
-                "With every change, Kubernetes replaces all pods: one at a time, highest number first, regardless of the leader.",
-                "每项改动都会使 Kubernetes 自行替换所有 Pod：一次一个，从编号最大的开始，不考虑谁是 Leader。"
+                "With every change, Kubernetes replaces all pods: one at a time, highest number \
+                 first, regardless of the leader.",
+                "每项改动都会使 Kubernetes 自行替换所有 Pod：一次一个，从编号最大的开始，\
+                 不考虑谁是 Leader。"
             )
         }
     },
@@ -57,7 +74,10 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
         "由 Kubernetes、Operator 或 Menagerie 写入的内容不显示，并保持不变。"
     ),
     optional: text!("optional", "可选"),
-    more: text!("Limits, nodes, labels, identity, JVM and log", "上限、节点、标签、身份、JVM 和日志"),
+    more: text!(
+        "Limits, nodes, labels, identity, JVM and log",
+        "上限、节点、标签、身份、JVM 和日志"
+    ),
     default_choice: text!("Default", "按惯例"),
     review: text!("Review", "检查"),
     review_next: text!(
@@ -69,9 +89,15 @@ pub const POD_TEMPLATE: PodTemplateMessages = PodTemplateMessages {
 
 fn volume_text(volume: &CurrentVolume) -> String {
     match (&volume.size, &volume.storage_class) {
-        (Some(size), Some(class)) => message!("{size} of class {class} for each member.", "每个成员 {size}，存储类 {class}。"),
+        (Some(size), Some(class)) => message!(
+            "{size} of class {class} for each member.",
+            "每个成员 {size}，存储类 {class}。"
+        ),
         (Some(size), None) => message!("{size} for each member.", "每个成员 {size}。"),
-        (None, Some(class)) => message!("Class {class}; members have different sizes.", "存储类 {class}；各成员大小不同。"),
+        (None, Some(class)) => message!(
+            "Class {class}; members have different sizes.",
+            "存储类 {class}；各成员大小不同。"
+        ),
         (None, None) => message!("No volume is known.", "没有已知的卷。"),
     }
 }
@@ -122,7 +148,10 @@ const fn meaning(key: PodKey) -> &'static str {
             "按 kubectl 的污点写法，每行一个：key=value:NoSchedule、key:NoExecute，或 * 表示全部。"
         ),
         PodKey::AntiAffinity => {
-            text!("With Required, a member stays Pending if no separate node is free.", "选择“必须”时，没有空闲节点的成员将无处运行。")
+            text!(
+                "With Required, a member stays Pending if no separate node is free.",
+                "选择“必须”时，没有空闲节点的成员将无处运行。"
+            )
         }
         PodKey::Labels => text!("key=value, one per line.", "每行一个 key=value。"),
         PodKey::Annotations => text!("key=value, one per line.", "每行一个 key=value。"),
@@ -133,18 +162,26 @@ const fn meaning(key: PodKey) -> &'static str {
             "用于调优，例如 -XX:MaxGCPauseMillis=50 或 -Xlog:gc。堆内存有单独的字段。"
         ),
         PodKey::NodeAffinity => text!(
-            "One rule per line, as in kubectl: zone in (a,b), disk!=hdd, gpu or !spot. Nodes must meet all.",
-            "按 kubectl 的写法，每行一条：zone in (a,b)、disk!=hdd、gpu 或 !spot。节点必须满足全部规则。"
+            "One rule per line, as in kubectl: zone in (a,b), disk!=hdd, gpu or !spot. Nodes must \
+             meet all.",
+            "按 kubectl 的写法，每行一条：zone in (a,b)、disk!=hdd、gpu 或 !spot。\
+             节点必须满足全部规则。"
         ),
         PodKey::ZoneSpread => text!(
             "Evens out members across zones. It moves no member whose volume is bound to a zone.",
             "使成员均匀分布在各可用区。卷已绑定可用区的成员不会迁移。"
         ),
-        PodKey::CpuLimit => text!("E.g. 2. It rises with a request that exceeds it.", "例如 2。请求量超过上限时，上限会随之提高。"),
-        PodKey::LogCollection => text!("What the platform's log agent collects.", "平台的日志代理所采集的内容。"),
+        PodKey::CpuLimit => text!(
+            "E.g. 2. It rises with a request that exceeds it.",
+            "例如 2。请求量超过上限时，上限会随之提高。"
+        ),
+        PodKey::LogCollection => {
+            text!("What the platform's log agent collects.", "平台的日志代理所采集的内容。")
+        }
         PodKey::LivenessProbe => {
             text!(
-                "Kubernetes restarts a member that fails it. Leave time to load the data. A line left out gets its default.",
+                "Kubernetes restarts a member that fails it. Leave time to load the data. A line \
+                 left out gets its default.",
                 "未通过的成员会被 Kubernetes 重启。请为加载数据留出时间。省略的行使用默认值。"
             )
         }
@@ -152,11 +189,20 @@ const fn meaning(key: PodKey) -> &'static str {
             "A member that fails it gets no new clients. A line left out gets its default.",
             "未通过的成员不会接到新的客户端。省略的行使用默认值。"
         ),
-        PodKey::ImagePullSecrets => text!("Names of Secrets in the namespace, one per line.", "命名空间中 Secret 的名称，每行一个。"),
+        PodKey::ImagePullSecrets => text!(
+            "Names of Secrets in the namespace, one per line.",
+            "命名空间中 Secret 的名称，每行一个。"
+        ),
         PodKey::PriorityClass | PodKey::ServiceAccount => {
-            text!("A policy must list it, because it grants rights.", "它会授予权限，因此必须列在策略中。")
+            text!(
+                "A policy must list it, because it grants rights.",
+                "它会授予权限，因此必须列在策略中。"
+            )
         }
-        PodKey::ReadOnlyRoot => text!("The members then get an emptyDir volume for /tmp.", "开启后，成员的 /tmp 使用 emptyDir 卷。"),
+        PodKey::ReadOnlyRoot => text!(
+            "The members then get an emptyDir volume for /tmp.",
+            "开启后，成员的 /tmp 使用 emptyDir 卷。"
+        ),
         PodKey::ProbeType => text!(
             "Behind a service mesh's sidecar, only HTTP shows whether a member serves.",
             "在服务网格的 sidecar 之后，只有 HTTP 能反映成员是否在服务。"
@@ -171,28 +217,39 @@ const fn refusal(reason: ReadOnlyReason) -> &'static str {
             "其 Operator 总是把内存的五分之四给 JVM。请修改内存。"
         ),
         ReadOnlyReason::LogByImage => {
-            text!("The image or its operator decides this; there is no parameter for it.", "此项由镜像或其 Operator 决定，没有对应的参数。")
+            text!(
+                "The image or its operator decides this; there is no parameter for it.",
+                "此项由镜像或其 Operator 决定，没有对应的参数。"
+            )
         }
         ReadOnlyReason::LogByOperator => text!(
             "Managed by the operator. Change logging in its ZookeeperCluster.",
-            "其 Operator 把它写入 ConfigMap，从 Pod 上看不出是否生效。请在它自己的对象中修改 logging。"
+            "其 Operator 把它写入 ConfigMap，从 Pod 上看不出是否生效。请在它自己的对象中修改 \
+             logging。"
         ),
         ReadOnlyReason::LogByOldConfigMap => text!(
             "Not supported: the ensemble was created by an earlier version of Menagerie.",
             "不支持：此集群由 Menagerie 的早期版本创建。"
         ),
         ReadOnlyReason::NotOwnEnsemble => {
-            text!("Menagerie changes it only for its own ensembles.", "Menagerie 只为自己管理的集群修改此项。")
+            text!(
+                "Menagerie changes it only for its own ensembles.",
+                "Menagerie 只为自己管理的集群修改此项。"
+            )
         }
         ReadOnlyReason::NotOpenSaola => {
-            text!("Menagerie changes it only for ensembles of OpenSaola.", "Menagerie 只为 OpenSaola 的集群修改此项。")
+            text!(
+                "Menagerie changes it only for ensembles of OpenSaola.",
+                "Menagerie 只为 OpenSaola 的集群修改此项。"
+            )
         }
         ReadOnlyReason::CustomAffinity => text!(
             "It has alternatives or operators that this field can't show. Change it with kubectl.",
             "其中含有此字段无法表示的备选项或运算符。请使用 kubectl 修改。"
         ),
         ReadOnlyReason::CustomJvmOptions => text!(
-            "They were set by hand and may hold secrets, so they aren't shown. Change them with kubectl.",
+            "They were set by hand and may hold secrets, so they aren't shown. Change them with \
+             kubectl.",
             "这些选项是手动设置的，可能含有机密，因此不予显示。请使用 kubectl 修改。"
         ),
     }
@@ -209,8 +266,12 @@ fn choice(key: PodKey, value: &str) -> String {
         None if ["json", "http", "tcp"].contains(&value) => value.to_uppercase(),
         None if value == "on" => message!("On", "开启"),
         Some(AntiAffinity::Off) => message!("Off", "关闭"),
-        Some(AntiAffinity::Preferred) => message!("Preferred: other nodes, other zones", "尽量：不同节点、不同可用区"),
-        Some(AntiAffinity::PreferredHostname) => message!("Preferred: other nodes", "尽量：不同节点"),
+        Some(AntiAffinity::Preferred) => {
+            message!("Preferred: other nodes, other zones", "尽量：不同节点、不同可用区")
+        }
+        Some(AntiAffinity::PreferredHostname) => {
+            message!("Preferred: other nodes", "尽量：不同节点")
+        }
         Some(AntiAffinity::PreferredZone) => message!("Preferred: other zones", "尽量：不同可用区"),
         Some(AntiAffinity::RequiredHostname) => message!("Required: other nodes", "必须：不同节点"),
         Some(AntiAffinity::RequiredZone) => message!("Required: other zones", "必须：不同可用区"),
@@ -222,12 +283,17 @@ fn choice(key: PodKey, value: &str) -> String {
 
 fn error(error: &PodFieldError) -> String {
     match error {
-        PodFieldError::Required => message!("Required: it can't be removed.", "它已有值，不能为空。"),
+        PodFieldError::Required => {
+            message!("Required: it can't be removed.", "它已有值，不能为空。")
+        }
         PodFieldError::Refused { reason } => refusal(*reason).into(),
-        PodFieldError::NotAPair { line } => message!("“{line}” is not key=value.", "“{line}”不是 key=value。"),
+        PodFieldError::NotAPair { line } => {
+            message!("“{line}” is not key=value.", "“{line}”不是 key=value。")
+        }
         PodFieldError::NotAKey { key } => {
             message!(
-                "“{key}” is not a valid key. Use letters, digits, -, _ and ., optionally with a domain prefix.",
+                "“{key}” is not a valid key. Use letters, digits, -, _ and ., optionally with a \
+                 domain prefix.",
                 "“{key}”不是键：只能用字母、数字、-、_ 和 .，前面可以有域名和 /。"
             )
         }
@@ -237,18 +303,26 @@ fn error(error: &PodFieldError) -> String {
         ),
         PodFieldError::NotALabelValue { value } => {
             message!(
-                "“{value}” is not a valid value: at most 63 letters, digits, -, _ and . (an annotation: at most 1024 characters).",
+                "“{value}” is not a valid value: at most 63 letters, digits, -, _ and . (an \
+                 annotation: at most 1024 characters).",
                 "“{value}”不是合法的值：最多 63 个字母、数字、-、_ 和 .（注解：最多 1024 个字符）。"
             )
         }
         PodFieldError::Reserved { key } => {
-            message!("“{key}” is reserved by Kubernetes, an operator or Menagerie.", "“{key}”属于 Kubernetes、Operator 或 Menagerie。")
+            message!(
+                "“{key}” is reserved by Kubernetes, an operator or Menagerie.",
+                "“{key}”属于 Kubernetes、Operator 或 Menagerie。"
+            )
         }
-        PodFieldError::Duplicate { key } => message!("“{key}” is listed twice.", "“{key}”出现了两次。"),
+        PodFieldError::Duplicate { key } => {
+            message!("“{key}” is listed twice.", "“{key}”出现了两次。")
+        }
         PodFieldError::NotAToleration { line } => {
             message!(
-                "“{line}” is not a taint; write key=value:NoSchedule, PreferNoSchedule or NoExecute. After NoExecute you may add “for 300s”.",
-                "“{line}”不是污点；请写 key=value:NoSchedule、PreferNoSchedule 或 NoExecute。NoExecute 之后可以加“for 300s”。"
+                "“{line}” is not a taint; write key=value:NoSchedule, PreferNoSchedule or \
+                 NoExecute. After NoExecute you may add “for 300s”.",
+                "“{line}”不是污点；请写 key=value:NoSchedule、PreferNoSchedule 或 NoExecute。\
+                 NoExecute 之后可以加“for 300s”。"
             )
         }
         PodFieldError::NotANodeRule { line } => message!(
@@ -257,28 +331,38 @@ fn error(error: &PodFieldError) -> String {
         ),
         PodFieldError::NotAJvmOption { option } => {
             message!(
-                "“{option}” isn't allowed. Use up to 40 of -XX:+Flag, -XX:Name=number, -Xms, -Xmn, -Xss, -Xlog:gc and -Duser.timezone.",
-                "不允许使用“{option}”。可使用 -XX:+Flag、-XX:Name=数值、-Xms、-Xmn、-Xss、-Xlog:gc 和 -Duser.timezone，最多 40 个。"
+                "“{option}” isn't allowed. Use up to 40 of -XX:+Flag, -XX:Name=number, -Xms, -Xmn, \
+                 -Xss, -Xlog:gc and -Duser.timezone.",
+                "不允许使用“{option}”。可使用 -XX:+Flag、-XX:Name=数值、-Xms、-Xmn、-Xss、-Xlog:gc \
+                 和 -Duser.timezone，最多 40 个。"
             )
         }
         PodFieldError::NotAProbeTiming { line } => {
             message!(
-                "“{line}” is not a timing. Set failureThreshold, initialDelaySeconds, periodSeconds or timeoutSeconds to a whole number.",
-                "“{line}”不是探针参数。请把 failureThreshold、initialDelaySeconds、periodSeconds 或 timeoutSeconds 设为整数。"
+                "“{line}” is not a timing. Set failureThreshold, initialDelaySeconds, \
+                 periodSeconds or timeoutSeconds to a whole number.",
+                "“{line}”不是探针参数。请把 failureThreshold、initialDelaySeconds、periodSeconds \
+                 或 timeoutSeconds 设为整数。"
             )
         }
         PodFieldError::TimingOutOfBounds { name, min, max } => {
-            message!("{name} must be between {min} and {max}.", "{name} 必须在 {min} 到 {max} 之间。")
+            message!(
+                "{name} must be between {min} and {max}.",
+                "{name} 必须在 {min} 到 {max} 之间。"
+            )
         }
         PodFieldError::LivenessTooStrict { min_s } => {
             message!(
-                "A short pause would restart a member. Allow at least {min_s} s from the first failure to the last: raise failureThreshold or periodSeconds.",
-                "短暂的停顿就会导致成员重启。从首次失败到最后一次失败至少要有 {min_s} 秒，请提高 failureThreshold 或 periodSeconds。"
+                "A short pause would restart a member. Allow at least {min_s} s from the first \
+                 failure to the last: raise failureThreshold or periodSeconds.",
+                "短暂的停顿就会导致成员重启。从首次失败到最后一次失败至少要有 {min_s} 秒，请提高 \
+                 failureThreshold 或 periodSeconds。"
             )
         }
         PodFieldError::TemplateUnsafe { value } => {
             message!(
-                "“{value}” would break OpenSaola's templates. Use only letters, digits, spaces and -_./:,=@+.",
+                "“{value}” would break OpenSaola's templates. Use only letters, digits, spaces and \
+                 -_./:,=@+.",
                 "OpenSaola 的模板会把“{value}”当作自己的语法。只能用字母、数字、空格和 -_./:,=@+。"
             )
         }
@@ -294,7 +378,8 @@ fn error(error: &PodFieldError) -> String {
 pub fn guard(fact: &PodTemplateFact) -> String {
     match fact {
         PodTemplateFact::ZonesUneven => message!(
-            "The members' volumes aren't spread evenly over the zones, so some pods couldn't start. Choose preferred.",
+            "The members' volumes aren't spread evenly over the zones, so some pods couldn't \
+             start. Choose preferred.",
             "成员的卷在各可用区分布不均，部分 Pod 将无法启动。请选择 preferred。"
         ),
         PodTemplateFact::PodTemplateSource { object: Some(object), .. } => {
@@ -303,9 +388,15 @@ pub fn guard(fact: &PodTemplateFact) -> String {
         PodTemplateFact::PodTemplateSource { object: None, .. } => {
             message!("Menagerie can't change its pod template.", "Menagerie 不修改它的 Pod 模板。")
         }
-        PodTemplateFact::PodTemplateChanged { count: 0 } => message!("No changes.", "没有任何字段会改变。"),
+        PodTemplateFact::PodTemplateChanged { count: 0 } => {
+            message!("No changes.", "没有任何字段会改变。")
+        }
         PodTemplateFact::PodTemplateChanged { count } => {
-            message!("{} will change.", "{}将有新值。", count!(*count, ["field", "fields"], ["个字段"]))
+            message!(
+                "{} will change.",
+                "{}将有新值。",
+                count!(*count, ["field", "fields"], ["个字段"])
+            )
         }
         PodTemplateFact::HeapPressure { data_mb, heap_mb } => message!(
             "The new heap is {heap_mb} MiB; the data alone takes {data_mb} MiB.",
@@ -316,21 +407,31 @@ pub fn guard(fact: &PodTemplateFact) -> String {
 
 pub fn guard_note(fact: &PodTemplateFact) -> Option<String> {
     Some(match fact {
-        PodTemplateFact::PodTemplateSource { driver: DriverKind::StatefulSet, object: None } => message!(
-            "Menagerie didn't create this StatefulSet. Change the template where it is defined (Helm, Git, kubectl).",
-            "此 StatefulSet 不是由 Menagerie 创建的。请在其定义处（Helm、Git、kubectl）修改模板。"
-        ),
+        PodTemplateFact::PodTemplateSource { driver: DriverKind::StatefulSet, object: None } => {
+            message!(
+                "Menagerie didn't create this StatefulSet. Change the template where it is defined \
+                 (Helm, Git, kubectl).",
+                "此 StatefulSet 不是由 Menagerie 创建的。请在其定义处（Helm、Git、kubectl）\
+                 修改模板。"
+            )
+        }
         PodTemplateFact::PodTemplateSource { driver: DriverKind::Stackable, object: None } => {
-            message!("It has several role groups; change each in its own object.", "它有多个角色组；请在它自己的对象中逐个修改。")
+            message!(
+                "It has several role groups; change each in its own object.",
+                "它有多个角色组；请在它自己的对象中逐个修改。"
+            )
         }
         PodTemplateFact::PodTemplateSource { object: None, .. } => {
             message!("Its operator would overwrite the changes.", "其管理者会把自己的值写回去。")
         }
         PodTemplateFact::HeapPressure { .. } => message!(
-            "Allow three times the data. With less, a member may run out of memory when it restarts.",
+            "Allow three times the data. With less, a member may run out of memory when it \
+             restarts.",
             "堆内存应为数据量的三倍以上；不足时，成员重启后可能耗尽内存。"
         ),
-        PodTemplateFact::PodTemplateSource { .. } | PodTemplateFact::PodTemplateChanged { .. } | PodTemplateFact::ZonesUneven => {
+        PodTemplateFact::PodTemplateSource { .. }
+        | PodTemplateFact::PodTemplateChanged { .. }
+        | PodTemplateFact::ZonesUneven => {
             return None;
         }
     })

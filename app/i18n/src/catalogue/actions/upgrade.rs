@@ -19,7 +19,10 @@ pub const UPGRADE: UpgradeMessages = UpgradeMessages {
         "Add one under [[versions]] in the configuration, with its image and driver.",
         "请在配置的 [[versions]] 中添加版本，写明镜像和运行它的驱动。"
     ),
-    missing_version: text!("Is a version missing? See the configured ones, and how to add one", "缺少某个版本？查看已配置的版本及添加方法"),
+    missing_version: text!(
+        "Is a version missing? See the configured ones, and how to add one",
+        "缺少某个版本？查看已配置的版本及添加方法"
+    ),
     managed_elsewhere,
 };
 
@@ -40,7 +43,10 @@ const fn change(change: VersionChange) -> &'static str {
 
 const fn change_note(change: VersionChange) -> Option<&'static str> {
     Some(match change {
-        VersionChange::SameImage => text!("Members on an older image get it with a restart.", "仍在运行旧镜像的成员，重启后即可获得它。"),
+        VersionChange::SameImage => text!(
+            "Members on an older image get it with a restart.",
+            "仍在运行旧镜像的成员，重启后即可获得它。"
+        ),
         VersionChange::Same | VersionChange::Patch => return None,
         VersionChange::Minor => text!(
             "Both releases run side by side during the upgrade. Read the release notes first.",
@@ -63,11 +69,13 @@ const fn change_note(change: VersionChange) -> Option<&'static str> {
             "ZooKeeper 不保证旧版本能读取新版本写入的数据。"
         ),
         VersionChange::Downgrade => text!(
-            "ZooKeeper doesn't guarantee that an older release can read newer data: it could be lost.",
+            "ZooKeeper doesn't guarantee that an older release can read newer data: it could be \
+             lost.",
             "ZooKeeper 不保证旧版本能读取新版本写入的数据：数据可能丢失。"
         ),
         VersionChange::Unknown => text!(
-            "This may be a downgrade. ZooKeeper doesn't guarantee that an older release can read newer data.",
+            "This may be a downgrade. ZooKeeper doesn't guarantee that an older release can read \
+             newer data.",
             "这可能是降级。ZooKeeper 不保证旧版本能读取新版本写入的数据。"
         ),
     })
@@ -80,12 +88,18 @@ const fn managed_elsewhere(driver: DriverKind) -> &'static str {
             "镜像由 OpenSaola 的软件包决定。请在 Middleware 中修改版本。"
         ),
         DriverKind::Stackable => text!(
-            "The image comes from the Stackable operator. Change spec.image.productVersion in its ZookeeperCluster.",
+            "The image comes from the Stackable operator. Change spec.image.productVersion in its \
+             ZookeeperCluster.",
             "镜像由 Stackable 的 Operator 决定。请在其对象中修改 spec.image.productVersion。"
         ),
-        DriverKind::Pravega | DriverKind::StatefulSet | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => {
+        DriverKind::Pravega
+        | DriverKind::StatefulSet
+        | DriverKind::Foreign
+        | DriverKind::Address
+        | DriverKind::Tenant => {
             text!(
-                "Menagerie didn't create this ensemble. Upgrade it where it is defined (Helm, Git, kubectl).",
+                "Menagerie didn't create this ensemble. Upgrade it where it is defined (Helm, Git, \
+                 kubectl).",
                 "此集群不是由 Menagerie 创建的。请在其定义处（Helm、Git、kubectl）升级。"
             )
         }
@@ -96,14 +110,17 @@ pub const fn pull_advice(driver: DriverKind) -> &'static str {
     match driver {
         DriverKind::Pravega | DriverKind::OpenSaola | DriverKind::StatefulSet => {
             text!(
-                "The other members were not touched. Repair the ensemble to go back to the previous image.",
+                "The other members were not touched. Repair the ensemble to go back to the \
+                 previous image.",
                 "其他成员没有被触碰。请修复集群以恢复之前的镜像。"
             )
         }
-        DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => text!(
-            "The other members were not touched. Correct the image where it is defined.",
-            "其他成员没有被触碰。请在定义镜像的地方更正它。"
-        ),
+        DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => {
+            text!(
+                "The other members were not touched. Correct the image where it is defined.",
+                "其他成员没有被触碰。请在定义镜像的地方更正它。"
+            )
+        }
     }
 }
 
@@ -113,16 +130,30 @@ pub fn guard(fact: &UpgradeFact) -> String {
             "The members have SASL logins, and {version} refuses DIGEST-MD5 in FIPS mode.",
             "成员配置了 SASL 登录，而 {version} 在 FIPS 模式下拒绝 DIGEST-MD5。"
         ),
-        UpgradeFact::VersionOffered { version, offered: true } => message!("{version} is available.", "可以选择 {version}。"),
+        UpgradeFact::VersionOffered { version, offered: true } => {
+            message!("{version} is available.", "可以选择 {version}。")
+        }
         UpgradeFact::VersionOffered { version, offered: false } => {
-            message!("“{version}” is not available for this ensemble.", "没有为此集群提供“{version}”。")
+            message!(
+                "“{version}” is not available for this ensemble.",
+                "没有为此集群提供“{version}”。"
+            )
         }
         UpgradeFact::TargetVersion { from: Some(from), to, change } => {
-            message!("From {from} to {to}: {}.", "从 {from} 到 {to}：{}。", (UPGRADE.change)(*change))
+            message!(
+                "From {from} to {to}: {}.",
+                "从 {from} 到 {to}：{}。",
+                (UPGRADE.change)(*change)
+            )
         }
-        UpgradeFact::TargetVersion { from: None, to, change } => message!("To {to}: {}.", "到 {to}：{}。", (UPGRADE.change)(*change)),
+        UpgradeFact::TargetVersion { from: None, to, change } => {
+            message!("To {to}: {}.", "到 {to}：{}。", (UPGRADE.change)(*change))
+        }
         UpgradeFact::UpgradeUnsupported { .. } => {
-            message!("Menagerie can't change the image of this ensemble.", "此集群的镜像不由 Menagerie 决定。")
+            message!(
+                "Menagerie can't change the image of this ensemble.",
+                "此集群的镜像不由 Menagerie 决定。"
+            )
         }
     }
 }
@@ -131,14 +162,19 @@ pub fn guard_note(fact: &UpgradeFact) -> Option<String> {
     Some(match fact {
         UpgradeFact::FipsRefusesSasl { .. } => {
             message!(
-                "Set fips-mode=false in zoo.cfg first; an adopted ensemble has that in its ConfigMap NAME-start. Otherwise the members stay healthy, but every login with a password fails.",
-                "请先在 zoo.cfg 中设置 fips-mode=false；已接管的集群将该文件保存在 ConfigMap NAME-start 中。否则成员保持健康，但所有密码登录都会失败。"
+                "Set fips-mode=false in zoo.cfg first; an adopted ensemble has that in its \
+                 ConfigMap NAME-start. Otherwise the members stay healthy, but every login with a \
+                 password fails.",
+                "请先在 zoo.cfg 中设置 fips-mode=false；已接管的集群将该文件保存在 ConfigMap \
+                 NAME-start 中。否则成员保持健康，但所有密码登录都会失败。"
             )
         }
         UpgradeFact::VersionOffered { offered: false, .. } => UPGRADE.none_detail.into(),
-        UpgradeFact::TargetVersion { to, change: change @ (VersionChange::PatchDowngrade | VersionChange::Downgrade), .. } => {
-            PUNCTUATION.join(&[change_note(*change)?, &release::vulnerable(to)])
-        }
+        UpgradeFact::TargetVersion {
+            to,
+            change: change @ (VersionChange::PatchDowngrade | VersionChange::Downgrade),
+            ..
+        } => PUNCTUATION.join(&[change_note(*change)?, &release::vulnerable(to)]),
         UpgradeFact::TargetVersion { change, .. } => change_note(*change)?.into(),
         UpgradeFact::UpgradeUnsupported { driver } => (UPGRADE.managed_elsewhere)(*driver).into(),
         UpgradeFact::VersionOffered { .. } => return None,

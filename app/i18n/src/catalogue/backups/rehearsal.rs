@@ -4,7 +4,10 @@ use crate::backups::rehearsal::RehearsalMessages;
 
 pub const REHEARSAL: RehearsalMessages = RehearsalMessages {
     title: text!("Rehearsals", "恢复演练"),
-    hint: text!("A restore into a temporary ensemble, which is then removed", "恢复到临时集群，随后将其删除"),
+    hint: text!(
+        "A restore into a temporary ensemble, which is then removed",
+        "恢复到临时集群，随后将其删除"
+    ),
     none_yet: text!("No restore has been proven yet.", "还没有经过验证的恢复。"),
     proven: text!("Proven", "已验证"),
     proof: |point, duration| {
@@ -15,15 +18,24 @@ pub const REHEARSAL: RehearsalMessages = RehearsalMessages {
         )
     },
     stage: |stage| match stage {
-        RehearsalStage::Create => Some(text!("Creating the temporary ensemble.", "正在创建临时集群。")),
-        RehearsalStage::Restore => Some(text!("Restoring into the temporary ensemble.", "正在恢复到临时集群。")),
-        RehearsalStage::Remove => Some(text!("Removing the temporary ensemble.", "正在删除临时集群。")),
+        RehearsalStage::Create => {
+            Some(text!("Creating the temporary ensemble.", "正在创建临时集群。"))
+        }
+        RehearsalStage::Restore => {
+            Some(text!("Restoring into the temporary ensemble.", "正在恢复到临时集群。"))
+        }
+        RehearsalStage::Remove => {
+            Some(text!("Removing the temporary ensemble.", "正在删除临时集群。"))
+        }
         RehearsalStage::Ended => None,
     },
     failed: text!("The restore wasn't proven.", "恢复未通过验证。"),
     details: text!("Details", "详情"),
     leftovers: |name| {
-        message!("A copy of the data may remain in {name} or its volume. Delete both.", "{name} 或它的卷中可能仍有数据副本。请将两者删除。")
+        message!(
+            "A copy of the data may remain in {name} or its volume. Delete both.",
+            "{name} 或它的卷中可能仍有数据副本。请将两者删除。"
+        )
     },
     form_title: text!("Rehearse a restore", "演练恢复"),
     schedule: |schedule| {
@@ -40,7 +52,10 @@ pub const REHEARSAL: RehearsalMessages = RehearsalMessages {
         )
     },
     no_schedule: text!("Not scheduled.", "未设置计划。"),
-    interval_hint: text!("1 to 365. Leave it empty for no schedule.", "1 到 365。留空表示不定期演练。"),
+    interval_hint: text!(
+        "1 to 365. Leave it empty for no schedule.",
+        "1 到 365。留空表示不定期演练。"
+    ),
     namespace_hint: text!(
         "For the temporary ensemble. Its administrators and operators can read the copy.",
         "临时集群所在的命名空间。它的管理员和操作员可以读取数据副本。"

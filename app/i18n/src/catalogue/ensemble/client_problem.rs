@@ -15,14 +15,17 @@ pub fn fact(problem: ClientProblem) -> String {
     let end = || thousands(i32::MAX.unsigned_abs().into());
     match problem {
         ClientProblem::EphemeralPaths { znodes, bytes: size, max_buffer } => message!(
-            "One session has {} ephemeral znodes with {} of paths. Its end logs them in one transaction, and jute.maxbuffer is {}.",
-            "一个会话拥有 {} 个临时 znode，路径共 {}。会话结束时它们会写入同一个事务，而 jute.maxbuffer 为 {}。",
+            "One session has {} ephemeral znodes with {} of paths. Its end logs them in one \
+             transaction, and jute.maxbuffer is {}.",
+            "一个会话拥有 {} 个临时 znode，路径共 {}。会话结束时它们会写入同一个事务，而 \
+             jute.maxbuffer 为 {}。",
             thousands(znodes),
             bytes(size),
             bytes(max_buffer)
         ),
         ClientProblem::ChildList { children, bytes: size } => message!(
-            "Listing the {} of one znode takes {}. By default, Java clients lose their connection above {}.",
+            "Listing the {} of one znode takes {}. By default, Java clients lose their connection \
+             above {}.",
             "列出某个 znode 的 {}需要 {}。默认情况下，超过 {} 时 Java 客户端会断开连接。",
             count::children(children),
             bytes(size),
@@ -35,18 +38,29 @@ pub fn fact(problem: ClientProblem) -> String {
             end()
         ),
         ClientProblem::VersionEnds { value } => message!(
-            "A znode has been written {} times. Its version is negative above {}, which some clients can't handle.",
+            "A znode has been written {} times. Its version is negative above {}, which some \
+             clients can't handle.",
             "某个 znode 已被写入 {} 次。超过 {} 后其版本号为负数，部分客户端无法处理。",
             thousands(value.into()),
             end()
         ),
         ClientProblem::Quota { kind, used, limit, is_rejecting } => {
             let is_exceeded = used > limit;
-            let [used, limit] = if kind.is_bytes() { [used, limit].map(bytes) } else { [thousands(used), count::znodes(limit)] };
+            let [used, limit] = if kind.is_bytes() {
+                [used, limit].map(bytes)
+            } else {
+                [thousands(used), count::znodes(limit)]
+            };
             if is_rejecting {
-                message!("A quota rejects writes. It has {used} of {limit}.", "某个配额正在拒绝写入，已用 {used}，上限为 {limit}。")
+                message!(
+                    "A quota rejects writes. It has {used} of {limit}.",
+                    "某个配额正在拒绝写入，已用 {used}，上限为 {limit}。"
+                )
             } else if is_exceeded {
-                message!("A quota of {limit} is exceeded, with {used}.", "某个配额已超出，已用 {used}，上限为 {limit}。")
+                message!(
+                    "A quota of {limit} is exceeded, with {used}.",
+                    "某个配额已超出，已用 {used}，上限为 {limit}。"
+                )
             } else {
                 message!("A quota has {used} of {limit}.", "某个配额已用 {used}，上限为 {limit}。")
             }
@@ -56,13 +70,20 @@ pub fn fact(problem: ClientProblem) -> String {
             "有客户端持续被拒绝，五分钟内至少 {} 次：{}",
             thousands(attempts.into()),
             match reason {
-                Refusal::LaterZxid => text!("it has seen a later zxid than the member has.", "它见过的 zxid 比该成员的更新。"),
+                Refusal::LaterZxid => text!(
+                    "it has seen a later zxid than the member has.",
+                    "它见过的 zxid 比该成员的更新。"
+                ),
                 Refusal::Login => text!("its SASL login fails.", "它的 SASL 登录失败。"),
-                Refusal::TooManyConnections => text!("its address has reached maxClientCnxns.", "其地址已达到 maxClientCnxns。"),
+                Refusal::TooManyConnections => text!(
+                    "its address has reached maxClientCnxns.",
+                    "其地址已达到 maxClientCnxns。"
+                ),
             }
         ),
         ClientProblem::Growth { of, per_hour, hours_left } => message!(
-            "{} keep growing, by {} an hour. At that rate, they could fill a member's heap in about {}.",
+            "{} keep growing, by {} an hour. At that rate, they could fill a member's heap in \
+             about {}.",
             "{}持续增长，每小时增加 {}。按此速度，约 {} 后可能占满某个成员的堆内存。",
             match of {
                 Growing::Watches => text!("Watches", "监听数"),
@@ -76,17 +97,27 @@ pub fn fact(problem: ClientProblem) -> String {
             let [from, to] = [from, to].map(u64::from).map(|value| match of {
                 LoadKind::Watches | LoadKind::Ephemerals => thousands(value),
                 LoadKind::WrittenBytes => format!("{}/s", bytes(value)),
-                LoadKind::Writes | LoadKind::Reads | LoadKind::NewSessions => format!("{}/s", thousands(value)),
+                LoadKind::Writes | LoadKind::Reads | LoadKind::NewSessions => {
+                    format!("{}/s", thousands(value))
+                }
             });
-            message!("{} have jumped to {to}, from at most {from}.", "{}已从最高 {from} 跃升至 {to}。", load(of))
+            message!(
+                "{} have jumped to {to}, from at most {from}.",
+                "{}已从最高 {from} 跃升至 {to}。",
+                load(of)
+            )
         }
         ClientProblem::Unserved { member: Some(myid) } => message!(
-            "Member {myid} answers polls, but serves no new client. Menagerie's last three sessions with it have failed.",
-            "成员 {myid} 能应答轮询，但无法为新客户端提供服务。Menagerie 最近三次与它建立的会话都失败了。"
+            "Member {myid} answers polls, but serves no new client. Menagerie's last three \
+             sessions with it have failed.",
+            "成员 {myid} 能应答轮询，但无法为新客户端提供服务。Menagerie \
+             最近三次与它建立的会话都失败了。"
         ),
         ClientProblem::Unserved { member: None } => message!(
-            "The members answer polls, but none serves a new client. Menagerie's last three sessions with each have failed.",
-            "各成员能应答轮询，但都无法为新客户端提供服务。Menagerie 最近三次与每个成员建立的会话都失败了。"
+            "The members answer polls, but none serves a new client. Menagerie's last three \
+             sessions with each have failed.",
+            "各成员能应答轮询，但都无法为新客户端提供服务。Menagerie \
+             最近三次与每个成员建立的会话都失败了。"
         ),
     }
 }
@@ -103,16 +134,23 @@ const fn load(kind: LoadKind) -> &'static str {
 }
 
 pub const EPHEMERAL_PATHS_ADVICE: &str = text!(
-    "don't stop that client, which can stop every member. Have it delete its znodes first, or raise jute.maxbuffer on all members.",
-    "不要停止该客户端，否则可能导致所有成员停止。先让它删除这些 znode，或在所有成员上调大 jute.maxbuffer。"
+    "don't stop that client, which can stop every member. Have it delete its znodes first, or \
+     raise jute.maxbuffer on all members.",
+    "不要停止该客户端，否则可能导致所有成员停止。先让它删除这些 znode，或在所有成员上调大 \
+     jute.maxbuffer。"
 );
 pub const CHILD_LIST_ADVICE: &str = text!(
     "delete the children that are no longer needed, or raise jute.maxbuffer in the clients.",
     "删除不再需要的子节点，或调大客户端的 jute.maxbuffer。"
 );
-pub const COUNTER_ADVICE: &str =
-    text!("stop the clients that use the znode, then delete it and create it again.", "停止使用该 znode 的客户端，然后删除并重新创建它。");
-pub const QUOTA_ADVICE: &str = text!("delete what is no longer needed, or raise the quota.", "删除不再需要的内容，或调大配额。");
+pub const COUNTER_ADVICE: &str = text!(
+    "stop the clients that use the znode, then delete it and create it again.",
+    "停止使用该 znode 的客户端，然后删除并重新创建它。"
+);
+pub const QUOTA_ADVICE: &str = text!(
+    "delete what is no longer needed, or raise the quota.",
+    "删除不再需要的内容，或调大配额。"
+);
 
 pub const fn advice(problem: ClientProblem) -> &'static str {
     match problem {
@@ -128,7 +166,10 @@ pub const fn advice(problem: ClientProblem) -> &'static str {
             text!("check the client's user and password.", "检查该客户端的用户名和密码。")
         }
         ClientProblem::Refused { reason: Refusal::TooManyConnections, .. } => {
-            text!("fix a client that leaks connections, or raise maxClientCnxns.", "修复泄漏连接的客户端，或调大 maxClientCnxns。")
+            text!(
+                "fix a client that leaks connections, or raise maxClientCnxns.",
+                "修复泄漏连接的客户端，或调大 maxClientCnxns。"
+            )
         }
         ClientProblem::Growth { of: Growing::Tree, .. } => {
             text!(
@@ -137,14 +178,26 @@ pub const fn advice(problem: ClientProblem) -> &'static str {
             )
         }
         ClientProblem::Growth { .. } => {
-            text!("find the holder under Clients. Restarting it frees them.", "在“客户端”页找到持有者；重启它即可释放。")
+            text!(
+                "find the holder under Clients. Restarting it frees them.",
+                "在“客户端”页找到持有者；重启它即可释放。"
+            )
         }
-        ClientProblem::Jump { .. } => text!("check under Clients whether that is intended.", "在“客户端”页确认这是否符合预期。"),
+        ClientProblem::Jump { .. } => text!(
+            "check under Clients whether that is intended.",
+            "在“客户端”页确认这是否符合预期。"
+        ),
         ClientProblem::Unserved { member: Some(_) } => {
-            text!("read the member's log, and restart it if that shows no cause.", "查看该成员的日志；若找不到原因，请重启它。")
+            text!(
+                "read the member's log, and restart it if that shows no cause.",
+                "查看该成员的日志；若找不到原因，请重启它。"
+            )
         }
         ClientProblem::Unserved { member: None } => {
-            text!("read the leader's log, and check the members' disks.", "查看 Leader 的日志，并检查各成员的磁盘。")
+            text!(
+                "read the leader's log, and check the members' disks.",
+                "查看 Leader 的日志，并检查各成员的磁盘。"
+            )
         }
     }
 }

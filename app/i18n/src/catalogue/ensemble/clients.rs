@@ -5,11 +5,16 @@ use crate::{ensemble::clients::ClientMessages, number::thousands};
 
 pub const CLIENTS: ClientMessages = ClientMessages {
     title: text!("Clients", "客户端"),
-    caption: text!("Clients by workload, the busiest first", "按工作负载分组的客户端，最繁忙的在前"),
+    caption: text!(
+        "Clients by workload, the busiest first",
+        "按工作负载分组的客户端，最繁忙的在前"
+    ),
     unlisted: |members| {
         message!(
-            "{} didn't list its clients. Allow the AdminServer or the commands cons and dump (4lw.commands.whitelist).",
-            "{} 未列出其客户端。请启用 AdminServer，或允许命令 cons 和 dump（4lw.commands.whitelist）。",
+            "{} didn't list its clients. Allow the AdminServer or the commands cons and dump \
+             (4lw.commands.whitelist).",
+            "{} 未列出其客户端。请启用 AdminServer，或允许命令 cons 和 \
+             dump（4lw.commands.whitelist）。",
             list(members)
         )
     },
@@ -17,8 +22,10 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     how_to_connect: text!("How to connect", "如何连接"),
     no_pod: text!("No pod is known for this address", "未找到此地址对应的 Pod"),
     figures_note: text!(
-        "Requests include pings. Writes are from the last minute, and known only if the backups ship logs. Reconnects count from when this list was opened.",
-        "请求数包含心跳。写入速率为最近一分钟的数据，仅在备份开启日志归档时可知。重连次数从打开此列表时开始统计。"
+        "Requests include pings. Writes are from the last minute, and known only if the backups \
+         ship logs. Reconnects count from when this list was opened.",
+        "请求数包含心跳。写入速率为最近一分钟的数据，仅在备份开启日志归档时可知。\
+         重连次数从打开此列表时开始统计。"
     ),
     more_znodes: text!("Filter by path to find the others.", "按路径筛选可找到其余 znode。"),
     none: text!("No clients", "没有客户端"),
@@ -37,7 +44,13 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     watches: text!("Watches", "监听数"),
     own: text!("Its own sessions, which aren't in the totals", "它自己的会话，不计入合计"),
     pods: |n| count!(n, ["pod", "pods"], ["个 Pod"]),
-    more: |n| message!("{} more. Use the filter to find them.", "还有 {} 个。可通过筛选查找。", thousands(n)),
+    more: |n| {
+        message!(
+            "{} more. Use the filter to find them.",
+            "还有 {} 个。可通过筛选查找。",
+            thousands(n)
+        )
+    },
     pause: text!("Pause", "暂停"),
     stale: text!("These figures couldn't be refreshed.", "无法刷新这些数据。"),
     crowded: |members, watches| {
@@ -49,7 +62,8 @@ pub const CLIENTS: ClientMessages = ClientMessages {
         )
     },
     crowded_advice: text!(
-        "A member fires no watch while it copies its list, and the copy takes heap. Members are asked one by one.",
+        "A member fires no watch while it copies its list, and the copy takes heap. Members are \
+         asked one by one.",
         "成员在复制监听列表期间不会触发任何监听，副本还会占用堆内存。各成员将被逐个查询。"
     ),
     crowded_forbidden: text!(
@@ -67,22 +81,43 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     },
     watches_unlisted: |members| {
         message!(
-            "{} didn't list its watches. Allow the AdminServer or the commands mntr and wchc (4lw.commands.whitelist).",
-            "{} 未列出其监听。请启用 AdminServer，或允许命令 mntr 和 wchc（4lw.commands.whitelist）。",
+            "{} didn't list its watches. Allow the AdminServer or the commands mntr and wchc \
+             (4lw.commands.whitelist).",
+            "{} 未列出其监听。请启用 AdminServer，或允许命令 mntr 和 \
+             wchc（4lw.commands.whitelist）。",
             list(members)
         )
     },
     paths: text!("Busiest paths", "最繁忙的路径"),
-    path_columns: [text!("Path", "路径"), text!("Reads", "读取"), text!("Writes", "写入"), text!("Written", "写入字节")],
-    paths_idle: text!("No top-level znode that you may read is in use right now.", "你有权读取的顶层 znode 目前都没有被访问。"),
+    path_columns: [
+        text!("Path", "路径"),
+        text!("Reads", "读取"),
+        text!("Writes", "写入"),
+        text!("Written", "写入字节"),
+    ],
+    paths_idle: text!(
+        "No top-level znode that you may read is in use right now.",
+        "你有权读取的顶层 znode 目前都没有被访问。"
+    ),
     paths_unknown: text!(
         "This needs ZooKeeper 3.6 or later, and the AdminServer or the command mntr.",
         "需要 ZooKeeper 3.6 或更高版本，并启用 AdminServer 或命令 mntr。"
     ),
     connections: |connections, max| {
-        message!("{} of {} connections to one member", "到单个成员的连接数 {} / {}", thousands(connections), thousands(max.into()))
+        message!(
+            "{} of {} connections to one member",
+            "到单个成员的连接数 {} / {}",
+            thousands(connections),
+            thousands(max.into())
+        )
     },
-    latency: |ms| if ms < 1.0 { message!("under 1 ms", "不足 1 毫秒") } else { message!("{ms:.0} ms", "{ms:.0} 毫秒") },
+    latency: |ms| {
+        if ms < 1.0 {
+            message!("under 1 ms", "不足 1 毫秒")
+        } else {
+            message!("{ms:.0} ms", "{ms:.0} 毫秒")
+        }
+    },
     znodes: |n| count::znodes(n),
     client: text!("Client", "客户端"),
     pod: text!("Pod", "Pod"),
@@ -90,7 +125,9 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     user: text!("User", "用户"),
     last_seen: text!("as last seen", "最后一次见到时"),
     known_client,
-    unknown_client: |session| message!("session {session} (its client is unknown)", "会话 {session}（客户端未知）"),
+    unknown_client: |session| {
+        message!("session {session} (its client is unknown)", "会话 {session}（客户端未知）")
+    },
     connected_to: |member| message!("connected to {member}", "连接到 {member}"),
     on_node: |node| message!("on {node}", "位于 {node}"),
     session_timeout: |ms| message!("{} s timeout", "超时 {} 秒", ms / 1000),
@@ -110,7 +147,10 @@ pub const CLIENTS: ClientMessages = ClientMessages {
 
 pub fn known_client(session: &str, client: Option<&KnownClient>) -> String {
     let Some(client) = client else {
-        return message!("session {session} (Menagerie never saw its client)", "会话 {session}（Menagerie 未见过其客户端）");
+        return message!(
+            "session {session} (Menagerie never saw its client)",
+            "会话 {session}（Menagerie 未见过其客户端）"
+        );
     };
     let name = escape_invisible(&client.name());
     match client.user.as_deref().map(escape_invisible).filter(|user| *user != name) {

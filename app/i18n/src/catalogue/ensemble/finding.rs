@@ -32,7 +32,10 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     },
     none: text!("No problems found.", "一切正常。"),
     unknown: text!("Unknown while the members can't be reached.", "在无法联系成员期间未知。"),
-    expected: text!("Not all members serve, as is expected during this change.", "部分成员未在服务，这在此次变更期间是预期的。"),
+    expected: text!(
+        "Not all members serve, as is expected during this change.",
+        "部分成员未在服务，这在此次变更期间是预期的。"
+    ),
     fact,
     punctuation: super::super::PUNCTUATION,
     advice,
@@ -44,18 +47,23 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     upgrade_advice: |version| message!("upgrade to {version}.", "升级到 {version}。"),
     add_version_advice: |version| {
         message!(
-            "have an administrator add {version} to versions in Menagerie's configuration, then upgrade.",
+            "have an administrator add {version} to versions in Menagerie's configuration, then \
+             upgrade.",
             "请管理员把 {version} 加入 Menagerie 配置中的 versions，然后升级。"
         )
     },
     blocked_advice: |advice| {
         message!(
-            "you can't make this change in Menagerie now, so first look at what blocks it. Then {advice}",
+            "you can't make this change in Menagerie now, so first look at what blocks it. Then \
+             {advice}",
             "你现在无法在 Menagerie 中进行此变更，请先查看是什么阻止了它。然后{advice}"
         )
     },
     adoption_advice: |advice| {
-        message!("adopt the ensemble, so that Menagerie can change it. Then {advice}", "请先接管该集群，Menagerie 才能变更它。然后{advice}")
+        message!(
+            "adopt the ensemble, so that Menagerie can change it. Then {advice}",
+            "请先接管该集群，Menagerie 才能变更它。然后{advice}"
+        )
     },
     expand_advice: text!("expand the volume.", "扩大卷。"),
     replace_diverged_advice: text!(
@@ -67,13 +75,20 @@ pub const FINDINGS: FindingMessages = FindingMessages {
         "替换该成员；它会得到空卷并复制其他成员的数据。"
     ),
     recover_advice: text!(
-        "recover the ensemble; the plan shows which copy of the data is the most recent. Keep all volumes until then.",
+        "recover the ensemble; the plan shows which copy of the data is the most recent. Keep all \
+         volumes until then.",
         "恢复集群；计划会显示哪份数据最新。在此之前请保留所有卷。"
     ),
     explanation: EXPLANATION,
     remedy: remedy::label,
     command_note: remedy::command_note,
-    firing_alerts: |n| message!("See {}", "查看 {}", count!(n, ["firing alert", "firing alerts"], ["条正在触发的告警"])),
+    firing_alerts: |n| {
+        message!(
+            "See {}",
+            "查看 {}",
+            count!(n, ["firing alert", "firing alerts"], ["条正在触发的告警"])
+        )
+    },
     accepted: |n| message!("{n} accepted", "已接受 {n} 个"),
     fleet: FleetFindingMessages {
         count: |n| count::ensembles(n),
@@ -91,11 +106,19 @@ pub const FINDINGS: FindingMessages = FindingMessages {
         accepted_note: text!("hidden until their end date", "到期前不再列出"),
         acceptance: |acceptance| {
             let until = end_date(acceptance);
-            message!("until {until}, by {}: {}", "{} 接受，有效至 {until}：{}", acceptance.by, acceptance.reason)
+            message!(
+                "until {until}, by {}: {}",
+                "{} 接受，有效至 {until}：{}",
+                acceptance.by,
+                acceptance.reason
+            )
         },
         reopen: text!("Reopen", "重新打开"),
         none: text!("No open findings", "没有未解决的问题"),
-        none_detail: text!("No problems were found in the ensembles you can see.", "在你可见的集群中没有发现问题。"),
+        none_detail: text!(
+            "No problems were found in the ensembles you can see.",
+            "在你可见的集群中没有发现问题。"
+        ),
     },
 };
 
@@ -110,9 +133,13 @@ fn kind(key: &str) -> &'static str {
         "server_fault" => text!("Server fault", "服务器故障"),
         "members_isolated" => text!("Members can't reach each other", "成员之间无法连通"),
         "data_lost" => text!("Data lost on most members", "多数成员丢失数据"),
-        "separate_servers" => text!("Standalone servers instead of an ensemble", "各自为政的单机服务器"),
+        "separate_servers" => {
+            text!("Standalone servers instead of an ensemble", "各自为政的单机服务器")
+        }
         "member_slow" => text!("Member slow", "成员缓慢"),
-        "server_list_too_long" => text!("Server list doesn't match the replicas", "服务器列表与副本数不符"),
+        "server_list_too_long" => {
+            text!("Server list doesn't match the replicas", "服务器列表与副本数不符")
+        }
         "members_not_visible" => text!("Members not visible", "部分成员不可见"),
         "shared_ensemble" => text!("Trouble with the shared ensemble", "共享集群异常"),
         "tenant_refused" => text!("Tenant refused", "租户被拒绝"),
@@ -122,7 +149,9 @@ fn kind(key: &str) -> &'static str {
         "tls_only" => text!("TLS-only client port", "客户端端口仅支持 TLS"),
         "members_elsewhere" => text!("Members outside the namespace", "成员在命名空间之外"),
         "server_lists_differ" => text!("Different server lists", "服务器列表不一致"),
-        "foreign_server_list" => text!("Server list of another ensemble", "使用了其他集群的服务器列表"),
+        "foreign_server_list" => {
+            text!("Server list of another ensemble", "使用了其他集群的服务器列表")
+        }
         "member_unreachable" => text!("Member unreachable", "无法连接成员"),
         "member_lags" => text!("Member lags behind", "成员落后"),
         "member_without_vote" => text!("Member without a vote", "成员没有投票权"),
@@ -147,7 +176,9 @@ fn kind(key: &str) -> &'static str {
         "epoch_ends" => text!("Transaction IDs run out", "事务 ID 即将用尽"),
         "volume_fills" => text!("Volume fills up", "存储卷即将写满"),
         "connections_near_limit" => text!("Connections near the limit", "连接数接近上限"),
-        "ephemeral_paths" => text!("Too many ephemeral paths in a session", "单个会话的临时路径过多"),
+        "ephemeral_paths" => {
+            text!("Too many ephemeral paths in a session", "单个会话的临时路径过多")
+        }
         "child_list" => text!("Long list of children", "子节点列表过长"),
         "sequence_ends" => text!("Sequence counter ends", "顺序计数器即将用尽"),
         "version_ends" => text!("Version counter ends", "版本计数器即将用尽"),
@@ -171,7 +202,9 @@ fn kind(key: &str) -> &'static str {
 }
 
 fn fact(finding: &Finding, now: Timestamp) -> String {
-    let since = |at: &Option<Timestamp>| at.map_or(String::new(), |at| message!(" since {}", "自 {} 起", (TIME.timestamp)(at, now)));
+    let since = |at: &Option<Timestamp>| {
+        at.map_or(String::new(), |at| message!(" since {}", "自 {} 起", (TIME.timestamp)(at, now)))
+    };
     let state_since = |state: &str, at: &Option<Timestamp>| match at {
         Some(_) => message!("has been {state}{}", "{}{state}", since(at)),
         None => message!("is {state}", "{state}"),
@@ -195,7 +228,11 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             )
         }
         Finding::MemberCannotJoin { myid, votes, since: at, ready, .. } => {
-            let kubernetes = if *ready { text!(" Kubernetes still reports it Ready.", "Kubernetes 却仍认为它就绪。") } else { "" };
+            let kubernetes = if *ready {
+                text!(" Kubernetes still reports it Ready.", "Kubernetes 却仍认为它就绪。")
+            } else {
+                ""
+            };
             let state = state_since(text!("out of the quorum", "没有服务"), at);
             message!(
                 "{} {myid} {state} and keeps failing to rejoin.{kubernetes}",
@@ -204,37 +241,61 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             )
         }
         Finding::ImagePullFailed { members, image, reason } => {
-            let reason = reason.as_ref().map_or(String::new(), |reason| message!(" ({reason})", "（{reason}）"));
-            message!("{}: image {image} can't be pulled{reason}.", "{}：无法拉取镜像 {image}{reason}。", members_down(members))
+            let reason = reason
+                .as_ref()
+                .map_or(String::new(), |reason| message!(" ({reason})", "（{reason}）"));
+            message!(
+                "{}: image {image} can't be pulled{reason}.",
+                "{}：无法拉取镜像 {image}{reason}。",
+                members_down(members)
+            )
         }
         Finding::ObjectMissing { members, object } => {
-            message!("{}: {object} is missing in the namespace.", "{}：命名空间中缺少 {object}。", members_down(members))
+            message!(
+                "{}: {object} is missing in the namespace.",
+                "{}：命名空间中缺少 {object}。",
+                members_down(members)
+            )
         }
         Finding::Faulty { members, fault } => server_fault::fact(members, fault),
         Finding::MembersIsolated { members, since: at } => {
-            message!("{} have found no leader{}.", "{}在运行，但{}一直没有选出 Leader。", member_list(members), since(at))
+            message!(
+                "{} have found no leader{}.",
+                "{}在运行，但{}一直没有选出 Leader。",
+                member_list(members),
+                since(at)
+            )
         }
         Finding::ServerListTooLong { myid, object } => {
             message!(
-                "Member {myid} is looking for other voters: its configuration lists more servers than {object} has replicas.",
+                "Member {myid} is looking for other voters: its configuration lists more servers \
+                 than {object} has replicas.",
                 "成员 {myid} 在运行并寻找其他投票成员：它的配置中的服务器多于 {object} 的副本数。"
             )
         }
-        Finding::Address { members, problem } => super::address_problem::fact(&member_list(members), *problem),
+        Finding::Address { members, problem } => {
+            super::address_problem::fact(&member_list(members), *problem)
+        }
         Finding::Tenant { problem } => super::tenant::fact(*problem),
         Finding::TlsOnly { members } => {
             plural!(
                 members.len(),
                 [
-                    "{} accepts only TLS on the client port. Polling over TLS fails, and the AdminServer does not respond.",
-                    "{} accept only TLS on the client port. Polling over TLS fails, and the AdminServer does not respond."
+                    "{} accepts only TLS on the client port. Polling over TLS fails, and the \
+                     AdminServer does not respond.",
+                    "{} accept only TLS on the client port. Polling over TLS fails, and the \
+                     AdminServer does not respond."
                 ],
                 ["{}的客户端端口只接受 TLS；通过 TLS 轮询失败，AdminServer 也没有应答。"],
                 member_list(members)
             )
         }
         Finding::ExternalMembers { members, hosts, in_sync } => {
-            let hosts = if hosts.is_empty() { String::new() } else { message!(" ({})", "（{}）", list(hosts)) };
+            let hosts = if hosts.is_empty() {
+                String::new()
+            } else {
+                message!(" ({})", "（{}）", list(hosts))
+            };
             let in_sync = if *in_sync {
                 text!("the leader reports them in sync", "Leader 报告它们已同步")
             } else {
@@ -242,7 +303,10 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             };
             plural!(
                 members.len(),
-                ["{}{hosts} runs outside this namespace; {in_sync}.", "{}{hosts} run outside this namespace; {in_sync}."],
+                [
+                    "{}{hosts} runs outside this namespace; {in_sync}.",
+                    "{}{hosts} run outside this namespace; {in_sync}."
+                ],
                 ["{}{hosts}运行在此命名空间之外；{in_sync}。"],
                 member_list(members)
             )
@@ -267,7 +331,11 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             "它的成员使用的是 {ensemble} 的服务器列表，其中没有它们自己。"
         ),
         Finding::MemberUnreachable { myid, pod, since: at } => {
-            message!("Member {myid} ({pod}) {}.", "成员 {myid}（{pod}）{}。", state_since(text!("unreachable", "无法联系"), at))
+            message!(
+                "Member {myid} ({pod}) {}.",
+                "成员 {myid}（{pod}）{}。",
+                state_since(text!("unreachable", "无法联系"), at)
+            )
         }
         Finding::MemberLags { myid, behind } => {
             message!(
@@ -277,11 +345,15 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             )
         }
         Finding::NotInVotingView { myid, pod } => {
-            message!("Member {myid} ({pod}) is running, but has no vote.", "成员 {myid}（{pod}）在运行，但不在投票视图中。")
+            message!(
+                "Member {myid} ({pod}) is running, but has no vote.",
+                "成员 {myid}（{pod}）在运行，但不在投票视图中。"
+            )
         }
         Finding::NoLeader => message!("There is no leader.", "没有成员是 Leader。"),
         Finding::LeaderUnreachable => message!(
-            "Members follow a leader that Menagerie can't reach: it runs elsewhere or does not respond.",
+            "Members follow a leader that Menagerie can't reach: it runs elsewhere or does not \
+             respond.",
             "成员正在跟随一个 Menagerie 看不到的 Leader：它运行在别处，或者没有应答。"
         ),
         Finding::VotersScaledAway { voters, desired, object } => {
@@ -293,49 +365,70 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         }
         Finding::TwoLeaders { members } => match members.as_slice() {
             [one, other] => {
-                message!("Members {one} and {other} both claim to be the leader.", "成员 {one} 和 {other} 都声称自己是 Leader。")
+                message!(
+                    "Members {one} and {other} both claim to be the leader.",
+                    "成员 {one} 和 {other} 都声称自己是 Leader。"
+                )
             }
-            many => message!("Members {} all claim to be the leader.", "成员 {} 都声称自己是 Leader。", list(many)),
+            many => message!(
+                "Members {} all claim to be the leader.",
+                "成员 {} 都声称自己是 Leader。",
+                list(many)
+            ),
         },
         Finding::MemberDiverged { myid } => {
-            message!("The data of member {myid} differs from that of the majority.", "成员 {myid} 的数据与多数成员不一致。")
+            message!(
+                "The data of member {myid} differs from that of the majority.",
+                "成员 {myid} 的数据与多数成员不一致。"
+            )
         }
         Finding::DataDisputed { members } => replace::dispute(members),
         Finding::ZnodeCountDiffers { myid, znodes, leader_znodes } => {
             let member_count = count::znodes(*znodes);
             let leader_count = thousands(*leader_znodes);
             message!(
-                "Member {myid} has {member_count}, the leader {leader_count}, at the same zxid: their data differs.",
-                "在同一 zxid 上，成员 {myid} 有 {member_count}，Leader 有 {leader_count} 个：它们的数据不一致。"
+                "Member {myid} has {member_count}, the leader {leader_count}, at the same zxid: \
+                 their data differs.",
+                "在同一 zxid 上，成员 {myid} 有 {member_count}，Leader 有 {leader_count} 个：\
+                 它们的数据不一致。"
             )
         }
         Finding::DigestDiffers { myid, transactions } => {
             let times = count!(*transactions, ["transaction", "transactions"], ["个事务"]);
             message!(
-                "The data of member {myid} differs from the leader's: ZooKeeper's digest did not match for {times}.",
+                "The data of member {myid} differs from the leader's: ZooKeeper's digest did not \
+                 match for {times}.",
                 "成员 {myid} 的数据与 Leader 不一致：ZooKeeper 自身的摘要校验有 {times} 不匹配。"
             )
         }
-        Finding::SingleMember => message!("Single member: no redundancy.", "只有一个成员：承受不了任何故障。"),
+        Finding::SingleMember => {
+            message!("Single member: no redundancy.", "只有一个成员：承受不了任何故障。")
+        }
         Finding::EvenVoters { voters } => message!(
             "{voters} voters tolerate no more failures than {}.",
             "{voters} 个投票成员能承受的故障并不比 {} 个多。",
             voters.saturating_sub(1)
         ),
         Finding::MixedVersions { versions } => {
-            message!("Members run different versions: {}.", "成员运行着不同的版本：{}。", versions.join(COMMA))
+            message!(
+                "Members run different versions: {}.",
+                "成员运行着不同的版本：{}。",
+                versions.join(COMMA)
+            )
         }
         Finding::ReleaseFlawed { version, .. } => release::known_issue(version),
         Finding::ReleaseUnsupported { version, .. } => release::end_of_life(version),
         Finding::ReleaseVulnerable { version, .. } => release::vulnerable(version),
         Finding::HeapPressure { data_mb, heap_mb } => {
             message!(
-                "Data uses about {data_mb} MiB of each member's {heap_mb} MiB heap, with the overhead per znode.",
+                "Data uses about {data_mb} MiB of each member's {heap_mb} MiB heap, with the \
+                 overhead per znode.",
                 "每个成员的堆内存为 {heap_mb} MiB，数据连同每个 znode 的开销约占 {data_mb} MiB。"
             )
         }
         Finding::HeapAboveLimit { heap_mb, limit_mb } => message!(
-            "The heap may grow to {heap_mb} MiB in a container limited to {limit_mb} MiB, so the kernel will kill members as they fill it.",
+            "The heap may grow to {heap_mb} MiB in a container limited to {limit_mb} MiB, so the \
+             kernel will kill members as they fill it.",
             "堆内存可增长到 {heap_mb} MiB，而容器的限制为 {limit_mb} MiB，成员用满后会被内核终止。"
         ),
         Finding::OomKilled { pod, at } => message!(
@@ -344,27 +437,36 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             at.format_utc()
         ),
         Finding::ZxidRollover { percent } => message!(
-            "{percent}% of this epoch's transaction IDs are used. At 100% the leader steps down, and clients are disconnected during the election.",
-            "当前 epoch 的事务 ID 已用 {percent}%。用尽时 Leader 会主动退出并触发重新选举，期间客户端会断开。"
+            "{percent}% of this epoch's transaction IDs are used. At 100% the leader steps down, \
+             and clients are disconnected during the election.",
+            "当前 epoch 的事务 ID 已用 {percent}%。用尽时 Leader 会主动退出并触发重新选举，\
+             期间客户端会断开。"
         ),
         Finding::VolumeFills { pod, free_mb, per_day_mb, days } => {
             let time_left = count!(*days, ["day", "days"], ["天"]);
             let growth = bytes(per_day_mb * 1_000_000);
             let free = bytes(free_mb * 1_000_000);
             message!(
-                "The volume of {pod} will be full within {time_left}: it grew by {growth} in the last day, and {free} are free.",
+                "The volume of {pod} will be full within {time_left}: it grew by {growth} in the \
+                 last day, and {free} are free.",
                 "{pod} 的存储卷将在 {time_left}内写满：最近一天增长 {growth}，剩余 {free}。"
             )
         }
         Finding::ConnectionsNearLimit { pod, connections, limit } => {
             message!(
-                "One address holds {connections} connections to {pod}, which refuses more than {limit} (maxClientCnxns).",
-                "同一地址到 {pod} 的连接已有 {connections} 个，超过 {limit} 个（maxClientCnxns）会被拒绝。"
+                "One address holds {connections} connections to {pod}, which refuses more than \
+                 {limit} (maxClientCnxns).",
+                "同一地址到 {pod} 的连接已有 {connections} 个，超过 {limit} 个（maxClientCnxns）\
+                 会被拒绝。"
             )
         }
         Finding::Clients { problem } => client_problem::fact(*problem),
         Finding::CertificateExpiry { pod, at } => {
-            message!("The TLS certificate of {pod} is valid only until {}.", "{pod} 的 TLS 证书有效期仅到 {}。", at.format_utc())
+            message!(
+                "The TLS certificate of {pod} is valid only until {}.",
+                "{pod} 的 TLS 证书有效期仅到 {}。",
+                at.format_utc()
+            )
         }
         Finding::ClockDiffers { pod, seconds } => {
             message!(
@@ -375,15 +477,19 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
             )
         }
         Finding::AclsSkipped { .. } => message!(
-            "ACLs are not enforced (skipACL=yes): every client that reaches a member can read, change and delete all znodes.",
+            "ACLs are not enforced (skipACL=yes): every client that reaches a member can read, \
+             change and delete all znodes.",
             "ACL 未生效（skipACL=yes）：能连上成员的客户端都可以读取、修改和删除所有 znode。"
         ),
         Finding::SnapshotsOpen { port } => message!(
-            "The AdminServer (port {port}) accepts snapshot and restore: unless the ACL of / is closed, every client that reaches it can copy or replace all data.",
-            "AdminServer（端口 {port}）开放了 snapshot 和 restore 命令：除非收紧 / 的 ACL，能访问该端口的客户端都可以复制或替换全部数据。"
+            "The AdminServer (port {port}) accepts snapshot and restore: unless the ACL of / is \
+             closed, every client that reaches it can copy or replace all data.",
+            "AdminServer（端口 {port}）开放了 snapshot 和 restore 命令：除非收紧 / 的 ACL，\
+             能访问该端口的客户端都可以复制或替换全部数据。"
         ),
         Finding::Unprotected => message!(
-            "Not protected against lost volumes yet: if most volumes were lost at once, a new, empty ensemble could take this one's place.",
+            "Not protected against lost volumes yet: if most volumes were lost at once, a new, \
+             empty ensemble could take this one's place.",
             "尚未防范卷丢失：若大多数卷同时丢失，一个新的空集群可能取而代之。"
         ),
         Finding::RolloutRunning { updated, replicas } => {
@@ -415,15 +521,20 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         }
         Finding::VolumeDeleted { myid, claim, .. } => {
             message!(
-                "Volume {claim} of member {myid} is being deleted: when its pod stops, the data is gone.",
+                "Volume {claim} of member {myid} is being deleted: when its pod stops, the data is \
+                 gone.",
                 "成员 {myid} 的卷 {claim} 正在删除：其 Pod 一停止，卷和数据就会消失。"
             )
         }
         Finding::DataInPods { members, .. } => match members.as_slice() {
-            [one] => message!("The data of member {one} does not outlive its pod.", "成员 {one} 的数据会随其 Pod 一起消失。"),
+            [one] => message!(
+                "The data of member {one} does not outlive its pod.",
+                "成员 {one} 的数据会随其 Pod 一起消失。"
+            ),
             many => {
                 message!(
-                    "The data of members {} does not outlive their pods: it is lost when all stop at once.",
+                    "The data of members {} does not outlive their pods: it is lost when all stop \
+                     at once.",
                     "成员 {} 的数据会随其 Pod 一起消失：所有 Pod 同时停止时，数据会丢失。",
                     list(many)
                 )
@@ -431,11 +542,15 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
         },
         Finding::ServiceShared { service, with } => {
             message!(
-                "Service {service} also selects the pods of StatefulSet {with}: clients may reach either ensemble and see different data.",
-                "Service {service} 也选中了 StatefulSet {with} 的 Pod：客户端可能连到任一集群，看到不同的数据。"
+                "Service {service} also selects the pods of StatefulSet {with}: clients may reach \
+                 either ensemble and see different data.",
+                "Service {service} 也选中了 StatefulSet {with} 的 Pod：客户端可能连到任一集群，\
+                 看到不同的数据。"
             )
         }
-        Finding::Stopped { members, since: at, by } => stop::finding(*members, *at, by.as_deref(), now),
+        Finding::Stopped { members, since: at, by } => {
+            stop::finding(*members, *at, by.as_deref(), now)
+        }
         Finding::Owner { problem, .. } => (OWNER.fact)(problem),
         Finding::KubernetesUnreachable { since: at } => {
             message!(
@@ -460,18 +575,23 @@ fn member_kind(votes: bool) -> &'static str {
     if votes { text!("Voter", "投票成员") } else { text!("Observer", "观察者") }
 }
 
-/// Describes why a member is down, as a clause. Kubernetes' message is quoted verbatim, without its final full stop.
+/// Describes why a member is down, as a clause. Kubernetes' message is quoted verbatim, without its
+/// final full stop.
 pub fn down_cause(cause: &DownCause, pod: &str) -> String {
-    let in_brackets = |reason: &Option<String>| reason.as_ref().map_or(String::new(), |reason| message!(" ({reason})", "（{reason}）"));
-    let with_message = |state: String, message: &Option<String>| match message.as_deref().and_then(quotable) {
-        Some(message) => message!("{state}, “{message}”", "{state}，“{message}”"),
-        None => state,
+    let in_brackets = |reason: &Option<String>| {
+        reason.as_ref().map_or(String::new(), |reason| message!(" ({reason})", "（{reason}）"))
     };
+    let with_message =
+        |state: String, message: &Option<String>| match message.as_deref().and_then(quotable) {
+            Some(message) => message!("{state}, “{message}”", "{state}，“{message}”"),
+            None => state,
+        };
     match cause {
         DownCause::PodMissing => message!("pod {pod} is missing", "没有 Pod {pod}"),
-        DownCause::PodPending { reason, message } => {
-            with_message(message!("{pod} is Pending{}", "{pod} 处于 Pending{}", in_brackets(reason)), message)
-        }
+        DownCause::PodPending { reason, message } => with_message(
+            message!("{pod} is Pending{}", "{pod} 处于 Pending{}", in_brackets(reason)),
+            message,
+        ),
         DownCause::Crashing { reason, message, restarts } => with_message(
             message!(
                 "{pod} keeps crashing ({reason}, {})",
@@ -482,9 +602,13 @@ pub fn down_cause(cause: &DownCause, pod: &str) -> String {
         ),
         DownCause::Terminating => message!("{pod} is being deleted", "{pod} 正在被删除"),
         DownCause::AddressRefuses => message!("{pod} refuses connections", "{pod} 拒绝连接"),
-        DownCause::ConnectionRefused => message!("{pod} is running, but its client port is closed", "{pod} 在运行，但客户端端口没有监听"),
-        DownCause::PodFailed { reason, message } => {
-            with_message(message!("{pod} stopped{}", "{pod} 已退出{}", in_brackets(reason)), message)
-        }
+        DownCause::ConnectionRefused => message!(
+            "{pod} is running, but its client port is closed",
+            "{pod} 在运行，但客户端端口没有监听"
+        ),
+        DownCause::PodFailed { reason, message } => with_message(
+            message!("{pod} stopped{}", "{pod} 已退出{}", in_brackets(reason)),
+            message,
+        ),
     }
 }

@@ -42,7 +42,9 @@ pub const HEALTH: HealthMessages = HealthMessages {
     driver: |kind| match kind {
         DriverKind::OpenSaola => text!("OpenSaola Middleware", "OpenSaola 的 Middleware"),
         DriverKind::Pravega => text!("pravega ZookeeperCluster", "pravega 的 ZookeeperCluster"),
-        DriverKind::Stackable => text!("Stackable ZookeeperCluster", "Stackable 的 ZookeeperCluster"),
+        DriverKind::Stackable => {
+            text!("Stackable ZookeeperCluster", "Stackable 的 ZookeeperCluster")
+        }
         DriverKind::StatefulSet => text!("StatefulSet", "StatefulSet"),
         DriverKind::Address => text!("Outside Kubernetes", "Kubernetes 之外"),
         DriverKind::Tenant => text!("Tenant", "租户"),

@@ -27,7 +27,10 @@ pub const LOGS: LogMessages = LogMessages {
     previous: text!("before restart", "重启前"),
     stalled: text!("New entries can't be loaded. Retrying.", "无法加载新日志，正在重试。"),
     none: text!("No matching entries in this range", "此时间范围内没有匹配的日志"),
-    none_detail: text!("Kubernetes keeps only the recent logs of pods that still exist.", "Kubernetes 只保留现存 Pod 的近期日志。"),
+    none_detail: text!(
+        "Kubernetes keeps only the recent logs of pods that still exist.",
+        "Kubernetes 只保留现存 Pod 的近期日志。"
+    ),
     unreadable: |pod| message!("The log of {pod} can't be read.", "无法读取 {pod} 的日志。"),
     last_lines: |pod| message!("Last lines of {pod}", "{pod} 的最后几行日志"),
     show: text!("Show log", "查看日志"),
@@ -37,44 +40,58 @@ pub const LOGS: LogMessages = LogMessages {
 fn explain(myid: MyId, line: &KnownLine) -> String {
     let explanation = match line {
         KnownLine::Fault(fault) => {
-            return message!("{} Do: {}", "{}处理：{}", server_fault::fact(&[myid], fault), server_fault::advice(fault));
+            return message!(
+                "{} Do: {}",
+                "{}处理：{}",
+                server_fault::fact(&[myid], fault),
+                server_fault::advice(fault)
+            );
         }
         KnownLine::TooManyConnections => {
             text!(
-                "One address has reached maxClientCnxns. Look for a connection leak under Clients, or raise the limit.",
+                "One address has reached maxClientCnxns. Look for a connection leak under Clients, \
+                 or raise the limit.",
                 "某个地址的连接数已达 maxClientCnxns。请在“客户端”页排查连接泄漏，或调高上限。"
             )
         }
         KnownLine::SlowFsync => text!(
-            "The disk is slow, and writes wait for it. Give the transaction log a faster volume of its own.",
+            "The disk is slow, and writes wait for it. Give the transaction log a faster volume of \
+             its own.",
             "磁盘过慢，写入在等待落盘。请为事务日志单独配置更快的存储卷。"
         ),
         KnownLine::PacketTooLarge => {
             text!(
-                "A packet exceeds jute.maxbuffer, or isn't in ZooKeeper's protocol. Check what the client sends, and its TLS setting.",
-                "数据包超过 jute.maxbuffer，或不符合 ZooKeeper 协议。请检查客户端发送的内容及其 TLS 设置。"
+                "A packet exceeds jute.maxbuffer, or isn't in ZooKeeper's protocol. Check what the \
+                 client sends, and its TLS setting.",
+                "数据包超过 jute.maxbuffer，或不符合 ZooKeeper 协议。请检查客户端发送的内容及其 \
+                 TLS 设置。"
             )
         }
         KnownLine::SessionExpired => {
             text!(
-                "A client was silent beyond its timeout and lost its ephemeral znodes. Check it for crashes and long pauses.",
+                "A client was silent beyond its timeout and lost its ephemeral znodes. Check it \
+                 for crashes and long pauses.",
                 "客户端超时无响应，其临时 znode 已被删除。请检查它是否崩溃或长时间停顿。"
             )
         }
         KnownLine::PeerUnreachable => {
             text!(
-                "Another member can't be reached, which is normal while it starts. If this lasts, check its pod, DNS and network policies.",
-                "无法连接另一个成员，对方启动期间属正常现象。若持续出现，请检查其 Pod、DNS 和网络策略。"
+                "Another member can't be reached, which is normal while it starts. If this lasts, \
+                 check its pod, DNS and network policies.",
+                "无法连接另一个成员，对方启动期间属正常现象。若持续出现，请检查其 Pod、DNS \
+                 和网络策略。"
             )
         }
         KnownLine::ClientAhead => {
             text!(
-                "A client has seen newer data than this member holds. If the ensemble was restored or recreated, restart the client.",
+                "A client has seen newer data than this member holds. If the ensemble was restored \
+                 or recreated, restart the client.",
                 "客户端见过的数据比此成员的更新。若刚做过恢复或重建，请重启该客户端。"
             )
         }
         KnownLine::MajorityLost => text!(
-            "The leader stepped down because too few followers answered. Read their logs at this time.",
+            "The leader stepped down because too few followers answered. Read their logs at this \
+             time.",
             "响应的 Follower 不足，Leader 已退位。请查看它们同一时间的日志。"
         ),
     };

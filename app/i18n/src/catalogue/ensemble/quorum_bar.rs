@@ -1,7 +1,9 @@
 use menagerie_model::{QuorumBar, VoterState};
 
 use super::super::count;
-use crate::ensemble::quorum_bar::{Description, Needed, QuorumBarMessages, Spare, Survives, count_states};
+use crate::ensemble::quorum_bar::{
+    Description, Needed, QuorumBarMessages, Spare, Survives, count_states,
+};
 
 pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
     describe,
@@ -19,12 +21,16 @@ pub const QUORUM_BAR: QuorumBarMessages = QuorumBarMessages {
     needed: |bar| match Needed::choose(bar) {
         Needed::ByWeight => message!("counted by weight", "按权重计算"),
         Needed::Majority => message!("{} needed", "需要 {}", bar.needed),
-        Needed::Unmet { serving: n } => message!("{} needed, {n} up", "需要 {}，在服务 {n}", bar.needed),
+        Needed::Unmet { serving: n } => {
+            message!("{} needed, {n} up", "需要 {}，在服务 {n}", bar.needed)
+        }
     },
     spare: |bar| match Spare::choose(bar) {
         Spare::Unknown => message!("spare unknown", "余量未知"),
         Spare::Count(spare) => message!("{spare} spare", "余量 {spare}"),
-        Spare::Reduced { spare, max_spare } => message!("{spare} of {max_spare} spare", "余量 {spare}/{max_spare}"),
+        Spare::Reduced { spare, max_spare } => {
+            message!("{spare} of {max_spare} spare", "余量 {spare}/{max_spare}")
+        }
         Spare::NoQuorum => message!("none spare", "没有余量"),
     },
     observers: |n| count!(n, ["observer", "observers"], ["个观察者"]),
@@ -55,8 +61,12 @@ fn describe_states(bar: &QuorumBar, voters: String) -> String {
         message!("{} needed", "需要 {} 个", bar.needed)
     };
     let mut parts = vec![voters, message!("{} serving", "{} 个在服务", quorum.serving), needed];
-    parts.extend(count_states(bar, STATE_LABELS).map(|(n, label)| message!("{n} {label}", "{n} 个{label}")));
-    let margin = bar.fault_tolerance().map_or(message!("no quorum", "失去法定人数"), |n| message!("survives {n}", "可再失去 {n} 个"));
+    parts.extend(
+        count_states(bar, STATE_LABELS).map(|(n, label)| message!("{n} {label}", "{n} 个{label}")),
+    );
+    let margin = bar.fault_tolerance().map_or(message!("no quorum", "失去法定人数"), |n| {
+        message!("survives {n}", "可再失去 {n} 个")
+    });
     let observers = bar.observers.len() as u64;
     let observers = if observers == 0 {
         String::new()

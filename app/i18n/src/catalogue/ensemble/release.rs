@@ -7,19 +7,25 @@ use super::super::COMMA;
 /// Describes a release's known issue in one sentence.
 pub fn known_issue(version: &str) -> String {
     let Some(issue) = KnownIssue::for_version(version) else {
-        return message!("ZooKeeper {version} has a known issue.", "ZooKeeper {version} 存在已知问题。");
+        return message!(
+            "ZooKeeper {version} has a known issue.",
+            "ZooKeeper {version} 存在已知问题。"
+        );
     };
     let reference = issue.reference;
     let fixed = issue.fixed_in;
     match issue.flaw {
         ReleaseFlaw::LosesWrites => message!(
-            "ZooKeeper {version} can lose writes when members restart ({reference}); {fixed} does not.",
+            "ZooKeeper {version} can lose writes when members restart ({reference}); {fixed} does \
+             not.",
             "ZooKeeper {version} 在成员重启时可能丢失写入（{reference}）；{fixed} 没有此问题。"
         ),
         ReleaseFlaw::MayNotStart => {
             message!(
-                "A member of ZooKeeper {version} may fail to load its data after a restart ({reference}); {fixed} does not.",
-                "ZooKeeper {version} 的成员重启后可能无法加载自己的数据（{reference}）；{fixed} 没有此问题。"
+                "A member of ZooKeeper {version} may fail to load its data after a restart \
+                 ({reference}); {fixed} does not.",
+                "ZooKeeper {version} 的成员重启后可能无法加载自己的数据（{reference}）；{fixed} \
+                 没有此问题。"
             )
         }
         ReleaseFlaw::EndOfLife => end_of_life(version),

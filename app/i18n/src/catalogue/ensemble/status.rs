@@ -14,7 +14,9 @@ pub const STATUS: StatusMessages = StatusMessages {
     name_hint: text!("The team that gets it.", "链接交给哪个团队。"),
     days_hint: text!("It expires after 1 to 365 days.", "1 到 365 天后过期。"),
     revoke: text!("Revoke", "吊销"),
-    link_summary: |by, until| message!("created by {by}, expires {until}", "{by} 创建，{until} 过期"),
+    link_summary: |by, until| {
+        message!("created by {by}, expires {until}", "{by} 创建，{until} 过期")
+    },
     link_created: |name| message!("The link for {name} is ready.", "给 {name} 的链接已生成。"),
     link_created_hint: text!("Copy it now; it won't be shown again.", "请立即复制，之后不再显示。"),
     state: |state| match state {
@@ -27,13 +29,21 @@ pub const STATUS: StatusMessages = StatusMessages {
     today: text!("Today", "今天"),
     no_outage: text!("No outage was recorded.", "没有记录到中断。"),
     down_for: |span| message!("unavailable for {span}", "不可用 {span}"),
-    as_of: |at| message!("As of {at}. Reload for the current state.", "截至 {at}。刷新页面可查看最新状态。"),
+    as_of: |at| {
+        message!("As of {at}. Reload for the current state.", "截至 {at}。刷新页面可查看最新状态。")
+    },
     link_expired: [
         text!("This link has expired or was revoked", "链接已过期或已被吊销"),
-        text!("Ask the team that runs the ensemble for a new one.", "请向负责该集群的团队索取新链接。"),
+        text!(
+            "Ask the team that runs the ensemble for a new one.",
+            "请向负责该集群的团队索取新链接。"
+        ),
     ],
     unavailable: [
         text!("The status is not available right now", "暂时无法获取状态"),
-        text!("This says nothing about the ensemble. Try again in a minute.", "这不代表集群有问题。请一分钟后再试。"),
+        text!(
+            "This says nothing about the ensemble. Try again in a minute.",
+            "这不代表集群有问题。请一分钟后再试。"
+        ),
     ],
 };

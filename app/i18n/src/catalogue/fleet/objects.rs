@@ -43,16 +43,22 @@ pub const OBJECTS: ObjectMessages = ObjectMessages {
     changes: text!("Changes", "变更"),
     action_detail: |action| match action {
         ObjectAction::Remove => {
-            text!("Deletes these volumes and all data on them. This cannot be undone.", "删除这些卷及其上的全部数据，无法撤销。")
+            text!(
+                "Deletes these volumes and all data on them. This cannot be undone.",
+                "删除这些卷及其上的全部数据，无法撤销。"
+            )
         }
         ObjectAction::Show => text!(
-            "Sets the label menagerie.dev/zookeeper=true on this StatefulSet. Its pods are not restarted.",
+            "Sets the label menagerie.dev/zookeeper=true on this StatefulSet. Its pods are not \
+             restarted.",
             "为此 StatefulSet 设置标签 menagerie.dev/zookeeper=true。不会重启 Pod。"
         ),
         ObjectAction::Hide => {
             text!(
-                "Sets the label menagerie.dev/zookeeper=false. Its pods are not restarted. You can show it again under Other objects.",
-                "设置标签 menagerie.dev/zookeeper=false。不会重启 Pod。之后可在“其他对象”中重新显示。"
+                "Sets the label menagerie.dev/zookeeper=false. Its pods are not restarted. You can \
+                 show it again under Other objects.",
+                "设置标签 menagerie.dev/zookeeper=false。不会重启 Pod。\
+                 之后可在“其他对象”中重新显示。"
             )
         }
     },

@@ -15,11 +15,19 @@ pub const SEARCH: SearchMessages = SearchMessages {
     no_match_detail: text!("Try part of a name.", "请输入名称的一部分。"),
     describe: |hit| match hit {
         SearchHit::Action { .. } => message!("Action", "操作"),
-        SearchHit::Ensemble { health, .. } => message!("Ensemble, {}", "集群，{}", (HEALTH.label)(*health)),
-        SearchHit::Member { myid, node: Some(node), .. } => message!("Member {myid}, on {node}", "成员 {myid}，位于 {node}"),
+        SearchHit::Ensemble { health, .. } => {
+            message!("Ensemble, {}", "集群，{}", (HEALTH.label)(*health))
+        }
+        SearchHit::Member { myid, node: Some(node), .. } => {
+            message!("Member {myid}, on {node}", "成员 {myid}，位于 {node}")
+        }
         SearchHit::Member { myid, node: None, .. } => message!("Member {myid}", "成员 {myid}"),
-        SearchHit::Node { cluster, members, .. } => message!("Node on {cluster}, {}", "{cluster} 上的节点，{}", count::members(*members)),
-        SearchHit::Operation { row } => message!("Operation, {}", "运行中的操作，{}", (OPERATION.state)(row.state)),
+        SearchHit::Node { cluster, members, .. } => {
+            message!("Node on {cluster}, {}", "{cluster} 上的节点，{}", count::members(*members))
+        }
+        SearchHit::Operation { row } => {
+            message!("Operation, {}", "运行中的操作，{}", (OPERATION.state)(row.state))
+        }
         SearchHit::Page { .. } | SearchHit::Subpage { .. } => message!("Page", "页面"),
         SearchHit::Znode { .. } => message!("Znode", "Znode"),
         SearchHit::User { .. } => message!("Account", "账号"),

@@ -14,25 +14,34 @@ pub const BULK: BulkMessages = BulkMessages {
     ensembles: text!("Ensembles", "集群"),
     in_order: text!("in the order in which they start", "按开始顺序排列"),
     ensembles_hint: text!(
-        "One cluster/namespace/name per line, at most 100. The first is the canary: the others start once it has succeeded.",
+        "One cluster/namespace/name per line, at most 100. The first is the canary: the others \
+         start once it has succeeded.",
         "每行一个 cluster/namespace/name，最多 100 个。第一个是金丝雀，它成功之后其余集群才会开始。"
     ),
     settings_hint: text!(
-        "An empty field keeps each ensemble's value. Enter “default” to restore the default. The members are restarted.",
+        "An empty field keeps each ensemble's value. Enter “default” to restore the default. The \
+         members are restarted.",
         "留空则保留各集群的现有值，填写“default”可恢复默认值。成员会被重启。"
     ),
-    concurrency_hint: text!("How many ensembles change at once after the canary, from 1 to 10.", "金丝雀之后同时变更的集群数，1 到 10。"),
+    concurrency_hint: text!(
+        "How many ensembles change at once after the canary, from 1 to 10.",
+        "金丝雀之后同时变更的集群数，1 到 10。"
+    ),
     change_form: text!("Back", "返回"),
     leave_out_blocked: text!("Leave out the blocked ensembles", "排除被阻止的集群"),
     canary: text!("canary", "金丝雀"),
     left_out: text!("Left out", "已跳过"),
-    unchanged: text!("It has this version or these settings already.", "它已经是此版本或已有这些配置。"),
+    unchanged: text!(
+        "It has this version or these settings already.",
+        "它已经是此版本或已有这些配置。"
+    ),
     unavailable: text!("Can't be planned", "无法生成计划"),
     full_plan: text!("Full plan", "完整计划"),
     progress: text!("Progress", "进度"),
     controls: text!("Remaining ensembles", "剩余的集群"),
     controls_hint: text!(
-        "Pausing and aborting only hold back further starts. A running operation has its own buttons.",
+        "Pausing and aborting only hold back further starts. A running operation has its own \
+         buttons.",
         "暂停和中止只会阻止后续集群开始。正在运行的操作有自己的按钮。"
     ),
     aborted: text!("Aborted", "已中止"),
@@ -45,7 +54,13 @@ pub const BULK: BulkMessages = BulkMessages {
         PlanVerdict::Blocked => text!("Blocked", "被阻止"),
     },
     order,
-    estimate: |ms| message!("It takes {} if no ensemble has to wait.", "如果无需等待，用时{}。", (TIME.about)(ms)),
+    estimate: |ms| {
+        message!(
+            "It takes {} if no ensemble has to wait.",
+            "如果无需等待，用时{}。",
+            (TIME.about)(ms)
+        )
+    },
     done: |done, all| message!("{done} of {all} done", "已完成 {done} 个，共 {all} 个"),
     state: |state| match state {
         ItemState::Waiting => text!("Waiting", "等待中"),
@@ -68,7 +83,9 @@ pub const BULK: BulkMessages = BulkMessages {
 fn change(bulk: &BulkChange) -> String {
     let ensembles = count::ensembles(bulk.items.len() as u64);
     match bulk.items.first().map(|item| &item.intent) {
-        Some(Intent::Upgrade { version, .. }) => message!("Upgrade {ensembles} to {version}", "将 {ensembles}升级到 {version}"),
+        Some(Intent::Upgrade { version, .. }) => {
+            message!("Upgrade {ensembles} to {version}", "将 {ensembles}升级到 {version}")
+        }
         _ => format!("{} {ensembles}", (super::super::PAGES.plan.action_title)(bulk.action)),
     }
 }
@@ -102,7 +119,10 @@ fn outlook(bulk: &BulkChange, state: RequestState) -> Option<String> {
             pause.by
         ),
         (RequestState::Started, _) if bulk.count(ItemState::Paused) > 0 => {
-            message!("An operation is paused. Continue or abort it on its page.", "有一个操作已暂停，请在其页面上继续或中止。")
+            message!(
+                "An operation is paused. Continue or abort it on its page.",
+                "有一个操作已暂停，请在其页面上继续或中止。"
+            )
         }
         (RequestState::Started, _) => order(bulk.concurrency),
         _ => return None,

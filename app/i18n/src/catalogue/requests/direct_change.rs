@@ -11,11 +11,19 @@ use crate::{number::thousands, requests::direct_change::DirectChangeMessages};
 pub const DIRECT_CHANGE: DirectChangeMessages = DirectChangeMessages {
     title: |change| match &change.effect {
         Effect::Znodes(znodes) => znode_title(znodes),
-        Effect::Restore { backup_at, .. } => message!("Restore the backup of {}", "恢复 {} 的备份", backup_at.format_utc()),
-        Effect::Move { .. } => message!("Move another ensemble's znodes here", "将另一个集群的 znode 迁移到此处"),
+        Effect::Restore { backup_at, .. } => {
+            message!("Restore the backup of {}", "恢复 {} 的备份", backup_at.format_utc())
+        }
+        Effect::Move { .. } => {
+            message!("Move another ensemble's znodes here", "将另一个集群的 znode 迁移到此处")
+        }
         Effect::Tenant(change) => super::super::tenants::title(change).to_owned(),
         Effect::RemoveVolumes { claims } => {
-            message!("Delete {}", "删除 {}", count!(claims.len() as u64, ["kept volume", "kept volumes"], ["个保留的卷"]))
+            message!(
+                "Delete {}",
+                "删除 {}",
+                count!(claims.len() as u64, ["kept volume", "kept volumes"], ["个保留的卷"])
+            )
         }
         Effect::Hide { .. } => message!("Hide the ensemble", "隐藏集群"),
         Effect::UpdatePackage { to, .. } => message!("Update to package {to}", "更新到软件包 {to}"),
@@ -42,7 +50,12 @@ pub const DIRECT_CHANGE: DirectChangeMessages = DirectChangeMessages {
     },
     data: text!("Data", "数据"),
     no_data: text!("No data", "无数据"),
-    hashed: |size| message!("{size} of data that can't be shown as a diff. SHA-256:", "{size} 数据，无法显示差异。SHA-256："),
+    hashed: |size| {
+        message!(
+            "{size} of data that can't be shown as a diff. SHA-256:",
+            "{size} 数据，无法显示差异。SHA-256："
+        )
+    },
     hidden: |size| {
         message!(
             "{size} of data. Only the requester and approvers see it, if the ACL lets them.",
@@ -50,7 +63,11 @@ pub const DIRECT_CHANGE: DirectChangeMessages = DirectChangeMessages {
         )
     },
     counters: |parents| {
-        message!("Also advances the sequence counters of up to {}.", "同时推进最多 {} 的序列计数器。", count::znodes(parents))
+        message!(
+            "Also advances the sequence counters of up to {}.",
+            "同时推进最多 {} 的序列计数器。",
+            count::znodes(parents)
+        )
     },
     backup_znodes: text!("Znodes in the backup", "备份中的 znode"),
 };
@@ -63,8 +80,14 @@ fn znode_title(znodes: &ZnodeEffect) -> String {
         AuditAction::SetZnodeQuota => message!("Change the quota of {path}", "修改 {path} 的配额"),
         AuditAction::CopyZnode => message!("Copy {path}", "复制 {path}"),
         AuditAction::MoveZnode => message!("Move {path}", "移动 {path}"),
-        AuditAction::DeleteZnode => message!("Delete {} at {path}", "删除 {path} 处的 {}", count::znodes(znodes.deleted)),
-        AuditAction::ImportZnodes => message!("Import {} at {path}", "向 {path} 导入 {}", count::znodes(znodes.created + znodes.changed)),
+        AuditAction::DeleteZnode => {
+            message!("Delete {} at {path}", "删除 {path} 处的 {}", count::znodes(znodes.deleted))
+        }
+        AuditAction::ImportZnodes => message!(
+            "Import {} at {path}",
+            "向 {path} 导入 {}",
+            count::znodes(znodes.created + znodes.changed)
+        ),
         AuditAction::UndoZnodeChange => message!("Undo a change of {path}", "撤销对 {path} 的修改"),
         _ => message!("Edit {path}", "编辑 {path}"),
     }

@@ -4,12 +4,17 @@ use menagerie_model::{
     kubernetes::pod::PodKey,
     self_service::{
         capacity::{CeilingCheck, CeilingResult, Resource},
-        policy::{CheckResult, MAX_ENTRIES, PolicyAction, PolicyCheck, PolicyError, PolicyFact, PolicyField, ReasonRule, Rule, Timing},
+        policy::{
+            CheckResult, MAX_ENTRIES, PolicyAction, PolicyCheck, PolicyError, PolicyFact,
+            PolicyField, ReasonRule, Rule, Timing,
+        },
     },
 };
 use menagerie_view::self_service::policy_preview::{OverCeiling, PolicyPreview};
 
-use super::super::{COMMA, SPACE, actions::create::CREATE, backups::protection::PROTECTION, count, list, time::TIME};
+use super::super::{
+    COMMA, SPACE, actions::create::CREATE, backups::protection::PROTECTION, count, list, time::TIME,
+};
 use crate::{self_service::policy::PolicyMessages, to_strings};
 
 pub const POLICY: PolicyMessages = PolicyMessages {
@@ -52,8 +57,12 @@ pub const POLICY: PolicyMessages = PolicyMessages {
     check,
     check_note,
     timing: |timing| match timing {
-        Timing::Open => message!("Windows and freezes allow a start now.", "按维护窗口和冻结期，现在即可开始。"),
-        Timing::WaitsUntil(at) => message!("The earliest start is {}.", "最早可于 {} 开始。", at.format_utc()),
+        Timing::Open => {
+            message!("Windows and freezes allow a start now.", "按维护窗口和冻结期，现在即可开始。")
+        }
+        Timing::WaitsUntil(at) => {
+            message!("The earliest start is {}.", "最早可于 {} 开始。", at.format_utc())
+        }
         Timing::NoOpening => {
             message!(
                 "Windows and freezes leave no time for this change within a year.",
@@ -70,46 +79,93 @@ pub const POLICY: PolicyMessages = PolicyMessages {
 const fn action_names(action: PolicyAction) -> [&'static str; 2] {
     match action {
         PolicyAction::Create => [text!("Create", "创建集群"), text!("new ensembles", "创建集群")],
-        PolicyAction::CustomSize => [text!("Custom size", "自定义规格"), text!("custom sizes", "自定义规格")],
+        PolicyAction::CustomSize => {
+            [text!("Custom size", "自定义规格"), text!("custom sizes", "自定义规格")]
+        }
         PolicyAction::Scale => [text!("Scale", "扩缩容"), text!("scaling", "扩缩容")],
         PolicyAction::Restart => [text!("Restart", "重启"), text!("restarts", "重启")],
-        PolicyAction::Configure => [text!("Configure", "修改配置"), text!("configuration changes", "修改配置")],
-        PolicyAction::PodTemplate => [text!("Pod template", "修改 Pod 模板"), text!("pod template changes", "修改 Pod 模板")],
+        PolicyAction::Configure => {
+            [text!("Configure", "修改配置"), text!("configuration changes", "修改配置")]
+        }
+        PolicyAction::PodTemplate => {
+            [text!("Pod template", "修改 Pod 模板"), text!("pod template changes", "修改 Pod 模板")]
+        }
         PolicyAction::Upgrade => [text!("Upgrade", "升级"), text!("upgrades", "升级")],
         PolicyAction::Stop => [text!("Stop", "停止集群"), text!("stopping ensembles", "停止集群")],
-        PolicyAction::Start => [text!("Start", "启动集群"), text!("starting ensembles", "启动集群")],
+        PolicyAction::Start => {
+            [text!("Start", "启动集群"), text!("starting ensembles", "启动集群")]
+        }
         PolicyAction::Repair => [text!("Repair", "修复"), text!("repairs", "修复")],
-        PolicyAction::Replace => [text!("Replace member", "替换成员"), text!("replacing members", "替换成员")],
-        PolicyAction::Delete => [text!("Delete", "删除集群和卷"), text!("deleting ensembles and volumes", "删除集群和卷")],
-        PolicyAction::ZnodeWrite => [text!("Write znodes", "写入 znode"), text!("writing znodes", "写入 znode")],
-        PolicyAction::ZnodeDelete => [text!("Delete znodes", "删除 znode"), text!("deleting znodes", "删除 znode")],
-        PolicyAction::Restore => [text!("Restore backup", "恢复备份"), text!("restoring backups", "恢复备份")],
+        PolicyAction::Replace => {
+            [text!("Replace member", "替换成员"), text!("replacing members", "替换成员")]
+        }
+        PolicyAction::Delete => [
+            text!("Delete", "删除集群和卷"),
+            text!("deleting ensembles and volumes", "删除集群和卷"),
+        ],
+        PolicyAction::ZnodeWrite => {
+            [text!("Write znodes", "写入 znode"), text!("writing znodes", "写入 znode")]
+        }
+        PolicyAction::ZnodeDelete => {
+            [text!("Delete znodes", "删除 znode"), text!("deleting znodes", "删除 znode")]
+        }
+        PolicyAction::Restore => {
+            [text!("Restore backup", "恢复备份"), text!("restoring backups", "恢复备份")]
+        }
     }
 }
 
 fn policy_name(scope: &Scope) -> String {
-    if *scope == Scope::Everything { message!("global policy", "全局策略") } else { message!("policy of {scope}", "{scope} 的策略") }
+    if *scope == Scope::Everything {
+        message!("global policy", "全局策略")
+    } else {
+        message!("policy of {scope}", "{scope} 的策略")
+    }
 }
 
 fn check(check: &PolicyCheck) -> String {
     let policy = policy_name(&check.scope);
     let ruling = |subject: &str| match check.result {
-        CheckResult::Refuses => message!("The {policy} forbids {subject}.", "{policy}禁止{subject}。"),
-        CheckResult::NeedsApproval => message!("The {policy} requires approval for {subject}.", "{policy}要求先经审批才能{subject}。"),
-        CheckResult::Waits | CheckResult::Passes => message!("The {policy} allows {subject}.", "{policy}允许{subject}。"),
+        CheckResult::Refuses => {
+            message!("The {policy} forbids {subject}.", "{policy}禁止{subject}。")
+        }
+        CheckResult::NeedsApproval => message!(
+            "The {policy} requires approval for {subject}.",
+            "{policy}要求先经审批才能{subject}。"
+        ),
+        CheckResult::Waits | CheckResult::Passes => {
+            message!("The {policy} allows {subject}.", "{policy}允许{subject}。")
+        }
     };
     match &check.fact {
         PolicyFact::Action { action } => ruling(action_names(*action)[1]),
-        PolicyFact::RestartsMembers => ruling(text!("changes that restart or stop members", "执行会重启或停止成员的变更")),
-        PolicyFact::Preset { preset, .. } => ruling(&message!("the {} preset", "使用“{}”预设", (CREATE.preset)(*preset))),
-        PolicyFact::CustomSize { .. } => ruling(text!("sizes outside its presets", "使用预设之外的规格")),
-        PolicyFact::Version { version, .. } => ruling(&message!("ZooKeeper {version}", "使用 ZooKeeper {version}")),
-        PolicyFact::PodEntries { key, refused, .. } if refused.is_empty() => ruling(&message!("the new {}", "设置这些{}", pod_field(*key))),
-        PolicyFact::PodEntries { key, refused, .. } => {
-            ruling(&message!("these {}: {}", "设置以下{}：{}", pod_field(*key), refused.join(COMMA)))
+        PolicyFact::RestartsMembers => {
+            ruling(text!("changes that restart or stop members", "执行会重启或停止成员的变更"))
         }
+        PolicyFact::Preset { preset, .. } => {
+            ruling(&message!("the {} preset", "使用“{}”预设", (CREATE.preset)(*preset)))
+        }
+        PolicyFact::CustomSize { .. } => {
+            ruling(text!("sizes outside its presets", "使用预设之外的规格"))
+        }
+        PolicyFact::Version { version, .. } => {
+            ruling(&message!("ZooKeeper {version}", "使用 ZooKeeper {version}"))
+        }
+        PolicyFact::PodEntries { key, refused, .. } if refused.is_empty() => {
+            ruling(&message!("the new {}", "设置这些{}", pod_field(*key)))
+        }
+        PolicyFact::PodEntries { key, refused, .. } => ruling(&message!(
+            "these {}: {}",
+            "设置以下{}：{}",
+            pod_field(*key),
+            refused.join(COMMA)
+        )),
         PolicyFact::NotGranted { key, name } => {
-            message!("No policy lists {name} among its {}.", "没有任何策略列出{} {name}。", pod_field(*key))
+            message!(
+                "No policy lists {name} among its {}.",
+                "没有任何策略列出{} {name}。",
+                pod_field(*key)
+            )
         }
         PolicyFact::HidesUsage => message!(
             "The {policy} has ceilings, and a hidden ensemble wouldn't count against them.",
@@ -117,7 +173,10 @@ fn check(check: &PolicyCheck) -> String {
         ),
         PolicyFact::Ceiling(check) => ceiling(check, &policy),
         PolicyFact::Window { .. } if check.result == CheckResult::Passes => {
-            message!("The change fits into the current maintenance window of the {policy}.", "{policy}的当前维护窗口足以完成此变更。")
+            message!(
+                "The change fits into the current maintenance window of the {policy}.",
+                "{policy}的当前维护窗口足以完成此变更。"
+            )
         }
         PolicyFact::Window { windows, time_zone, .. } => {
             message!(
@@ -127,14 +186,28 @@ fn check(check: &PolicyCheck) -> String {
             )
         }
         PolicyFact::Freeze { until, reason } if reason.is_empty() => {
-            message!("The {policy} freezes changes until {}.", "{policy}冻结变更至 {}。", until.format_utc())
+            message!(
+                "The {policy} freezes changes until {}.",
+                "{policy}冻结变更至 {}。",
+                until.format_utc()
+            )
         }
         PolicyFact::Freeze { until, reason } => {
-            message!("The {policy} freezes changes until {} ({reason}).", "{policy}冻结变更至 {}（{reason}）。", until.format_utc())
+            message!(
+                "The {policy} freezes changes until {} ({reason}).",
+                "{policy}冻结变更至 {}（{reason}）。",
+                until.format_utc()
+            )
         }
-        PolicyFact::Unreadable => message!("This release of Menagerie can't read the {policy}.", "{policy}无法被此版本的 Menagerie 读取。"),
+        PolicyFact::Unreadable => message!(
+            "This release of Menagerie can't read the {policy}.",
+            "{policy}无法被此版本的 Menagerie 读取。"
+        ),
         PolicyFact::Unavailable => {
-            message!("Policies can't be checked, because Postgres is unreachable.", "无法连接 Postgres，因此无法检查策略。")
+            message!(
+                "Policies can't be checked, because Postgres is unreachable.",
+                "无法连接 Postgres，因此无法检查策略。"
+            )
         }
     }
 }
@@ -144,7 +217,10 @@ fn ceiling(check: &CeilingCheck, policy: &str) -> String {
     let limit = amount(resource, check.limit);
     match check.result {
         CeilingResult::Fits => {
-            message!("The change fits the ceiling of {limit} in the {policy}.", "{policy}规定上限为 {limit}，此变更未超出。")
+            message!(
+                "The change fits the ceiling of {limit} in the {policy}.",
+                "{policy}规定上限为 {limit}，此变更未超出。"
+            )
         }
         CeilingResult::Exceeded { needed, available } => message!(
             "The {policy} has a ceiling of {limit}. This change needs {} more, with {} left.",
@@ -153,7 +229,8 @@ fn ceiling(check: &CeilingCheck, policy: &str) -> String {
             resource.format(available)
         ),
         CeilingResult::Unknown => message!(
-            "The ceiling of {limit} in the {policy} can't be checked until all its clusters respond.",
+            "The ceiling of {limit} in the {policy} can't be checked until all its clusters \
+             respond.",
             "{policy}规定上限为 {limit}，须等范围内所有 Kubernetes 集群都响应后才能检查。"
         ),
     }
@@ -163,10 +240,19 @@ fn check_note(check: &PolicyCheck) -> Option<String> {
     if check.result == CheckResult::Passes {
         return None;
     }
-    let contact = if check.contact.is_empty() { text!("an administrator", "管理员") } else { &check.contact };
+    let contact = if check.contact.is_empty() {
+        text!("an administrator", "管理员")
+    } else {
+        &check.contact
+    };
     let ask = message!("Ask {contact} about this rule.", "此规则的联系人：{contact}。");
     let hint = match &check.fact {
-        PolicyFact::Unavailable => return Some(message!("The change can start once Postgres is back.", "Postgres 恢复后即可开始变更。")),
+        PolicyFact::Unavailable => {
+            return Some(message!(
+                "The change can start once Postgres is back.",
+                "Postgres 恢复后即可开始变更。"
+            ));
+        }
         PolicyFact::Unreadable => {
             return Some(message!(
                 "An administrator can upgrade Menagerie, or replace the policy.",
@@ -174,7 +260,11 @@ fn check_note(check: &PolicyCheck) -> Option<String> {
             ));
         }
         PolicyFact::Preset { allowed, .. } | PolicyFact::CustomSize { allowed } => {
-            message!("Allowed: {}.", "允许：{}。", allowed.iter().copied().map(CREATE.preset).collect::<Vec<_>>().join(COMMA))
+            message!(
+                "Allowed: {}.",
+                "允许：{}。",
+                allowed.iter().copied().map(CREATE.preset).collect::<Vec<_>>().join(COMMA)
+            )
         }
         PolicyFact::PodEntries { key, allowed, .. } if allowed.is_empty() => {
             message!("It allows no {}.", "该策略不允许设置任何{}。", pod_field(*key))
@@ -187,10 +277,16 @@ fn check_note(check: &PolicyCheck) -> Option<String> {
             "它会授予权限，因此必须列在命名空间或更大范围的策略中。"
         ),
         PolicyFact::HidesUsage => {
-            message!("Only an administrator who can change that policy can hide the ensemble.", "只有能修改该策略的管理员才能隐藏此集群。")
+            message!(
+                "Only an administrator who can change that policy can hide the ensemble.",
+                "只有能修改该策略的管理员才能隐藏此集群。"
+            )
         }
         PolicyFact::Ceiling(_) => {
-            message!("Stopped ensembles, kept volumes and approved requests count too.", "已停止的集群、保留的卷和已批准的申请也计算在内。")
+            message!(
+                "Stopped ensembles, kept volumes and approved requests count too.",
+                "已停止的集群、保留的卷和已批准的申请也计算在内。"
+            )
         }
         PolicyFact::Window { estimate_s: seconds @ 1.., .. } => {
             message!(
@@ -199,7 +295,10 @@ fn check_note(check: &PolicyCheck) -> Option<String> {
                 (TIME.about)(u64::from(*seconds) * 1000)
             )
         }
-        PolicyFact::Action { .. } | PolicyFact::RestartsMembers | PolicyFact::Window { .. } | PolicyFact::Freeze { .. } => {
+        PolicyFact::Action { .. }
+        | PolicyFact::RestartsMembers
+        | PolicyFact::Window { .. }
+        | PolicyFact::Freeze { .. } => {
             return Some(ask);
         }
     };
@@ -251,8 +350,10 @@ fn error(error: &PolicyError) -> String {
         ),
         PolicyError::NotAFreeze { value } => {
             message!(
-                "“{value}” isn't a freeze. Enter 2027-12-20..2028-01-03 or 2027-11-26T18:00..2027-11-29T06:00, then an optional reason.",
-                "“{value}”不是有效的冻结期。格式如 2027-12-20..2028-01-03 或 2027-11-26T18:00..2027-11-29T06:00，其后可加原因。"
+                "“{value}” isn't a freeze. Enter 2027-12-20..2028-01-03 or \
+                 2027-11-26T18:00..2027-11-29T06:00, then an optional reason.",
+                "“{value}”不是有效的冻结期。格式如 2027-12-20..2028-01-03 或 \
+                 2027-11-26T18:00..2027-11-29T06:00，其后可加原因。"
             )
         }
         PolicyError::EmptyPeriod { value } => message!(
@@ -263,8 +364,13 @@ fn error(error: &PolicyError) -> String {
             "“{value}” isn't a time zone. Enter an IANA name, such as Europe/Berlin or UTC.",
             "“{value}”不是时区。请输入 IANA 名称，如 Asia/Shanghai 或 UTC。"
         ),
-        PolicyError::ControlCharacter => message!("Remove line breaks and other control characters.", "请删除换行符和其他控制字符。"),
-        PolicyError::TooManyEntries => message!("Enter at most {MAX_ENTRIES} entries.", "最多输入 {MAX_ENTRIES} 项。"),
+        PolicyError::ControlCharacter => message!(
+            "Remove line breaks and other control characters.",
+            "请删除换行符和其他控制字符。"
+        ),
+        PolicyError::TooManyEntries => {
+            message!("Enter at most {MAX_ENTRIES} entries.", "最多输入 {MAX_ENTRIES} 项。")
+        }
     }
 }
 
@@ -281,18 +387,25 @@ fn entries(field: PolicyField, entries: Option<&[String]>) -> String {
             None,
         ) => message!("None", "无"),
         (PolicyField::Backups, None) => message!("Left to each ensemble", "由各集群自行决定"),
-        (PolicyField::Backups, Some([key])) => key.parse().map_or(key.as_str(), |mode| (PROTECTION.mode)(mode)).to_owned(),
+        (PolicyField::Backups, Some([key])) => {
+            key.parse().map_or(key.as_str(), |mode| (PROTECTION.mode)(mode)).to_owned()
+        }
         (PolicyField::ZnodeReasons, None) => message!("Left to other policies", "由其他策略决定"),
-        (PolicyField::ZnodeReasons, Some([key])) if key == ReasonRule::Optional.key() => message!("Optional", "可选"),
+        (PolicyField::ZnodeReasons, Some([key])) if key == ReasonRule::Optional.key() => {
+            message!("Optional", "可选")
+        }
         (PolicyField::ZnodeReasons, Some(_)) => message!("Required", "必填"),
         (PolicyField::Windows, None) => message!("Any time", "任何时间"),
         (_, None) => message!("No limit", "不限"),
         (_, Some([])) => message!("None allowed", "全部禁止"),
         (PolicyField::Presets, Some(keys)) => {
-            let presets = Preset::ALL.into_iter().filter(|preset| keys.iter().any(|key| key == preset.key()));
+            let presets =
+                Preset::ALL.into_iter().filter(|preset| keys.iter().any(|key| key == preset.key()));
             presets.map(CREATE.preset).collect::<Vec<_>>().join(COMMA)
         }
-        (PolicyField::Windows | PolicyField::Freezes, Some(entries)) => entries.join(text!("; ", "；")),
+        (PolicyField::Windows | PolicyField::Freezes, Some(entries)) => {
+            entries.join(text!("; ", "；"))
+        }
         (_, Some(entries)) => entries.join(COMMA),
     }
 }
@@ -313,7 +426,11 @@ fn effects(preview: &PolicyPreview) -> Vec<String> {
         ));
     }
     if !preview.wider_scopes.is_empty() {
-        let policies: Vec<String> = preview.wider_scopes.iter().map(|scope| message!("the {}", "{}", policy_name(scope))).collect();
+        let policies: Vec<String> = preview
+            .wider_scopes
+            .iter()
+            .map(|scope| message!("the {}", "{}", policy_name(scope)))
+            .collect();
         effects.push(message!(
             "The scope is also covered by {}; the strictest rule wins.",
             "{}同样适用于此范围，以最严格的规则为准。",
@@ -329,21 +446,34 @@ fn effects(preview: &PolicyPreview) -> Vec<String> {
         ));
     }
     if preview.unlisted_versions.total > 0 {
-        let ensembles = count!(preview.unlisted_versions.total as u64, ["ensemble keeps", "ensembles keep"], ["个集群"]);
-        effects.push(message!("{ensembles} running a version that the policy doesn't list.", "{ensembles}将继续运行策略未列出的版本。"));
+        let ensembles = count!(
+            preview.unlisted_versions.total as u64,
+            ["ensemble keeps", "ensembles keep"],
+            ["个集群"]
+        );
+        effects.push(message!(
+            "{ensembles} running a version that the policy doesn't list.",
+            "{ensembles}将继续运行策略未列出的版本。"
+        ));
     }
     if preview.requests.total > 0 {
         effects.push(message!(
             "{} would meet a stricter rule.",
             "{}将受到更严格的规则限制。",
-            count!(preview.requests.total as u64, ["open request", "open requests"], ["个未结束的申请"])
+            count!(
+                preview.requests.total as u64,
+                ["open request", "open requests"],
+                ["个未结束的申请"]
+            )
         ));
     }
     match preview.timing {
         Timing::Open => {}
-        Timing::WaitsUntil(at) => {
-            effects.push(message!("Changes to running ensembles would wait until {}.", "对运行中集群的变更须等到 {}。", at.format_utc()))
-        }
+        Timing::WaitsUntil(at) => effects.push(message!(
+            "Changes to running ensembles would wait until {}.",
+            "对运行中集群的变更须等到 {}。",
+            at.format_utc()
+        )),
         Timing::NoOpening => effects.push(message!(
             "Windows and freezes would leave no time for changes within a year.",
             "按维护窗口和冻结期，一年内将没有可执行变更的时间。"

@@ -18,10 +18,18 @@ pub const TEAM: TeamMessages = TeamMessages {
     ),
     no_match: text!("No such team", "没有这样的团队"),
     all_teams: text!("All teams", "全部团队"),
-    nested: text!("A wider scope includes the use of the teams within it.", "较大范围的用量包含其中各团队的用量。"),
-    contact: |contact| message!("For higher ceilings, ask {contact}.", "如需提高上限，请联系 {contact}。"),
+    nested: text!(
+        "A wider scope includes the use of the teams within it.",
+        "较大范围的用量包含其中各团队的用量。"
+    ),
+    contact: |contact| {
+        message!("For higher ceilings, ask {contact}.", "如需提高上限，请联系 {contact}。")
+    },
     usage: text!("Use", "用量"),
-    usage_note: text!("includes approved changes, stopped ensembles and kept volumes", "包括已批准的变更、已停止的集群和保留的卷"),
+    usage_note: text!(
+        "includes approved changes, stopped ensembles and kept volumes",
+        "包括已批准的变更、已停止的集群和保留的卷"
+    ),
     resource: |resource| match resource {
         Resource::Ensembles => text!("Ensembles", "集群"),
         Resource::Members => text!("Members", "成员"),
@@ -35,12 +43,14 @@ pub const TEAM: TeamMessages = TeamMessages {
     over_ceiling: text!("Over the ceiling", "超出上限"),
     stale: text!("Last known use", "最近已知的用量"),
     stale_detail: text!(
-        "A cluster of this scope is unreachable or still loading. Growth under a ceiling is blocked until it responds.",
+        "A cluster of this scope is unreachable or still loading. Growth under a ceiling is \
+         blocked until it responds.",
         "此范围内有 Kubernetes 集群无法访问或仍在加载。在其恢复之前，受上限约束的资源无法增加。"
     ),
     no_receiver: text!("No receiver for requests.", "申请通知没有接收方。"),
     no_receiver_detail: text!(
-        "To notify approvers of requests and emergency overrides, a receiver with that topic must cover the whole scope.",
+        "To notify approvers of requests and emergency overrides, a receiver with that topic must \
+         cover the whole scope.",
         "要将申请和紧急放行通知审批人，需要一个订阅该主题且覆盖整个范围的接收方。"
     ),
     reserved: text!("Reserved", "已预留"),

@@ -9,7 +9,8 @@ pub const ZNODE_COMPARE: ZnodeCompareMessages = ZnodeCompareMessages {
     other_path: text!("Path there", "对方路径"),
     submit: text!("Compare", "比较"),
     hint: text!(
-        "Choose another ensemble, or another path. Data is compared; ACLs and ephemeral znodes are not.",
+        "Choose another ensemble, or another path. Data is compared; ACLs and ephemeral znodes are \
+         not.",
         "请选择另一个集群或另一个路径。比较数据，不比较 ACL 和临时 znode。"
     ),
     summary: |differences, compared, is_complete| {
@@ -22,8 +23,13 @@ pub const ZNODE_COMPARE: ZnodeCompareMessages = ZnodeCompareMessages {
         )
     },
     identical: text!("No differences", "没有差异"),
-    identical_detail: text!("Both contain the same znodes with the same data.", "两边的 znode 及其数据相同。"),
-    denied: |n| message!("ACLs hide {}: not compared.", "{}被 ACL 隐藏，未比较。", count::branches(n)),
+    identical_detail: text!(
+        "Both contain the same znodes with the same data.",
+        "两边的 znode 及其数据相同。"
+    ),
+    denied: |n| {
+        message!("ACLs hide {}: not compared.", "{}被 ACL 隐藏，未比较。", count::branches(n))
+    },
     caption: text!("Znodes that differ", "不同的 znode"),
     path: text!("Path", "路径"),
     missing: text!("missing", "缺失"),

@@ -10,14 +10,23 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     bring_back: text!("Bring back znodes", "找回 znode"),
     origin: |subtree| {
         let path = escape_invisible(&subtree.path);
-        let path = if subtree.from.is_empty() { path } else { message!("{path} of {}", "{} 的 {path}", subtree.from) };
+        let path = if subtree.from.is_empty() {
+            path
+        } else {
+            message!("{path} of {}", "{} 的 {path}", subtree.from)
+        };
         if subtree.at.is_empty() {
             return message!(
-                "This is {path} as it was last backed up. Znodes that were created since then stay.",
+                "This is {path} as it was last backed up. Znodes that were created since then \
+                 stay.",
                 "这是 {path} 最近一次备份时的内容。此后创建的 znode 会保留。"
             );
         }
-        let at = if subtree.at.starts_with("0x") { message!("zxid {}", "事务 {}", subtree.at) } else { subtree.at.clone() };
+        let at = if subtree.at.starts_with("0x") {
+            message!("zxid {}", "事务 {}", subtree.at)
+        } else {
+            subtree.at.clone()
+        };
         message!(
             "This is {path} as it was at {at}. Znodes that were created since then stay.",
             "这是 {path} 在 {at} 时的内容。此后创建的 znode 会保留。"
@@ -31,8 +40,10 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     file: text!("Exported file", "导出的文件"),
     file_hint: |max| {
         message!(
-            "An export or backup of Menagerie, ZooNavigator, zk-shell or zkui, at most {} unpacked. For more, or a folder, use menagerie znodes import.",
-            "Menagerie、ZooNavigator、zk-shell 或 zkui 的导出或备份，解压后最多 {}。更大的文件或文件夹请使用 menagerie znodes import。",
+            "An export or backup of Menagerie, ZooNavigator, zk-shell or zkui, at most {} \
+             unpacked. For more, or a folder, use menagerie znodes import.",
+            "Menagerie、ZooNavigator、zk-shell 或 zkui 的导出或备份，解压后最多 {}。\
+             更大的文件或文件夹请使用 menagerie znodes import。",
             bytes(max)
         )
     },
@@ -47,10 +58,16 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     in_file: text!("In the file", "文件中"),
     current: text!("Now", "当前"),
     import_selected: text!("Import selected only", "仅导入所选"),
-    selected_hint: text!("Selected znodes get the imported data. Nothing is deleted.", "所选 znode 将使用导入的数据。不会删除任何内容。"),
+    selected_hint: text!(
+        "Selected znodes get the imported data. Nothing is deleted.",
+        "所选 znode 将使用导入的数据。不会删除任何内容。"
+    ),
     truncated: text!("Only the first differences are listed.", "仅列出前面的差异。"),
     skipped: |paths| {
-        message!("Left out, because ZooKeeper keeps them for itself: {paths}", "以下路径由 ZooKeeper 自己保留，已略过：{paths}")
+        message!(
+            "Left out, because ZooKeeper keeps them for itself: {paths}",
+            "以下路径由 ZooKeeper 自己保留，已略过：{paths}"
+        )
     },
     counts: |[created, replaced, unchanged]| {
         message!(
@@ -59,17 +76,27 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
             count!(created, ["znode", "znodes"], ["个"])
         )
     },
-    conflicts: |n| message!("{} with other data will be left alone.", "{} 的数据不同，将保持不变。", count::znodes(n)),
+    conflicts: |n| {
+        message!(
+            "{} with other data will be left alone.",
+            "{} 的数据不同，将保持不变。",
+            count::znodes(n)
+        )
+    },
     import: |n| message!("Import {}", "导入 {}", count::znodes(n)),
 };
 
 pub fn file_error(error: &ImportFileError) -> String {
     match error {
         ImportFileError::Empty => {
-            message!("The file has no znodes. Check whether the export succeeded.", "文件中没有 znode。请检查导出是否成功。")
+            message!(
+                "The file has no znodes. Check whether the export succeeded.",
+                "文件中没有 znode。请检查导出是否成功。"
+            )
         }
         ImportFileError::ServerData => message!(
-            "This is a ZooKeeper snapshot or transaction log. Import its folder with menagerie znodes import.",
+            "This is a ZooKeeper snapshot or transaction log. Import its folder with menagerie \
+             znodes import.",
             "这是 ZooKeeper 的快照或事务日志。请使用 menagerie znodes import 导入它所在的文件夹。"
         ),
         ImportFileError::ZkCliScript => message!(
@@ -83,7 +110,8 @@ pub fn file_error(error: &ImportFileError) -> String {
             )
         }
         ImportFileError::Xml => message!(
-            "This is XML or HTML, not an export. To store it in one znode, upload it as that znode's data.",
+            "This is XML or HTML, not an export. To store it in one znode, upload it as that \
+             znode's data.",
             "这是 XML 或 HTML，不是导出的文件。若要存入一个 znode，请将其作为该 znode 的数据上传。"
         ),
         ImportFileError::Unknown => message!(
@@ -91,14 +119,20 @@ pub fn file_error(error: &ImportFileError) -> String {
             "未知格式。请导入 Menagerie、ZooNavigator、zk-shell 或 zkui 导出的文件。"
         ),
         ImportFileError::Damaged => {
-            message!("The file is cut off or damaged. Download or export it again.", "文件不完整或已损坏。请重新下载或导出。")
+            message!(
+                "The file is cut off or damaged. Download or export it again.",
+                "文件不完整或已损坏。请重新下载或导出。"
+            )
         }
         ImportFileError::EndsEarly => message!(
-            "The export ends early, so znodes are missing. Export it again. To import a part on purpose, remove the key first from its first znode.",
-            "导出提前结束，缺少部分 znode。请重新导出。若确实只想导入其中一部分，请删除第一个 znode 中的键 first。"
+            "The export ends early, so znodes are missing. Export it again. To import a part on \
+             purpose, remove the key first from its first znode.",
+            "导出提前结束，缺少部分 znode。请重新导出。若确实只想导入其中一部分，请删除第一个 \
+             znode 中的键 first。"
         ),
         ImportFileError::Encrypted => message!(
-            "This backup is encrypted. Download it from Menagerie, or open it with menagerie backups decrypt.",
+            "This backup is encrypted. Download it from Menagerie, or open it with menagerie \
+             backups decrypt.",
             "此备份已加密。请从 Menagerie 下载，或使用 menagerie backups decrypt 解密。"
         ),
         ImportFileError::Encoding => {
@@ -108,7 +142,8 @@ pub fn file_error(error: &ImportFileError) -> String {
             )
         }
         ImportFileError::TooManyValues => message!(
-            "Too many JSON values to hold at once. menagerie znodes import takes more, and JSON lines of any size.",
+            "Too many JSON values to hold at once. menagerie znodes import takes more, and JSON \
+             lines of any size.",
             "JSON 值过多，无法一次载入。menagerie znodes import 可导入更多，JSON Lines 不限大小。"
         ),
         ImportFileError::TooLarge { max } => message!(
@@ -118,20 +153,30 @@ pub fn file_error(error: &ImportFileError) -> String {
         ),
         ImportFileError::UnknownKey { key } => {
             message!(
-                "Unknown key “{key}”. Menagerie's keys are path, text, base64, null, acl and sequence.",
+                "Unknown key “{key}”. Menagerie's keys are path, text, base64, null, acl and \
+                 sequence.",
                 "未知的键“{key}”。Menagerie 的键为 path、text、base64、null、acl 和 sequence。"
             )
         }
-        ImportFileError::WrongValue { key } => message!("The value of “{key}” is missing or invalid.", "“{key}”的值缺失或无效。"),
+        ImportFileError::WrongValue { key } => {
+            message!("The value of “{key}” is missing or invalid.", "“{key}”的值缺失或无效。")
+        }
         ImportFileError::Duplicate { path } => {
-            message!("{path} appears twice, with different contents. Remove one.", "{path} 出现了两次且内容不同。请删除其中一个。")
+            message!(
+                "{path} appears twice, with different contents. Remove one.",
+                "{path} 出现了两次且内容不同。请删除其中一个。"
+            )
         }
         ImportFileError::Deletion => {
-            message!("An import deletes nothing. Remove the lines that begin with a minus.", "导入不会删除任何内容。请删除以减号开头的行。")
+            message!(
+                "An import deletes nothing. Remove the lines that begin with a minus.",
+                "导入不会删除任何内容。请删除以减号开头的行。"
+            )
         }
         ImportFileError::Outside { path } => {
             message!(
-                "{path} isn't below the file's first znode. Import to the exported paths, or split the file.",
+                "{path} isn't below the file's first znode. Import to the exported paths, or split \
+                 the file.",
                 "{path} 不在文件的第一个 znode 之下。请导入到导出时的路径，或拆分文件。"
             )
         }

@@ -19,14 +19,20 @@ pub const ZNODE_SEARCH: ZnodeSearchMessages = ZnodeSearchMessages {
             "将搜索 {} 的名称和数据，可随时停止。",
             count::znodes(total)
         ),
-        None => message!("Searches names and data. You can stop it at any time.", "将搜索名称和数据，可随时停止。"),
+        None => message!(
+            "Searches names and data. You can stop it at any time.",
+            "将搜索名称和数据，可随时停止。"
+        ),
     },
     progress,
     searched: text!("Searched", "已搜索"),
     resume: text!("Continue", "继续"),
     stop: text!("Stop", "停止"),
     no_match: text!("Nothing found", "未找到"),
-    no_match_detail: text!("No name contains this text, and no data in its first 64 kB.", "没有名称包含此文本，数据的前 64 kB 中也没有。"),
+    no_match_detail: text!(
+        "No name contains this text, and no data in its first 64 kB.",
+        "没有名称包含此文本，数据的前 64 kB 中也没有。"
+    ),
     caption: text!("Znodes found, in tree order", "找到的 znode，按目录树顺序"),
     columns: [
         text!("Path", "路径"),
@@ -44,8 +50,18 @@ fn progress(page: &FindPage) -> String {
         None => count::znodes(page.read),
     };
     let hits = thousands(page.hits.len() as u64);
-    let denied =
-        if page.denied == 0 { String::new() } else { message!(", {} hidden by ACLs", "，{} 个被 ACL 隐藏", thousands(page.denied)) };
-    let throttled = if page.throttled { text!(", slowed down to spare the ensemble", "，为减轻集群负载已放慢") } else { "" };
-    message!("{hits} found in {scanned}{denied}{throttled}", "已搜索 {scanned}，找到 {hits} 个{denied}{throttled}")
+    let denied = if page.denied == 0 {
+        String::new()
+    } else {
+        message!(", {} hidden by ACLs", "，{} 个被 ACL 隐藏", thousands(page.denied))
+    };
+    let throttled = if page.throttled {
+        text!(", slowed down to spare the ensemble", "，为减轻集群负载已放慢")
+    } else {
+        ""
+    };
+    message!(
+        "{hits} found in {scanned}{denied}{throttled}",
+        "已搜索 {scanned}，找到 {hits} 个{denied}{throttled}"
+    )
 }

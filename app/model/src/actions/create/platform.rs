@@ -1,7 +1,7 @@
 //! Prerequisites and safe values for creating an ensemble through OpenSaola.
 //!
-//! The package's templates paste values into YAML unescaped, and the platform validates none of them. For example, a version of `3.7.2`, a
-//! line break and `replicas: 7` yields seven members.
+//! The package's templates paste values into YAML unescaped, and the platform validates none of
+//! them. For example, a version of `3.7.2`, a line break and `replicas: 7` yields seven members.
 //!
 //! # Invariants
 //!
@@ -14,9 +14,11 @@ use crate::kubernetes::{image::split, quantity::Quantity};
 
 /// The package baseline that ensembles are created from.
 pub const BASELINE: &str = "zookeeper-cluster";
-/// One core, as in the package's own form. A limit below the request would be rejected, which only shows in the ZooKeeper operator's log.
+/// One core, as in the package's own form. A limit below the request would be rejected, which only
+/// shows in the ZooKeeper operator's log.
 const MIN_CPU_LIMIT: Quantity = Quantity::from_units(1);
-/// The image tag of each version that the package supports. For any other version it renders an empty tag without an error.
+/// The image tag of each version that the package supports. For any other version it renders an
+/// empty tag without an error.
 const TAGS: [(&str, &str); 2] = [("3.7.2", "3.7.2"), ("3.7.1", "3.7.1-2")];
 
 /// The package that is enabled on a cluster, and the operator that it runs there.
@@ -57,7 +59,8 @@ impl MissingPrerequisite {
     }
 }
 
-/// Returns the registry and project of `image`, if it is the image that the package would use for `version`.
+/// Returns the registry and project of `image`, if it is the image that the package would use for
+/// `version`.
 pub fn repository<'a>(version: &str, image: &'a str) -> Option<&'a str> {
     let (_, tag) = TAGS.iter().find(|(known, _)| *known == version)?;
     let repository = image.strip_suffix(tag)?.strip_suffix("/zookeeper:")?;
@@ -68,8 +71,8 @@ pub fn repository<'a>(version: &str, image: &'a str) -> Option<&'a str> {
     (repository.contains('/') && repository.split('/').all(is_valid_part)).then_some(repository)
 }
 
-/// Returns the values under `spec.necessary` from which the package renders `image`: the repository, if there is one that fits, and the
-/// version.
+/// Returns the values under `spec.necessary` from which the package renders `image`: the
+/// repository, if there is one that fits, and the version.
 pub fn image_parameters(image: &str) -> (Option<&str>, &str) {
     let (repository, tag) = split(image);
     (repository.strip_suffix("/zookeeper"), tag.split_once('-').map_or(tag, |(version, _)| version))
@@ -80,7 +83,8 @@ pub fn is_tag_of(tag: &str, version: &str) -> bool {
     tag.strip_prefix(version).is_some_and(|build| build.is_empty() || build.starts_with('-'))
 }
 
-/// Returns whether YAML parses the unquoted name as that string, rather than as a number, a boolean or null.
+/// Returns whether YAML parses the unquoted name as that string, rather than as a number, a boolean
+/// or null.
 pub fn is_yaml_string(name: &str) -> bool {
     const YAML_KEYWORDS: [&str; 9] = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"];
     let allowed = |c: char| c.is_ascii_alphanumeric() || "-.".contains(c);
@@ -91,10 +95,13 @@ pub fn is_yaml_string(name: &str) -> bool {
 
 /// Formats a quantity as digits and an optional unit.
 ///
-/// YAML would parse a fraction or an exponent as a number that Kubernetes rejects, and a leading zero as octal.
+/// YAML would parse a fraction or an exponent as a number that Kubernetes rejects, and a leading
+/// zero as octal.
 pub fn normalize_quantity(text: &str) -> String {
     let unit = text.trim_start_matches(|c: char| c.is_ascii_digit());
-    let is_plain = unit.len() < text.len() && unit.chars().all(|c| c.is_ascii_alphabetic()) && !text.starts_with('0');
+    let is_plain = unit.len() < text.len()
+        && unit.chars().all(|c| c.is_ascii_alphabetic())
+        && !text.starts_with('0');
     match Quantity::parse(text) {
         Some(amount) if !is_plain || unit.eq_ignore_ascii_case("e") => amount.to_string(),
         _ => text.to_owned(),
@@ -118,8 +125,14 @@ mod tests {
 
     #[test]
     fn repository_requires_package_image_and_tag() {
-        assert_eq!(repository("3.7.2", "registry:443/middleware/zookeeper:3.7.2"), Some("registry:443/middleware"));
-        assert_eq!(repository("3.7.1", "registry/middleware/zookeeper:3.7.1-2"), Some("registry/middleware"));
+        assert_eq!(
+            repository("3.7.2", "registry:443/middleware/zookeeper:3.7.2"),
+            Some("registry:443/middleware")
+        );
+        assert_eq!(
+            repository("3.7.1", "registry/middleware/zookeeper:3.7.1-2"),
+            Some("registry/middleware")
+        );
         for (version, image) in [
             ("3.7.1", "registry/middleware/zookeeper:3.7.1"),
             ("3.8.0", "registry/middleware/zookeeper:3.8.0"),
@@ -161,6 +174,9 @@ mod tests {
 
     #[test]
     fn cpu_limit_is_request_or_at_least_one_core() {
-        assert_eq!((cpu_limit("20m"), cpu_limit("1.5"), cpu_limit("2")), ("1".into(), "1500m".into(), "2".into()));
+        assert_eq!(
+            (cpu_limit("20m"), cpu_limit("1.5"), cpu_limit("2")),
+            ("1".into(), "1500m".into(), "2".into())
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The sizes and features that the OpenSaola package recommends. A preset only fills in the form, so every value can still be changed.
+//! The sizes and features that the OpenSaola package recommends. A preset only fills in the form,
+//! so every value can still be changed.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
@@ -6,7 +7,21 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 use crate::variants::variants;
 
 /// A recommended set of sizes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Preset {
@@ -28,8 +43,8 @@ impl Preset {
         key.parse().ok()
     }
 
-    /// Returns members, CPU, memory, heap in MiB and volume size. The heap is half of the memory, which leaves the rest for buffers and the
-    /// page cache.
+    /// Returns members, CPU, memory, heap in MiB and volume size. The heap is half of the memory,
+    /// which leaves the rest for buffers and the page cache.
     pub const fn sizes(self) -> [&'static str; 5] {
         match self {
             Preset::Development => ["1", "1", "2Gi", "1024", "20Gi"],

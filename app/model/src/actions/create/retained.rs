@@ -17,31 +17,48 @@ pub struct RetainedVolumes {
     /// Creation time of the oldest volume.
     #[serde(rename = "made")]
     pub created_at: Option<Timestamp>,
-    /// Whether an operator created the volumes. Servers only find data that was written in their own directory layout.
+    /// Whether an operator created the volumes. Servers only find data that was written in their
+    /// own directory layout.
     pub by_operator: bool,
-    /// The number of voters at the deletion, if Menagerie recorded it. A scale-down can leave more volumes than that.
+    /// The number of voters at the deletion, if Menagerie recorded it. A scale-down can leave more
+    /// volumes than that.
     #[serde(default)]
     pub last_size: Option<u16>,
 }
 
 impl RetainedVolumes {
-    /// Returns the size to offer: the last one, or else one member per volume. `None` if neither fits the volumes.
+    /// Returns the size to offer: the last one, or else one member per volume. `None` if neither
+    /// fits the volumes.
     pub fn members(&self) -> Option<u16> {
-        self.last_size.into_iter().chain([self.volumes.len() as u16]).find(|members| self.fits(*members))
+        self.last_size
+            .into_iter()
+            .chain([self.volumes.len() as u16])
+            .find(|members| self.fits(*members))
     }
 
-    /// Returns whether an ensemble of this size can reuse the volumes. Any other size might lack a quorum of the voters recorded on them.
+    /// Returns whether an ensemble of this size can reuse the volumes. Any other size might lack a
+    /// quorum of the voters recorded on them.
     pub fn fits(&self, members: u16) -> bool {
-        let is_known_size = self.last_size == Some(members) || usize::from(members) == self.volumes.len();
-        let has_volume =
-            |ordinal: u16| self.volumes.get(usize::from(ordinal)).is_some_and(|volume| volume.claim.ends_with(&format!("-{ordinal}")));
+        let is_known_size =
+            self.last_size == Some(members) || usize::from(members) == self.volumes.len();
+        let has_volume = |ordinal: u16| {
+            self.volumes
+                .get(usize::from(ordinal))
+                .is_some_and(|volume| volume.claim.ends_with(&format!("-{ordinal}")))
+        };
         let is_majority = self.last_size.is_none_or(|last| members > last / 2);
-        is_known_size && is_majority && SizeError::for_size(members).is_none() && (0..members).all(has_volume)
+        is_known_size
+            && is_majority
+            && SizeError::for_size(members).is_none()
+            && (0..members).all(has_volume)
     }
 
     /// Returns whether servers run by `driver` would find the data.
     pub const fn is_usable_by(&self, driver: DriverKind) -> bool {
-        matches!((self.by_operator, driver), (false, DriverKind::StatefulSet) | (true, DriverKind::Pravega | DriverKind::OpenSaola))
+        matches!(
+            (self.by_operator, driver),
+            (false, DriverKind::StatefulSet) | (true, DriverKind::Pravega | DriverKind::OpenSaola)
+        )
     }
 }
 
@@ -55,7 +72,13 @@ mod tests {
             ensemble: EnsembleName::new("alpha", "prod", "zk"),
             volumes: claims
                 .iter()
-                .map(|claim| Volume { claim: (*claim).into(), phase: "Bound".into(), size: None, storage_class: None, deleting: false })
+                .map(|claim| Volume {
+                    claim: (*claim).into(),
+                    phase: "Bound".into(),
+                    size: None,
+                    storage_class: None,
+                    deleting: false,
+                })
                 .collect(),
             created_at: None,
             by_operator: false,
@@ -63,8 +86,16 @@ mod tests {
         };
         assert_eq!(retained(&["data-zk-0", "data-zk-1", "data-zk-2"]).members(), Some(3));
         assert_eq!(retained(&["data-zk-0"]).members(), Some(1));
-        assert_eq!(retained(&["data-zk-0", "data-zk-1"]).members(), None, "two is not a valid size");
-        assert_eq!(retained(&["data-zk-0", "data-zk-2", "data-zk-3"]).members(), None, "a volume is missing");
+        assert_eq!(
+            retained(&["data-zk-0", "data-zk-1"]).members(),
+            None,
+            "two is not a valid size"
+        );
+        assert_eq!(
+            retained(&["data-zk-0", "data-zk-2", "data-zk-3"]).members(),
+            None,
+            "a volume is missing"
+        );
     }
 
     #[test]

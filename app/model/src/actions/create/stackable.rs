@@ -1,17 +1,21 @@
-//! The quantity formats and derived values of the Stackable operator (26.7), according to its documented schema.
+//! The quantity formats and derived values of the Stackable operator (26.7), according to its
+//! documented schema.
 //!
-//! If the operator can't parse a value, it creates nothing and reports the error only in its own log.
+//! If the operator can't parse a value, it creates nothing and reports the error only in its own
+//! log.
 
 use crate::kubernetes::quantity::Quantity;
 
 /// The only role group. Scaling needs its name.
 pub const ROLE_GROUP: &str = "default";
-/// The operator accepts 40 characters, but from 38 on it truncates the StatefulSet's name, which is needed to find the volumes.
+/// The operator accepts 40 characters, but from 38 on it truncates the StatefulSet's name, which is
+/// needed to find the volumes.
 pub const MAX_NAME_LEN: u8 = 37;
 /// The operator always sets the heap to four fifths of the memory.
 const HEAP_SHARE: (u64, u64) = (4, 5);
 
-/// Returns the name of the StatefulSet that the operator creates. Services and claims are named after it.
+/// Returns the name of the StatefulSet that the operator creates. Services and claims are named
+/// after it.
 pub fn stateful_set_name(cluster: &str) -> String {
     format!("{cluster}-server-{ROLE_GROUP}")
 }
@@ -32,7 +36,13 @@ mod tests {
 
     #[test]
     fn memory_is_sent_with_a_binary_unit() {
-        for (input, expected) in [("1Gi", "1024Mi"), ("512Mi", "512Mi"), ("500M", "476Mi"), ("1e9", "953Mi"), ("0.5Gi", "512Mi")] {
+        for (input, expected) in [
+            ("1Gi", "1024Mi"),
+            ("512Mi", "512Mi"),
+            ("500M", "476Mi"),
+            ("1e9", "953Mi"),
+            ("0.5Gi", "512Mi"),
+        ] {
             assert_eq!(format_memory(input), expected);
         }
     }

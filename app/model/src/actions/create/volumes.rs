@@ -6,7 +6,20 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 use crate::{ensemble::driver::DriverKind, variants::variants};
 
 /// Where an ensemble's data is stored, and for how long.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum VolumePolicy {
@@ -15,7 +28,8 @@ pub enum VolumePolicy {
     Retain,
     /// On volumes that are deleted with the ensemble.
     Delete,
-    /// In the pods. Each copy is lost with its pod, and all data is lost if all pods are gone at once.
+    /// In the pods. Each copy is lost with its pod, and all data is lost if all pods are gone at
+    /// once.
     Ephemeral,
 }
 
@@ -32,13 +46,18 @@ impl VolumePolicy {
         key.parse().ok()
     }
 
-    /// Returns the policies that `driver` supports. The OpenSaola package always uses volumes, and the Stackable operator never deletes
-    /// one.
+    /// Returns the policies that `driver` supports. The OpenSaola package always uses volumes, and
+    /// the Stackable operator never deletes one.
     pub const fn supported_by(driver: DriverKind) -> &'static [VolumePolicy] {
         match driver {
             DriverKind::Pravega => &Self::ALL,
-            DriverKind::StatefulSet | DriverKind::OpenSaola => &[VolumePolicy::Retain, VolumePolicy::Delete],
-            DriverKind::Stackable | DriverKind::Foreign | DriverKind::Address | DriverKind::Tenant => &[VolumePolicy::Retain],
+            DriverKind::StatefulSet | DriverKind::OpenSaola => {
+                &[VolumePolicy::Retain, VolumePolicy::Delete]
+            }
+            DriverKind::Stackable
+            | DriverKind::Foreign
+            | DriverKind::Address
+            | DriverKind::Tenant => &[VolumePolicy::Retain],
         }
     }
 

@@ -1,6 +1,7 @@
 //! Validates JVM options.
 //!
-//! Only tuning is allowed. Other options can run commands, load code or turn off ZooKeeper's ACLs, which no role in Menagerie grants.
+//! Only tuning is allowed. Other options can run commands, load code or turn off ZooKeeper's ACLs,
+//! which no role in Menagerie grants.
 
 use super::PodFieldError;
 
@@ -42,16 +43,21 @@ pub fn is_tuning(option: &str) -> bool {
             None => flag.strip_prefix(['+', '-']).is_some_and(is_name),
         };
     }
-    if let Some((key, value)) = option.strip_prefix("-D").and_then(|property| property.split_once('=')) {
-        return PROPERTIES.contains(&key) && value.chars().all(|c| c.is_ascii_alphanumeric() || "/_+-".contains(c));
+    if let Some((key, value)) =
+        option.strip_prefix("-D").and_then(|property| property.split_once('='))
+    {
+        return PROPERTIES.contains(&key)
+            && value.chars().all(|c| c.is_ascii_alphanumeric() || "/_+-".contains(c));
     }
-    GC_LOGS.contains(&option) || SIZES.iter().any(|prefix| option.strip_prefix(prefix).is_some_and(is_number))
+    GC_LOGS.contains(&option)
+        || SIZES.iter().any(|prefix| option.strip_prefix(prefix).is_some_and(is_number))
 }
 
 /// Accepts a decimal number with an optional unit of size.
 fn is_number(text: &str) -> bool {
     let digits = text.strip_suffix(['k', 'K', 'm', 'M', 'g', 'G']).unwrap_or(text);
-    digits.starts_with(|c: char| c.is_ascii_digit()) && digits.chars().all(|c| c.is_ascii_digit() || c == '.')
+    digits.starts_with(|c: char| c.is_ascii_digit())
+        && digits.chars().all(|c| c.is_ascii_digit() || c == '.')
 }
 
 #[cfg(test)]
@@ -60,8 +66,10 @@ mod tests {
 
     #[test]
     fn tuning_is_accepted_on_one_line_or_many() {
-        let input = "-XX:+UseZGC -XX:MaxGCPauseMillis=50\r\n  -Xms1g\n-XX:+UnlockExperimentalVMOptions -Duser.timezone=Asia/Shanghai";
-        let expected = "-XX:+UnlockExperimentalVMOptions\n-XX:+UseZGC\n-XX:MaxGCPauseMillis=50\n-Xms1g\n-Duser.timezone=Asia/Shanghai";
+        let input = "-XX:+UseZGC -XX:MaxGCPauseMillis=50\r\n  -Xms1g\n\
+            -XX:+UnlockExperimentalVMOptions -Duser.timezone=Asia/Shanghai";
+        let expected = "-XX:+UnlockExperimentalVMOptions\n-XX:+UseZGC\n-XX:MaxGCPauseMillis=50\n\
+            -Xms1g\n-Duser.timezone=Asia/Shanghai";
         assert_eq!(check(input).as_deref(), Ok(expected));
     }
 

@@ -1,5 +1,5 @@
-//! Validates node selectors, labels and annotations, written as one `key=value` per line. Applies the Kubernetes rules and rejects reserved
-//! keys.
+//! Validates node selectors, labels and annotations, written as one `key=value` per line. Applies
+//! the Kubernetes rules and rejects reserved keys.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,8 @@ use super::{PodFieldError, PodKey, PodTemplateSource};
 use crate::kubernetes::pod::{is_label_value, is_qualified_name};
 
 /// Domains whose labels and annotations belong to Kubernetes, Menagerie or an operator.
-const RESERVED_DOMAINS: [&str; 5] = ["kubernetes.io", "k8s.io", "menagerie.dev", "stackable.tech", "middleware.cn"];
+const RESERVED_DOMAINS: [&str; 5] =
+    ["kubernetes.io", "k8s.io", "menagerie.dev", "stackable.tech", "middleware.cn"];
 /// Keys that operators select by or write themselves.
 const RESERVED_KEYS: [&str; 9] = [
     "app",
@@ -31,7 +32,9 @@ pub fn pairs(text: &str) -> BTreeMap<&str, &str> {
 /// Returns whether a pod label or annotation key is reserved. Node selectors can use any key.
 pub fn is_reserved(key: &str) -> bool {
     let domain = key.split_once('/').map(|(domain, _)| domain);
-    let is_in_domain = |reserved: &str| domain.is_some_and(|domain| domain == reserved || domain.ends_with(&format!(".{reserved}")));
+    let is_in_domain = |reserved: &str| {
+        domain.is_some_and(|domain| domain == reserved || domain.ends_with(&format!(".{reserved}")))
+    };
     RESERVED_KEYS.contains(&key) || RESERVED_DOMAINS.iter().any(|reserved| is_in_domain(reserved))
 }
 
@@ -39,7 +42,9 @@ pub fn is_reserved(key: &str) -> bool {
 pub fn check(source: PodTemplateSource, key: PodKey, input: &str) -> Result<String, PodFieldError> {
     let mut entries: BTreeMap<&str, &str> = BTreeMap::new();
     for line in input.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        let (name, value) = line.split_once('=').ok_or_else(|| PodFieldError::NotAPair { line: line.to_owned() })?;
+        let (name, value) = line
+            .split_once('=')
+            .ok_or_else(|| PodFieldError::NotAPair { line: line.to_owned() })?;
         let name = name.trim();
         let value = value.trim();
         if !is_qualified_name(name) {
@@ -48,7 +53,8 @@ pub fn check(source: PodTemplateSource, key: PodKey, input: &str) -> Result<Stri
         if key != PodKey::NodeSelector && is_reserved(name) {
             return Err(PodFieldError::Reserved { key: name.to_owned() });
         }
-        let is_valid = if key == PodKey::Annotations { is_annotation(value) } else { is_label_value(value) };
+        let is_valid =
+            if key == PodKey::Annotations { is_annotation(value) } else { is_label_value(value) };
         if !is_valid {
             return Err(PodFieldError::NotALabelValue { value: value.to_owned() });
         }

@@ -21,14 +21,16 @@ pub const PROBE_TIMINGS: [ProbeTiming; 4] = [
     ProbeTiming { name: "timeoutSeconds", default: 10, if_unset: 1, min: 1, max: 120 },
 ];
 
-/// A rollout only proves that members start. A stricter probe would kill them later, in a long garbage collection.
+/// A rollout only proves that members start. A stricter probe would kill them later, in a long
+/// garbage collection.
 const MIN_LIVENESS_S: u32 = 15;
 
 /// Returns one line for each timing, with the default for those that are left out.
 pub fn check(key: PodKey, input: &str) -> Result<String, PodFieldError> {
     let mut given = [None; PROBE_TIMINGS.len()];
     for line in input.split(['\n', ',']).map(str::trim).filter(|line| !line.is_empty()) {
-        let (index, value) = parse_line(line).ok_or_else(|| PodFieldError::NotAProbeTiming { line: line.to_owned() })?;
+        let (index, value) = parse_line(line)
+            .ok_or_else(|| PodFieldError::NotAProbeTiming { line: line.to_owned() })?;
         let ProbeTiming { name, min, max, .. } = PROBE_TIMINGS[index];
         if !(min..=max).contains(&value) {
             return Err(PodFieldError::TimingOutOfBounds { name: name.into(), min, max });
@@ -42,12 +44,18 @@ pub fn check(key: PodKey, input: &str) -> Result<String, PodFieldError> {
     if key == PodKey::LivenessProbe && (failures - 1) * period_s < MIN_LIVENESS_S {
         return Err(PodFieldError::LivenessTooStrict { min_s: MIN_LIVENESS_S });
     }
-    Ok(Vec::from_iter(PROBE_TIMINGS.iter().zip(values).map(|(timing, value)| format!("{}={value}", timing.name))).join("\n"))
+    Ok(Vec::from_iter(
+        PROBE_TIMINGS.iter().zip(values).map(|(timing, value)| format!("{}={value}", timing.name)),
+    )
+    .join("\n"))
 }
 
 fn parse_line(line: &str) -> Option<(usize, u32)> {
     let (name, value) = line.split_once(['=', ':'])?;
-    Some((PROBE_TIMINGS.iter().position(|timing| timing.name == name.trim())?, value.trim().parse().ok()?))
+    Some((
+        PROBE_TIMINGS.iter().position(|timing| timing.name == name.trim())?,
+        value.trim().parse().ok()?,
+    ))
 }
 
 #[cfg(test)]
@@ -58,16 +66,30 @@ mod tests {
 
     #[test]
     fn pasted_yaml_is_completed_with_defaults() {
-        let lines = check(PodKey::LivenessProbe, "  periodSeconds: 20\r\ninitialDelaySeconds = 0\r\n").unwrap();
-        assert_eq!(lines, "failureThreshold=3\ninitialDelaySeconds=0\nperiodSeconds=20\ntimeoutSeconds=10");
+        let lines =
+            check(PodKey::LivenessProbe, "  periodSeconds: 20\r\ninitialDelaySeconds = 0\r\n")
+                .unwrap();
+        assert_eq!(
+            lines,
+            "failureThreshold=3\ninitialDelaySeconds=0\nperiodSeconds=20\ntimeoutSeconds=10"
+        );
     }
 
     #[test]
     fn invalid_timings_name_their_cause() {
         for (input, expected) in [
-            ("periodSeconds=10s", PodFieldError::NotAProbeTiming { line: "periodSeconds=10s".into() }),
-            ("periodSeconds=0", PodFieldError::TimingOutOfBounds { name: "periodSeconds".into(), min: 1, max: 120 }),
-            ("periodSeconds=20, periodSeconds=30", PodFieldError::Duplicate { key: "periodSeconds".into() }),
+            (
+                "periodSeconds=10s",
+                PodFieldError::NotAProbeTiming { line: "periodSeconds=10s".into() },
+            ),
+            (
+                "periodSeconds=0",
+                PodFieldError::TimingOutOfBounds { name: "periodSeconds".into(), min: 1, max: 120 },
+            ),
+            (
+                "periodSeconds=20, periodSeconds=30",
+                PodFieldError::Duplicate { key: "periodSeconds".into() },
+            ),
             ("failureThreshold=1", PodFieldError::LivenessTooStrict { min_s: 15 }),
         ] {
             assert_eq!(check(PodKey::LivenessProbe, input), Err(expected));

@@ -15,13 +15,20 @@ impl PodRequirements {
                 PodKey::Cpu => self.cpu.clone_from(&change.after),
                 PodKey::Memory => self.memory.clone_from(&change.after),
                 PodKey::NodeSelector => {
-                    self.selector = pairs(text).into_iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
+                    self.selector = pairs(text)
+                        .into_iter()
+                        .map(|(key, value)| (key.to_owned(), value.to_owned()))
+                        .collect();
                 }
-                PodKey::Tolerations => self.tolerations = text.lines().filter_map(Toleration::parse).collect(),
+                PodKey::Tolerations => {
+                    self.tolerations = text.lines().filter_map(Toleration::parse).collect()
+                }
                 PodKey::AntiAffinity => self.anti_affinity = AntiAffinity::from_key(text),
                 PodKey::NodeAffinity => self.affinity.push(to_terms(text)),
                 // A required constraint rules out the nodes without a zone.
-                PodKey::ZoneSpread if text == "required" => self.affinity.push(NodeTerms::any_zone()),
+                PodKey::ZoneSpread if text == "required" => {
+                    self.affinity.push(NodeTerms::any_zone())
+                }
                 PodKey::HeapMb
                 | PodKey::Labels
                 | PodKey::Annotations
@@ -52,8 +59,13 @@ impl NodeTerms {
 }
 
 fn to_terms(rules: &str) -> NodeTerms {
-    let requirement = |rule: NodeRule| Requirement { label: Some(rule.key), operator: rule.operator.into(), values: rule.values };
-    let term: Vec<Requirement> = rules.lines().filter_map(NodeRule::parse).map(requirement).collect();
+    let requirement = |rule: NodeRule| Requirement {
+        label: Some(rule.key),
+        operator: rule.operator.into(),
+        values: rule.values,
+    };
+    let term: Vec<Requirement> =
+        rules.lines().filter_map(NodeRule::parse).map(requirement).collect();
     NodeTerms(if term.is_empty() { Vec::new() } else { vec![term] })
 }
 

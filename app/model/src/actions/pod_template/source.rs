@@ -1,4 +1,5 @@
-//! Where each driver stores the pod template: the object, the path of each field, and how a change takes effect.
+//! Where each driver stores the pod template: the object, the path of each field, and how a change
+//! takes effect.
 
 use serde::{Deserialize, Serialize};
 
@@ -30,7 +31,8 @@ pub enum ReadOnlyReason {
     HeapByOperator,
     /// The image has its own logging configuration, which the pod can't override.
     LogByImage,
-    /// The operator writes the log level to a ConfigMap, and the pods don't show whether it was applied.
+    /// The operator writes the log level to a ConfigMap, and the pods don't show whether it was
+    /// applied.
     LogByOperator,
     /// The ConfigMap was created by an older version of Menagerie and lacks what the field needs.
     #[serde(rename = "log_of_earlier_panel")]
@@ -67,7 +69,8 @@ impl PodTemplateSource {
         }
     }
 
-    /// Returns whether the owner replaces the pods itself, highest ordinal first and regardless of the leader.
+    /// Returns whether the owner replaces the pods itself, highest ordinal first and regardless of
+    /// the leader.
     pub const fn rolls_automatically(self) -> bool {
         !matches!(self, Self::StatefulSet)
     }
@@ -82,9 +85,16 @@ impl PodTemplateSource {
         matches!(self, Self::OpenSaola)
     }
 
-    /// Returns why the field is read-only: for every ensemble of this source, or for the one that `read_only` describes.
-    pub fn read_only_reason(self, key: PodKey, read_only: &[(PodKey, ReadOnlyReason)]) -> Option<ReadOnlyReason> {
-        self.path(key).err().or_else(|| read_only.iter().find(|(other, _)| *other == key).map(|(_, reason)| *reason))
+    /// Returns why the field is read-only: for every ensemble of this source, or for the one that
+    /// `read_only` describes.
+    pub fn read_only_reason(
+        self,
+        key: PodKey,
+        read_only: &[(PodKey, ReadOnlyReason)],
+    ) -> Option<ReadOnlyReason> {
+        self.path(key).err().or_else(|| {
+            read_only.iter().find(|(other, _)| *other == key).map(|(_, reason)| *reason)
+        })
     }
 
     /// Returns the field's path for display, or the reason that it is read-only.
@@ -92,7 +102,9 @@ impl PodTemplateSource {
         Ok(match (self, key) {
             (Self::Stackable, PodKey::HeapMb) => return Err(ReadOnlyReason::HeapByOperator),
             (Self::Stackable, PodKey::LogLevel) => return Err(ReadOnlyReason::LogByOperator),
-            (Self::Pravega | Self::OpenSaola, PodKey::LogLevel) => return Err(ReadOnlyReason::LogByImage),
+            (Self::Pravega | Self::OpenSaola, PodKey::LogLevel) => {
+                return Err(ReadOnlyReason::LogByImage);
+            }
             (Self::StatefulSet, PodKey::Cpu) => "resources.requests.cpu",
             (Self::StatefulSet, PodKey::Memory) => "resources.{requests,limits}.memory",
             (Self::StatefulSet, PodKey::HeapMb) => "env.HEAP_MB",
@@ -105,11 +117,15 @@ impl PodTemplateSource {
             (Self::StatefulSet, PodKey::ImagePullSecrets) => "spec.imagePullSecrets",
             (Self::StatefulSet, PodKey::PriorityClass) => "spec.priorityClassName",
             (Self::StatefulSet, PodKey::ServiceAccount) => "spec.serviceAccountName",
-            (Self::StatefulSet, PodKey::ReadOnlyRoot) => "securityContext.readOnlyRootFilesystem, and a volume for /tmp",
+            (Self::StatefulSet, PodKey::ReadOnlyRoot) => {
+                "securityContext.readOnlyRootFilesystem, and a volume for /tmp"
+            }
             (Self::StatefulSet, PodKey::ProbeType) => "{startup,readiness,liveness}Probe",
             (Self::OpenSaola, PodKey::LogFormat) => return Err(ReadOnlyReason::LogByImage),
             (Self::OpenSaola, PodKey::JvmOptions) => "spec.parameters.pod.env.SERVER_JVMFLAGS",
-            (Self::OpenSaola, PodKey::NodeAffinity) => "spec.preActions.pre-zookeeper-affinity.nodeAffinity",
+            (Self::OpenSaola, PodKey::NodeAffinity) => {
+                "spec.preActions.pre-zookeeper-affinity.nodeAffinity"
+            }
             (Self::OpenSaola, PodKey::CpuLimit) => "spec.necessary.resource.zookeeper.limits.cpu",
             (Self::OpenSaola, PodKey::LogCollection) => "spec.preActions.pre-zookeeper-logging",
             (Self::OpenSaola, PodKey::LivenessProbe) => "spec.parameters.probes.livenessProbe",
@@ -145,12 +161,18 @@ impl PodTemplateSource {
             (Self::Pravega, PodKey::AntiAffinity) => "spec.pod.affinity.podAntiAffinity",
             (Self::Pravega, PodKey::Labels) => "spec.pod.labels",
             (Self::Pravega, PodKey::Annotations) => "spec.pod.annotations",
-            (Self::OpenSaola, PodKey::Cpu) => "spec.necessary.resource.zookeeper.{requests,limits}.cpu",
-            (Self::OpenSaola, PodKey::Memory) => "spec.necessary.resource.zookeeper.{requests,limits}.memory",
+            (Self::OpenSaola, PodKey::Cpu) => {
+                "spec.necessary.resource.zookeeper.{requests,limits}.cpu"
+            }
+            (Self::OpenSaola, PodKey::Memory) => {
+                "spec.necessary.resource.zookeeper.{requests,limits}.memory"
+            }
             (Self::OpenSaola, PodKey::HeapMb) => "spec.parameters.pod.env.ZK_SERVER_HEAP",
             (Self::OpenSaola, PodKey::NodeSelector) => "spec.parameters.pod.nodeSelector",
             (Self::OpenSaola, PodKey::Tolerations) => "spec.parameters.pod.tolerations",
-            (Self::OpenSaola, PodKey::AntiAffinity) => "spec.parameters.pod.affinity.podAntiAffinity",
+            (Self::OpenSaola, PodKey::AntiAffinity) => {
+                "spec.parameters.pod.affinity.podAntiAffinity"
+            }
             (Self::OpenSaola, PodKey::Labels) => "spec.parameters.pod.labels",
             (Self::OpenSaola, PodKey::Annotations) => "spec.parameters.pod.annotations",
             (Self::Stackable, PodKey::Cpu) => "config.resources.cpu",
@@ -176,16 +198,27 @@ impl PodTemplateSource {
 impl PodObject {
     /// Finds the object that stores the ensemble's pod template.
     ///
-    /// Returns `None` if Menagerie can't change it, for example because several role groups make the target ambiguous.
-    pub fn for_ensemble(status: &EnsembleStatus, stateful_set: &str, size: Option<&OwnerSize>) -> Option<Self> {
+    /// Returns `None` if Menagerie can't change it, for example because several role groups make
+    /// the target ambiguous.
+    pub fn for_ensemble(
+        status: &EnsembleStatus,
+        stateful_set: &str,
+        size: Option<&OwnerSize>,
+    ) -> Option<Self> {
         let source = PodTemplateSource::for_driver(status.driver, status.scaling)?;
         let group = match source {
-            PodTemplateSource::Stackable => size?.path.get(3).filter(|group| !group.is_empty())?.clone(),
+            PodTemplateSource::Stackable => {
+                size?.path.get(3).filter(|group| !group.is_empty())?.clone()
+            }
             _ => String::new(),
         };
         let name = match source {
             PodTemplateSource::StatefulSet => stateful_set.to_owned(),
-            _ => status.chain.iter().find(|layer| layer.kind == source.kind()).map(|layer| layer.name.clone())?,
+            _ => status
+                .chain
+                .iter()
+                .find(|layer| layer.kind == source.kind())
+                .map(|layer| layer.name.clone())?,
         };
         Some(Self { source, name, group })
     }

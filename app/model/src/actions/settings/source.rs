@@ -14,11 +14,14 @@ use crate::{
 pub enum SettingsSource {
     /// The ConfigMap that Menagerie created. Members read it at every start.
     ConfigMap,
-    /// `spec.config` of pravega's `ZookeeperCluster`; its operator writes the ConfigMap and restarts nothing.
+    /// `spec.config` of pravega's `ZookeeperCluster`; its operator writes the ConfigMap and
+    /// restarts nothing.
     Pravega,
-    /// `spec.parameters.config` of OpenSaola's `Middleware`, which goes through the package's templates to the same operator.
+    /// `spec.parameters.config` of OpenSaola's `Middleware`, which goes through the package's
+    /// templates to the same operator.
     OpenSaola,
-    /// The variables and files of a StatefulSet that Helm or GitOps deploys. Menagerie only reads them, so it has no [`SettingsObject`].
+    /// The variables and files of a StatefulSet that Helm or GitOps deploys. Menagerie only reads
+    /// them, so it has no [`SettingsObject`].
     Deployer,
 }
 
@@ -28,7 +31,8 @@ pub struct SettingsObject {
     #[serde(rename = "home")]
     pub source: SettingsSource,
     pub name: String,
-    /// The ConfigMap that members read. The operator writes it, or it is the object itself if Menagerie created that.
+    /// The ConfigMap that members read. The operator writes it, or it is the object itself if
+    /// Menagerie created that.
     pub config_map: String,
 }
 
@@ -67,11 +71,16 @@ impl SettingsSource {
         match (self, key) {
             _ if !self.supports(key) => None,
             (Self::ConfigMap | Self::Deployer, key) => Some(key.key()),
-            // The pravega operator always writes `skipACL=yes`. The OpenSaola package's operator accepts either value.
+            // The pravega operator always writes `skipACL=yes`. The OpenSaola package's operator
+            // accepts either value.
             (_, SettingKey::Whitelist) | (Self::Pravega, SettingKey::SkipAcl) => None,
             (
                 _,
-                SettingKey::TickTime | SettingKey::InitLimit | SettingKey::SyncLimit | SettingKey::SkipAcl | SettingKey::ListenOnAllIps,
+                SettingKey::TickTime
+                | SettingKey::InitLimit
+                | SettingKey::SyncLimit
+                | SettingKey::SkipAcl
+                | SettingKey::ListenOnAllIps,
             ) => Some(key.key()),
             (_, SettingKey::SnapRetainCount) => Some("autoPurgeSnapRetainCount"),
             (_, SettingKey::PurgeInterval) => Some("autoPurgePurgeInterval"),
@@ -91,7 +100,8 @@ impl SettingsSource {
         }
     }
 
-    /// Returns the value that applies if the setting is unset. Operators and packages have their own defaults.
+    /// Returns the value that applies if the setting is unset. Operators and packages have their
+    /// own defaults.
     pub const fn default(self, key: SettingKey) -> Option<&'static str> {
         match (self, key) {
             (Self::ConfigMap | Self::Deployer, key) => key.setting().default,
@@ -134,10 +144,13 @@ impl SettingsSource {
 }
 
 impl SettingsObject {
-    /// Finds the object that stores the ensemble's settings. Returns `None` if Menagerie can't change them.
+    /// Finds the object that stores the ensemble's settings. Returns `None` if Menagerie can't
+    /// change them.
     pub fn for_ensemble(status: &EnsembleStatus, stateful_set: &str) -> Option<Self> {
         let source = SettingsSource::for_driver(status.driver, status.scaling)?;
-        let name_of = |kind: &str| status.chain.iter().find(|layer| layer.kind == kind).map(|layer| layer.name.clone());
+        let name_of = |kind: &str| {
+            status.chain.iter().find(|layer| layer.kind == kind).map(|layer| layer.name.clone())
+        };
         Some(match source {
             SettingsSource::ConfigMap => {
                 let name = start_config_map(stateful_set);
@@ -148,7 +161,11 @@ impl SettingsObject {
             SettingsSource::Pravega | SettingsSource::OpenSaola => Self {
                 source,
                 name: name_of(source.kind())?,
-                config_map: format!("{}-configmap", name_of(SettingsSource::Pravega.kind()).unwrap_or_else(|| stateful_set.to_owned())),
+                config_map: format!(
+                    "{}-configmap",
+                    name_of(SettingsSource::Pravega.kind())
+                        .unwrap_or_else(|| stateful_set.to_owned())
+                ),
             },
         })
     }
@@ -159,7 +176,8 @@ impl SettingsObject {
     }
 }
 
-/// Returns the name of the ConfigMap with the start script and `zoo.cfg` of one of Menagerie's own StatefulSets.
+/// Returns the name of the ConfigMap with the start script and `zoo.cfg` of one of Menagerie's own
+/// StatefulSets.
 pub fn start_config_map(stateful_set: &str) -> String {
     format!("{stateful_set}-start")
 }

@@ -1,5 +1,5 @@
-//! Validates and normalises setting values. Only digits, letters and `,*._$` are allowed, because values are written into files and
-//! templates.
+//! Validates and normalises setting values. Only digits, letters and `,*._$` are allowed, because
+//! values are written into files and templates.
 
 use super::{
     SettingError, SettingKey,
@@ -16,9 +16,16 @@ impl SettingKey {
     pub fn normalize(self, value: &str) -> String {
         match self {
             SettingKey::Whitelist => commands(value).collect::<Vec<_>>().join(","),
-            SettingKey::MetricsProvider if value.trim().eq_ignore_ascii_case(PROMETHEUS) => PROMETHEUS_PROVIDER.into(),
-            SettingKey::MetricsProvider if value.trim().eq_ignore_ascii_case(NO_METRICS) => DEFAULT_PROVIDER.into(),
-            _ => value.trim().parse::<u32>().map_or_else(|_| value.trim().to_owned(), |number| number.to_string()),
+            SettingKey::MetricsProvider if value.trim().eq_ignore_ascii_case(PROMETHEUS) => {
+                PROMETHEUS_PROVIDER.into()
+            }
+            SettingKey::MetricsProvider if value.trim().eq_ignore_ascii_case(NO_METRICS) => {
+                DEFAULT_PROVIDER.into()
+            }
+            _ => value
+                .trim()
+                .parse::<u32>()
+                .map_or_else(|_| value.trim().to_owned(), |number| number.to_string()),
         }
     }
 
@@ -27,15 +34,22 @@ impl SettingKey {
         match (self, self.normalize(value)) {
             (SettingKey::Whitelist, _) => return check_commands(value),
             (SettingKey::AuthProvider, class) => return check_class(class),
-            (SettingKey::MetricsProvider, class) if [PROMETHEUS_PROVIDER, DEFAULT_PROVIDER].contains(&class.as_str()) => return Ok(class),
+            (SettingKey::MetricsProvider, class)
+                if [PROMETHEUS_PROVIDER, DEFAULT_PROVIDER].contains(&class.as_str()) =>
+            {
+                return Ok(class);
+            }
             _ => {}
         }
         let (min, max) = bounds;
         let input = value.trim();
         let choices = self.setting().unit.choices();
         if !choices.is_empty() {
-            let choice = choices.iter().find(|choice| **choice == input).map(|choice| (*choice).to_owned());
-            return choice.ok_or_else(|| SettingError::NotOneOf { choices: choices.iter().map(|choice| (*choice).to_owned()).collect() });
+            let choice =
+                choices.iter().find(|choice| **choice == input).map(|choice| (*choice).to_owned());
+            return choice.ok_or_else(|| SettingError::NotOneOf {
+                choices: choices.iter().map(|choice| (*choice).to_owned()).collect(),
+            });
         }
         if input.is_empty() || !input.bytes().all(|byte| byte.is_ascii_digit()) {
             return Err(SettingError::NotANumber { value: input.to_owned() });
@@ -47,9 +61,11 @@ impl SettingKey {
 
 fn check_class(name: String) -> Result<String, SettingError> {
     let is_identifier = |part: &str| {
-        part.starts_with(|c: char| c.is_ascii_alphabetic()) && part.chars().all(|c| c.is_ascii_alphanumeric() || "_$".contains(c))
+        part.starts_with(|c: char| c.is_ascii_alphabetic())
+            && part.chars().all(|c| c.is_ascii_alphanumeric() || "_$".contains(c))
     };
-    let is_class = name.len() <= MAX_CLASS_LEN && name.contains('.') && name.split('.').all(is_identifier);
+    let is_class =
+        name.len() <= MAX_CLASS_LEN && name.contains('.') && name.split('.').all(is_identifier);
     if is_class { Ok(name) } else { Err(SettingError::NotAClass { value: name }) }
 }
 
@@ -58,11 +74,22 @@ fn commands(value: &str) -> impl Iterator<Item = &str> {
 }
 
 fn check_commands(value: &str) -> Result<String, SettingError> {
-    let is_command = |word: &&str| *word == ALL_COMMANDS || (word.len() == 4 && word.bytes().all(|byte| byte.is_ascii_lowercase()));
+    let is_command = |word: &&str| {
+        *word == ALL_COMMANDS
+            || (word.len() == 4 && word.bytes().all(|byte| byte.is_ascii_lowercase()))
+    };
     if let Some(invalid) = commands(value).find(|word| !is_command(word)) {
         return Err(SettingError::NotACommand { value: invalid.to_owned() });
     }
     let has = |command: &str| commands(value).any(|word| word == command || word == ALL_COMMANDS);
-    let missing: Vec<String> = REQUIRED_COMMANDS.into_iter().filter(|required| !has(required)).map(str::to_owned).collect();
-    if missing.is_empty() { Ok(SettingKey::Whitelist.normalize(value)) } else { Err(SettingError::MustKeep { commands: missing }) }
+    let missing: Vec<String> = REQUIRED_COMMANDS
+        .into_iter()
+        .filter(|required| !has(required))
+        .map(str::to_owned)
+        .collect();
+    if missing.is_empty() {
+        Ok(SettingKey::Whitelist.normalize(value))
+    } else {
+        Err(SettingError::MustKeep { commands: missing })
+    }
 }

@@ -1,7 +1,7 @@
 //! Reads and edits the text of a `zoo.cfg`.
 //!
-//! The format is Java properties: the last line with a key wins, `=` or `:` separates key and value, and lines that start with `#` or `!`
-//! are comments.
+//! The format is Java properties: the last line with a key wins, `=` or `:` separates key and
+//! value, and lines that start with `#` or `!` are comments.
 
 use super::{SettingKey, SettingValues};
 

@@ -35,8 +35,12 @@ impl Event {
     /// Returns the `type` of its webhook, such as `request.approved`.
     pub fn type_name(&self) -> String {
         match self {
-            Self::Notice(_, notice) if notice.kind == NoticeKind::Overridden => "policy.overridden".into(),
-            Self::Notice(_, notice) if notice.kind == NoticeKind::SharedEnsembleChanges => "tenant.affected".into(),
+            Self::Notice(_, notice) if notice.kind == NoticeKind::Overridden => {
+                "policy.overridden".into()
+            }
+            Self::Notice(_, notice) if notice.kind == NoticeKind::SharedEnsembleChanges => {
+                "tenant.affected".into()
+            }
             Self::Notice(_, notice) => format!("request.{}", notice.kind.key()),
             Self::Operation(record) => format!("operation.{}", record.result),
             Self::Audit(record) => format!("audit.{}", record.kind()),
@@ -44,7 +48,8 @@ impl Event {
     }
 }
 
-/// One row of the audit log. An outcome repeats the actor, action and target of its intent, so that it can be read alone.
+/// One row of the audit log. An outcome repeats the actor, action and target of its intent, so that
+/// it can be read alone.
 ///
 /// The action and the result stay as stored, so that those of a newer version are passed on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,11 +83,24 @@ impl AuditRecord {
     /// Returns the form that webhooks and standard output share. Fields are named as in REST.
     pub fn to_json(&self) -> Value {
         json!({
-            "number": self.number, "kind": self.kind(), "intent": self.intent, "at": self.at.rfc3339(),
-            "actor": self.actor, "token": self.token, "origin": self.origin, "requestId": self.request_id,
-            "action": self.action, "ensemble": self.ensemble.as_ref().map(ToString::to_string), "operation": self.operation,
-            "reason": self.reason, "result": self.result, "refusal": self.refusal, "before": self.before, "after": self.after,
-            "previousHash": self.previous_hash, "hash": self.hash,
+            "number": self.number,
+            "kind": self.kind(),
+            "intent": self.intent,
+            "at": self.at.rfc3339(),
+            "actor": self.actor,
+            "token": self.token,
+            "origin": self.origin,
+            "requestId": self.request_id,
+            "action": self.action,
+            "ensemble": self.ensemble.as_ref().map(ToString::to_string),
+            "operation": self.operation,
+            "reason": self.reason,
+            "result": self.result,
+            "refusal": self.refusal,
+            "before": self.before,
+            "after": self.after,
+            "previousHash": self.previous_hash,
+            "hash": self.hash,
         })
     }
 }

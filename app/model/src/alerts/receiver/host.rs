@@ -1,4 +1,5 @@
-//! Decides where console receivers may connect: first by the URL's host, then by the address that it resolves to.
+//! Decides where console receivers may connect: first by the URL's host, then by the address that
+//! it resolves to.
 
 use std::{
     fmt,
@@ -33,7 +34,8 @@ impl Network {
         }
     }
 
-    /// Returns whether no address is more restricted than this class. A client may connect to any of them.
+    /// Returns whether no address is more restricted than this class. A client may connect to any
+    /// of them.
     pub fn admits(self, addresses: impl IntoIterator<Item = IpAddr>) -> bool {
         addresses.into_iter().all(|address| Self::of(address) <= self)
     }
@@ -44,7 +46,11 @@ impl Network {
             // The platform services of Alibaba Cloud and Azure aren't link-local.
             [100, 100, 100, 200] | [168, 63, 129, 16] => Self::Forbidden,
             [127, ..] => Self::Loopback,
-            [10, ..] | [100, 64..=127, ..] | [172, 16..=31, ..] | [192, 168, ..] | [198, 18..=19, ..] => Self::Private,
+            [10, ..]
+            | [100, 64..=127, ..]
+            | [172, 16..=31, ..]
+            | [192, 168, ..]
+            | [198, 18..=19, ..] => Self::Private,
             _ => Self::Public,
         }
     }
@@ -53,9 +59,13 @@ impl Network {
         match address.segments() {
             [0, 0, 0, 0, 0, 0, 0, 1] => Self::Loopback,
             // NAT64 leads to the embedded address.
-            [0x64, 0xff9b, 0, 0, 0, 0, high, low] => Self::of_v4(Ipv4Addr::from((u32::from(high) << 16) | u32::from(low))),
+            [0x64, 0xff9b, 0, 0, 0, 0, high, low] => {
+                Self::of_v4(Ipv4Addr::from((u32::from(high) << 16) | u32::from(low)))
+            }
             // Teredo and 6to4 tunnels, and the metadata services of AWS and Google Cloud.
-            [0x2001, 0, ..] | [0x2002, ..] | [0xfd00, 0xec2, ..] | [0xfd20, 0xce, ..] => Self::Forbidden,
+            [0x2001, 0, ..] | [0x2002, ..] | [0xfd00, 0xec2, ..] | [0xfd20, 0xce, ..] => {
+                Self::Forbidden
+            }
             [0xfc00..=0xfdff, ..] => Self::Private,
             [0x2000..=0x3fff, ..] => Self::Public,
             _ => Self::Forbidden,
@@ -63,7 +73,8 @@ impl Network {
     }
 }
 
-/// `hooks.example.com`, `*.example.com` or an IP address, with an optional port. Without one, it matches the default port of a URL's scheme.
+/// `hooks.example.com`, `*.example.com` or an IP address, with an optional port. Without one, it
+/// matches the default port of a URL's scheme.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct HostPattern {
@@ -96,7 +107,9 @@ impl HostPattern {
     pub fn matches_name(&self, name: &str) -> bool {
         match &self.host {
             Host::Name(own) => own == name,
-            Host::Subdomains(domain) => name.strip_suffix(domain.as_str()).is_some_and(|rest| rest.ends_with('.')),
+            Host::Subdomains(domain) => {
+                name.strip_suffix(domain.as_str()).is_some_and(|rest| rest.ends_with('.'))
+            }
             Host::Address(_) => false,
         }
     }
@@ -118,7 +131,9 @@ impl FromStr for HostPattern {
     fn from_str(text: &str) -> Result<Self, HostPatternError> {
         let text = text.trim().to_ascii_lowercase();
         let (host, port) = match text.rsplit_once(':') {
-            Some((host, port)) if !text.ends_with(']') => (host, Some(port.parse().map_err(|_| HostPatternError)?)),
+            Some((host, port)) if !text.ends_with(']') => {
+                (host, Some(port.parse().map_err(|_| HostPatternError)?))
+            }
             _ => (text.as_str(), None),
         };
         Ok(Self { host: parse_host(host).ok_or(HostPatternError)?, port })
@@ -141,8 +156,13 @@ fn parse_host(text: &str) -> Option<Host> {
 
 fn is_dns_name(text: &str) -> bool {
     // URLs read a host that ends in a number as an address.
-    let ends_in_word = text.rsplit('.').next().is_some_and(|label| label.starts_with(|c: char| c.is_ascii_alphabetic()));
-    ends_in_word && text.len() <= MAX_NAME_LEN && text.split('.').all(|label| check_label(label, 63).is_ok())
+    let ends_in_word = text
+        .rsplit('.')
+        .next()
+        .is_some_and(|label| label.starts_with(|c: char| c.is_ascii_alphabetic()));
+    ends_in_word
+        && text.len() <= MAX_NAME_LEN
+        && text.split('.').all(|label| check_label(label, 63).is_ok())
 }
 
 impl fmt::Display for HostPattern {
@@ -180,18 +200,24 @@ pub struct AllowedHost {
 }
 
 impl AllowedHost {
-    /// Checks a URL's `host[:port]` against the list, and returns the most restricted network that it may resolve to.
+    /// Checks a URL's `host[:port]` against the list, and returns the most restricted network that
+    /// it may resolve to.
     pub fn check(allowed: &[Self], host: &str, is_https: bool) -> Result<Network, ReceiverError> {
         let target: HostPattern = host.parse().map_err(|_| ReceiverError::NotAUrl)?;
-        let matching = allowed.iter().filter(|entry| entry.pattern.matches(&target, if is_https { 443 } else { 80 }));
-        let entry = matching.max_by_key(|entry| entry.is_internal).ok_or_else(|| ReceiverError::HostNotAllowed { host: host.into() })?;
+        let matching = allowed
+            .iter()
+            .filter(|entry| entry.pattern.matches(&target, if is_https { 443 } else { 80 }));
+        let entry = matching
+            .max_by_key(|entry| entry.is_internal)
+            .ok_or_else(|| ReceiverError::HostNotAllowed { host: host.into() })?;
         if !is_https && !entry.is_internal {
             return Err(ReceiverError::HttpsRequired);
         }
         entry.network()
     }
 
-    /// Returns the most restricted network that this entry opens. Fails if the entry is an address beyond it.
+    /// Returns the most restricted network that this entry opens. Fails if the entry is an address
+    /// beyond it.
     ///
     /// Loopback must be listed by address, so that no DNS record leads there.
     pub fn network(&self) -> Result<Network, ReceiverError> {
@@ -201,7 +227,9 @@ impl AllowedHost {
             _ => Network::Private,
         };
         match self.pattern.host {
-            Host::Address(address) if !network.admits([address]) => Err(ReceiverError::AddressNotAllowed),
+            Host::Address(address) if !network.admits([address]) => {
+                Err(ReceiverError::AddressNotAllowed)
+            }
             _ => Ok(network),
         }
     }

@@ -1,4 +1,5 @@
-//! The key of each kind of finding, used in storage, URLs and the API. A released key must not change.
+//! The key of each kind of finding, used in storage, URLs and the API. A released key must not
+//! change.
 
 use super::Finding;
 use crate::ensemble::client_problem::ClientProblem;
@@ -62,8 +63,8 @@ impl Finding {
         }
     }
 
-    /// Returns whether a user can accept the finding as deliberate or postponed. Findings that cost members, data or clients can't be
-    /// accepted.
+    /// Returns whether a user can accept the finding as deliberate or postponed. Findings that cost
+    /// members, data or clients can't be accepted.
     pub const fn can_be_accepted(&self) -> bool {
         matches!(
             self,

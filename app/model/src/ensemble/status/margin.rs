@@ -1,4 +1,5 @@
-//! An ensemble's fault tolerance. Voters are counted as ZooKeeper counts them, except that terminating members count as lost.
+//! An ensemble's fault tolerance. Voters are counted as ZooKeeper counts them, except that
+//! terminating members count as lost.
 
 use super::EnsembleStatus;
 use crate::{Health, Member, MyId, Votes, ensemble::finding::Finding};
@@ -9,13 +10,17 @@ impl EnsembleStatus {
         self.weights.clone().unwrap_or_else(|| Votes::equal(self.voters(|_| true)))
     }
 
-    /// Returns how many more voters can fail in the worst case, or `None` without a quorum. Returns 0 if the quorum depends on terminating
-    /// members.
+    /// Returns how many more voters can fail in the worst case, or `None` without a quorum. Returns
+    /// 0 if the quorum depends on terminating members.
     pub fn fault_tolerance(&self) -> Option<u16> {
         let votes = self.votes();
-        let holds_with_terminating =
-            || votes.has_quorum(&self.voters(|member| member.state.is_serving())) && self.health != Health::NoQuorum;
-        votes.fault_tolerance(&self.voters(Member::keeps_serving)).or_else(|| holds_with_terminating().then_some(0))
+        let holds_with_terminating = || {
+            votes.has_quorum(&self.voters(|member| member.state.is_serving()))
+                && self.health != Health::NoQuorum
+        };
+        votes
+            .fault_tolerance(&self.voters(Member::keeps_serving))
+            .or_else(|| holds_with_terminating().then_some(0))
     }
 
     /// Returns whether losing this member would lose the quorum.
@@ -25,7 +30,8 @@ impl EnsembleStatus {
 
     /// Returns whether the other members form a quorum, whether or not this one is serving.
     pub fn has_quorum_without(&self, myid: MyId) -> bool {
-        self.votes().has_quorum(&self.voters(|member| member.keeps_serving() && member.myid != myid))
+        self.votes()
+            .has_quorum(&self.voters(|member| member.keeps_serving() && member.myid != myid))
     }
 
     /// Returns the voters whose loss alone would lose the quorum.
@@ -35,7 +41,8 @@ impl EnsembleStatus {
         serving.iter().copied().filter(|myid| votes.is_critical(&serving, *myid)).collect()
     }
 
-    /// Returns the configured number of voters and the object to scale back up, if scaling it down has cost the quorum.
+    /// Returns the configured number of voters and the object to scale back up, if scaling it down
+    /// has cost the quorum.
     pub fn scaled_below_quorum(&self) -> Option<(u16, &str)> {
         if self.health != Health::NoQuorum {
             return None;
@@ -46,14 +53,21 @@ impl EnsembleStatus {
         })
     }
 
-    /// Returns whether the worst problem is that the data uses more than half of the heap. Waiting doesn't fix that.
+    /// Returns whether the worst problem is that the data uses more than half of the heap. Waiting
+    /// doesn't fix that.
     pub fn is_low_on_heap(&self) -> bool {
         let worst = if self.health == Health::Degraded { self.findings.first() } else { None };
-        worst.is_some_and(|worst| matches!(worst, Finding::HeapPressure { .. }) && worst.severity() == Health::Degraded)
+        worst.is_some_and(|worst| {
+            matches!(worst, Finding::HeapPressure { .. }) && worst.severity() == Health::Degraded
+        })
     }
 
     /// Returns the voters that match `predicate`.
     pub(super) fn voters(&self, predicate: impl Fn(&Member) -> bool) -> Vec<MyId> {
-        self.members.iter().filter(|member| member.votes() && predicate(member)).map(|member| member.myid).collect()
+        self.members
+            .iter()
+            .filter(|member| member.votes() && predicate(member))
+            .map(|member| member.myid)
+            .collect()
     }
 }

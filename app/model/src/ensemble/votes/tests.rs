@@ -18,9 +18,17 @@ fn equal_voters_are_a_plain_majority() {
         let all: Vec<MyId> = (1..=voters).collect();
         for serving in 0..=usize::from(voters) {
             let votes = Votes::equal(all.clone());
-            assert_eq!(votes.has_quorum(&all[..serving]), serving > usize::from(voters) / 2, "{serving} of {voters}");
+            assert_eq!(
+                votes.has_quorum(&all[..serving]),
+                serving > usize::from(voters) / 2,
+                "{serving} of {voters}"
+            );
             let majority = crate::Quorum { voters, serving: serving as u16 };
-            assert_eq!(votes.fault_tolerance(&all[..serving]), majority.fault_tolerance(), "{serving} of {voters}");
+            assert_eq!(
+                votes.fault_tolerance(&all[..serving]),
+                majority.fault_tolerance(),
+                "{serving} of {voters}"
+            );
         }
     }
 }
@@ -29,7 +37,10 @@ fn equal_voters_are_a_plain_majority() {
 fn only_dominant_voter_is_critical() {
     let votes = heavy();
     assert!(votes.has_quorum(&[1]) && !votes.has_quorum(&[2, 3]));
-    assert_eq!((votes.fault_tolerance(&[1, 2, 3]), votes.fault_tolerance(&[2, 3])), (Some(0), None));
+    assert_eq!(
+        (votes.fault_tolerance(&[1, 2, 3]), votes.fault_tolerance(&[2, 3])),
+        (Some(0), None)
+    );
     assert_eq!([1, 2, 3].map(|myid| votes.is_critical(&[1, 2, 3], myid)), [true, false, false]);
     assert!(!votes.is_simple_majority());
 }
@@ -55,7 +66,11 @@ fn zero_weight_is_ignored() {
 fn contains_quorum(groups: &[Vec<(MyId, u64)>], set: &[MyId]) -> bool {
     let mut server_group = HashMap::new();
     let mut group_weight: HashMap<usize, u64> = HashMap::new();
-    for (gid, (sid, weight)) in groups.iter().enumerate().flat_map(|(gid, group)| group.iter().map(move |server| (gid, *server))) {
+    for (gid, (sid, weight)) in groups
+        .iter()
+        .enumerate()
+        .flat_map(|(gid, group)| group.iter().map(move |server| (gid, *server)))
+    {
         server_group.insert(sid, (gid, weight));
         *group_weight.entry(gid).or_default() += weight;
     }
@@ -64,15 +79,24 @@ fn contains_quorum(groups: &[Vec<(MyId, u64)>], set: &[MyId]) -> bool {
     for (gid, weight) in set.iter().filter_map(|sid| server_group.get(sid)) {
         *expansion.entry(*gid).or_default() += weight;
     }
-    !set.is_empty() && expansion.iter().filter(|(gid, weight)| **weight > group_weight[gid] / 2).count() > group_count / 2
+    !set.is_empty()
+        && expansion.iter().filter(|(gid, weight)| **weight > group_weight[gid] / 2).count()
+            > group_count / 2
 }
 
 fn subsets(servers: &[MyId]) -> impl Iterator<Item = Vec<MyId>> {
-    (0..1_u32 << servers.len()).map(|bits| servers.iter().enumerate().filter(|(i, _)| bits >> i & 1 == 1).map(|(_, myid)| *myid).collect())
+    (0..1_u32 << servers.len()).map(|bits| {
+        servers
+            .iter()
+            .enumerate()
+            .filter(|(i, _)| bits >> i & 1 == 1)
+            .map(|(_, myid)| *myid)
+            .collect()
+    })
 }
 
-/// Puts six servers with weights from 0 to 5 in one to three groups, then checks every subset and every combination of failures against the
-/// reference.
+/// Puts six servers with weights from 0 to 5 in one to three groups, then checks every subset and
+/// every combination of failures against the reference.
 #[test]
 fn quorum_and_tolerance_match_zookeeper() {
     let servers: Vec<MyId> = (1..=6).collect();
@@ -90,13 +114,22 @@ fn quorum_and_tolerance_match_zookeeper() {
         groups.retain(|group: &Vec<_>| !group.is_empty());
         let votes = Votes::weighted(groups.clone());
         for serving in subsets(&servers) {
-            assert_eq!(votes.has_quorum(&serving), contains_quorum(&groups, &serving), "{serving:?} of {groups:?}");
+            assert_eq!(
+                votes.has_quorum(&serving),
+                contains_quorum(&groups, &serving),
+                "{serving:?} of {groups:?}"
+            );
             let breaks = |lost: &Vec<MyId>| {
-                let remaining: Vec<MyId> = serving.iter().copied().filter(|myid| !lost.contains(myid)).collect();
+                let remaining: Vec<MyId> =
+                    serving.iter().copied().filter(|myid| !lost.contains(myid)).collect();
                 !contains_quorum(&groups, &remaining)
             };
             let fewest = subsets(&serving).filter(breaks).map(|lost| lost.len() as u16).min();
-            assert_eq!(votes.fault_tolerance(&serving), fewest.and_then(|fewest| fewest.checked_sub(1)), "{serving:?} of {groups:?}");
+            assert_eq!(
+                votes.fault_tolerance(&serving),
+                fewest.and_then(|fewest| fewest.checked_sub(1)),
+                "{serving:?} of {groups:?}"
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Counts the nodes that can run a pod. For each other node, reports the first reason in the order that a user would fix them.
+//! Counts the nodes that can run a pod. For each other node, reports the first reason in the order
+//! that a user would fix them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,8 +12,12 @@ use crate::kubernetes::{pod::TolerationEffect, quantity::Quantity};
 const NOT_READY: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
 /// The node pool labels of Karpenter, GKE, EKS and AKS.
-const NODE_POOL_LABELS: [&str; 4] =
-    ["karpenter.sh/nodepool", "cloud.google.com/gke-nodepool", "eks.amazonaws.com/nodegroup", "kubernetes.azure.com/agentpool"];
+const NODE_POOL_LABELS: [&str; 4] = [
+    "karpenter.sh/nodepool",
+    "cloud.google.com/gke-nodepool",
+    "eks.amazonaws.com/nodegroup",
+    "kubernetes.azure.com/agentpool",
+];
 
 /// The reason that a node can't run a pod.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -58,7 +63,8 @@ pub struct NodeFit {
     /// The reasons for the other nodes with their counts, most frequent first.
     #[serde(rename = "misfits")]
     pub reasons: Vec<(Unschedulable, u16)>,
-    /// Whether there are node pools, so that an autoscaler might add a suitable node. The result is then not definitive.
+    /// Whether there are node pools, so that an autoscaler might add a suitable node. The result is
+    /// then not definitive.
     pub may_grow: bool,
 }
 
@@ -83,8 +89,17 @@ impl NodeFit {
         let mut reasons: Vec<(Unschedulable, u16)> = reasons.into_iter().collect();
         reasons.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
         let is_pinned = requirements.volumes.iter().any(NodeTerms::pins_nodes);
-        let may_grow = !is_pinned && nodes.iter().any(|node| NODE_POOL_LABELS.iter().any(|label| node.labels.contains_key(*label)));
-        Self { nodes: count(nodes.len()), fit, zones: zones.map(|zones| count(zones.len())), reasons, may_grow }
+        let may_grow = !is_pinned
+            && nodes
+                .iter()
+                .any(|node| NODE_POOL_LABELS.iter().any(|label| node.labels.contains_key(*label)));
+        Self {
+            nodes: count(nodes.len()),
+            fit,
+            zones: zones.map(|zones| count(zones.len())),
+            reasons,
+            may_grow,
+        }
     }
 
     /// Returns whether `node` can run the pod.
@@ -92,7 +107,8 @@ impl NodeFit {
         first_reason(node, requirements).is_none()
     }
 
-    /// Returns how many pods fit under required anti-affinity: one per node, or one per zone if the zones are known.
+    /// Returns how many pods fit under required anti-affinity: one per node, or one per zone if the
+    /// zones are known.
     pub fn domain_count(&self, by_zone: bool) -> Option<u16> {
         if by_zone { self.zones } else { Some(self.fit) }
     }
@@ -103,16 +119,43 @@ fn count(number: usize) -> u16 {
 }
 
 fn first_reason(node: &Node, requirements: &PodRequirements) -> Option<Unschedulable> {
-    let missing = requirements.selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value));
-    let label = || missing.map(|(key, value)| Unschedulable::Label { pair: format!("{key}={value}") });
-    let taint = || node.taints.iter().find(|taint| is_untolerated(taint, requirements)).map(taint_reason);
-    let cpu = || excess_request(node.cpu.as_deref(), requirements.cpu.as_deref()).map(|requested| Unschedulable::Cpu { requested });
-    let memory =
-        || excess_request(node.memory.as_deref(), requirements.memory.as_deref()).map(|requested| Unschedulable::Memory { requested });
-    let volume = || requirements.volumes.iter().any(|terms| !terms.matches(node)).then_some(Unschedulable::Volume);
-    let affinity = || requirements.affinity.iter().any(|terms| !terms.matches(node)).then_some(Unschedulable::Affinity);
-    let occupied = || requirements.occupied.contains(&node.name).then_some(Unschedulable::AntiAffinity);
-    volume().or_else(label).or_else(affinity).or_else(occupied).or_else(taint).or_else(cpu).or_else(memory)
+    let missing =
+        requirements.selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value));
+    let label =
+        || missing.map(|(key, value)| Unschedulable::Label { pair: format!("{key}={value}") });
+    let taint =
+        || node.taints.iter().find(|taint| is_untolerated(taint, requirements)).map(taint_reason);
+    let cpu = || {
+        excess_request(node.cpu.as_deref(), requirements.cpu.as_deref())
+            .map(|requested| Unschedulable::Cpu { requested })
+    };
+    let memory = || {
+        excess_request(node.memory.as_deref(), requirements.memory.as_deref())
+            .map(|requested| Unschedulable::Memory { requested })
+    };
+    let volume = || {
+        requirements
+            .volumes
+            .iter()
+            .any(|terms| !terms.matches(node))
+            .then_some(Unschedulable::Volume)
+    };
+    let affinity = || {
+        requirements
+            .affinity
+            .iter()
+            .any(|terms| !terms.matches(node))
+            .then_some(Unschedulable::Affinity)
+    };
+    let occupied =
+        || requirements.occupied.contains(&node.name).then_some(Unschedulable::AntiAffinity);
+    volume()
+        .or_else(label)
+        .or_else(affinity)
+        .or_else(occupied)
+        .or_else(taint)
+        .or_else(cpu)
+        .or_else(memory)
 }
 
 fn taint_reason(taint: &Taint) -> Unschedulable {
@@ -123,11 +166,15 @@ fn taint_reason(taint: &Taint) -> Unschedulable {
     }
 }
 
-/// Applies the scheduler's rules: an omitted toleration field matches anything, and `PreferNoSchedule` never excludes a node.
+/// Applies the scheduler's rules: an omitted toleration field matches anything, and
+/// `PreferNoSchedule` never excludes a node.
 fn is_untolerated(taint: &Taint, requirements: &PodRequirements) -> bool {
     let tolerates = requirements.tolerations.iter().any(|toleration| {
         let key = toleration.key.as_ref().is_none_or(|key| *key == taint.key);
-        let value = toleration.value.as_deref().is_none_or(|value| value == taint.value.as_deref().unwrap_or_default());
+        let value = toleration
+            .value
+            .as_deref()
+            .is_none_or(|value| value == taint.value.as_deref().unwrap_or_default());
         let effect = toleration.effect.is_none_or(|effect| effect == taint.effect);
         key && value && effect
     });
@@ -137,5 +184,7 @@ fn is_untolerated(taint: &Taint, requirements: &PodRequirements) -> bool {
 /// Returns the request if it definitely exceeds the allocatable amount.
 fn excess_request(allocatable: Option<&str>, requested: Option<&str>) -> Option<String> {
     let amounts = allocatable.and_then(Quantity::parse).zip(requested.and_then(Quantity::parse));
-    amounts.is_some_and(|(allocatable, requested)| allocatable < requested).then(|| requested.unwrap_or_default().to_owned())
+    amounts
+        .is_some_and(|(allocatable, requested)| allocatable < requested)
+        .then(|| requested.unwrap_or_default().to_owned())
 }

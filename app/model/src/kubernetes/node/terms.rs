@@ -22,19 +22,25 @@ pub struct Requirement {
 impl NodeTerms {
     /// Returns whether any term matches the node. As in Kubernetes, an empty term matches nothing.
     pub fn matches(&self, node: &Node) -> bool {
-        self.0.is_empty() || self.0.iter().any(|term| !term.is_empty() && term.iter().all(|requirement| requirement.matches(node)))
+        self.0.is_empty()
+            || self.0.iter().any(|term| {
+                !term.is_empty() && term.iter().all(|requirement| requirement.matches(node))
+            })
     }
 
     /// Returns whether the terms name individual nodes, so that a node added later can never match.
     pub fn pins_nodes(&self) -> bool {
-        let names_node =
-            |requirement: &Requirement| requirement.operator == "In" && requirement.label.as_deref().is_none_or(|label| label == HOSTNAME);
+        let names_node = |requirement: &Requirement| {
+            requirement.operator == "In"
+                && requirement.label.as_deref().is_none_or(|label| label == HOSTNAME)
+        };
         !self.0.is_empty() && self.0.iter().all(|term| term.iter().any(names_node))
     }
 }
 
 impl Requirement {
-    /// Returns whether the node meets the requirement. An unknown operator from a newer Kubernetes matches every node.
+    /// Returns whether the node meets the requirement. An unknown operator from a newer Kubernetes
+    /// matches every node.
     fn matches(&self, node: &Node) -> bool {
         let value = match &self.label {
             Some(label) => node.labels.get(label),
@@ -67,14 +73,27 @@ mod tests {
 
     #[test]
     fn terms_match_by_kubernetes_rules() {
-        let node = Node { name: "node-a".into(), ..Node::labelled(&[("zone", "a"), ("slots", "4")]) };
+        let node =
+            Node { name: "node-a".into(), ..Node::labelled(&[("zone", "a"), ("slots", "4")]) };
         for (terms, expected) in [
             (vec![], true),
             (vec![vec![]], false),
             (vec![vec![requirement(Some("zone"), "In", &["a", "b"])]], true),
             (vec![vec![requirement(Some("zone"), "In", &["b"])]], false),
-            (vec![vec![requirement(Some("zone"), "In", &["b"])], vec![requirement(None, "In", &["node-a"])]], true),
-            (vec![vec![requirement(Some("zone"), "In", &["a"]), requirement(None, "In", &["node-b"])]], false),
+            (
+                vec![
+                    vec![requirement(Some("zone"), "In", &["b"])],
+                    vec![requirement(None, "In", &["node-a"])],
+                ],
+                true,
+            ),
+            (
+                vec![vec![
+                    requirement(Some("zone"), "In", &["a"]),
+                    requirement(None, "In", &["node-b"]),
+                ]],
+                false,
+            ),
             (vec![vec![requirement(Some("disk"), "NotIn", &["hdd"])]], true),
             (vec![vec![requirement(Some("disk"), "Exists", &[])]], false),
             (vec![vec![requirement(Some("disk"), "DoesNotExist", &[])]], true),
@@ -88,7 +107,9 @@ mod tests {
 
     #[test]
     fn local_volume_pins_node_but_zonal_does_not() {
-        let pins = |label: Option<&str>| NodeTerms(vec![vec![requirement(label, "In", &["a"])]]).pins_nodes();
+        let pins = |label: Option<&str>| {
+            NodeTerms(vec![vec![requirement(label, "In", &["a"])]]).pins_nodes()
+        };
         assert!(
             pins(Some("kubernetes.io/hostname"))
                 && pins(None)

@@ -38,7 +38,8 @@ impl AntiAffinity {
         Self::ALL.into_iter().find(|kind| kind.key() == key)
     }
 
-    /// Returns the topology keys of the required terms and of the preferred terms, highest weight first.
+    /// Returns the topology keys of the required terms and of the preferred terms, highest weight
+    /// first.
     pub const fn topologies(self) -> (&'static [&'static str], &'static [&'static str]) {
         match self {
             AntiAffinity::Off => (&[], &[]),
@@ -50,12 +51,16 @@ impl AntiAffinity {
         }
     }
 
-    /// Returns `Some(true)` if members require separate zones, `Some(false)` for separate nodes, and `None` if neither is required.
+    /// Returns `Some(true)` if members require separate zones, `Some(false)` for separate nodes,
+    /// and `None` if neither is required.
     pub const fn required_by_zone(self) -> Option<bool> {
         match self {
             AntiAffinity::RequiredHostname => Some(false),
             AntiAffinity::RequiredZone => Some(true),
-            AntiAffinity::Off | AntiAffinity::Preferred | AntiAffinity::PreferredHostname | AntiAffinity::PreferredZone => None,
+            AntiAffinity::Off
+            | AntiAffinity::Preferred
+            | AntiAffinity::PreferredHostname
+            | AntiAffinity::PreferredZone => None,
         }
     }
 
@@ -66,5 +71,11 @@ impl AntiAffinity {
 }
 
 /// The keys of [`AntiAffinity`], in variant order.
-pub(super) const ANTI_AFFINITIES: [&str; 6] =
-    ["off", "preferred", "preferred_hostname", "preferred_zone", "required_hostname", "required_zone"];
+pub(super) const ANTI_AFFINITIES: [&str; 6] = [
+    "off",
+    "preferred",
+    "preferred_hostname",
+    "preferred_zone",
+    "required_hostname",
+    "required_zone",
+];

@@ -7,7 +7,21 @@ use super::anti_affinity::ANTI_AFFINITIES;
 use crate::variants::variants;
 
 /// A field of the pod template.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "camelCase")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PodKey {
@@ -35,7 +49,8 @@ pub enum PodKey {
     /// The required node affinity.
     #[strum(serialize = "nodeAffinity")]
     NodeAffinity,
-    /// A topology spread constraint, which unlike anti-affinity also works with more members than zones.
+    /// A topology spread constraint, which unlike anti-affinity also works with more members than
+    /// zones.
     #[strum(serialize = "zoneSpread")]
     ZoneSpread,
     #[strum(serialize = "cpuLimit")]
@@ -93,9 +108,15 @@ impl PodKey {
     /// All fields, in form order.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
-    /// The fields that a cluster's rules may demand, and for which a policy can therefore have defaults.
-    pub const WITH_DEFAULTS: [PodKey; 5] =
-        [PodKey::CpuLimit, PodKey::ImagePullSecrets, PodKey::PriorityClass, PodKey::ServiceAccount, PodKey::ReadOnlyRoot];
+    /// The fields that a cluster's rules may demand, and for which a policy can therefore have
+    /// defaults.
+    pub const WITH_DEFAULTS: [PodKey; 5] = [
+        PodKey::CpuLimit,
+        PodKey::ImagePullSecrets,
+        PodKey::PriorityClass,
+        PodKey::ServiceAccount,
+        PodKey::ReadOnlyRoot,
+    ];
 
     /// Returns the key used in forms and API responses.
     pub const fn key(self) -> &'static str {
@@ -145,8 +166,15 @@ impl PodKey {
         matches!(self, PodKey::PriorityClass | PodKey::ServiceAccount)
     }
 
-    /// Returns whether the field may be unset in a template, and Kubernetes may then give the pods a value of its own.
+    /// Returns whether the field may be unset in a template, and Kubernetes may then give the pods
+    /// a value of its own.
     pub const fn is_defaulted_by_admission(self) -> bool {
-        matches!(self, PodKey::CpuLimit | PodKey::ImagePullSecrets | PodKey::PriorityClass | PodKey::ServiceAccount)
+        matches!(
+            self,
+            PodKey::CpuLimit
+                | PodKey::ImagePullSecrets
+                | PodKey::PriorityClass
+                | PodKey::ServiceAccount
+        )
     }
 }

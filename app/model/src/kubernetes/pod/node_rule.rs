@@ -19,18 +19,28 @@ impl NodeRule {
     /// Parses `key in (a,b)`, `key notin (a,b)`, `key=a`, `key!=a`, `key` or `!key`.
     pub fn parse(line: &str) -> Option<Self> {
         let line = line.trim();
-        let (key, operator, values) = if let Some((head, list)) = line.strip_suffix(')').and_then(|rest| rest.split_once('(')) {
+        let (key, operator, values) = if let Some((head, list)) =
+            line.strip_suffix(')').and_then(|rest| rest.split_once('('))
+        {
             let (key, word) = head.trim().split_once(char::is_whitespace)?;
-            (key, ["In", "NotIn"].into_iter().find(|operator| operator.eq_ignore_ascii_case(word.trim()))?, list.split(',').collect())
+            (
+                key,
+                ["In", "NotIn"]
+                    .into_iter()
+                    .find(|operator| operator.eq_ignore_ascii_case(word.trim()))?,
+                list.split(',').collect(),
+            )
         } else if let Some((key, value)) = line.split_once("!=") {
             (key, "NotIn", vec![value])
         } else if let Some((key, value)) = line.split_once("==").or_else(|| line.split_once('=')) {
             (key, "In", vec![value])
         } else {
-            line.strip_prefix('!').map_or((line, "Exists", Vec::new()), |key| (key, "DoesNotExist", Vec::new()))
+            line.strip_prefix('!')
+                .map_or((line, "Exists", Vec::new()), |key| (key, "DoesNotExist", Vec::new()))
         };
         let values: Vec<String> = values.into_iter().map(|value| value.trim().to_owned()).collect();
-        let is_valid = is_qualified_name(key.trim()) && values.iter().all(|value| !value.is_empty() && is_label_value(value));
+        let is_valid = is_qualified_name(key.trim())
+            && values.iter().all(|value| !value.is_empty() && is_label_value(value));
         is_valid.then(|| Self { key: key.trim().to_owned(), operator, values })
     }
 }
@@ -40,7 +50,13 @@ impl fmt::Display for NodeRule {
         match self.operator {
             "Exists" => f.write_str(&self.key),
             "DoesNotExist" => write!(f, "!{}", self.key),
-            operator => write!(f, "{} {} ({})", self.key, operator.to_ascii_lowercase(), self.values.join(",")),
+            operator => write!(
+                f,
+                "{} {} ({})",
+                self.key,
+                operator.to_ascii_lowercase(),
+                self.values.join(",")
+            ),
         }
     }
 }
@@ -54,7 +70,10 @@ mod tests {
     #[test]
     fn parse_accepts_label_selectors() {
         for (line, expected) in [
-            (" topology.kubernetes.io/zone  In( a , b ) ", Some("topology.kubernetes.io/zone in (a,b)")),
+            (
+                " topology.kubernetes.io/zone  In( a , b ) ",
+                Some("topology.kubernetes.io/zone in (a,b)"),
+            ),
             ("disk == ssd", Some("disk in (ssd)")),
             ("disk!=hdd", Some("disk notin (hdd)")),
             ("! spot", Some("!spot")),
@@ -62,7 +81,11 @@ mod tests {
             ("zone near (a)", None),
             ("a=b,c=d", None),
         ] {
-            assert_eq!(NodeRule::parse(line).map(|rule| rule.to_string()).as_deref(), expected, "{line}");
+            assert_eq!(
+                NodeRule::parse(line).map(|rule| rule.to_string()).as_deref(),
+                expected,
+                "{line}"
+            );
         }
     }
 

@@ -1,5 +1,6 @@
-//! The text form of a toleration, which follows kubectl's taint syntax: `key=value:NoSchedule`, `key:NoExecute`, `key`, or `*` for every
-//! taint. `NoExecute` can be followed by a duration, such as `for 300s`.
+//! The text form of a toleration, which follows kubectl's taint syntax: `key=value:NoSchedule`,
+//! `key:NoExecute`, `key`, or `*` for every taint. `NoExecute` can be followed by a duration, such
+//! as `for 300s`.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
@@ -60,7 +61,9 @@ impl Toleration {
     pub fn parse(line: &str) -> Option<Self> {
         let (taint, seconds) = match line.trim().split_once(" for ") {
             None => (line.trim(), None),
-            Some((taint, seconds)) => (taint.trim(), Some(seconds.trim().strip_suffix('s')?.parse::<u32>().ok()?)),
+            Some((taint, seconds)) => {
+                (taint.trim(), Some(seconds.trim().strip_suffix('s')?.parse::<u32>().ok()?))
+            }
         };
         let (pair, effect) = match taint.split_once(':') {
             None => (taint, None),
@@ -72,7 +75,9 @@ impl Toleration {
         };
         let key = match key {
             "*" => None,
-            key => Some(key).filter(|key| is_qualified_name(key)).map(|key| Some(key.to_owned()))?,
+            key => {
+                Some(key).filter(|key| is_qualified_name(key)).map(|key| Some(key.to_owned()))?
+            }
         };
         let has_valid_value = value.is_none_or(|value| key.is_some() && is_label_value(value));
         let has_valid_duration = seconds.is_none() || effect == Some(TolerationEffect::NoExecute);

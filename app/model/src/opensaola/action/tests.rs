@@ -39,7 +39,9 @@ fn plan(rows: Vec<PackageRow>, action: PackageAction) -> PackagePlan {
 #[test]
 fn action_applies_only_in_its_states() {
     use PackageState::{Disabled, Enabled, Failed, Gone, Installing};
-    let states = |action: PackageAction| [Enabled, Disabled, Installing, Failed, Gone].map(|state| action.applies_to(state));
+    let states = |action: PackageAction| {
+        [Enabled, Disabled, Installing, Failed, Gone].map(|state| action.applies_to(state))
+    };
     assert_eq!(states(PackageAction::Enable), [false, true, false, false, false]);
     assert_eq!(states(PackageAction::Disable), [true, false, false, false, false]);
     assert_eq!(states(PackageAction::Heal), [false, false, false, true, false]);
@@ -50,7 +52,11 @@ fn action_applies_only_in_its_states() {
 
 #[test]
 fn used_package_cannot_be_disabled_or_removed() {
-    let used = |action, state| match plan(vec![row("zookeeper-1", state, 1), row("zookeeper-2", PackageState::Disabled, 0)], action).blocker
+    let used = |action, state| match plan(
+        vec![row("zookeeper-1", state, 1), row("zookeeper-2", PackageState::Disabled, 0)],
+        action,
+    )
+    .blocker
     {
         Some(PackageBlocker::Used { by }) => by,
         _ => vec![],
@@ -63,36 +69,71 @@ fn used_package_cannot_be_disabled_or_removed() {
     ] {
         assert_eq!(used(action, state), ["orders/zk-0"], "{action:?} {state:?}");
     }
-    assert!(used(PackageAction::Enable, PackageState::Disabled).is_empty(), "users don't block enabling");
+    assert!(
+        used(PackageAction::Enable, PackageState::Disabled).is_empty(),
+        "users don't block enabling"
+    );
     let mut operators = row("zookeeper-1", PackageState::Disabled, 0);
     operators.operators = vec!["middleware-operator/zk-operator".into()];
     let by = vec!["middleware-operator/zk-operator".to_owned()];
-    assert_eq!(plan(vec![operators], PackageAction::Remove).blocker, Some(PackageBlocker::Used { by }));
+    assert_eq!(
+        plan(vec![operators], PackageAction::Remove).blocker,
+        Some(PackageBlocker::Used { by })
+    );
 }
 
 #[test]
 fn heal_replaces_failed_package_with_previous() {
     let failed = || row("zookeeper-1.3.1-9.9.9", PackageState::Failed, 0);
-    let disabled = |version: &str, users| row(&format!("zookeeper-{version}"), PackageState::Disabled, users);
-    let healed = plan(vec![failed(), disabled("1.3.1-1.0.9", 0), disabled("1.3.1-1.0.10", 0)], PackageAction::Heal);
-    assert_eq!((healed.fallback(), healed.blocker.clone()), (Some("zookeeper-1.3.1-1.0.10"), None));
-    assert_eq!(healed.writes[0], PackageWrite::Delete { secret: "zookeeper-1.3.1-9.9.9".into() });
-    let healed = plan(vec![failed(), disabled("1.3.1-1.0.0", 2), disabled("1.3.1-1.0.10", 1)], PackageAction::Heal);
-    assert_eq!(healed.fallback(), Some("zookeeper-1.3.1-1.0.0"), "the most used package wins if the previous one is unknown");
-    let replaced_at = |version: &str, users, replaced| PackageRow { replaced: Some(replaced), ..disabled(version, users) };
+    let disabled =
+        |version: &str, users| row(&format!("zookeeper-{version}"), PackageState::Disabled, users);
     let healed = plan(
-        vec![failed(), replaced_at("1.3.1-1.0.0", 2, 40), replaced_at("1.3.1-1.0.1", 0, 41), disabled("1.3.1-1.0.10", 3)],
+        vec![failed(), disabled("1.3.1-1.0.9", 0), disabled("1.3.1-1.0.10", 0)],
         PackageAction::Heal,
     );
-    assert_eq!(healed.fallback(), Some("zookeeper-1.3.1-1.0.1"), "the most recently replaced package wins, regardless of users");
+    assert_eq!((healed.fallback(), healed.blocker.clone()), (Some("zookeeper-1.3.1-1.0.10"), None));
+    assert_eq!(healed.writes[0], PackageWrite::Delete { secret: "zookeeper-1.3.1-9.9.9".into() });
+    let healed = plan(
+        vec![failed(), disabled("1.3.1-1.0.0", 2), disabled("1.3.1-1.0.10", 1)],
+        PackageAction::Heal,
+    );
+    assert_eq!(
+        healed.fallback(),
+        Some("zookeeper-1.3.1-1.0.0"),
+        "the most used package wins if the previous one is unknown"
+    );
+    let replaced_at = |version: &str, users, replaced| PackageRow {
+        replaced: Some(replaced),
+        ..disabled(version, users)
+    };
+    let healed = plan(
+        vec![
+            failed(),
+            replaced_at("1.3.1-1.0.0", 2, 40),
+            replaced_at("1.3.1-1.0.1", 0, 41),
+            disabled("1.3.1-1.0.10", 3),
+        ],
+        PackageAction::Heal,
+    );
+    assert_eq!(
+        healed.fallback(),
+        Some("zookeeper-1.3.1-1.0.1"),
+        "the most recently replaced package wins, regardless of users"
+    );
     assert_eq!(plan(vec![failed()], PackageAction::Heal).blocker, Some(PackageBlocker::NoFallback));
 }
 
 #[test]
 fn enable_reports_replaced_package() {
-    let rows = vec![row("zookeeper-1", PackageState::Disabled, 0), row("zookeeper-2", PackageState::Enabled, 3)];
+    let rows = vec![
+        row("zookeeper-1", PackageState::Disabled, 0),
+        row("zookeeper-2", PackageState::Enabled, 3),
+    ];
     let plan = plan(rows, PackageAction::Enable);
-    assert_eq!((plan.replaces.as_deref(), plan.fallback(), plan.resource_version.as_str()), (Some("zookeeper-2"), None, "7"));
+    assert_eq!(
+        (plan.replaces.as_deref(), plan.fallback(), plan.resource_version.as_str()),
+        (Some("zookeeper-2"), None, "7")
+    );
 }
 
 #[test]
@@ -100,9 +141,16 @@ fn failed_install_is_never_left_to_retry() {
     let failed = |users| row("zookeeper-9", PackageState::Failed, users);
     let good = |state| row("zookeeper-1", state, 1);
     let cancel_install = || PackageWrite::CancelInstall { secret: "zookeeper-9".into() };
-    let install = || PackageWrite::Annotate { secret: "zookeeper-1".into(), annotation: "middleware.cn/install=true".into() };
+    let install = || PackageWrite::Annotate {
+        secret: "zookeeper-1".into(),
+        annotation: "middleware.cn/install=true".into(),
+    };
     let enable = plan(vec![good(PackageState::Disabled), failed(0)], PackageAction::Enable);
-    assert_eq!((enable.writes, enable.blocker), (vec![cancel_install(), install()], None), "the failed install is cancelled first");
+    assert_eq!(
+        (enable.writes, enable.blocker),
+        (vec![cancel_install(), install()], None),
+        "the failed install is cancelled first"
+    );
     let not_retried = PackageRow { is_retried: false, ..failed(0) };
     assert_eq!(
         plan(vec![good(PackageState::Disabled), not_retried], PackageAction::Enable).writes,
@@ -111,8 +159,16 @@ fn failed_install_is_never_left_to_retry() {
     );
 
     let used = plan(vec![failed(1), good(PackageState::Disabled)], PackageAction::Heal);
-    assert_eq!((used.writes, used.blocker), (vec![cancel_install(), install()], None), "a used package keeps its Secret");
+    assert_eq!(
+        (used.writes, used.blocker),
+        (vec![cancel_install(), install()], None),
+        "a used package keeps its Secret"
+    );
     let with_enabled = plan(vec![failed(0), good(PackageState::Enabled)], PackageAction::Heal);
     let delete = PackageWrite::Delete { secret: "zookeeper-9".into() };
-    assert_eq!((with_enabled.writes, with_enabled.blocker), (vec![delete], None), "the enabled package is untouched");
+    assert_eq!(
+        (with_enabled.writes, with_enabled.blocker),
+        (vec![delete], None),
+        "the enabled package is untouched"
+    );
 }

@@ -1,10 +1,12 @@
-//! The inputs for planning a change to an operator, and the blockers that follow from them. The caller reads them from the cluster.
+//! The inputs for planning a change to an operator, and the blockers that follow from them. The
+//! caller reads them from the cluster.
 
 use serde::{Deserialize, Serialize};
 
 use super::{OperatorAction, OperatorRow, OperatorSpec};
 
-/// OpenSaola's field managers for a package's objects: its binary's name when it creates them, and `opensaola` when it applies them later.
+/// OpenSaola's field managers for a package's objects: its binary's name when it creates them, and
+/// `opensaola` when it applies them later.
 const OPENSAOLA_MANAGERS: [&str; 2] = ["manager", "opensaola"];
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,13 +17,14 @@ pub struct EnabledPackage {
 
 /// The cluster's `ZookeeperCluster` CRD.
 ///
-/// A package ships its own CRD, which lacks fields that the upstream operator needs. Overwriting the upstream CRD stops that operator
-/// across the cluster.
+/// A package ships its own CRD, which lacks fields that the upstream operator needs. Overwriting
+/// the upstream CRD stops that operator across the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InstalledCrd {
     /// The package whose operator wrote the CRD, according to its label.
     pub package: Option<String>,
-    /// The field managers of its version schemas. The label isn't enough, because it may be older than the schema.
+    /// The field managers of its version schemas. The label isn't enough, because it may be older
+    /// than the schema.
     pub writers: Vec<String>,
 }
 
@@ -36,7 +39,8 @@ pub struct OperatorFacts {
     pub operators: Vec<OperatorRow>,
     /// `None` if the CRD isn't installed, in which case nothing is overwritten.
     pub definition: Option<InstalledCrd>,
-    /// Namespace and name of each `ZookeeperCluster` that belongs to no `Middleware`. Another operator manages these.
+    /// Namespace and name of each `ZookeeperCluster` that belongs to no `Middleware`. Another
+    /// operator manages these.
     pub foreign_ensembles: Vec<(String, String)>,
     /// Namespace and name of each `Middleware`.
     pub middlewares: Vec<(String, String)>,
@@ -50,8 +54,8 @@ pub enum OperatorBlocker {
     NothingEnabled,
     /// The enabled package does not have the baseline.
     NoBaseline { baseline: String },
-    /// Another operator has this name, possibly in another namespace. They would share cluster-wide RBAC objects, and deleting either would
-    /// remove those.
+    /// Another operator has this name, possibly in another namespace. They would share cluster-wide
+    /// RBAC objects, and deleting either would remove those.
     SameName { other: String },
     /// The package's CRD would overwrite one that others depend on.
     Definition {
@@ -78,21 +82,29 @@ pub enum OperatorBlocker {
 impl OperatorFacts {
     pub(super) fn create_blocker(&self, spec: &OperatorSpec) -> Option<OperatorBlocker> {
         let same_name = self.operators.iter().find(|operator| operator.name == spec.name);
-        let same_name = same_name.map(|operator| OperatorBlocker::SameName { other: operator.qualified_name() });
+        let same_name = same_name
+            .map(|operator| OperatorBlocker::SameName { other: operator.qualified_name() });
         self.package_blocker(spec.topology.baseline()).or(same_name).or_else(|| self.crd_blocker())
     }
 
-    pub(super) fn action_blocker(&self, row: &OperatorRow, action: OperatorAction) -> Option<OperatorBlocker> {
+    pub(super) fn action_blocker(
+        &self,
+        row: &OperatorRow,
+        action: OperatorAction,
+    ) -> Option<OperatorBlocker> {
         if row.is_deleting {
             return Some(OperatorBlocker::Deleting);
         }
         match action {
             OperatorAction::Create => None,
-            OperatorAction::Restore => (!row.is_unfinished && row.pending_version.is_none()).then_some(OperatorBlocker::NothingToRestore),
+            OperatorAction::Restore => (!row.is_unfinished && row.pending_version.is_none())
+                .then_some(OperatorBlocker::NothingToRestore),
             OperatorAction::Remove => self.removal_blocker(row),
             OperatorAction::Upgrade => {
-                let pending = row.pending_version.clone().map(|version| OperatorBlocker::Pending { version });
-                let is_same = self.enabled.as_ref().is_some_and(|enabled| enabled.name == row.package);
+                let pending =
+                    row.pending_version.clone().map(|version| OperatorBlocker::Pending { version });
+                let is_same =
+                    self.enabled.as_ref().is_some_and(|enabled| enabled.name == row.package);
                 pending
                     .or(row.is_unfinished.then_some(OperatorBlocker::Unfinished))
                     .or(is_same.then_some(OperatorBlocker::SamePackage))
@@ -105,35 +117,53 @@ impl OperatorFacts {
     fn package_blocker(&self, baseline: &str) -> Option<OperatorBlocker> {
         match &self.enabled {
             None => Some(OperatorBlocker::NothingEnabled),
-            Some(_) if !self.has_baseline => Some(OperatorBlocker::NoBaseline { baseline: baseline.to_owned() }),
+            Some(_) if !self.has_baseline => {
+                Some(OperatorBlocker::NoBaseline { baseline: baseline.to_owned() })
+            }
             Some(_) => None,
         }
     }
 
     /// Checks whether the installed CRD can be overwritten.
     ///
-    /// Overwriting the enabled package's own CRD changes nothing. The CRD of another package may be overwritten if only OpenSaola's
-    /// ensembles use it. Any other CRD belongs to a third party, even if no ensemble uses it at the moment.
+    /// Overwriting the enabled package's own CRD changes nothing. The CRD of another package may be
+    /// overwritten if only OpenSaola's ensembles use it. Any other CRD belongs to a third party,
+    /// even if no ensemble uses it at the moment.
     fn crd_blocker(&self) -> Option<OperatorBlocker> {
         let definition = self.definition.as_ref()?;
-        let others: Vec<String> =
-            definition.writers.iter().filter(|writer| !OPENSAOLA_MANAGERS.contains(&writer.as_str())).cloned().collect();
+        let others: Vec<String> = definition
+            .writers
+            .iter()
+            .filter(|writer| !OPENSAOLA_MANAGERS.contains(&writer.as_str()))
+            .cloned()
+            .collect();
         let is_from_opensaola = others.is_empty() && definition.package.is_some();
-        let is_same = definition.package.as_ref() == self.enabled.as_ref().map(|enabled| &enabled.name);
+        let is_same =
+            definition.package.as_ref() == self.enabled.as_ref().map(|enabled| &enabled.name);
         if is_from_opensaola && (is_same || self.foreign_ensembles.is_empty()) {
             return None;
         }
-        Some(OperatorBlocker::Definition { writers: others, dependents: qualified_names(&self.foreign_ensembles) })
+        Some(OperatorBlocker::Definition {
+            writers: others,
+            dependents: qualified_names(&self.foreign_ensembles),
+        })
     }
 
     /// Blocks a removal if the operator manages ensembles that no other operator would take over.
     fn removal_blocker(&self, row: &OperatorRow) -> Option<OperatorBlocker> {
-        let others =
-            self.operators.iter().filter(|other| other.qualified_name() != row.qualified_name() && other.is_ready && !other.is_deleting);
+        let others = self.operators.iter().filter(|other| {
+            other.qualified_name() != row.qualified_name() && other.is_ready && !other.is_deleting
+        });
         // One that waits for this operator's lock takes over after the removal.
-        let others: Vec<_> = others.filter(|other| other.waits_for.as_ref().is_none_or(|holder| *holder == row.qualified_name())).collect();
+        let others: Vec<_> = others
+            .filter(|other| {
+                other.waits_for.as_ref().is_none_or(|holder| *holder == row.qualified_name())
+            })
+            .collect();
         let all = self.middlewares.iter().chain(&self.foreign_ensembles);
-        let dependents = all.filter(|(namespace, _)| row.acts_in(namespace) && !others.iter().any(|other| other.acts_in(namespace)));
+        let dependents = all.filter(|(namespace, _)| {
+            row.acts_in(namespace) && !others.iter().any(|other| other.acts_in(namespace))
+        });
         let by = qualified_names(&dependents.cloned().collect::<Vec<_>>());
         (!by.is_empty()).then_some(OperatorBlocker::InUse { by })
     }
@@ -141,7 +171,8 @@ impl OperatorFacts {
 
 /// Returns each pair as `namespace/name`, sorted.
 fn qualified_names(names: &[(String, String)]) -> Vec<String> {
-    let mut qualified: Vec<String> = names.iter().map(|(namespace, name)| format!("{namespace}/{name}")).collect();
+    let mut qualified: Vec<String> =
+        names.iter().map(|(namespace, name)| format!("{namespace}/{name}")).collect();
     qualified.sort();
     qualified
 }

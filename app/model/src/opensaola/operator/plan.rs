@@ -2,12 +2,16 @@
 //!
 //! # Invariants
 //!
-//! - No operator is created or upgraded over a CRD that other objects use, or under a name whose permissions another operator has.
+//! - No operator is created or upgraded over a CRD that other objects use, or under a name whose
+//!   permissions another operator has.
 //! - No operator is removed while ensembles need it.
 
 use serde::{Deserialize, Serialize};
 
-use super::{OperatorAction, OperatorBlocker, OperatorFacts, OperatorRow, OperatorSpec, parse_watch_namespaces};
+use super::{
+    OperatorAction, OperatorBlocker, OperatorFacts, OperatorRow, OperatorSpec,
+    parse_watch_namespaces,
+};
 
 /// The writes that a change to an operator would make, and its blocker, if any.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,10 +53,12 @@ pub struct FieldOverride {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum OperatorWrite {
-    /// Creates the object. OpenSaola creates the rest, and overwrites the cluster's CRD with the package's.
+    /// Creates the object. OpenSaola creates the rest, and overwrites the cluster's CRD with the
+    /// package's.
     #[serde(rename = "make")]
     Create { object: String },
-    /// Sets the annotation that requests the upgrade, and saves a copy of the overrides that OpenSaola will drop.
+    /// Sets the annotation that requests the upgrade, and saves a copy of the overrides that
+    /// OpenSaola will drop.
     #[serde(rename = "ask")]
     RequestUpgrade { object: String, version: String },
     /// Removes that annotation and the copy.
@@ -75,7 +81,9 @@ impl OperatorPlan {
             action: OperatorAction::Create,
             baseline: spec.topology.baseline().to_owned(),
             from: String::new(),
-            writes: vec![OperatorWrite::Create { object: format!("{}/{}", spec.namespace, spec.name) }],
+            writes: vec![OperatorWrite::Create {
+                object: format!("{}/{}", spec.namespace, spec.name),
+            }],
             overrides: Vec::new(),
             overlaps: facts.overlaps(spec),
             blocker: facts.create_blocker(spec),
@@ -84,7 +92,8 @@ impl OperatorPlan {
         }
     }
 
-    /// Plans an action for an existing operator, given its overrides and the version that was just read.
+    /// Plans an action for an existing operator, given its overrides and the version that was just
+    /// read.
     pub fn change(
         facts: &OperatorFacts,
         row: &OperatorRow,
@@ -94,15 +103,24 @@ impl OperatorPlan {
     ) -> Self {
         let object = row.qualified_name();
         let enabled = facts.enabled.clone();
-        let restore = || (!overrides.is_empty()).then(|| OperatorWrite::RestoreOverrides { object: object.clone() });
-        let version = || enabled.as_ref().map(|enabled| enabled.version.clone()).unwrap_or_default();
+        let restore = || {
+            (!overrides.is_empty())
+                .then(|| OperatorWrite::RestoreOverrides { object: object.clone() })
+        };
+        let version =
+            || enabled.as_ref().map(|enabled| enabled.version.clone()).unwrap_or_default();
         let writes = match action {
             OperatorAction::Create => Vec::new(),
             OperatorAction::Upgrade => {
-                [OperatorWrite::RequestUpgrade { object: object.clone(), version: version() }].into_iter().chain(restore()).collect()
+                [OperatorWrite::RequestUpgrade { object: object.clone(), version: version() }]
+                    .into_iter()
+                    .chain(restore())
+                    .collect()
             }
             OperatorAction::Restore => {
-                let cancel = row.pending_version.clone().map(|version| OperatorWrite::CancelUpgrade { object: object.clone(), version });
+                let cancel = row.pending_version.clone().map(|version| {
+                    OperatorWrite::CancelUpgrade { object: object.clone(), version }
+                });
                 let restoration = if row.is_unfinished { restore() } else { None };
                 cancel.into_iter().chain(restoration).collect()
             }
@@ -130,14 +148,16 @@ impl OperatorPlan {
     }
 }
 
-/// An existing operator that overlaps with a new one. Both would reconcile the same objects, unaware of each other.
+/// An existing operator that overlaps with a new one. Both would reconcile the same objects,
+/// unaware of each other.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OperatorOverlap {
     /// `namespace/name`.
     pub operator: String,
     /// The namespaces that both would watch. Empty means all.
     pub namespaces: Vec<String>,
-    /// Whether its pods run in the same namespace. Operators there share one lock whatever they watch, so only one of them acts.
+    /// Whether its pods run in the same namespace. Operators there share one lock whatever they
+    /// watch, so only one of them acts.
     #[serde(default)]
     pub shares_lock: bool,
 }
@@ -145,20 +165,23 @@ pub struct OperatorOverlap {
 impl OperatorFacts {
     /// Returns the operators that overlap with a new one.
     ///
-    /// An overlap doesn't block, because the only way to replace an operator is to create its successor first.
+    /// An overlap doesn't block, because the only way to replace an operator is to create its
+    /// successor first.
     fn overlaps(&self, spec: &OperatorSpec) -> Vec<OperatorOverlap> {
         let new_watches = parse_watch_namespaces(spec.watch.as_deref().unwrap_or_default());
         let existing = self.operators.iter().filter(|row| !row.is_deleting);
         let conflict = |row: &OperatorRow| {
             let shares_lock = row.namespace == spec.namespace;
-            let namespaces = intersect(&new_watches, &row.watches).or_else(|| shares_lock.then(|| row.watches.clone()))?;
+            let namespaces = intersect(&new_watches, &row.watches)
+                .or_else(|| shares_lock.then(|| row.watches.clone()))?;
             Some(OperatorOverlap { operator: row.qualified_name(), namespaces, shares_lock })
         };
         existing.filter_map(conflict).collect()
     }
 }
 
-/// Intersects two namespace lists, where an empty list means all. Returns `None` if they are disjoint.
+/// Intersects two namespace lists, where an empty list means all. Returns `None` if they are
+/// disjoint.
 fn intersect(left: &[String], right: &[String]) -> Option<Vec<String>> {
     match (left, right) {
         ([], same) | (same, []) => Some(same.to_vec()),

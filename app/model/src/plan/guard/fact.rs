@@ -25,12 +25,16 @@ use crate::{
         stop::StopFact,
         upgrade::UpgradeFact,
     },
-    ensemble::{deployer::Deployer, finding::DownCause, operator_problem::OperatorProblem, storage::DataAtRisk},
+    ensemble::{
+        deployer::Deployer, finding::DownCause, operator_problem::OperatorProblem,
+        storage::DataAtRisk,
+    },
     plan::{admission::AdmissionFact, preflight::PreflightFact},
     self_service::policy::PolicyCheck,
 };
 
-/// The fact that a guard established. Those that many actions check are declared here, and the others with their subject.
+/// The fact that a guard established. Those that many actions check are declared here, and the
+/// others with their subject.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(remote = "Self")]
 pub enum GuardFact {
@@ -44,7 +48,8 @@ pub enum GuardFact {
         myid: MyId,
         cause: Option<DownCause>,
     },
-    /// The only non-serving voter still responds. It is restarted first, and the operation continues once it serves.
+    /// The only non-serving voter still responds. It is restarted first, and the operation
+    /// continues once it serves.
     VoterRestartsFirst {
         myid: MyId,
     },
@@ -64,7 +69,8 @@ pub enum GuardFact {
     NoOtherOperation {
         running: Option<OperationId>,
     },
-    /// The ensemble's Lease is held by another Menagerie installation, or by this one under another cluster name.
+    /// The ensemble's Lease is held by another Menagerie installation, or by this one under another
+    /// cluster name.
     #[serde(rename = "HeldElsewhere")]
     LeaseHeldByOther {
         holder: String,
@@ -74,7 +80,8 @@ pub enum GuardFact {
         kind: String,
         name: String,
     },
-    /// Helm or a GitOps tool deploys the object, and can undo the change or create the object again.
+    /// Helm or a GitOps tool deploys the object, and can undo the change or create the object
+    /// again.
     DeployedBy {
         deployer: Deployer,
         is_deletion: bool,
@@ -98,7 +105,8 @@ pub enum GuardFact {
     DryRun {
         refused: Option<String>,
     },
-    /// The requested release, or the running one that restarts, has a known issue. The `release` module lists them.
+    /// The requested release, or the running one that restarts, has a known issue. The `release`
+    /// module lists them.
     ReleaseFlawed {
         version: String,
     },
@@ -106,7 +114,8 @@ pub enum GuardFact {
     DataDiffers {
         myid: MyId,
     },
-    /// This member has different data. The other voters are proven to agree, and are a majority without it.
+    /// This member has different data. The other voters are proven to agree, and are a majority
+    /// without it.
     #[serde(rename = "OneDiffers")]
     SingleVoterDiverged {
         myid: MyId,
@@ -153,7 +162,8 @@ pub enum GuardFact {
     Security(SecurityFact),
     Restore(RestoreFact),
     Sharing(SharingFact),
-    // The facts below are stored under their own names, without that of their subject. `stored` sees to that.
+    // The facts below are stored under their own names, without that of their subject. `stored`
+    // sees to that.
     #[serde(skip)]
     Restart(RestartFact),
     #[serde(skip)]
@@ -186,7 +196,8 @@ impl GuardFact {
         matches!(self, Self::Admission(fact) if fact.is_unchecked())
     }
 
-    /// Returns whether this blocker follows from how the ensemble is managed, so that waiting doesn't lift it.
+    /// Returns whether this blocker follows from how the ensemble is managed, so that waiting
+    /// doesn't lift it.
     pub const fn is_permanent(&self) -> bool {
         matches!(
             self,
@@ -198,11 +209,15 @@ impl GuardFact {
                 | Self::Stop(StopFact::StopUnsupported { .. })
                 | Self::Delete(DeleteFact::SeveralObjects { .. })
                 | Self::Scale(ScaleFact::ListsStatic { .. })
-                | Self::Deployment(DeploymentFact::NeedsOnDelete | DeploymentFact::SettingsUnreadable { .. })
+                | Self::Deployment(
+                    DeploymentFact::NeedsOnDelete | DeploymentFact::SettingsUnreadable { .. }
+                )
                 | Self::Adoption(AdoptionFact::NotAdoptable)
                 | Self::Security(SecurityFact::Unsupported)
                 | Self::Restore(RestoreFact::Unsupported)
-                | Self::Expansion(ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { .. })
+                | Self::Expansion(
+                    ExpansionFact::NoClaims { .. } | ExpansionFact::ClassForbids { .. }
+                )
         )
     }
 }

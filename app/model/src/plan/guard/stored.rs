@@ -1,7 +1,8 @@
 //! Stores a subject's facts under their own names, as if all were variants of [`GuardFact`].
 //!
-//! `#[serde(untagged)]` would write the same JSON. But it replaces every error by one that names no cause, so neither the log of an
-//! unreadable row nor the test of stored variants could tell what is wrong.
+//! `#[serde(untagged)]` would write the same JSON. But it replaces every error by one that names no
+//! cause, so neither the log of an unreadable row nor the test of stored variants could tell what
+//! is wrong.
 
 use std::fmt;
 
@@ -35,7 +36,20 @@ macro_rules! subjects {
     };
 }
 
-subjects!(Restart, Scale, Create, Delete, Upgrade, Settings, PodTemplate, Scheduling, Preflight, Stop, Repair, Replace);
+subjects!(
+    Restart,
+    Scale,
+    Create,
+    Delete,
+    Upgrade,
+    Settings,
+    PodTemplate,
+    Scheduling,
+    Preflight,
+    Stop,
+    Repair,
+    Replace
+);
 
 impl<'de> Deserialize<'de> for GuardFact {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -59,7 +73,11 @@ impl<'de> Visitor<'de> for FactVisitor {
         if offer.content.is_none() {
             return result;
         }
-        Err(Error::custom(format_args!("unknown variant `{}`, expected one of `{}`", offer.name, offer.other_names.join("`, `"))))
+        Err(Error::custom(format_args!(
+            "unknown variant `{}`, expected one of `{}`",
+            offer.name,
+            offer.other_names.join("`, `")
+        )))
     }
 }
 
@@ -74,7 +92,12 @@ struct Offer<V> {
 impl<'de, V: VariantAccess<'de>> Deserializer<'de> for &mut Offer<V> {
     type Error = V::Error;
 
-    fn deserialize_enum<T: Visitor<'de>>(self, _: &str, names: &'static [&'static str], visitor: T) -> Result<T::Value, V::Error> {
+    fn deserialize_enum<T: Visitor<'de>>(
+        self,
+        _: &str,
+        names: &'static [&'static str],
+        visitor: T,
+    ) -> Result<T::Value, V::Error> {
         if names.contains(&self.name.as_str()) {
             return visitor.visit_enum(self);
         }
@@ -98,7 +121,8 @@ impl<'de, V: VariantAccess<'de>> EnumAccess<'de> for &mut Offer<V> {
     type Variant = V;
 
     fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, V), V::Error> {
-        let content = self.content.take().ok_or_else(|| Error::custom("the variant was read before"))?;
+        let content =
+            self.content.take().ok_or_else(|| Error::custom("the variant was read before"))?;
         Ok((seed.deserialize(self.name.as_str().into_deserializer())?, content))
     }
 }
@@ -117,7 +141,10 @@ mod tests {
         for (fact, stored) in [
             (GuardFact::StateUnknown, json!("StateUnknown")),
             (RestartFact::CannotPause.into(), json!("NotHeldBack")),
-            (ScaleFact::TemporarilyEven { voters: 4 }.into(), json!({"EvenOnTheWay": {"voters": 4}})),
+            (
+                ScaleFact::TemporarilyEven { voters: 4 }.into(),
+                json!({"EvenOnTheWay": {"voters": 4}}),
+            ),
         ] {
             assert_eq!(json!(fact), stored);
             assert_eq!(from_value::<GuardFact>(stored).unwrap(), fact);

@@ -46,15 +46,24 @@ impl ItemPlan {
     }
 }
 
-/// An ensemble only counts as unchanged if nothing else is wrong with it. A failed upgrade also leaves the new image in the template.
+/// An ensemble only counts as unchanged if nothing else is wrong with it. A failed upgrade also
+/// leaves the new image in the template.
 impl From<Plan> for ItemPlan {
     fn from(plan: Plan) -> Self {
-        let blockers = plan.guards.iter().filter(|guard| guard.outcome == GuardOutcome::Blocks).map(|guard| &guard.fact);
-        let blockers: Vec<&GuardFact> = blockers.filter(|fact| !matches!(fact, GuardFact::Policy(_))).collect();
+        let blockers = plan
+            .guards
+            .iter()
+            .filter(|guard| guard.outcome == GuardOutcome::Blocks)
+            .map(|guard| &guard.fact);
+        let blockers: Vec<&GuardFact> =
+            blockers.filter(|fact| !matches!(fact, GuardFact::Policy(_))).collect();
         match blockers[..] {
             [
                 GuardFact::Settings(SettingsFact::SettingsChanged { count: 0 })
-                | GuardFact::Upgrade(UpgradeFact::TargetVersion { change: VersionChange::SameImage, .. }),
+                | GuardFact::Upgrade(UpgradeFact::TargetVersion {
+                    change: VersionChange::SameImage,
+                    ..
+                }),
             ] => Self::Unchanged,
             _ => Self::Planned(Box::new(plan)),
         }
@@ -64,7 +73,9 @@ impl From<Plan> for ItemPlan {
 impl BulkPlan {
     /// Returns the plans of the ensembles that would change, with the canary's first.
     pub fn plans(&self) -> impl Iterator<Item = &Plan> {
-        self.items.iter().filter_map(|(_, item)| if let ItemPlan::Planned(plan) = item { Some(&**plan) } else { None })
+        self.items.iter().filter_map(|(_, item)| {
+            if let ItemPlan::Planned(plan) = item { Some(&**plan) } else { None }
+        })
     }
 
     /// Returns why it can't be confirmed. A blocked ensemble is never left out silently.
@@ -88,7 +99,8 @@ impl BulkPlan {
     ///
     /// The timing is the canary's, unless some ensemble has no opening at all.
     pub fn policy(&self) -> Option<PolicyDecision> {
-        let decisions: Vec<&PolicyDecision> = self.plans().filter_map(|plan| plan.policy.as_ref()).collect();
+        let decisions: Vec<&PolicyDecision> =
+            self.plans().filter_map(|plan| plan.policy.as_ref()).collect();
         let mut checks = Vec::new();
         for check in decisions.iter().flat_map(|decision| &decision.checks) {
             if check.result != CheckResult::Passes && !checks.contains(check) {

@@ -76,7 +76,10 @@ fn waiting_item_is_passed_unless_it_is_the_canary() {
 fn cancelling_leaves_running_items() {
     let mut change = change(&[Succeeded, Running, Waiting]);
     change.cancel_waiting();
-    assert_eq!(change.items.iter().map(|item| item.state).collect::<Vec<_>>(), [Succeeded, Running, Cancelled]);
+    assert_eq!(
+        change.items.iter().map(|item| item.state).collect::<Vec<_>>(),
+        [Succeeded, Running, Cancelled]
+    );
     assert!(!change.is_finished());
     assert_eq!(change.controls(), []);
 }
@@ -90,7 +93,12 @@ fn approver_of_every_ensemble_can_stop_but_not_resume() {
         (Role::Admin, "alpha/orders/zk0", [false; 3]),
     ] {
         let rights = Rights::new(vec![Binding { role, scope: scope.parse().unwrap() }]);
-        assert_eq!(ControlRequest::ALL.map(|control| change(&[Running, Waiting]).may_control(&rights, control)), expected, "{role:?}");
+        assert_eq!(
+            ControlRequest::ALL
+                .map(|control| change(&[Running, Waiting]).may_control(&rights, control)),
+            expected,
+            "{role:?}"
+        );
     }
 }
 
@@ -103,7 +111,9 @@ fn unknown_cause_leaves_change_readable() {
 
 #[test]
 fn scope_is_narrowest_that_covers_all() {
-    for (cluster, namespace, expected) in [("alpha", "orders", "alpha/orders"), ("alpha", "search", "alpha"), ("beta", "orders", "*")] {
+    for (cluster, namespace, expected) in
+        [("alpha", "orders", "alpha/orders"), ("alpha", "search", "alpha"), ("beta", "orders", "*")]
+    {
         let mut change = change(&[Waiting, Waiting]);
         change.items[1].ensemble = EnsembleName::new(cluster, namespace, "zk");
         assert_eq!(change.scope().to_string(), expected);
@@ -117,15 +127,24 @@ fn only_healthy_unchanged_ensembles_are_left_out() {
     assert_eq!((partly.blocker(), partly.to_change().items.len()), (None, 1));
     assert_eq!(bulk_plan(vec![vec![same.clone()]]).blocker(), Some(BulkError::NothingToChange));
     let unhealthy = bulk_plan(vec![Vec::new(), vec![same, Guard::blocks(GuardFact::StateUnknown)]]);
-    assert_eq!(unhealthy.blocker(), Some(BulkError::Blocked { ensemble: Box::new(unhealthy.items[1].0.clone()) }));
+    assert_eq!(
+        unhealthy.blocker(),
+        Some(BulkError::Blocked { ensemble: Box::new(unhealthy.items[1].0.clone()) })
+    );
 }
 
 #[test]
 fn review_notices_another_ensemble_or_change() {
     let confirmed = plan(0, Vec::new());
     let item = BulkItem::from_plan(&confirmed);
-    assert_eq!(item.review(Plan { uid: "new".into(), ..confirmed.clone() }).blocker(), Some(Cause::EnsembleGone));
-    assert_eq!(item.review(Plan { intent: Intent::Stop, ..confirmed.clone() }).blocker(), Some(Cause::ChangeDiffers));
+    assert_eq!(
+        item.review(Plan { uid: "new".into(), ..confirmed.clone() }).blocker(),
+        Some(Cause::EnsembleGone)
+    );
+    assert_eq!(
+        item.review(Plan { intent: Intent::Stop, ..confirmed.clone() }).blocker(),
+        Some(Cause::ChangeDiffers)
+    );
     assert_eq!(item.review(confirmed).blocker(), None);
 }
 
@@ -135,12 +154,18 @@ fn warning_is_accepted_per_ensemble() {
     let mut change = bulk_plan(vec![outage.clone(), Vec::new()]).to_change();
     let fresh = bulk_plan(vec![outage; 2]);
     let new = change.new_warnings(&fresh);
-    assert_eq!(new, [(change.items[1].ensemble.clone(), GuardFact::Restart(RestartFact::SingleMemberOutage))]);
+    assert_eq!(
+        new,
+        [(change.items[1].ensemble.clone(), GuardFact::Restart(RestartFact::SingleMemberOutage))]
+    );
     change.accept_warnings(&new);
     assert_eq!(change.new_warnings(&fresh), []);
 }
 
 #[test]
 fn estimate_counts_canary_then_parallel_slots() {
-    assert_eq!([1, 2, 3, 4].map(|count| bulk_plan(vec![Vec::new(); count]).estimate_s()), [10, 20, 20, 30]);
+    assert_eq!(
+        [1, 2, 3, 4].map(|count| bulk_plan(vec![Vec::new(); count]).estimate_s()),
+        [10, 20, 20, 30]
+    );
 }

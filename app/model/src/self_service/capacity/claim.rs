@@ -1,4 +1,5 @@
-//! Decides whether a change fits the ceilings. Plans and the transaction that reserves capacity share this rule.
+//! Decides whether a change fits the ceilings. Plans and the transaction that reserves capacity
+//! share this rule.
 
 use std::collections::HashMap;
 
@@ -14,7 +15,8 @@ use crate::{
 
 /// The size of one ensemble.
 ///
-/// CPU and memory are kept per member: if more members and larger members are reserved separately, their product must fit.
+/// CPU and memory are kept per member: if more members and larger members are reserved separately,
+/// their product must fit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Allocation {
     /// `None` if only the volumes of a deleted ensemble remain.
@@ -27,23 +29,37 @@ pub struct Allocation {
 
 impl Allocation {
     /// A tenant counts as an ensemble without members.
-    pub const TENANT: Self = Self { members: Some(0), member_cpu_milli: 0, member_memory_bytes: 0, storage_bytes: 0 };
+    pub const TENANT: Self =
+        Self { members: Some(0), member_cpu_milli: 0, member_memory_bytes: 0, storage_bytes: 0 };
 
-    /// Returns the size of `members` pods. A request that isn't set counts as zero, as it does for the scheduler.
+    /// Returns the size of `members` pods. A request that isn't set counts as zero, as it does for
+    /// the scheduler.
     pub fn new(members: u16, pod: &PodRequirements, storage_bytes: u64) -> Self {
         let cpu = pod.cpu.as_deref().and_then(Quantity::parse);
         Self {
             members: Some(members),
             member_cpu_milli: cpu.map_or(0, |cpu| u64::try_from(cpu.milli()).unwrap_or(u64::MAX)),
-            member_memory_bytes: pod.memory.as_deref().and_then(Quantity::parse).map_or(0, Quantity::units),
+            member_memory_bytes: pod
+                .memory
+                .as_deref()
+                .and_then(Quantity::parse)
+                .map_or(0, Quantity::units),
             storage_bytes,
         }
     }
 
     /// Returns the size of a new ensemble with new volumes.
     pub fn of_spec(spec: &CreateSpec) -> Self {
-        let volume = if spec.volumes == VolumePolicy::Ephemeral { 0 } else { Quantity::parse(&spec.storage).map_or(0, Quantity::units) };
-        Self::new(spec.replicas(), &spec.pod_requirements(), volume.saturating_mul(spec.replicas().into()))
+        let volume = if spec.volumes == VolumePolicy::Ephemeral {
+            0
+        } else {
+            Quantity::parse(&spec.storage).map_or(0, Quantity::units)
+        };
+        Self::new(
+            spec.replicas(),
+            &spec.pod_requirements(),
+            volume.saturating_mul(spec.replicas().into()),
+        )
     }
 
     /// Returns the smallest size that holds both.
@@ -96,7 +112,10 @@ impl Allocations {
     }
 
     pub fn total(&self, scope: &Scope) -> Footprint {
-        self.footprints().filter(|(name, _)| scope.covers(name)).map(|(_, footprint)| footprint).sum()
+        self.footprints()
+            .filter(|(name, _)| scope.covers(name))
+            .map(|(_, footprint)| footprint)
+            .sum()
     }
 
     /// Returns the total after [`Self::with`], without copying the sizes of a whole fleet.
@@ -125,15 +144,19 @@ pub struct CapacityClaim {
 }
 
 impl CapacityClaim {
-    /// Checks each ceiling whose resource grows. The change's own reservation may be among `reservations`; it doesn't count twice.
+    /// Checks each ceiling whose resource grows. The change's own reservation may be among
+    /// `reservations`; it doesn't count twice.
     pub fn check(&self, reservations: Vec<Reservation>) -> Vec<CeilingCheck> {
         let before = self.observed.get(&self.ensemble).footprint();
         let growth = self.target.footprint().saturating_sub(before);
-        let reserved = Allocations::default().with(reservations).with([(self.ensemble.clone(), self.target)]);
+        let reserved =
+            Allocations::default().with(reservations).with([(self.ensemble.clone(), self.target)]);
         let mut checks = Vec::new();
         for (scope, ceilings) in &self.ceilings {
             let others = self.observed.total_with(&reserved, scope).saturating_sub(growth);
-            for (resource, limit) in ceilings.limits().filter(|(resource, _)| growth.get(*resource) > 0) {
+            for (resource, limit) in
+                ceilings.limits().filter(|(resource, _)| growth.get(*resource) > 0)
+            {
                 let needed = growth.get(resource);
                 let available = limit.saturating_sub(others.get(resource));
                 let result = if needed > available {
@@ -151,7 +174,10 @@ impl CapacityClaim {
 
     /// Fails with the first ceiling that refuses the change.
     pub fn admit(&self, reservations: Vec<Reservation>) -> Result<(), CeilingExceeded> {
-        self.check(reservations).into_iter().find(CeilingCheck::blocks).map_or(Ok(()), |check| Err(CeilingExceeded(Box::new(check))))
+        self.check(reservations)
+            .into_iter()
+            .find(CeilingCheck::blocks)
+            .map_or(Ok(()), |check| Err(CeilingExceeded(Box::new(check))))
     }
 }
 

@@ -47,26 +47,62 @@ fn claim_counts_each_ensemble_once() {
     let cases = [
         ("exactly full", claim("b", size(3, 2), Members, 6), None, Ok(())),
         ("one too many", claim("b", size(3, 2), Members, 5), None, exceeded(3, 2)),
-        ("reserved for another", claim("b", size(3, 2), Members, 6), Some(("c", size(1, 2))), exceeded(3, 2)),
+        (
+            "reserved for another",
+            claim("b", size(3, 2), Members, 6),
+            Some(("c", size(1, 2))),
+            exceeded(3, 2),
+        ),
         ("own reservation", claim("b", size(3, 2), Members, 6), Some(("b", size(3, 2))), Ok(())),
-        ("ceiling lowered after approval", claim("b", size(3, 2), Members, 5), Some(("b", size(3, 2))), exceeded(3, 2)),
-        ("reserved and observed", claim("b", size(3, 2), Members, 6), Some(("a", size(3, 2))), Ok(())),
+        (
+            "ceiling lowered after approval",
+            claim("b", size(3, 2), Members, 5),
+            Some(("b", size(3, 2))),
+            exceeded(3, 2),
+        ),
+        (
+            "reserved and observed",
+            claim("b", size(3, 2), Members, 6),
+            Some(("a", size(3, 2))),
+            Ok(()),
+        ),
         ("kept volumes are no ensemble", claim("b", size(3, 2), Ensembles, 2), None, Ok(())),
-        ("kept volumes are storage", claim("b", size(1, 2), Storage, 65 * GI), None, exceeded(10 * GI, 5 * GI)),
+        (
+            "kept volumes are storage",
+            claim("b", size(1, 2), Storage, 65 * GI),
+            None,
+            exceeded(10 * GI, 5 * GI),
+        ),
         ("kept volumes reused", claim("deleted", size(3, 2), Storage, 60 * GI), None, Ok(())),
         ("shrinking over the ceiling", claim("a", size(1, 2), Members, 0), None, Ok(())),
         ("another resource grows", claim("a", size(3, 4), Members, 0), None, Ok(())),
-        ("more and larger members", claim("a", size(5, 2), Memory, 19 * GI), Some(("a", size(3, 4))), exceeded(4 * GI, 3 * GI)),
+        (
+            "more and larger members",
+            claim("a", size(5, 2), Memory, 19 * GI),
+            Some(("a", size(3, 4))),
+            exceeded(4 * GI, 3 * GI),
+        ),
     ];
     for (case, claim, reserved, expected) in cases {
-        let reservations = reserved.into_iter().map(|(ensemble, size)| (name(ensemble), size)).collect();
-        assert_eq!(claim.admit(reservations).map_err(|refused| refused.0.result), expected, "{case}");
+        let reservations =
+            reserved.into_iter().map(|(ensemble, size)| (name(ensemble), size)).collect();
+        assert_eq!(
+            claim.admit(reservations).map_err(|refused| refused.0.result),
+            expected,
+            "{case}"
+        );
     }
 }
 
 #[test]
 fn unknown_use_blocks_only_growth() {
-    let admit = |members| CapacityClaim { unknown: vec![team()], ..claim("a", size(members, 2), Resource::Members, 99) }.admit(vec![]);
+    let admit = |members| {
+        CapacityClaim {
+            unknown: vec![team()],
+            ..claim("a", size(members, 2), Resource::Members, 99)
+        }
+        .admit(vec![])
+    };
     assert_eq!(admit(5).unwrap_err().0.result, CeilingResult::Unknown);
     assert_eq!(admit(1), Ok(()));
 }

@@ -6,13 +6,29 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 use super::Policy;
 use crate::{actions::ActionKind, variants::variants};
 
-/// An effect that a policy can restrict: each [`ActionKind`], and those that aren't operations of their own.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+/// An effect that a policy can restrict: each [`ActionKind`], and those that aren't operations of
+/// their own.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PolicyAction {
     Create,
-    /// Creating an ensemble in a size that is no preset, growing one beyond every allowed preset, or scaling it below them.
+    /// Creating an ensemble in a size that is no preset, growing one beyond every allowed preset,
+    /// or scaling it below them.
     CustomSize,
     Scale,
     Restart,
@@ -45,10 +61,18 @@ impl PolicyAction {
     pub const fn time_limits(self) -> TimeLimits {
         match self {
             Self::Start | Self::Repair | Self::Replace => TimeLimits::None,
-            Self::Create | Self::CustomSize | Self::ZnodeWrite | Self::ZnodeDelete | Self::Restore => TimeLimits::Freezes,
-            Self::Scale | Self::Restart | Self::Configure | Self::PodTemplate | Self::Upgrade | Self::Stop | Self::Delete => {
-                TimeLimits::WindowsAndFreezes
-            }
+            Self::Create
+            | Self::CustomSize
+            | Self::ZnodeWrite
+            | Self::ZnodeDelete
+            | Self::Restore => TimeLimits::Freezes,
+            Self::Scale
+            | Self::Restart
+            | Self::Configure
+            | Self::PodTemplate
+            | Self::Upgrade
+            | Self::Stop
+            | Self::Delete => TimeLimits::WindowsAndFreezes,
         }
     }
 }
@@ -57,7 +81,8 @@ impl From<ActionKind> for PolicyAction {
     fn from(action: ActionKind) -> Self {
         match action {
             ActionKind::Create => Self::Create,
-            // With a rule of its own, expansion would be free under every stored policy that restricts growth.
+            // With a rule of its own, expansion would be free under every stored policy that
+            // restricts growth.
             ActionKind::Scale | ActionKind::ExpandVolumes => Self::Scale,
             ActionKind::Restart => Self::Restart,
             ActionKind::Delete => Self::Delete,
@@ -74,7 +99,21 @@ impl From<ActionKind> for PolicyAction {
 }
 
 /// A policy's requirement for an action, most lenient first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Rule {
@@ -97,7 +136,10 @@ impl Rule {
     }
 
     /// Returns the rule in force where all of `policies` apply.
-    pub fn strictest<'a>(policies: impl IntoIterator<Item = &'a Policy>, action: PolicyAction) -> Self {
+    pub fn strictest<'a>(
+        policies: impl IntoIterator<Item = &'a Policy>,
+        action: PolicyAction,
+    ) -> Self {
         policies.into_iter().map(|policy| policy.rule(action)).max().unwrap_or_default()
     }
 }

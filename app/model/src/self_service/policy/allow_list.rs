@@ -4,9 +4,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::kubernetes::pod::{NodeRule, PodKey, Toleration, is_label_value, is_qualified_name};
 
-/// The patterns that new entries of a pod template must match. `None` allows any entry, and an empty list allows none.
+/// The patterns that new entries of a pod template must match. `None` allows any entry, and an
+/// empty list allows none.
 ///
-/// A pattern is `key` for any value, `key=value` for one value, or `prefix*` for all keys that start so.
+/// A pattern is `key` for any value, `key=value` for one value, or `prefix*` for all keys that
+/// start so.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PodAllowLists {
@@ -14,7 +16,8 @@ pub struct PodAllowLists {
     pub node_selectors: Option<Vec<String>>,
     pub labels: Option<Vec<String>>,
     pub annotations: Option<Vec<String>>,
-    /// These two hold plain names. `None` doesn't restrict what another policy lists, but allows nothing by itself.
+    /// These two hold plain names. `None` doesn't restrict what another policy lists, but allows
+    /// nothing by itself.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub service_accounts: Option<Vec<String>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -53,12 +56,17 @@ impl PodAllowLists {
     /// Returns whether a line may be added to a field.
     pub fn allows(&self, field: PodKey, line: &str) -> bool {
         let Some(patterns) = self.patterns(field) else { return true };
-        let is_listed = |key: &str, value: Option<&str>| patterns.iter().any(|pattern| matches(pattern, key, value));
+        let is_listed = |key: &str, value: Option<&str>| {
+            patterns.iter().any(|pattern| matches(pattern, key, value))
+        };
         if field.grants_rights() {
             patterns.iter().any(|name| name == line)
         } else if field == PodKey::Tolerations {
-            // A toleration without a key tolerates every taint. As the empty key, it only matches `*`.
-            Toleration::parse(line).is_some_and(|entry| is_listed(entry.key.as_deref().unwrap_or_default(), entry.value.as_deref()))
+            // A toleration without a key tolerates every taint. As the empty key, it only matches
+            // `*`.
+            Toleration::parse(line).is_some_and(|entry| {
+                is_listed(entry.key.as_deref().unwrap_or_default(), entry.value.as_deref())
+            })
         } else if field == PodKey::NodeAffinity {
             // Any other operator can select every value but one.
             NodeRule::parse(line).is_some_and(|rule| match rule.operator {
@@ -98,7 +106,10 @@ mod tests {
 
     #[test]
     fn node_affinity_is_limited_like_a_node_selector() {
-        let lists = PodAllowLists { node_selectors: Some(vec!["pool=shared".into(), "disk".into()]), ..PodAllowLists::default() };
+        let lists = PodAllowLists {
+            node_selectors: Some(vec!["pool=shared".into(), "disk".into()]),
+            ..PodAllowLists::default()
+        };
         for (line, is_allowed) in [
             ("pool in (shared)", true),
             ("disk notin (hdd)", true),

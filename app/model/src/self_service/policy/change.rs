@@ -40,14 +40,16 @@ impl<'a> ProposedChange<'a> {
     /// Describes a change that has no plan.
     pub fn new(actions: &[PolicyAction], version: Option<&'a str>) -> Self {
         use PolicyAction::{Configure, PodTemplate, Stop, Upgrade};
-        let restarts_members = actions.iter().any(|action| matches!(action, Configure | PodTemplate | Stop | Upgrade));
+        let restarts_members =
+            actions.iter().any(|action| matches!(action, Configure | PodTemplate | Stop | Upgrade));
         Self { actions: actions.to_vec(), version, restarts_members, ..Self::default() }
     }
 
     /// Describes an intent for an ensemble of the `current` size.
     pub fn from_intent(intent: &'a Intent, current: EnsembleSize) -> Self {
         let change = Self::new(&intent.requirements().rules, None);
-        let growth = |after: EnsembleSize| after.exceeds(current).then_some(SizeChange::GrowsTo(after));
+        let growth =
+            |after: EnsembleSize| after.exceeds(current).then_some(SizeChange::GrowsTo(after));
         match intent {
             Intent::Create(spec) => Self {
                 version: Some(&spec.version),
@@ -57,18 +59,28 @@ impl<'a> ProposedChange<'a> {
                 time_limits: Some(PolicyAction::Create.time_limits()),
                 ..change
             },
-            Intent::Scale { to } if *to < current.members => Self { size: Some(SizeChange::ShrinksTo(*to)), ..change },
-            Intent::Scale { to } => Self { size: growth(EnsembleSize { members: *to, ..current }), ..change },
+            Intent::Scale { to } if *to < current.members => {
+                Self { size: Some(SizeChange::ShrinksTo(*to)), ..change }
+            }
+            Intent::Scale { to } => {
+                Self { size: growth(EnsembleSize { members: *to, ..current }), ..change }
+            }
             Intent::ScaleWithObservers { to, observers } => {
-                let size = growth(EnsembleSize { members: to.saturating_add(*observers), ..current }).unwrap_or(SizeChange::ShrinksTo(*to));
+                let size =
+                    growth(EnsembleSize { members: to.saturating_add(*observers), ..current })
+                        .unwrap_or(SizeChange::ShrinksTo(*to));
                 Self { size: Some(size), ..change }
             }
-            Intent::PodTemplate { changes } => Self { size: growth(current.with_changes(changes)), pods: changes, ..change },
+            Intent::PodTemplate { changes } => {
+                Self { size: growth(current.with_changes(changes)), pods: changes, ..change }
+            }
             Intent::Upgrade { version, .. } => Self { version: Some(version), ..change },
             Intent::Configure { later, .. } => Self { restarts_members: !later, ..change },
-            Intent::ExpandVolumes { storage, .. } => {
-                Self { size: Quantity::parse(storage).map(SizeChange::VolumesGrowTo), time_limits: Some(TimeLimits::Freezes), ..change }
-            }
+            Intent::ExpandVolumes { storage, .. } => Self {
+                size: Quantity::parse(storage).map(SizeChange::VolumesGrowTo),
+                time_limits: Some(TimeLimits::Freezes),
+                ..change
+            },
             Intent::Recover { .. } => Self { time_limits: Some(TimeLimits::None), ..change },
             Intent::Restart { .. }
             | Intent::RestartMember { .. }
@@ -85,11 +97,14 @@ impl<'a> ProposedChange<'a> {
     }
 
     pub fn time_limits(&self) -> TimeLimits {
-        self.time_limits.or_else(|| self.actions.iter().map(|action| action.time_limits()).max()).unwrap_or(TimeLimits::None)
+        self.time_limits
+            .or_else(|| self.actions.iter().map(|action| action.time_limits()).max())
+            .unwrap_or(TimeLimits::None)
     }
 }
 
-/// The dimensions in which an ensemble can grow. CPU and memory are per member, and `None` if not requested.
+/// The dimensions in which an ensemble can grow. CPU and memory are per member, and `None` if not
+/// requested.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct EnsembleSize {
     pub(crate) members: u16,
@@ -99,7 +114,11 @@ pub struct EnsembleSize {
 
 impl EnsembleSize {
     pub fn new(members: u16, cpu: Option<&str>, memory: Option<&str>) -> Self {
-        Self { members, cpu: cpu.and_then(Quantity::parse), memory: memory.and_then(Quantity::parse) }
+        Self {
+            members,
+            cpu: cpu.and_then(Quantity::parse),
+            memory: memory.and_then(Quantity::parse),
+        }
     }
 
     /// Returns whether it is larger than `other` in any dimension.
@@ -112,7 +131,11 @@ impl EnsembleSize {
     pub fn with_changes(mut self, changes: &[PodChange]) -> Self {
         for change in changes {
             // Without a value, a member may take whatever its node has.
-            let after = change.after.as_deref().and_then(Quantity::parse).unwrap_or(Quantity::from_units(u64::MAX));
+            let after = change
+                .after
+                .as_deref()
+                .and_then(Quantity::parse)
+                .unwrap_or(Quantity::from_units(u64::MAX));
             match change.key {
                 PodKey::Cpu => self.cpu = Some(after),
                 PodKey::Memory => self.memory = Some(after),
@@ -130,11 +153,15 @@ impl From<Preset> for EnsembleSize {
     }
 }
 
-/// Returns the preset with the same amounts, however they are written. The heap is part of the memory, so it may differ.
+/// Returns the preset with the same amounts, however they are written. The heap is part of the
+/// memory, so it may differ.
 fn preset_of(spec: &CreateSpec) -> Option<Preset> {
-    let size = EnsembleSize::new(spec.members, Some(&spec.cpu), Some(&spec.memory)).with_changes(&spec.pods);
+    let size = EnsembleSize::new(spec.members, Some(&spec.cpu), Some(&spec.memory))
+        .with_changes(&spec.pods);
     Preset::ALL.into_iter().find(|&preset| {
-        spec.observers == 0 && size == EnsembleSize::from(preset) && Quantity::parse(&spec.storage) == preset_storage(preset)
+        spec.observers == 0
+            && size == EnsembleSize::from(preset)
+            && Quantity::parse(&spec.storage) == preset_storage(preset)
     })
 }
 

@@ -4,7 +4,10 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use super::{PolicyAction, Rule, Window};
-use crate::{Timestamp, access::Scope, actions::create::Preset, kubernetes::pod::PodKey, self_service::capacity::CeilingCheck};
+use crate::{
+    Timestamp, access::Scope, actions::create::Preset, kubernetes::pod::PodKey,
+    self_service::capacity::CeilingCheck,
+};
 
 /// The checks of all policies that cover a change. The default is the decision without a policy.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,9 +23,13 @@ impl PolicyDecision {
         Self { checks, timing }
     }
 
-    /// Returns the decision for when Postgres doesn't answer. A plan can be shown with it, but not started.
+    /// Returns the decision for when Postgres doesn't answer. A plan can be shown with it, but not
+    /// started.
     pub fn unavailable() -> Self {
-        Self::new(vec![PolicyCheck::refusal(Scope::Everything, PolicyFact::Unavailable)], Timing::Open)
+        Self::new(
+            vec![PolicyCheck::refusal(Scope::Everything, PolicyFact::Unavailable)],
+            Timing::Open,
+        )
     }
 
     pub fn is_unavailable(&self) -> bool {

@@ -5,7 +5,10 @@ use crate::kubernetes::pod::PodKey;
 
 impl Policy {
     pub fn pod_default(&self, key: PodKey) -> Option<&str> {
-        self.pod_defaults.iter().filter_map(|line| parse(line)).find_map(|(field, value)| (field == key).then_some(value))
+        self.pod_defaults
+            .iter()
+            .filter_map(|line| parse(line))
+            .find_map(|(field, value)| (field == key).then_some(value))
     }
 }
 

@@ -4,10 +4,13 @@ use super::{Policy, PolicyField, ReasonRule};
 use crate::{backups::mode::BackupMode, self_service::capacity::Resource};
 
 impl Policy {
-    /// Returns a field as lines of text. `None` means that it is unset, and no lines that it allows nothing.
+    /// Returns a field as lines of text. `None` means that it is unset, and no lines that it allows
+    /// nothing.
     pub fn entries(&self, field: PolicyField) -> Option<Vec<String>> {
         let text = |text: &str| (!text.is_empty()).then(|| vec![text.to_owned()]);
-        let ceiling = |resource: Resource| self.ceilings.get(resource).map(|limit| vec![resource.format(limit)]);
+        let ceiling = |resource: Resource| {
+            self.ceilings.get(resource).map(|limit| vec![resource.format(limit)])
+        };
         match field {
             PolicyField::Team => text(&self.team),
             PolicyField::Contact => text(&self.contact),
@@ -25,7 +28,9 @@ impl Policy {
             PolicyField::ServiceAccounts => self.pods.service_accounts.clone(),
             PolicyField::PriorityClasses => self.pods.priority_classes.clone(),
             PolicyField::PodDefaults => lines(&self.pod_defaults),
-            PolicyField::Rules => lines(self.rules.iter().map(|(action, rule)| format!("{}: {}", action.key(), rule.key()))),
+            PolicyField::Rules => lines(
+                self.rules.iter().map(|(action, rule)| format!("{}: {}", action.key(), rule.key())),
+            ),
             PolicyField::TimeZone => text(&self.time_zone),
             PolicyField::Windows => lines(&self.windows),
             PolicyField::Freezes => lines(&self.freezes),

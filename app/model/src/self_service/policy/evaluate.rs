@@ -7,9 +7,12 @@ use super::{
 use crate::{access::Scope, actions::pod_template::PodChange};
 
 impl Policy {
-    /// Returns a check for each of the change's actions, and for each list of this policy that concerns the change.
+    /// Returns a check for each of the change's actions, and for each list of this policy that
+    /// concerns the change.
     pub fn evaluate(&self, change: &ProposedChange<'_>) -> Vec<PolicyCheck> {
-        let check_action = |&action: &PolicyAction| self.check(self.rule(action).into(), PolicyFact::Action { action });
+        let check_action = |&action: &PolicyAction| {
+            self.check(self.rule(action).into(), PolicyFact::Action { action })
+        };
         let mut checks: Vec<PolicyCheck> = change.actions.iter().map(check_action).collect();
         if let Some(restart) = self.check_restart(change) {
             // Next to this check, "needs no approval" would be false.
@@ -21,10 +24,13 @@ impl Policy {
         checks
     }
 
-    /// Keeps a free action from serving as a restart. A ban on restarts only asks for approval, or it would ban every upgrade too.
+    /// Keeps a free action from serving as a restart. A ban on restarts only asks for approval, or
+    /// it would ban every upgrade too.
     fn check_restart(&self, change: &ProposedChange<'_>) -> Option<PolicyCheck> {
         let is_free = |action: &PolicyAction| self.rule(*action) == Rule::Free;
-        let evades_rule = change.restarts_members && change.actions.iter().all(is_free) && !is_free(&PolicyAction::Restart);
+        let evades_rule = change.restarts_members
+            && change.actions.iter().all(is_free)
+            && !is_free(&PolicyAction::Restart);
         evades_rule.then(|| self.check(CheckResult::NeedsApproval, PolicyFact::RestartsMembers))
     }
 
@@ -35,11 +41,29 @@ impl Policy {
         }
         let allowed = self.allowed_presets().to_vec();
         match size {
-            SizeChange::New(Some(preset)) => Some(self.check(passes_if(allowed.contains(&preset)), PolicyFact::Preset { preset, allowed })),
-            SizeChange::GrowsTo(size) if allowed.iter().any(|&preset| !size.exceeds(preset.into())) => None,
-            SizeChange::ShrinksTo(members) if allowed.iter().any(|&preset| EnsembleSize::from(preset).members <= members) => None,
-            SizeChange::VolumesGrowTo(size) if allowed.iter().any(|&preset| Some(size) <= preset_storage(preset)) => None,
-            SizeChange::New(None) | SizeChange::GrowsTo(_) | SizeChange::ShrinksTo(_) | SizeChange::VolumesGrowTo(_) => {
+            SizeChange::New(Some(preset)) => Some(self.check(
+                passes_if(allowed.contains(&preset)),
+                PolicyFact::Preset { preset, allowed },
+            )),
+            SizeChange::GrowsTo(size)
+                if allowed.iter().any(|&preset| !size.exceeds(preset.into())) =>
+            {
+                None
+            }
+            SizeChange::ShrinksTo(members)
+                if allowed.iter().any(|&preset| EnsembleSize::from(preset).members <= members) =>
+            {
+                None
+            }
+            SizeChange::VolumesGrowTo(size)
+                if allowed.iter().any(|&preset| Some(size) <= preset_storage(preset)) =>
+            {
+                None
+            }
+            SizeChange::New(None)
+            | SizeChange::GrowsTo(_)
+            | SizeChange::ShrinksTo(_)
+            | SizeChange::VolumesGrowTo(_) => {
                 Some(self.check(rule.into(), PolicyFact::CustomSize { allowed }))
             }
         }
@@ -49,7 +73,8 @@ impl Policy {
         if self.versions.is_empty() {
             return None;
         }
-        let fact = PolicyFact::Version { version: version.to_owned(), allowed: self.versions.clone() };
+        let fact =
+            PolicyFact::Version { version: version.to_owned(), allowed: self.versions.clone() };
         Some(self.check(passes_if(self.allows_version(version)), fact))
     }
 
@@ -61,20 +86,34 @@ impl Policy {
         if added.is_empty() {
             return None;
         }
-        let refused: Vec<String> = added.into_iter().filter(|line| !self.pods.allows(key, line)).map(str::to_owned).collect();
-        Some(self.check(passes_if(refused.is_empty()), PolicyFact::PodEntries { key, refused, allowed }))
+        let refused: Vec<String> = added
+            .into_iter()
+            .filter(|line| !self.pods.allows(key, line))
+            .map(str::to_owned)
+            .collect();
+        Some(
+            self.check(
+                passes_if(refused.is_empty()),
+                PolicyFact::PodEntries { key, refused, allowed },
+            ),
+        )
     }
 }
 
-/// Refuses each service account or priority class that none of the covering policies lists or has as its default.
+/// Refuses each service account or priority class that none of the covering policies lists or has
+/// as its default.
 ///
-/// The policy of a single ensemble grants none, because the namespace's own administrators may change it.
+/// The policy of a single ensemble grants none, because the namespace's own administrators may
+/// change it.
 pub fn check_granted(policies: &[Policy], change: &ProposedChange<'_>) -> Vec<PolicyCheck> {
     let granting = || policies.iter().filter(|policy| !matches!(policy.scope, Scope::Ensemble(_)));
     let mut checks = Vec::new();
-    for PodChange { key, after, .. } in change.pods.iter().filter(|change| change.key.grants_rights()) {
+    for PodChange { key, after, .. } in
+        change.pods.iter().filter(|change| change.key.grants_rights())
+    {
         let Some(name) = after else { continue };
-        let is_listed = |policy: &Policy| policy.pods.patterns(*key).is_some_and(|names| names.contains(name));
+        let is_listed =
+            |policy: &Policy| policy.pods.patterns(*key).is_some_and(|names| names.contains(name));
         if !granting().any(|policy| is_listed(policy) || policy.pod_default(*key) == Some(name)) {
             let fact = PolicyFact::NotGranted { key: *key, name: name.clone() };
             checks.push(match granting().next_back() {

@@ -1,4 +1,5 @@
-//! Dated freezes, written `2026-12-24`, `2026-12-20..2027-01-03` or `2026-11-27T18:00..2026-11-30T06:00`, optionally followed by a reason.
+//! Dated freezes, written `2026-12-24`, `2026-12-20..2027-01-03` or
+//! `2026-11-27T18:00..2026-11-30T06:00`, optionally followed by a reason.
 
 use std::{
     fmt,
@@ -18,7 +19,8 @@ use super::{
 /// Any other year is a typing error.
 const YEARS: RangeInclusive<u16> = 2000..=2999;
 
-/// A period of local time in which only recovery starts. A date without a time includes its whole day.
+/// A period of local time in which only recovery starts. A date without a time includes its whole
+/// day.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Freeze {
@@ -59,7 +61,8 @@ impl Bound {
     }
 
     fn minutes(self, default_minute: u16) -> i64 {
-        self.date.midnight().assume_utc().unix_timestamp() / 60 + i64::from(self.minute.unwrap_or(default_minute))
+        self.date.midnight().assume_utc().unix_timestamp() / 60
+            + i64::from(self.minute.unwrap_or(default_minute))
     }
 }
 
@@ -67,22 +70,35 @@ impl FromStr for Freeze {
     type Err = PolicyError;
 
     fn from_str(text: &str) -> Result<Self, PolicyError> {
-        let freeze = parse(text.trim()).ok_or_else(|| PolicyError::NotAFreeze { value: excerpt(text) })?;
-        if freeze.minutes().is_empty() { Err(PolicyError::EmptyPeriod { value: excerpt(text) }) } else { Ok(freeze) }
+        let freeze =
+            parse(text.trim()).ok_or_else(|| PolicyError::NotAFreeze { value: excerpt(text) })?;
+        if freeze.minutes().is_empty() {
+            Err(PolicyError::EmptyPeriod { value: excerpt(text) })
+        } else {
+            Ok(freeze)
+        }
     }
 }
 
 fn parse(text: &str) -> Option<Freeze> {
     let (period, reason) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
     let (first, last) = period.split_once("..").unwrap_or((period, period));
-    let freeze = Freeze { first: Bound::parse(first)?, last: Bound::parse(last)?, reason: reason.trim().to_owned() };
+    let freeze = Freeze {
+        first: Bound::parse(first)?,
+        last: Bound::parse(last)?,
+        reason: reason.trim().to_owned(),
+    };
     (!continues_period(reason)).then_some(freeze)
 }
 
-/// Returns whether one of the reason's first two words is a date or a time. `2026-12-20 to 2027-01-03` must not freeze a single day.
+/// Returns whether one of the reason's first two words is a date or a time.
+/// `2026-12-20 to 2027-01-03` must not freeze a single day.
 fn continues_period(reason: &str) -> bool {
     let mut words = reason.split_whitespace().take(2).flat_map(|word| word.split(".."));
-    words.any(|word| Bound::parse(word.trim_start_matches('-')).is_some() || word.split('-').any(|time| parse_minute(time).is_some()))
+    words.any(|word| {
+        Bound::parse(word.trim_start_matches('-')).is_some()
+            || word.split('-').any(|time| parse_minute(time).is_some())
+    })
 }
 
 impl fmt::Display for Bound {

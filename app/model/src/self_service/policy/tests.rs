@@ -14,7 +14,10 @@ use crate::{
 };
 
 fn policy(rules: &[(PolicyAction, Rule)]) -> Policy {
-    Policy { rules: rules.iter().copied().collect(), ..Policy::new("alpha/orders".parse().unwrap()) }
+    Policy {
+        rules: rules.iter().copied().collect(),
+        ..Policy::new("alpha/orders".parse().unwrap())
+    }
 }
 
 fn strings(items: &[&str]) -> Vec<String> {
@@ -22,8 +25,16 @@ fn strings(items: &[&str]) -> Vec<String> {
 }
 
 fn create(members: u16, cpu: &str, memory: &str, storage: &str) -> Intent {
-    let intent = json!({"action": "create", "members": members, "version": "3.9.4", "image": "zookeeper", "cpu": cpu, "memory": memory,
-        "heap_mb": 512, "storage": storage});
+    let intent = json!({
+        "action": "create",
+        "members": members,
+        "version": "3.9.4",
+        "image": "zookeeper",
+        "cpu": cpu,
+        "memory": memory,
+        "heap_mb": 512,
+        "storage": storage,
+    });
     serde_json::from_value(intent).unwrap()
 }
 
@@ -33,12 +44,15 @@ fn upgrade(version: &str) -> Intent {
 
 fn pods(key: PodKey, before: &str, after: &str) -> Intent {
     let value = |text: &str| (!text.is_empty()).then(|| text.to_owned());
-    Intent::PodTemplate { changes: vec![PodChange { key, before: value(before), after: value(after) }] }
+    Intent::PodTemplate {
+        changes: vec![PodChange { key, before: value(before), after: value(after) }],
+    }
 }
 
 /// Returns the strictest result for an ensemble whose members have 1 CPU and 2Gi.
 fn result(policy: &Policy, members: u16, intent: &Intent) -> CheckResult {
-    let change = ProposedChange::from_intent(intent, EnsembleSize::new(members, Some("1"), Some("2Gi")));
+    let change =
+        ProposedChange::from_intent(intent, EnsembleSize::new(members, Some("1"), Some("2Gi")));
     policy.evaluate(&change).iter().map(|check| check.result).min().unwrap()
 }
 
@@ -63,9 +77,13 @@ fn strictest_policy_wins_and_is_named() {
     let change = ProposedChange::new(&[PolicyAction::ZnodeWrite, PolicyAction::ZnodeDelete], None);
     for wide in Rule::ALL {
         for narrow in Rule::ALL {
-            let global = Policy { scope: Scope::Everything, ..policy(&[(PolicyAction::ZnodeDelete, wide)]) };
+            let global =
+                Policy { scope: Scope::Everything, ..policy(&[(PolicyAction::ZnodeDelete, wide)]) };
             let policies = [global, policy(&[(PolicyAction::ZnodeDelete, narrow)])];
-            let decision = PolicyDecision::new(policies.iter().flat_map(|policy| policy.evaluate(&change)).collect(), Timing::Open);
+            let decision = PolicyDecision::new(
+                policies.iter().flat_map(|policy| policy.evaluate(&change)).collect(),
+                Timing::Open,
+            );
             assert_eq!(decision.checks[0].result, wide.max(narrow).into());
             assert_eq!(decision.checks[0].scope == Scope::Everything, wide >= narrow);
             assert_eq!(decision.ensure_allowed().is_err(), wide.max(narrow) == Rule::Forbidden);
@@ -92,16 +110,24 @@ fn other_ways_to_restart_need_approval() {
             (Intent::Repair, Passes),
             (Intent::Replace { myid: 1 }, Passes),
         ] {
-            assert_eq!(result(&policy(&[(PolicyAction::Restart, rule)]), 3, &intent), expected, "{intent:?}");
+            assert_eq!(
+                result(&policy(&[(PolicyAction::Restart, rule)]), 3, &intent),
+                expected,
+                "{intent:?}"
+            );
         }
     }
-    let no_stop = policy(&[(PolicyAction::Restart, Rule::NeedsApproval), (PolicyAction::Stop, Rule::Forbidden)]);
+    let no_stop = policy(&[
+        (PolicyAction::Restart, Rule::NeedsApproval),
+        (PolicyAction::Stop, Rule::Forbidden),
+    ]);
     assert_eq!(result(&no_stop, 3, &Intent::Stop), Refuses);
 }
 
 #[test]
 fn restore_needs_approval_where_writes_are_restricted() {
-    let rules = Rule::ALL.map(|rule| policy(&[(PolicyAction::ZnodeWrite, rule)]).rule(PolicyAction::Restore));
+    let rules = Rule::ALL
+        .map(|rule| policy(&[(PolicyAction::ZnodeWrite, rule)]).rule(PolicyAction::Restore));
     assert_eq!(rules, [Rule::Free, Rule::NeedsApproval, Rule::NeedsApproval]);
 }
 
@@ -122,7 +148,11 @@ fn presets_bind_creation_and_growth() {
         (5, pods(PodKey::Cpu, "1", "2"), NeedsApproval),
         (5, pods(PodKey::Cpu, "1", "500m"), Passes),
     ] {
-        assert_eq!(result(&production, members, &intent), expected, "{members} members, {intent:?}");
+        assert_eq!(
+            result(&production, members, &intent),
+            expected,
+            "{members} members, {intent:?}"
+        );
         assert_eq!(result(&policy(&[]), members, &intent), Passes);
     }
 }
@@ -137,7 +167,13 @@ fn custom_size_rule_without_list_allows_every_preset() {
 #[test]
 fn versions_match_whole_numbers() {
     let policy = Policy { versions: strings(&["3.8", "3.9.1"]), ..policy(&[]) };
-    for (version, expected) in [("3.8.4", Passes), ("3.9.1-jre-17", Passes), ("3.9.10", Refuses), ("3.80.0", Refuses), ("", Refuses)] {
+    for (version, expected) in [
+        ("3.8.4", Passes),
+        ("3.9.1-jre-17", Passes),
+        ("3.9.10", Refuses),
+        ("3.80.0", Refuses),
+        ("", Refuses),
+    ] {
         assert_eq!(result(&policy, 3, &upgrade(version)), expected, "{version}");
     }
     assert_eq!(result(&policy, 0, &create(1, "1", "2Gi", "20Gi")), Refuses);
@@ -176,21 +212,35 @@ fn freezes_parse_to_their_length() {
         ("2027-12-20 18:00..2027-12-21 06:00", None),
         ("2027-12-20 18:00-20:00", None),
     ] {
-        assert_eq!(text.parse::<Freeze>().ok().map(|freeze| freeze.minutes().count() / 60), hours, "{text}");
+        assert_eq!(
+            text.parse::<Freeze>().ok().map(|freeze| freeze.minutes().count() / 60),
+            hours,
+            "{text}"
+        );
     }
 }
 
 #[test]
 fn normalizing_drops_what_has_no_effect() {
-    let entered = Policy { versions: strings(&["3.9 ", "3.9"]), time_zone: " ".into(), ..policy(&[(PolicyAction::Stop, Rule::Free)]) };
+    let entered = Policy {
+        versions: strings(&["3.9 ", "3.9"]),
+        time_zone: " ".into(),
+        ..policy(&[(PolicyAction::Stop, Rule::Free)])
+    };
     assert_eq!(entered.normalized(), Policy { versions: strings(&["3.9"]), ..policy(&[]) });
 }
 
 #[test]
 fn wider_scope_governs_policy() {
     let scopes = enclosing_scopes(&"alpha/orders/zk:/config".parse().unwrap());
-    assert_eq!(scopes.iter().map(Scope::to_string).collect::<Vec<_>>(), ["*", "alpha", "alpha/orders", "alpha/orders/zk"]);
-    assert_eq!(scopes.iter().map(|scope| governing_scope(scope).to_string()).collect::<Vec<_>>(), ["*", "*", "alpha", "alpha/orders"]);
+    assert_eq!(
+        scopes.iter().map(Scope::to_string).collect::<Vec<_>>(),
+        ["*", "alpha", "alpha/orders", "alpha/orders/zk"]
+    );
+    assert_eq!(
+        scopes.iter().map(|scope| governing_scope(scope).to_string()).collect::<Vec<_>>(),
+        ["*", "*", "alpha", "alpha/orders"]
+    );
 }
 
 #[test]
@@ -198,10 +248,17 @@ fn creation_with_settings_or_users_also_counts_as_configuring() {
     let actions = |extra: serde_json::Value| {
         let mut intent = json!(create(3, "2", "4Gi", "50Gi"));
         intent.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
-        ProposedChange::from_intent(&serde_json::from_value(intent).unwrap(), EnsembleSize::default()).actions
+        ProposedChange::from_intent(
+            &serde_json::from_value(intent).unwrap(),
+            EnsembleSize::default(),
+        )
+        .actions
     };
     assert_eq!(actions(json!({"security": {"member_sasl": "required"}})), [PolicyAction::Create]);
-    for extra in [json!({"security": {"users": {"app": {"current": 1}}}}), json!({"settings": [{"key": "tickTime", "after": "1000"}]})] {
+    for extra in [
+        json!({"security": {"users": {"app": {"current": 1}}}}),
+        json!({"settings": [{"key": "tickTime", "after": "1000"}]}),
+    ] {
         assert_eq!(actions(extra), [PolicyAction::Create, PolicyAction::Configure]);
     }
 }
@@ -209,17 +266,28 @@ fn creation_with_settings_or_users_also_counts_as_configuring() {
 #[test]
 fn service_account_needs_a_policy_wider_than_its_ensemble() {
     let listing = |scope: &str| {
-        let pods = PodAllowLists { service_accounts: Some(strings(&["zookeeper"])), ..PodAllowLists::default() };
+        let pods = PodAllowLists {
+            service_accounts: Some(strings(&["zookeeper"])),
+            ..PodAllowLists::default()
+        };
         Policy { pods, ..Policy::new(scope.parse().unwrap()) }
     };
     let is_granted = |policies: &[Policy], name: Option<&str>| {
-        let change = PodChange { key: PodKey::ServiceAccount, before: Some("old".into()), after: name.map(str::to_owned) };
+        let change = PodChange {
+            key: PodKey::ServiceAccount,
+            before: Some("old".into()),
+            after: name.map(str::to_owned),
+        };
         let intent = Intent::PodTemplate { changes: vec![change] };
-        check_granted(policies, &ProposedChange::from_intent(&intent, EnsembleSize::default())).is_empty()
+        check_granted(policies, &ProposedChange::from_intent(&intent, EnsembleSize::default()))
+            .is_empty()
     };
     assert!(is_granted(&[], None) && is_granted(&[listing("alpha/shop")], Some("zookeeper")));
     assert!(!is_granted(&[], Some("zookeeper")) && !is_granted(&[policy(&[])], Some("zookeeper")));
-    assert!(!is_granted(&[listing("alpha/shop")], Some("admin")) && !is_granted(&[listing("alpha/shop/zk")], Some("zookeeper")));
+    assert!(
+        !is_granted(&[listing("alpha/shop")], Some("admin"))
+            && !is_granted(&[listing("alpha/shop/zk")], Some("zookeeper"))
+    );
 }
 
 #[test]

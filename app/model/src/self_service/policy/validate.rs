@@ -13,7 +13,9 @@ pub const MAX_ENTRIES: u16 = 50;
 const EXCERPT_CHARS: usize = 80;
 
 /// A field of a policy, other than its scope.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PolicyField {
@@ -98,14 +100,18 @@ pub enum PolicyError {
 }
 
 impl Policy {
-    /// Returns the form in which the policy is stored, so that saving the same rules again changes nothing.
+    /// Returns the form in which the policy is stored, so that saving the same rules again changes
+    /// nothing.
     #[must_use]
     pub fn normalized(self) -> Self {
         let time_zone = self.time_zone.trim();
         Self {
             team: self.team.trim().to_owned(),
             contact: self.contact.trim().to_owned(),
-            presets: Preset::ALL.into_iter().filter(|preset| self.presets.contains(preset)).collect(),
+            presets: Preset::ALL
+                .into_iter()
+                .filter(|preset| self.presets.contains(preset))
+                .collect(),
             versions: normalize_list(self.versions),
             pods: PodAllowLists {
                 tolerations: self.pods.tolerations.map(normalize_list),
@@ -123,10 +129,15 @@ impl Policy {
     }
 }
 
-/// Trims the entries and drops repeated ones. A blank entry stays and is invalid, because an empty list may allow everything.
+/// Trims the entries and drops repeated ones. A blank entry stays and is invalid, because an empty
+/// list may allow everything.
 fn normalize_list(entries: Vec<String>) -> Vec<String> {
     let mut seen = BTreeSet::new();
-    entries.into_iter().map(|entry| entry.trim().to_owned()).filter(|entry| seen.insert(entry.clone())).collect()
+    entries
+        .into_iter()
+        .map(|entry| entry.trim().to_owned())
+        .filter(|entry| seen.insert(entry.clone()))
+        .collect()
 }
 
 /// Shortens invalid input for an error message.

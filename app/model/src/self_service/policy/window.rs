@@ -6,10 +6,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{PolicyError, validate::excerpt};
 
-const DAYS: [&str; 7] = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
+const DAYS: [&str; 7] =
+    ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
 pub(super) const DAY_MINUTES: u16 = 24 * 60;
 
-/// A period of local time that opens on some days of each week. If it ends before it starts, it ends on the next day.
+/// A period of local time that opens on some days of each week. If it ends before it starts, it
+/// ends on the next day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Window {
@@ -28,7 +30,11 @@ impl Window {
     /// Returns its wall-clock minutes, counted from the midnight before it opens.
     pub const fn minutes(self) -> Range<u16> {
         let is_overnight = self.end_minute < self.start_minute;
-        self.start_minute..if is_overnight { self.end_minute + DAY_MINUTES } else { self.end_minute }
+        self.start_minute..if is_overnight {
+            self.end_minute + DAY_MINUTES
+        } else {
+            self.end_minute
+        }
     }
 }
 
@@ -36,8 +42,13 @@ impl FromStr for Window {
     type Err = PolicyError;
 
     fn from_str(text: &str) -> Result<Self, PolicyError> {
-        let window = parse(&text.replace('–', "-")).ok_or_else(|| PolicyError::NotAWindow { value: excerpt(text) })?;
-        if window.minutes().is_empty() { Err(PolicyError::EmptyPeriod { value: excerpt(text) }) } else { Ok(window) }
+        let window = parse(&text.replace('–', "-"))
+            .ok_or_else(|| PolicyError::NotAWindow { value: excerpt(text) })?;
+        if window.minutes().is_empty() {
+            Err(PolicyError::EmptyPeriod { value: excerpt(text) })
+        } else {
+            Ok(window)
+        }
     }
 }
 
@@ -49,7 +60,10 @@ fn parse(text: &str) -> Option<Window> {
 }
 
 fn parse_days(text: &str) -> Option<[bool; 7]> {
-    let weekday = |name: &str| DAYS.iter().position(|day| day.eq_ignore_ascii_case(name) || day[..3].eq_ignore_ascii_case(name));
+    let weekday = |name: &str| {
+        DAYS.iter()
+            .position(|day| day.eq_ignore_ascii_case(name) || day[..3].eq_ignore_ascii_case(name))
+    };
     let mut days = [false; 7];
     for range in text.split(',') {
         let (first, last) = range.split_once('-').unwrap_or((range, range));
@@ -72,7 +86,11 @@ pub(super) fn parse_minute(text: &str) -> Option<u16> {
 
 /// Parses exactly `count` digits.
 pub(super) fn parse_digits(text: &str, count: usize) -> Option<u16> {
-    if text.len() == count && text.bytes().all(|byte| byte.is_ascii_digit()) { text.parse().ok() } else { None }
+    if text.len() == count && text.bytes().all(|byte| byte.is_ascii_digit()) {
+        text.parse().ok()
+    } else {
+        None
+    }
 }
 
 pub(super) fn format_minute(minute: u16) -> String {
@@ -87,8 +105,15 @@ impl fmt::Display for Window {
             single => single.iter().map(name).collect(),
         };
         let days: Vec<usize> = (0..7).filter(|day| self.opens_on(*day)).collect();
-        let runs: Vec<String> = days.chunk_by(|day, next| day + 1 == *next).map(format_run).collect();
-        write!(f, "{} {}-{}", runs.join(","), format_minute(self.start_minute), format_minute(self.end_minute))
+        let runs: Vec<String> =
+            days.chunk_by(|day, next| day + 1 == *next).map(format_run).collect();
+        write!(
+            f,
+            "{} {}-{}",
+            runs.join(","),
+            format_minute(self.start_minute),
+            format_minute(self.end_minute)
+        )
     }
 }
 

@@ -90,15 +90,18 @@ pub enum ZnodeBlocker {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         denied: Option<AclPermission>,
     },
-    /// The user must confirm by typing the name, because the sequence counters of this parent and `more` others would start again.
+    /// The user must confirm by typing the name, because the sequence counters of this parent and
+    /// `more` others would start again.
     LosesCounters {
         more: u64,
     },
-    /// The change was made, but the sequence counters of this parent and `more` others weren't carried over.
+    /// The change was made, but the sequence counters of this parent and `more` others weren't
+    /// carried over.
     CountersBehind {
         more: u64,
     },
-    /// An application depends on this version of the znode, and it is too high to reach, or below the present one.
+    /// An application depends on this version of the znode, and it is too high to reach, or below
+    /// the present one.
     LosesVersion {
         version: i32,
     },
@@ -108,7 +111,8 @@ pub enum ZnodeBlocker {
     },
     /// The change would have to wait as a request, and exceeds the limits of one.
     TooLargeToRequest,
-    /// The change would have to wait as a request, but its data is below `znodes.secret` and can't be encrypted.
+    /// The change would have to wait as a request, but its data is below `znodes.secret` and can't
+    /// be encrypted.
     SecretNeedsKey,
     /// The connection broke before the response, so the outcome is unknown.
     Unknown,
@@ -220,7 +224,11 @@ pub enum ImportFileError {
 impl ZnodeInputError {
     /// Quotes a malformed ACL entry, unless it may hold a password.
     pub fn bad_acl_entry(text: &str) -> Self {
-        if text.to_lowercase().contains("digest") { Self::NotADigest } else { Self::Acl { entry: text.chars().take(200).collect() } }
+        if text.to_lowercase().contains("digest") {
+            Self::NotADigest
+        } else {
+            Self::Acl { entry: text.chars().take(200).collect() }
+        }
     }
 }
 

@@ -3,8 +3,21 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use crate::variants::variants;
 
-/// The create mode of a znode. Ephemeral modes aren't offered, because Menagerie's sessions are short-lived.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+/// The create mode of a znode. Ephemeral modes aren't offered, because Menagerie's sessions are
+/// short-lived.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ZnodeMode {

@@ -17,20 +17,60 @@ pub fn AddAccount(scopes: Vec<String>) -> impl IntoView {
     let page_text = &text.users_page;
     let form = use_query::<AccountForm>().get_untracked();
     let cancel_url = routes::users(&UsersQuery::default()).to_string();
-    let kinds = AccountKind::ALL.map(|kind| Choice { value: kind.key().into(), label: (text.kind)(kind).into() });
+    let kinds = AccountKind::ALL
+        .map(|kind| Choice { value: kind.key().into(), label: (text.kind)(kind).into() });
     let scope = if form.scope.is_empty() { "*".into() } else { form.scope };
     view! {
         <section class="panel" aria-labelledby="add">
-            <header><h2 id="add">{page_text.add}</h2></header>
-            <form method="post" action=routes::users(&UsersQuery { open: "new".into(), ..UsersQuery::default() }).to_string() class="body stack">
+            <header>
+                <h2 id="add">{page_text.add}</h2>
+            </header>
+            <form
+                method="post"
+                action=routes::users(
+                        &UsersQuery {
+                            open: "new".into(),
+                            ..UsersQuery::default()
+                        },
+                    )
+                    .to_string()
+                class="body stack"
+            >
                 <p class="soft">{page_text.add_detail}</p>
                 <div class="fields">
-                    <Field name="name" label=page_text.name value=form.name hint=page_text.name_hint/>
-                    <Field name="kind" label=page_text.kind value=form.kind hint=page_text.kind_hint choices=kinds.to_vec()/>
-                    <Field name="role" label=page_text.role value=form.role choices=role_choices(Some(page_text.no_role))/>
-                    <Field name="scope" label=page_text.scope value=scope hint=text.scope_hint list=scopes/>
+                    <Field
+                        name="name"
+                        label=page_text.name
+                        value=form.name
+                        hint=page_text.name_hint
+                    />
+                    <Field
+                        name="kind"
+                        label=page_text.kind
+                        value=form.kind
+                        hint=page_text.kind_hint
+                        choices=kinds.to_vec()
+                    />
+                    <Field
+                        name="role"
+                        label=page_text.role
+                        value=form.role
+                        choices=role_choices(Some(page_text.no_role))
+                    />
+                    <Field
+                        name="scope"
+                        label=page_text.scope
+                        value=scope
+                        hint=text.scope_hint
+                        list=scopes
+                    />
                 </div>
-                <div class="row"><button class="btn primary">{page_text.submit}</button><a class="btn plain" data-key="Escape" href=cancel_url>{page_text.cancel}</a></div>
+                <div class="row">
+                    <button class="btn primary">{page_text.submit}</button>
+                    <a class="btn plain" data-key="Escape" href=cancel_url>
+                        {page_text.cancel}
+                    </a>
+                </div>
             </form>
         </section>
     }
@@ -39,6 +79,9 @@ pub fn AddAccount(scopes: Vec<String>) -> impl IntoView {
 /// Returns every role as a choice, after an empty choice if `none` gives a label for it.
 pub fn role_choices(none: Option<&'static str>) -> Vec<Choice> {
     let none = none.map(|label| Choice { value: String::new(), label: label.into() });
-    let all = role_table().map(|(role, _)| Choice { value: role.key().into(), label: (messages().shell.role)(role).into() });
+    let all = role_table().map(|(role, _)| Choice {
+        value: role.key().into(),
+        label: (messages().shell.role)(role).into(),
+    });
     none.into_iter().chain(all).collect()
 }

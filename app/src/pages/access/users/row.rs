@@ -15,7 +15,12 @@ use crate::{
 
 /// A table row whose link opens the account's details above the list.
 #[component]
-pub fn Row(account: AccountRow, query: UsersQuery, is_selected: bool, now: Timestamp) -> impl IntoView {
+pub fn Row(
+    account: AccountRow,
+    query: UsersQuery,
+    is_selected: bool,
+    now: Timestamp,
+) -> impl IntoView {
     let text = &messages().access;
     let href = routes::users(&UsersQuery { open: account.id.0.clone(), ..query }).to_string();
     let bindings = if account.bindings.is_empty() {
@@ -25,20 +30,30 @@ pub fn Row(account: AccountRow, query: UsersQuery, is_selected: bool, now: Times
             account
                 .bindings
                 .iter()
-                .map(|row| view! { <BindingLabel binding=row.binding.clone() expires_at=row.expires_at/> })
+                .map(|row| view! { <BindingLabel binding=row.binding.clone() expires_at=row.expires_at /> })
                 .collect_view(),
         )
     };
     let last_seen = match account.seen_at {
-        Some(at) => Either::Left(view! { <Ago at now/> }),
+        Some(at) => Either::Left(view! { <Ago at now /> }),
         None => Either::Right(text.never),
     };
-    let disabled = account.disabled_at.map(|_| view! { <Badge shape=Shape::Stopped label=text.users_page.disabled/> });
+    let disabled = account
+        .disabled_at
+        .map(|_| view! { <Badge shape=Shape::Stopped label=text.users_page.disabled /> });
     view! {
         <tr class:sel=is_selected>
-            <th scope="row"><a class="go" href=href>{account.name}</a> <span class="why">{(text.kind)(account.kind)}</span> {disabled}</th>
+            <th scope="row">
+                <a class="go" href=href>
+                    {account.name}
+                </a>
+                <span class="why">{(text.kind)(account.kind)}</span>
+                {disabled}
+            </th>
             <td>{bindings}</td>
-            <td class="n soft opt">{(text.users_page.usage_counts)(account.sessions, account.tokens)}</td>
+            <td class="n soft opt">
+                {(text.users_page.usage_counts)(account.sessions, account.tokens)}
+            </td>
             <td class="n soft opt">{last_seen}</td>
         </tr>
     }
@@ -48,6 +63,20 @@ pub fn Row(account: AccountRow, query: UsersQuery, is_selected: bool, now: Times
 #[component]
 pub fn BindingLabel(binding: Binding, expires_at: Option<Timestamp>) -> impl IntoView {
     let text = messages();
-    let expiry = expires_at.map(|at| view! { " " <time class="dim small" datetime=at.rfc3339()>{(text.roles.until)(at)}</time> });
-    view! { <span class="bind"><b>{(text.shell.role)(binding.role)}</b> " " <span class="soft">{(text.access.binding_scope)(&binding)}</span>{expiry}</span> }
+    let expiry = expires_at.map(|at| {
+        view! {
+            " "
+            <time class="dim small" datetime=at.rfc3339()>
+                {(text.roles.until)(at)}
+            </time>
+        }
+    });
+    view! {
+        <span class="bind">
+            <b>{(text.shell.role)(binding.role)}</b>
+            " "
+            <span class="soft">{(text.access.binding_scope)(&binding)}</span>
+            {expiry}
+        </span>
+    }
 }

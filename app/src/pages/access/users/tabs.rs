@@ -10,10 +10,24 @@ use crate::{i18n::messages, state::oidc_name};
 #[component]
 pub fn Tabs(active: &'static str, can_admin: bool) -> impl IntoView {
     let text = &messages().access;
-    let tab = |key: &'static str, href: String, label: &'static str| view! { <a href=href aria-current=(key == active).then_some("page")>{label}</a> };
-    let oidc = (can_admin && oidc_name().is_some()).then(|| tab("company", routes::oidc(&OidcQuery::default()).to_string(), text.oidc));
-    let credentials = can_admin.then(|| tab("credentials", routes::credentials(&CredentialForm::default()).to_string(), text.credentials));
-    let users = can_admin.then(|| tab("people", routes::users(&UsersQuery::default()).to_string(), text.users));
+    let tab = |key: &'static str, href: String, label: &'static str| {
+        view! {
+            <a href=href aria-current=(key == active).then_some("page")>
+                {label}
+            </a>
+        }
+    };
+    let oidc = (can_admin && oidc_name().is_some())
+        .then(|| tab("company", routes::oidc(&OidcQuery::default()).to_string(), text.oidc));
+    let credentials = can_admin.then(|| {
+        tab(
+            "credentials",
+            routes::credentials(&CredentialForm::default()).to_string(),
+            text.credentials,
+        )
+    });
+    let users = can_admin
+        .then(|| tab("people", routes::users(&UsersQuery::default()).to_string(), text.users));
     view! {
         <nav class="tabs" aria-label=text.sections>
             {users}

@@ -13,8 +13,13 @@ use crate::{
     ui::{Field, Panel},
 };
 
-const TIME: [SettingKey; 5] =
-    [SettingKey::TickTime, SettingKey::InitLimit, SettingKey::SyncLimit, SettingKey::MinSessionTimeout, SettingKey::MaxSessionTimeout];
+const TIME: [SettingKey; 5] = [
+    SettingKey::TickTime,
+    SettingKey::InitLimit,
+    SettingKey::SyncLimit,
+    SettingKey::MinSessionTimeout,
+    SettingKey::MaxSessionTimeout,
+];
 const CLIENTS: [SettingKey; 5] = [
     SettingKey::MaxClientCnxns,
     SettingKey::GlobalOutstandingLimit,
@@ -22,21 +27,32 @@ const CLIENTS: [SettingKey; 5] = [
     SettingKey::SkipAcl,
     SettingKey::ListenOnAllIps,
 ];
-const ZNODES: [SettingKey; 3] = [SettingKey::MaxBuffer, SettingKey::EnforceQuota, SettingKey::ExtendedTypes];
+const ZNODES: [SettingKey; 3] =
+    [SettingKey::MaxBuffer, SettingKey::EnforceQuota, SettingKey::ExtendedTypes];
 const PROVIDERS: [SettingKey; 2] = [SettingKey::MetricsProvider, SettingKey::AuthProvider];
-const DISK: [SettingKey; 5] =
-    [SettingKey::SnapCount, SettingKey::SnapRetainCount, SettingKey::PurgeInterval, SettingKey::PreAllocSize, SettingKey::CommitLogCount];
+const DISK: [SettingKey; 5] = [
+    SettingKey::SnapCount,
+    SettingKey::SnapRetainCount,
+    SettingKey::PurgeInterval,
+    SettingKey::PreAllocSize,
+    SettingKey::CommitLogCount,
+];
 
 #[component]
 pub fn Fields(page: ConfigurePage) -> impl IntoView {
     let text = &messages().configure;
-    let group = |keys: &[SettingKey]| keys.iter().filter_map(|key| field(&page, *key)).collect_view();
+    let group =
+        |keys: &[SettingKey]| keys.iter().filter_map(|key| field(&page, *key)).collect_view();
     let time = group(&TIME);
     let clients = group(&CLIENTS);
     let optional_panel = |id: &'static str, title: &'static str, keys: &[SettingKey]| {
         page.settings.iter().any(|setting| keys.contains(&setting.key)).then(|| {
             let fields = group(keys);
-            view! { <Panel id title><div class="body g3">{fields}</div></Panel> }
+            view! {
+                <Panel id title>
+                    <div class="body g3">{fields}</div>
+                </Panel>
+            }
         })
     };
     let znodes = optional_panel("znode-settings", text.znodes, &ZNODES);
@@ -57,7 +73,8 @@ pub fn Fields(page: ConfigurePage) -> impl IntoView {
     }
 }
 
-/// Renders a field with the entered value, or else the current one. A setting that wouldn't reach the server can't be edited.
+/// Renders a field with the entered value, or else the current one. A setting that wouldn't reach
+/// the server can't be edited.
 fn field(page: &ConfigurePage, key: SettingKey) -> Option<impl IntoView + use<>> {
     let setting: &CurrentSetting = page.settings.iter().find(|setting| setting.key == key)?;
     let current = setting.value.as_deref().unwrap_or_default();
@@ -66,21 +83,27 @@ fn field(page: &ConfigurePage, key: SettingKey) -> Option<impl IntoView + use<>>
     let placeholder = setting.default.clone().unwrap_or_default();
     let error = field_error(&page.errors, FieldName::Setting(key));
     let disabled = setting.effect == SettingEffect::Ignored;
-    Some(view! { <Field name=key.key() label=key.key() value hint placeholder disabled error=error/> })
+    Some(
+        view! { <Field name=key.key() label=key.key() value hint placeholder disabled error=error /> },
+    )
 }
 
 /// The choice between restarting the members now and later.
 #[component]
 pub fn RestartTiming(later: bool) -> impl IntoView {
     let text = &messages().configure;
-    let radio = move |value: &'static str, checked: bool, title: &'static str, detail: &'static str| {
-        view! {
-            <label>
-                <b><input type="radio" name="later" value=value checked=checked/>{title}</b>
-                <span class="soft small">{detail}</span>
-            </label>
-        }
-    };
+    let radio =
+        move |value: &'static str, checked: bool, title: &'static str, detail: &'static str| {
+            view! {
+                <label>
+                    <b>
+                        <input type="radio" name="later" value=value checked=checked />
+                        {title}
+                    </b>
+                    <span class="soft small">{detail}</span>
+                </label>
+            }
+        };
     view! {
         <Panel id="when" title=text.when_to_apply>
             <fieldset class="field body">

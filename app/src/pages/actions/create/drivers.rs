@@ -20,11 +20,22 @@ pub fn Drivers(page: CreatePage) -> impl IntoView {
     let selected = page.form.driver.trim().to_owned();
     let options = DriverKind::CREATABLE.map(|kind| {
         let clusters = clusters_with_driver(&page.offer.clusters, kind);
-        let hints = if kind == DriverKind::OpenSaola { setup_hints(&page.offer.clusters) } else { Vec::new() };
-        view! { <DriverOption kind clusters hints checked=selected == kind.key()/> }
+        let hints = if kind == DriverKind::OpenSaola {
+            setup_hints(&page.offer.clusters)
+        } else {
+            Vec::new()
+        };
+        view! { <DriverOption kind clusters hints checked=selected == kind.key() /> }
     });
     let error = field_error(&page.errors, FieldName::Driver);
-    let error = error.map(|message| view! { <p class="err" id="driver-err"><Mark shape=Shape::Down/><span>{message}</span></p> });
+    let error = error.map(|message| {
+        view! {
+            <p class="err" id="driver-err">
+                <Mark shape=Shape::Down />
+                <span>{message}</span>
+            </p>
+        }
+    });
     view! {
         <Panel id="driver-panel" title=text.driver note=text.driver_note>
             <fieldset class="field body" id="driver" aria-describedby="driver-err">
@@ -38,7 +49,11 @@ pub fn Drivers(page: CreatePage) -> impl IntoView {
 
 /// Returns the clusters whose API serves the driver's resources.
 fn clusters_with_driver(clusters: &[ClusterOffer], kind: DriverKind) -> Vec<String> {
-    clusters.iter().filter(|cluster| cluster.drivers.contains(&kind)).map(|cluster| cluster.name.clone()).collect()
+    clusters
+        .iter()
+        .filter(|cluster| cluster.drivers.contains(&kind))
+        .map(|cluster| cluster.name.clone())
+        .collect()
 }
 
 /// Returns a hint for each cluster that has OpenSaola but can't use it yet.
@@ -50,9 +65,15 @@ fn setup_hints(clusters: &[ClusterOffer]) -> Vec<String> {
     clusters.iter().filter_map(hint).collect()
 }
 
-/// A driver's radio button. If no cluster has the operator, it is disabled and says what to install.
+/// A driver's radio button. If no cluster has the operator, it is disabled and says what to
+/// install.
 #[component]
-fn DriverOption(kind: DriverKind, clusters: Vec<String>, hints: Vec<String>, checked: bool) -> impl IntoView {
+fn DriverOption(
+    kind: DriverKind,
+    clusters: Vec<String>,
+    hints: Vec<String>,
+    checked: bool,
+) -> impl IntoView {
     let text = &messages().create;
     let is_unavailable = clusters.is_empty();
     let availability = match (is_unavailable, hints.is_empty()) {
@@ -60,10 +81,23 @@ fn DriverOption(kind: DriverKind, clusters: Vec<String>, hints: Vec<String>, che
         (true, true) => Some((text.driver_install)(kind).to_owned()),
         (true, false) => None,
     };
-    let notes = availability.into_iter().chain(hints).map(|note| view! { <span class="dim small">{note}</span> }).collect_view();
+    let notes = availability
+        .into_iter()
+        .chain(hints)
+        .map(|note| view! { <span class="dim small">{note}</span> })
+        .collect_view();
     view! {
         <label>
-            <b><input type="radio" name="driver" value=kind.key() checked=checked disabled=is_unavailable/>{(messages().health.driver)(kind)}</b>
+            <b>
+                <input
+                    type="radio"
+                    name="driver"
+                    value=kind.key()
+                    checked=checked
+                    disabled=is_unavailable
+                />
+                {(messages().health.driver)(kind)}
+            </b>
             <span class="soft small">{(text.driver_description)(kind)}</span>
             {notes}
         </label>

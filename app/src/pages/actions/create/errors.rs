@@ -1,4 +1,5 @@
-//! The form's validation errors, as links to their fields. The summary takes the focus, so users don't have to look for it.
+//! The form's validation errors, as links to their fields. The summary takes the focus, so users
+//! don't have to look for it.
 
 use leptos::prelude::*;
 use menagerie_model::form_field::InvalidField;
@@ -22,12 +23,30 @@ pub fn ErrorSummary(errors: Vec<InvalidField>) -> impl IntoView {
     (!errors.is_empty()).then(|| {
         let title = (text.create.errors)(errors.len() as u64);
         let links = errors.into_iter().map(|InvalidField { field, error }| {
-            let message = format!("{}{}{}", (text.problem.field)(field), punctuation().colon, (text.problem.field_error)(field, &error));
-            view! { <li><a href=format!("#{}", field.key()) rel="external">{message}</a></li> }
+            let message = format!(
+                "{}{}{}",
+                (text.problem.field)(field),
+                punctuation().colon,
+                (text.problem.field_error)(field, &error)
+            );
+            view! {
+                <li>
+                    <a href=format!("#{}", field.key()) rel="external">
+                        {message}
+                    </a>
+                </li>
+            }
         });
         view! {
-            <div class="note" data-s="down" role="alert" tabindex="-1" aria-labelledby="faults" node_ref=summary>
-                <Mark shape=Shape::Down/>
+            <div
+                class="note"
+                data-s="down"
+                role="alert"
+                tabindex="-1"
+                aria-labelledby="faults"
+                node_ref=summary
+            >
+                <Mark shape=Shape::Down />
                 <div>
                     <strong id="faults">{title}</strong>
                     <ul class="errs">{links.collect_view()}</ul>

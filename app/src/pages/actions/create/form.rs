@@ -9,7 +9,9 @@ use menagerie_model::{
     },
     form_field::{Field as FieldName, InvalidField},
 };
-use menagerie_view::actions::{create::CreateForm, pages::CreatePage, pod_template::CurrentPodField};
+use menagerie_view::actions::{
+    create::CreateForm, pages::CreatePage, pod_template::CurrentPodField,
+};
 
 use super::{super::security, drivers::Drivers, presets::Presets, sizes::Sizes};
 use crate::{
@@ -18,36 +20,39 @@ use crate::{
     ui::{Choice, Field, Icon, IconName, Panel},
 };
 
-/// The location and name, the size, then all other fields. Those are collapsed unless one has an error or a value of its own.
+/// The location and name, the size, then all other fields. Those are collapsed unless one has an
+/// error or a value of its own.
 #[component]
 pub fn FormFields(page: CreatePage) -> impl IntoView {
     let text = &messages().create;
-    let is_basic = |error: &InvalidField| matches!(error.field, FieldName::Cluster | FieldName::Namespace | FieldName::Name);
+    let is_basic = |error: &InvalidField| {
+        matches!(error.field, FieldName::Cluster | FieldName::Namespace | FieldName::Name)
+    };
     let is_open = page.form.has_advanced_input() || !page.errors.iter().all(is_basic);
-    let drivers = view! { <Drivers page=page.clone()/> };
-    let names = view! { <NameFields page=page.clone()/> };
-    let presets = view! { <Presets page=page.clone()/> };
-    let sizes = view! { <Sizes page=page.clone()/> };
-    let pods = view! { <PodFields page=page.clone()/> };
+    let drivers = view! { <Drivers page=page.clone() /> };
+    let names = view! { <NameFields page=page.clone() /> };
+    let presets = view! { <Presets page=page.clone() /> };
+    let sizes = view! { <Sizes page=page.clone() /> };
+    let pods = view! { <PodFields page=page.clone() /> };
     let features = features(&page);
-    let resources = view! { <Resources page/> };
+    let resources = view! { <Resources page /> };
     view! {
         <Panel id="place" title=text.location>
             <div class="body stack">{names}</div>
         </Panel>
         {presets}
         <details class="command" id="advanced" open=is_open>
-            <summary><Icon name=IconName::Right/><strong>{text.advanced}</strong><span class="dim">{text.advanced_note}</span></summary>
+            <summary>
+                <Icon name=IconName::Right />
+                <strong>{text.advanced}</strong>
+                <span class="dim">{text.advanced_note}</span>
+            </summary>
             <div class="stack gap">
-                {drivers}
-                <Panel id="topology" title=text.topology note=text.topology_note>
+                {drivers} <Panel id="topology" title=text.topology note=text.topology_note>
                     <div class="body stack">{sizes}</div>
-                </Panel>
-                <Panel id="resources" title=text.resources>
+                </Panel> <Panel id="resources" title=text.resources>
                     <div class="body stack">{resources}</div>
-                </Panel>
-                {features}
-                {pods}
+                </Panel> {features} {pods}
             </div>
         </details>
     }
@@ -55,7 +60,10 @@ pub fn FormFields(page: CreatePage) -> impl IntoView {
 
 /// Returns a field's error message, if it has one.
 pub fn field_error(errors: &[InvalidField], name: FieldName) -> Option<String> {
-    errors.iter().find(|error| error.field == name).map(|error| (messages().problem.field_error)(name, &error.error))
+    errors
+        .iter()
+        .find(|error| error.field == name)
+        .map(|error| (messages().problem.field_error)(name, &error.error))
 }
 
 fn plain_choice(value: &str) -> Choice {
@@ -69,7 +77,8 @@ fn NameFields(page: CreatePage) -> impl IntoView {
     let errors = page.errors;
     let label = text.problem.field;
     let clusters = page.offer.clusters.iter().map(|cluster| plain_choice(&cluster.name)).collect();
-    let mut namespaces: Vec<String> = page.offer.clusters.iter().flat_map(|cluster| cluster.namespaces.clone()).collect();
+    let mut namespaces: Vec<String> =
+        page.offer.clusters.iter().flat_map(|cluster| cluster.namespaces.clone()).collect();
     namespaces.sort();
     namespaces.dedup();
     let error = field_error(&errors, FieldName::Namespace);
@@ -78,16 +87,49 @@ fn NameFields(page: CreatePage) -> impl IntoView {
         if !form.namespace.is_empty() && !permitted.contains(&form.namespace) {
             permitted.push(form.namespace.clone());
         }
-        let choices: Vec<Choice> = permitted.iter().map(|namespace| plain_choice(namespace)).collect();
-        view! { <Field name="namespace" label=label(FieldName::Namespace) value=form.namespace choices hint=text.create.own_namespaces_hint error/> }.into_any()
+        let choices: Vec<Choice> =
+            permitted.iter().map(|namespace| plain_choice(namespace)).collect();
+        view! {
+            <Field
+                name="namespace"
+                label=label(FieldName::Namespace)
+                value=form.namespace
+                choices
+                hint=text.create.own_namespaces_hint
+                error
+            />
+        }
+        .into_any()
     } else {
-        view! { <Field name="namespace" label=label(FieldName::Namespace) value=form.namespace list=namespaces hint=text.create.namespace_hint error/> }.into_any()
+        view! {
+            <Field
+                name="namespace"
+                label=label(FieldName::Namespace)
+                value=form.namespace
+                list=namespaces
+                hint=text.create.namespace_hint
+                error
+            />
+        }
+        .into_any()
     };
     view! {
         <div class="g3">
-            <Field name="cluster" label=label(FieldName::Cluster) value=form.cluster choices=clusters error=field_error(&errors, FieldName::Cluster)/>
+            <Field
+                name="cluster"
+                label=label(FieldName::Cluster)
+                value=form.cluster
+                choices=clusters
+                error=field_error(&errors, FieldName::Cluster)
+            />
             {namespace}
-            <Field name="name" label=label(FieldName::Name) value=form.name hint=text.create.name_hint error=field_error(&errors, FieldName::Name)/>
+            <Field
+                name="name"
+                label=label(FieldName::Name)
+                value=form.name
+                hint=text.create.name_hint
+                error=field_error(&errors, FieldName::Name)
+            />
         </div>
     }
 }
@@ -98,41 +140,94 @@ fn Resources(page: CreatePage) -> impl IntoView {
     let form = page.form;
     let errors = page.errors;
     let label = text.problem.field;
-    let volumes =
-        VolumePolicy::ALL.map(|volumes| Choice { value: volumes.key().into(), label: (text.create.volume_policy)(volumes).into() }).into();
+    let volumes = VolumePolicy::ALL
+        .map(|volumes| Choice {
+            value: volumes.key().into(),
+            label: (text.create.volume_policy)(volumes).into(),
+        })
+        .into();
     let network = [("yes", true), ("no", false)]
-        .map(|(value, is_restricted)| Choice { value: value.into(), label: (text.create.network)(is_restricted).into() })
+        .map(|(value, is_restricted)| Choice {
+            value: value.into(),
+            label: (text.create.network)(is_restricted).into(),
+        })
         .into();
     view! {
         <div class="g4" data-size="custom">
-            <Field name="cpu" label=label(FieldName::Cpu) value=form.cpu hint=text.create.per_member error=field_error(&errors, FieldName::Cpu)/>
-            <Field name="memory" label=label(FieldName::Memory) value=form.memory hint=text.create.per_member error=field_error(&errors, FieldName::Memory)/>
-            <Field name="heap_mb" label=label(FieldName::HeapMb) value=form.heap_mb hint=text.create.heap_hint error=field_error(&errors, FieldName::HeapMb)/>
-            <Field name="storage" label=label(FieldName::Storage) value=form.storage hint=text.create.storage_hint error=field_error(&errors, FieldName::Storage)/>
+            <Field
+                name="cpu"
+                label=label(FieldName::Cpu)
+                value=form.cpu
+                hint=text.create.per_member
+                error=field_error(&errors, FieldName::Cpu)
+            />
+            <Field
+                name="memory"
+                label=label(FieldName::Memory)
+                value=form.memory
+                hint=text.create.per_member
+                error=field_error(&errors, FieldName::Memory)
+            />
+            <Field
+                name="heap_mb"
+                label=label(FieldName::HeapMb)
+                value=form.heap_mb
+                hint=text.create.heap_hint
+                error=field_error(&errors, FieldName::HeapMb)
+            />
+            <Field
+                name="storage"
+                label=label(FieldName::Storage)
+                value=form.storage
+                hint=text.create.storage_hint
+                error=field_error(&errors, FieldName::Storage)
+            />
         </div>
         <div class="g3">
-            <StorageClassField clusters=page.offer.clusters value=form.storage_class error=field_error(&errors, FieldName::StorageClass)/>
-            <Field name="volumes" label=label(FieldName::Volumes) value=form.volumes choices=volumes error=field_error(&errors, FieldName::Volumes)/>
-            <Field name="networkPolicy" label=label(FieldName::NetworkPolicy) value=form.network_policy choices=network error=field_error(&errors, FieldName::NetworkPolicy)/>
+            <StorageClassField
+                clusters=page.offer.clusters
+                value=form.storage_class
+                error=field_error(&errors, FieldName::StorageClass)
+            />
+            <Field
+                name="volumes"
+                label=label(FieldName::Volumes)
+                value=form.volumes
+                choices=volumes
+                error=field_error(&errors, FieldName::Volumes)
+            />
+            <Field
+                name="networkPolicy"
+                label=label(FieldName::NetworkPolicy)
+                value=form.network_policy
+                choices=network
+                error=field_error(&errors, FieldName::NetworkPolicy)
+            />
         </div>
     }
 }
 
-/// The storage class field: a list, or free text if Menagerie lacks permission to list the classes of some cluster.
+/// The storage class field: a list, or free text if Menagerie lacks permission to list the classes
+/// of some cluster.
 #[component]
-fn StorageClassField(clusters: Vec<ClusterOffer>, value: String, error: Option<String>) -> impl IntoView {
+fn StorageClassField(
+    clusters: Vec<ClusterOffer>,
+    value: String,
+    error: Option<String>,
+) -> impl IntoView {
     let text = messages();
     let label = (text.problem.field)(FieldName::StorageClass);
     if clusters.iter().any(|cluster| !cluster.can_list_classes) {
-        return view! { <Field name="storage_class" label value placeholder=text.create.default_class error/> }.into_any();
+        return view! { <Field name="storage_class" label value placeholder=text.create.default_class error /> }.into_any();
     }
-    let mut classes = vec![Choice { value: String::new(), label: text.create.default_class.into() }];
+    let mut classes =
+        vec![Choice { value: String::new(), label: text.create.default_class.into() }];
     for class in clusters.into_iter().flat_map(|cluster| cluster.storage_classes) {
         if classes.iter().all(|choice| choice.value != class.name) {
             classes.push(Choice { label: (text.create.storage_class)(&class), value: class.name });
         }
     }
-    view! { <Field name="storage_class" label value choices=classes error/> }.into_any()
+    view! { <Field name="storage_class" label value choices=classes error /> }.into_any()
 }
 
 /// The height of a multi-line field.
@@ -150,31 +245,60 @@ fn features(page: &CreatePage) -> AnyView {
         (SecurityField::RequireSasl, &form.require_sasl),
         (SecurityField::AddUsers, &form.add_users),
     ];
-    let security = Vec::from(inputs.map(|(key, value)| security::field(key, value, &page.errors, true)));
-    let switch = |value: &str| Choice { value: value.into(), label: (text.security.choice)(SecurityField::MemberSasl, value).into() };
+    let security =
+        Vec::from(inputs.map(|(key, value)| security::field(key, value, &page.errors, true)));
+    let switch = |value: &str| Choice {
+        value: value.into(),
+        label: (text.security.choice)(SecurityField::MemberSasl, value).into(),
+    };
     let choices = Vec::from(["", "no", "yes"].map(switch));
-    let [metrics, observers, settings] = [form.metrics.clone(), form.observers.clone(), form.settings.clone()];
+    let [metrics, observers, settings] =
+        [form.metrics.clone(), form.observers.clone(), form.settings.clone()];
     let [metrics_error, observers_error, settings_error] =
-        [FieldName::Metrics, FieldName::Observers, FieldName::Settings].map(|field| field_error(&page.errors, field));
+        [FieldName::Metrics, FieldName::Observers, FieldName::Settings]
+            .map(|field| field_error(&page.errors, field));
     let label = text.problem.field;
     erased(view! {
         <Panel id="features" title=text.create.features note=text.create.features_note>
             <div class="body g3">
                 {security}
-                <Field name="metrics" label=label(FieldName::Metrics) value=metrics choices hint=text.create.metrics_hint error=metrics_error/>
-                <Field name="observers" label=label(FieldName::Observers) value=observers hint=text.plan.observers_hint error=observers_error/>
-                <Field name="settings" label=label(FieldName::Settings) value=settings rows=ROWS hint=text.create.settings_hint error=settings_error/>
+                <Field
+                    name="metrics"
+                    label=label(FieldName::Metrics)
+                    value=metrics
+                    choices
+                    hint=text.create.metrics_hint
+                    error=metrics_error
+                />
+                <Field
+                    name="observers"
+                    label=label(FieldName::Observers)
+                    value=observers
+                    hint=text.plan.observers_hint
+                    error=observers_error
+                />
+                <Field
+                    name="settings"
+                    label=label(FieldName::Settings)
+                    value=settings
+                    rows=ROWS
+                    hint=text.create.settings_hint
+                    error=settings_error
+                />
             </div>
         </Panel>
     })
 }
 
-/// Optional pod template fields for a new ensemble. Few ensembles need them, so they are collapsed unless one has a value.
+/// Optional pod template fields for a new ensemble. Few ensembles need them, so they are collapsed
+/// unless one has a value.
 #[component]
 fn PodFields(page: CreatePage) -> impl IntoView {
     let text = &messages().pod_template;
     let has_input = page.form.pod_form().inputs.iter().any(|input| !input.value.trim().is_empty());
-    let field = |key: PodKey, value: fn(&CreateForm) -> &String| pod_field(&page, key, value(&page.form).clone());
+    let field = |key: PodKey, value: fn(&CreateForm) -> &String| {
+        pod_field(&page, key, value(&page.form).clone())
+    };
     let fields = [
         field(PodKey::NodeSelector, |form| &form.node_selector),
         field(PodKey::Tolerations, |form| &form.tolerations),
@@ -195,7 +319,10 @@ fn PodFields(page: CreatePage) -> impl IntoView {
     view! {
         <Panel id="pods" title=text.title note=text.optional>
             <details class="command body" open=has_input>
-                <summary><Icon name=IconName::Right/>{text.more}</summary>
+                <summary>
+                    <Icon name=IconName::Right />
+                    {text.more}
+                </summary>
                 <div class="g3">{fields.into_iter().collect_view()}</div>
             </details>
         </Panel>
@@ -211,11 +338,16 @@ fn pod_field(page: &CreatePage, key: PodKey, value: String) -> AnyView {
     match key.format() {
         PodValueFormat::OneOf(options) => {
             let default_choice = Choice { value: String::new(), label: text.default_choice.into() };
-            let options = options.iter().map(|variant| Choice { value: (*variant).into(), label: (text.choice)(key, variant) });
+            let options = options.iter().map(|variant| Choice {
+                value: (*variant).into(),
+                label: (text.choice)(key, variant),
+            });
             let choices: Vec<Choice> = std::iter::once(default_choice).chain(options).collect();
-            view! { <Field name label value hint error=error choices/> }.into_any()
+            view! { <Field name label value hint error=error choices /> }.into_any()
         }
-        _ if key.is_multiline() => view! { <Field name label value hint error=error rows=ROWS/> }.into_any(),
-        _ => view! { <Field name label value hint error=error/> }.into_any(),
+        _ if key.is_multiline() => {
+            view! { <Field name label value hint error=error rows=ROWS /> }.into_any()
+        }
+        _ => view! { <Field name label value hint error=error /> }.into_any(),
     }
 }

@@ -1,7 +1,10 @@
-//! The fields for the number of members, with the failures that each size tolerates, and for the version.
+//! The fields for the number of members, with the failures that each size tolerates, and for the
+//! version.
 
 use leptos::prelude::*;
-use menagerie_model::{QuorumBar, VoterState, actions::size::SIZES, form_field::Field as FieldName};
+use menagerie_model::{
+    QuorumBar, VoterState, actions::size::SIZES, form_field::Field as FieldName,
+};
 use menagerie_view::actions::pages::CreatePage;
 
 use super::form::field_error;
@@ -24,9 +27,17 @@ pub fn healthy_bar(size: u16) -> QuorumBar {
 pub fn Sizes(page: CreatePage) -> impl IntoView {
     let text = messages();
     let members = page.form.members.trim().to_owned();
-    let options = SIZES.map(|size| view! { <SizeOption size checked=members == size.to_string()/> });
+    let options =
+        SIZES.map(|size| view! { <SizeOption size checked=members == size.to_string() /> });
     let error = field_error(&page.errors, FieldName::Members);
-    let error = error.map(|message| view! { <p class="err" id="members-err"><Mark shape=Shape::Down/><span>{message}</span></p> });
+    let error = error.map(|message| {
+        view! {
+            <p class="err" id="members-err">
+                <Mark shape=Shape::Down />
+                <span>{message}</span>
+            </p>
+        }
+    });
     let mut versions: Vec<Choice> = Vec::new();
     for offer in &page.offer.versions {
         // Two drivers may offer images of the same version.
@@ -42,7 +53,13 @@ pub fn Sizes(page: CreatePage) -> impl IntoView {
             {error}
         </fieldset>
         <div class="g3">
-            <Field name="version" label=(text.problem.field)(FieldName::Version) value=page.form.version choices=versions error=field_error(&page.errors, FieldName::Version)/>
+            <Field
+                name="version"
+                label=(text.problem.field)(FieldName::Version)
+                value=page.form.version
+                choices=versions
+                error=field_error(&page.errors, FieldName::Version)
+            />
         </div>
     }
 }
@@ -52,8 +69,11 @@ fn SizeOption(size: u16, checked: bool) -> impl IntoView {
     let text = &messages().plan;
     view! {
         <label>
-            <b><input type="radio" name="members" value=size.to_string() checked=checked/>{(text.voters)(size)}</b>
-            <QuorumBarView bar=healthy_bar(size)/>
+            <b>
+                <input type="radio" name="members" value=size.to_string() checked=checked />
+                {(text.voters)(size)}
+            </b>
+            <QuorumBarView bar=healthy_bar(size) />
             <span class="soft small">{(text.size_note)(size, 0)}</span>
         </label>
     }

@@ -14,10 +14,18 @@ use crate::{
 };
 
 const RESOURCES: [PodKey; 4] = [PodKey::Cpu, PodKey::Memory, PodKey::HeapMb, PodKey::CpuLimit];
-const SCHEDULING: [PodKey; 5] = [PodKey::NodeSelector, PodKey::NodeAffinity, PodKey::Tolerations, PodKey::AntiAffinity, PodKey::ZoneSpread];
+const SCHEDULING: [PodKey; 5] = [
+    PodKey::NodeSelector,
+    PodKey::NodeAffinity,
+    PodKey::Tolerations,
+    PodKey::AntiAffinity,
+    PodKey::ZoneSpread,
+];
 const METADATA: [PodKey; 2] = [PodKey::Labels, PodKey::Annotations];
-const LOG: [PodKey; 4] = [PodKey::LogLevel, PodKey::LogFormat, PodKey::LogCollection, PodKey::JvmOptions];
-const IDENTITY: [PodKey; 4] = [PodKey::ImagePullSecrets, PodKey::PriorityClass, PodKey::ServiceAccount, PodKey::ReadOnlyRoot];
+const LOG: [PodKey; 4] =
+    [PodKey::LogLevel, PodKey::LogFormat, PodKey::LogCollection, PodKey::JvmOptions];
+const IDENTITY: [PodKey; 4] =
+    [PodKey::ImagePullSecrets, PodKey::PriorityClass, PodKey::ServiceAccount, PodKey::ReadOnlyRoot];
 const PROBES: [PodKey; 3] = [PodKey::ProbeType, PodKey::LivenessProbe, PodKey::ReadinessProbe];
 /// The height of a multi-line field.
 const ROWS: u8 = 4;
@@ -32,11 +40,19 @@ pub fn Fields(page: PodTemplatePage) -> impl IntoView {
     let log = group(&LOG);
     // Only some kinds of ensembles have these.
     let optional = |id: &'static str, title: &'static str, keys: &[PodKey]| {
-        let fields =
-            page.fields.iter().filter(|field| keys.contains(&field.key) && field.read_only_reason != Some(ReadOnlyReason::NotOwnEnsemble));
+        let fields = page.fields.iter().filter(|field| {
+            keys.contains(&field.key)
+                && field.read_only_reason != Some(ReadOnlyReason::NotOwnEnsemble)
+        });
         let keys: Vec<PodKey> = fields.map(|field| field.key).collect();
         let fields = group(&keys);
-        (!keys.is_empty()).then(|| view! { <Panel id title><div class="body g3">{fields}</div></Panel> })
+        (!keys.is_empty()).then(|| {
+            view! {
+                <Panel id title>
+                    <div class="body g3">{fields}</div>
+                </Panel>
+            }
+        })
     };
     let identity = optional("identity", text.identity, &IDENTITY);
     let probes = optional("probes", text.probes, &PROBES);
@@ -58,7 +74,8 @@ pub fn Fields(page: PodTemplatePage) -> impl IntoView {
     }
 }
 
-/// Renders a field with the entered value, or else the current one. It is disabled if it can't be changed.
+/// Renders a field with the entered value, or else the current one. It is disabled if it can't be
+/// changed.
 fn field(page: &PodTemplatePage, key: PodKey) -> Option<AnyView> {
     let text = &messages().pod_template;
     let current: &CurrentPodField = page.fields.iter().find(|field| field.key == key)?;
@@ -72,16 +89,21 @@ fn field(page: &PodTemplatePage, key: PodKey) -> Option<AnyView> {
     Some(match key.format() {
         PodValueFormat::OneOf(options) => {
             let choices = choices(key, options, &current_value);
-            view! { <Field name label value hint disabled error=error choices/> }.into_any()
+            view! { <Field name label value hint disabled error=error choices /> }.into_any()
         }
-        _ if key.is_multiline() => view! { <Field name label value hint disabled error=error rows=ROWS/> }.into_any(),
-        _ => view! { <Field name label value hint disabled error=error/> }.into_any(),
+        _ if key.is_multiline() => {
+            view! { <Field name label value hint disabled error=error rows=ROWS /> }.into_any()
+        }
+        _ => view! { <Field name label value hint disabled error=error /> }.into_any(),
     })
 }
 
 /// Returns the options as choices, preceded by the current value if that isn't one of them.
 fn choices(key: PodKey, options: &[&'static str], current_value: &str) -> Vec<Choice> {
     let unlisted = Some(current_value).filter(|current_value| !options.contains(current_value));
-    let choice = |value: &str| Choice { value: value.to_owned(), label: (messages().pod_template.choice)(key, value) };
+    let choice = |value: &str| Choice {
+        value: value.to_owned(),
+        label: (messages().pod_template.choice)(key, value),
+    };
     unlisted.into_iter().chain(options.iter().copied()).map(choice).collect()
 }

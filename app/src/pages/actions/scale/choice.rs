@@ -28,8 +28,8 @@ use crate::{
 pub fn SizeChoice(input: String) -> impl IntoView {
     let name = use_ensemble_name();
     let page = server_fns::page_resource(move || name.get(), server_fns::get_ensemble_summary);
-    let body = move |page: EnsembleSummary| view! { <Sizes page input=input.clone()/> };
-    view! { <Loaded resource=page now=|page: &EnsembleSummary| Some(page.now) view=body/> }
+    let body = move |page: EnsembleSummary| view! { <Sizes page input=input.clone() /> };
+    view! { <Loaded resource=page now=|page: &EnsembleSummary| Some(page.now) view=body /> }
 }
 
 #[component]
@@ -44,12 +44,13 @@ fn Sizes(page: EnsembleSummary, input: String) -> impl IntoView {
         None
     } else {
         SizeError::check(&input).err().map(|size_error| {
-            let error = AppError::Invalid { field: Field::Members, error: FieldError::Members(size_error) };
+            let error =
+                AppError::Invalid { field: Field::Members, error: FieldError::Members(size_error) };
             let message = (messages().problem.describe)(&error);
-            view! { <Note shape=Shape::Down title=message.message detail=message.advice/> }
+            view! { <Note shape=Shape::Down title=message.message detail=message.advice /> }
         })
     };
-    let sizes = SIZES.into_iter().map(|size| view! { <SizeOption size current/> }).collect_view();
+    let sizes = SIZES.into_iter().map(|size| view! { <SizeOption size current /> }).collect_view();
     view! {
         <h2 class="page-title">{(text.action_title)(ActionKind::Scale)}</h2>
         {error_note}
@@ -61,7 +62,9 @@ fn Sizes(page: EnsembleSummary, input: String) -> impl IntoView {
                 </fieldset>
                 <div class="row">
                     <button class="btn primary">{text.review}</button>
-                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{text.cancel}</a>
+                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>
+                        {text.cancel}
+                    </a>
                 </div>
             </form>
         </Panel>
@@ -81,8 +84,12 @@ fn observers_form(status: &EnsembleStatus) -> AnyView {
     erased(view! {
         <Panel id="observer-count" title=label>
             <form class="body stack" method="get" action=action>
-                <div class="g3"><ui::Field name="observers" label value choices hint=text.observers_hint/></div>
-                <div class="row"><button class="btn">{text.change_observers}</button></div>
+                <div class="g3">
+                    <ui::Field name="observers" label value choices hint=text.observers_hint />
+                </div>
+                <div class="row">
+                    <button class="btn">{text.change_observers}</button>
+                </div>
             </form>
         </Panel>
     })
@@ -104,10 +111,17 @@ fn SizeOption(size: u16, current: u16) -> impl IntoView {
     view! {
         <label>
             <b>
-                <input type="radio" name="to" value=size.to_string() required="" disabled=size == current checked=size == proposed/>
+                <input
+                    type="radio"
+                    name="to"
+                    value=size.to_string()
+                    required=""
+                    disabled=size == current
+                    checked=size == proposed
+                />
                 {(text.voters)(size)}
             </b>
-            <QuorumBarView bar=QuorumBar::new(cells, vec![])/>
+            <QuorumBarView bar=QuorumBar::new(cells, vec![]) />
             <span class="soft small">{(text.size_note)(size, current)}</span>
         </label>
     }

@@ -1,4 +1,5 @@
-//! The one user of OpenSaola's package: whether its password works, how to read it, and the button that replaces it.
+//! The one user of OpenSaola's package: whether its password works, how to read it, and the button
+//! that replaces it.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -18,17 +19,29 @@ use crate::{
 pub fn user(name: &EnsembleName, login: &PlatformLogin) -> AnyView {
     let text = &messages().security;
     let password = if login.is_default {
-        erased(view! { <p><strong>{text.default_password}</strong></p> })
+        erased(view! {
+            <p>
+                <strong>{text.default_password}</strong>
+            </p>
+        })
     } else {
         let object = format!("middlewares.middleware.cn/{}", login.middleware);
-        let command = format!("kubectl -n {} get {object} -o jsonpath='{{.spec.parameters.sasl.password}}'", name.namespace);
+        let command = format!(
+            "kubectl -n {} get {object} -o jsonpath='{{.spec.parameters.sasl.password}}'",
+            name.namespace
+        );
         erased(view! {
-            <p id="read-password" class="soft">{text.read_password}</p>
-            <pre class="code" tabindex="0" role="group" aria-labelledby="read-password">{command}</pre>
+            <p id="read-password" class="soft">
+                {text.read_password}
+            </p>
+            <pre class="code" tabindex="0" role="group" aria-labelledby="read-password">
+                {command}
+            </pre>
         })
     };
     let result = (text.platform_login)(login.is_accepted);
-    let rotate = routes::security(name, &SecurityForm::from_change(&security::rotation())).to_string();
+    let rotate =
+        routes::security(name, &SecurityForm::from_change(&security::rotation())).to_string();
     let limits = GuardFact::Security(SecurityFact::PlatformOnly);
     erased(view! {
         <Panel id="users" title=(text.platform_user)(&login.user)>
@@ -36,9 +49,16 @@ pub fn user(name: &EnsembleName, login: &PlatformLogin) -> AnyView {
                 <p>{result}</p>
                 {password}
                 <p class="soft">{text.use_password}</p>
-                <div class="row"><a class="btn" href=rotate>{text.rotate}</a></div>
+                <div class="row">
+                    <a class="btn" href=rotate>
+                        {text.rotate}
+                    </a>
+                </div>
             </div>
         </Panel>
-        <p class="soft">{(messages().plan.guard)(&limits)}{punctuation().space}{(messages().plan.guard_note)(&limits).unwrap_or_default()}</p>
+        <p class="soft">
+            {(messages().plan.guard)(&limits)}{punctuation().space}
+            {(messages().plan.guard_note)(&limits).unwrap_or_default()}
+        </p>
     })
 }

@@ -18,12 +18,18 @@ use crate::{
 
 pub fn users(name: &EnsembleName, security: &Security) -> AnyView {
     let text = &messages().security;
-    let users = security.users.iter().map(|(user, passwords)| (user.as_str(), passwords)).chain([(SUPER_USER, &security.super_user)]);
+    let users = security
+        .users
+        .iter()
+        .map(|(user, passwords)| (user.as_str(), passwords))
+        .chain([(SUPER_USER, &security.super_user)]);
     let rows = users.map(|(user, passwords)| user_row(name, user, passwords)).collect_view();
     erased(view! {
         <Panel id="users" title=text.users note=text.users_note>
             <table class="tbl wrapping" aria-labelledby="users">
-                <thead><tr>{headings(&text.user_columns)}</tr></thead>
+                <thead>
+                    <tr>{headings(&text.user_columns)}</tr>
+                </thead>
                 <tbody>{rows}</tbody>
             </table>
         </Panel>
@@ -36,25 +42,43 @@ fn user_row(name: &EnsembleName, user: &str, passwords: &Overlap<Generation>) ->
     let password = |generation: &Generation| {
         // The super-user signs in with the digest scheme, under one name.
         let login = if is_super_user { user.to_owned() } else { generation.login(user) };
-        let age = (*generation != passwords.current).then(|| view! { <span class="dim">" · "{text.old_password}</span> });
-        view! { <div><span class="mono">{login}" · "{generation.secret(&name.name, user)}</span>{age}</div> }
+        let age = (*generation != passwords.current)
+            .then(|| view! { <span class="dim">" · "{text.old_password}</span> });
+        view! {
+            <div>
+                <span class="mono">{login}" · "{generation.secret(&name.name, user)}</span>
+                {age}
+            </div>
+        }
     };
     let button = |label: &'static str, field: fn(&mut SecurityForm) -> &mut String| {
         let mut form = SecurityForm::for_review();
         user.clone_into(field(&mut form));
         let href = routes::security(name, &form).to_string();
-        view! { <a class="btn s" href=href aria-label=format!("{label}{}{user}", punctuation().colon)>{label}</a> }
+        view! {
+            <a class="btn s" href=href aria-label=format!("{label}{}{user}", punctuation().colon)>
+                {label}
+            </a>
+        }
     };
-    let next =
-        if passwords.other.is_some() { button(text.retire, |form| &mut form.retire) } else { button(text.rotate, |form| &mut form.rotate) };
+    let next = if passwords.other.is_some() {
+        button(text.retire, |form| &mut form.retire)
+    } else {
+        button(text.rotate, |form| &mut form.rotate)
+    };
     let remove = (!is_super_user).then(|| button(text.remove, |form| &mut form.remove_users));
     let note = is_super_user.then(|| view! { <div class="dim small">{text.super_user_note}</div> });
     let logins = passwords.all().map(password).collect_view();
     erased(view! {
         <tr>
-            <th scope="row"><span class="mono">{user.to_owned()}</span>{note}</th>
+            <th scope="row">
+                <span class="mono">{user.to_owned()}</span>
+                {note}
+            </th>
             <td>{logins}</td>
-            <td><div class="row">{next}{remove}</div></td>
+            <td>
+                <div class="row">{next}{remove}</div>
+            </td>
         </tr>
     })
 }
@@ -66,8 +90,11 @@ pub fn plaintext_clients(name: &EnsembleName, clients: &Clients) -> AnyView {
     let mut unknown = clients.unreachable.clone();
     for session in &clients.sessions {
         if session.uses_tls.is_some() {
-            let workload = session.pod.as_ref().map(|pod| format!("{} · {}", pod.namespace, pod.workload.as_ref().unwrap_or(&pod.name)));
-            *sessions.entry(workload.unwrap_or_else(|| session.host().to_owned())).or_default() += 1;
+            let workload = session.pod.as_ref().map(|pod| {
+                format!("{} · {}", pod.namespace, pod.workload.as_ref().unwrap_or(&pod.name))
+            });
+            *sessions.entry(workload.unwrap_or_else(|| session.host().to_owned())).or_default() +=
+                1;
         } else if !unknown.contains(&session.member) {
             unknown.push(session.member.clone());
         }
@@ -78,11 +105,21 @@ pub fn plaintext_clients(name: &EnsembleName, clients: &Clients) -> AnyView {
         Some((text.unknown_clients)(&unknown.join(", ")))
     };
     let table = (!sessions.is_empty()).then(|| {
-        let rows =
-            sessions.into_iter().map(|(client, count)| view! { <tr><th scope="row" class="mono">{client}</th><td>{count}</td></tr> });
+        let rows = sessions.into_iter().map(|(client, count)| {
+            view! {
+                <tr>
+                    <th scope="row" class="mono">
+                        {client}
+                    </th>
+                    <td>{count}</td>
+                </tr>
+            }
+        });
         view! {
             <table class="tbl wrapping" aria-labelledby="plaintext-clients">
-                <thead><tr>{headings(&text.client_columns)}</tr></thead>
+                <thead>
+                    <tr>{headings(&text.client_columns)}</tr>
+                </thead>
                 <tbody>{rows.collect_view()}</tbody>
             </table>
         }
@@ -92,8 +129,11 @@ pub fn plaintext_clients(name: &EnsembleName, clients: &Clients) -> AnyView {
         <Panel id="plaintext-clients" title=text.plaintext_clients>
             {table}
             <div class="body stack">
-                {remark.map(|remark| view! { <p class="soft">{remark}</p> })}
-                <div class="row"><a class="btn s" href=href>{text.all_clients}</a></div>
+                {remark.map(|remark| view! { <p class="soft">{remark}</p> })} <div class="row">
+                    <a class="btn s" href=href>
+                        {text.all_clients}
+                    </a>
+                </div>
             </div>
         </Panel>
     })

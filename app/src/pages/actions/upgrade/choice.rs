@@ -1,4 +1,5 @@
-//! The choice of version: the available versions, with the current one marked, and what changing to each involves.
+//! The choice of version: the available versions, with the current one marked, and what changing to
+//! each involves.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -23,8 +24,8 @@ use crate::{
 pub fn VersionChoice() -> impl IntoView {
     let name = use_ensemble_name();
     let page = server_fns::page_resource(move || name.get(), server_fns::get_upgrade);
-    let body = |page: UpgradePage| view! { <Versions page/> };
-    view! { <Loaded resource=page now=|page: &UpgradePage| Some(page.now) view=body/> }
+    let body = |page: UpgradePage| view! { <Versions page /> };
+    view! { <Loaded resource=page now=|page: &UpgradePage| Some(page.now) view=body /> }
 }
 
 #[component]
@@ -37,10 +38,14 @@ fn Versions(page: UpgradePage) -> impl IntoView {
     }
     let is_empty = choices.is_empty();
     let proposed = propose_version(&choices);
-    let options = choices.into_iter().map(|choice| version_option(choice, proposed.as_deref())).collect_view();
+    let options = choices
+        .into_iter()
+        .map(|choice| version_option(choice, proposed.as_deref()))
+        .collect_view();
     view! {
         <h2 class="page-title">{(plan_text.action_title)(ActionKind::Upgrade)}</h2>
-        {is_empty.then(|| view! { <Note shape=Shape::Warn title=text.none detail=text.none_detail/> })}
+        {is_empty
+            .then(|| view! { <Note shape=Shape::Warn title=text.none detail=text.none_detail /> })}
         <Panel id="versions" title=text.choose note=text.choose_note>
             <form class="body stack" method="get" action=routes::upgrade(&name, "").to_string()>
                 <p>{(text.current)(version.as_deref())}</p>
@@ -49,11 +54,18 @@ fn Versions(page: UpgradePage) -> impl IntoView {
                     <div class="pick">{options}</div>
                 </fieldset>
                 <div class="row">
-                    {(!is_empty).then(|| view! { <button class="btn primary">{plan_text.review}</button> })}
-                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>{plan_text.cancel}</a>
+                    {(!is_empty)
+                        .then(|| view! { <button class="btn primary">{plan_text.review}</button> })}
+                    <a class="btn plain" data-key="Escape" href=routes::ensemble(&name).to_string()>
+                        {plan_text.cancel}
+                    </a>
                 </div>
             </form>
-            <p class="more"><a rel="external" href=routes::configured_versions().to_string()>{text.missing_version}</a></p>
+            <p class="more">
+                <a rel="external" href=routes::configured_versions().to_string()>
+                    {text.missing_version}
+                </a>
+            </p>
         </Panel>
     }
     .into_any()
@@ -61,11 +73,14 @@ fn Versions(page: UpgradePage) -> impl IntoView {
 
 /// Returns the newest version that is a plain patch or minor upgrade.
 fn propose_version(choices: &[UpgradeChoice]) -> Option<String> {
-    let is_plain = |choice: &&UpgradeChoice| matches!(choice.change, VersionChange::Patch | VersionChange::Minor);
+    let is_plain = |choice: &&UpgradeChoice| {
+        matches!(choice.change, VersionChange::Patch | VersionChange::Minor)
+    };
     choices.iter().find(is_plain).map(|choice| choice.version.clone())
 }
 
-/// Renders a version's radio button. A blocked version can still be selected, because its plan gives the reason. The current version can't.
+/// Renders a version's radio button. A blocked version can still be selected, because its plan
+/// gives the reason. The current version can't.
 fn version_option(choice: UpgradeChoice, proposed: Option<&str>) -> impl IntoView + use<> {
     let text = &messages().upgrade;
     let is_current = choice.change == VersionChange::SameImage;
@@ -78,10 +93,19 @@ fn version_option(choice: UpgradeChoice, proposed: Option<&str>) -> impl IntoVie
     view! {
         <label>
             <b>
-                <input type="radio" name="version" value=choice.version.clone() required="" disabled=is_current checked=checked/>
+                <input
+                    type="radio"
+                    name="version"
+                    value=choice.version.clone()
+                    required=""
+                    disabled=is_current
+                    checked=checked
+                />
                 {choice.version}
             </b>
-            <span class="soft small" data-s=shape.map(Shape::key)>{(text.change)(choice.change)}</span>
+            <span class="soft small" data-s=shape.map(Shape::key)>
+                {(text.change)(choice.change)}
+            </span>
             <span class="dim small mono">{choice.image}</span>
         </label>
     }

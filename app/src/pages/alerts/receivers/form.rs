@@ -21,15 +21,28 @@ use crate::{
 /// Renders the form, collapsed unless it comes back after an error, or says what is missing for it.
 pub(super) fn add(page: &ReceiversPage, mut form: ReceiverForm) -> AnyView {
     let text = &messages().receivers;
-    let obstacle = if page.can_store_secrets { page.hosts.is_empty().then_some(text.no_hosts) } else { Some(text.no_key) };
+    let obstacle = if page.can_store_secrets {
+        page.hosts.is_empty().then_some(text.no_hosts)
+    } else {
+        Some(text.no_key)
+    };
     if let Some(note) = obstacle.filter(|_| page.mail_domains.is_empty()) {
         let help = routes::help_page("monitoring/receivers.md").to_string();
-        return view! { <p class="more"><span>{note}{punctuation().space}<a href=help>{messages().shell.help}</a></span></p> }.into_any();
+        return view! {
+            <p class="more">
+                <span>{note}{punctuation().space}<a href=help>{messages().shell.help}</a></span>
+            </p>
+        }
+        .into_any();
     }
     let is_prefilled = !form.kind.is_empty();
     if !is_prefilled {
         // Other users couldn't correct the URL of a receiver that reports overrides.
-        form.topics = if page.is_admin { [Topic::Alerts, Topic::Requests].map(Topic::key).join(",") } else { Topic::Alerts.key().into() };
+        form.topics = if page.is_admin {
+            [Topic::Alerts, Topic::Requests].map(Topic::key).join(",")
+        } else {
+            Topic::Alerts.key().into()
+        };
         form.language = language().tag().into();
     }
     if obstacle.is_some() {
@@ -39,7 +52,13 @@ pub(super) fn add(page: &ReceiversPage, mut form: ReceiverForm) -> AnyView {
         form.scope = page.frame.scopes.first().cloned().unwrap_or_default();
     }
     let fields = fields(page, form);
-    view! { <details class="body" open=is_prefilled><summary class="btn s">{text.add}</summary>{fields}</details> }.into_any()
+    view! {
+        <details class="body" open=is_prefilled>
+            <summary class="btn s">{text.add}</summary>
+            {fields}
+        </details>
+    }
+    .into_any()
 }
 
 pub(super) fn edit(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
@@ -68,23 +87,43 @@ fn fields(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
     let ReceiverForm { name, scope, kind, topics, severity, labels, language, to, replace } = form;
     let choice = |value: &str, label: &str| Choice { value: value.into(), label: label.into() };
     let has_mail = !page.mail_domains.is_empty();
-    let kinds = ReceiverKind::CONSOLE.into_iter().filter(|offered| *offered != ReceiverKind::Email || has_mail || kind == offered.as_str());
+    let kinds = ReceiverKind::CONSOLE
+        .into_iter()
+        .filter(|offered| *offered != ReceiverKind::Email || has_mail || kind == offered.as_str());
     let kinds: Vec<Choice> = kinds.map(|kind| choice(kind.as_str(), (text.kind)(kind))).collect();
     let recipients_hint = (text.recipients_hint)(&page.mail_domains);
-    let severities = [Severity::Warning, Severity::Critical].map(|level| choice(level.key(), (alerts.min_severity)(level))).to_vec();
+    let severities = [Severity::Warning, Severity::Critical]
+        .map(|level| choice(level.key(), (alerts.min_severity)(level)))
+        .to_vec();
     let languages = Language::ALL.map(|language| choice(language.tag(), language.name())).to_vec();
     let checkbox = |topic: Topic| {
         let is_checked = topics.split(',').any(|key| key == topic.key());
-        view! { <label class="check"><input type="checkbox" name="topics" value=topic.key() checked=is_checked/><span>{(text.topic)(topic)}</span></label> }
+        view! {
+            <label class="check">
+                <input type="checkbox" name="topics" value=topic.key() checked=is_checked />
+                <span>{(text.topic)(topic)}</span>
+            </label>
+        }
     };
     let checkboxes = page.topics.iter().copied().map(checkbox).collect_view();
     let identity = if replace {
-        view! { <input type="hidden" name="replace" value="true"/><input type="hidden" name="name" value=name/><input type="hidden" name="scope" value=scope/> }.into_any()
+        view! {
+            <input type="hidden" name="replace" value="true" />
+            <input type="hidden" name="name" value=name />
+            <input type="hidden" name="scope" value=scope />
+        }
+        .into_any()
     } else {
         let scopes = page.frame.scopes.clone();
         view! {
-            <Field name="name" label=label(FieldName::Name) value=name hint=text.name_hint/>
-            <Field name="scope" label=label(FieldName::Scope) value=scope hint=alerts.scope_hint list=scopes/>
+            <Field name="name" label=label(FieldName::Name) value=name hint=text.name_hint />
+            <Field
+                name="scope"
+                label=label(FieldName::Scope)
+                value=scope
+                hint=alerts.scope_hint
+                list=scopes
+            />
         }
         .into_any()
     };
@@ -93,25 +132,58 @@ fn fields(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
         <form method="post" action=routes::receivers().to_string() class="fields receiver-form">
             {identity}
             {original_field(&use_original())}
-            <Field name="kind" label=label(FieldName::Kind) value=kind choices=kinds/>
-            <Field name="to" label=label(FieldName::Recipients) value=to hint=recipients_hint/>
-            <Field name="url" label=label(FieldName::Url) value="" hint=url_hint/>
+            <Field name="kind" label=label(FieldName::Kind) value=kind choices=kinds />
+            <Field name="to" label=label(FieldName::Recipients) value=to hint=recipients_hint />
+            <Field name="url" label=label(FieldName::Url) value="" hint=url_hint />
             <div class="field">
                 <label for="secret">{label(FieldName::Secret)}</label>
-                <input class="in" id="secret" name="secret" type="password" autocomplete="new-password" aria-describedby="secret-note"/>
-                <p class="hint" id="secret-note">{text.secret_hint}</p>
+                <input
+                    class="in"
+                    id="secret"
+                    name="secret"
+                    type="password"
+                    autocomplete="new-password"
+                    aria-describedby="secret-note"
+                />
+                <p class="hint" id="secret-note">
+                    {text.secret_hint}
+                </p>
             </div>
             <fieldset class="field" aria-describedby="topics-note">
                 <legend>{label(FieldName::Topics)}</legend>
                 <div class="row">{checkboxes}</div>
-                <p class="hint" id="topics-note">{text.topics_hint}</p>
+                <p class="hint" id="topics-note">
+                    {text.topics_hint}
+                </p>
             </fieldset>
-            <Field name="severity" label=label(FieldName::Severity) value=severity choices=severities/>
-            <Field name="labels" label=label(FieldName::Labels) value=labels hint=alerts.labels_hint/>
-            <Field name="language" label=label(FieldName::Language) value=language choices=languages/>
+            <Field
+                name="severity"
+                label=label(FieldName::Severity)
+                value=severity
+                choices=severities
+            />
+            <Field
+                name="labels"
+                label=label(FieldName::Labels)
+                value=labels
+                hint=alerts.labels_hint
+            />
+            <Field
+                name="language"
+                label=label(FieldName::Language)
+                value=language
+                choices=languages
+            />
             <div class="row">
                 <button class="btn primary">{text.save}</button>
-                {replace.then(|| view! { <a class="btn" href=routes::receivers().to_string()>{text.cancel}</a> })}
+                {replace
+                    .then(|| {
+                        view! {
+                            <a class="btn" href=routes::receivers().to_string()>
+                                {text.cancel}
+                            </a>
+                        }
+                    })}
             </div>
         </form>
     }

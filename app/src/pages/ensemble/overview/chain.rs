@@ -1,5 +1,5 @@
-//! The owner chain, from the object that a user declares down to the pods, with the status that each object reports. This is evidence, not
-//! the verdict.
+//! The owner chain, from the object that a user declares down to the pods, with the status that
+//! each object reports. This is evidence, not the verdict.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -26,7 +26,8 @@ pub fn OwnerChain(state: PageState) -> impl IntoView {
         state.with(|page| {
             let status = &page.status;
             (!status.chain.is_empty()).then(|| {
-                let layers: Vec<_> = status.chain.iter().map(|layer| row(&status.name, layer, page.now)).collect();
+                let layers: Vec<_> =
+                    status.chain.iter().map(|layer| row(&status.name, layer, page.now)).collect();
                 let deployer = status.deployer.as_deref().map(deployer_row);
                 let pods = pods_row(status);
                 view! {
@@ -53,9 +54,24 @@ fn deployer_row(deployer: &Deployer) -> impl IntoView + use<> {
 
 fn row(ensemble: &EnsembleName, layer: &Layer, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().owner;
-    let reported = if layer.is_watched { layer.summary.clone() } else { Some(text.unknown.to_owned()) };
-    let behind = (layer.is_watched && layer.behind).then(|| view! { <span class="tag" data-s="degraded">{text.not_applied}</span> });
-    let deleting = layer.deleting_since.map(|at| view! { <span class="tag" data-s="down">{text.deleting} " " <Ago at now/></span> });
+    let reported =
+        if layer.is_watched { layer.summary.clone() } else { Some(text.unknown.to_owned()) };
+    let behind = (layer.is_watched && layer.behind).then(|| {
+        view! {
+            <span class="tag" data-s="degraded">
+                {text.not_applied}
+            </span>
+        }
+    });
+    let deleting = layer.deleting_since.map(|at| {
+        view! {
+            <span class="tag" data-s="down">
+                {text.deleting}
+                " "
+                <Ago at now />
+            </span>
+        }
+    });
     view! {
         <li>
             <p class="row">
@@ -68,7 +84,8 @@ fn row(ensemble: &EnsembleName, layer: &Layer, now: Timestamp) -> impl IntoView 
             </p>
             <p class="dim mono">{layer.api_version.clone()}</p>
             {(!layer.conditions.is_empty()).then(|| condition_list(&layer.conditions))}
-            {(layer.is_watched && layer.kind == "Middleware").then(|| package_notes(ensemble, layer))}
+            {(layer.is_watched && layer.kind == "Middleware")
+                .then(|| package_notes(ensemble, layer))}
         </li>
     }
 }
@@ -76,22 +93,51 @@ fn row(ensemble: &EnsembleName, layer: &Layer, now: Timestamp) -> impl IntoView 
 /// Links to what OpenSaola's package adds, and says what it has no parameter for.
 fn package_notes(ensemble: &EnsembleName, layer: &Layer) -> impl IntoView + use<> {
     let text = &messages().owner;
-    let href = routes::manifest(ensemble, &ManifestQuery { kind: layer.kind.clone(), object: layer.name.clone() }).to_string();
+    let href = routes::manifest(
+        ensemble,
+        &ManifestQuery { kind: layer.kind.clone(), object: layer.name.clone() },
+    )
+    .to_string();
     view! {
-        <details><summary class="soft">{text.package_limits}</summary><p class="dim">{text.package_limits_note}</p></details>
-        <p><a href=href>{messages().manifest.monitoring}</a></p>
+        <details>
+            <summary class="soft">{text.package_limits}</summary>
+            <p class="dim">{text.package_limits_note}</p>
+        </details>
+        <p>
+            <a href=href>{messages().manifest.monitoring}</a>
+        </p>
     }
 }
 
 fn yaml_link(ensemble: &EnsembleName, kind: &str, object: &str) -> impl IntoView + use<> {
     let query = ManifestQuery { kind: kind.into(), object: object.into() };
-    view! { <a class="end" href=routes::manifest(ensemble, &query).to_string() aria-label=(messages().manifest.open_label)(kind, object)>{messages().manifest.open}</a> }
+    view! {
+        <a
+            class="end"
+            href=routes::manifest(ensemble, &query).to_string()
+            aria-label=(messages().manifest.open_label)(kind, object)
+        >
+            {messages().manifest.open}
+        </a>
+    }
 }
 
 fn condition_list(conditions: &[LayerCondition]) -> impl IntoView + use<> {
     let line = |condition: &LayerCondition| {
-        let detail = [condition.reason.clone(), condition.message.clone()].into_iter().flatten().collect::<Vec<_>>().join(": ");
-        view! { <li><span class="mono">{condition.kind.clone()}</span> " " {condition.status.clone()} " " <span class="dim">{detail}</span></li> }
+        let detail = [condition.reason.clone(), condition.message.clone()]
+            .into_iter()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join(": ");
+        view! {
+            <li>
+                <span class="mono">{condition.kind.clone()}</span>
+                " "
+                {condition.status.clone()}
+                " "
+                <span class="dim">{detail}</span>
+            </li>
+        }
     };
     view! {
         <details>
@@ -102,8 +148,24 @@ fn condition_list(conditions: &[LayerCondition]) -> impl IntoView + use<> {
 }
 
 fn pods_row(status: &EnsembleStatus) -> impl IntoView + use<> {
-    let running = status.members.iter().filter(|member| member.facts.as_ref().is_some_and(|facts| facts.phase == "Running")).count();
+    let running = status
+        .members
+        .iter()
+        .filter(|member| member.facts.as_ref().is_some_and(|facts| facts.phase == "Running"))
+        .count();
     let summary = (messages().owner.pods)(running as u16, status.members.len() as u16);
-    let first = status.members.iter().find(|member| member.facts.is_some()).map(|member| yaml_link(&status.name, "Pod", &member.pod));
-    view! { <li><p class="row"><strong>{messages().owner.pod_kind}</strong><span class="tag">{summary}</span>{first}</p></li> }
+    let first = status
+        .members
+        .iter()
+        .find(|member| member.facts.is_some())
+        .map(|member| yaml_link(&status.name, "Pod", &member.pod));
+    view! {
+        <li>
+            <p class="row">
+                <strong>{messages().owner.pod_kind}</strong>
+                <span class="tag">{summary}</span>
+                {first}
+            </p>
+        </li>
+    }
 }

@@ -52,10 +52,18 @@ fn scroll_to_panel() {
     }
 }
 
-/// Returns the command for a serving member's pod. Given a Service, kubectl may pick one that is down.
+/// Returns the command for a serving member's pod. Given a Service, kubectl may pick one that is
+/// down.
 fn port_forward(page: &EnsemblePage) -> Option<String> {
-    let member = page.status.members.iter().find(|member| member.state.is_serving() && member.facts.is_some())?;
-    Some(format!("kubectl -n {} port-forward pod/{} 2181:{}", page.status.name.namespace, member.pod, page.client_access.port))
+    let member = page
+        .status
+        .members
+        .iter()
+        .find(|member| member.state.is_serving() && member.facts.is_some())?;
+    Some(format!(
+        "kubectl -n {} port-forward pod/{} 2181:{}",
+        page.status.name.namespace, member.pod, page.client_access.port
+    ))
 }
 
 fn addresses(access: &ClientAccess, command: Option<String>, cluster: &str) -> AnyView {
@@ -69,7 +77,8 @@ fn addresses(access: &ClientAccess, command: Option<String>, cluster: &str) -> A
     };
     let address = copyable(text.connect_string, recommended.map(str::to_owned), hint);
     let members = access.members.clone().filter(|members| Some(members.as_str()) != recommended);
-    let members = members.map(|members| copyable(text.members, Some(members), text.members_hint.to_owned()));
+    let members =
+        members.map(|members| copyable(text.members, Some(members), text.members_hint.to_owned()));
     let hint = match (&command, access.requires_tls) {
         (None, _) => text.no_member,
         (_, true) => text.forward_tls_hint,
@@ -81,36 +90,67 @@ fn addresses(access: &ClientAccess, command: Option<String>, cluster: &str) -> A
         None if access.requires_tls => Some(text.tls_required.to_owned()),
         None => access.optional_tls_port.map(text.tls_optional),
     };
-    let ca = access.own_tls.as_ref().map(|own| copyable(text.ca, Some(own.ca_command.clone()), text.ca_hint.to_owned()));
-    erased(view! { <div class="stack">{tls.map(|tls| view! { <p>{tls}</p> })}{address}{ca}{members}{forward}</div> })
+    let ca = access
+        .own_tls
+        .as_ref()
+        .map(|own| copyable(text.ca, Some(own.ca_command.clone()), text.ca_hint.to_owned()));
+    erased(view! {
+        <div class="stack">
+            {tls.map(|tls| view! { <p>{tls}</p> })}{address}{ca}{members}{forward}
+        </div>
+    })
 }
 
 fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> AnyView {
     let text = &messages().connect;
     let [first, ..] = Snippet::ALL;
-    let snippet = Snippet::ALL.into_iter().find(|snippet| snippet.name == query.client).unwrap_or(first);
-    let method = Authentication::ALL.into_iter().find(|method| method.key() == query.auth).unwrap_or(access.authentication);
+    let snippet =
+        Snippet::ALL.into_iter().find(|snippet| snippet.name == query.client).unwrap_or(first);
+    let method = Authentication::ALL
+        .into_iter()
+        .find(|method| method.key() == query.auth)
+        .unwrap_or(access.authentication);
     let choice = |label: &'static str, is_current: bool, query: ConnectQuery| {
         let href = routes::connect(name, &query).to_string();
-        erased(view! { <a class="btn s" href=href aria-current=is_current.then_some("true")>{label}</a> })
+        erased(view! {
+            <a class="btn s" href=href aria-current=is_current.then_some("true")>
+                {label}
+            </a>
+        })
     };
-    let clients = Snippet::ALL
-        .map(|other| choice(other.name, other.name == snippet.name, ConnectQuery { client: other.name.into(), ..query.clone() }));
-    let methods = Authentication::ALL
-        .map(|other| choice((text.method)(other), other == method, ConnectQuery { auth: other.key().into(), ..query.clone() }));
+    let clients = Snippet::ALL.map(|other| {
+        choice(
+            other.name,
+            other.name == snippet.name,
+            ConnectQuery { client: other.name.into(), ..query.clone() },
+        )
+    });
+    let methods = Authentication::ALL.map(|other| {
+        choice(
+            (text.method)(other),
+            other == method,
+            ConnectQuery { auth: other.key().into(), ..query.clone() },
+        )
+    });
     let code = snippet.code(access, method);
     let hint = match (&code, method) {
         (None, _) => text.unsupported.to_owned(),
         (_, Authentication::Anonymous) => text.anonymous_hint.to_owned(),
-        (_, Authentication::Sasl) if !access.user_secrets.is_empty() => (text.secrets_hint)(&access.user_secrets.join(", ")),
+        (_, Authentication::Sasl) if !access.user_secrets.is_empty() => {
+            (text.secrets_hint)(&access.user_secrets.join(", "))
+        }
         _ => text.password_hint.to_owned(),
     };
     let code = copyable(text.example, code, hint);
     erased(view! {
         <div class="stack tight">
             <div class="row">
-                <nav class="join" aria-label=text.client>{Vec::from(clients)}</nav>
-                <nav class="join" aria-label=text.authentication>{Vec::from(methods)}</nav>
+                <nav class="join" aria-label=text.client>
+                    {Vec::from(clients)}
+                </nav>
+                <nav class="join" aria-label=text.authentication>
+                    {Vec::from(methods)}
+                </nav>
             </div>
             {code}
         </div>
@@ -119,11 +159,20 @@ fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> 
 
 /// Renders a value with its copy button, or only the hint that says why there is none.
 fn copyable(label: &'static str, value: Option<String>, hint: String) -> AnyView {
-    let button = value.clone().map(|text| view! { <CopyButton text/> });
-    let code = value.map(|value| view! { <pre class="code" tabindex="0">{value}</pre> });
+    let button = value.clone().map(|text| view! { <CopyButton text /> });
+    let code = value.map(|value| {
+        view! {
+            <pre class="code" tabindex="0">
+                {value}
+            </pre>
+        }
+    });
     erased(view! {
         <div class="field" role="group" aria-label=label>
-            <div class="row"><h3>{label}</h3><span class="end">{button}</span></div>
+            <div class="row">
+                <h3>{label}</h3>
+                <span class="end">{button}</span>
+            </div>
             {code}
             <p class="hint">{hint}</p>
         </div>

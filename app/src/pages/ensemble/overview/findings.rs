@@ -1,4 +1,5 @@
-//! The ensemble's findings, most severe first, each with advice and remedies. The verdict has the one that explains it.
+//! The ensemble's findings, most severe first, each with advice and remedies. The verdict has the
+//! one that explains it.
 
 use leptos::prelude::*;
 use menagerie_model::Health;
@@ -19,20 +20,42 @@ pub fn Findings(state: PageState) -> impl IntoView {
     let text = &messages().finding;
     let summary = Memo::new(move |_| {
         state.with(|page| {
-            let accepted = page.status.findings.iter().filter(|finding| page.is_accepted(finding)).count();
+            let accepted =
+                page.status.findings.iter().filter(|finding| page.is_accepted(finding)).count();
             let caveat = match page.status.health {
                 Health::Unknown => Some(text.unknown),
                 _ if page.status.members.iter().all(|member| member.state.is_serving()) => None,
-                _ => page.status.findings.iter().any(|finding| page.status.is_expected(finding)).then_some(text.expected),
+                _ => page
+                    .status
+                    .findings
+                    .iter()
+                    .any(|finding| page.status.is_expected(finding))
+                    .then_some(text.expected),
             };
-            (page.other_findings().count(), page.cause().is_some(), accepted, caveat, routes::diagnosis_file(&page.status.name).to_string())
+            (
+                page.other_findings().count(),
+                page.cause().is_some(),
+                accepted,
+                caveat,
+                routes::diagnosis_file(&page.status.name).to_string(),
+            )
         })
     });
     reactive(move || {
         let (open, has_cause, accepted, caveat, file) = summary.get();
-        let end = move || view! { <a class="btn s" href=file.clone() download>{text.explanation.download}</a> };
+        let end = move || {
+            view! {
+                <a class="btn s" href=file.clone() download>
+                    {text.explanation.download}
+                </a>
+            }
+        };
         let accepted = (accepted > 0).then(|| {
-            view! { <p class="more"><a href=routes::problems("").to_string()>{(text.accepted)(accepted as u64)}</a></p> }
+            view! {
+                <p class="more">
+                    <a href=routes::problems("").to_string()>{(text.accepted)(accepted as u64)}</a>
+                </p>
+            }
         });
         let rows: Vec<_> = (0..open).map(|index| row(state, index)).collect();
         let (icon, label, note) = match caveat {
@@ -40,7 +63,18 @@ pub fn Findings(state: PageState) -> impl IntoView {
             _ if open == 0 && has_cause => (IconName::Check, text.no_others, String::new()),
             _ => (IconName::Check, text.none, (text.open)(open as u64)),
         };
-        let empty = (open == 0).then(|| view! { <li class="soft"><span><Icon name=icon/></span><div><p>{label}</p></div></li> });
+        let empty = (open == 0).then(|| {
+            view! {
+                <li class="soft">
+                    <span>
+                        <Icon name=icon />
+                    </span>
+                    <div>
+                        <p>{label}</p>
+                    </div>
+                </li>
+            }
+        });
         view! {
             <Panel id="findings" title=if has_cause { text.others } else { text.title } note end>
                 <ol class="finds">{rows}{empty}</ol>
@@ -59,16 +93,31 @@ fn row(state: PageState, index: usize) -> AnyView {
             let fact = (text.fact)(finding, page.now);
             let advice = text.advice_for(finding, &diagnosis.remedies);
             Some(view! {
-                <span data-s=shape.key()><Mark shape/></span>
-                <div><h3>{fact}</h3></div>
-                <div class="do"><span class="soft">{advice}</span>{punctuation().space}{runbook_link(Runbook::for_finding(finding))}{explanation_list(&diagnosis.explanation, page.now)}</div>
+                <span data-s=shape.key()>
+                    <Mark shape />
+                </span>
+                <div>
+                    <h3>{fact}</h3>
+                </div>
+                <div class="do">
+                    <span class="soft">{advice}</span>
+                    {punctuation().space}
+                    {runbook_link(Runbook::for_finding(finding))}
+                    {explanation_list(&diagnosis.explanation, page.now)}
+                </div>
             })
         })
     });
     // The evidence changes with every update. The buttons must not, or they would lose the focus.
     let buttons = Memo::new(move |_| {
-        state.with(|page| page.other_findings().nth(index).map(|(_, diagnosis)| (page.status.name.clone(), diagnosis.remedies.clone())))
+        state.with(|page| {
+            page.other_findings()
+                .nth(index)
+                .map(|(_, diagnosis)| (page.status.name.clone(), diagnosis.remedies.clone()))
+        })
     });
-    let buttons = reactive(move || buttons.try_get().flatten().map(|(name, remedies)| remedy_buttons(&name, &remedies)));
+    let buttons = reactive(move || {
+        buttons.try_get().flatten().map(|(name, remedies)| remedy_buttons(&name, &remedies))
+    });
     erased(view! { <li>{description}{buttons}</li> })
 }

@@ -2,7 +2,8 @@
 //!
 //! # Invariants
 //!
-//! - A page renders, and sets the HTTP status, whether or not the ensemble can be loaded. History and backups outlive their ensemble.
+//! - A page renders, and sets the HTTP status, whether or not the ensemble can be loaded. History
+//!   and backups outlive their ensemble.
 
 use leptos::prelude::*;
 use leptos_router::components::Outlet;
@@ -17,7 +18,10 @@ use crate::{
     components::EnsembleTitle,
     i18n::messages,
     server_fns,
-    state::{Announcer, Frame, remember, subscribe, subscribe_viewer, use_announcer, use_clock, use_ensemble_name, use_live, use_path},
+    state::{
+        Announcer, Frame, remember, subscribe, subscribe_viewer, use_announcer, use_clock,
+        use_ensemble_name, use_live, use_path,
+    },
     ui::{Note, Shape},
 };
 
@@ -28,10 +32,14 @@ pub fn EnsembleFrame() -> impl IntoView {
     let clock = use_clock();
     // The overview has no read of its own.
     let sets_status = path.with_untracked(|path| routes::page_kind(path) == PageKind::Ensemble);
-    let page = server_fns::page_resource(move || name.get(), move |name| server_fns::get_framed_ensemble(name, sets_status));
+    let page = server_fns::page_resource(
+        move || name.get(),
+        move |name| server_fns::get_framed_ensemble(name, sets_status),
+    );
     let frame = Frame { name, page, latest: RwSignal::new(None), is_gone: RwSignal::new(false) };
     provide_context(frame);
-    // The next ensemble's page may load first, and must not appear under this one's name and actions.
+    // The next ensemble's page may load first, and must not appear under this one's name and
+    // actions.
     let is_stale = RwSignal::new(false);
     Effect::new(move |previous: Option<()>| {
         name.track();
@@ -47,14 +55,21 @@ pub fn EnsembleFrame() -> impl IntoView {
         match loaded {
             Ok(page) => {
                 clock.sync(page.now);
-                erased(view! { <Head frame page/> })
+                erased(view! { <Head frame page /> })
             }
-            Err(_) => erased(name.try_get_untracked().map(|name| view! { <BareHead frame name/> })),
+            Err(_) => {
+                erased(name.try_get_untracked().map(|name| view! { <BareHead frame name /> }))
+            }
         }
     });
     view! {
-        <div class="ensemble-frame stack" class:superseded=move || is_stale.try_get().unwrap_or_default()>{head}</div>
-        <Outlet/>
+        <div
+            class="ensemble-frame stack"
+            class:superseded=move || is_stale.try_get().unwrap_or_default()
+        >
+            {head}
+        </div>
+        <Outlet />
     }
 }
 
@@ -66,21 +81,24 @@ fn Head(frame: Frame, page: EnsemblePage) -> impl IntoView {
     Effect::new(move |_| remember(&visited));
     let opened = frame.name.try_get_untracked();
     let announced = StoredValue::new((page.status.health, page.status.maintenance));
-    subscribe(routes::ensemble_events(&name), move |update: LiveUpdate<EnsemblePage>| match update {
-        // The stream stays open until the next ensemble has loaded.
-        _ if frame.name.try_get_untracked() != opened => {}
-        LiveUpdate::Page(page) => {
-            let health = (page.status.health, page.status.maintenance);
-            if announced.try_get_value().is_some_and(|announced| announced != health) {
-                announced.set_value(health);
-                announce(&page, announcer);
+    subscribe(
+        routes::ensemble_events(&name),
+        move |update: LiveUpdate<EnsemblePage>| match update {
+            // The stream stays open until the next ensemble has loaded.
+            _ if frame.name.try_get_untracked() != opened => {}
+            LiveUpdate::Page(page) => {
+                let health = (page.status.health, page.status.maintenance);
+                if announced.try_get_value().is_some_and(|announced| announced != health) {
+                    announced.set_value(health);
+                    announce(&page, announcer);
+                }
+                frame.is_gone.set(false);
+                frame.latest.set(Some(*page));
             }
-            frame.is_gone.set(false);
-            frame.latest.set(Some(*page));
-        }
-        LiveUpdate::Gone => frame.is_gone.set(true),
-        _ => {}
-    });
+            LiveUpdate::Gone => frame.is_gone.set(true),
+            _ => {}
+        },
+    );
     let live = use_live();
     let path = use_path();
     Effect::new(move |_| live.set_page_live(routes::follows_ensemble(&path.get())));
@@ -88,12 +106,20 @@ fn Head(frame: Frame, page: EnsemblePage) -> impl IntoView {
     let operations = routes::changes(Some(&name), &Default::default()).to_string();
     let gone = reactive(move || {
         let operations = operations.clone();
-        let action = ViewFn::from(move || view! { <a class="btn s" href=operations.clone()>{messages().shell.changes}</a> });
-        frame.is_gone.get().then(|| view! { <Note shape=Shape::Unknown title=messages().shell.gone detail="" action/> })
+        let action = ViewFn::from(move || {
+            view! {
+                <a class="btn s" href=operations.clone()>
+                    {messages().shell.changes}
+                </a>
+            }
+        });
+        frame.is_gone.get().then(
+            || view! { <Note shape=Shape::Unknown title=messages().shell.gone detail="" action /> },
+        )
     });
     view! {
-        <Header state is_gone=frame.is_gone/>
-        <Tabs name state=Some(state)/>
+        <Header state is_gone=frame.is_gone />
+        <Tabs name state=Some(state) />
         {gone}
     }
 }
@@ -113,27 +139,36 @@ fn BareHead(frame: Frame, name: EnsembleName) -> impl IntoView {
     bare_head(name)
 }
 
-/// The head above an operation. Its address doesn't name the ensemble, so it is outside [`EnsembleFrame`] and brings its own data.
+/// The head above an operation. Its address doesn't name the ensemble, so it is outside
+/// [`EnsembleFrame`] and brings its own data.
 ///
 /// `page` is `None` before a creation and after a deletion.
 #[component]
 pub fn OperationFrame(name: EnsembleName, page: Signal<Option<EnsemblePage>>) -> impl IntoView {
     let exists = Memo::new(move |_| page.with(Option::is_some));
     let head = reactive(move || {
-        let Some(first) = exists.get().then(|| page.get_untracked()).flatten() else { return erased(bare_head(name.clone())) };
+        let Some(first) = exists.get().then(|| page.get_untracked()).flatten() else {
+            return erased(bare_head(name.clone()));
+        };
         // The header may render once more after the ensemble has gone.
         let state = Signal::from(Memo::new(move |_| page.get().unwrap_or_else(|| first.clone())));
-        erased(view! { <Header state is_gone=RwSignal::new(false)/><Tabs name=name.clone() state=Some(state)/> })
+        erased(view! {
+            <Header state is_gone=RwSignal::new(false) />
+            <Tabs name=name.clone() state=Some(state) />
+        })
     });
     view! { <div class="ensemble-frame stack">{head}</div> }
 }
 
 fn bare_head(name: EnsembleName) -> impl IntoView {
-    let title = view! { <EnsembleTitle name=name.clone()/> };
+    let title = view! { <EnsembleTitle name=name.clone() /> };
     let cluster = name.cluster.clone();
     view! {
-        <header class="ehead row"><h1>{title}</h1><span class="tag">{cluster}</span></header>
-        <Tabs name state=None/>
+        <header class="ehead row">
+            <h1>{title}</h1>
+            <span class="tag">{cluster}</span>
+        </header>
+        <Tabs name state=None />
     }
 }
 
@@ -141,7 +176,12 @@ fn announce(page: &EnsemblePage, announcer: Announcer) {
     let status = &page.status;
     let name = format!("{}/{}", status.name.namespace, status.name.name);
     match status.health {
-        Health::NoQuorum if status.maintenance.is_none() => announcer.alert((messages().health.announce_lost)(&name)),
-        _ => announcer.announce((messages().health.announce)(&name, &(messages().verdict)(status, page.now).headline)),
+        Health::NoQuorum if status.maintenance.is_none() => {
+            announcer.alert((messages().health.announce_lost)(&name))
+        }
+        _ => announcer.announce((messages().health.announce)(
+            &name,
+            &(messages().verdict)(status, page.now).headline,
+        )),
     }
 }

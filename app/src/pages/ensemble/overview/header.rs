@@ -4,7 +4,9 @@ use leptos::prelude::*;
 use menagerie_model::{EnsembleName, actions::ActionKind, ensemble::driver::DriverKind};
 use menagerie_routes as routes;
 use menagerie_view::backups::restore::RestoreChoice;
-use menagerie_view::ensemble::{connect::ConnectQuery, page::ActionButton, settings::SETTINGS_ACTIONS};
+use menagerie_view::ensemble::{
+    connect::ConnectQuery, page::ActionButton, settings::SETTINGS_ACTIONS,
+};
 
 use super::PageState;
 use crate::{
@@ -26,19 +28,30 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
             let status = &page.status;
             let name = status.name.clone();
             let driver = match status.chain.first() {
-                Some(owner) if status.driver == DriverKind::Foreign => format!("{} {}", owner.kind, owner.name),
+                Some(owner) if status.driver == DriverKind::Foreign => {
+                    format!("{} {}", owner.kind, owner.name)
+                }
                 _ => (messages().health.driver)(status.driver).into(),
             };
-            let running = page.operations.iter().find(|operation| operation.state.is_open()).cloned();
-            let (frequent, others): (Vec<_>, Vec<_>) =
-                page.buttons.iter().filter(|button| !SETTINGS_ACTIONS.contains(&button.action)).partition(|button| button.action.descriptor().has_button);
+            let running =
+                page.operations.iter().find(|operation| operation.state.is_open()).cloned();
+            let (frequent, others): (Vec<_>, Vec<_>) = page
+                .buttons
+                .iter()
+                .filter(|button| !SETTINGS_ACTIONS.contains(&button.action))
+                .partition(|button| button.action.descriptor().has_button);
             let links = |buttons: Vec<&ActionButton>, class| {
-                buttons.into_iter().map(|button| action_link(&status.name, button, class, has_shortcuts)).collect_view()
+                buttons
+                    .into_iter()
+                    .map(|button| action_link(&status.name, button, class, has_shortcuts))
+                    .collect_view()
             };
             let menu = (!others.is_empty()).then(|| {
                 view! {
                     <details class="facet">
-                        <summary class="btn">{messages().shell.more}<Icon name=IconName::Down/></summary>
+                        <summary class="btn">
+                            {messages().shell.more}<Icon name=IconName::Down />
+                        </summary>
                         <div class="float menu">{links(others, "")}</div>
                     </details>
                 }
@@ -46,17 +59,36 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
             view! {
                 <header class=class>
                     <div class="row">
-                        <h1><EnsembleTitle name=name.clone()/></h1>
+                        <h1>
+                            <EnsembleTitle name=name.clone() />
+                        </h1>
                         <span class="row pulse">
-                            <Badge shape=Shape::for_health(status.health, status.maintenance) label=messages().health.status_label(status.health, status.maintenance)/>
-                            {status.tenant.is_none().then(|| view! { <QuorumBarView bar=status.quorum_bar.clone()/> })}
+                            <Badge
+                                shape=Shape::for_health(status.health, status.maintenance)
+                                label=messages()
+                                    .health
+                                    .status_label(status.health, status.maintenance)
+                            />
+                            {status
+                                .tenant
+                                .is_none()
+                                .then(|| view! { <QuorumBarView bar=status.quorum_bar.clone() /> })}
                         </span>
-                        {(!name.is_by_address()).then(|| view! { <span class="tag">{name.cluster.clone()}</span> })}
+                        {(!name.is_by_address())
+                            .then(|| view! { <span class="tag">{name.cluster.clone()}</span> })}
                         <span class="tag">{driver}</span>
-                        {status.version.clone().map(|version| view! { <span class="tag mono">{version}</span> })}
-                        {running.map(|operation| view! { <OperationChip operation/> })}
+                        {status
+                            .version
+                            .clone()
+                            .map(|version| view! { <span class="tag mono">{version}</span> })}
+                        {running.map(|operation| view! { <OperationChip operation /> })}
                         <span class="row end">
-                            <a class="btn" href=routes::connect(&name, &ConnectQuery::default()).to_string()>{messages().connect.title}</a>
+                            <a
+                                class="btn"
+                                href=routes::connect(&name, &ConnectQuery::default()).to_string()
+                            >
+                                {messages().connect.title}
+                            </a>
                             {links(frequent, "btn")}
                             {menu}
                         </span>
@@ -67,15 +99,23 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
     })
 }
 
-/// Renders an action's link. A blocked action still links to its plan, which gives the reason and how to unblock it.
-fn action_link(name: &EnsembleName, button: &ActionButton, class: &'static str, has_shortcut: bool) -> impl IntoView + use<> {
+/// Renders an action's link. A blocked action still links to its plan, which gives the reason and
+/// how to unblock it.
+fn action_link(
+    name: &EnsembleName,
+    button: &ActionButton,
+    class: &'static str,
+    has_shortcut: bool,
+) -> impl IntoView + use<> {
     let (icon, key) = match button.action {
         ActionKind::Restart => (IconName::Restart, Some("r")),
         ActionKind::Upgrade => (IconName::Up, Some("u")),
         ActionKind::Delete => (IconName::Cross, None),
         ActionKind::Stop => (IconName::Stop, None),
         ActionKind::Repair => (IconName::Check, None),
-        ActionKind::Replace | ActionKind::Restore | ActionKind::Recover => (IconName::Restart, None),
+        ActionKind::Replace | ActionKind::Restore | ActionKind::Recover => {
+            (IconName::Restart, None)
+        }
         ActionKind::Scale => (IconName::Scale, Some("s")),
         _ => (IconName::Right, None),
     };
@@ -90,7 +130,7 @@ fn action_link(name: &EnsembleName, button: &ActionButton, class: &'static str, 
     let icon = if blocked { IconName::Lock } else { icon };
     view! {
         <a class=class class:blocked=blocked data-key=key href=href.to_string() title=reason>
-            <Icon name=icon/>
+            <Icon name=icon />
             {(messages().excerpts.action_title)(button.action)}
         </a>
     }

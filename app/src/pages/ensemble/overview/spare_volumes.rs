@@ -1,4 +1,5 @@
-//! Volumes that belong to no desired member, left by a scale-down or by an earlier ensemble of the same name.
+//! Volumes that belong to no desired member, left by a scale-down or by an earlier ensemble of the
+//! same name.
 
 use leptos::prelude::*;
 use menagerie_model::{
@@ -21,11 +22,20 @@ pub fn SpareVolumes(state: PageState) -> impl IntoView {
         state.with(|page| {
             let status = &page.status;
             (!status.spare_volumes.is_empty()).then(|| {
-                let rows: Vec<_> = status.spare_volumes.iter().map(|spare| row(spare, status.scaling, page.now)).collect();
+                let rows: Vec<_> = status
+                    .spare_volumes
+                    .iter()
+                    .map(|spare| row(spare, status.scaling, page.now))
+                    .collect();
                 let command = delete_command(status);
                 view! {
                     <Panel id="spare-volumes" title=text.title note=text.note>
-                        <div class="scroll" tabindex="0" role="group" aria-labelledby="spare-volumes">
+                        <div
+                            class="scroll"
+                            tabindex="0"
+                            role="group"
+                            aria-labelledby="spare-volumes"
+                        >
                             <table class="tbl spare">
                                 <thead>
                                     <tr>
@@ -41,7 +51,9 @@ pub fn SpareVolumes(state: PageState) -> impl IntoView {
                         </div>
                         <div class="body">
                             <p class="hint">{text.remove}</p>
-                            <pre class="code" tabindex="0" role="region" aria-label=text.remove>{command}</pre>
+                            <pre class="code" tabindex="0" role="region" aria-label=text.remove>
+                                {command}
+                            </pre>
                         </div>
                     </Panel>
                 }
@@ -52,11 +64,18 @@ pub fn SpareVolumes(state: PageState) -> impl IntoView {
 
 fn row(spare: &SpareVolume, scaling: ScalingMethod, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().ensemble;
-    let created = spare.created_at.map(|at| view! { <Ago at now/> });
-    let earlier = spare.is_inherited.then(|| view! { " " <span class="soft">{text.spare_volumes.from_earlier_ensemble}</span> });
+    let created = spare.created_at.map(|at| view! { <Ago at now /> });
+    let earlier = spare.is_inherited.then(|| {
+        view! {
+            " "
+            <span class="soft">{text.spare_volumes.from_earlier_ensemble}</span>
+        }
+    });
     view! {
         <tr>
-            <th scope="row"><span class="mono">{spare.volume.claim.clone()}</span></th>
+            <th scope="row">
+                <span class="mono">{spare.volume.claim.clone()}</span>
+            </th>
             <td>{(text.volume_text)(&spare.volume)}</td>
             <td class="soft">{spare.volume.storage_class.clone()}</td>
             <td class="soft">{created}{earlier}</td>
@@ -65,8 +84,14 @@ fn row(spare: &SpareVolume, scaling: ScalingMethod, now: Timestamp) -> impl Into
     }
 }
 
-/// Builds the `kubectl` command. Claim names need no quoting, because Kubernetes allows no shell metacharacters in them.
+/// Builds the `kubectl` command. Claim names need no quoting, because Kubernetes allows no shell
+/// metacharacters in them.
 fn delete_command(status: &EnsembleStatus) -> String {
-    let claims: Vec<&str> = status.spare_volumes.iter().map(|spare| spare.volume.claim.as_str()).collect();
-    format!("kubectl --namespace {} delete persistentvolumeclaim {}", status.name.namespace, claims.join(" "))
+    let claims: Vec<&str> =
+        status.spare_volumes.iter().map(|spare| spare.volume.claim.as_str()).collect();
+    format!(
+        "kubectl --namespace {} delete persistentvolumeclaim {}",
+        status.name.namespace,
+        claims.join(" ")
+    )
 }

@@ -1,10 +1,13 @@
-//! The tabs of an ensemble's frame. Each is a link to a page, and two of them have a row of further pages.
+//! The tabs of an ensemble's frame. Each is a link to a page, and two of them have a row of further
+//! pages.
 
 use leptos::{prelude::*, web_sys::Element};
 use menagerie_i18n::number::thousands;
 use menagerie_model::{EnsembleName, audit::AuditQuery};
 use menagerie_routes::{self as routes, EnsembleTab, Href};
-use menagerie_view::{ensemble::page::EnsemblePage, timeline::range::TimeQuery, znodes::ZnodeQuery};
+use menagerie_view::{
+    ensemble::page::EnsemblePage, timeline::range::TimeQuery, znodes::ZnodeQuery,
+};
 
 use super::PageState;
 use crate::{
@@ -23,9 +26,11 @@ pub fn Tabs(name: EnsembleName, state: Option<PageState>) -> impl IntoView {
         let has_range = path.with(|path| EnsembleTab::of(path) == Some(EnsembleTab::Monitoring));
         if has_range { query.get() } else { previous.cloned().unwrap_or_default() }
     });
-    let offer = Memo::new(move |_| state.map_or(Offer::WITHOUT_ENSEMBLE, |state| state.with(Offer::new)));
+    let offer =
+        Memo::new(move |_| state.map_or(Offer::WITHOUT_ENSEMBLE, |state| state.with(Offer::new)));
     let ensemble = name.clone();
-    let chroot = state.and_then(|state| state.with_untracked(|page| page.status.chroot().map(str::to_owned)));
+    let chroot = state
+        .and_then(|state| state.with_untracked(|page| page.status.chroot().map(str::to_owned)));
     let explorer = ZnodeQuery { path: chroot.unwrap_or_default(), ..ZnodeQuery::default() };
     let tabs = reactive(move || tabs(&ensemble, offer.get(), &path.get(), &time.get(), &explorer));
     let pages = reactive(move || pages(&name, offer.get(), &path.get(), &time.get()));
@@ -36,12 +41,18 @@ pub fn Tabs(name: EnsembleName, state: Option<PageState>) -> impl IntoView {
             // On a phone, the current tab may be beyond the edge.
             request_animation_frame(move || {
                 let current = nav.query_selector("[aria-current]").ok().flatten();
-                let earlier = std::iter::successors(current, Element::previous_element_sibling).skip(1);
+                let earlier =
+                    std::iter::successors(current, Element::previous_element_sibling).skip(1);
                 nav.set_scroll_left(earlier.map(|tab| tab.client_width()).sum());
             });
         }
     });
-    view! { <nav class="tabs" aria-label=messages().ensemble.sections node_ref=nav>{tabs}</nav>{pages} }
+    view! {
+        <nav class="tabs" aria-label=messages().ensemble.sections node_ref=nav>
+            {tabs}
+        </nav>
+        {pages}
+    }
 }
 
 /// The part of an ensemble's page that the tabs depend on.
@@ -57,8 +68,15 @@ struct Offer {
 }
 
 impl Offer {
-    const WITHOUT_ENSEMBLE: Self =
-        Self { znodes: None, alerts: 0, requests: 0, exists: false, can_read_znodes: false, can_read_logs: false, can_read_audit: true };
+    const WITHOUT_ENSEMBLE: Self = Self {
+        znodes: None,
+        alerts: 0,
+        requests: 0,
+        exists: false,
+        can_read_znodes: false,
+        can_read_logs: false,
+        can_read_audit: true,
+    };
 
     const fn new(page: &EnsemblePage) -> Self {
         let EnsemblePage { alerts, can_read_znodes, can_read_logs, can_read_audit, .. } = *page;
@@ -74,7 +92,13 @@ impl Offer {
     }
 }
 
-fn tabs(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery, explorer: &ZnodeQuery) -> Vec<AnyView> {
+fn tabs(
+    name: &EnsembleName,
+    offer: Offer,
+    path: &str,
+    time: &TimeQuery,
+    explorer: &ZnodeQuery,
+) -> Vec<AnyView> {
     let current = EnsembleTab::of(path);
     let tab = |tab: EnsembleTab, label: &'static str, href: Href, is_offered: bool| {
         let count = match tab {
@@ -82,20 +106,56 @@ fn tabs(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery, explore
             EnsembleTab::Changes if offer.requests > 0 => Some(offer.requests as u64),
             _ => None,
         };
-        let key = (tab == EnsembleTab::Znodes && current == Some(EnsembleTab::Overview)).then_some("b");
+        let key =
+            (tab == EnsembleTab::Znodes && current == Some(EnsembleTab::Overview)).then_some("b");
         let is_current = Some(tab) == current;
-        (is_offered || is_current)
-            .then(|| erased(view! { <a href=href.to_string() data-key=key aria-current=is_current.then_some("page")>{label}{count.map(count_view)}</a> }))
+        (is_offered || is_current).then(|| {
+            erased(view! {
+                <a href=href.to_string() data-key=key aria-current=is_current.then_some("page")>
+                    {label}
+                    {count.map(count_view)}
+                </a>
+            })
+        })
     };
-    let settings = if name.is_tenant() { routes::tenants::settings(name, &Default::default()) } else { routes::ensemble_settings(name) };
+    let settings = if name.is_tenant() {
+        routes::tenants::settings(name, &Default::default())
+    } else {
+        routes::ensemble_settings(name)
+    };
     let tabs = [
         tab(EnsembleTab::Overview, messages().ensemble.overview, routes::ensemble(name), true),
-        tab(EnsembleTab::Znodes, messages().shell.znodes, routes::znodes(name, explorer), offer.can_read_znodes),
-        tab(EnsembleTab::Clients, messages().excerpts.clients, routes::clients(name), offer.can_read_znodes),
-        tab(EnsembleTab::Monitoring, messages().ensemble.monitoring, routes::timeline_in(name, time), true),
+        tab(
+            EnsembleTab::Znodes,
+            messages().shell.znodes,
+            routes::znodes(name, explorer),
+            offer.can_read_znodes,
+        ),
+        tab(
+            EnsembleTab::Clients,
+            messages().excerpts.clients,
+            routes::clients(name),
+            offer.can_read_znodes,
+        ),
+        tab(
+            EnsembleTab::Monitoring,
+            messages().ensemble.monitoring,
+            routes::timeline_in(name, time),
+            true,
+        ),
         tab(EnsembleTab::Backups, messages().excerpts.backups, routes::backups(name), true),
-        tab(EnsembleTab::Changes, messages().shell.changes, routes::changes(Some(name), &Default::default()), true),
-        tab(EnsembleTab::Settings, messages().shell.settings, settings, offer.exists && !name.is_by_address()),
+        tab(
+            EnsembleTab::Changes,
+            messages().shell.changes,
+            routes::changes(Some(name), &Default::default()),
+            true,
+        ),
+        tab(
+            EnsembleTab::Settings,
+            messages().shell.settings,
+            settings,
+            offer.exists && !name.is_by_address(),
+        ),
     ];
     tabs.into_iter().flatten().collect()
 }
@@ -105,26 +165,63 @@ fn pages(name: &EnsembleName, offer: Offer, path: &str, time: &TimeQuery) -> Opt
     let current = routes::ensemble_page(path);
     let link = |is_current: bool, label: &'static str, href: Href, count: u32| {
         let count = (count > 0).then(|| count_view(count.into()));
-        erased(view! { <a href=href.to_string() aria-current=is_current.then_some("true")>{label}{count}</a> })
+        erased(view! {
+            <a href=href.to_string() aria-current=is_current.then_some("true")>
+                {label}
+                {count}
+            </a>
+        })
     };
     let (label, links) = match EnsembleTab::of(path)? {
         EnsembleTab::Monitoring => {
-            let timeline = link(current == "timeline", messages().timeline.title, routes::timeline_in(name, time), 0);
-            let logs = offer.can_read_logs.then(|| link(current == "logs", messages().logs.title, routes::logs_in(name, time), 0));
-            let alerts = link(current == "alerts", messages().excerpts.alerts, routes::ensemble_alerts(name, time), offer.alerts);
-            (messages().ensemble.monitoring, [Some(timeline), logs, Some(alerts)].into_iter().flatten().collect())
+            let timeline = link(
+                current == "timeline",
+                messages().timeline.title,
+                routes::timeline_in(name, time),
+                0,
+            );
+            let logs = offer.can_read_logs.then(|| {
+                link(current == "logs", messages().logs.title, routes::logs_in(name, time), 0)
+            });
+            let alerts = link(
+                current == "alerts",
+                messages().excerpts.alerts,
+                routes::ensemble_alerts(name, time),
+                offer.alerts,
+            );
+            (
+                messages().ensemble.monitoring,
+                [Some(timeline), logs, Some(alerts)].into_iter().flatten().collect(),
+            )
         }
         // An operation's page isn't below the ensemble's address, and has no such row.
         EnsembleTab::Changes if offer.can_read_audit && !current.is_empty() => {
-            let changes = link(current != "audit", messages().shell.changes, routes::changes(Some(name), &Default::default()), 0);
-            let audit = link(current == "audit", messages().shell.audit, routes::ensemble_audit(name, &AuditQuery::default()), 0);
+            let changes = link(
+                current != "audit",
+                messages().shell.changes,
+                routes::changes(Some(name), &Default::default()),
+                0,
+            );
+            let audit = link(
+                current == "audit",
+                messages().shell.audit,
+                routes::ensemble_audit(name, &AuditQuery::default()),
+                0,
+            );
             (messages().shell.changes, vec![changes, audit])
         }
         _ => return None,
     };
-    Some(erased(view! { <nav class="subtabs" aria-label=label>{links}</nav> }))
+    Some(erased(view! {
+        <nav class="subtabs" aria-label=label>
+            {links}
+        </nav>
+    }))
 }
 
 fn count_view(count: u64) -> impl IntoView {
-    view! { " " <span class="count">{thousands(count)}</span> }
+    view! {
+        " "
+        <span class="count">{thousands(count)}</span>
+    }
 }

@@ -1,4 +1,5 @@
-//! Search and filters. They are links and a single form, so they work without scripts and can be bookmarked.
+//! Search and filters. They are links and a single form, so they work without scripts and can be
+//! bookmarked.
 
 use leptos::prelude::*;
 use leptos_router::{NavigateOptions, hooks::use_navigate};
@@ -18,14 +19,22 @@ type QueryField = fn(&mut FleetQuery) -> &mut String;
 #[component]
 pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -> impl IntoView {
     let text = &messages().fleet;
-    let clusters = clusters.into_iter().map(|c| Choice { value: c.name, count: c.ensembles }).collect();
+    let clusters =
+        clusters.into_iter().map(|c| Choice { value: c.name, count: c.ensembles }).collect();
     let verbatim = |value: &str| value.to_owned();
-    let driver =
-        |value: &str| DriverKind::from_key(value).map_or_else(|| value.to_owned(), |kind| (messages().health.driver)(kind).to_owned());
+    let driver = |value: &str| {
+        DriverKind::from_key(value)
+            .map_or_else(|| value.to_owned(), |kind| (messages().health.driver)(kind).to_owned())
+    };
     let voters = |value: &str| (messages().fleet.facet.voters)(value);
     let current = FleetQuery { page: String::new(), ..query.clone() };
-    let save = (current != FleetQuery::default())
-        .then(|| view! { <a class="btn plain s end" href=routes::save_view(&current).to_string()>{text.views.save}</a> });
+    let save = (current != FleetQuery::default()).then(|| {
+        view! {
+            <a class="btn plain s end" href=routes::save_view(&current).to_string()>
+                {text.views.save}
+            </a>
+        }
+    });
     let search = use_search(current);
     let field = NodeRef::<leptos::html::Input>::new();
     sync_with_url(field);
@@ -39,35 +48,87 @@ pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -
         debounce(move || search(q));
     };
     view! {
-        <form method="GET" action=routes::fleet(&FleetQuery::default()).to_string() class="filters" role="search" on:submit=submit>
+        <form
+            method="GET"
+            action=routes::fleet(&FleetQuery::default()).to_string()
+            class="filters"
+            role="search"
+            on:submit=submit
+        >
             <label class="find">
-                <Icon name=IconName::Search/>
+                <Icon name=IconName::Search />
                 <span class="vh">{text.search}</span>
-                <input class="in" type="search" name="q" node_ref=field placeholder=text.search_hint value=query.q.clone() on:input:target=move |ev| on_input(ev.target().value())/>
+                <input
+                    class="in"
+                    type="search"
+                    name="q"
+                    node_ref=field
+                    placeholder=text.search_hint
+                    value=query.q.clone()
+                    on:input:target=move |ev| on_input(ev.target().value())
+                />
             </label>
-            <HiddenFilters query=query.clone()/>
-            <Facet name=text.facet.cluster choices=clusters field=|q| &mut q.cluster label=verbatim query=query.clone()/>
-            <Facet name=text.facet.namespace choices=facets.namespaces field=|q| &mut q.namespace label=verbatim query=query.clone()/>
-            <Facet name=text.facet.driver choices=facets.drivers field=|q| &mut q.driver label=driver query=query.clone()/>
-            <Facet name=text.facet.version choices=facets.versions field=|q| &mut q.version label=verbatim query=query.clone()/>
-            <Facet name=text.facet.size choices=facets.sizes field=|q| &mut q.size label=voters query/>
+            <HiddenFilters query=query.clone() />
+            <Facet
+                name=text.facet.cluster
+                choices=clusters
+                field=|q| &mut q.cluster
+                label=verbatim
+                query=query.clone()
+            />
+            <Facet
+                name=text.facet.namespace
+                choices=facets.namespaces
+                field=|q| &mut q.namespace
+                label=verbatim
+                query=query.clone()
+            />
+            <Facet
+                name=text.facet.driver
+                choices=facets.drivers
+                field=|q| &mut q.driver
+                label=driver
+                query=query.clone()
+            />
+            <Facet
+                name=text.facet.version
+                choices=facets.versions
+                field=|q| &mut q.version
+                label=verbatim
+                query=query.clone()
+            />
+            <Facet
+                name=text.facet.size
+                choices=facets.sizes
+                field=|q| &mut q.size
+                label=voters
+                query
+            />
             <button class="vh">{text.apply}</button>
             {save}
         </form>
     }
 }
 
-/// Returns a function that navigates to a search's results. Only the first search adds a history entry, so Back returns to the list as it
-/// was before typing.
+/// Returns a function that navigates to a search's results. Only the first search adds a history
+/// entry, so Back returns to the list as it was before typing.
 fn use_search(current: FleetQuery) -> impl Fn(String) + Clone + 'static {
     let navigate = use_navigate();
     move |q: String| {
         let url = routes::fleet(&FleetQuery { q, ..current.clone() }).to_string();
-        navigate(&url, NavigateOptions { replace: !current.q.is_empty(), scroll: false, ..NavigateOptions::default() });
+        navigate(
+            &url,
+            NavigateOptions {
+                replace: !current.q.is_empty(),
+                scroll: false,
+                ..NavigateOptions::default()
+            },
+        );
     }
 }
 
-/// Updates the search field when the URL changes, for example after Back. Text being typed is already in the URL, or is about to be.
+/// Updates the search field when the URL changes, for example after Back. Text being typed is
+/// already in the URL, or is about to be.
 fn sync_with_url(field: NodeRef<leptos::html::Input>) {
     let query = use_query::<FleetQuery>();
     let set_field = move |q: &String, _: Option<&String>, _: Option<()>| {
@@ -95,12 +156,18 @@ fn HiddenFilters(query: FleetQuery) -> impl IntoView {
     fields
         .into_iter()
         .filter(|(_, value)| !value.is_empty())
-        .map(|(name, value)| view! { <input type="hidden" name=name value=value/> })
+        .map(|(name, value)| view! { <input type="hidden" name=name value=value /> })
         .collect_view()
 }
 
 #[component]
-fn Facet(name: &'static str, choices: Vec<Choice>, field: QueryField, label: fn(&str) -> String, query: FleetQuery) -> impl IntoView {
+fn Facet(
+    name: &'static str,
+    choices: Vec<Choice>,
+    field: QueryField,
+    label: fn(&str) -> String,
+    query: FleetQuery,
+) -> impl IntoView {
     let text = &messages().fleet.facet;
     let selected = field(&mut query.clone()).clone();
     let url_with = move |value: &str| {
@@ -113,9 +180,23 @@ fn Facet(name: &'static str, choices: Vec<Choice>, field: QueryField, label: fn(
         .into_iter()
         .map(|choice| {
             let current = (choice.value == selected).then_some("true");
-            view! { <a href=url_with(&choice.value) aria-current=current><span>{label(&choice.value)}</span><span class="end dim">{thousands(choice.count.into())}</span></a> }
+            view! {
+                <a href=url_with(&choice.value) aria-current=current>
+                    <span>{label(&choice.value)}</span>
+                    <span class="end dim">{thousands(choice.count.into())}</span>
+                </a>
+            }
         })
         .collect_view();
     let selected_label = (!selected.is_empty()).then(|| label(&selected));
-    facet_menu(name, selected_label.as_deref(), view! { <a href=any><span>{text.any}</span></a>{links} })
+    facet_menu(
+        name,
+        selected_label.as_deref(),
+        view! {
+            <a href=any>
+                <span>{text.any}</span>
+            </a>
+            {links}
+        },
+    )
 }

@@ -15,7 +15,8 @@ use crate::{
     ui::{Age, Badge, Dash, Number, Shape},
 };
 
-/// Renders a row, or takes its HTML from an earlier page. When a page is rendered again, few of its rows have changed.
+/// Renders a row, or takes its HTML from an earlier page. When a page is rendered again, few of its
+/// rows have changed.
 #[cfg(feature = "ssr")]
 #[component]
 pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> impl IntoView {
@@ -25,13 +26,16 @@ pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> imp
     use crate::adaptations::{RenderCache, render_cached};
 
     /// Each entry takes about 2 kB.
-    static CACHE: RenderCache<(EnsembleName, Language, bool), (FleetRow, String)> = RenderCache::with_capacity(1_000);
+    static CACHE: RenderCache<(EnsembleName, Language, bool), (FleetRow, String)> =
+        RenderCache::with_capacity(1_000);
     let now = summary.with_untracked(|fleet| fleet.now);
     let row = row.row.get_untracked();
     // Nothing else in a row depends on the time.
     let age = (messages().time.span)(Span::between(row.since, now));
     let key = (row.name.clone(), language(), is_selectable);
-    render_cached(&CACHE, key, (row, age), |(row, _)| cells(row, false, !row.needs_attention(), is_selectable, now))
+    render_cached(&CACHE, key, (row, age), |(row, _)| {
+        cells(row, false, !row.needs_attention(), is_selectable, now)
+    })
 }
 
 #[cfg(not(feature = "ssr"))]
@@ -44,13 +48,18 @@ pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> imp
 
     let live = use_live();
     let loaded_at = summary.with_untracked(|fleet| fleet.now);
-    // A row that starts without problems shows later ones within its current height, so the rows below don't shift.
+    // A row that starts without problems shows later ones within its current height, so the rows
+    // below don't shift.
     let is_compact = row.row.with_untracked(|row| !row.needs_attention());
-    // Read everything through one memo that this row owns. While another page of rows loads, this row is still rendered but its signals are
-    // disposed, so no longer-lived signal may trigger it.
+    // Read everything through one memo that this row owns. While another page of rows loads, this
+    // row is still rendered but its signals are disposed, so no longer-lived signal may trigger it.
     let current = memo(move || {
         let current = row.row.get();
-        let current = if let Some(since) = live.lost_since() { current.unknown_since(since) } else { current };
+        let current = if let Some(since) = live.lost_since() {
+            current.unknown_since(since)
+        } else {
+            current
+        };
         (current, row.is_gone.get())
     });
     reactive(move || {
@@ -59,33 +68,76 @@ pub fn RowView(row: Row, summary: RwSignal<Summary>, is_selectable: bool) -> imp
     })
 }
 
-fn cells(row: &FleetRow, is_gone: bool, is_compact: bool, is_selectable: bool, now: Timestamp) -> impl IntoView + use<> {
+fn cells(
+    row: &FleetRow,
+    is_gone: bool,
+    is_compact: bool,
+    is_selectable: bool,
+    now: Timestamp,
+) -> impl IntoView + use<> {
     let text = &messages().fleet;
     let needs_attention = row.needs_attention();
     let tone = (needs_attention && row.health == Health::NoQuorum).then_some("down");
-    let reason = if is_gone { text.gone.to_owned() } else { language().select(&row.summary).clone() };
+    let reason =
+        if is_gone { text.gone.to_owned() } else { language().select(&row.summary).clone() };
     let reason = (!reason.is_empty()).then(|| view! { <span class="why">{reason}</span> });
     let lag = row.lag.filter(|lag| *lag > 0 && needs_attention).map(|_| "");
     let checkbox = is_selectable.then(|| {
-        view! { <label class="select"><input type="checkbox" form="selection" name=ENSEMBLES_PARAM value=row.name.to_string() aria-label=row.name.to_string()/></label> }
+        view! {
+            <label class="select">
+                <input
+                    type="checkbox"
+                    form="selection"
+                    name=ENSEMBLES_PARAM
+                    value=row.name.to_string()
+                    aria-label=row.name.to_string()
+                />
+            </label>
+        }
     });
     view! {
         <tr data-s=tone class:gone=is_gone class:calm=is_compact>
-            <td>{checkbox}<Badge shape=Shape::for_health(row.health, row.maintenance) label=messages().health.status_label(row.health, row.maintenance)/></td>
+            <td>
+                {checkbox}
+                <Badge
+                    shape=Shape::for_health(row.health, row.maintenance)
+                    label=messages().health.status_label(row.health, row.maintenance)
+                />
+            </td>
             <th scope="row">
-                <a class="go" href=routes::ensemble(&row.name).to_string()><span class="ns">{row.name.namespace.clone()} "/"</span>{row.name.name.clone()}</a>
+                <a class="go" href=routes::ensemble(&row.name).to_string()>
+                    <span class="ns">{row.name.namespace.clone()} "/"</span>
+                    {row.name.name.clone()}
+                </a>
                 {reason}
             </th>
-            <td>{(!row.name.is_tenant()).then(|| view! { <QuorumBarView bar=row.quorum_bar.clone()/> })}</td>
-            <td class="n opt" data-s=if needs_attention { margin_tone(row.health) } else { None }>{margin(row)}</td>
-            <td class="n opt" data-lag=lag><Number value=row.lag.map(u64::from)/></td>
+            <td>
+                {(!row.name.is_tenant())
+                    .then(|| view! { <QuorumBarView bar=row.quorum_bar.clone() /> })}
+            </td>
+            <td class="n opt" data-s=if needs_attention { margin_tone(row.health) } else { None }>
+                {margin(row)}
+            </td>
+            <td class="n opt" data-lag=lag>
+                <Number value=row.lag.map(u64::from) />
+            </td>
             <td class="opt soft">{row.name.cluster.clone()}</td>
             <td class="opt o1 soft">{(messages().health.driver)(row.driver)}</td>
-            <td class="opt o1 soft mono">{row.version.clone().map_or(Either::Left(view! { <Dash/> }), Either::Right)}</td>
-            <td class="n opt o2"><Number value=row.znodes/></td>
-            <td class="n opt o2"><Number value=row.clients.map(u64::from)/></td>
-            <td class="n opt o3 soft"><Age at=row.since now/></td>
-            <td class="opt">{row.operation.clone().map(|operation| view! { <OperationChip operation/> })}</td>
+            <td class="opt o1 soft mono">
+                {row.version.clone().map_or(Either::Left(view! { <Dash /> }), Either::Right)}
+            </td>
+            <td class="n opt o2">
+                <Number value=row.znodes />
+            </td>
+            <td class="n opt o2">
+                <Number value=row.clients.map(u64::from) />
+            </td>
+            <td class="n opt o3 soft">
+                <Age at=row.since now />
+            </td>
+            <td class="opt">
+                {row.operation.clone().map(|operation| view! { <OperationChip operation /> })}
+            </td>
         </tr>
     }
 }
@@ -99,17 +151,22 @@ const fn margin_tone(health: Health) -> Option<&'static str> {
     }
 }
 
-/// Renders how many failures the ensemble tolerates or, without a quorum, how many more voters it needs.
+/// Renders how many failures the ensemble tolerates or, without a quorum, how many more voters it
+/// needs.
 fn margin(row: &FleetRow) -> impl IntoView + use<> {
     let text = &messages().fleet;
     match (row.health, row.survives) {
-        _ if row.name.is_tenant() => EitherOf3::A(view! { <Dash/> }),
-        (Health::Stopped, _) => EitherOf3::A(view! { <Dash/> }),
+        _ if row.name.is_tenant() => EitherOf3::A(view! { <Dash /> }),
+        (Health::Stopped, _) => EitherOf3::A(view! { <Dash /> }),
         (Health::NoQuorum, _) => {
             let quorum = row.quorum_bar.quorum();
-            EitherOf3::B((text.voters_needed)(quorum.needed().saturating_sub(quorum.serving).max(1)))
+            EitherOf3::B((text.voters_needed)(
+                quorum.needed().saturating_sub(quorum.serving).max(1),
+            ))
         }
         (_, Some(n)) => EitherOf3::B(n.to_string()),
-        (_, None) => EitherOf3::C(view! { <span>{text.unknown_margin}<span class="vh">" " {messages().shell.unknown}</span></span> }),
+        (_, None) => EitherOf3::C(
+            view! { <span>{text.unknown_margin}<span class="vh">" " {messages().shell.unknown}</span></span> },
+        ),
     }
 }

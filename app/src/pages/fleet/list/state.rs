@@ -1,5 +1,6 @@
-//! The fleet page's reactive state. Each row has its own signal, so an update renders only that row and nothing moves. New rows are only
-//! counted, and removed rows only marked, until the user sorts again.
+//! The fleet page's reactive state. Each row has its own signal, so an update renders only that row
+//! and nothing moves. New rows are only counted, and removed rows only marked, until the user sorts
+//! again.
 
 use std::sync::Arc;
 
@@ -44,7 +45,12 @@ pub struct PageState {
 
 impl PageState {
     pub fn new(page: &FleetPage) -> Self {
-        let row = |row: &FleetRow| (row.name.clone(), Row { row: RwSignal::new(row.clone()), is_gone: RwSignal::new(false) });
+        let row = |row: &FleetRow| {
+            (
+                row.name.clone(),
+                Row { row: RwSignal::new(row.clone()), is_gone: RwSignal::new(false) },
+            )
+        };
         Self {
             summary: RwSignal::new(summarise(page)),
             rows: Arc::new(page.rows.iter().map(row).collect()),
@@ -64,7 +70,9 @@ impl PageState {
                 page.rows.into_iter().for_each(|row| self.update_row(row, announcer));
             }
             FleetUpdate::Rows { rows, tally, clusters, now } => {
-                self.summary.update(|summary| *summary = Summary { tally, clusters, now, ..summary.clone() });
+                self.summary.update(|summary| {
+                    *summary = Summary { tally, clusters, now, ..summary.clone() }
+                });
                 rows.into_iter().for_each(|row| self.update_row(row, announcer));
             }
         }
@@ -75,15 +83,20 @@ impl PageState {
     }
 
     fn diff_rows(&self, current: &[FleetRow]) {
-        self.new_rows.set(current.iter().filter(|row| self.find(&row.name).is_none()).count() as u32);
+        self.new_rows
+            .set(current.iter().filter(|row| self.find(&row.name).is_none()).count() as u32);
         for (name, row) in self.rows.iter() {
             row.is_gone.set(!current.iter().any(|other| other.name == *name));
         }
     }
 
     fn update_row(&self, row: FleetRow, announcer: Announcer) {
-        let previous = self.find(&row.name).map(|existing| existing.row.with_untracked(|row| row.health));
-        if let Some(worsened) = self.worsened.with_untracked(|worsened| update_worsened(worsened, &row, previous, self.loaded_at)) {
+        let previous =
+            self.find(&row.name).map(|existing| existing.row.with_untracked(|row| row.health));
+        if let Some(worsened) = self
+            .worsened
+            .with_untracked(|worsened| update_worsened(worsened, &row, previous, self.loaded_at))
+        {
             self.worsened.set(worsened);
         }
         let Some(existing) = self.find(&row.name) else { return };
@@ -96,16 +109,29 @@ impl PageState {
     }
 }
 
-/// Returns the list of worsened ensembles after an update to `row`, or `None` if the update doesn't affect it.
-fn update_worsened(worsened: &[FleetRow], row: &FleetRow, previous: Option<Health>, loaded_at: Timestamp) -> Option<Vec<FleetRow>> {
+/// Returns the list of worsened ensembles after an update to `row`, or `None` if the update doesn't
+/// affect it.
+fn update_worsened(
+    worsened: &[FleetRow],
+    row: &FleetRow,
+    previous: Option<Health>,
+    loaded_at: Timestamp,
+) -> Option<Vec<FleetRow>> {
     let is_listed = worsened.iter().any(|existing| existing.name == row.name);
     let is_worse = row.since >= loaded_at && previous.is_none_or(|previous| row.health < previous);
     let others = || worsened.iter().filter(|existing| existing.name != row.name).cloned();
     match (row.needs_attention(), is_listed) {
         (true, false) if is_worse => Some(others().chain([row.clone()]).collect()),
-        (true, true) => {
-            Some(worsened.iter().map(|existing| if existing.name == row.name { row.clone() } else { existing.clone() }).collect())
-        }
+        (true, true) => Some(
+            worsened
+                .iter()
+                .map(
+                    |existing| {
+                        if existing.name == row.name { row.clone() } else { existing.clone() }
+                    },
+                )
+                .collect(),
+        ),
         (false, true) => Some(others().collect()),
         _ => None,
     }
@@ -127,8 +153,13 @@ fn announce(before: (Health, Option<Maintenance>), row: &FleetRow, announcer: An
     }
     let name = format!("{}/{}", row.name.namespace, row.name.name);
     match row.health {
-        Health::NoQuorum if row.maintenance.is_none() => announcer.alert((messages().health.announce_lost)(&name)),
-        health => announcer.announce((messages().health.announce)(&name, messages().health.status_label(health, row.maintenance))),
+        Health::NoQuorum if row.maintenance.is_none() => {
+            announcer.alert((messages().health.announce_lost)(&name))
+        }
+        health => announcer.announce((messages().health.announce)(
+            &name,
+            messages().health.status_label(health, row.maintenance),
+        )),
     }
 }
 
@@ -144,7 +175,12 @@ mod tests {
             health,
             since: Timestamp::from_ms(since),
             maintenance: None,
-            quorum_bar: QuorumBar { needed: 2, voters: Vec::new(), observers: Vec::new(), by_weight: None },
+            quorum_bar: QuorumBar {
+                needed: 2,
+                voters: Vec::new(),
+                observers: Vec::new(),
+                by_weight: None,
+            },
             survives: None,
             lag: None,
             driver: DriverKind::StatefulSet,
@@ -156,7 +192,11 @@ mod tests {
         }
     }
 
-    fn worsened_after(worsened: &[FleetRow], row: &FleetRow, previous: Option<Health>) -> Option<Vec<(String, Health)>> {
+    fn worsened_after(
+        worsened: &[FleetRow],
+        row: &FleetRow,
+        previous: Option<Health>,
+    ) -> Option<Vec<(String, Health)>> {
         let rows = update_worsened(worsened, row, previous, Timestamp::from_ms(100))?;
         Some(rows.into_iter().map(|row| (row.name.name, row.health)).collect())
     }
@@ -167,11 +207,32 @@ mod tests {
         let one = |health| Some(vec![("zk".to_owned(), health)]);
         assert_eq!(worsened_after(&[], &lost, Some(Health::Healthy)), one(Health::NoQuorum));
         assert_eq!(worsened_after(&[], &lost, None), one(Health::NoQuorum), "not in the table");
-        assert_eq!(worsened_after(&[], &row("zk", Health::NoQuorum, 50), None), None, "failed before the page loaded");
-        assert_eq!(worsened_after(&[], &row("zk", Health::AtRisk, 200), Some(Health::NoQuorum)), None, "health improved");
+        assert_eq!(
+            worsened_after(&[], &row("zk", Health::NoQuorum, 50), None),
+            None,
+            "failed before the page loaded"
+        );
+        assert_eq!(
+            worsened_after(&[], &row("zk", Health::AtRisk, 200), Some(Health::NoQuorum)),
+            None,
+            "health improved"
+        );
         let better = row("zk", Health::AtRisk, 300);
-        assert_eq!(worsened_after(std::slice::from_ref(&lost), &better, Some(Health::NoQuorum)), one(Health::AtRisk));
-        assert_eq!(worsened_after(std::slice::from_ref(&lost), &row("zk", Health::Healthy, 400), Some(Health::NoQuorum)), Some(Vec::new()));
-        assert_eq!(worsened_after(&[], &row("zk", Health::Healthy, 400), Some(Health::AtRisk)), None);
+        assert_eq!(
+            worsened_after(std::slice::from_ref(&lost), &better, Some(Health::NoQuorum)),
+            one(Health::AtRisk)
+        );
+        assert_eq!(
+            worsened_after(
+                std::slice::from_ref(&lost),
+                &row("zk", Health::Healthy, 400),
+                Some(Health::NoQuorum)
+            ),
+            Some(Vec::new())
+        );
+        assert_eq!(
+            worsened_after(&[], &row("zk", Health::Healthy, 400), Some(Health::AtRisk)),
+            None
+        );
     }
 }

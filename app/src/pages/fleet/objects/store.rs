@@ -23,14 +23,26 @@ pub fn store_overview(StoreOverview { earlier, scans }: StoreOverview, now: Time
         view! {
             <Panel id="scans" title=text.scan_title note=text.scan_hint>
                 <ul class="others">{rows}</ul>
-                <form class="body stack tight" method="post" action=routes::scan_backup_store().to_string()>
-                    <Field name="scope" label=text.scope value="*" hint=text.scope_hint/>
-                    <div class="row"><button class="btn">{text.scan}</button></div>
+                <form
+                    class="body stack tight"
+                    method="post"
+                    action=routes::scan_backup_store().to_string()
+                >
+                    <Field name="scope" label=text.scope value="*" hint=text.scope_hint />
+                    <div class="row">
+                        <button class="btn">{text.scan}</button>
+                    </div>
                 </form>
             </Panel>
         }
     });
-    erased(view! { <Panel id="earlier" title=text.title note=text.hint>{none}<ul class="others">{rows}</ul></Panel>{scans} })
+    erased(view! {
+        <Panel id="earlier" title=text.title note=text.hint>
+            {none}
+            <ul class="others">{rows}</ul>
+        </Panel>
+        {scans}
+    })
 }
 
 fn earlier_row(earlier: &EarlierBackups) -> AnyView {
@@ -38,8 +50,16 @@ fn earlier_row(earlier: &EarlierBackups) -> AnyView {
     let doubt = earlier.may_still_run.then(|| view! { <p class="soft">{text.may_still_run}</p> });
     erased(view! {
         <li>
-            <div><strong>{earlier.name.to_string()}</strong> <p class="soft">{(text.summary)(earlier)}</p>{doubt}</div>
-            <div class="row"><a class="btn s" href=routes::backups(&earlier.name).to_string()>{text.open}</a></div>
+            <div>
+                <strong>{earlier.name.to_string()}</strong>
+                <p class="soft">{(text.summary)(earlier)}</p>
+                {doubt}
+            </div>
+            <div class="row">
+                <a class="btn s" href=routes::backups(&earlier.name).to_string()>
+                    {text.open}
+                </a>
+            </div>
         </li>
     })
 }
@@ -58,8 +78,13 @@ fn scan_row(scan: StoreScan, now: Timestamp) -> AnyView {
     let at = scan.began_at;
     erased(view! {
         <li>
-            <div><strong>{scan.scope.to_string()}</strong><span class="dim">" · "<Ago at now/></span><p class="soft">{result}</p>{problems}</div>
-            <Badge shape label/>
+            <div>
+                <strong>{scan.scope.to_string()}</strong>
+                <span class="dim">" · "<Ago at now /></span>
+                <p class="soft">{result}</p>
+                {problems}
+            </div>
+            <Badge shape label />
         </li>
     })
 }

@@ -21,11 +21,17 @@ pub fn Details(state: PageState) -> impl IntoView {
     view! {
         <aside class="stack gap">
             <Panel id="who" title=text.request_title>
-                <div class="body"><RequestDetails state/></div>
-                <footer><a href=audit>{text.audit}</a></footer>
+                <div class="body">
+                    <RequestDetails state />
+                </div>
+                <footer>
+                    <a href=audit>{text.audit}</a>
+                </footer>
             </Panel>
             <Panel id="felt" title=text.client_impact>
-                <div class="body"><ClientImpact state/></div>
+                <div class="body">
+                    <ClientImpact state />
+                </div>
             </Panel>
         </aside>
     }
@@ -39,20 +45,41 @@ fn RequestDetails(state: PageState) -> impl IntoView {
             let operation = &page.operation;
             let row = &page.operation.row;
             let now = page.now;
-            let started = operation.started_at.map(|at| view! { <dt>{text.started}</dt><dd><Ago at now/></dd> });
-            let ended = row.ended_at.map(|at| view! { <dt>{text.ended}</dt><dd><Ago at now/></dd> });
+            let started = operation.started_at.map(|at| {
+                view! {
+                    <dt>{text.started}</dt>
+                    <dd>
+                        <Ago at now />
+                    </dd>
+                }
+            });
+            let ended = row.ended_at.map(|at| {
+                view! {
+                    <dt>{text.ended}</dt>
+                    <dd>
+                        <Ago at now />
+                    </dd>
+                }
+            });
             view! {
                 <dl class="kv">
                     <dt>{text.requested_by}</dt>
-                    <dd>{row.requested_by.clone()} {punctuation().comma} <Ago at=row.requested_at now/></dd>
+                    <dd>
+                        {row.requested_by.clone()} {punctuation().comma}
+                        <Ago at=row.requested_at now />
+                    </dd>
                     <dt>{text.reason}</dt>
                     <dd>{operation.reason.clone()}</dd>
                     <dt>{text.ensemble}</dt>
-                    <dd><EnsembleTitle name=row.ensemble.clone() link=true/></dd>
+                    <dd>
+                        <EnsembleTitle name=row.ensemble.clone() link=true />
+                    </dd>
                     {started}
                     {ended}
                     <dt>{text.plan}</dt>
-                    <dd class="mono">{operation.plan.fingerprint.chars().take(12).collect::<String>()}</dd>
+                    <dd class="mono">
+                        {operation.plan.fingerprint.chars().take(12).collect::<String>()}
+                    </dd>
                     <dt>{text.request}</dt>
                     <dd class="mono">{operation.request_id.clone()}</dd>
                     <dt>{text.id}</dt>
@@ -74,7 +101,7 @@ fn ClientImpact(state: PageState) -> impl IntoView {
                     <dt>{text.elections}</dt>
                     <dd>{page.operation.elections.to_string()}</dd>
                     <dt>{text.leaderless}</dt>
-                    <dd>{leaderless.map_or(Either::Left(view! { <Dash/> }), Either::Right)}</dd>
+                    <dd>{leaderless.map_or(Either::Left(view! { <Dash /> }), Either::Right)}</dd>
                 </dl>
             }
         })

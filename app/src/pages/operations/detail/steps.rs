@@ -1,5 +1,5 @@
-//! The operation's steps. Finished steps show their evidence, the running step the conditions that it waits for, and pending steps what
-//! they will do.
+//! The operation's steps. Finished steps show their evidence, the running step the conditions that
+//! it waits for, and pending steps what they will do.
 
 use leptos::{
     either::{Either, EitherOf3, EitherOf4},
@@ -21,7 +21,11 @@ use crate::{
 #[component]
 pub fn Steps(state: PageState) -> impl IntoView {
     let text = &messages().operation;
-    let note = move || reactive(move || state.with(|page| (text.steps_done)(page.operation.row.done, page.operation.row.steps)));
+    let note = move || {
+        reactive(move || {
+            state.with(|page| (text.steps_done)(page.operation.row.done, page.operation.row.steps))
+        })
+    };
     let rows = reactive(move || state.with(rows));
     view! {
         <Panel id="steps" title=text.steps end=move || view! { <span class="dim">{note()}</span> }>
@@ -31,8 +35,14 @@ pub fn Steps(state: PageState) -> impl IntoView {
 }
 
 fn rows(page: &OperationPage) -> Vec<impl IntoView + use<>> {
-    let estimate = |i: usize| page.operation.plan.steps.get(i).map_or(0, |planned| planned.estimate_s);
-    page.operation.steps.iter().enumerate().map(|(i, record)| row(record, estimate(i), page.now)).collect()
+    let estimate =
+        |i: usize| page.operation.plan.steps.get(i).map_or(0, |planned| planned.estimate_s);
+    page.operation
+        .steps
+        .iter()
+        .enumerate()
+        .map(|(i, record)| row(record, estimate(i), page.now))
+        .collect()
 }
 
 fn row(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoView + use<> {
@@ -44,13 +54,20 @@ fn row(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoView + 
     };
     let detail = match record.state {
         StepState::Waiting => EitherOf3::A((messages().plan.step_note)(&record.step)),
-        StepState::Done if record.checks.iter().all(|check| check.met) => EitherOf3::B(collapsed_evidence(record)),
+        StepState::Done if record.checks.iter().all(|check| check.met) => {
+            EitherOf3::B(collapsed_evidence(record))
+        }
         _ => EitherOf3::C(evidence(record)),
     };
     view! {
         <li data-s=tone>
             <span class="mk">{state_icon(record.state)}</span>
-            <span class="what">{(messages().plan.step)(&record.step)}<span class="vh">{punctuation().comma} {(messages().operation.step_state)(record)}</span></span>
+            <span class="what">
+                {(messages().plan.step)(&record.step)}
+                <span class="vh">
+                    {punctuation().comma} {(messages().operation.step_state)(record)}
+                </span>
+            </span>
             <span class="t">{duration(record, estimate_s, now)}</span>
             <div class="sub">{detail}</div>
         </li>
@@ -59,9 +76,9 @@ fn row(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoView + 
 
 fn state_icon(state: StepState) -> impl IntoView {
     match state {
-        StepState::Done => EitherOf4::A(view! { <Icon name=IconName::Check/> }),
-        StepState::Running => EitherOf4::B(view! { <Icon name=IconName::Ops spin=true/> }),
-        StepState::Failed => EitherOf4::C(view! { <Icon name=IconName::Cross/> }),
+        StepState::Done => EitherOf4::A(view! { <Icon name=IconName::Check /> }),
+        StepState::Running => EitherOf4::B(view! { <Icon name=IconName::Ops spin=true /> }),
+        StepState::Failed => EitherOf4::C(view! { <Icon name=IconName::Cross /> }),
         StepState::Waiting | StepState::Skipped => EitherOf4::D(()),
     }
 }
@@ -70,20 +87,26 @@ fn duration(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoVi
     let text = &messages().time;
     match (record.state, record.started_at, record.ended_at) {
         (StepState::Skipped, _, _) => EitherOf3::A(messages().operation.skipped.to_owned()),
-        (_, Some(from), Some(to)) => EitherOf3::A((text.duration)((to.ms() - from.ms()).max(0) as u64)),
-        (_, Some(from), None) => EitherOf3::B(view! { <Elapsed from now/> }),
+        (_, Some(from), Some(to)) => {
+            EitherOf3::A((text.duration)((to.ms() - from.ms()).max(0) as u64))
+        }
+        (_, Some(from), None) => EitherOf3::B(view! { <Elapsed from now /> }),
         _ => EitherOf3::C((text.about)(u64::from(estimate_s) * 1000)),
     }
 }
 
 /// Renders a finished step's result as a sentence, which expands to the conditions.
 fn collapsed_evidence(record: &StepRecord) -> impl IntoView + use<> {
-    let took_ms = record.started_at.zip(record.ended_at).map_or(0, |(from, to)| (to.ms() - from.ms()).max(0) as u64);
-    let result = (messages().operation.step_result)(&record.step, &(messages().time.duration)(took_ms));
+    let took_ms = record
+        .started_at
+        .zip(record.ended_at)
+        .map_or(0, |(from, to)| (to.ms() - from.ms()).max(0) as u64);
+    let result =
+        (messages().operation.step_result)(&record.step, &(messages().time.duration)(took_ms));
     view! {
         <details class="held">
             <summary>
-                <Icon name=IconName::Right/>
+                <Icon name=IconName::Right />
                 <span>{result}</span>
             </summary>
             {evidence(record)}
@@ -91,10 +114,20 @@ fn collapsed_evidence(record: &StepRecord) -> impl IntoView + use<> {
     }
 }
 
-/// Renders each condition with its latest values. A running step is waiting for the first unmet one.
+/// Renders each condition with its latest values. A running step is waiting for the first unmet
+/// one.
 fn evidence(record: &StepRecord) -> impl IntoView + use<> {
-    let awaited_index = if record.state == StepState::Running { record.checks.iter().position(|check| !check.met) } else { None };
-    let items: Vec<_> = record.checks.iter().enumerate().map(|(i, check)| check_item(check, awaited_index == Some(i))).collect();
+    let awaited_index = if record.state == StepState::Running {
+        record.checks.iter().position(|check| !check.met)
+    } else {
+        None
+    };
+    let items: Vec<_> = record
+        .checks
+        .iter()
+        .enumerate()
+        .map(|(i, check)| check_item(check, awaited_index == Some(i)))
+        .collect();
     view! { <ul class="ticks">{items}</ul> }
 }
 
@@ -105,12 +138,20 @@ fn check_item(check: &Check, is_awaited: bool) -> impl IntoView + use<> {
         (false, false) => Shape::Wait,
     };
     let condition = (messages().operation.condition)(check.condition);
-    let condition = if is_awaited { Either::Left(view! { <b>{condition}</b> }) } else { Either::Right(condition) };
+    let condition = if is_awaited {
+        Either::Left(view! { <b>{condition}</b> })
+    } else {
+        Either::Right(condition)
+    };
     view! {
         <li>
-            <span data-s=shape.key()><Mark shape spin=is_awaited/></span>
+            <span data-s=shape.key()>
+                <Mark shape spin=is_awaited />
+            </span>
             <span>{condition}</span>
-            <span class="v mono" title=check.at.format_utc()>{check.evidence.clone()}</span>
+            <span class="v mono" title=check.at.format_utc()>
+                {check.evidence.clone()}
+            </span>
         </li>
     }
 }

@@ -1,4 +1,5 @@
-//! The form that approves, declines, withdraws or overrides a request. The service says which of these the viewer can do.
+//! The form that approves, declines, withdraws or overrides a request. The service says which of
+//! these the viewer can do.
 
 use leptos::prelude::*;
 use menagerie_model::{error::AppError, requests::RequestId};
@@ -25,7 +26,7 @@ pub fn Decide(
     let RequestAbilities { actions, refusal } = abilities;
     let refusal = refusal.map(|refusal| {
         let description = (messages().problem.describe)(&AppError::ApprovalRefused { refusal });
-        view! { <Note shape=Shape::Wait title=description.message detail=description.advice/> }
+        view! { <Note shape=Shape::Wait title=description.message detail=description.advice /> }
     });
     let accepts_warnings = has_new_warnings && actions.contains(&RequestAction::Approve);
     let hints: Vec<&str> = actions.iter().copied().map(text.action_hint).collect();
@@ -33,23 +34,46 @@ pub fn Decide(
     let form = (!actions.is_empty()).then(|| {
         view! {
             <form class="panel ask" method="post" aria-labelledby="decide">
-                <header><h2 id="decide">{text.decide}</h2></header>
+                <header>
+                    <h2 id="decide">{text.decide}</h2>
+                </header>
                 <div class="body stack">
-                    <input type="hidden" name="fingerprint" value=fingerprint/>
+                    <input type="hidden" name="fingerprint" value=fingerprint />
                     <div class="field">
                         <label for="reason">{text.comment}</label>
-                        <textarea class="in" id="reason" name="reason" rows="2" required="" maxlength="500" aria-describedby="reason-note" on:input:target=move |ev| comment.set(ev.target().value())>
+                        <textarea
+                            class="in"
+                            id="reason"
+                            name="reason"
+                            rows="2"
+                            required=""
+                            maxlength="500"
+                            aria-describedby="reason-note"
+                            on:input:target=move |ev| comment.set(ev.target().value())
+                        >
                             {textarea_text(&comment.get_untracked())}
                         </textarea>
-                        <p class="hint" id="reason-note">{punctuation().join(&hints)}</p>
+                        <p class="hint" id="reason-note">
+                            {punctuation().join(&hints)}
+                        </p>
                     </div>
-                    {accepts_warnings.then(|| view! { <p><b>{text.accepts_warnings}</b></p> })}
+                    {accepts_warnings
+                        .then(|| {
+                            view! {
+                                <p>
+                                    <b>{text.accepts_warnings}</b>
+                                </p>
+                            }
+                        })}
                     <div class="row">{buttons}</div>
                 </div>
             </form>
         }
     });
-    view! { {refusal} {form} }
+    view! {
+        {refusal}
+        {form}
+    }
 }
 
 fn action_button(id: RequestId, action: RequestAction) -> impl IntoView {
@@ -60,5 +84,9 @@ fn action_button(id: RequestId, action: RequestAction) -> impl IntoView {
     };
     let target = routes::decide_request(&id, action).to_string();
     let is_comment_optional = !action.needs_reason();
-    view! { <button class=class formaction=target formnovalidate=is_comment_optional>{(messages().request.action)(action)}</button> }
+    view! {
+        <button class=class formaction=target formnovalidate=is_comment_optional>
+            {(messages().request.action)(action)}
+        </button>
+    }
 }

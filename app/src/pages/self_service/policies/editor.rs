@@ -2,7 +2,9 @@
 
 use leptos::prelude::*;
 use menagerie_routes as routes;
-use menagerie_view::self_service::policy_form::{PoliciesQuery, PolicyEditorPage, PolicyQuery, parse_scope};
+use menagerie_view::self_service::policy_form::{
+    PoliciesQuery, PolicyEditorPage, PolicyQuery, parse_scope,
+};
 
 use super::{fields::policy_form, review::review};
 use crate::{
@@ -20,9 +22,13 @@ pub fn PolicyEditor() -> impl IntoView {
     let page = server_fns::page_resource(move || query.get().scope, server_fns::get_policy_editor);
     subscribe_layout();
     view! {
-        <PageTitle text=messages().policy_editor.edit/>
+        <PageTitle text=messages().policy_editor.edit />
         <div class="view policies-page">
-            <Loaded resource=page now=|_: &PolicyEditorPage| None view=move |page| body(page, &query.get_untracked().scope)/>
+            <Loaded
+                resource=page
+                now=|_: &PolicyEditorPage| None
+                view=move |page| body(page, &query.get_untracked().scope)
+            />
         </div>
     }
 }
@@ -30,11 +36,20 @@ pub fn PolicyEditor() -> impl IntoView {
 fn body(PolicyEditorPage { state, preview }: PolicyEditorPage, scope: &str) -> AnyView {
     let text = &messages().policy_editor;
     let target = routes::edit_policy(scope);
-    let cancel = parse_scope(scope).map_or_else(|_| routes::policies(&PoliciesQuery::default()), |scope| routes::policy(&scope));
+    let cancel = parse_scope(scope).map_or_else(
+        |_| routes::policies(&PoliciesQuery::default()),
+        |scope| routes::policy(&scope),
+    );
     let heading = if state.form.is_new() { text.add } else { text.edit };
     let content = match preview {
         Some(preview) => review(&state, &preview, &target, text.save.to_owned()),
         None => policy_form(&state, None, &target, &cancel),
     };
-    erased(view! { <header class="row"><h1>{heading}</h1></header> <p class="soft">{text.intro}</p> {content} })
+    erased(view! {
+        <header class="row">
+            <h1>{heading}</h1>
+        </header>
+        <p class="soft">{text.intro}</p>
+        {content}
+    })
 }

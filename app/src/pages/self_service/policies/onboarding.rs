@@ -7,7 +7,10 @@ use menagerie_view::{
     access::one_time_secret::OneTimeSecret,
     fleet::search::NameKind,
     self_service::{
-        onboarding::{COMMON_ROLES, CREATE_ACCOUNTS, Grantee, OTHER_ROLES, OnboardedTeam, OnboardingPage, OnboardingStage, TeamPreview},
+        onboarding::{
+            COMMON_ROLES, CREATE_ACCOUNTS, Grantee, OTHER_ROLES, OnboardedTeam, OnboardingPage,
+            OnboardingStage, TeamPreview,
+        },
         policy_form::{FormState, PolicyQuery},
     },
 };
@@ -31,8 +34,10 @@ pub fn Onboarding() -> impl IntoView {
     let page = server_fns::page_resource(move || query.get().scope, server_fns::get_onboarding);
     subscribe_layout();
     view! {
-        <PageTitle text=messages().onboarding.title/>
-        <div class="view policies-page"><Loaded resource=page now=|_: &OnboardingPage| None view=body/></div>
+        <PageTitle text=messages().onboarding.title />
+        <div class="view policies-page">
+            <Loaded resource=page now=|_: &OnboardingPage| None view=body />
+        </div>
     }
 }
 
@@ -40,16 +45,32 @@ fn body(OnboardingPage { state, can_create_accounts, stage }: OnboardingPage) ->
     let text = &messages().onboarding;
     let content = match stage {
         OnboardingStage::Edit => {
-            let form = policy_form(&state, Some(people_fields(&state, can_create_accounts)), &routes::new_team(), &routes::teams());
-            erased(view! { <p class="soft">{text.intro}</p> {form} })
+            let form = policy_form(
+                &state,
+                Some(people_fields(&state, can_create_accounts)),
+                &routes::new_team(),
+                &routes::teams(),
+            );
+            erased(view! {
+                <p class="soft">{text.intro}</p>
+                {form}
+            })
         }
         OnboardingStage::Review(team) => {
             let submit = (text.submit)(&team.policy.policy.team);
-            erased((people_review(&team), review(&state, &team.policy, &routes::new_team(), submit)))
+            erased((
+                people_review(&team),
+                review(&state, &team.policy, &routes::new_team(), submit),
+            ))
         }
         OnboardingStage::Done(team) => done(*team),
     };
-    erased(view! { <header class="row"><h1>{text.title}</h1></header> {content} })
+    erased(view! {
+        <header class="row">
+            <h1>{text.title}</h1>
+        </header>
+        {content}
+    })
 }
 
 fn people_fields(state: &FormState, can_create_accounts: bool) -> AnyView {
@@ -58,7 +79,9 @@ fn people_fields(state: &FormState, can_create_accounts: bool) -> AnyView {
     let grantees = |role: Role| {
         let field = Field::Grantees(role);
         let input = text_field(state, field, (text.role_hint)(role), LIST_ROWS);
-        erased(view! { <div class="stack tight">{input}<NamePicker target=field.key() names/></div> })
+        erased(
+            view! { <div class="stack tight">{input}<NamePicker target=field.key() names /></div> },
+        )
     };
     let fields = |roles: &[Role]| {
         let fields = roles.iter().map(|&role| grantees(role)).collect_view();
@@ -67,9 +90,14 @@ fn people_fields(state: &FormState, can_create_accounts: bool) -> AnyView {
     let has_others = OTHER_ROLES.iter().any(|role| !state.form.get(role.key()).is_empty());
     let common = fields(&COMMON_ROLES);
     let others = disclosure(text.more_roles, has_others, fields(&OTHER_ROLES));
-    let create = can_create_accounts.then(|| checkbox(state, CREATE_ACCOUNTS, text.create_accounts));
+    let create =
+        can_create_accounts.then(|| checkbox(state, CREATE_ACCOUNTS, text.create_accounts));
     let [title, note] = text.people;
-    erased(view! { <Panel id="people" title note><div class="body stack tight">{common}{others}{create}</div></Panel> })
+    erased(view! {
+        <Panel id="people" title note>
+            <div class="body stack tight">{common}{others}{create}</div>
+        </Panel>
+    })
 }
 
 fn people_review(team: &TeamPreview) -> AnyView {
@@ -80,30 +108,64 @@ fn people_review(team: &TeamPreview) -> AnyView {
         Grantee::Group(name) => (text.group)(name),
     };
     let row = |role: Role| {
-        let names: Vec<String> = team.grants.iter().filter(|grant| grant.role == role).map(|grant| label(&grant.grantee)).collect();
-        (!names.is_empty()).then(|| view! { <dt>{(messages().problem.field)(Field::Grantees(role))}</dt><dd>{names.join(" · ")}</dd> })
+        let names: Vec<String> = team
+            .grants
+            .iter()
+            .filter(|grant| grant.role == role)
+            .map(|grant| label(&grant.grantee))
+            .collect();
+        (!names.is_empty()).then(|| {
+            view! {
+                <dt>{(messages().problem.field)(Field::Grantees(role))}</dt>
+                <dd>{names.join(" · ")}</dd>
+            }
+        })
     };
     let rows = COMMON_ROLES.into_iter().chain(OTHER_ROLES).filter_map(row).collect_view();
-    let warnings =
-        team.warnings.iter().copied().map(text.warning).map(|title| view! { <Note shape=Shape::Warn title detail=""/> }).collect_view();
+    let warnings = team
+        .warnings
+        .iter()
+        .copied()
+        .map(text.warning)
+        .map(|title| view! { <Note shape=Shape::Warn title detail="" /> })
+        .collect_view();
     let [title, _] = text.people;
-    erased(view! { {warnings} <Panel id="people" title><dl class="body kv">{rows}</dl></Panel> })
+    erased(view! {
+        {warnings}
+        <Panel id="people" title>
+            <dl class="body kv">{rows}</dl>
+        </Panel>
+    })
 }
 
 fn done(OnboardedTeam { policy: stored, passwords }: OnboardedTeam) -> AnyView {
     let text = &messages().onboarding;
     let row = |OneTimeSecret { name, secret }: OneTimeSecret| {
-        view! { <dt>{name}</dt><dd class="row"><code class="secret">{secret.clone()}</code><CopyButton text=secret/></dd> }
+        view! {
+            <dt>{name}</dt>
+            <dd class="row">
+                <code class="secret">{secret.clone()}</code>
+                <CopyButton text=secret />
+            </dd>
+        }
     };
     let passwords = (!passwords.is_empty()).then(|| {
         let [title, note] = text.passwords;
         let rows = passwords.into_iter().map(row).collect_view();
-        view! { <Panel id="passwords" title note><dl class="body kv">{rows}</dl></Panel> }
+        view! {
+            <Panel id="passwords" title note>
+                <dl class="body kv">{rows}</dl>
+            </Panel>
+        }
     });
     let title = (text.done)(&stored.policy.team);
     erased(view! {
-        <Note shape=Shape::Ok title detail=text.done_hint/>
+        <Note shape=Shape::Ok title detail=text.done_hint />
         {passwords}
-        <div class="row"><a class="btn primary" href=routes::team(&stored.policy.scope).to_string()>{text.open_team}</a></div>
+        <div class="row">
+            <a class="btn primary" href=routes::team(&stored.policy.scope).to_string()>
+                {text.open_team}
+            </a>
+        </div>
     })
 }

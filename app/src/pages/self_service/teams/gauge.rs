@@ -16,16 +16,35 @@ pub fn gauge(team: &Team, resource: Resource) -> AnyView {
     let used = team.usage.used.get(resource);
     let reserved = team.usage.reserved.get(resource);
     let limit = team.ceilings.get(resource);
-    let ceiling = limit.map_or_else(|| text.no_ceiling.to_owned(), |limit| (text.of_ceiling)(&amount(resource, limit)));
+    let ceiling = limit.map_or_else(
+        || text.no_ceiling.to_owned(),
+        |limit| (text.of_ceiling)(&amount(resource, limit)),
+    );
     let bar = limit.map(|limit| {
-        let percent = (u128::from(used) * 100).checked_div(limit.into()).map_or(100, |percent| percent.min(100));
-        view! { <meter max="100" high="80" optimum="0" value=percent.to_string() aria-label=(text.resource)(resource)></meter> }
+        let percent = (u128::from(used) * 100)
+            .checked_div(limit.into())
+            .map_or(100, |percent| percent.min(100));
+        view! {
+            <meter
+                max="100"
+                high="80"
+                optimum="0"
+                value=percent.to_string()
+                aria-label=(text.resource)(resource)
+            ></meter>
+        }
     });
-    let over = limit.is_some_and(|limit| used > limit).then(|| view! { <Badge shape=Shape::Warn label=text.over_ceiling/> });
+    let over = limit
+        .is_some_and(|limit| used > limit)
+        .then(|| view! { <Badge shape=Shape::Warn label=text.over_ceiling /> });
     let reserved = (reserved > 0).then(|| view! { <span class="dim small">{(text.reserved_amount)(&amount(resource, reserved))}</span> });
     view! {
         <div class="use">
-            <span><b>{amount(resource, used)}</b> " " <span class="dim">{ceiling}</span></span>
+            <span>
+                <b>{amount(resource, used)}</b>
+                " "
+                <span class="dim">{ceiling}</span>
+            </span>
             {bar}
             {over}
             {reserved}

@@ -24,7 +24,8 @@ use crate::{
     ui::{Badge, Empty, IconName, Loaded, Note, Panel, Shape},
 };
 
-const COLUMNS: [Resource; 4] = [Resource::Members, Resource::Cpu, Resource::Memory, Resource::Storage];
+const COLUMNS: [Resource; 4] =
+    [Resource::Members, Resource::Cpu, Resource::Memory, Resource::Storage];
 
 #[component]
 pub fn TeamHome() -> impl IntoView {
@@ -34,11 +35,14 @@ pub fn TeamHome() -> impl IntoView {
     let now = |page: &Option<TeamPage>| page.as_ref().map(|page| page.requests.now);
     let body = move |page: Option<TeamPage>| {
         subscribe_layout();
-        page.map_or_else(|| view! { <NoTeam/> }.into_any(), |page| view! { <Body page/> }.into_any())
+        page.map_or_else(
+            || view! { <NoTeam /> }.into_any(),
+            |page| view! { <Body page /> }.into_any(),
+        )
     };
     view! {
-        <PageTitle text=text.team/>
-        <Loaded resource=page now view=body/>
+        <PageTitle text=text.team />
+        <Loaded resource=page now view=body />
     }
 }
 
@@ -49,7 +53,9 @@ fn NoTeam() -> impl IntoView {
         <h1>{text.team}</h1>
         <section class="panel">
             <Empty icon=IconName::User title=text.no_match detail=text.empty_detail>
-                <a class="btn" href=routes::teams().to_string()>{text.all_teams}</a>
+                <a class="btn" href=routes::teams().to_string()>
+                    {text.all_teams}
+                </a>
             </Empty>
         </section>
     }
@@ -58,24 +64,38 @@ fn NoTeam() -> impl IntoView {
 #[component]
 fn Body(page: TeamPage) -> impl IntoView {
     let text = &messages().team;
-    let TeamPage { team, ensembles, requests, can_create, has_request_receiver, can_add_receiver } = page;
+    let TeamPage { team, ensembles, requests, can_create, has_request_receiver, can_add_receiver } =
+        page;
     let scope = team.scope.clone();
     let create_url = routes::create(&CreateForm::default().located_in(&scope)).to_string();
-    let create = can_create.then(|| view! { <a class="btn primary" href=create_url>{messages().create.title}</a> });
-    let stale = (!team.usage.is_current).then(|| view! { <Note shape=Shape::Unknown title=text.stale detail=text.stale_detail/> });
+    let create = can_create.then(|| {
+        view! {
+            <a class="btn primary" href=create_url>
+                {messages().create.title}
+            </a>
+        }
+    });
+    let stale = (!team.usage.is_current)
+        .then(|| view! { <Note shape=Shape::Unknown title=text.stale detail=text.stale_detail /> });
     let no_receiver = (!has_request_receiver).then(|| receiver_warning(&scope, can_add_receiver));
     view! {
         <div class="view teams-page">
             <header class="row">
                 <h1>{team.title()}</h1>
-                {(!team.name.is_empty()).then(|| view! { <span class="dim">{scope.to_string()}</span> })}
-                <span class="row end"><a class="btn" href=routes::policy(&scope).to_string()>{text.policy}</a>{create}</span>
+                {(!team.name.is_empty())
+                    .then(|| view! { <span class="dim">{scope.to_string()}</span> })}
+                <span class="row end">
+                    <a class="btn" href=routes::policy(&scope).to_string()>
+                        {text.policy}
+                    </a>
+                    {create}
+                </span>
             </header>
             {stale}
             {no_receiver}
-            <Usage team/>
-            <Ensembles ensembles scope=scope.clone()/>
-            <OpenRequests requests scope/>
+            <Usage team />
+            <Ensembles ensembles scope=scope.clone() />
+            <OpenRequests requests scope />
         </div>
     }
 }
@@ -91,20 +111,40 @@ fn receiver_warning(scope: &Scope, can_add: bool) -> AnyView {
     };
     let url = can_add.then(|| routes::receiver_form(&form).to_string());
     let label = messages().receivers.add;
-    let action = move || url.clone().map(|url| view! { <a class="btn s" href=url>{label}</a> });
-    view! { <Note shape=Shape::Warn title=text.no_receiver detail=text.no_receiver_detail action/> }.into_any()
+    let action = move || {
+        url.clone().map(|url| {
+            view! {
+                <a class="btn s" href=url>
+                    {label}
+                </a>
+            }
+        })
+    };
+    view! { <Note shape=Shape::Warn title=text.no_receiver detail=text.no_receiver_detail action /> }
+        .into_any()
 }
 
 #[component]
 fn Usage(team: Team) -> impl IntoView {
     let text = &messages().team;
-    let item = |resource| view! { <div><dt class="soft">{(text.resource)(resource)}</dt><dd>{gauge(&team, resource)}</dd></div> };
+    let item = |resource| {
+        view! {
+            <div>
+                <dt class="soft">{(text.resource)(resource)}</dt>
+                <dd>{gauge(&team, resource)}</dd>
+            </div>
+        }
+    };
     let items = Resource::ALL.into_iter().map(item).collect_view();
     let has_contact = !team.contact.is_empty() && !team.ceilings.is_empty();
-    let contact = has_contact.then(|| view! { <p class="dim small">{(text.contact)(&team.contact)}</p> });
+    let contact =
+        has_contact.then(|| view! { <p class="dim small">{(text.contact)(&team.contact)}</p> });
     view! {
         <Panel id="use" title=text.usage note=text.usage_note>
-            <div class="body stack"><dl class="uses">{items}</dl>{contact}</div>
+            <div class="body stack">
+                <dl class="uses">{items}</dl>
+                {contact}
+            </div>
         </Panel>
     }
 }
@@ -114,18 +154,43 @@ fn Ensembles(ensembles: Paged<EnsembleUsage>, scope: Scope) -> impl IntoView {
     let text = &messages().team;
     let title = (text.resource)(Resource::Ensembles);
     if ensembles.total == 0 {
-        return view! { <Panel id="ensembles" title><p class="body dim">{text.no_ensembles}</p></Panel> }.into_any();
+        return view! {
+            <Panel id="ensembles" title>
+                <p class="body dim">{text.no_ensembles}</p>
+            </Panel>
+        }
+        .into_any();
     }
     let column = &messages().operation.column;
-    let pager = pager(&ensembles, |page| routes::team_with(&TeamQuery { scope: scope.to_string(), page }).to_string());
-    let columns = COLUMNS.into_iter().map(|resource| view! { <th scope="col" class="n">{(text.resource)(resource)}</th> }).collect_view();
-    let rows = ensembles.rows.into_iter().map(|row| view! { <Row row/> }).collect_view();
+    let pager = pager(&ensembles, |page| {
+        routes::team_with(&TeamQuery { scope: scope.to_string(), page }).to_string()
+    });
+    let columns = COLUMNS
+        .into_iter()
+        .map(|resource| {
+            view! {
+                <th scope="col" class="n">
+                    {(text.resource)(resource)}
+                </th>
+            }
+        })
+        .collect_view();
+    let rows = ensembles.rows.into_iter().map(|row| view! { <Row row /> }).collect_view();
     view! {
         <Panel id="ensembles" title>
             <div class="scroll" tabindex="0" role="group" aria-label=title>
                 <table class="tbl">
                     <caption class="vh">{title}</caption>
-                    <thead><tr><th scope="col">{column.state}</th><th scope="col">{column.ensemble}</th><th scope="col" class="opt">{column.cluster}</th>{columns}</tr></thead>
+                    <thead>
+                        <tr>
+                            <th scope="col">{column.state}</th>
+                            <th scope="col">{column.ensemble}</th>
+                            <th scope="col" class="opt">
+                                {column.cluster}
+                            </th>
+                            {columns}
+                        </tr>
+                    </thead>
                     <tbody>{rows}</tbody>
                 </table>
             </div>
@@ -140,21 +205,36 @@ fn Row(row: EnsembleUsage) -> impl IntoView {
     let text = &messages().team;
     let EnsembleUsage { ensemble: name, state, used } = row;
     let (shape, label, href) = match state {
-        UsageState::Exists(health, maintenance) => {
-            (Shape::for_health(health, maintenance), messages().health.status_label(health, maintenance), Some(routes::ensemble(&name)))
-        }
+        UsageState::Exists(health, maintenance) => (
+            Shape::for_health(health, maintenance),
+            messages().health.status_label(health, maintenance),
+            Some(routes::ensemble(&name)),
+        ),
         UsageState::Reserved => (Shape::Wait, text.reserved, None),
         UsageState::KeptVolumes => (Shape::Stopped, text.kept_volumes, Some(routes::objects())),
     };
-    let cells = COLUMNS.into_iter().map(|resource| view! { <td class="n">{amount(resource, used.get(resource))}</td> }).collect_view();
-    let title = view! { <span class="dim">{name.namespace} "/"</span>{name.name} };
+    let cells = COLUMNS
+        .into_iter()
+        .map(|resource| view! { <td class="n">{amount(resource, used.get(resource))}</td> })
+        .collect_view();
+    let title = view! {
+        <span class="dim">{name.namespace} "/"</span>
+        {name.name}
+    };
     let title = match href {
-        Some(href) => view! { <a class="go" href=href.to_string()>{title}</a> }.into_any(),
+        Some(href) => view! {
+            <a class="go" href=href.to_string()>
+                {title}
+            </a>
+        }
+        .into_any(),
         None => title.into_any(),
     };
     view! {
         <tr>
-            <td><Badge shape label/></td>
+            <td>
+                <Badge shape label />
+            </td>
             <th scope="row">{title}</th>
             <td class="opt soft">{name.cluster}</td>
             {cells}
@@ -166,17 +246,32 @@ fn Row(row: EnsembleUsage) -> impl IntoView {
 fn OpenRequests(requests: RequestsPage, scope: Scope) -> impl IntoView {
     let text = &messages().team;
     let url = |selection: RequestView, before: String| {
-        routes::requests(&RequestQuery { view: selection.key().into(), scope: scope.to_string(), before, ..RequestQuery::default() })
-            .to_string()
+        routes::requests(&RequestQuery {
+            view: selection.key().into(),
+            scope: scope.to_string(),
+            before,
+            ..RequestQuery::default()
+        })
+        .to_string()
     };
     let all = url(RequestView::All, String::new());
     let end = move || view! { <a href=all.clone()>{text.all_requests}</a> };
-    let older =
-        requests.next.map(|id| view! { <div class="more"><a href=url(RequestView::Open, id.to_string())>{text.more_requests}</a></div> });
+    let older = requests.next.map(|id| {
+        view! {
+            <div class="more">
+                <a href=url(RequestView::Open, id.to_string())>{text.more_requests}</a>
+            </div>
+        }
+    });
     let list = if requests.rows.is_empty() {
         view! { <p class="body dim">{text.no_requests}</p> }.into_any()
     } else {
-        view! { <RequestTable rows=requests.rows now=requests.now/> }.into_any()
+        view! { <RequestTable rows=requests.rows now=requests.now /> }.into_any()
     };
-    view! { <Panel id="requests" title=text.open_requests end>{list}{older}</Panel> }
+    view! {
+        <Panel id="requests" title=text.open_requests end>
+            {list}
+            {older}
+        </Panel>
+    }
 }

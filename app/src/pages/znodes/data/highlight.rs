@@ -6,7 +6,10 @@ use leptos::prelude::*;
 pub const MAX_BYTES: usize = 32 * 1024;
 
 pub fn json(text: &str) -> AnyView {
-    let spans: Vec<_> = tokens(text).into_iter().map(|(class, token)| view! { <span class=class>{token.to_owned()}</span> }).collect();
+    let spans: Vec<_> = tokens(text)
+        .into_iter()
+        .map(|(class, token)| view! { <span class=class>{token.to_owned()}</span> })
+        .collect();
     crate::adaptations::erased(spans)
 }
 
@@ -17,7 +20,14 @@ fn tokens(mut text: &str) -> Vec<(&'static str, &str)> {
     while !text.is_empty() {
         let (class, end) = if text.starts_with('"') {
             let end = string_end(text);
-            (if end.is_some_and(|end| text[end..].starts_with(':')) { "json-key" } else { "json-string" }, end)
+            (
+                if end.is_some_and(|end| text[end..].starts_with(':')) {
+                    "json-key"
+                } else {
+                    "json-string"
+                },
+                end,
+            )
         } else if text.starts_with(is_punctuation) {
             ("", text.find(|c: char| !is_punctuation(c)))
         } else {
@@ -47,15 +57,23 @@ mod tests {
 
     #[test]
     fn keys_differ_from_values() {
-        let coloured: Vec<_> = tokens(r#"{"a\":": ["\\", -1e9]}"#).into_iter().filter(|(class, _)| !class.is_empty()).collect();
-        assert_eq!(coloured, [("json-key", r#""a\":""#), ("json-string", r#""\\""#), ("json-literal", "-1e9")]);
+        let coloured: Vec<_> = tokens(r#"{"a\":": ["\\", -1e9]}"#)
+            .into_iter()
+            .filter(|(class, _)| !class.is_empty())
+            .collect();
+        assert_eq!(
+            coloured,
+            [("json-key", r#""a\":""#), ("json-string", r#""\\""#), ("json-literal", "-1e9")]
+        );
     }
 
     #[test]
     fn tokens_add_up_to_any_text() {
         let parts = ["\"", "\\", ":", "键", "1", "\n"];
         for number in 0..parts.len().pow(5) {
-            let text = [0, 1, 2, 3, 4].map(|position| parts[number / parts.len().pow(position) % parts.len()]).concat();
+            let text = [0, 1, 2, 3, 4]
+                .map(|position| parts[number / parts.len().pow(position) % parts.len()])
+                .concat();
             assert_eq!(tokens(&text).into_iter().map(|(_, token)| token).collect::<String>(), text);
         }
     }

@@ -1,4 +1,5 @@
-//! Loads and configures the elements `<znode-editor>` and `<znode-diff>`, whose source is in `frontend/editor`.
+//! Loads and configures the elements `<znode-editor>` and `<znode-diff>`, whose source is in
+//! `frontend/editor`.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -47,6 +48,7 @@ struct Config<'a> {
 pub fn config(draft: &Draft, label: &str, original: &str, text: &str) -> String {
     let syntax = draft.syntax.get_untracked();
     let phrases = messages().znode_change.editor_phrases.to_vec();
-    let config = Config { name: draft.path.name(), label, original, text, syntax: &syntax, phrases };
+    let config =
+        Config { name: draft.path.name(), label, original, text, syntax: &syntax, phrases };
     serde_json::to_string(&config).unwrap_or_default()
 }

@@ -1,4 +1,5 @@
-//! The dialog that previews and submits a change. A rejection renews the preview, but not the fields, so text and chosen files stay.
+//! The dialog that previews and submits a change. A rejection renews the preview, but not the
+//! fields, so text and chosen files stay.
 
 use std::sync::Arc;
 
@@ -46,7 +47,8 @@ pub struct Subject {
     pub draft: Option<Draft>,
 }
 
-/// The user can close the dialog at any time, which disposes of all this. After an `await`, use only the `try_` methods.
+/// The user can close the dialog at any time, which disposes of all this. After an `await`, use
+/// only the `try_` methods.
 #[derive(Clone, Copy)]
 struct Dialog {
     editing: Editing,
@@ -96,16 +98,26 @@ fn render(editing: Editing, subject: Subject) -> AnyView {
         view! { <progress aria-label=text.progress max=all.to_string() value=value></progress> }
     };
     let button = move || {
-        let retry = || erased(view! { <button class="btn primary">{messages().shell.retry}</button> });
-        let can_retry = || dialog.failure.with(|failure| failure.as_ref().is_some_and(|failure| !failure.is_final));
-        dialog.pages.with(|pages| pages.first().map(submit_button)).or_else(|| can_retry().then(retry))
+        let retry =
+            || erased(view! { <button class="btn primary">{messages().shell.retry}</button> });
+        let can_retry = || {
+            dialog.failure.with(|failure| failure.as_ref().is_some_and(|failure| !failure.is_final))
+        };
+        dialog
+            .pages
+            .with(|pages| pages.first().map(submit_button))
+            .or_else(|| can_retry().then(retry))
     };
     let on_submit = move |event: SubmitEvent| {
         event.prevent_default();
         if dialog.progress.get_untracked().is_some() {
             return;
         }
-        if is_loaded.get_untracked() { dialog.submit(&event_target::<HtmlFormElement>(&event)) } else { spawn_local(dialog.load()) }
+        if is_loaded.get_untracked() {
+            dialog.submit(&event_target::<HtmlFormElement>(&event))
+        } else {
+            spawn_local(dialog.load())
+        }
     };
     let on_close = move |_| {
         editing.dialog.try_set(None);
@@ -113,16 +125,25 @@ fn render(editing: Editing, subject: Subject) -> AnyView {
     // The page's shortcuts would act behind the dialog.
     let on_key = |event: KeyboardEvent| event.stop_propagation();
     erased(view! {
-        <dialog class="float dialog znode-change znode-dialog" aria-labelledby="znode-dialog" node_ref=element on:close=on_close on:keydown=on_key>
+        <dialog
+            class="float dialog znode-change znode-dialog"
+            aria-labelledby="znode-dialog"
+            node_ref=element
+            on:close=on_close
+            on:keydown=on_key
+        >
             <h2 id="znode-dialog">{title}</h2>
             <form class="stack" on:submit=on_submit>
                 {reactive(move || is_loaded.get().then(|| untrack(|| dialog.body())))}
                 <div class="stack tight znode-submit">
-                    {reactive(move || dialog.failure.with(|failure| failure.as_ref().map(Failure::note)))}
-                    {reactive(move || dialog.progress.get().map(progress))}
+                    {reactive(move || {
+                        dialog.failure.with(|failure| failure.as_ref().map(Failure::note))
+                    })} {reactive(move || dialog.progress.get().map(progress))}
                     <div class="row">
                         {reactive(button)}
-                        <button type="button" class="btn plain" on:click=move |_| dialog.close()>{text.cancel}</button>
+                        <button type="button" class="btn plain" on:click=move |_| dialog.close()>
+                            {text.cancel}
+                        </button>
                     </div>
                 </div>
             </form>
@@ -167,7 +188,14 @@ impl Dialog {
             }
             match preview(&subject.name, subject.action, path).await {
                 Err(AppError::NoZnode { .. }) if subject.draft.is_some() => {
-                    pages.push(preview(&subject.name, ZnodeAction::Create, &path.parent().unwrap_or_else(ZnodePath::root)).await?);
+                    pages.push(
+                        preview(
+                            &subject.name,
+                            ZnodeAction::Create,
+                            &path.parent().unwrap_or_else(ZnodePath::root),
+                        )
+                        .await?,
+                    );
                 }
                 Err(error @ AppError::NoZnode { .. }) => missing = Some(error),
                 page => pages.push(page?),
@@ -196,18 +224,35 @@ impl Dialog {
         let confirmation = reactive(move || {
             let pages = self.pages.get();
             remounted(move || match pages.first() {
-                Some(page) if !is_selection => erased(view! { {warnings(page)}{subtree_panel(page)}{fields::confirmations(page)} }),
+                Some(page) if !is_selection => erased(view! {
+                    {warnings(page)}
+                    {subtree_panel(page)}
+                    {fields::confirmations(page)}
+                }),
                 _ => selection::confirmation(&pages),
             })
         });
-        let decision = Memo::new(move |_| self.pages.with(|pages| pages.first().and_then(|page| page.policy.clone())));
+        let decision = Memo::new(move |_| {
+            self.pages.with(|pages| pages.first().and_then(|page| page.policy.clone()))
+        });
         let policy = reactive(move || {
             // A policy that objects to nothing would only make the dialog taller.
-            let decision = decision.get().filter(|decision| decision.checks.iter().any(|check| check.result != CheckResult::Passes));
-            view! { <PolicyChecks decision/>{first().as_ref().and_then(policy_fields)} }
+            let decision = decision.get().filter(|decision| {
+                decision.checks.iter().any(|check| check.result != CheckResult::Passes)
+            });
+            view! {
+                <PolicyChecks decision />
+                {first().as_ref().and_then(policy_fields)}
+            }
         });
         let stale = reactive(move || self.stale.get().map(remounted));
-        Some(erased(view! { {input}{confirmation}{stale}{fields::reason(&page, &None)}{policy} }))
+        Some(erased(view! {
+            {input}
+            {confirmation}
+            {stale}
+            {fields::reason(&page, &None)}
+            {policy}
+        }))
     }
 
     fn submit(self, form: &HtmlFormElement) {
@@ -225,7 +270,8 @@ impl Dialog {
             }
             Ok((routes::znode_change(&subject.name, page.action, ""), data))
         };
-        let posts: Result<Vec<_>, JsValue> = self.pages.get_untracked().iter().enumerate().map(prepare).collect();
+        let posts: Result<Vec<_>, JsValue> =
+            self.pages.get_untracked().iter().enumerate().map(prepare).collect();
         let Ok(posts) = posts else { return self.failure.set(Some(AppError::BadRequest.into())) };
         self.failure.set(None);
         self.progress.set(Some((0, posts.len())));
@@ -233,7 +279,12 @@ impl Dialog {
     }
 
     /// Posts the changes in order, until one fails or the dialog is closed.
-    async fn send(self, subject: Subject, posts: Vec<(routes::Href, FormData)>, mut outcome: Outcome) {
+    async fn send(
+        self,
+        subject: Subject,
+        posts: Vec<(routes::Href, FormData)>,
+        mut outcome: Outcome,
+    ) {
         let sent_text = subject.draft.as_ref().map(|draft| draft.text.get_untracked());
         let all = posts.len();
         let mut done = 0;
@@ -242,7 +293,8 @@ impl Dialog {
             match post(url, Some(data)).await {
                 Ok(submitted) => outcome.add(submitted),
                 // A client was faster. That must not block the rest of a selection.
-                Err(error) if error.cause == RejectionCause::Missing && subject.paths.len() > 1 => {}
+                Err(error) if error.cause == RejectionCause::Missing && subject.paths.len() > 1 => {
+                }
                 Err(error) => {
                     failure = Some(error);
                     break;
@@ -257,7 +309,9 @@ impl Dialog {
         if failure.is_none() {
             self.close();
             // The user may have closed the dialog and typed on.
-            if let Some(draft) = subject.draft.filter(|draft| Some(draft.text.get_untracked()) == sent_text) {
+            if let Some(draft) =
+                subject.draft.filter(|draft| Some(draft.text.get_untracked()) == sent_text)
+            {
                 editor::close(&draft);
             }
         }
@@ -287,22 +341,35 @@ impl Dialog {
         }
         if renewed.is_some() || done > 0 {
             let replaced = done + usize::from(renewed.is_some());
-            self.pages.set(renewed.into_iter().chain(self.pages.get_untracked().into_iter().skip(replaced)).collect());
+            self.pages.set(
+                renewed
+                    .into_iter()
+                    .chain(self.pages.get_untracked().into_iter().skip(replaced))
+                    .collect(),
+            );
         }
     }
 }
 
 /// Selects what typing should replace: the remembered reason, or the last segment of a path.
 fn focus_first_field() {
-    if document().query_selector(".znode-dialog :is(input, select, textarea):focus").is_ok_and(|field| field.is_some()) {
+    if document()
+        .query_selector(".znode-dialog :is(input, select, textarea):focus")
+        .is_ok_and(|field| field.is_some())
+    {
         return;
     }
     let field = focus(".znode-dialog :is(input:not([type=hidden]), select)");
-    let Some(input) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else { return };
+    let Some(input) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
+        return;
+    };
     let value = input.value();
     if input.name() == "reason" {
         input.select();
     } else if let Some((parent, _)) = value.rsplit_once('/') {
-        let _ = input.set_selection_range(parent.encode_utf16().count() as u32 + 1, value.encode_utf16().count() as u32);
+        let _ = input.set_selection_range(
+            parent.encode_utf16().count() as u32 + 1,
+            value.encode_utf16().count() as u32,
+        );
     }
 }

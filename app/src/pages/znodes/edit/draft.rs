@@ -1,4 +1,5 @@
-//! Text that is being edited. It outlives the page, but stays in memory: browser storage would keep secrets after a sign-out.
+//! Text that is being edited. It outlives the page, but stays in memory: browser storage would keep
+//! secrets after a sign-out.
 
 use std::sync::Arc;
 
@@ -40,7 +41,9 @@ pub(super) fn drafts() -> ArcRwSignal<Vec<Draft>> {
 
 impl Draft {
     pub fn find(name: &EnsembleName, path: &ZnodePath) -> Option<Self> {
-        drafts().with(|drafts| drafts.iter().find(|draft| draft.name == *name && draft.path == *path).cloned())
+        drafts().with(|drafts| {
+            drafts.iter().find(|draft| draft.name == *name && draft.path == *path).cloned()
+        })
     }
 
     pub fn editor(self, editing: Editing) -> AnyView {
@@ -63,19 +66,35 @@ impl Draft {
 pub fn UnsavedDraft(path: ZnodePath) -> impl IntoView {
     let editing = expect_context::<Editing>();
     let draft = Memo::new(move |_| Draft::find(&editing.name.get(), &path));
-    reactive(move || draft.get().map(|draft| view! { <div class="panel">{draft.editor(editing)}</div> }))
+    reactive(move || {
+        draft.get().map(|draft| view! { <div class="panel">{draft.editor(editing)}</div> })
+    })
 }
 
 /// Links to the ensemble's other znodes that have unsaved text.
 #[component]
 pub fn OtherDrafts(name: EnsembleName, path: ZnodePath) -> impl IntoView {
     reactive(move || {
-        let others = drafts().get().into_iter().filter(|draft| draft.name == name && draft.path != path && draft.is_modified());
+        let others = drafts()
+            .get()
+            .into_iter()
+            .filter(|draft| draft.name == name && draft.path != path && draft.is_modified());
         let link = |draft: Draft| {
             let href = routes::znode(&name, draft.path.as_str()).to_string();
-            view! { <a class="mono" href=href>{escape_invisible(draft.path.as_str())}</a> }
+            view! {
+                <a class="mono" href=href>
+                    {escape_invisible(draft.path.as_str())}
+                </a>
+            }
         };
         let links: Vec<_> = others.map(link).collect();
-        (!links.is_empty()).then(|| view! { <p class="row znode-drafts"><b>{messages().znode_change.unsaved}</b>{links}</p> })
+        (!links.is_empty()).then(|| {
+            view! {
+                <p class="row znode-drafts">
+                    <b>{messages().znode_change.unsaved}</b>
+                    {links}
+                </p>
+            }
+        })
     })
 }

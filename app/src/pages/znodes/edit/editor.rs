@@ -46,7 +46,9 @@ async fn load(name: &EnsembleName, path: &ZnodePath) -> Result<ZnodeForm, Failur
     let (page, script) = join(preview(name, ZnodeAction::Write, path), code_mirror::load()).await;
     let page = page?;
     let message = match script {
-        _ if page.form.needs_file() => (text.file_only)(page.stat.data_length.unsigned_abs().into()),
+        _ if page.form.needs_file() => {
+            (text.file_only)(page.stat.data_length.unsigned_abs().into())
+        }
         None => text.editor_not_loaded.to_owned(),
         Some(()) => return Ok(page.form),
     };
@@ -64,9 +66,14 @@ fn add_draft(name: EnsembleName, path: ZnodePath, base: ZnodeForm) {
             }
         });
     });
-    let syntax = if matches!(base.format(), InputFormat::Json | InputFormat::Hex) { base.format.clone() } else { String::new() };
+    let syntax = if matches!(base.format(), InputFormat::Json | InputFormat::Hex) {
+        base.format.clone()
+    } else {
+        String::new()
+    };
     let text = ArcRwSignal::new(base.data.clone());
-    let draft = Draft { name, path, base: Arc::new(base), text, syntax: ArcRwSignal::new(syntax), render };
+    let draft =
+        Draft { name, path, base: Arc::new(base), text, syntax: ArcRwSignal::new(syntax), render };
     drafts().update(|drafts| drafts.push(draft));
 }
 
@@ -78,7 +85,8 @@ pub fn close(draft: &Draft) {
 
 fn render(editing: Editing, draft: Draft) -> AnyView {
     let text = &messages().znode_change;
-    let config = code_mirror::config(&draft, text.data, &draft.base.data, &draft.text.get_untracked());
+    let config =
+        code_mirror::config(&draft, text.data, &draft.base.data, &draft.text.get_untracked());
     let version = (text.editing_version)(&draft.base.version);
     let stored = StoredValue::new(draft.clone());
     // A draft that the user only comes back to leaves the focus in the tree.
@@ -94,17 +102,29 @@ fn render(editing: Editing, draft: Draft) -> AnyView {
     let on_change = move |event: Event| {
         let Some(draft) = stored.try_get_value() else { return };
         draft.text.set(event_target_value(&event));
-        draft.syntax.set(event_target::<Element>(&event).get_attribute("data-syntax").unwrap_or_default());
+        draft
+            .syntax
+            .set(event_target::<Element>(&event).get_attribute("data-syntax").unwrap_or_default());
     };
     let review = move |event: SubmitEvent| {
         event.prevent_default();
         let Some(draft) = stored.try_get_value() else { return };
         let paths = vec![draft.path.clone()];
-        dialog::open(editing, dialog::Subject { name: draft.name.clone(), action: ZnodeAction::Write, paths, draft: Some(draft) });
+        dialog::open(
+            editing,
+            dialog::Subject {
+                name: draft.name.clone(),
+                action: ZnodeAction::Write,
+                paths,
+                draft: Some(draft),
+            },
+        );
     };
     let cancel = move |_| {
         let Some(draft) = stored.try_get_value() else { return };
-        if !draft.is_modified() || window().confirm_with_message(text.confirm_discard).unwrap_or(false) {
+        if !draft.is_modified()
+            || window().confirm_with_message(text.confirm_discard).unwrap_or(false)
+        {
             close(&draft);
         }
     };
@@ -112,8 +132,12 @@ fn render(editing: Editing, draft: Draft) -> AnyView {
         <form class="znode-editor" on:submit=review>
             <znode-editor prop:config=config on:change=on_change></znode-editor>
             <div class="row">
-                <button class="btn primary" aria-keyshortcuts="Control+S Meta+S">{text.review}</button>
-                <button type="button" class="btn plain" on:click=cancel>{text.cancel}</button>
+                <button class="btn primary" aria-keyshortcuts="Control+S Meta+S">
+                    {text.review}
+                </button>
+                <button type="button" class="btn plain" on:click=cancel>
+                    {text.cancel}
+                </button>
                 <span class="dim end">{version}</span>
             </div>
         </form>

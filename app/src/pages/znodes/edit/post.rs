@@ -43,8 +43,10 @@ pub struct Failure {
 impl From<AppError> for Failure {
     fn from(error: AppError) -> Self {
         let text = (messages().problem.describe)(&error);
-        let is_final = matches!(error.status(), 403 | 404) || matches!(error, AppError::ZnodeBlocked { .. });
-        let failure = Self { message: text.message, advice: text.advice, is_final, ..Self::default() };
+        let is_final =
+            matches!(error.status(), 403 | 404) || matches!(error, AppError::ZnodeBlocked { .. });
+        let failure =
+            Self { message: text.message, advice: text.advice, is_final, ..Self::default() };
         if error != AppError::SignedOut {
             return failure;
         }
@@ -55,16 +57,34 @@ impl From<AppError> for Failure {
 
 impl Failure {
     pub fn note(&self) -> AnyView {
-        let link = self.link.clone().map(|(label, href)| view! { <p><a class="btn s" href=href target="_blank">{label}</a></p> });
-        erased(view! { <Note shape=Shape::Down title=self.message.clone() detail=self.advice.clone()/>{link} })
+        let link = self.link.clone().map(|(label, href)| {
+            view! {
+                <p>
+                    <a class="btn s" href=href target="_blank">
+                        {label}
+                    </a>
+                </p>
+            }
+        });
+        erased(view! {
+            <Note shape=Shape::Down title=self.message.clone() detail=self.advice.clone() />
+            {link}
+        })
     }
 }
 
 /// Reads what an action would affect. For a write, that includes the exact data.
-pub async fn preview(name: &EnsembleName, action: ZnodeAction, path: &ZnodePath) -> Result<ZnodeChangePage, AppError> {
-    let line_endings = if action == ZnodeAction::Write { ZnodeForm::EXACT.to_owned() } else { String::new() };
+pub async fn preview(
+    name: &EnsembleName,
+    action: ZnodeAction,
+    path: &ZnodePath,
+) -> Result<ZnodeChangePage, AppError> {
+    let line_endings =
+        if action == ZnodeAction::Write { ZnodeForm::EXACT.to_owned() } else { String::new() };
     let form = ZnodeForm { path: path.to_string(), line_endings, ..ZnodeForm::default() };
-    server_fns::get_znode_change(name.clone(), action.key().to_owned(), form).await.map(|(page, _)| page)
+    server_fns::get_znode_change(name.clone(), action.key().to_owned(), form)
+        .await
+        .map(|(page, _)| page)
 }
 
 /// Sets a field as a blob, because browsers rewrite the line ends of strings.
@@ -73,18 +93,26 @@ pub fn set_exact(fields: &FormData, name: &str, value: &str) -> Result<(), JsVal
     fields.set_with_blob(name, &Blob::new_with_str_sequence(&parts)?)
 }
 
-pub async fn post(url: routes::Href, fields: Option<FormData>) -> Result<Submitted<AppliedReply>, Failure> {
+pub async fn post(
+    url: routes::Href,
+    fields: Option<FormData>,
+) -> Result<Submitted<AppliedReply>, Failure> {
     let unknown = || {
         let [message, advice] = messages().znode_change.no_reply.map(str::to_owned);
         Failure { message, advice, ..Failure::default() }
     };
     let body = fields.map_or(JsValue::NULL, JsValue::from);
-    let request = Request::post(&url.to_string()).header("accept", "application/json").body(body).map_err(|_| unknown())?;
+    let request = Request::post(&url.to_string())
+        .header("accept", "application/json")
+        .body(body)
+        .map_err(|_| unknown())?;
     let response = request.send().await.map_err(|_| unknown())?;
     match json::from_str::<ZnodeReply>(&response.text().await.unwrap_or_default()) {
         Ok(ZnodeReply::Applied(applied)) => Ok(Submitted::Started(applied)),
         Ok(ZnodeReply::Requested(id)) => Ok(Submitted::Requested(id)),
-        Ok(ZnodeReply::Rejected { message, advice, cause, page }) => Err(Failure { message, advice, cause, page, ..Failure::default() }),
+        Ok(ZnodeReply::Rejected { message, advice, cause, page }) => {
+            Err(Failure { message, advice, cause, page, ..Failure::default() })
+        }
         // The response comes from a middleware or a proxy.
         Err(_) => Err(match response.status() {
             400 => AppError::BadRequest.into(),

@@ -19,13 +19,21 @@ use crate::{
     ui::{Note, Shape},
 };
 
-/// Shows what saving changes. `action` is `Create` if the znode is gone. `conflict` is the preview that came with the last conflict.
-pub fn review(draft: &Draft, action: ZnodeAction, conflict: Option<Arc<ZnodeChangePage>>) -> AnyView {
+/// Shows what saving changes. `action` is `Create` if the znode is gone. `conflict` is the preview
+/// that came with the last conflict.
+pub fn review(
+    draft: &Draft,
+    action: ZnodeAction,
+    conflict: Option<Arc<ZnodeChangePage>>,
+) -> AnyView {
     let text = &messages().znode_change;
     let edited = draft.text.get_untracked();
     if action == ZnodeAction::Create {
         let [title, detail] = text.deleted_meanwhile;
-        return erased(view! { <Note shape=Shape::Warn title detail/>{diff(draft, text.data, "", &edited)} });
+        return erased(view! {
+            <Note shape=Shape::Warn title detail />
+            {diff(draft, text.data, "", &edited)}
+        });
     }
     match conflict {
         Some(page) => resolve(draft.clone(), page),
@@ -37,13 +45,20 @@ pub fn review(draft: &Draft, action: ZnodeAction, conflict: Option<Arc<ZnodeChan
 /// Nothing is preselected, so that pressing Enter twice overwrites nothing.
 fn resolve(draft: Draft, page: Arc<ZnodeChangePage>) -> AnyView {
     let text = &messages().znode_change;
-    let [title, detail] = (text.conflict)(page.conflict.as_ref().map_or(0, |conflict| conflict.version));
+    let [title, detail] =
+        (text.conflict)(page.conflict.as_ref().map_or(0, |conflict| conflict.version));
     let theirs = diff(&draft, text.their_change, &draft.base.data, &page.form.original);
     let is_merging = RwSignal::new(false);
     let choice = move |value: &'static str, label: &'static str| {
         view! {
             <label class="check">
-                <input type="radio" name="resolution" value=value required=true on:change=move |_| is_merging.set(value == MERGE)/>
+                <input
+                    type="radio"
+                    name="resolution"
+                    value=value
+                    required=true
+                    on:change=move |_| is_merging.set(value == MERGE)
+                />
                 <span>{label}</span>
             </label>
         }
@@ -55,7 +70,7 @@ fn resolve(draft: Draft, page: Arc<ZnodeChangePage>) -> AnyView {
         diff(&draft, text.your_change, &page.form.original, &saved)
     });
     erased(view! {
-        <Note shape=Shape::Warn title detail/>
+        <Note shape=Shape::Warn title detail />
         <div class="two">{theirs}{ours}</div>
         {merge}
         {choice("overwrite", text.overwrite)}
@@ -72,19 +87,36 @@ fn diff(draft: &Draft, title: &'static str, old: &str, new: &str) -> AnyView {
     let config = code_mirror::config(draft, title, old, new);
     remounted(move || {
         let config = config.clone();
-        view! { <figure><figcaption class="soft">{title}</figcaption><znode-diff prop:config=config></znode-diff></figure> }
+        view! {
+            <figure>
+                <figcaption class="soft">{title}</figcaption>
+                <znode-diff prop:config=config></znode-diff>
+            </figure>
+        }
     })
 }
 
 /// Adds the draft to the dialog's fields. The version is that of the diff, never a newer one.
-pub fn fill(fields: &FormData, draft: &Draft, action: ZnodeAction, conflict: Option<&ZnodeChangePage>) -> Result<(), JsValue> {
+pub fn fill(
+    fields: &FormData,
+    draft: &Draft,
+    action: ZnodeAction,
+    conflict: Option<&ZnodeChangePage>,
+) -> Result<(), JsValue> {
     let is_merging = fields.get("resolution").as_string().as_deref() == Some(MERGE);
     // A merge contains the other change, so after another conflict that change is the base.
-    let merge = if is_merging { conflict.and_then(|page| Some((page.form.original.as_str(), merged(page)?))) } else { None };
-    let (base, saved) = merge.unwrap_or_else(|| (draft.base.data.as_str(), draft.text.get_untracked()));
+    let merge = if is_merging {
+        conflict.and_then(|page| Some((page.form.original.as_str(), merged(page)?)))
+    } else {
+        None
+    };
+    let (base, saved) =
+        merge.unwrap_or_else(|| (draft.base.data.as_str(), draft.text.get_untracked()));
     // JSON has to stay valid, unless the user has chosen another syntax.
     let format = match draft.base.format() {
-        InputFormat::Json if draft.syntax.get_untracked() != InputFormat::Json.key() => InputFormat::Text,
+        InputFormat::Json if draft.syntax.get_untracked() != InputFormat::Json.key() => {
+            InputFormat::Text
+        }
         format => format,
     };
     set_exact(fields, "data", &saved)?;

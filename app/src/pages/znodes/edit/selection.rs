@@ -1,4 +1,5 @@
-//! The deletion of several znodes. Each is a change of its own, with its own preview, confirmation and undo.
+//! The deletion of several znodes. Each is a change of its own, with its own preview, confirmation
+//! and undo.
 
 use leptos::{prelude::*, wasm_bindgen::JsValue, web_sys::FormData};
 use menagerie_model::znodes::{ZnodePath, escape_invisible};
@@ -21,11 +22,18 @@ pub fn roots(paths: &[ZnodePath]) -> Vec<ZnodePath> {
 /// Lists the znodes, and asks to confirm their total.
 pub fn confirmation(pages: &[ZnodeChangePage]) -> AnyView {
     let text = &messages().znode_change;
-    let total: u64 = pages.iter().map(|page| page.subtree.as_ref().map_or(1, |subtree| subtree.count)).sum();
-    let rows: Vec<AnyView> = pages.iter().enumerate().map(|(index, page)| row(index, page)).collect();
+    let total: u64 =
+        pages.iter().map(|page| page.subtree.as_ref().map_or(1, |subtree| subtree.count)).sum();
+    let rows: Vec<AnyView> =
+        pages.iter().enumerate().map(|(index, page)| row(index, page)).collect();
     erased(view! {
-        <div class="paths" tabindex="0" role="region" aria-label=text.subtree><ul class="stack tight">{rows}</ul></div>
-        <label class="check"><input type="checkbox" name="below" value="yes" required=true/><span>{(text.recursive)(ZnodeAction::Delete, total)}</span></label>
+        <div class="paths" tabindex="0" role="region" aria-label=text.subtree>
+            <ul class="stack tight">{rows}</ul>
+        </div>
+        <label class="check">
+            <input type="checkbox" name="below" value="yes" required=true />
+            <span>{(text.recursive)(ZnodeAction::Delete, total)}</span>
+        </label>
     })
 }
 
@@ -33,12 +41,20 @@ fn row(index: usize, page: &ZnodeChangePage) -> AnyView {
     let text = &messages().znode_change;
     let typed_name = page.owner.is_some().then(|| {
         let label = (text.confirm_name)(page.path.name());
-        view! { <label>{label}<input class="in" name=format!("typed-{index}") required=true autocomplete="off"/></label> }
+        view! {
+            <label>
+                {label}
+                <input class="in" name=format!("typed-{index}") required=true autocomplete="off" />
+            </label>
+        }
     });
     let summary = page.subtree.as_ref().map(text.subtree_summary);
     erased(view! {
         <li class="stack tight">
-            <p class="row"><span class="mono">{escape_invisible(page.path.as_str())}</span><span class="soft">{summary}</span></p>
+            <p class="row">
+                <span class="mono">{escape_invisible(page.path.as_str())}</span>
+                <span class="soft">{summary}</span>
+            </p>
             {warnings(page)}
             {typed_name}
         </li>
@@ -50,7 +66,10 @@ pub fn fill(fields: &FormData, index: usize, page: &ZnodeChangePage) -> Result<(
     if page.subtree.is_none() {
         fields.delete("below");
     }
-    fields.set_with_str("typed", &fields.get(&format!("typed-{index}")).as_string().unwrap_or_default())
+    fields.set_with_str(
+        "typed",
+        &fields.get(&format!("typed-{index}")).as_string().unwrap_or_default(),
+    )
 }
 
 #[cfg(test)]
@@ -59,7 +78,11 @@ mod tests {
 
     #[test]
     fn roots_drop_descendants_and_repeats() {
-        let paths = ["/a/x", "/ab", "/a", "/a/y/z", "/ab", "/b/c"].map(|path| ZnodePath::parse(path).unwrap());
-        assert_eq!(roots(&paths).iter().map(ZnodePath::as_str).collect::<Vec<_>>(), ["/ab", "/a", "/b/c"]);
+        let paths = ["/a/x", "/ab", "/a", "/a/y/z", "/ab", "/b/c"]
+            .map(|path| ZnodePath::parse(path).unwrap());
+        assert_eq!(
+            roots(&paths).iter().map(ZnodePath::as_str).collect::<Vec<_>>(),
+            ["/ab", "/a", "/b/c"]
+        );
     }
 }

@@ -10,7 +10,8 @@ use crate::{
     ui::{Note, Shape},
 };
 
-/// Shows the values that the edits would be applied to. The check box starts empty, so that pressing Enter twice changes nothing.
+/// Shows the values that the edits would be applied to. The check box starts empty, so that
+/// pressing Enter twice changes nothing.
 pub fn confirmation(message: String, current: &ZnodeChangePage) -> AnyView {
     let text = &messages().znode_change;
     let lines: Vec<String> = match current.action {
@@ -23,11 +24,20 @@ pub fn confirmation(message: String, current: &ZnodeChangePage) -> AnyView {
         _ => Vec::new(),
     };
     let items: Vec<_> = lines.into_iter().map(|line| view! { <li>{line}</li> }).collect();
-    let values = (!items.is_empty())
-        .then(|| view! { <figure><figcaption class="soft">{text.current_values}</figcaption><ul class="mono">{items}</ul></figure> });
+    let values = (!items.is_empty()).then(|| {
+        view! {
+            <figure>
+                <figcaption class="soft">{text.current_values}</figcaption>
+                <ul class="mono">{items}</ul>
+            </figure>
+        }
+    });
     erased(view! {
-        <Note shape=Shape::Warn title=message detail=text.stale_advice/>
+        <Note shape=Shape::Warn title=message detail=text.stale_advice />
         {values}
-        <label class="check"><input type="checkbox" name="resolution" required=true/><span>{text.accept_stale}</span></label>
+        <label class="check">
+            <input type="checkbox" name="resolution" required=true />
+            <span>{text.accept_stale}</span>
+        </label>
     })
 }

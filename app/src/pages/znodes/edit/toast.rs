@@ -30,10 +30,21 @@ impl Outcome {
         }
     }
 
-    /// Updates the explorer and shows the toast. `action` is `None` for an undo, and `paths` are the znodes that it was applied to.
-    pub fn report(self, editing: Editing, name: EnsembleName, action: Option<ZnodeAction>, mut paths: Vec<ZnodePath>) {
+    /// Updates the explorer and shows the toast. `action` is `None` for an undo, and `paths` are
+    /// the znodes that it was applied to.
+    pub fn report(
+        self,
+        editing: Editing,
+        name: EnsembleName,
+        action: Option<ZnodeAction>,
+        mut paths: Vec<ZnodePath>,
+    ) {
         if let Some(last) = self.applied.last() {
-            paths.extend(self.applied.iter().flat_map(|applied| [applied.path.clone(), applied.next_path.clone()]));
+            paths.extend(
+                self.applied
+                    .iter()
+                    .flat_map(|applied| [applied.path.clone(), applied.next_path.clone()]),
+            );
             editing.notify(&name, Changed { paths, select: last.next_path.clone() });
         } else if self.requests.is_empty() {
             return;
@@ -44,25 +55,54 @@ impl Outcome {
     fn toast(&self, editing: Editing, name: EnsembleName, action: Option<ZnodeAction>) -> AnyView {
         let text = &messages().znode_change;
         let numbers: Vec<i64> = self.applied.iter().filter_map(|applied| applied.undo).collect();
-        let button = (action.is_some() && !numbers.is_empty()).then(|| undo_button(editing, name, numbers, text.undo));
+        let button = (action.is_some() && !numbers.is_empty())
+            .then(|| undo_button(editing, name, numbers, text.undo));
         let done = self.applied.first().map(|first| {
             let path = escape_invisible(first.path.as_str());
             let more = self.applied.len() as u64 - 1;
-            let paths = if more == 0 { path } else { format!("{path} {}", (text.subtree_more)(more)) };
-            view! { <p class="row"><span>{(text.done)(action, &paths)}</span>{button}</p> }
+            let paths =
+                if more == 0 { path } else { format!("{path} {}", (text.subtree_more)(more)) };
+            view! {
+                <p class="row">
+                    <span>{(text.done)(action, &paths)}</span>
+                    {button}
+                </p>
+            }
         });
         let requested = self.requests.split_first().map(|(first, more)| {
-            let href = if more.is_empty() { routes::request(first) } else { routes::requests(&RequestQuery::default()) };
-            view! { <p><a href=href.to_string()>{(text.requested)(self.requests.len() as u64)}</a></p> }
+            let href = if more.is_empty() {
+                routes::request(first)
+            } else {
+                routes::requests(&RequestQuery::default())
+            };
+            view! {
+                <p>
+                    <a href=href.to_string()>{(text.requested)(self.requests.len() as u64)}</a>
+                </p>
+            }
         });
-        let parents: Vec<ZnodePath> = self.applied.iter().flat_map(|applied| applied.counters_behind.clone()).collect();
-        erased(view! { {done}{requested}{counters_behind(&parents, parents.len() as u64)} })
+        let parents: Vec<ZnodePath> =
+            self.applied.iter().flat_map(|applied| applied.counters_behind.clone()).collect();
+        erased(view! {
+            {done}
+            {requested}
+            {counters_behind(&parents, parents.len() as u64)}
+        })
     }
 }
 
-fn undo_button(editing: Editing, name: EnsembleName, numbers: Vec<i64>, label: &'static str) -> AnyView {
+fn undo_button(
+    editing: Editing,
+    name: EnsembleName,
+    numbers: Vec<i64>,
+    label: &'static str,
+) -> AnyView {
     let on_click = move |_| spawn_local(undo(editing, name.clone(), numbers.clone()));
-    erased(view! { <button type="button" class="btn s" on:click=on_click>{label}</button> })
+    erased(view! {
+        <button type="button" class="btn s" on:click=on_click>
+            {label}
+        </button>
+    })
 }
 
 /// Undoes independent changes. One that fails doesn't stop the others, and can be tried again.
@@ -84,7 +124,11 @@ pub async fn undo(editing: Editing, name: EnsembleName, numbers: Vec<i64>) {
     if let Some(failure) = last_failure {
         editing.show_toast(move || {
             let retry = undo_button(editing, name.clone(), failed.clone(), messages().shell.retry);
-            erased(view! { {outcome.toast(editing, name.clone(), None)}{failure.note()}<p>{retry}</p> })
+            erased(view! {
+                {outcome.toast(editing, name.clone(), None)}
+                {failure.note()}
+                <p>{retry}</p>
+            })
         });
     }
 }

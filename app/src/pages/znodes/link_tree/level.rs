@@ -37,12 +37,24 @@ pub fn Entry(
 
 /// The pager and prefix filter of a child list.
 #[component]
-pub fn ChildPager(name: EnsembleName, depth: usize, level: ChildrenPage, prefix: String) -> impl IntoView {
+pub fn ChildPager(
+    name: EnsembleName,
+    depth: usize,
+    level: ChildrenPage,
+    prefix: String,
+) -> impl IntoView {
     let text = &messages().znodes;
-    let query = ZnodeQuery { path: level.path.to_string(), prefix: prefix.clone(), ..ZnodeQuery::default() };
+    let query = ZnodeQuery {
+        path: level.path.to_string(),
+        prefix: prefix.clone(),
+        ..ZnodeQuery::default()
+    };
     let from = level.offset;
     let count = level.children.len() as u32;
-    let page_url = |offset: u32| routes::znodes(&name, &ZnodeQuery { offset: offset.to_string(), ..query.clone() }).to_string();
+    let page_url = |offset: u32| {
+        routes::znodes(&name, &ZnodeQuery { offset: offset.to_string(), ..query.clone() })
+            .to_string()
+    };
     let previous = (from > 0).then(|| page_url(from.saturating_sub(CHILDREN_PAGE_SIZE)));
     let next = (from + count < level.total).then(|| page_url(from + count));
     let has_filter = level.total > CHILDREN_PAGE_SIZE || !prefix.is_empty();
@@ -55,16 +67,42 @@ pub fn ChildPager(name: EnsembleName, depth: usize, level: ChildrenPage, prefix:
     let action = routes::znodes(&name, &ZnodeQuery::default()).to_string();
     view! {
         <li class="pager" data-d=depth.min(MAX_INDENT).to_string()>
-            {has_filter.then(|| view! {
-                <form class="row" method="get" action=action>
-                    <input type="hidden" name="path" value=level.path.to_string()/>
-                    <label><span class="vh">{text.prefix}</span><input class="in" name="prefix" value=prefix.clone() placeholder=text.prefix autocomplete="off"/></label>
-                </form>
-            })}
+            {has_filter
+                .then(|| {
+                    view! {
+                        <form class="row" method="get" action=action>
+                            <input type="hidden" name="path" value=level.path.to_string() />
+                            <label>
+                                <span class="vh">{text.prefix}</span>
+                                <input
+                                    class="in"
+                                    name="prefix"
+                                    value=prefix.clone()
+                                    placeholder=text.prefix
+                                    autocomplete="off"
+                                />
+                            </label>
+                        </form>
+                    }
+                })}
             <span class="row dim">
                 {summary}
-                {previous.map(|href| view! { <a class="btn s" href=href>{(text.previous)(CHILDREN_PAGE_SIZE.into())}</a> })}
-                {next.map(|href| view! { <a class="btn s" href=href>{(text.next)(CHILDREN_PAGE_SIZE.into())}</a> })}
+                {previous
+                    .map(|href| {
+                        view! {
+                            <a class="btn s" href=href>
+                                {(text.previous)(CHILDREN_PAGE_SIZE.into())}
+                            </a>
+                        }
+                    })}
+                {next
+                    .map(|href| {
+                        view! {
+                            <a class="btn s" href=href>
+                                {(text.next)(CHILDREN_PAGE_SIZE.into())}
+                            </a>
+                        }
+                    })}
             </span>
         </li>
     }

@@ -1,4 +1,5 @@
-//! The tree's keys and clicks. The keys are those of the ARIA tree pattern, in which the selection doesn't follow the focus.
+//! The tree's keys and clicks. The keys are those of the ARIA tree pattern, in which the selection
+//! doesn't follow the focus.
 
 use leptos::{
     ev::{KeyboardEvent, MouseEvent},
@@ -56,7 +57,9 @@ impl Controls {
         let key = event.key();
         // AltGr reports both Ctrl and Alt on Windows.
         let is_plain = !event.meta_key() && event.ctrl_key() == event.alt_key();
-        let is_typing = self.typed.with_value(|typed| !typed.text.is_empty() && event.time_stamp() - typed.at_ms < TYPING_PAUSE_MS);
+        let is_typing = self.typed.with_value(|typed| {
+            !typed.text.is_empty() && event.time_stamp() - typed.at_ms < TYPING_PAUSE_MS
+        });
         let is_text = match key.as_str() {
             "/" => false,
             " " | "*" | "?" => is_typing,
@@ -90,8 +93,12 @@ impl Controls {
             ("End", _) => go(u32::MAX),
             ("ArrowRight", Some(node)) if node.is_parent() && node.is_open => go(number + 1),
             ("ArrowRight", Some(node)) if node.is_parent() => self.toggle(node),
-            ("ArrowLeft", Some(node)) if node.is_parent() && node.is_open && number > 0 => self.toggle(node),
-            ("ArrowLeft", _) => go(line.parent.as_ref().and_then(|parent| tree.line_of(parent)).unwrap_or(0)),
+            ("ArrowLeft", Some(node)) if node.is_parent() && node.is_open && number > 0 => {
+                self.toggle(node)
+            }
+            ("ArrowLeft", _) => {
+                go(line.parent.as_ref().and_then(|parent| tree.line_of(parent)).unwrap_or(0))
+            }
             ("Enter", Some(node)) => self.activate(node),
             (" ", Some(node)) => self.toggle_mark(&node.path),
             ("*", _) => {
@@ -102,7 +109,9 @@ impl Controls {
             ("a", _) => self.mark((line.siblings <= MAX_MARKED).then(|| self.siblings(&line))),
             ("Escape", _) => self.clear_marks(),
             ("F2" | "Delete" | "Backspace", _) if tree.cursor.get_untracked().is_displaced => {}
-            ("F2", Some(node)) => self.explorer.editing.open(ZnodeAction::Move, vec![node.path.clone()]),
+            ("F2", Some(node)) => {
+                self.explorer.editing.open(ZnodeAction::Move, vec![node.path.clone()])
+            }
             ("Delete" | "Backspace", Some(node)) if key == "Delete" || event.meta_key() => {
                 self.explorer.editing.open(ZnodeAction::Delete, self.targets(&node.path));
             }
@@ -124,7 +133,10 @@ impl Controls {
         if event.ctrl_key() || event.meta_key() {
             let current = self.tree.current.get_untracked();
             // A parent that was clicked only to open it must not end up among the znodes to delete.
-            if self.tree.marked.with_untracked(Vec::is_empty) && !current.contains(&node.path) && self.tree.line_of(&current).is_some() {
+            if self.tree.marked.with_untracked(Vec::is_empty)
+                && !current.contains(&node.path)
+                && self.tree.line_of(&current).is_some()
+            {
                 self.toggle_mark(&current);
             }
             self.toggle_mark(&node.path);
@@ -149,10 +161,13 @@ impl Controls {
     /// Opens the menu of the cursor's row, at a point of the window or else below the row.
     pub fn open_menu(self, point: Option<(i32, i32)>) {
         self.tree.move_to(self.tree.cursor.get_untracked().line);
-        let Some(Content::Znode(node)) = self.tree.cursor_line().map(|line| line.content) else { return };
+        let Some(Content::Znode(node)) = self.tree.cursor_line().map(|line| line.content) else {
+            return;
+        };
         let paths = self.targets(&node.path);
         let is_single = paths.len() == 1;
-        let request = server_fns::list_znode_actions(self.explorer.name.get_value(), node.path.to_string());
+        let request =
+            server_fns::list_znode_actions(self.explorer.name.get_value(), node.path.to_string());
         spawn_local(async move {
             // Without an answer everything is offered, and the dialog reports what is wrong.
             let mut actions = request.await.unwrap_or_else(|_| ZnodeAction::ALL.to_vec());
@@ -162,7 +177,11 @@ impl Controls {
                 ZnodeAction::Create => is_single && !node.is_ephemeral,
                 _ => is_single,
             });
-            let is_wanted = self.tree.cursor.try_get_untracked().is_some_and(|cursor| cursor.path.as_ref() == Some(&node.path));
+            let is_wanted = self
+                .tree
+                .cursor
+                .try_get_untracked()
+                .is_some_and(|cursor| cursor.path.as_ref() == Some(&node.path));
             if is_wanted && self.menu.with_untracked(Option::is_none) {
                 self.menu.set(Some(MenuContent { paths, actions, point }));
             }
@@ -175,13 +194,20 @@ impl Controls {
     }
 
     fn row_of(self, event: &MouseEvent) -> Option<(u32, Node)> {
-        let path = ZnodePath::parse(&closest(event, "[data-path]")?.get_attribute("data-path")?).ok()?;
+        let path =
+            ZnodePath::parse(&closest(event, "[data-path]")?.get_attribute("data-path")?).ok()?;
         let number = self.tree.line_of(&path)?;
-        Some((number, self.tree.outline.with_untracked(|outline| outline.line(number))?.node()?.clone()))
+        Some((
+            number,
+            self.tree.outline.with_untracked(|outline| outline.line(number))?.node()?.clone(),
+        ))
     }
 
     fn siblings(self, line: &Line) -> Vec<ZnodePath> {
-        line.parent.as_ref().map(|parent| self.tree.outline.with_untracked(|outline| outline.children(parent))).unwrap_or_default()
+        line.parent
+            .as_ref()
+            .map(|parent| self.tree.outline.with_untracked(|outline| outline.children(parent)))
+            .unwrap_or_default()
     }
 
     fn activate(self, node: &Node) {
@@ -193,22 +219,30 @@ impl Controls {
     }
 
     fn toggle(self, node: &Node) {
-        self.tree.edit(&|outline| if node.is_open { outline.collapse(&node.path) } else { outline.expand(&node.path) });
+        self.tree.edit(&|outline| {
+            if node.is_open { outline.collapse(&node.path) } else { outline.expand(&node.path) }
+        });
         self.tree.move_to_path(&node.path);
     }
 
     /// Moves the cursor. With `is_range`, also marks the rows from the pivot to it.
     fn go(self, number: u32, is_range: bool) {
         let tree = self.tree;
-        let earlier_pivot = if tree.marked.with_untracked(Vec::is_empty) { None } else { self.pivot.get_value() };
+        let earlier_pivot =
+            if tree.marked.with_untracked(Vec::is_empty) { None } else { self.pivot.get_value() };
         let pivot = earlier_pivot.or(tree.cursor.get_untracked().path);
         self.pivot.set_value(if is_range { pivot.clone() } else { None });
         tree.move_to(number);
         if is_range {
             let to = tree.cursor.get_untracked().line;
-            let from = pivot.and_then(|path| tree.line_of(&path)).filter(|from| from.abs_diff(to) < MAX_MARKED);
-            let lines = from.map(|from| tree.outline.with_untracked(|outline| outline.lines(from.min(to)..from.max(to) + 1)));
-            let loaded = lines.filter(|lines| lines.iter().all(|line| line.content != Content::Pending));
+            let from = pivot
+                .and_then(|path| tree.line_of(&path))
+                .filter(|from| from.abs_diff(to) < MAX_MARKED);
+            let lines = from.map(|from| {
+                tree.outline.with_untracked(|outline| outline.lines(from.min(to)..from.max(to) + 1))
+            });
+            let loaded =
+                lines.filter(|lines| lines.iter().all(|line| line.content != Content::Pending));
             self.mark(loaded.map(|lines| lines.iter().filter_map(Line::path).collect()));
         }
     }
@@ -235,7 +269,8 @@ impl Controls {
         }
     }
 
-    /// Returns what an action on a row applies to: all marked rows if it is one of them, or else the row alone.
+    /// Returns what an action on a row applies to: all marked rows if it is one of them, or else
+    /// the row alone.
     fn targets(self, row: &ZnodePath) -> Vec<ZnodePath> {
         let marked = self.tree.marked.get_untracked();
         if marked.contains(row) { marked } else { vec![row.clone()] }
@@ -247,16 +282,24 @@ impl Controls {
         let Some(line) = tree.cursor_line() else { return };
         let number = tree.cursor.get_untracked().line;
         let letter: String = typed.text.chars().take(1).collect();
-        let search = |prefix: &str, from: u32| tree.outline.with_untracked(|outline| outline.search(prefix, from));
+        let search = |prefix: &str, from: u32| {
+            tree.outline.with_untracked(|outline| outline.search(prefix, from))
+        };
         let found = search(&typed.text, if typed.text == letter { number + 1 } else { number });
-        let large =
-            line.path().into_iter().chain(line.parent.clone()).find(|path| tree.outline.with_untracked(|outline| outline.is_partial(path)));
+        let large = line
+            .path()
+            .into_iter()
+            .chain(line.parent.clone())
+            .find(|path| tree.outline.with_untracked(|outline| outline.is_partial(path)));
         let large = large.filter(|parent| found.as_ref().is_none_or(|path| !parent.contains(path)));
         // Repeating a letter steps through the names that start with it.
         let is_repeated = typed.text.chars().all(|c| letter.starts_with(c));
-        let found = if found.is_none() && is_repeated { search(&letter, number + 1) } else { found };
+        let found =
+            if found.is_none() && is_repeated { search(&letter, number + 1) } else { found };
         if let Some(parent) = large {
-            tree.seek(parent, typed.text.clone(), found, move || self.typed.try_get_value().as_ref() == Some(&typed));
+            tree.seek(parent, typed.text.clone(), found, move || {
+                self.typed.try_get_value().as_ref() == Some(&typed)
+            });
         } else if let Some(path) = found {
             tree.move_to_path(&path);
         }

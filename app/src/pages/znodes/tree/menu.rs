@@ -35,7 +35,10 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
     let explorer = controls.explorer;
     let MenuContent { paths, actions, point } = content;
     let single = if paths.len() == 1 { paths.first().cloned() } else { None };
-    let title = single.as_ref().map_or_else(|| (text.selected)(paths.len() as u64), |path| escape_invisible(path.as_str()));
+    let title = single.as_ref().map_or_else(
+        || (text.selected)(paths.len() as u64),
+        |path| escape_invisible(path.as_str()),
+    );
     let menu = NodeRef::<html::Div>::new();
     Effect::new(move |_| {
         if let Some(menu) = menu.get() {
@@ -50,8 +53,13 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
         let label = (messages().znode_change.open)(action);
         // Deleting children takes several rounds, which its page leads through.
         if let (ZnodeAction::Clear, Some(path)) = (action, &single) {
-            let href = routes::znode_change(&explorer.name.get_value(), action, path.as_str()).to_string();
-            return erased(view! { <a class="deletes" role="menuitem" tabindex="-1" href=href>{label}</a> });
+            let href =
+                routes::znode_change(&explorer.name.get_value(), action, path.as_str()).to_string();
+            return erased(view! {
+                <a class="deletes" role="menuitem" tabindex="-1" href=href>
+                    {label}
+                </a>
+            });
         }
         let paths = paths.clone();
         let run = move |_: MouseEvent| {
@@ -66,16 +74,29 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
         };
         let key = key.map(|key| view! { <kbd aria-hidden="true">{key}</kbd> });
         let class = if action == ZnodeAction::Delete { "deletes" } else { "" };
-        erased(view! { <button class=class role="menuitem" tabindex="-1" on:click=run>{label}{key}</button> })
+        erased(view! {
+            <button class=class role="menuitem" tabindex="-1" on:click=run>
+                {label}
+                {key}
+            </button>
+        })
     };
     let items = actions.into_iter().map(item).collect_view();
     let links = single.map(|path| {
         let name = explorer.name.get_value();
-        let search = routes::find_znodes(&name, &FindQuery { path: path.to_string(), ..FindQuery::default() }).to_string();
+        let search = routes::find_znodes(
+            &name,
+            &FindQuery { path: path.to_string(), ..FindQuery::default() },
+        )
+        .to_string();
         let export = routes::export_znodes(&name, path.as_str()).to_string();
         view! {
-            <a role="menuitem" tabindex="-1" href=search>{messages().znode_search.open_below}</a>
-            <a role="menuitem" tabindex="-1" href=export rel="external" on:click=move |_| close()>{messages().znode_change.export}</a>
+            <a role="menuitem" tabindex="-1" href=search>
+                {messages().znode_search.open_below}
+            </a>
+            <a role="menuitem" tabindex="-1" href=export rel="external" on:click=move |_| close()>
+                {messages().znode_change.export}
+            </a>
         }
     });
     let copy = move |_: MouseEvent| {
@@ -103,11 +124,24 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
     // Safari doesn't focus a clicked button, so pressing one would count as leaving the menu.
     let keep_focus = |event: MouseEvent| event.prevent_default();
     view! {
-        <div class="float menu context" popover="manual" role="menu" aria-label=text.menu node_ref=menu
-            on:keydown=on_key on:focusout=on_leave on:mousedown=keep_focus on:contextmenu=|event| event.prevent_default()>
-            <p class="cut dim mono" aria-hidden="true">{title}</p>
+        <div
+            class="float menu context"
+            popover="manual"
+            role="menu"
+            aria-label=text.menu
+            node_ref=menu
+            on:keydown=on_key
+            on:focusout=on_leave
+            on:mousedown=keep_focus
+            on:contextmenu=|event| event.prevent_default()
+        >
+            <p class="cut dim mono" aria-hidden="true">
+                {title}
+            </p>
             {items}
-            <button role="menuitem" tabindex="-1" on:click=copy>{text.copy_path}</button>
+            <button role="menuitem" tabindex="-1" on:click=copy>
+                {text.copy_path}
+            </button>
             {links}
         </div>
     }

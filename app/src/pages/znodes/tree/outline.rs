@@ -1,7 +1,8 @@
 //! The open branches of the tree, as numbered lines.
 //!
-//! A branch knows how many children it has, but holds only one window of them. That is enough, because the children that are on screen
-//! are always adjacent. So time and memory depend on the number of open branches, not on the number of children.
+//! A branch knows how many children it has, but holds only one window of them. That is enough,
+//! because the children that are on screen are always adjacent. So time and memory depend on the
+//! number of open branches, not on the number of children.
 
 #[cfg(test)]
 mod tests;
@@ -98,7 +99,13 @@ impl Outline {
         let mut lines = Vec::new();
         if range.contains(&0) {
             let children = (!self.root.is_unlisted).then_some(self.root.total as i32);
-            let root = Node { path: ZnodePath::root(), children, is_ephemeral: false, is_open: true, is_changed: false };
+            let root = Node {
+                path: ZnodePath::root(),
+                children,
+                is_ephemeral: false,
+                is_open: true,
+                is_changed: false,
+            };
             lines.push(Line { parent: None, index: 0, siblings: 1, content: Content::Znode(root) });
         }
         self.root.push_lines(&ZnodePath::root(), 1, &range, &mut lines);
@@ -117,27 +124,41 @@ impl Outline {
             let branch = next?;
             next = branch.open_child(name);
             let index = next.map(|open| open.index).or_else(|| branch.index_of(name))?;
-            number += 1 + index + branch.open.iter().take_while(|open| open.index < index).map(Branch::height).sum::<u32>();
+            number += 1
+                + index
+                + branch
+                    .open
+                    .iter()
+                    .take_while(|open| open.index < index)
+                    .map(Branch::height)
+                    .sum::<u32>();
         }
         Some(number)
     }
 
     /// Returns false if a znode is known to be deleted, or is in a closed branch.
     pub fn may_show(&self, path: &ZnodePath) -> bool {
-        path.parent().is_none_or(|parent| self.branch(&parent).is_some_and(|branch| !branch.lacks(path.name())))
+        path.parent().is_none_or(|parent| {
+            self.branch(&parent).is_some_and(|branch| !branch.lacks(path.name()))
+        })
     }
 
     /// Returns whether a znode is open and has children outside its window.
     pub fn is_partial(&self, path: &ZnodePath) -> bool {
-        self.branch(path).is_some_and(|branch| !branch.is_unlisted && branch.window.len() < branch.total as usize)
+        self.branch(path).is_some_and(|branch| {
+            !branch.is_unlisted && branch.window.len() < branch.total as usize
+        })
     }
 
     /// Returns the children in a branch's window.
     pub fn children(&self, path: &ZnodePath) -> Vec<ZnodePath> {
-        self.branch(path).map(|branch| branch.window.iter().map(|entry| path.child(&entry.child.name)).collect()).unwrap_or_default()
+        self.branch(path)
+            .map(|branch| branch.window.iter().map(|entry| path.child(&entry.child.name)).collect())
+            .unwrap_or_default()
     }
 
-    /// Finds the first known name with a prefix, from a line on and then from the top. Ignores the case of ASCII letters.
+    /// Finds the first known name with a prefix, from a line on and then from the top. Ignores the
+    /// case of ASCII letters.
     pub fn search(&self, prefix: &str, from: u32) -> Option<ZnodePath> {
         let mut matches = Vec::new();
         self.root.push_matches(&ZnodePath::root(), prefix, &mut matches);
@@ -146,14 +167,21 @@ impl Outline {
 
     /// Opens a znode. Its children are pending until [`Self::update`].
     pub fn expand(&mut self, path: &ZnodePath) {
-        let Some(parent) = path.parent().and_then(|parent| self.branch_mut(&parent)) else { return };
+        let Some(parent) = path.parent().and_then(|parent| self.branch_mut(&parent)) else {
+            return;
+        };
         if parent.open_child(path.name()).is_some() {
             return;
         }
         let Some(index) = parent.index_of(path.name()) else { return };
-        let total = parent.entry(index).and_then(|entry| entry.child.num_children).map_or(1, i32::unsigned_abs);
+        let total = parent
+            .entry(index)
+            .and_then(|entry| entry.child.num_children)
+            .map_or(1, i32::unsigned_abs);
         let at = parent.open.partition_point(|open| open.index < index);
-        parent.open.insert(at, Branch { name: path.name().to_owned(), index, total, ..Branch::default() });
+        parent
+            .open
+            .insert(at, Branch { name: path.name().to_owned(), index, total, ..Branch::default() });
     }
 
     /// Opens a znode with its children, unless it has none or is open already.
@@ -177,8 +205,15 @@ impl Outline {
         for level in levels {
             let name = level.path.name();
             let parent = level.path.parent().and_then(|parent| self.branch_mut(&parent));
-            if let Some(parent) = parent.filter(|parent| parent.is_unlisted && parent.index_of(name).is_none()) {
-                let child = Child { name: name.to_owned(), num_children: None, version: None, ephemeral: false };
+            if let Some(parent) =
+                parent.filter(|parent| parent.is_unlisted && parent.index_of(name).is_none())
+            {
+                let child = Child {
+                    name: name.to_owned(),
+                    num_children: None,
+                    version: None,
+                    ephemeral: false,
+                };
                 parent.window = vec![Entry { child, is_changed: false }];
                 parent.open.clear();
                 parent.total = 2;
@@ -198,24 +233,37 @@ impl Outline {
     /// Removes a znode's mark as changed.
     pub fn mark_seen(&mut self, path: &ZnodePath) {
         let parent = path.parent().and_then(|parent| self.branch_mut(&parent));
-        if let Some(entry) = parent.and_then(|parent| parent.window.iter_mut().find(|entry| entry.child.name == path.name())) {
+        if let Some(entry) = parent.and_then(|parent| {
+            parent.window.iter_mut().find(|entry| entry.child.name == path.name())
+        }) {
             entry.is_changed = false;
         }
     }
 
-    /// Returns the windows that cover some lines: of all their branches, or only of those with pending lines.
+    /// Returns the windows that cover some lines: of all their branches, or only of those with
+    /// pending lines.
     pub fn windows(&self, range: Range<u32>, only_pending: bool) -> Vec<WindowQuery> {
         let lines = self.lines(range);
         let mut windows: Vec<WindowQuery> = Vec::new();
         for line in lines.iter().filter(|line| !only_pending || line.content == Content::Pending) {
-            let own = line.node().filter(|node| node.is_open && node.is_parent()).map(|node| &node.path);
+            let own =
+                line.node().filter(|node| node.is_open && node.is_parent()).map(|node| &node.path);
             for path in line.parent.iter().chain(own) {
                 if windows.iter().all(|window| window.path != path.as_str()) {
-                    let children = || lines.iter().filter(|line| line.parent.as_ref() == Some(path));
+                    let children =
+                        || lines.iter().filter(|line| line.parent.as_ref() == Some(path));
                     let index = children().next().map_or(0, |line| line.index);
                     // The first child's neighbour is its parent, which stays in place.
-                    let name = if index == 0 { "" } else { children().find_map(Line::node).map_or("", |node| node.path.name()) };
-                    windows.push(WindowQuery { path: path.to_string(), name: name.to_owned(), index });
+                    let name = if index == 0 {
+                        ""
+                    } else {
+                        children().find_map(Line::node).map_or("", |node| node.path.name())
+                    };
+                    windows.push(WindowQuery {
+                        path: path.to_string(),
+                        name: name.to_owned(),
+                        index,
+                    });
                 }
             }
         }
@@ -227,7 +275,9 @@ impl Outline {
     }
 
     fn branch_mut(&mut self, path: &ZnodePath) -> Option<&mut Branch> {
-        segments(path).try_fold(&mut self.root, |branch, name| branch.open.iter_mut().find(|open| open.name == name))
+        segments(path).try_fold(&mut self.root, |branch, name| {
+            branch.open.iter_mut().find(|open| open.name == name)
+        })
     }
 }
 
@@ -263,19 +313,32 @@ impl Branch {
 
     /// Returns whether the window proves that there is no such child.
     fn lacks(&self, name: &str) -> bool {
-        self.locate(name).is_err_and(|at| (at > 0 || self.offset == 0) && (at < self.window.len() || self.window_end() == self.total))
+        self.locate(name).is_err_and(|at| {
+            (at > 0 || self.offset == 0)
+                && (at < self.window.len() || self.window_end() == self.total)
+        })
     }
 
     fn update(&mut self, level: &ChildrenPage) {
         if !level.is_listed {
             if !self.is_unlisted {
-                *self = Self { name: self.name.clone(), index: self.index, total: 1, is_unlisted: true, ..Self::default() };
+                *self = Self {
+                    name: self.name.clone(),
+                    index: self.index,
+                    total: 1,
+                    is_unlisted: true,
+                    ..Self::default()
+                };
             }
             return;
         }
         let entry = |child: &Child| {
             let old = self.locate(&child.name).ok().map(|at| &self.window[at]);
-            Entry { child: child.clone(), is_changed: old.is_some_and(|old| old.is_changed || old.child.version != child.version) }
+            Entry {
+                child: child.clone(),
+                is_changed: old
+                    .is_some_and(|old| old.is_changed || old.child.version != child.version),
+            }
         };
         self.window = level.children.iter().map(entry).collect();
         self.offset = level.offset;
@@ -284,7 +347,8 @@ impl Branch {
         self.place_open_children();
     }
 
-    /// Gives each open child its index in the window, or a free one on its side of the window. Closes those that are gone.
+    /// Gives each open child its index in the window, or a free one on its side of the window.
+    /// Closes those that are gone.
     fn place_open_children(&mut self) {
         let mut open = std::mem::take(&mut self.open);
         open.retain(|child| !self.lacks(&child.name));
@@ -296,8 +360,10 @@ impl Branch {
         let ranges: Vec<Range<u32>> = open.iter().map(possible).collect();
         let mut free = 0;
         for (at, (mut child, range)) in open.into_iter().zip(&ranges).enumerate() {
-            let competitors = ranges[at..].iter().take_while(|other| *other == range).count() as u32;
-            child.index = child.index.min(range.end.saturating_sub(competitors)).max(range.start).max(free);
+            let competitors =
+                ranges[at..].iter().take_while(|other| *other == range).count() as u32;
+            child.index =
+                child.index.min(range.end.saturating_sub(competitors)).max(range.start).max(free);
             if child.index < range.end {
                 free = child.index + 1;
                 self.open.push(child);
@@ -306,7 +372,13 @@ impl Branch {
     }
 
     /// Appends the lines in `range`. `number` is that of the first child's line.
-    fn push_lines(&self, path: &ZnodePath, mut number: u32, range: &Range<u32>, lines: &mut Vec<Line>) {
+    fn push_lines(
+        &self,
+        path: &ZnodePath,
+        mut number: u32,
+        range: &Range<u32>,
+        lines: &mut Vec<Line>,
+    ) {
         let mut start = 0;
         // Each run of children ends with an open one, except for the last run.
         for open in self.open.iter().map(Some).chain([None]) {
@@ -324,7 +396,12 @@ impl Branch {
                     None if self.is_unlisted => Content::Unlisted,
                     None => Content::Pending,
                 };
-                lines.push(Line { parent: Some(path.clone()), index, siblings: self.total, content });
+                lines.push(Line {
+                    parent: Some(path.clone()),
+                    index,
+                    siblings: self.total,
+                    content,
+                });
             }
             number += end - start;
             start = end;
@@ -339,7 +416,11 @@ impl Branch {
 
     fn push_matches(&self, path: &ZnodePath, prefix: &str, matches: &mut Vec<ZnodePath>) {
         for Entry { child, .. } in &self.window {
-            if child.name.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix)) {
+            if child
+                .name
+                .get(..prefix.len())
+                .is_some_and(|start| start.eq_ignore_ascii_case(prefix))
+            {
                 matches.push(path.child(&child.name));
             }
         }

@@ -1,4 +1,5 @@
-//! The tree's scroll position, cursor and marked rows, and the requests that fill and refresh its windows.
+//! The tree's scroll position, cursor and marked rows, and the requests that fill and refresh its
+//! windows.
 
 use std::{ops::Range, time::Duration};
 
@@ -20,19 +21,27 @@ use crate::{
 
 /// The height of a row, as in the style sheet.
 const ROW_PX: i64 = 28;
-/// The rows that are rendered above the first visible one, and from that one on. The style sheet shows at most 60.
+/// The rows that are rendered above the first visible one, and from that one on. The style sheet
+/// shows at most 60.
 const ROWS_ABOVE: u32 = 16;
 const ROWS_BELOW: u32 = 72;
-const _: () = assert!(ROWS_ABOVE + ROWS_BELOW <= FIRST_WINDOW_ROWS, "opening a branch would take a second request");
+const _: () = assert!(
+    ROWS_ABOVE + ROWS_BELOW <= FIRST_WINDOW_ROWS,
+    "opening a branch would take a second request"
+);
 /// The rendered rows move in steps of this many, so that most frames of a scroll render nothing.
 const ROWS_STEP: u32 = 8;
-/// How long the rows below the viewport wait after a long branch opens. They would triple the time until the visible ones show.
+/// How long the rows below the viewport wait after a long branch opens. They would triple the time
+/// until the visible ones show.
 const ROWS_BELOW_DELAY: Duration = Duration::from_millis(300);
-/// Browsers limit an element's height. In a taller tree, the scroll bar covers this much around the position.
+/// Browsers limit an element's height. In a taller tree, the scroll bar covers this much around the
+/// position.
 const MAX_SCROLL_PX: i64 = 320_000 * ROW_PX;
-/// The distance from the end of the scroll bar at which it moves on to the next part of such a tree.
+/// The distance from the end of the scroll bar at which it moves on to the next part of such a
+/// tree.
 const SCROLL_MARGIN_PX: i64 = 200 * ROW_PX;
-/// The names and paths in one request. Encoded, they stay within the 8 kB that proxies allow for a URL.
+/// The names and paths in one request. Encoded, they stay within the 8 kB that proxies allow for a
+/// URL.
 const MAX_QUERY_BYTES: usize = 2_000;
 
 /// The row that has the keyboard's focus.
@@ -83,7 +92,11 @@ pub struct TreeState {
 }
 
 impl TreeState {
-    pub fn new(name: StoredValue<EnsembleName>, levels: &[ChildrenPage], current: &ZnodePath) -> Self {
+    pub fn new(
+        name: StoredValue<EnsembleName>,
+        levels: &[ChildrenPage],
+        current: &ZnodePath,
+    ) -> Self {
         let outline = Outline::new(levels);
         let line = nearest_line(&outline, current);
         Self {
@@ -119,20 +132,24 @@ impl TreeState {
         self.current.set(path.clone());
         self.marked.set(Vec::new());
         self.move_to_path(path);
-        self.cursor.with_untracked(|cursor| cursor.path.as_ref() == Some(path)) && self.line_of(path).is_some()
+        self.cursor.with_untracked(|cursor| cursor.path.as_ref() == Some(path))
+            && self.line_of(path).is_some()
     }
 
-    /// Follows the URL without scrolling, if it names the cursor's parent and that is above the viewport. Returns whether it does.
+    /// Follows the URL without scrolling, if it names the cursor's parent and that is above the
+    /// viewport. Returns whether it does.
     pub fn set_current_in_place(self, path: &ZnodePath) -> bool {
         let is_parent = self.cursor_line().is_some_and(|line| line.parent.as_ref() == Some(path));
-        let stays = is_parent && self.line_of(path).is_some_and(|line| i64::from(line) * ROW_PX < self.top_px());
+        let stays = is_parent
+            && self.line_of(path).is_some_and(|line| i64::from(line) * ROW_PX < self.top_px());
         if stays {
             self.current.set(path.clone());
         }
         stays
     }
 
-    /// Opens the levels that lead to a znode, and moves to it or to the nearest ancestor that exists.
+    /// Opens the levels that lead to a znode, and moves to it or to the nearest ancestor that
+    /// exists.
     pub fn reveal(self, levels: &[ChildrenPage], path: &ZnodePath) {
         self.discard_responses();
         self.edit(&|outline| outline.reveal(levels));
@@ -180,19 +197,35 @@ impl TreeState {
     /// Moves the cursor, and scrolls it into view.
     pub(super) fn move_to(self, line: u32) {
         let line = line.min(self.outline.with_untracked(Outline::height) - 1);
-        self.cursor.set(Cursor { line, path: self.outline.with_untracked(|outline| outline.line(line)?.path()), is_displaced: false });
-        // Reading the scroll position would make the browser lay out the page, before the request for the znode is sent.
+        self.cursor.set(Cursor {
+            line,
+            path: self.outline.with_untracked(|outline| outline.line(line)?.path()),
+            is_displaced: false,
+        });
+        // Reading the scroll position would make the browser lay out the page, before the request
+        // for the znode is sent.
         if self.visible.with_value(|visible| visible.contains(&line)) {
             return;
         }
         let row_px = i64::from(line) * ROW_PX;
         let nearest_px = self.top_px().max(row_px + ROW_PX - self.viewport_px()).min(row_px);
         let is_jump = (nearest_px - self.top_px()).abs() > self.viewport_px();
-        self.scroll_to(if is_jump { (row_px - self.viewport_px() / 2).min(self.height_px() - self.viewport_px()) } else { nearest_px });
+        self.scroll_to(if is_jump {
+            (row_px - self.viewport_px() / 2).min(self.height_px() - self.viewport_px())
+        } else {
+            nearest_px
+        });
     }
 
-    /// Moves to the first child with a prefix, which only the server can find in a large branch, or else to `fallback`.
-    pub(super) fn seek(self, parent: ZnodePath, prefix: String, fallback: Option<ZnodePath>, is_wanted: impl Fn() -> bool + 'static) {
+    /// Moves to the first child with a prefix, which only the server can find in a large branch, or
+    /// else to `fallback`.
+    pub(super) fn seek(
+        self,
+        parent: ZnodePath,
+        prefix: String,
+        fallback: Option<ZnodePath>,
+        is_wanted: impl Fn() -> bool + 'static,
+    ) {
         let window = WindowQuery { path: parent.to_string(), name: prefix.clone(), index: 0 };
         let request = server_fns::list_znode_branches(self.name.get_value(), vec![window], false);
         spawn_local(async move {
@@ -200,7 +233,9 @@ impl TreeState {
             if self.generation().is_none() || !is_wanted() {
                 return;
             }
-            if let Some(child) = levels.first().and_then(|level| level.children.iter().find(|child| child.name.starts_with(&prefix))) {
+            if let Some(child) = levels.first().and_then(|level| {
+                level.children.iter().find(|child| child.name.starts_with(&prefix))
+            }) {
                 self.reveal(&levels, &parent.child(&child.name));
             } else if let Some(path) = fallback {
                 self.move_to_path(&path);
@@ -213,27 +248,45 @@ impl TreeState {
         self.edit_around(Vec::new(), change);
     }
 
-    /// Changes the outline, and keeps the first of `anchors` or of the visible rows that remains in its place.
+    /// Changes the outline, and keeps the first of `anchors` or of the visible rows that remains in
+    /// its place.
     fn edit_around(self, mut anchors: Vec<ZnodePath>, change: &dyn Fn(&mut Outline)) {
         let top_px = self.top_px();
         let first = (top_px / ROW_PX) as u32;
         let visible = first..first + self.page_rows() + 2;
-        anchors.extend(self.outline.with_untracked(|outline| outline.lines(visible.clone())).iter().filter_map(Line::path));
-        let before: Vec<_> = anchors.iter().map(|path| self.line_of(path).filter(|line| visible.contains(line))).collect();
+        anchors.extend(
+            self.outline
+                .with_untracked(|outline| outline.lines(visible.clone()))
+                .iter()
+                .filter_map(Line::path),
+        );
+        let before: Vec<_> = anchors
+            .iter()
+            .map(|path| self.line_of(path).filter(|line| visible.contains(line)))
+            .collect();
         let old_height_px = self.height_px();
         self.outline.update(change);
         if self.height_px() - old_height_px > self.viewport_px() {
             self.defers_rows_below.set_value(true);
             set_timeout(move || self.follow_scroll(), ROWS_BELOW_DELAY);
         }
-        let shift = anchors.iter().zip(before).find_map(|(path, before)| Some(i64::from(self.line_of(path)?) - i64::from(before?)));
-        self.scroll_to(shift.map_or_else(|| top_px.min(self.height_px() - self.viewport_px()), |shift| top_px + shift * ROW_PX));
+        let shift = anchors
+            .iter()
+            .zip(before)
+            .find_map(|(path, before)| Some(i64::from(self.line_of(path)?) - i64::from(before?)));
+        self.scroll_to(shift.map_or_else(
+            || top_px.min(self.height_px() - self.viewport_px()),
+            |shift| top_px + shift * ROW_PX,
+        ));
 
         let mut cursor = self.cursor.get_untracked();
         let mut marked = self.marked.get_untracked();
         self.outline.with_untracked(|outline| {
             marked.retain(|path| outline.may_show(path));
-            let estimate = cursor.line.saturating_add_signed(shift.unwrap_or(0) as i32).min(outline.height() - 1);
+            let estimate = cursor
+                .line
+                .saturating_add_signed(shift.unwrap_or(0) as i32)
+                .min(outline.height() - 1);
             let chosen = cursor.path.take();
             let kept = chosen.clone().filter(|path| outline.may_show(path));
             cursor.line = kept.as_ref().and_then(|path| outline.line_of(path)).unwrap_or(estimate);
@@ -244,9 +297,11 @@ impl TreeState {
         set_if_changed(self.marked, marked);
     }
 
-    /// Returns the rows that the user is likely to read: the one under the pointer, then the cursor's unless the root is in view.
+    /// Returns the rows that the user is likely to read: the one under the pointer, then the
+    /// cursor's unless the root is in view.
     fn rows_in_use(self) -> Vec<ZnodePath> {
-        let hovered = find(".tree [data-path]:hover").and_then(|row| ZnodePath::parse(&row.get_attribute("data-path")?).ok());
+        let hovered = find(".tree [data-path]:hover")
+            .and_then(|row| ZnodePath::parse(&row.get_attribute("data-path")?).ok());
         let cursor = if self.top_px() > 0 { self.cursor.get_untracked().path } else { None };
         hovered.into_iter().chain(cursor).collect()
     }
@@ -260,7 +315,11 @@ impl TreeState {
     }
 
     fn scroll_to(self, top_px: i64) {
-        let (Some(scroller), Some(content)) = (self.scroller.get_untracked(), self.content.get_untracked()) else { return };
+        let (Some(scroller), Some(content)) =
+            (self.scroller.get_untracked(), self.content.get_untracked())
+        else {
+            return;
+        };
         let top_px = top_px.clamp(0, self.height_px() - ROW_PX);
         // Empty space below the last line keeps the others in place when the tree shrinks.
         let bottom_px = top_px + self.viewport_px();
@@ -269,7 +328,8 @@ impl TreeState {
         let skipped_px = skipped_px(self.skipped_px.get_value(), top_px, height_px);
         self.skipped_px.set_value(skipped_px);
         let first = (top_px / ROW_PX) as u32 / ROWS_STEP * ROWS_STEP;
-        let end = if self.defers_rows_below.get_value() { visible.end + 2 } else { first + ROWS_BELOW };
+        let end =
+            if self.defers_rows_below.get_value() { visible.end + 2 } else { first + ROWS_BELOW };
         let rendered = first.saturating_sub(ROWS_ABOVE)..end;
         set_px(&content, "height", height_px.min(MAX_SCROLL_PX));
         set_px(&content, "padding-top", i64::from(rendered.start) * ROW_PX - skipped_px);
@@ -282,7 +342,11 @@ impl TreeState {
     }
 
     fn top_px(self) -> i64 {
-        self.skipped_px.get_value() + self.scroller.get_untracked().map_or(0, |scroller| i64::from(scroller.scroll_top().max(0)))
+        self.skipped_px.get_value()
+            + self
+                .scroller
+                .get_untracked()
+                .map_or(0, |scroller| i64::from(scroller.scroll_top().max(0)))
     }
 
     fn viewport_px(self) -> i64 {
@@ -303,8 +367,13 @@ impl TreeState {
     }
 
     fn fetch(self, kind: Fetch) {
-        let mut windows = self.outline.with_untracked(|outline| outline.windows(self.rendered.get_untracked(), kind == Fetch::Fill));
-        if windows.is_empty() || (kind != Fetch::Exact && self.requests.with_value(|requests| requests.running.contains(&kind))) {
+        let mut windows = self.outline.with_untracked(|outline| {
+            outline.windows(self.rendered.get_untracked(), kind == Fetch::Fill)
+        });
+        if windows.is_empty()
+            || (kind != Fetch::Exact
+                && self.requests.with_value(|requests| requests.running.contains(&kind)))
+        {
             return;
         }
         self.requests.update_value(|requests| requests.running.push(kind));
@@ -314,19 +383,32 @@ impl TreeState {
             let mut levels = Vec::new();
             let mut has_failed = false;
             while !windows.is_empty() {
-                match server_fns::list_znode_branches(name.clone(), take_batch(&mut windows), kind == Fetch::Exact).await {
+                match server_fns::list_znode_branches(
+                    name.clone(),
+                    take_batch(&mut windows),
+                    kind == Fetch::Exact,
+                )
+                .await
+                {
                     Ok(batch) => levels.extend(batch),
                     Err(_) => has_failed = true,
                 }
             }
-            let Some(()) = self.requests.try_update_value(|requests| requests.running.retain(|other| *other != kind)) else { return };
+            let Some(()) = self
+                .requests
+                .try_update_value(|requests| requests.running.retain(|other| *other != kind))
+            else {
+                return;
+            };
             set_if_changed(self.is_stalled, has_failed);
             if self.generation() == generation {
                 if kind != Fetch::Refresh {
                     self.discard_responses();
                 }
                 let anchors = if kind == Fetch::Refresh { self.rows_in_use() } else { Vec::new() };
-                self.edit_around(anchors, &|outline| levels.iter().for_each(|level| outline.update(level)));
+                self.edit_around(anchors, &|outline| {
+                    levels.iter().for_each(|level| outline.update(level))
+                });
             }
             self.fill();
         });
@@ -350,7 +432,8 @@ fn take_batch(windows: &mut Vec<WindowQuery>) -> Vec<WindowQuery> {
 
 /// Returns where the scroll bar starts. That changes only if the position is near one of its ends.
 fn skipped_px(previous_px: i64, top_px: i64, height_px: i64) -> i64 {
-    let is_inside = (SCROLL_MARGIN_PX..MAX_SCROLL_PX - SCROLL_MARGIN_PX).contains(&(top_px - previous_px));
+    let is_inside =
+        (SCROLL_MARGIN_PX..MAX_SCROLL_PX - SCROLL_MARGIN_PX).contains(&(top_px - previous_px));
     let wanted_px = if is_inside { previous_px } else { top_px - MAX_SCROLL_PX / 2 };
     wanted_px.clamp(0, (height_px - MAX_SCROLL_PX).max(0))
 }

@@ -8,7 +8,10 @@ use menagerie_model::{
             platform::{Package, is_watched, is_yaml_string},
             stackable,
         },
-        pod_template::{AntiAffinity, PodChange, PodFieldError, PodKey, PodTemplateSource, PodValues, ReadOnlyReason},
+        pod_template::{
+            AntiAffinity, PodChange, PodFieldError, PodKey, PodTemplateSource, PodValues,
+            ReadOnlyReason,
+        },
         size::SizeError,
     },
     ensemble::{
@@ -26,10 +29,12 @@ use menagerie_model::{
 use super::{CreateForm, CreateOffer, features};
 use crate::actions::errors::Errors;
 
-/// A StatefulSet's name plus `-NN` and the controller's revision hash must fit into a label of 63 characters.
+/// A StatefulSet's name plus `-NN` and the controller's revision hash must fit into a label of 63
+/// characters.
 const MAX_NAME_LEN: u8 = 52;
 
-/// The heap can use at most three quarters of the memory limit, because the JVM needs memory outside it.
+/// The heap can use at most three quarters of the memory limit, because the JVM needs memory
+/// outside it.
 const MAX_HEAP_SHARE: (u64, u64) = (3, 4);
 /// The minimum with which a server of an empty ensemble starts and responds in time.
 pub const MIN_CPU: (&str, Quantity) = ("20m", Quantity::from_milli(20));
@@ -39,7 +44,8 @@ pub const MIN_HEAP_MB: u32 = 64;
 
 /// Validates the form against the cluster's options.
 ///
-/// `taken_by` returns the kind and name of the object that already uses a name. `nodes` returns a cluster's nodes, if they are visible.
+/// `taken_by` returns the kind and name of the object that already uses a name. `nodes` returns a
+/// cluster's nodes, if they are visible.
 pub fn check(
     form: &CreateForm,
     offer: &CreateOffer,
@@ -50,33 +56,55 @@ pub fn check(
     let cluster = errors.record(Field::Cluster, check_cluster(form, offer));
     let driver = errors.record(Field::Driver, check_driver(form, cluster));
     let name = EnsembleName::new(form.cluster.trim(), form.namespace.trim(), form.name.trim());
-    errors.record(Field::Namespace, check_name(&name.namespace, MAX_LABEL_LEN).and_then(|()| check_namespace(&name.namespace, cluster)));
-    let valid_name =
-        errors.record(Field::Name, check_name(&name.name, max_name_len(driver)).and_then(|()| check_name_syntax(&name.name, driver)));
-    if let Some(by) = valid_name.and_then(|()| required_names(&name, driver).iter().find_map(&taken_by)) {
+    errors.record(
+        Field::Namespace,
+        check_name(&name.namespace, MAX_LABEL_LEN)
+            .and_then(|()| check_namespace(&name.namespace, cluster)),
+    );
+    let valid_name = errors.record(
+        Field::Name,
+        check_name(&name.name, max_name_len(driver))
+            .and_then(|()| check_name_syntax(&name.name, driver)),
+    );
+    if let Some(by) =
+        valid_name.and_then(|()| required_names(&name, driver).iter().find_map(&taken_by))
+    {
         errors.add(Field::Name, FieldError::Taken { by });
     }
-    let members = errors.record(Field::Members, SizeError::check(&form.members).map_err(FieldError::Members));
-    let observers = members
-        .zip(driver)
-        .and_then(|(voters, driver)| errors.record(Field::Observers, features::check_observers(&form.observers, voters, driver)));
+    let members =
+        errors.record(Field::Members, SizeError::check(&form.members).map_err(FieldError::Members));
+    let observers = members.zip(driver).and_then(|(voters, driver)| {
+        errors.record(Field::Observers, features::check_observers(&form.observers, voters, driver))
+    });
     let version = errors.record(Field::Version, check_version(form, offer, driver));
     let cpu = errors.record(Field::Cpu, check_quantity(&form.cpu, MIN_CPU));
     let memory = errors.record(Field::Memory, check_quantity(&form.memory, MIN_MEMORY));
-    let heap_mb = errors.record(Field::HeapMb, check_heap(&form.heap_mb, memory.as_ref().map(|(_, memory)| *memory), driver));
+    let heap_mb = errors.record(
+        Field::HeapMb,
+        check_heap(&form.heap_mb, memory.as_ref().map(|(_, memory)| *memory), driver),
+    );
     let storage = errors.record(Field::Storage, check_quantity(&form.storage, MIN_STORAGE));
-    let storage_class = errors.record(Field::StorageClass, check_storage_class(form, cluster, driver));
+    let storage_class =
+        errors.record(Field::StorageClass, check_storage_class(form, cluster, driver));
     let volumes = errors.record(Field::Volumes, check_volumes(&form.volumes, driver));
     let network_policy = match form.network_policy.as_str() {
         super::REQUIRED => Ok(true),
-        input => parse_yes_no(input).map(|is_wanted| is_wanted && driver == Some(DriverKind::StatefulSet)),
+        input => parse_yes_no(input)
+            .map(|is_wanted| is_wanted && driver == Some(DriverKind::StatefulSet)),
     };
     let network_policy = errors.record(Field::NetworkPolicy, network_policy);
     let pods = check_pods(form, driver, &mut errors);
-    let settings = driver.and_then(|driver| errors.record_all(features::check_settings(form, driver)));
-    let security = driver.and_then(|driver| errors.record_all(features::check_security(form, driver)));
-    if form.log_format.trim() == "json" && version.is_some_and(|offer| !release::has_logback(&offer.version)) {
-        errors.add(Field::Pod(PodKey::LogFormat), FieldError::Pod(PodFieldError::Refused { reason: ReadOnlyReason::LogByImage }));
+    let settings =
+        driver.and_then(|driver| errors.record_all(features::check_settings(form, driver)));
+    let security =
+        driver.and_then(|driver| errors.record_all(features::check_security(form, driver)));
+    if form.log_format.trim() == "json"
+        && version.is_some_and(|offer| !release::has_logback(&offer.version))
+    {
+        errors.add(
+            Field::Pod(PodKey::LogFormat),
+            FieldError::Pod(PodFieldError::Refused { reason: ReadOnlyReason::LogByImage }),
+        );
     }
     let spec = || {
         let version = version?;
@@ -101,16 +129,22 @@ pub fn check(
         })
     };
     match spec() {
-        Some(spec) if errors.0.is_empty() => match nodes(&name.cluster).and_then(|nodes| check_placement(&spec, &nodes)) {
-            None => Ok((name, spec)),
-            Some(error) => Err(vec![error]),
-        },
+        Some(spec) if errors.0.is_empty() => {
+            match nodes(&name.cluster).and_then(|nodes| check_placement(&spec, &nodes)) {
+                None => Ok((name, spec)),
+                Some(error) => Err(vec![error]),
+            }
+        }
         _ => Err(errors.0),
     }
 }
 
 /// Validates the pod template fields by the rules of the object that would store them.
-fn check_pods(form: &CreateForm, driver: Option<DriverKind>, errors: &mut Errors) -> Option<Vec<PodChange>> {
+fn check_pods(
+    form: &CreateForm,
+    driver: Option<DriverKind>,
+    errors: &mut Errors,
+) -> Option<Vec<PodChange>> {
     let source = PodTemplateSource::for_driver(driver?, ScalingMethod::Menagerie)?;
     let request = PodValues::from([(PodKey::Cpu, form.cpu.trim().to_owned())]);
     errors.record_all(form.pod_form().changes(source, &request, &[]))
@@ -128,7 +162,10 @@ fn not_offered(value: &str) -> FieldError {
     FieldError::NotOffered { value: value.to_owned() }
 }
 
-fn check_cluster<'a>(form: &CreateForm, offer: &'a CreateOffer) -> Result<&'a ClusterOffer, FieldError> {
+fn check_cluster<'a>(
+    form: &CreateForm,
+    offer: &'a CreateOffer,
+) -> Result<&'a ClusterOffer, FieldError> {
     let name = required(&form.cluster)?;
     offer.clusters.iter().find(|cluster| cluster.name == name).ok_or_else(|| not_offered(name))
 }
@@ -146,9 +183,15 @@ fn parse_yes_no(text: &str) -> Result<bool, FieldError> {
 }
 
 /// Accepts a driver that can create ensembles and whose resource types the cluster serves.
-fn check_driver(form: &CreateForm, cluster: Option<&ClusterOffer>) -> Result<DriverKind, FieldError> {
+fn check_driver(
+    form: &CreateForm,
+    cluster: Option<&ClusterOffer>,
+) -> Result<DriverKind, FieldError> {
     let value = required(&form.driver)?;
-    let driver = DriverKind::CREATABLE.into_iter().find(|driver| driver.key() == value).ok_or_else(|| not_offered(value))?;
+    let driver = DriverKind::CREATABLE
+        .into_iter()
+        .find(|driver| driver.key() == value)
+        .ok_or_else(|| not_offered(value))?;
     let Some(cluster) = cluster else { return Ok(driver) };
     match cluster.package {
         Err(missing) if driver == DriverKind::OpenSaola => Err(FieldError::Platform { missing }),
@@ -165,45 +208,75 @@ fn check_namespace(namespace: &str, cluster: Option<&ClusterOffer>) -> Result<()
     }
 }
 
-/// Returns the OpenSaola package and its operator, preferring an operator that watches the namespace.
-fn select_package(name: &EnsembleName, driver: Option<DriverKind>, cluster: &ClusterOffer) -> Option<Package> {
+/// Returns the OpenSaola package and its operator, preferring an operator that watches the
+/// namespace.
+fn select_package(
+    name: &EnsembleName,
+    driver: Option<DriverKind>,
+    cluster: &ClusterOffer,
+) -> Option<Package> {
     if driver != Some(DriverKind::OpenSaola) {
         return None;
     }
     let package = cluster.package.clone().ok()?;
-    let watching = cluster.operators.iter().find(|operator| is_watched(&operator.watches, &name.namespace));
-    Some(Package { operator: watching.map_or(package.operator, |watching| watching.baseline.clone()), ..package })
+    let watching =
+        cluster.operators.iter().find(|operator| is_watched(&operator.watches, &name.namespace));
+    Some(Package {
+        operator: watching.map_or(package.operator, |watching| watching.baseline.clone()),
+        ..package
+    })
 }
 
 /// Finds the offered version. Accepts any driver's version if the driver is unknown.
-fn check_version<'a>(form: &CreateForm, offer: &'a CreateOffer, driver: Option<DriverKind>) -> Result<&'a VersionOffer, FieldError> {
+fn check_version<'a>(
+    form: &CreateForm,
+    offer: &'a CreateOffer,
+    driver: Option<DriverKind>,
+) -> Result<&'a VersionOffer, FieldError> {
     let version = required(&form.version)?;
-    let fits = |offered: &&VersionOffer| offered.version == version && driver.is_none_or(|driver| driver == offered.driver);
+    let fits = |offered: &&VersionOffer| {
+        offered.version == version && driver.is_none_or(|driver| driver == offered.driver)
+    };
     offer.versions.iter().find(fits).ok_or_else(|| not_offered(version))
 }
 
 /// Accepts a volume policy that the driver supports, or any policy if the driver is unknown.
 fn check_volumes(text: &str, driver: Option<DriverKind>) -> Result<VolumePolicy, FieldError> {
     let value = required(text)?;
-    let fits = |volumes: &VolumePolicy| driver.is_none_or(|driver| VolumePolicy::supported_by(driver).contains(volumes));
+    let fits = |volumes: &VolumePolicy| {
+        driver.is_none_or(|driver| VolumePolicy::supported_by(driver).contains(volumes))
+    };
     VolumePolicy::from_key(value).filter(fits).ok_or_else(|| not_offered(value))
 }
 
-pub fn check_quantity(text: &str, (min_text, min): (&str, Quantity)) -> Result<(String, Quantity), FieldError> {
+pub fn check_quantity(
+    text: &str,
+    (min_text, min): (&str, Quantity),
+) -> Result<(String, Quantity), FieldError> {
     let text = required(text)?;
-    let quantity = Quantity::parse(text).ok_or_else(|| FieldError::NotAQuantity { value: text.to_owned() })?;
-    if quantity < min { Err(FieldError::TooSmall { min: min_text.to_owned() }) } else { Ok((text.to_owned(), quantity)) }
+    let quantity =
+        Quantity::parse(text).ok_or_else(|| FieldError::NotAQuantity { value: text.to_owned() })?;
+    if quantity < min {
+        Err(FieldError::TooSmall { min: min_text.to_owned() })
+    } else {
+        Ok((text.to_owned(), quantity))
+    }
 }
 
 /// Validates the heap, and compares it with the memory limit if that is valid.
 ///
 /// Ignores the input for Stackable, whose operator always derives the heap from the memory.
-fn check_heap(text: &str, memory: Option<Quantity>, driver: Option<DriverKind>) -> Result<u32, FieldError> {
+fn check_heap(
+    text: &str,
+    memory: Option<Quantity>,
+    driver: Option<DriverKind>,
+) -> Result<u32, FieldError> {
     if let (Some(DriverKind::Stackable), Some(memory)) = (driver, memory) {
         return Ok(stackable::heap_mb(memory));
     }
     let text = required(text)?;
-    let heap_mb: u32 = text.parse().map_err(|_| FieldError::NotANumber { value: text.to_owned() })?;
+    let heap_mb: u32 =
+        text.parse().map_err(|_| FieldError::NotANumber { value: text.to_owned() })?;
     if heap_mb < MIN_HEAP_MB {
         return Err(FieldError::TooSmall { min: MIN_HEAP_MB.to_string() });
     }
@@ -223,16 +296,19 @@ const fn max_name_len(driver: Option<DriverKind>) -> u8 {
     }
 }
 
-/// Returns the names that must be unused: the ensemble's, and the StatefulSet's if the operator names it differently.
+/// Returns the names that must be unused: the ensemble's, and the StatefulSet's if the operator
+/// names it differently.
 fn required_names(name: &EnsembleName, driver: Option<DriverKind>) -> Vec<EnsembleName> {
-    let derived =
-        (driver == Some(DriverKind::Stackable)).then(|| EnsembleName { name: stackable::stateful_set_name(&name.name), ..name.clone() });
+    let derived = (driver == Some(DriverKind::Stackable))
+        .then(|| EnsembleName { name: stackable::stateful_set_name(&name.name), ..name.clone() });
     std::iter::once(name.clone()).chain(derived).collect()
 }
 
-/// Applies the driver's naming rules. OpenSaola pastes names into YAML unquoted, and the Stackable operator requires a leading letter.
+/// Applies the driver's naming rules. OpenSaola pastes names into YAML unquoted, and the Stackable
+/// operator requires a leading letter.
 fn check_name_syntax(name: &str, driver: Option<DriverKind>) -> Result<(), FieldError> {
-    if driver == Some(DriverKind::Stackable) && !name.starts_with(|c: char| c.is_ascii_lowercase()) {
+    if driver == Some(DriverKind::Stackable) && !name.starts_with(|c: char| c.is_ascii_lowercase())
+    {
         return Err(FieldError::Label(LabelError::LetterFirst));
     }
     let is_misread = driver == Some(DriverKind::OpenSaola) && !is_yaml_string(name);
@@ -241,8 +317,8 @@ fn check_name_syntax(name: &str, driver: Option<DriverKind>) -> Result<(), Field
 
 /// Validates the StorageClass, unless the cluster is unknown.
 ///
-/// Empty input selects the cluster's default class, if it has one. OpenSaola gets that class by name, because an empty name doesn't select
-/// the default there.
+/// Empty input selects the cluster's default class, if it has one. OpenSaola gets that class by
+/// name, because an empty name doesn't select the default there.
 fn check_storage_class(
     form: &CreateForm,
     cluster: Option<&ClusterOffer>,
@@ -266,8 +342,8 @@ fn check_storage_class(
 
 /// Checks that the cluster's nodes can run the new ensemble.
 ///
-/// The error is reported on the field that rules out the most nodes. If the cluster can add nodes, nothing is rejected and the plan warns
-/// instead.
+/// The error is reported on the field that rules out the most nodes. If the cluster can add nodes,
+/// nothing is rejected and the plan warns instead.
 fn check_placement(spec: &CreateSpec, nodes: &[Node]) -> Option<InvalidField> {
     let requirements = spec.pod_requirements();
     let fit = NodeFit::evaluate(nodes, &requirements);
@@ -279,11 +355,13 @@ fn check_placement(spec: &CreateSpec, nodes: &[Node]) -> Option<InvalidField> {
     }
     let zones = requirements.anti_affinity.and_then(AntiAffinity::required_by_zone)?;
     let domains = fit.domain_count(zones).filter(|domains| *domains < spec.replicas())?;
-    let error = FieldError::TooFewTopologyDomains { members: spec.replicas(), available: domains, zones };
+    let error =
+        FieldError::TooFewTopologyDomains { members: spec.replicas(), available: domains, zones };
     Some(InvalidField { field: Field::Pod(PodKey::AntiAffinity), error })
 }
 
-/// Returns the field to report the error on. That is the cluster if its nodes accept no pods at all.
+/// Returns the field to report the error on. That is the cluster if its nodes accept no pods at
+/// all.
 fn error_field(fit: &NodeFit) -> Field {
     match fit.reasons.first().map(|(reason, _)| reason) {
         Some(Unschedulable::Label { .. }) => Field::Pod(PodKey::NodeSelector),
@@ -291,9 +369,13 @@ fn error_field(fit: &NodeFit) -> Field {
         Some(Unschedulable::Affinity) => Field::Pod(PodKey::NodeAffinity),
         Some(Unschedulable::Cpu { .. }) => Field::Cpu,
         Some(Unschedulable::Memory { .. }) => Field::Memory,
-        Some(Unschedulable::Cordoned | Unschedulable::NotReady | Unschedulable::Volume | Unschedulable::AntiAffinity) | None => {
-            Field::Cluster
-        }
+        Some(
+            Unschedulable::Cordoned
+            | Unschedulable::NotReady
+            | Unschedulable::Volume
+            | Unschedulable::AntiAffinity,
+        )
+        | None => Field::Cluster,
     }
 }
 

@@ -12,17 +12,27 @@ use super::{CreateForm, CreateOffer};
 pub const CUSTOM_SIZE: &str = "custom";
 
 impl CreateForm {
-    /// Returns a form for a small first ensemble, filled in from `offer`. Fields without an option are left for the user.
+    /// Returns a form for a small first ensemble, filled in from `offer`. Fields without an option
+    /// are left for the user.
     #[must_use]
     pub fn first_ensemble(offer: &CreateOffer) -> Self {
-        let has_default_class = |cluster: &&ClusterOffer| cluster.storage_classes.iter().any(|class| class.default);
-        let cluster = offer.clusters.iter().find(has_default_class).or_else(|| offer.clusters.first());
+        let has_default_class =
+            |cluster: &&ClusterOffer| cluster.storage_classes.iter().any(|class| class.default);
+        let cluster =
+            offer.clusters.iter().find(has_default_class).or_else(|| offer.clusters.first());
         let is_stateful_set = |version: &&VersionOffer| version.driver == DriverKind::StatefulSet;
         Self {
             cluster: cluster.map(|cluster| cluster.name.clone()).unwrap_or_default(),
-            namespace: cluster.and_then(|cluster| cluster.only_namespace.clone()).unwrap_or_else(|| "zookeeper".into()),
+            namespace: cluster
+                .and_then(|cluster| cluster.only_namespace.clone())
+                .unwrap_or_else(|| "zookeeper".into()),
             name: "zookeeper".into(),
-            version: offer.versions.iter().find(is_stateful_set).map(|version| version.version.clone()).unwrap_or_default(),
+            version: offer
+                .versions
+                .iter()
+                .find(is_stateful_set)
+                .map(|version| version.version.clone())
+                .unwrap_or_default(),
             review: true,
             ..Self::default()
         }
@@ -31,7 +41,8 @@ impl CreateForm {
     /// Fills in as much of cluster, namespace and name as the scope determines.
     #[must_use]
     pub fn located_in(self, scope: &Scope) -> Self {
-        let [cluster, namespace, name] = scope.parts().map(|part| part.unwrap_or_default().to_owned());
+        let [cluster, namespace, name] =
+            scope.parts().map(|part| part.unwrap_or_default().to_owned());
         Self { cluster, namespace, name, ..self }
     }
 
@@ -54,7 +65,10 @@ impl CreateForm {
                 (&mut self.metrics, "yes"),
                 (&mut self.zone_spread, "preferred"),
             ];
-            features.into_iter().filter(|(input, _)| input.is_empty()).for_each(|(input, value)| *input = value.into());
+            features
+                .into_iter()
+                .filter(|(input, _)| input.is_empty())
+                .for_each(|(input, value)| *input = value.into());
         }
         self
     }
@@ -67,7 +81,9 @@ impl CreateForm {
 
     /// Returns the preset to show as selected, or `None` for a custom size.
     pub fn selected_preset(&self) -> Option<Preset> {
-        Preset::ALL.into_iter().find(|preset| self.preset != CUSTOM_SIZE && self.matches_preset(*preset))
+        Preset::ALL
+            .into_iter()
+            .find(|preset| self.preset != CUSTOM_SIZE && self.matches_preset(*preset))
     }
 
     /// Returns whether nothing was entered except, perhaps, cluster, namespace and name.
@@ -75,16 +91,22 @@ impl CreateForm {
         self.clone().located_in(&Scope::Everything) == Self::default()
     }
 
-    /// Returns whether a field differs from its default, other than those that a preset sets, the location and the version.
+    /// Returns whether a field differs from its default, other than those that a preset sets, the
+    /// location and the version.
     pub fn has_advanced_input(&self) -> bool {
-        let defaults = self.selected_preset().map_or_else(Self::default, |preset| Self::default().with_preset(preset));
-        let rest = Self { version: String::new(), preset: String::new(), review: false, ..self.clone() };
+        let defaults = self
+            .selected_preset()
+            .map_or_else(Self::default, |preset| Self::default().with_preset(preset));
+        let rest =
+            Self { version: String::new(), preset: String::new(), review: false, ..self.clone() };
         rest.located_in(&Scope::Everything) != defaults
     }
 
     /// Returns whether the form's sizes equal the preset's.
     pub fn matches_preset(&self, preset: Preset) -> bool {
-        [&self.members, &self.cpu, &self.memory, &self.heap_mb, &self.storage].map(|value| value.trim()) == preset.sizes()
+        [&self.members, &self.cpu, &self.memory, &self.heap_mb, &self.storage]
+            .map(|value| value.trim())
+            == preset.sizes()
     }
 }
 
@@ -96,9 +118,16 @@ mod tests {
 
     #[test]
     fn preset_fills_only_sizes() {
-        let input = CreateForm { name: "zk-shop".into(), preset: "production".into(), review: true, ..CreateForm::default() };
+        let input = CreateForm {
+            name: "zk-shop".into(),
+            preset: "production".into(),
+            review: true,
+            ..CreateForm::default()
+        };
         let form = input.apply_preset();
-        assert!(form.matches_preset(Preset::Production) && !form.matches_preset(Preset::Development));
+        assert!(
+            form.matches_preset(Preset::Production) && !form.matches_preset(Preset::Development)
+        );
         assert_eq!((form.name.as_str(), form.review, form.preset.as_str()), ("zk-shop", true, ""));
     }
 
@@ -123,13 +152,23 @@ mod tests {
             storage_classes: vec![StorageClass { name: "standard".into(), default }],
             can_list_classes: true,
         };
-        let version = |version: &str, driver| VersionOffer { version: version.into(), image: String::new(), driver };
+        let version = |version: &str, driver| VersionOffer {
+            version: version.into(),
+            image: String::new(),
+            driver,
+        };
         let offer = CreateOffer {
             clusters: vec![cluster("old", false), cluster("kind", true)],
-            versions: vec![version("3.9.5", DriverKind::Pravega), version("3.9.4", DriverKind::StatefulSet)],
+            versions: vec![
+                version("3.9.5", DriverKind::Pravega),
+                version("3.9.4", DriverKind::StatefulSet),
+            ],
         };
         let first = CreateForm::first_ensemble(&offer);
-        assert_eq!([&*first.cluster, &*first.namespace, &*first.name, &*first.version], ["kind", "zookeeper", "zookeeper", "3.9.4"]);
+        assert_eq!(
+            [&*first.cluster, &*first.namespace, &*first.name, &*first.version],
+            ["kind", "zookeeper", "zookeeper", "3.9.4"]
+        );
         let empty = CreateForm::first_ensemble(&CreateOffer { clusters: vec![], versions: vec![] });
         assert_eq!((empty.cluster.as_str(), empty.version.as_str()), ("", ""));
     }

@@ -1,7 +1,7 @@
 //! The pod template form and the validated changes derived from it.
 //!
-//! Omitted fields stay unchanged. In a multi-line field, lines missing from the input are removed, unless they were added since the
-//! form was opened.
+//! Omitted fields stay unchanged. In a multi-line field, lines missing from the input are removed,
+//! unless they were added since the form was opened.
 
 use crate::{
     checkbox,
@@ -9,7 +9,8 @@ use crate::{
 };
 use menagerie_model::{
     actions::pod_template::{
-        DEFAULT_SERVICE_ACCOUNT, PodChange, PodFieldError, PodKey, PodTemplateSource, PodValueFormat, PodValues, ReadOnlyReason,
+        DEFAULT_SERVICE_ACCOUNT, PodChange, PodFieldError, PodKey, PodTemplateSource,
+        PodValueFormat, PodValues, ReadOnlyReason,
     },
     form_field::{Field, FieldError, InvalidField},
 };
@@ -40,7 +41,8 @@ pub struct PodFieldInput {
 }
 
 impl PodForm {
-    /// Parses the pairs of a query string or form body. Ignores unknown names, and fields that the user left alone.
+    /// Parses the pairs of a query string or form body. Ignores unknown names, and fields that the
+    /// user left alone.
     pub fn from_pairs(pairs: Vec<(String, String)>) -> Self {
         let mut form = Self::default();
         let original = Original::from_pairs(&pairs);
@@ -51,7 +53,11 @@ impl PodForm {
                 _ => {}
             }
         }
-        let edited: Option<Vec<_>> = form.inputs.iter().map(|input| Some((input.key.key(), original.get(input.key.key())?))).collect();
+        let edited: Option<Vec<_>> = form
+            .inputs
+            .iter()
+            .map(|input| Some((input.key.key(), original.get(input.key.key())?)))
+            .collect();
         if let Some(edited) = edited.filter(|edited| !edited.is_empty()) {
             form.original = Original::new(edited.iter().map(|(name, text)| (*name, text.as_str())));
         }
@@ -60,14 +66,22 @@ impl PodForm {
 
     /// Builds the form that requests exactly these changes.
     pub fn from_changes(changes: &[PodChange]) -> Self {
-        let input = |change: &PodChange| PodFieldInput { key: change.key, value: change.after.clone().unwrap_or_default() };
-        Self { inputs: changes.iter().map(input).collect(), review: true, original: Original::default() }
+        let input = |change: &PodChange| PodFieldInput {
+            key: change.key,
+            value: change.after.clone().unwrap_or_default(),
+        };
+        Self {
+            inputs: changes.iter().map(input).collect(),
+            review: true,
+            original: Original::default(),
+        }
     }
 
     /// Returns each field's name and value.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let input = self.inputs.iter().map(|input| (input.key.key(), input.value.clone()));
-        let original = (!self.original.is_unknown()).then(|| (Original::FIELD, self.original.as_str().to_owned()));
+        let original = (!self.original.is_unknown())
+            .then(|| (Original::FIELD, self.original.as_str().to_owned()));
         input.chain([("review", checkbox::value(self.review).to_owned())]).chain(original).collect()
     }
 
@@ -76,18 +90,22 @@ impl PodForm {
         self.inputs.iter().rev().find(|input| input.key == key).map(|input| input.value.as_str())
     }
 
-    /// Returns the input for `key`, with the lines that others have added to or removed from `current` since the form was opened.
+    /// Returns the input for `key`, with the lines that others have added to or removed from
+    /// `current` since the form was opened.
     fn rebased_value(&self, key: PodKey, current: &str) -> Option<String> {
         let input = self.value(key)?;
         let has_keys = matches!(key.format(), PodValueFormat::Pairs | PodValueFormat::Probe);
         Some(match self.original.get(key.key()) {
             Some(original) if has_keys => ListFormat::Pairs.merge(&original, input, current),
-            Some(original) if key.is_multiline() => ListFormat::Lines.merge(&original, input, current),
+            Some(original) if key.is_multiline() => {
+                ListFormat::Lines.merge(&original, input, current)
+            }
             _ => input.to_owned(),
         })
     }
 
-    /// Returns the values that the form begins with when it is shown: the current ones, except for fields that were edited before.
+    /// Returns the values that the form begins with when it is shown: the current ones, except for
+    /// fields that were edited before.
     pub fn original_for(&self, fields: &[CurrentPodField]) -> Original {
         let begins_with = |field: &CurrentPodField| {
             let earlier = self.value(field.key).and_then(|_| self.original.get(field.key.key()));
@@ -108,7 +126,9 @@ impl PodForm {
         let mut errors = Vec::new();
         for key in PodKey::ALL {
             let before = current.get(&key);
-            let Some(input) = self.rebased_value(key, before.map_or("", String::as_str)) else { continue };
+            let Some(input) = self.rebased_value(key, before.map_or("", String::as_str)) else {
+                continue;
+            };
             let reason = source.read_only_reason(key, read_only);
             match new_value(source, key, &input, before, reason) {
                 Ok(after) if after.as_ref() == before => {}
@@ -143,7 +163,8 @@ fn new_value(
     if let Some(reason) = reason {
         return Err(FieldError::Pod(PodFieldError::Refused { reason }));
     }
-    let is_unset = input.trim().is_empty() || (key, input.trim()) == (PodKey::ServiceAccount, DEFAULT_SERVICE_ACCOUNT);
+    let is_unset = input.trim().is_empty()
+        || (key, input.trim()) == (PodKey::ServiceAccount, DEFAULT_SERVICE_ACCOUNT);
     if is_unset && key.is_defaulted_by_admission() && !source.never_removes_keys() {
         return Ok(None);
     }
@@ -160,31 +181,46 @@ fn new_value(
     }
 }
 
-/// Compares the input with the old value, ignoring line order and the carriage returns that browsers send.
+/// Compares the input with the old value, ignoring line order and the carriage returns that
+/// browsers send.
 fn is_unchanged(key: PodKey, input: &str, old_value: &str) -> bool {
     if !key.is_multiline() {
-        return input.trim() == old_value || !old_value.is_empty() && key.is_equivalent(input.trim(), old_value);
+        return input.trim() == old_value
+            || !old_value.is_empty() && key.is_equivalent(input.trim(), old_value);
     }
     let lines = |text: &str| {
-        let mut lines: Vec<String> = text.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect();
+        let mut lines: Vec<String> = text
+            .lines()
+            .map(str::trim)
+            .filter(|line| !line.is_empty())
+            .map(str::to_owned)
+            .collect();
         lines.sort();
         lines
     };
     lines(input) == lines(old_value)
 }
 
-/// Returns whether `after` still has the key of `line`, with any value. Some owners can overwrite a key but not remove it.
+/// Returns whether `after` still has the key of `line`, with any value. Some owners can overwrite a
+/// key but not remove it.
 fn keeps_key(key: PodKey, line: &str, after: &str) -> bool {
     let name = |line: &str| line.split('=').next().unwrap_or_default().to_owned();
     key.format() != PodValueFormat::Pairs || after.lines().any(|after| name(after) == name(line))
 }
 
-/// Checks the resulting heap against the resulting memory limit. Reports the error on the field that changes.
+/// Checks the resulting heap against the resulting memory limit. Reports the error on the field
+/// that changes.
 fn heap_error(changes: &[PodChange], current: &PodValues) -> Option<InvalidField> {
     let changed = |key: PodKey| changes.iter().find(|change| change.key == key);
-    let value_after = |key: PodKey| changed(key).map_or_else(|| current.get(&key), |change| change.after.as_ref()).map(String::as_str);
+    let value_after = |key: PodKey| {
+        changed(key)
+            .map_or_else(|| current.get(&key), |change| change.after.as_ref())
+            .map(String::as_str)
+    };
     let field = if changed(PodKey::HeapMb).is_some() { PodKey::HeapMb } else { PodKey::Memory };
-    let error = changed(field).and_then(|_| value::check_heap_fits(value_after(PodKey::Memory), value_after(PodKey::HeapMb)).err());
+    let error = changed(field).and_then(|_| {
+        value::check_heap_fits(value_after(PodKey::Memory), value_after(PodKey::HeapMb)).err()
+    });
     error.map(|error| InvalidField { field: Field::Pod(field), error })
 }
 
@@ -192,14 +228,23 @@ fn heap_error(changes: &[PodChange], current: &PodValues) -> Option<InvalidField
 fn raised_cpu_limit(changes: &[PodChange], current: &PodValues) -> Option<PodChange> {
     let limit = current.get(&PodKey::CpuLimit)?;
     let request = changes.iter().find(|change| change.key == PodKey::Cpu)?.after.as_ref()?;
-    let must_rise = changes.iter().all(|change| change.key != PodKey::CpuLimit) && PodKey::Cpu.may_exceed(Some(request), Some(limit));
-    must_rise.then(|| PodChange { key: PodKey::CpuLimit, before: Some(limit.clone()), after: Some(request.clone()) })
+    let must_rise = changes.iter().all(|change| change.key != PodKey::CpuLimit)
+        && PodKey::Cpu.may_exceed(Some(request), Some(limit));
+    must_rise.then(|| PodChange {
+        key: PodKey::CpuLimit,
+        before: Some(limit.clone()),
+        after: Some(request.clone()),
+    })
 }
 
-/// Rejects a new limit below the resulting request. Kubernetes would too, but only the operator's log would show it.
+/// Rejects a new limit below the resulting request. Kubernetes would too, but only the operator's
+/// log would show it.
 fn cpu_limit_error(changes: &[PodChange], current: &PodValues) -> Option<InvalidField> {
     let changed = |key: PodKey| changes.iter().find(|change| change.key == key)?.after.as_ref();
     let request = changed(PodKey::Cpu).or(current.get(&PodKey::Cpu))?;
     let is_below = PodKey::Cpu.may_exceed(Some(request), Some(changed(PodKey::CpuLimit)?));
-    is_below.then(|| InvalidField { field: Field::Pod(PodKey::CpuLimit), error: FieldError::TooSmall { min: request.clone() } })
+    is_below.then(|| InvalidField {
+        field: Field::Pod(PodKey::CpuLimit),
+        error: FieldError::TooSmall { min: request.clone() },
+    })
 }

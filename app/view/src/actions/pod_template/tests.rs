@@ -10,7 +10,9 @@ fn values(pairs: &[(PodKey, &str)]) -> PodValues {
 }
 
 fn form(pairs: &[(&str, &str)]) -> PodForm {
-    PodForm::from_pairs(pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect())
+    PodForm::from_pairs(
+        pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect(),
+    )
 }
 
 fn current() -> PodValues {
@@ -38,16 +40,26 @@ fn pod_error(name: &str, input: &str) -> PodFieldError {
 }
 
 fn new_value(name: &str, input: &str) -> Option<String> {
-    let changes = form(&[(name, input)]).changes(PodTemplateSource::StatefulSet, &current(), &[]).unwrap();
+    let changes =
+        form(&[(name, input)]).changes(PodTemplateSource::StatefulSet, &current(), &[]).unwrap();
     assert_eq!(changes.len(), 1);
     changes[0].after.clone()
 }
 
 #[test]
 fn equivalent_value_is_not_a_change() {
-    for (name, input) in [("cpu", " 250m "), ("memory", "0.5Gi"), ("labels", "tier=1\r\nteam=a\r\n"), ("tolerations", ""), ("logLevel", "")]
-    {
-        assert_eq!(form(&[(name, input)]).changes(PodTemplateSource::StatefulSet, &current(), &[]), Ok(vec![]), "{name}");
+    for (name, input) in [
+        ("cpu", " 250m "),
+        ("memory", "0.5Gi"),
+        ("labels", "tier=1\r\nteam=a\r\n"),
+        ("tolerations", ""),
+        ("logLevel", ""),
+    ] {
+        assert_eq!(
+            form(&[(name, input)]).changes(PodTemplateSource::StatefulSet, &current(), &[]),
+            Ok(vec![]),
+            "{name}"
+        );
     }
 }
 
@@ -61,43 +73,105 @@ fn values_are_normalized() {
         Some("kubernetes.io/os=linux"),
         "selectors can use reserved keys"
     );
-    assert_eq!(new_value("annotations", "a.b/c=any text, {{ even }} this").as_deref(), Some("a.b/c=any text, {{ even }} this"));
+    assert_eq!(
+        new_value("annotations", "a.b/c=any text, {{ even }} this").as_deref(),
+        Some("a.b/c=any text, {{ even }} this")
+    );
     let tolerations = "b=1:NoSchedule\n*\na:NoExecute for 300s";
-    assert_eq!(new_value("tolerations", tolerations).as_deref(), Some("*\na:NoExecute for 300s\nb=1:NoSchedule"));
+    assert_eq!(
+        new_value("tolerations", tolerations).as_deref(),
+        Some("*\na:NoExecute for 300s\nb=1:NoSchedule")
+    );
 }
 
 #[test]
 fn errors_are_reported_on_their_field() {
     let stateful_set = PodTemplateSource::StatefulSet;
-    assert_eq!(field_error(stateful_set, "cpu", "fast"), FieldError::NotAQuantity { value: "fast".into() });
-    assert_eq!(field_error(stateful_set, "memory", "1Mi"), FieldError::TooSmall { min: "192Mi".into() });
-    assert_eq!(field_error(stateful_set, "heapMb", "+300"), FieldError::NotANumber { value: "+300".into() });
-    assert_eq!(field_error(stateful_set, "heapMb", "400"), FieldError::HeapTooLarge { max_mb: 384 });
-    assert_eq!(field_error(stateful_set, "memory", "300Mi"), FieldError::HeapTooLarge { max_mb: 225 }, "the unchanged heap no longer fits");
-    assert_eq!(field_error(stateful_set, "antiAffinity", "always"), FieldError::NotOffered { value: "always".into() });
+    assert_eq!(
+        field_error(stateful_set, "cpu", "fast"),
+        FieldError::NotAQuantity { value: "fast".into() }
+    );
+    assert_eq!(
+        field_error(stateful_set, "memory", "1Mi"),
+        FieldError::TooSmall { min: "192Mi".into() }
+    );
+    assert_eq!(
+        field_error(stateful_set, "heapMb", "+300"),
+        FieldError::NotANumber { value: "+300".into() }
+    );
+    assert_eq!(
+        field_error(stateful_set, "heapMb", "400"),
+        FieldError::HeapTooLarge { max_mb: 384 }
+    );
+    assert_eq!(
+        field_error(stateful_set, "memory", "300Mi"),
+        FieldError::HeapTooLarge { max_mb: 225 },
+        "the unchanged heap no longer fits"
+    );
+    assert_eq!(
+        field_error(stateful_set, "antiAffinity", "always"),
+        FieldError::NotOffered { value: "always".into() }
+    );
     assert_eq!(pod_error("cpu", ""), PodFieldError::Required);
     assert_eq!(pod_error("labels", "team"), PodFieldError::NotAPair { line: "team".into() });
     assert_eq!(pod_error("labels", "-team=a"), PodFieldError::NotAKey { key: "-team".into() });
-    assert_eq!(pod_error("labels", "Bad_Domain/team=a"), PodFieldError::NotAKey { key: "Bad_Domain/team".into() });
-    assert_eq!(pod_error("labels", "team=a b"), PodFieldError::NotALabelValue { value: "a b".into() });
-    assert_eq!(pod_error("labels", "team=a\nteam=b"), PodFieldError::Duplicate { key: "team".into() });
-    for key in ["app.kubernetes.io/instance", "statefulset.kubernetes.io/pod-name", "menagerie.dev/bundle", "app", "release"] {
-        assert_eq!(pod_error("labels", &format!("{key}=x")), PodFieldError::Reserved { key: key.into() });
+    assert_eq!(
+        pod_error("labels", "Bad_Domain/team=a"),
+        PodFieldError::NotAKey { key: "Bad_Domain/team".into() }
+    );
+    assert_eq!(
+        pod_error("labels", "team=a b"),
+        PodFieldError::NotALabelValue { value: "a b".into() }
+    );
+    assert_eq!(
+        pod_error("labels", "team=a\nteam=b"),
+        PodFieldError::Duplicate { key: "team".into() }
+    );
+    for key in [
+        "app.kubernetes.io/instance",
+        "statefulset.kubernetes.io/pod-name",
+        "menagerie.dev/bundle",
+        "app",
+        "release",
+    ] {
+        assert_eq!(
+            pod_error("labels", &format!("{key}=x")),
+            PodFieldError::Reserved { key: key.into() }
+        );
     }
-    for line in ["a=b:Sometimes", "a=b:NoSchedule for 3s", "=b", "*=b", "a b", "a:NoExecute for ever"] {
-        assert_eq!(pod_error("tolerations", line), PodFieldError::NotAToleration { line: line.into() });
+    for line in
+        ["a=b:Sometimes", "a=b:NoSchedule for 3s", "=b", "*=b", "a b", "a:NoExecute for ever"]
+    {
+        assert_eq!(
+            pod_error("tolerations", line),
+            PodFieldError::NotAToleration { line: line.into() }
+        );
     }
 }
 
 #[test]
 fn field_ignored_by_owner_is_rejected() {
     let refused = |reason| FieldError::Pod(PodFieldError::Refused { reason });
-    assert_eq!(field_error(PodTemplateSource::Stackable, "heapMb", "300"), refused(ReadOnlyReason::HeapByOperator));
-    assert_eq!(field_error(PodTemplateSource::Stackable, "logLevel", "DEBUG"), refused(ReadOnlyReason::LogByOperator));
-    assert_eq!(field_error(PodTemplateSource::Pravega, "logLevel", "DEBUG"), refused(ReadOnlyReason::LogByImage));
-    assert_eq!(field_error(PodTemplateSource::OpenSaola, "logLevel", "DEBUG"), refused(ReadOnlyReason::LogByImage));
+    assert_eq!(
+        field_error(PodTemplateSource::Stackable, "heapMb", "300"),
+        refused(ReadOnlyReason::HeapByOperator)
+    );
+    assert_eq!(
+        field_error(PodTemplateSource::Stackable, "logLevel", "DEBUG"),
+        refused(ReadOnlyReason::LogByOperator)
+    );
+    assert_eq!(
+        field_error(PodTemplateSource::Pravega, "logLevel", "DEBUG"),
+        refused(ReadOnlyReason::LogByImage)
+    );
+    assert_eq!(
+        field_error(PodTemplateSource::OpenSaola, "logLevel", "DEBUG"),
+        refused(ReadOnlyReason::LogByImage)
+    );
     let old_config_map = [(PodKey::LogLevel, ReadOnlyReason::LogByOldConfigMap)];
-    let errors = form(&[("logLevel", "DEBUG")]).changes(PodTemplateSource::StatefulSet, &current(), &old_config_map).unwrap_err();
+    let errors = form(&[("logLevel", "DEBUG")])
+        .changes(PodTemplateSource::StatefulSet, &current(), &old_config_map)
+        .unwrap_err();
     assert_eq!(errors[0].error, refused(ReadOnlyReason::LogByOldConfigMap));
 }
 
@@ -110,15 +184,28 @@ fn opensaola_rejects_unsafe_values_and_key_removal() {
             FieldError::Pod(PodFieldError::TemplateUnsafe { value: value.into() })
         );
     }
-    assert_eq!(field_error(platform, "labels", "team=a"), FieldError::Pod(PodFieldError::NotRemovable { line: "tier=1".into() }));
-    assert!(form(&[("labels", "team=b\ntier=1")]).changes(platform, &current(), &[]).is_ok(), "a value can be overwritten");
+    assert_eq!(
+        field_error(platform, "labels", "team=a"),
+        FieldError::Pod(PodFieldError::NotRemovable { line: "tier=1".into() })
+    );
+    assert!(
+        form(&[("labels", "team=b\ntier=1")]).changes(platform, &current(), &[]).is_ok(),
+        "a value can be overwritten"
+    );
 }
 
 #[test]
 fn is_applied_compares_only_changed_lines() {
-    let change = PodChange { key: PodKey::Tolerations, before: Some("a".into()), after: Some("b".into()) };
-    assert!(change.is_applied(&values(&[(PodKey::Tolerations, "b\nnode.kubernetes.io/not-ready:NoExecute for 300s")])));
-    assert!(!change.is_applied(&values(&[(PodKey::Tolerations, "a\nb")])), "the removed line is still present");
+    let change =
+        PodChange { key: PodKey::Tolerations, before: Some("a".into()), after: Some("b".into()) };
+    assert!(change.is_applied(&values(&[(
+        PodKey::Tolerations,
+        "b\nnode.kubernetes.io/not-ready:NoExecute for 300s"
+    )])));
+    assert!(
+        !change.is_applied(&values(&[(PodKey::Tolerations, "a\nb")])),
+        "the removed line is still present"
+    );
     assert!(!change.is_applied(&PodValues::new()));
     let memory = PodChange { key: PodKey::Memory, before: None, after: Some("1Gi".into()) };
     assert!(memory.is_applied(&values(&[(PodKey::Memory, "1024Mi")])));
@@ -127,7 +214,9 @@ fn is_applied_compares_only_changed_lines() {
 
 #[test]
 fn form_round_trips_through_changes_and_url() {
-    let changes = form(&[("labels", "team=b"), ("heapMb", "300")]).changes(PodTemplateSource::StatefulSet, &current(), &[]).unwrap();
+    let changes = form(&[("labels", "team=b"), ("heapMb", "300")])
+        .changes(PodTemplateSource::StatefulSet, &current(), &[])
+        .unwrap();
     let rebuilt = PodForm::from_changes(&changes);
     assert_eq!(rebuilt.changes(PodTemplateSource::StatefulSet, &current(), &[]), Ok(changes));
     let pairs = rebuilt.pairs().into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
@@ -136,17 +225,24 @@ fn form_round_trips_through_changes_and_url() {
 
 #[test]
 fn is_satisfied_ignores_undeclared_values() {
-    let is_satisfied = |key: PodKey, declared: Option<&str>, actual: Option<&str>| key.is_satisfied(declared, actual);
+    let is_satisfied = |key: PodKey, declared: Option<&str>, actual: Option<&str>| {
+        key.is_satisfied(declared, actual)
+    };
     assert!(
         is_satisfied(PodKey::Labels, Some("team=a"), Some("kind=x\nteam=a"))
             && !is_satisfied(PodKey::Labels, Some("team=b"), Some("team=a"))
     );
-    assert!(is_satisfied(PodKey::Cpu, Some("1000m"), Some("1")) && !is_satisfied(PodKey::Cpu, Some("500m"), Some("1")));
     assert!(
-        is_satisfied(PodKey::Memory, Some("1024Mi/2Gi"), Some("1Gi/2048Mi")) && !is_satisfied(PodKey::Memory, Some("1Gi"), Some("1Gi/2Gi"))
+        is_satisfied(PodKey::Cpu, Some("1000m"), Some("1"))
+            && !is_satisfied(PodKey::Cpu, Some("500m"), Some("1"))
     );
     assert!(
-        is_satisfied(PodKey::Tolerations, None, Some("a:NoSchedule")) && is_satisfied(PodKey::HeapMb, None, Some("96")),
+        is_satisfied(PodKey::Memory, Some("1024Mi/2Gi"), Some("1Gi/2048Mi"))
+            && !is_satisfied(PodKey::Memory, Some("1Gi"), Some("1Gi/2Gi"))
+    );
+    assert!(
+        is_satisfied(PodKey::Tolerations, None, Some("a:NoSchedule"))
+            && is_satisfied(PodKey::HeapMb, None, Some("96")),
         "nothing is declared"
     );
     assert!(!is_satisfied(PodKey::HeapMb, Some("96"), None));

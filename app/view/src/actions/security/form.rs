@@ -14,11 +14,13 @@ const MAX_USER_LEN: u8 = 32;
 /// Leaves room for the ensemble's name in the name of a Certificate.
 const MAX_SOURCE_LEN: u16 = 180;
 
-/// The raw input. An empty field changes nothing. It is sent in the URL, so it must contain no secrets.
+/// The raw input. An empty field changes nothing. It is sent in the URL, so it must contain no
+/// secrets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct SecurityForm {
-    /// `off`, or the kind of a [`CertificateSource`]. Its name follows after a slash, or is in `tls_name`.
+    /// `off`, or the kind of a [`CertificateSource`]. Its name follows after a slash, or is in
+    /// `tls_name`.
     pub tls: String,
     pub tls_name: String,
     /// `yes` or `no`, like the next two.
@@ -56,10 +58,12 @@ impl SecurityForm {
         }
     }
 
-    /// Empties the choices that the user left alone. The kind and the name of a certificate's source only count together.
+    /// Empties the choices that the user left alone. The kind and the name of a certificate's
+    /// source only count together.
     #[must_use]
     pub fn edited(mut self, original: &Original) -> Self {
-        if original.is_untouched(SecurityField::Tls.key(), &self.tls) && original.is_untouched(SecurityField::TlsName.key(), &self.tls_name)
+        if original.is_untouched(SecurityField::Tls.key(), &self.tls)
+            && original.is_untouched(SecurityField::TlsName.key(), &self.tls_name)
         {
             self.tls.clear();
             self.tls_name.clear();
@@ -106,22 +110,44 @@ impl SecurityForm {
     pub fn to_change(&self) -> Result<SecurityChange, Vec<InvalidField>> {
         let mut errors = Errors::default();
         let change = SecurityChange {
-            tls: self.parse_tls().unwrap_or_else(|(field, error)| errors.record(Field::Security(field), Err(error))),
-            allows_plaintext: errors.record(Field::Security(SecurityField::Plaintext), parse_flag(&self.plaintext)).unwrap_or_default(),
-            member_sasl: errors.record(Field::Security(SecurityField::MemberSasl), parse_flag(&self.member_sasl)).unwrap_or_default(),
-            requires_sasl: errors.record(Field::Security(SecurityField::RequireSasl), parse_flag(&self.require_sasl)).unwrap_or_default(),
+            tls: self
+                .parse_tls()
+                .unwrap_or_else(|(field, error)| errors.record(Field::Security(field), Err(error))),
+            allows_plaintext: errors
+                .record(Field::Security(SecurityField::Plaintext), parse_flag(&self.plaintext))
+                .unwrap_or_default(),
+            member_sasl: errors
+                .record(Field::Security(SecurityField::MemberSasl), parse_flag(&self.member_sasl))
+                .unwrap_or_default(),
+            requires_sasl: errors
+                .record(Field::Security(SecurityField::RequireSasl), parse_flag(&self.require_sasl))
+                .unwrap_or_default(),
             add_users: errors
-                .record(Field::Security(SecurityField::AddUsers), parse_users(&self.add_users, &[SUPER_USER, MENAGERIE_USER]))
+                .record(
+                    Field::Security(SecurityField::AddUsers),
+                    parse_users(&self.add_users, &[SUPER_USER, MENAGERIE_USER]),
+                )
                 .unwrap_or_default(),
             remove_users: errors
-                .record(Field::Security(SecurityField::RemoveUsers), parse_users(&self.remove_users, &[SUPER_USER, MENAGERIE_USER]))
+                .record(
+                    Field::Security(SecurityField::RemoveUsers),
+                    parse_users(&self.remove_users, &[SUPER_USER, MENAGERIE_USER]),
+                )
                 .unwrap_or_default(),
-            rotate: errors.record(Field::Security(SecurityField::Rotate), parse_users(&self.rotate, &[])).unwrap_or_default(),
-            retire: errors.record(Field::Security(SecurityField::Retire), parse_users(&self.retire, &[])).unwrap_or_default(),
+            rotate: errors
+                .record(Field::Security(SecurityField::Rotate), parse_users(&self.rotate, &[]))
+                .unwrap_or_default(),
+            retire: errors
+                .record(Field::Security(SecurityField::Retire), parse_users(&self.retire, &[]))
+                .unwrap_or_default(),
         };
         // Removing and adding a user at once would look like a reset of the password, and be none.
-        if let Some(user) = change.add_users.iter().find(|user| change.remove_users.contains(user)) {
-            errors.add(Field::Security(SecurityField::AddUsers), FieldError::AlsoRemoved { value: user.clone() });
+        if let Some(user) = change.add_users.iter().find(|user| change.remove_users.contains(user))
+        {
+            errors.add(
+                Field::Security(SecurityField::AddUsers),
+                FieldError::AlsoRemoved { value: user.clone() },
+            );
         }
         if errors.0.is_empty() { Ok(change) } else { Err(errors.0) }
     }
@@ -139,7 +165,12 @@ impl SecurityForm {
             "secret" => CertificateSource::Secret(name()?),
             "issuer" => CertificateSource::Issuer(name()?),
             "cluster-issuer" | "clusterissuer" => CertificateSource::ClusterIssuer(name()?),
-            _ => return Err((SecurityField::Tls, FieldError::NotOffered { value: self.tls.trim().to_owned() })),
+            _ => {
+                return Err((
+                    SecurityField::Tls,
+                    FieldError::NotOffered { value: self.tls.trim().to_owned() },
+                ));
+            }
         };
         Ok(Some(TlsChoice::On(source)))
     }
@@ -158,14 +189,21 @@ fn parse_object_name(name: &str) -> Result<String, FieldError> {
     match name.len() {
         0 => Err(FieldError::Missing),
         len if len > MAX_SOURCE_LEN.into() => Err(FieldError::TooLong { limit: MAX_SOURCE_LEN }),
-        _ => name.split('.').try_for_each(|label| check_label(label, MAX_LABEL_LEN)).map(|()| name.to_owned()).map_err(FieldError::Label),
+        _ => name
+            .split('.')
+            .try_for_each(|label| check_label(label, MAX_LABEL_LEN))
+            .map(|()| name.to_owned())
+            .map_err(FieldError::Label),
     }
 }
 
 /// Returns the names in order and without repeats. Each becomes part of a Secret's name.
 fn parse_users(text: &str, reserved: &[&str]) -> Result<Vec<String>, FieldError> {
     let mut users: Vec<String> = Vec::new();
-    for user in text.split(|c: char| c.is_whitespace() || ",;，、".contains(c)).filter(|user| !user.is_empty()) {
+    for user in text
+        .split(|c: char| c.is_whitespace() || ",;，、".contains(c))
+        .filter(|user| !user.is_empty())
+    {
         check_label(user, MAX_USER_LEN).map_err(FieldError::Label)?;
         if reserved.contains(&user) {
             return Err(FieldError::Reserved { value: user.to_owned() });

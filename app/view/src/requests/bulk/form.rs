@@ -43,7 +43,8 @@ pub struct BulkSpec {
     pub concurrency: u16,
 }
 
-/// The action for each ensemble. Settings always restart the members, or the canary would prove nothing.
+/// The action for each ensemble. Settings always restart the members, or the canary would prove
+/// nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BulkAction {
     Restart,
@@ -52,7 +53,8 @@ pub enum BulkAction {
 }
 
 impl BulkAction {
-    pub const KINDS: [ActionKind; 3] = [ActionKind::Restart, ActionKind::Upgrade, ActionKind::Configure];
+    pub const KINDS: [ActionKind; 3] =
+        [ActionKind::Restart, ActionKind::Upgrade, ActionKind::Configure];
 
     pub const fn kind(&self) -> ActionKind {
         match self {
@@ -66,7 +68,11 @@ impl BulkAction {
 impl BulkForm {
     /// Validates the form. Fails with the first invalid field.
     pub fn check(&self) -> Result<BulkSpec, InvalidField> {
-        Ok(BulkSpec { ensembles: self.parse_ensembles()?, action: self.parse_action()?, concurrency: self.parse_concurrency()? })
+        Ok(BulkSpec {
+            ensembles: self.parse_ensembles()?,
+            action: self.parse_action()?,
+            concurrency: self.parse_concurrency()?,
+        })
     }
 
     /// Returns the distinct ensembles, with the canary first.
@@ -76,15 +82,21 @@ impl BulkForm {
         }
         let mut names = Vec::new();
         for text in &self.ensembles {
-            let Ok(Scope::Ensemble(name)) = text.parse() else { return Err(BulkError::NotAnEnsemble { value: text.clone() }.into()) };
+            let Ok(Scope::Ensemble(name)) = text.parse() else {
+                return Err(BulkError::NotAnEnsemble { value: text.clone() }.into());
+            };
             if !names.contains(&name) {
                 names.push(name);
             }
         }
         let canary = self.canary.trim();
         if !canary.is_empty() {
-            let not_selected = || BulkField::Canary.invalid(FieldError::NotOffered { value: canary.to_owned() });
-            let index = names.iter().position(|name| name.to_string() == canary).ok_or_else(not_selected)?;
+            let not_selected =
+                || BulkField::Canary.invalid(FieldError::NotOffered { value: canary.to_owned() });
+            let index = names
+                .iter()
+                .position(|name| name.to_string() == canary)
+                .ok_or_else(not_selected)?;
             names[..=index].rotate_right(1);
         }
         Ok(names)
@@ -94,13 +106,21 @@ impl BulkForm {
         let version = self.version.trim();
         match ActionKind::from_key(&self.action) {
             Some(ActionKind::Restart) => Ok(BulkAction::Restart),
-            Some(ActionKind::Upgrade) if version.is_empty() => Err(InvalidField { field: Field::Version, error: FieldError::Missing }),
-            Some(ActionKind::Upgrade) => Ok(BulkAction::Upgrade { version: version.to_owned() }),
-            Some(ActionKind::Configure) if self.settings.is_empty() => Err(BulkField::Settings.invalid(FieldError::Missing)),
-            Some(ActionKind::Configure) => {
-                Ok(BulkAction::Configure(ConfigureForm { inputs: self.settings.clone(), ..ConfigureForm::default() }))
+            Some(ActionKind::Upgrade) if version.is_empty() => {
+                Err(InvalidField { field: Field::Version, error: FieldError::Missing })
             }
-            _ => Err(BulkField::Action.invalid(FieldError::NotOffered { value: self.action.clone() })),
+            Some(ActionKind::Upgrade) => Ok(BulkAction::Upgrade { version: version.to_owned() }),
+            Some(ActionKind::Configure) if self.settings.is_empty() => {
+                Err(BulkField::Settings.invalid(FieldError::Missing))
+            }
+            Some(ActionKind::Configure) => Ok(BulkAction::Configure(ConfigureForm {
+                inputs: self.settings.clone(),
+                ..ConfigureForm::default()
+            })),
+            _ => {
+                Err(BulkField::Action
+                    .invalid(FieldError::NotOffered { value: self.action.clone() }))
+            }
         }
     }
 
@@ -109,7 +129,8 @@ impl BulkForm {
         match text.parse() {
             _ if text.is_empty() => Ok(1),
             Ok(concurrency @ 1..=MAX_CONCURRENCY) => Ok(concurrency),
-            _ => Err(BulkField::Concurrency.invalid(FieldError::OutOfBounds { min: 1, max: MAX_CONCURRENCY })),
+            _ => Err(BulkField::Concurrency
+                .invalid(FieldError::OutOfBounds { min: 1, max: MAX_CONCURRENCY })),
         }
     }
 }
@@ -121,8 +142,22 @@ mod tests {
     #[test]
     fn form_puts_canary_first_and_names_invalid_field() {
         let ensembles = ["a/n/x", "a/n/y", " a/n/x", "a/n/z"].map(String::from).into();
-        let valid = BulkForm { ensembles, action: "restart".into(), canary: "a/n/z".into(), ..BulkForm::default() };
-        assert_eq!(valid.check().unwrap().ensembles.iter().map(|name| name.name.as_str()).collect::<Vec<_>>(), ["z", "x", "y"]);
+        let valid = BulkForm {
+            ensembles,
+            action: "restart".into(),
+            canary: "a/n/z".into(),
+            ..BulkForm::default()
+        };
+        assert_eq!(
+            valid
+                .check()
+                .unwrap()
+                .ensembles
+                .iter()
+                .map(|name| name.name.as_str())
+                .collect::<Vec<_>>(),
+            ["z", "x", "y"]
+        );
         let valid = || valid.clone();
         for (form, field) in [
             (BulkForm { ensembles: Vec::new(), ..valid() }, "ensembles"),

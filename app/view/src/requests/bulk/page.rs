@@ -12,9 +12,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::{actions::settings::form::SettingInput, requests::bulk::form::BulkForm};
 
-/// The parameter with ensemble names, separated by white space. It is short because the fleet's checkboxes repeat it.
+/// The parameter with ensemble names, separated by white space. It is short because the fleet's
+/// checkboxes repeat it.
 pub const ENSEMBLES_PARAM: &str = "e";
-/// The input that restores a setting's default. An empty one leaves the setting alone, since its value differs between ensembles.
+/// The input that restores a setting's default. An empty one leaves the setting alone, since its
+/// value differs between ensembles.
 pub const DEFAULT_VALUE: &str = "default";
 
 /// The page's input. The first ensemble is the canary.
@@ -32,7 +34,9 @@ impl BulkQuery {
         for (name, value) in pairs {
             let form = &mut query.form;
             match (name.as_str(), SettingKey::from_key(&name)) {
-                (ENSEMBLES_PARAM, _) => form.ensembles.extend(value.split_whitespace().map(str::to_owned)),
+                (ENSEMBLES_PARAM, _) => {
+                    form.ensembles.extend(value.split_whitespace().map(str::to_owned))
+                }
                 ("action", _) => form.action = value,
                 ("version", _) => form.version = value,
                 ("concurrency", _) => form.concurrency = value,
@@ -56,7 +60,9 @@ impl BulkQuery {
             ("version", form.version.clone()),
             ("concurrency", form.concurrency.clone()),
         ];
-        pairs.extend(form.settings.iter().map(|input| (input.key.key(), setting_text(input).to_owned())));
+        pairs.extend(
+            form.settings.iter().map(|input| (input.key.key(), setting_text(input).to_owned())),
+        );
         pairs.extend(self.is_review.then(|| ("review", "yes".to_owned())));
         pairs
     }
@@ -105,10 +111,20 @@ mod tests {
 
     #[test]
     fn empty_setting_is_left_alone_and_default_restores_it() {
-        let pairs = [("e", "a/b/c\r\n a/b/d"), ("e", "a/b/e"), ("tickTime", " "), ("initLimit", "default"), ("syncLimit", "7")];
-        let form = BulkQuery::from_pairs(pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).into()).form;
+        let pairs = [
+            ("e", "a/b/c\r\n a/b/d"),
+            ("e", "a/b/e"),
+            ("tickTime", " "),
+            ("initLimit", "default"),
+            ("syncLimit", "7"),
+        ];
+        let form = BulkQuery::from_pairs(
+            pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).into(),
+        )
+        .form;
         assert_eq!(form.ensembles, ["a/b/c", "a/b/d", "a/b/e"]);
-        let settings: Vec<_> = form.settings.iter().map(|input| (input.key, input.value.as_str())).collect();
+        let settings: Vec<_> =
+            form.settings.iter().map(|input| (input.key, input.value.as_str())).collect();
         assert_eq!(settings, [(SettingKey::InitLimit, ""), (SettingKey::SyncLimit, "7")]);
     }
 

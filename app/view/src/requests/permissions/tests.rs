@@ -13,7 +13,12 @@ const OUTSIDE: [&str; 3] = ["beta", "alpha/order", "alpha/orders/zk2"];
 
 fn restart(state: RequestState) -> ChangeRequest {
     let ensemble = EnsembleName::new("alpha", "orders", "zk");
-    let subject = Subject::Operation { ensemble, uid: "1".into(), intent: Intent::RESTART, warnings: Vec::new() };
+    let subject = Subject::Operation {
+        ensemble,
+        uid: "1".into(),
+        intent: Intent::RESTART,
+        warnings: Vec::new(),
+    };
     ChangeRequest {
         id: RequestId("1".into()),
         scope: subject.scope(),
@@ -39,32 +44,49 @@ fn caller(role: Role, scope: &str, is_requester: bool) -> Caller {
 }
 
 fn permitted(caller: &Caller, state: RequestState) -> Vec<RequestAction> {
-    RequestAction::ALL.into_iter().filter(|action| caller.check(*action, &restart(state)).is_ok()).collect()
+    RequestAction::ALL
+        .into_iter()
+        .filter(|action| caller.check(*action, &restart(state)).is_ok())
+        .collect()
 }
 
 #[test]
 fn every_role_scope_and_state_permits_only_its_actions() {
-    for (role, is_requester) in Role::ALL.into_iter().flat_map(|role| [(role, false), (role, true)]) {
+    for (role, is_requester) in Role::ALL.into_iter().flat_map(|role| [(role, false), (role, true)])
+    {
         for state in RequestState::ALL {
             let expected: &[RequestAction] = match (role, is_requester, state) {
                 (Role::Admin | Role::Approver, false, RequestState::Pending) => &[Approve, Decline],
-                (Role::Admin | Role::Approver, false, RequestState::Approved) => &[Decline, Override],
+                (Role::Admin | Role::Approver, false, RequestState::Approved) => {
+                    &[Decline, Override]
+                }
                 (Role::Admin, true, RequestState::Pending) => &[Decline, Withdraw],
                 (Role::Admin, true, RequestState::Approved) => &[Decline, Withdraw, Override],
-                (Role::Approver, true, RequestState::Pending | RequestState::Approved) => &[Decline],
+                (Role::Approver, true, RequestState::Pending | RequestState::Approved) => {
+                    &[Decline]
+                }
                 (Role::Operator, true, RequestState::Pending) => &[Withdraw],
                 (Role::Operator, true, RequestState::Approved) => &[Withdraw, Override],
                 _ => &[],
             };
             let case = format!("{role:?}, requester: {is_requester}, {state:?}");
             for scope in INSIDE {
-                assert_eq!(permitted(&caller(role, scope, is_requester), state), expected, "{case}, {scope}");
+                assert_eq!(
+                    permitted(&caller(role, scope, is_requester), state),
+                    expected,
+                    "{case}, {scope}"
+                );
             }
             for scope in OUTSIDE {
-                let errors = RequestAction::ALL.map(|action| caller(role, scope, is_requester).check(action, &restart(state)).unwrap_err());
+                let errors = RequestAction::ALL.map(|action| {
+                    caller(role, scope, is_requester).check(action, &restart(state)).unwrap_err()
+                });
                 assert_eq!(errors.map(|error| error.key()), ["no_request"; 4], "{case}, {scope}");
             }
-            assert!(permitted(&caller(role, "alpha:/config", is_requester), state).is_empty(), "{case}");
+            assert!(
+                permitted(&caller(role, "alpha:/config", is_requester), state).is_empty(),
+                "{case}"
+            );
         }
     }
 }
@@ -79,13 +101,17 @@ fn approval_needs_second_person() {
         (Caller { shares_control: true, ..admin() }, Some(ApprovalRefusal::SharedControl)),
     ] {
         let abilities = caller.abilities(&restart(RequestState::Pending));
-        assert_eq!((abilities.refusal, abilities.actions.contains(&Approve)), (refusal, refusal.is_none()));
+        assert_eq!(
+            (abilities.refusal, abilities.actions.contains(&Approve)),
+            (refusal, refusal.is_none())
+        );
     }
 }
 
 #[test]
 fn token_requests_first_role_only_within_its_scope() {
-    let rights = Rights::default().with_limit(Some(Binding { role: Role::Editor, scope: "alpha".parse().unwrap() }));
+    let rights = Rights::default()
+        .with_limit(Some(Binding { role: Role::Editor, scope: "alpha".parse().unwrap() }));
     assert!(may_request_role(&rights, &"alpha/orders".parse().unwrap()));
     assert!(!may_request_role(&rights, &"beta/orders".parse().unwrap()));
 }
@@ -106,6 +132,10 @@ fn token_requests_roles_only_with_a_highest_role_of_its_account() {
         ([Admin, Operator], Operator, "alpha/orders", false),
     ] {
         let rights = Rights::new(held.map(binding).to_vec()).with_limit(Some(binding(token)));
-        assert_eq!(may_request_role(&rights, &scope.parse().unwrap()), expected, "{token:?} of {held:?} in {scope}");
+        assert_eq!(
+            may_request_role(&rights, &scope.parse().unwrap()),
+            expected,
+            "{token:?} of {held:?} in {scope}"
+        );
     }
 }

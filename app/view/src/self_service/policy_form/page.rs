@@ -1,6 +1,9 @@
 //! The data of the pages that list, show and edit policies.
 
-use menagerie_model::{Timestamp, access::Scope, error::AppError, form_field::InvalidField, self_service::policy::StoredPolicy};
+use menagerie_model::{
+    Timestamp, access::Scope, error::AppError, form_field::InvalidField,
+    self_service::policy::StoredPolicy,
+};
 use serde::{Deserialize, Serialize};
 
 use super::PolicyForm;

@@ -5,7 +5,8 @@ use super::*;
 use crate::self_service::onboarding::CREATE_ACCOUNTS;
 
 fn parse(fields: &[(&str, &str)]) -> (Policy, Vec<InvalidField>) {
-    PolicyForm(fields.iter().map(|&(name, text)| (name.to_owned(), text.to_owned())).collect()).parse(Scope::Everything)
+    PolicyForm(fields.iter().map(|&(name, text)| (name.to_owned(), text.to_owned())).collect())
+        .parse(Scope::Everything)
 }
 
 #[test]
@@ -15,7 +16,11 @@ fn empty_form_allows_everything() {
 
 #[test]
 fn allow_list_tells_nothing_from_anything() {
-    let (policy, _) = parse(&[("labels", " - "), ("annotations", "\r\n"), ("tolerations", "spot\r\n\r\n pool=zk ")]);
+    let (policy, _) = parse(&[
+        ("labels", " - "),
+        ("annotations", "\r\n"),
+        ("tolerations", "spot\r\n\r\n pool=zk "),
+    ]);
     assert_eq!(policy.pods.labels, Some(Vec::new()));
     assert_eq!(policy.pods.annotations, None);
     assert_eq!(policy.pods.tolerations.unwrap(), ["spot", "pool=zk"]);

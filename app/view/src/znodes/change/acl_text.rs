@@ -7,13 +7,14 @@ const MAX_BYTES: usize = 256_000;
 
 /// Parses one entry per line, or several separated by commas or spaces, as zkCli does.
 ///
-/// An ID may contain both separators, as X.509 names do, so a line is only split between a complete entry and another `scheme:`. Errors
-/// never quote text that may be a password.
+/// An ID may contain both separators, as X.509 names do, so a line is only split between a complete
+/// entry and another `scheme:`. Errors never quote text that may be a password.
 pub fn parse_acl(text: &str) -> Result<Vec<Acl>, ZnodeInputError> {
     if text.len() > MAX_BYTES {
         return Err(ZnodeInputError::TooLong { bytes: text.len() as u64, max: MAX_BYTES as u64 });
     }
-    let lines = text.lines().map(|line| line.trim_matches(is_separator)).filter(|line| !line.is_empty());
+    let lines =
+        text.lines().map(|line| line.trim_matches(is_separator)).filter(|line| !line.is_empty());
     lines.flat_map(split_entries).map(parse_entry).collect()
 }
 
@@ -46,7 +47,8 @@ fn split_entries(line: &str) -> Vec<&str> {
                 colons = 0;
             }
             colons += word.matches(':').count();
-            complete_at = (colons >= 2 && ends_with_permissions(word)).then_some(offset + word.len());
+            complete_at =
+                (colons >= 2 && ends_with_permissions(word)).then_some(offset + word.len());
         }
         offset += chunk.len();
     }
@@ -55,12 +57,14 @@ fn split_entries(line: &str) -> Vec<&str> {
 }
 
 fn starts_with_scheme(word: &str) -> bool {
-    word.split_once(':')
-        .is_some_and(|(scheme, _)| !scheme.is_empty() && scheme.chars().all(|c| c.is_ascii_alphanumeric() || "_-".contains(c)))
+    word.split_once(':').is_some_and(|(scheme, _)| {
+        !scheme.is_empty() && scheme.chars().all(|c| c.is_ascii_alphanumeric() || "_-".contains(c))
+    })
 }
 
 fn ends_with_permissions(word: &str) -> bool {
-    word.rsplit_once(':').is_some_and(|(_, letters)| letters.chars().all(|letter| "cdrwa".contains(letter)))
+    word.rsplit_once(':')
+        .is_some_and(|(_, letters)| letters.chars().all(|letter| "cdrwa".contains(letter)))
 }
 
 #[cfg(test)]
@@ -83,17 +87,27 @@ mod tests {
     fn entries_parse_with_any_separator() {
         for separator in ["\n", "\r\n", ",", ", ", " ", ",\n\n"] {
             for number in 0..ENTRIES.len().pow(3) {
-                let entries = [1, ENTRIES.len(), ENTRIES.len().pow(2)].map(|divisor| ENTRIES[number / divisor % ENTRIES.len()]);
+                let entries = [1, ENTRIES.len(), ENTRIES.len().pow(2)]
+                    .map(|divisor| ENTRIES[number / divisor % ENTRIES.len()]);
                 let parsed = parse_acl(&entries.join(separator)).unwrap();
-                assert_eq!(parsed.iter().map(ToString::to_string).collect::<Vec<_>>(), entries, "{separator:?}");
+                assert_eq!(
+                    parsed.iter().map(ToString::to_string).collect::<Vec<_>>(),
+                    entries,
+                    "{separator:?}"
+                );
             }
         }
     }
 
     #[test]
     fn password_as_digest_is_refused_without_echo() {
-        for text in ["digest:app:hunter2:cdrwa", "digest:app:hunter2", "digest:hunter2:r", "digest:app:hunter2 two:r", "Digest:app:hunter2"]
-        {
+        for text in [
+            "digest:app:hunter2:cdrwa",
+            "digest:app:hunter2",
+            "digest:hunter2:r",
+            "digest:app:hunter2 two:r",
+            "Digest:app:hunter2",
+        ] {
             let error = parse_acl(text).unwrap_err();
             assert!(!format!("{error:?}").contains("hunter2"), "{text}: {error:?}");
         }
@@ -101,7 +115,10 @@ mod tests {
 
     #[test]
     fn hash_length_hex_password_is_refused() {
-        assert_eq!(parse_acl(&format!("digest:app:{}:r", "9f".repeat(32))), Err(ZnodeInputError::NotADigest));
+        assert_eq!(
+            parse_acl(&format!("digest:app:{}:r", "9f".repeat(32))),
+            Err(ZnodeInputError::NotADigest)
+        );
     }
 
     #[test]

@@ -5,7 +5,19 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 /// An action on a znode.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ZnodeAction {
@@ -43,7 +55,9 @@ impl ZnodeAction {
     /// Returns the verb required on the selected znode.
     pub const fn verb(self) -> Verb {
         match self {
-            ZnodeAction::Create | ZnodeAction::Write | ZnodeAction::Acl | ZnodeAction::Quota => Verb::ZnodeWrite,
+            ZnodeAction::Create | ZnodeAction::Write | ZnodeAction::Acl | ZnodeAction::Quota => {
+                Verb::ZnodeWrite
+            }
             ZnodeAction::Copy => Verb::ZnodeRead,
             ZnodeAction::Move | ZnodeAction::Delete | ZnodeAction::Clear => Verb::ZnodeDelete,
         }

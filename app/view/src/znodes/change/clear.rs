@@ -1,4 +1,5 @@
-//! The deletion of a znode's children: which of them to delete, its preview, and the outcome of a batch.
+//! The deletion of a znode's children: which of them to delete, its preview, and the outcome of a
+//! batch.
 
 use menagerie_model::{
     form_field::{Field, FieldError},
@@ -52,7 +53,8 @@ pub struct ClearPreview {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClearOutcome {
     pub deleted: u64,
-    /// Children that stay: newer ones, those that the filter leaves out, and those with too many, ephemeral or unreadable znodes.
+    /// Children that stay: newer ones, those that the filter leaves out, and those with too many,
+    /// ephemeral or unreadable znodes.
     pub skipped: u64,
     /// Children left for the next batch to examine.
     pub remaining: u64,
@@ -87,21 +89,28 @@ impl ZnodeForm {
         }
     }
 
-    /// Returns the value of `previewed` for a page that previews this form's filter. It is empty without a filter.
+    /// Returns the value of `previewed` for a page that previews this form's filter. It is empty
+    /// without a filter.
     pub fn filter_key(&self) -> String {
         match self.clear_filter() {
-            Ok(filter) if filter != ClearFilter::default() => serde_json::to_string(&filter).unwrap_or_default(),
+            Ok(filter) if filter != ClearFilter::default() => {
+                serde_json::to_string(&filter).unwrap_or_default()
+            }
             _ => String::new(),
         }
     }
 
-    /// Returns whether the user has asked for a preview, or has edited the filter since the last one.
+    /// Returns whether the user has asked for a preview, or has edited the filter since the last
+    /// one.
     pub fn needs_preview(&self) -> bool {
         self.preview || self.previewed != self.filter_key()
     }
 }
 
-fn parse_if_given<T>(text: &str, parse: fn(&str) -> Result<T, InvalidInput>) -> Result<Option<T>, InvalidInput> {
+fn parse_if_given<T>(
+    text: &str,
+    parse: fn(&str) -> Result<T, InvalidInput>,
+) -> Result<Option<T>, InvalidInput> {
     if text.trim().is_empty() { Ok(None) } else { parse(text).map(Some) }
 }
 

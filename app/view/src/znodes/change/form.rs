@@ -20,7 +20,9 @@ use strum::{IntoStaticStr, VariantArray};
 use super::{ZnodeChange, acl_text::parse_acl, action::ZnodeAction, summary::ObservedZxids};
 
 /// The format in which the user enters data.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum InputFormat {
@@ -49,7 +51,10 @@ impl InputFormat {
             InputFormat::Text | InputFormat::Null => Ok(text.as_bytes().to_vec()),
             InputFormat::Json => match serde_json::from_str::<serde::de::IgnoredAny>(text) {
                 Ok(_) => Ok(text.as_bytes().to_vec()),
-                Err(error) => Err(ZnodeInputError::Json { line: error.line() as u32, column: error.column() as u32 }),
+                Err(error) => Err(ZnodeInputError::Json {
+                    line: error.line() as u32,
+                    column: error.column() as u32,
+                }),
             },
             InputFormat::Hex => decode_hex(text).ok_or(ZnodeInputError::Hex),
         }
@@ -75,7 +80,8 @@ pub struct ZnodeForm {
     /// The data when editing began, used to show concurrent changes.
     #[serde(rename = "was")]
     pub original: String,
-    /// `crlf` if the znode has CRLF line endings. The input can't show that, because browsers always submit CRLF. Or [`Self::EXACT`].
+    /// `crlf` if the znode has CRLF line endings. The input can't show that, because browsers
+    /// always submit CRLF. Or [`Self::EXACT`].
     #[serde(rename = "lines")]
     pub line_endings: String,
     /// ACL entries, one per line, such as `world:anyone:cdrwa`.
@@ -101,15 +107,16 @@ pub struct ZnodeForm {
     /// Whether to include the subtree.
     #[serde(rename = "below", with = "checkbox")]
     pub recursive: bool,
-    /// The maximum number of children to delete. Replicas from before the filters know only the alias, and so refuse a form whose filter
-    /// they would ignore.
+    /// The maximum number of children to delete. Replicas from before the filters know only the
+    /// alias, and so refuse a form whose filter they would ignore.
     #[serde(rename = "batch_size", alias = "batch")]
     pub batch: String,
     /// When the page previewed the children, in milliseconds. Their age is judged as of then.
     pub previewed_at: String,
     /// The name after which a batch of children begins.
     pub after: String,
-    /// The age of the children to delete, such as `7d`. This and the next four fields make up a [`ClearFilter`](super::clear::ClearFilter).
+    /// The age of the children to delete, such as `7d`. This and the next four fields make up a
+    /// [`ClearFilter`](super::clear::ClearFilter).
     pub older_than: String,
     #[serde(with = "checkbox")]
     pub no_children: bool,
@@ -148,7 +155,8 @@ impl ZnodeForm {
     /// The value of `format` if the data is too large to show.
     pub const FILE_ONLY: &str = "file";
 
-    /// The value of `line_endings` if the text doesn't pass through a text area, so that its line endings arrive as they are.
+    /// The value of `line_endings` if the text doesn't pass through a text area, so that its line
+    /// endings arrive as they are.
     pub const EXACT: &str = "exact";
 
     pub fn is_exact(&self) -> bool {
@@ -158,13 +166,16 @@ impl ZnodeForm {
     /// Returns the ACL or the quota that the form begins with, and its version.
     pub fn original_values(&self) -> Original {
         let limits = QuotaLimit::ALL.map(|limit| (limit.key(), self.limit(limit)));
-        Original::new([("version", self.version.as_str()), ("acl", &self.acl)].into_iter().chain(limits))
+        Original::new(
+            [("version", self.version.as_str()), ("acl", &self.acl)].into_iter().chain(limits),
+        )
     }
 
     /// Applies the edits of an ACL or a quota to the `current` one.
     #[must_use]
     pub fn rebase(self, original: &Original, current: &Self) -> Self {
-        let Self { acl, znodes, bytes, hard_znodes, hard_bytes, .. } = original.rebase(&self, current, &[("acl", ListFormat::Acl)]);
+        let Self { acl, znodes, bytes, hard_znodes, hard_bytes, .. } =
+            original.rebase(&self, current, &[("acl", ListFormat::Acl)]);
         Self { acl, znodes, bytes, hard_znodes, hard_bytes, ..self }
     }
 
@@ -173,8 +184,13 @@ impl ZnodeForm {
         self.format == Self::FILE_ONLY
     }
 
-    /// Validates the form and converts it to a change. An uploaded `file` takes the place of `data`.
-    pub fn to_change(&self, action: ZnodeAction, file: Option<Vec<u8>>) -> Result<ZnodeChange, InvalidInput> {
+    /// Validates the form and converts it to a change. An uploaded `file` takes the place of
+    /// `data`.
+    pub fn to_change(
+        &self,
+        action: ZnodeAction,
+        file: Option<Vec<u8>>,
+    ) -> Result<ZnodeChange, InvalidInput> {
         let path = parse_path(Field::Path, &self.path)?;
         Ok(match action {
             ZnodeAction::Create => {
@@ -186,20 +202,30 @@ impl ZnodeForm {
                     path: parse_path(Field::Name, path.child(&self.name).as_str())?,
                     data: self.data(file)?,
                     acl: if self.acl.trim().is_empty() { None } else { Some(self.acl()?) },
-                    mode: mode.ok_or_else(|| (Field::Mode, FieldError::NotOffered { value: self.mode.clone() }))?,
-                    ttl_s: if self.ttl.trim().is_empty() { None } else { Some(parse_number(Field::Ttl, &self.ttl)?) },
+                    mode: mode.ok_or_else(|| {
+                        (Field::Mode, FieldError::NotOffered { value: self.mode.clone() })
+                    })?,
+                    ttl_s: if self.ttl.trim().is_empty() {
+                        None
+                    } else {
+                        Some(parse_number(Field::Ttl, &self.ttl)?)
+                    },
                 }
             }
-            ZnodeAction::Write => {
-                ZnodeChange::Write { path, data: self.data(file)?, version: parse_number(Field::Version, &self.version)? }
-            }
+            ZnodeAction::Write => ZnodeChange::Write {
+                path,
+                data: self.data(file)?,
+                version: parse_number(Field::Version, &self.version)?,
+            },
             ZnodeAction::Acl => ZnodeChange::Acl {
                 path,
                 acl: self.acl()?,
                 version: parse_number(Field::Version, &self.version)?,
                 subtree_count: self.subtree_count()?,
             },
-            ZnodeAction::Quota => ZnodeChange::Quota { path, limits: self.limits()?, version: self.version()? },
+            ZnodeAction::Quota => {
+                ZnodeChange::Quota { path, limits: self.limits()?, version: self.version()? }
+            }
             ZnodeAction::Copy => ZnodeChange::Copy { path, to: parse_path(Field::To, &self.to)? },
             ZnodeAction::Move => ZnodeChange::Move { path, to: parse_path(Field::To, &self.to)? },
             ZnodeAction::Clear => ZnodeChange::Clear {
@@ -209,7 +235,11 @@ impl ZnodeForm {
                 after: self.after.clone(),
                 previewed_at: self.previewed_at()?,
             },
-            ZnodeAction::Delete => ZnodeChange::Delete { path, version: self.version()?, subtree_count: self.subtree_count()? },
+            ZnodeAction::Delete => ZnodeChange::Delete {
+                path,
+                version: self.version()?,
+                subtree_count: self.subtree_count()?,
+            },
         })
     }
 
@@ -225,7 +255,8 @@ impl ZnodeForm {
         if self.previewed_at.is_empty() {
             return Ok(None);
         }
-        parse_number::<u64>(Field::OlderThan, &self.previewed_at).map(|ms| Some(Timestamp::from_ms(i64::try_from(ms).unwrap_or(i64::MAX))))
+        parse_number::<u64>(Field::OlderThan, &self.previewed_at)
+            .map(|ms| Some(Timestamp::from_ms(i64::try_from(ms).unwrap_or(i64::MAX))))
     }
 
     /// Returns the `czxid`s that were read before the change was requested.
@@ -252,10 +283,15 @@ impl ZnodeForm {
             Some(bytes) => bytes,
             None if self.needs_file() => return Err((Field::Data, FieldError::Missing)),
             None if !self.format.is_empty() && self.format != self.format().key() => {
-                return Err((Field::Data, FieldError::NotOffered { value: self.format.chars().take(200).collect() }));
+                return Err((
+                    Field::Data,
+                    FieldError::NotOffered { value: self.format.chars().take(200).collect() },
+                ));
             }
             None if self.format() == InputFormat::Null && self.data.is_empty() => return Ok(None),
-            None => self.format().decode(&self.restore_line_endings(&self.data)).map_err(invalid)?,
+            None => {
+                self.format().decode(&self.restore_line_endings(&self.data)).map_err(invalid)?
+            }
         };
         let max = MAX_DATA_BYTES as u64;
         if bytes.len() > MAX_DATA_BYTES {
@@ -281,12 +317,17 @@ impl ZnodeForm {
     }
 
     fn limits(&self) -> Result<QuotaLimits, InvalidInput> {
-        let given = QuotaLimit::ALL.into_iter().filter(|limit| !self.limit(*limit).trim().is_empty());
+        let given =
+            QuotaLimit::ALL.into_iter().filter(|limit| !self.limit(*limit).trim().is_empty());
         given.map(|limit| Ok((limit, parse_limit(limit, self.limit(limit).trim())?))).collect()
     }
 
     fn version(&self) -> Result<Option<i32>, InvalidInput> {
-        if self.version.trim().is_empty() { Ok(None) } else { parse_number(Field::Version, &self.version).map(Some) }
+        if self.version.trim().is_empty() {
+            Ok(None)
+        } else {
+            parse_number(Field::Version, &self.version).map(Some)
+        }
     }
 
     fn subtree_count(&self) -> Result<Option<u64>, InvalidInput> {
@@ -295,29 +336,41 @@ impl ZnodeForm {
 }
 
 fn parse_path(field: Field, text: &str) -> Result<ZnodePath, InvalidInput> {
-    ZnodePath::parse_input(or_default(text, "/")).map_err(|error| (field, FieldError::Znode(ZnodeInputError::Path(error))))
+    ZnodePath::parse_input(or_default(text, "/"))
+        .map_err(|error| (field, FieldError::Znode(ZnodeInputError::Path(error))))
 }
 
 fn parse_limit(limit: QuotaLimit, input: &str) -> Result<u64, InvalidInput> {
     let field = Field::Quota(limit);
     if limit.is_bytes() {
-        let bytes = Quantity::parse(input).map(Quantity::units).filter(|bytes| i64::try_from(*bytes).is_ok());
-        return bytes.ok_or_else(|| (field, FieldError::NotAQuantity { value: input.chars().take(200).collect() }));
+        let bytes = Quantity::parse(input)
+            .map(Quantity::units)
+            .filter(|bytes| i64::try_from(*bytes).is_ok());
+        return bytes.ok_or_else(|| {
+            (field, FieldError::NotAQuantity { value: input.chars().take(200).collect() })
+        });
     }
     // Servers before 3.7 fail on a count that doesn't fit into an `i32`.
     let znodes = parse_number::<i32>(field, input)?;
     u64::try_from(znodes).map_err(|_| (field, FieldError::NotANumber { value: input.to_owned() }))
 }
 
-pub(super) fn parse_number<N: std::str::FromStr>(field: Field, text: &str) -> Result<N, InvalidInput> {
-    text.trim().parse().map_err(|_| (field, FieldError::NotANumber { value: text.chars().take(200).collect() }))
+pub(super) fn parse_number<N: std::str::FromStr>(
+    field: Field,
+    text: &str,
+) -> Result<N, InvalidInput> {
+    text.trim()
+        .parse()
+        .map_err(|_| (field, FieldError::NotANumber { value: text.chars().take(200).collect() }))
 }
 
 fn parse_zxid(text: &str) -> Result<Option<Zxid>, InvalidInput> {
     if text.is_empty() {
         return Ok(None);
     }
-    Zxid::parse_hex(text).map(Some).ok_or_else(|| (Field::Czxid, FieldError::NotANumber { value: text.chars().take(200).collect() }))
+    Zxid::parse_hex(text).map(Some).ok_or_else(|| {
+        (Field::Czxid, FieldError::NotANumber { value: text.chars().take(200).collect() })
+    })
 }
 
 const fn or_default<'a>(text: &'a str, default: &'a str) -> &'a str {
@@ -325,7 +378,11 @@ const fn or_default<'a>(text: &'a str, default: &'a str) -> &'a str {
 }
 
 fn decode_hex(text: &str) -> Option<Vec<u8>> {
-    let digits: Option<Vec<u8>> = text.chars().filter(|c| !c.is_whitespace()).map(|c| c.to_digit(16).map(|digit| digit as u8)).collect();
+    let digits: Option<Vec<u8>> = text
+        .chars()
+        .filter(|c| !c.is_whitespace())
+        .map(|c| c.to_digit(16).map(|digit| digit as u8))
+        .collect();
     let digits = digits.filter(|digits| digits.len().is_multiple_of(2))?;
     Some(digits.chunks(2).map(|pair| pair[0] << 4 | pair[1]).collect())
 }

@@ -42,7 +42,10 @@ impl RejectionCause {
     pub fn of(error: &AppError, target: &str) -> Self {
         match error {
             AppError::ZnodeBlocked {
-                blocker: ZnodeBlocker::Changed { .. } | ZnodeBlocker::Recreated | ZnodeBlocker::CountChanged { .. },
+                blocker:
+                    ZnodeBlocker::Changed { .. }
+                    | ZnodeBlocker::Recreated
+                    | ZnodeBlocker::CountChanged { .. },
                 ..
             } => Self::Stale,
             AppError::NoZnode { path } if path.as_str() == target => Self::Missing,

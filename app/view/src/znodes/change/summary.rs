@@ -18,7 +18,8 @@ pub struct SubtreeSummary {
     pub newest: Option<Zxid>,
 }
 
-/// The identity of the znodes that were read before a change was requested. The change applies to no others.
+/// The identity of the znodes that were read before a change was requested. The change applies to
+/// no others.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ObservedZxids {
     /// The `czxid` of the znode itself.

@@ -29,7 +29,9 @@ fn terminating_member_is_down_even_if_it_responds() {
 fn unresponsive_member_is_down_after_poll_delay() {
     let mut timeline = serving_member();
     timeline.record_poll(at(20), ZK.0, ZK.1, "a", false);
-    assert!(!timeline.was_known_down(ZK.0, ZK.1, at(25)) && timeline.was_known_down(ZK.0, ZK.1, at(26)));
+    assert!(
+        !timeline.was_known_down(ZK.0, ZK.1, at(25)) && timeline.was_known_down(ZK.0, ZK.1, at(26))
+    );
     timeline.record_poll(at(30), ZK.0, ZK.1, "a", true);
     assert!(!timeline.was_known_down(ZK.0, ZK.1, at(40)));
 }
@@ -41,8 +43,14 @@ fn recreated_pod_is_tracked_by_uid() {
     assert!(timeline.current_pods(ZK.0).is_empty());
     timeline.record_pod(at(31), ZK, "b", "10.0.0.2", false);
     timeline.record_poll(at(32), ZK.0, ZK.1, "a", true);
-    assert_eq!(timeline.current_pods(ZK.0), [("zk-0".into(), "b".into(), "10.0.0.2".into(), PodState::NotServing)]);
-    assert_eq!((timeline.uid(ZK.0, ZK.1, at(30)).unwrap(), timeline.uid(ZK.0, ZK.1, at(31)).unwrap()), ("a".into(), "b".into()));
+    assert_eq!(
+        timeline.current_pods(ZK.0),
+        [("zk-0".into(), "b".into(), "10.0.0.2".into(), PodState::NotServing)]
+    );
+    assert_eq!(
+        (timeline.uid(ZK.0, ZK.1, at(30)).unwrap(), timeline.uid(ZK.0, ZK.1, at(31)).unwrap()),
+        ("a".into(), "b".into())
+    );
     assert!(timeline.was_known_down(ZK.0, "zk-9", at(1)), "an unknown pod counts as down");
 }
 
@@ -51,5 +59,12 @@ fn voters_are_looked_up_by_time() {
     let mut timeline = Timeline::default();
     timeline.record_voters(at(1), ZK.0, vec!["zk-0".into()]);
     timeline.record_voters(at(5), ZK.0, vec!["zk-0".into(), "zk-1".into()]);
-    assert_eq!((timeline.voters(ZK.0, at(0)).len(), timeline.voters(ZK.0, at(4)).len(), timeline.voters(ZK.0, at(5)).len()), (0, 1, 2));
+    assert_eq!(
+        (
+            timeline.voters(ZK.0, at(0)).len(),
+            timeline.voters(ZK.0, at(4)).len(),
+            timeline.voters(ZK.0, at(5)).len()
+        ),
+        (0, 1, 2)
+    );
 }

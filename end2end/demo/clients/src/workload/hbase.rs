@@ -1,4 +1,5 @@
-//! Imitates HBase: a master and two region servers, which own ephemeral znodes and write a heartbeat to the replication state.
+//! Imitates HBase: a master and two region servers, which own ephemeral znodes and write a
+//! heartbeat to the replication state.
 
 use std::time::Duration;
 
@@ -10,8 +11,11 @@ use crate::{
     tree,
 };
 
-const SERVERS: [&str; 3] =
-    ["hbase-master-0,16000,1763900000001", "hbase-region-0,16020,1763900000002", "hbase-region-1,16020,1763900000003"];
+const SERVERS: [&str; 3] = [
+    "hbase-master-0,16000,1763900000001",
+    "hbase-region-0,16020,1763900000002",
+    "hbase-region-1,16020,1763900000003",
+];
 
 pub async fn fill(client: &Client) -> Result<(), Error> {
     tree::ensure_all(
@@ -35,7 +39,12 @@ pub async fn fill(client: &Client) -> Result<(), Error> {
 }
 
 pub fn sessions(address: &str) -> Vec<BoxFuture<'static, ()>> {
-    SERVERS.iter().map(|&name| run_worker(address.to_owned(), Server { name }, Duration::from_secs(6)).boxed()).collect()
+    SERVERS
+        .iter()
+        .map(|&name| {
+            run_worker(address.to_owned(), Server { name }, Duration::from_secs(6)).boxed()
+        })
+        .collect()
 }
 
 struct Server {

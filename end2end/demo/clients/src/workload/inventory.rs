@@ -32,7 +32,12 @@ pub async fn fill(client: &Client) -> Result<(), Error> {
 }
 
 pub fn sessions(address: &str) -> Vec<BoxFuture<'static, ()>> {
-    SERVICES.iter().map(|&(service, id)| run_worker(address.to_owned(), Instance { service, id }, Duration::from_secs(5)).boxed()).collect()
+    SERVICES
+        .iter()
+        .map(|&(service, id)| {
+            run_worker(address.to_owned(), Instance { service, id }, Duration::from_secs(5)).boxed()
+        })
+        .collect()
 }
 
 struct Instance {
@@ -52,7 +57,8 @@ impl Worker for Instance {
         .boxed()
     }
 
-    /// Increments the shared counter with a versioned write. The loser of a race tries again on its next tick.
+    /// Increments the shared counter with a versioned write. The loser of a race tries again on its
+    /// next tick.
     fn tick<'a>(&'a self, client: &'a Client, _number: u64) -> BoxFuture<'a, Result<(), Error>> {
         async move {
             let path = "/inventory/counters/stock-moves";

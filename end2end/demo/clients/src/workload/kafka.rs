@@ -1,4 +1,5 @@
-//! Imitates Kafka in ZooKeeper mode: its tree, and three brokers with ephemeral znodes, one of which is the controller.
+//! Imitates Kafka in ZooKeeper mode: its tree, and three brokers with ephemeral znodes, one of
+//! which is the controller.
 
 use std::time::Duration;
 
@@ -36,9 +37,15 @@ pub async fn fill(client: &Client) -> Result<(), Error> {
             ("/consumers", ""),
             ("/config/changes", ""),
             ("/config/clients", ""),
-            ("/config/users/billing", r#"{"version":1,"config":{"producer_byte_rate":"10485760"}}"#),
+            (
+                "/config/users/billing",
+                r#"{"version":1,"config":{"producer_byte_rate":"10485760"}}"#,
+            ),
             ("/config/brokers/<default>", r#"{"version":1,"config":{"log.cleaner.threads":"2"}}"#),
-            ("/latest_producer_id_block", r#"{"version":1,"broker":1,"block_start":"0","block_end":"999"}"#),
+            (
+                "/latest_producer_id_block",
+                r#"{"version":1,"broker":1,"block_start":"0","block_end":"999"}"#,
+            ),
             ("/feature", r#"{"features":{},"version":2,"status":1}"#),
         ],
     )
@@ -52,8 +59,13 @@ pub async fn fill(client: &Client) -> Result<(), Error> {
 async fn fill_topic(client: &Client, topic: &str, partitions: u32) -> Result<(), Error> {
     let config = format!(r#"{{"version":1,"config":{{"retention.ms":"{}"}}}}"#, 604_800_000);
     tree::ensure(client, &format!("/config/topics/{topic}"), &config).await?;
-    let replicas: Vec<_> = (0..partitions).map(|p| format!(r#""{p}":[{},{}]"#, leader_of(p), leader_of(p + 1))).collect();
-    let assignment = format!(r#"{{"version":3,"partitions":{{{}}},"adding_replicas":{{}},"removing_replicas":{{}}}}"#, replicas.join(","));
+    let replicas: Vec<_> = (0..partitions)
+        .map(|p| format!(r#""{p}":[{},{}]"#, leader_of(p), leader_of(p + 1)))
+        .collect();
+    let assignment = format!(
+        r#"{{"version":3,"partitions":{{{}}},"adding_replicas":{{}},"removing_replicas":{{}}}}"#,
+        replicas.join(",")
+    );
     tree::ensure(client, &format!("/brokers/topics/{topic}"), &assignment).await?;
     for partition in 0..partitions {
         tree::ensure(client, &state_path(topic, partition), &state(partition, 0)).await?;
@@ -62,7 +74,10 @@ async fn fill_topic(client: &Client, topic: &str, partitions: u32) -> Result<(),
 }
 
 pub fn sessions(address: &str) -> Vec<BoxFuture<'static, ()>> {
-    BROKERS.iter().map(|&id| run_worker(address.to_owned(), Broker { id }, Duration::from_secs(3)).boxed()).collect()
+    BROKERS
+        .iter()
+        .map(|&id| run_worker(address.to_owned(), Broker { id }, Duration::from_secs(3)).boxed())
+        .collect()
 }
 
 struct Broker {
@@ -82,7 +97,8 @@ impl Worker for Broker {
         .boxed()
     }
 
-    /// Becomes the controller if there is none, then writes the in-sync replicas of a partition, as its leader would.
+    /// Becomes the controller if there is none, then writes the in-sync replicas of a partition, as
+    /// its leader would.
     fn tick<'a>(&'a self, client: &'a Client, number: u64) -> BoxFuture<'a, Result<(), Error>> {
         async move {
             let claim = format!(r#"{{"version":2,"brokerid":{},"timestamp":"1763900000000","kraftControllerEpoch":-1}}"#, self.id);
@@ -110,5 +126,7 @@ fn state_path(topic: &str, partition: u32) -> String {
 fn state(partition: u32, epoch: u64) -> String {
     let leader = leader_of(partition);
     let other = leader_of(partition + 1);
-    format!(r#"{{"controller_epoch":1,"leader":{leader},"version":1,"leader_epoch":{epoch},"isr":[{leader},{other}]}}"#)
+    format!(
+        r#"{{"controller_epoch":1,"leader":{leader},"version":1,"leader_epoch":{epoch},"isr":[{leader},{other}]}}"#
+    )
 }

@@ -1,4 +1,5 @@
-//! Imitates payment workers that use Curator's recipes: leader election, short-lived locks and a queue.
+//! Imitates payment workers that use Curator's recipes: leader election, short-lived locks and a
+//! queue.
 
 use std::time::Duration;
 
@@ -17,7 +18,10 @@ pub async fn fill(client: &Client) -> Result<(), Error> {
     tree::ensure_all(
         client,
         &[
-            ("/payments/config/limits", r#"{"currency":"EUR","per_transaction":250000,"per_day":2000000}"#),
+            (
+                "/payments/config/limits",
+                r#"{"currency":"EUR","per_transaction":250000,"per_day":2000000}"#,
+            ),
             ("/payments/config/providers", r#"["sepa","card","wallet"]"#),
             ("/payments/config/feature-flags", r#"{"instant_refund":true,"split_payment":false}"#),
             ("/payments/leader", ""),
@@ -31,7 +35,11 @@ pub async fn fill(client: &Client) -> Result<(), Error> {
 }
 
 pub fn sessions(address: &str) -> Vec<BoxFuture<'static, ()>> {
-    (0..WORKERS).map(|number| run_worker(address.to_owned(), PaymentWorker { number }, Duration::from_secs(5)).boxed()).collect()
+    (0..WORKERS)
+        .map(|number| {
+            run_worker(address.to_owned(), PaymentWorker { number }, Duration::from_secs(5)).boxed()
+        })
+        .collect()
 }
 
 struct PaymentWorker {
@@ -40,12 +48,25 @@ struct PaymentWorker {
 
 impl Worker for PaymentWorker {
     fn begin<'a>(&'a self, client: &'a Client) -> BoxFuture<'a, Result<(), Error>> {
-        async move { tree::create_ephemeral(client, &format!("/payments/workers/payments-{}", self.number), r#"{"version":"2.14.1"}"#).await }.boxed()
+        async move {
+            tree::create_ephemeral(
+                client,
+                &format!("/payments/workers/payments-{}", self.number),
+                r#"{"version":"2.14.1"}"#,
+            )
+            .await
+        }
+        .boxed()
     }
 
     fn tick<'a>(&'a self, client: &'a Client, number: u64) -> BoxFuture<'a, Result<(), Error>> {
         async move {
-            tree::try_acquire(client, "/payments/leader/current", &format!("payments-{}", self.number)).await?;
+            tree::try_acquire(
+                client,
+                "/payments/leader/current",
+                &format!("payments-{}", self.number),
+            )
+            .await?;
             let lock = format!("/payments/locks/ledger/payments-{}", self.number);
             tree::create_ephemeral(client, &lock, "").await?;
             // The first two workers are producers, and the others are consumers.

@@ -1,4 +1,5 @@
-//! Imitates SolrCloud: collections, configurations, live nodes, the overseer election, and a znode with 20,000 children to page through.
+//! Imitates SolrCloud: collections, configurations, live nodes, the overseer election, and a znode
+//! with 20,000 children to page through.
 
 use std::time::Duration;
 
@@ -30,28 +31,46 @@ pub async fn fill(client: &Client) -> Result<(), Error> {
             ("/overseer_elect/election", ""),
             (
                 "/configs/_default/solrconfig.xml",
-                "<?xml version=\"1.0\" encoding=\"UTF-8\" ?>\n<config>\n  <luceneMatchVersion>9.10</luceneMatchVersion>\n</config>\n",
+                "<?xml version=\"1.0\" encoding=\"UTF-8\" ?>\n<config>\n  \
+                 <luceneMatchVersion>9.10</luceneMatchVersion>\n</config>\n",
             ),
             (
                 "/configs/_default/managed-schema.xml",
-                "<?xml version=\"1.0\" encoding=\"UTF-8\" ?>\n<schema name=\"default-config\" version=\"1.7\"/>\n",
+                "<?xml version=\"1.0\" encoding=\"UTF-8\" ?>\n<schema name=\"default-config\" \
+                 version=\"1.7\"/>\n",
             ),
             ("/configs/_default/lang/stopwords_en.txt", "a\nan\nand\nare\nas\nat\nbe\nbut\nby\n"),
-            ("/configs/_default/synonyms.txt", "GB,gib,gigabyte,gigabytes\nTelevision, Televisions, TV, TVs\n"),
+            (
+                "/configs/_default/synonyms.txt",
+                "GB,gib,gigabyte,gigabytes\nTelevision, Televisions, TV, TVs\n",
+            ),
         ],
     )
     .await?;
     for collection in COLLECTIONS {
-        tree::ensure(client, &format!("/collections/{collection}"), r#"{"configName":"_default"}"#).await?;
+        tree::ensure(client, &format!("/collections/{collection}"), r#"{"configName":"_default"}"#)
+            .await?;
         tree::ensure(client, &state_path(collection), &state(collection, 0)).await?;
-        tree::ensure(client, &format!("/collections/{collection}/leader_elect/shard1/election"), "").await?;
+        tree::ensure(
+            client,
+            &format!("/collections/{collection}/leader_elect/shard1/election"),
+            "",
+        )
+        .await?;
         tree::ensure(client, &format!("/collections/{collection}/leaders/shard1"), "").await?;
     }
-    tree::ensure_children(client, TERMS, TERM_COUNT, |n| (format!("core_node{n:05}"), format!(r#"{{"core_node{n:05}":{}}}"#, n % 7))).await
+    tree::ensure_children(client, TERMS, TERM_COUNT, |n| {
+        (format!("core_node{n:05}"), format!(r#"{{"core_node{n:05}":{}}}"#, n % 7))
+    })
+    .await
 }
 
 pub fn sessions(address: &str) -> Vec<BoxFuture<'static, ()>> {
-    (0..NODES).map(|number| run_worker(address.to_owned(), Node { number }, Duration::from_secs(4)).boxed()).collect()
+    (0..NODES)
+        .map(|number| {
+            run_worker(address.to_owned(), Node { number }, Duration::from_secs(4)).boxed()
+        })
+        .collect()
 }
 
 struct Node {
@@ -63,7 +82,11 @@ impl Worker for Node {
         async move {
             let name = node_name(self.number);
             tree::create_ephemeral(client, &format!("/live_nodes/{name}"), "").await?;
-            let election = format!("/overseer_elect/election/{:019}-{name}-n_{:010}", self.number + 72_057_594_037_927_936, self.number);
+            let election = format!(
+                "/overseer_elect/election/{:019}-{name}-n_{:010}",
+                self.number + 72_057_594_037_927_936,
+                self.number
+            );
             tree::create_ephemeral(client, &election, "").await
         }
         .boxed()
@@ -75,8 +98,16 @@ impl Worker for Node {
             let claim = format!(r#"{{"id":"{}-n_{:010}"}}"#, node_name(self.number), self.number);
             tree::try_acquire(client, "/overseer_elect/leader", &claim).await?;
             let collection = COLLECTIONS[(self.number + number as usize) % COLLECTIONS.len()];
-            let leader = format!(r#"{{"core":"{collection}_shard1_replica_n1","node_name":"{}"}}"#, node_name(self.number));
-            tree::try_acquire(client, &format!("/collections/{collection}/leaders/shard1/leader"), &leader).await?;
+            let leader = format!(
+                r#"{{"core":"{collection}_shard1_replica_n1","node_name":"{}"}}"#,
+                node_name(self.number)
+            );
+            tree::try_acquire(
+                client,
+                &format!("/collections/{collection}/leaders/shard1/leader"),
+                &leader,
+            )
+            .await?;
             tree::write(client, &state_path(collection), &state(collection, number)).await
         }
         .boxed()

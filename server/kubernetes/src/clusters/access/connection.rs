@@ -17,8 +17,13 @@ pub(super) struct Connection {
 
 impl Connection {
     /// Sends a request. The outer error means that the exec runtime was shut down meanwhile.
-    pub(super) async fn send(&self, request: Request<Body>) -> Result<kube::Result<Response<Body>>, JoinError> {
-        let Some(exec_runtime) = &self.exec_runtime else { return Ok(self.client.send(request).await) };
+    pub(super) async fn send(
+        &self,
+        request: Request<Body>,
+    ) -> Result<kube::Result<Response<Body>>, JoinError> {
+        let Some(exec_runtime) = &self.exec_runtime else {
+            return Ok(self.client.send(request).await);
+        };
         let client = self.client.clone();
         exec_runtime.run(async move { client.send(request).await }).await
     }

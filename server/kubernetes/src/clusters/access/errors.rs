@@ -1,4 +1,5 @@
-//! Converts kube's access errors, omitting file contents and plugin output, which may contain secrets.
+//! Converts kube's access errors, omitting file contents and plugin output, which may contain
+//! secrets.
 
 use std::io;
 
@@ -18,9 +19,14 @@ pub(super) fn from_kubeconfig(error: &KubeconfigError) -> NoAccess {
         KubeconfigError::ReadConfig(_, path)
         | KubeconfigError::LoadCertificateAuthority(LoadDataError::ReadFile(_, path))
         | KubeconfigError::LoadClientCertificate(LoadDataError::ReadFile(_, path))
-        | KubeconfigError::LoadClientKey(LoadDataError::ReadFile(_, path)) => NoAccess::File(path.display().to_string()),
+        | KubeconfigError::LoadClientKey(LoadDataError::ReadFile(_, path)) => {
+            NoAccess::File(path.display().to_string())
+        }
         KubeconfigError::Parse(error) => {
-            let line = error.location().map(|location| format!(" (line {})", location.line())).unwrap_or_default();
+            let line = error
+                .location()
+                .map(|location| format!(" (line {})", location.line()))
+                .unwrap_or_default();
             NoAccess::Unusable(format!("the kubeconfig is invalid{line}"))
         }
         error => NoAccess::Unusable(error.to_string()),
@@ -29,7 +35,9 @@ pub(super) fn from_kubeconfig(error: &KubeconfigError) -> NoAccess {
 
 pub(super) fn from_in_cluster(error: &InClusterError) -> NoAccess {
     NoAccess::Unusable(match error {
-        InClusterError::ReadEnvironmentVariable(_) => "the configuration names no kubeconfig, and Menagerie is not running in a pod".into(),
+        InClusterError::ReadEnvironmentVariable(_) => {
+            "the configuration names no kubeconfig, and Menagerie is not running in a pod".into()
+        }
         error => error.to_string(),
     })
 }
@@ -47,18 +55,25 @@ pub(super) fn from_client(error: &Error, program: Option<&str>) -> NoAccess {
 }
 
 pub(super) fn from_auth(error: &AuthError, program: Option<&str>) -> NoAccess {
-    let plugin_error = |failure| NoAccess::ExecPlugin { program: program.unwrap_or_default().to_owned(), failure };
+    let plugin_error =
+        |failure| NoAccess::ExecPlugin { program: program.unwrap_or_default().to_owned(), failure };
     match error {
         AuthError::ReadTokenFile(_, path) => NoAccess::File(path.display().to_string()),
-        AuthError::AuthExecStart(error) if error.kind() == io::ErrorKind::NotFound => plugin_error(ExecFailure::Missing),
+        AuthError::AuthExecStart(error) if error.kind() == io::ErrorKind::NotFound => {
+            plugin_error(ExecFailure::Missing)
+        }
         AuthError::AuthExecRun { out, .. } => {
-            let stderr: String = String::from_utf8_lossy(&out.stderr).trim().chars().take(MAX_STDERR_CHARS).collect();
+            let stderr: String = String::from_utf8_lossy(&out.stderr)
+                .trim()
+                .chars()
+                .take(MAX_STDERR_CHARS)
+                .collect();
             warn!(program, complaint = stderr, "the exec credential plugin failed");
             plugin_error(ExecFailure::Failed(out.status.code()))
         }
-        AuthError::AuthExecParse(_) | AuthError::ExecPluginFailed | AuthError::UnrefreshableTokenResponse => {
-            plugin_error(ExecFailure::NoCredentials)
-        }
+        AuthError::AuthExecParse(_)
+        | AuthError::ExecPluginFailed
+        | AuthError::UnrefreshableTokenResponse => plugin_error(ExecFailure::NoCredentials),
         error => NoAccess::Unusable(error.to_string()),
     }
 }

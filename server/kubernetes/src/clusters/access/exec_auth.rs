@@ -1,6 +1,7 @@
 //! A separate runtime for a cluster that authenticates with an exec plugin.
 //!
-//! kube blocks on the plugin in the middle of a request, which would stall all other tasks on the same threads.
+//! kube blocks on the plugin in the middle of a request, which would stall all other tasks on the
+//! same threads.
 
 use std::io;
 
@@ -19,7 +20,11 @@ pub(super) struct ExecAuthRuntime {
 
 impl ExecAuthRuntime {
     pub(super) fn new(program: String) -> io::Result<Self> {
-        let runtime = Builder::new_multi_thread().worker_threads(1).thread_name("sign-in").enable_all().build()?;
+        let runtime = Builder::new_multi_thread()
+            .worker_threads(1)
+            .thread_name("sign-in")
+            .enable_all()
+            .build()?;
         Ok(Self { program, handle: runtime.handle().clone(), runtime: Some(runtime) })
     }
 
@@ -28,7 +33,10 @@ impl ExecAuthRuntime {
     }
 
     /// Runs `work` on this runtime. Dropping the returned future aborts it.
-    pub(super) async fn run<T: Send + 'static>(&self, work: impl Future<Output = T> + Send + 'static) -> Result<T, JoinError> {
+    pub(super) async fn run<T: Send + 'static>(
+        &self,
+        work: impl Future<Output = T> + Send + 'static,
+    ) -> Result<T, JoinError> {
         AbortOnDropHandle::new(self.handle.spawn(work)).await
     }
 }

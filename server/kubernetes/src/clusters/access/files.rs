@@ -1,4 +1,5 @@
-//! Detects changes to a kubeconfig and the files it references. Also detects the symlink swap with which Kubernetes updates mounted files.
+//! Detects changes to a kubeconfig and the files it references. Also detects the symlink swap with
+//! which Kubernetes updates mounted files.
 
 use std::{
     fs,

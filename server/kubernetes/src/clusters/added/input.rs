@@ -1,4 +1,5 @@
-//! Validates what an administrator pastes. Authority and token are also accepted in base64, as `kubectl get secret` prints them.
+//! Validates what an administrator pastes. Authority and token are also accepted in base64, as
+//! `kubectl get secret` prints them.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use http::Uri;
@@ -15,20 +16,24 @@ const MAX_TOKEN_LEN: usize = 8 * 1024;
 /// The bytes in one 64-character line of PEM.
 const PEM_LINE_BYTES: usize = 48;
 
-/// Accepts an `https` URL without user, query or fragment. It may have a path, as it does behind Rancher.
+/// Accepts an `https` URL without user, query or fragment. It may have a path, as it does behind
+/// Rancher.
 pub fn normalize_server(input: &str) -> Result<String, ConnectionError> {
     let text = trim(input).trim_end_matches('/');
     let has_host = |uri: Uri| {
         uri.authority().is_some_and(|authority| {
-            !authority.host().is_empty() && (authority.port_u16().is_some() || authority.as_str() == authority.host())
+            !authority.host().is_empty()
+                && (authority.port_u16().is_some() || authority.as_str() == authority.host())
         })
     };
-    let is_plain = text.len() <= MAX_SERVER_LEN && text.chars().all(|c| c.is_ascii_graphic() && !"@?#".contains(c));
+    let is_plain = text.len() <= MAX_SERVER_LEN
+        && text.chars().all(|c| c.is_ascii_graphic() && !"@?#".contains(c));
     let is_valid = is_plain && text.starts_with("https://") && text.parse().is_ok_and(has_host);
     is_valid.then(|| text.to_owned()).ok_or(ConnectionError::NotHttps)
 }
 
-/// Returns only the certificates as PEM, so that a key pasted along with them is neither stored nor shown. Empty input stays empty.
+/// Returns only the certificates as PEM, so that a key pasted along with them is neither stored nor
+/// shown. Empty input stays empty.
 pub fn normalize_authority(input: &str) -> Result<String, ConnectionError> {
     let text = trim(input);
     if text.is_empty() {
@@ -40,7 +45,8 @@ pub fn normalize_authority(input: &str) -> Result<String, ConnectionError> {
     let decoded = decode_base64(text);
     let lines: Vec<&str> = decoded.as_deref().unwrap_or(text).lines().map(str::trim).collect();
     let to_pem = |der: &Vec<u8>| {
-        let lines: Vec<String> = der.chunks(PEM_LINE_BYTES).map(|line| STANDARD.encode(line)).collect();
+        let lines: Vec<String> =
+            der.chunks(PEM_LINE_BYTES).map(|line| STANDARD.encode(line)).collect();
         format!("-----BEGIN CERTIFICATE-----\n{}\n-----END CERTIFICATE-----\n", lines.join("\n"))
     };
     Ok(parse_authority(&lines.join("\n"))?.iter().map(to_pem).collect())
@@ -49,16 +55,21 @@ pub fn normalize_authority(input: &str) -> Result<String, ConnectionError> {
 /// Returns one or more certificates in DER.
 pub(super) fn parse_authority(pem: &str) -> Result<Vec<Vec<u8>>, ConnectionError> {
     let is_usable = |der: &CertificateDer<'_>| RootCertStore::empty().add(der.clone()).is_ok();
-    let certificates: Option<Vec<_>> =
-        CertificateDer::pem_slice_iter(pem.as_bytes()).map(|der| Some(der.ok().filter(is_usable)?.to_vec())).collect();
-    certificates.filter(|certificates| !certificates.is_empty()).ok_or(ConnectionError::NotCertificates)
+    let certificates: Option<Vec<_>> = CertificateDer::pem_slice_iter(pem.as_bytes())
+        .map(|der| Some(der.ok().filter(is_usable)?.to_vec()))
+        .collect();
+    certificates
+        .filter(|certificates| !certificates.is_empty())
+        .ok_or(ConnectionError::NotCertificates)
 }
 
 /// Accepts one word of visible ASCII. Returns `None` for empty input.
 pub fn normalize_token(input: &str) -> Result<Option<SecretString>, ConnectionError> {
     let text = trim(input);
     // Only a JSON Web Token is decoded, because an opaque token may look like base64 itself.
-    let token = decode_base64(text).filter(|decoded| decoded.starts_with("eyJ")).unwrap_or_else(|| text.to_owned());
+    let token = decode_base64(text)
+        .filter(|decoded| decoded.starts_with("eyJ"))
+        .unwrap_or_else(|| text.to_owned());
     if token.len() > MAX_TOKEN_LEN || !token.bytes().all(|byte| byte.is_ascii_graphic()) {
         return Err(ConnectionError::NotAToken);
     }
@@ -82,7 +93,11 @@ mod tests {
 
     #[test]
     fn server_must_be_a_plain_https_url() {
-        for valid in ["https://k8s.example:6443", "https://[2001:db8::1]", "https://rancher.example/k8s/clusters/c-1"] {
+        for valid in [
+            "https://k8s.example:6443",
+            "https://[2001:db8::1]",
+            "https://rancher.example/k8s/clusters/c-1",
+        ] {
             assert_eq!(normalize_server(&format!(" {valid}/\n")).as_deref(), Ok(valid));
         }
         for invalid in [
@@ -99,7 +114,11 @@ mod tests {
 
     #[test]
     fn token_is_decoded_only_if_it_is_an_encoded_jwt() {
-        for (input, expected) in [("\u{feff}eyJh.b.c\r\n", "eyJh.b.c"), (&*STANDARD.encode("eyJh.b.c"), "eyJh.b.c"), ("YWJj", "YWJj")] {
+        for (input, expected) in [
+            ("\u{feff}eyJh.b.c\r\n", "eyJh.b.c"),
+            (&*STANDARD.encode("eyJh.b.c"), "eyJh.b.c"),
+            ("YWJj", "YWJj"),
+        ] {
             assert_eq!(normalize_token(input).unwrap().unwrap().expose_secret(), expected);
         }
         assert!(normalize_token("two words").is_err());

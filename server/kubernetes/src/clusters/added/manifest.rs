@@ -37,7 +37,10 @@ impl FromStr for BoundIn {
             return Ok(Self::Cluster);
         }
         let names = text.split(',').map(str::trim).filter(|name| !name.is_empty());
-        names.map(|name| check_label(name, MAX_LABEL_LEN).map(|()| name.to_owned())).collect::<Result<_, _>>().map(Self::Namespaces)
+        names
+            .map(|name| check_label(name, MAX_LABEL_LEN).map(|()| name.to_owned()))
+            .collect::<Result<_, _>>()
+            .map(Self::Namespaces)
     }
 }
 
@@ -53,7 +56,12 @@ pub struct ManifestRoles {
 
 impl Default for ManifestRoles {
     fn default() -> Self {
-        Self { is_read_only: false, secrets: BoundIn::Cluster, platform_actions: BoundIn::Cluster, files: BoundIn::NOWHERE }
+        Self {
+            is_read_only: false,
+            secrets: BoundIn::Cluster,
+            platform_actions: BoundIn::Cluster,
+            files: BoundIn::NOWHERE,
+        }
     }
 }
 
@@ -73,7 +81,9 @@ pub fn access_manifest(roles: &ManifestRoles) -> String {
 fn bindings(role: &str, place: &BoundIn) -> Vec<String> {
     match place {
         BoundIn::Cluster => vec![binding(role, None)],
-        BoundIn::Namespaces(namespaces) => namespaces.iter().map(|namespace| binding(role, Some(namespace))).collect(),
+        BoundIn::Namespaces(namespaces) => {
+            namespaces.iter().map(|namespace| binding(role, Some(namespace))).collect()
+        }
     }
 }
 
@@ -108,7 +118,8 @@ mod tests {
 
     fn bindings_in(yaml: &str) -> Vec<Value> {
         let separator = format!("\n{SEPARATOR}");
-        let objects = yaml.split(&separator).map(|text| serde_saphyr::from_str::<Value>(text).unwrap());
+        let objects =
+            yaml.split(&separator).map(|text| serde_saphyr::from_str::<Value>(text).unwrap());
         objects.filter(|object| object.get("roleRef").is_some()).collect()
     }
 
@@ -120,13 +131,33 @@ mod tests {
 
     #[test]
     fn risky_roles_are_bound_only_where_they_are_wanted() {
-        let [secrets, platform_actions, files] = ["shop, 123,shop", "", "*"].map(|text| text.parse().unwrap());
-        let manifest = access_manifest(&ManifestRoles { is_read_only: false, secrets, platform_actions, files });
+        let [secrets, platform_actions, files] =
+            ["shop, 123,shop", "", "*"].map(|text| text.parse().unwrap());
+        let manifest = access_manifest(&ManifestRoles {
+            is_read_only: false,
+            secrets,
+            platform_actions,
+            files,
+        });
         let describe = |binding: &Value| {
-            format!("{} in {}", binding["roleRef"]["name"].as_str().unwrap(), binding["metadata"]["namespace"].as_str().unwrap_or("*"))
+            format!(
+                "{} in {}",
+                binding["roleRef"]["name"].as_str().unwrap(),
+                binding["metadata"]["namespace"].as_str().unwrap_or("*")
+            )
         };
         let bound: Vec<String> = bindings_in(&manifest)[2..].iter().map(describe).collect();
-        assert_eq!(bound, ["menagerie-act in *", "menagerie-secrets in 123", "menagerie-secrets in shop", "menagerie-files in *"]);
-        assert!("shop,*".parse::<BoundIn>().is_err() && "a\"\nkind: Secret".parse::<BoundIn>().is_err());
+        assert_eq!(
+            bound,
+            [
+                "menagerie-act in *",
+                "menagerie-secrets in 123",
+                "menagerie-secrets in shop",
+                "menagerie-files in *"
+            ]
+        );
+        assert!(
+            "shop,*".parse::<BoundIn>().is_err() && "a\"\nkind: Secret".parse::<BoundIn>().is_err()
+        );
     }
 }

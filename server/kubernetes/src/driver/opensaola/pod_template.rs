@@ -1,10 +1,13 @@
-//! The pod fields of a `Middleware`: those of pravega's `spec.pod`, and the further parameters of OpenSaola's package.
+//! The pod fields of a `Middleware`: those of pravega's `spec.pod`, and the further parameters of
+//! OpenSaola's package.
 //!
 //! Two of those belong to pre-actions, whose output OpenSaola merges over `spec.parameters`.
 
 use menagerie_model::actions::{
     create::platform::cpu_limit,
-    pod_template::{PROBE_TIMINGS, PodChange, PodKey, PodObject, PodValues, ReadOnlyReason, is_tuning, pairs},
+    pod_template::{
+        PROBE_TIMINGS, PodChange, PodKey, PodObject, PodValues, ReadOnlyReason, is_tuning, pairs,
+    },
 };
 use serde_json::{Value, json};
 
@@ -21,16 +24,25 @@ use crate::{
     json_patch::{nest, set_path},
 };
 
-/// Read by `zkServer.sh`. `JAVA_TOOL_OPTIONS` would also reach the JVMs that the image's probes and hooks start.
+/// Read by `zkServer.sh`. `JAVA_TOOL_OPTIONS` would also reach the JVMs that the image's probes and
+/// hooks start.
 const OPTIONS_VAR: &str = "SERVER_JVMFLAGS";
 const LOGGING_ACTION: &str = "pre-zookeeper-logging";
 const AFFINITY_ACTION: &str = "pre-zookeeper-affinity";
-/// For standard output and for files: the pre-action's parameter, and the variable that it sets for the log agent.
-const LOG_SWITCHES: [(&str, &str); 2] =
-    [("stdoutLogging", "aliyun_logs_middlewarestdout"), ("fileLogging", "aliyun_logs_middlewarelogstash")];
-const LOG_CHOICES: [(&str, [bool; 2]); 4] =
-    [("both", [true, true]), ("stdout", [true, false]), ("files", [false, true]), ("off", [false, false])];
-/// A rule that every node meets. It stands for no rule, because OpenSaola can't remove a field that was set at the creation.
+/// For standard output and for files: the pre-action's parameter, and the variable that it sets for
+/// the log agent.
+const LOG_SWITCHES: [(&str, &str); 2] = [
+    ("stdoutLogging", "aliyun_logs_middlewarestdout"),
+    ("fileLogging", "aliyun_logs_middlewarelogstash"),
+];
+const LOG_CHOICES: [(&str, [bool; 2]); 4] = [
+    ("both", [true, true]),
+    ("stdout", [true, false]),
+    ("files", [false, true]),
+    ("off", [false, false]),
+];
+/// A rule that every node meets. It stands for no rule, because OpenSaola can't remove a field that
+/// was set at the creation.
 const ANY_NODE: &str = "!menagerie.dev/no-such-label";
 const PROBES: [PodKey; 2] = [PodKey::LivenessProbe, PodKey::ReadinessProbe];
 
@@ -40,7 +52,10 @@ impl PodFormat for OpenSaola {
     }
 
     fn patch(&self, object: &PodObject, body: &Value, changes: &[PodChange]) -> Value {
-        let mut patch = nest(&["spec", "parameters", "pod"], pod_patch(object, &body["spec"]["parameters"]["pod"], changes));
+        let mut patch = nest(
+            &["spec", "parameters", "pod"],
+            pod_patch(object, &body["spec"]["parameters"]["pod"], changes),
+        );
         // These come first, so that a limit which the user has set replaces the derived one.
         for change in changes {
             add_resources(&mut patch, body, change);
@@ -55,10 +70,16 @@ impl PodFormat for OpenSaola {
         let parameters = &spec["parameters"];
         let logging = action_parameters(spec, LOGGING_ACTION);
         let fields = [
-            (PodKey::CpuLimit, read::text(&spec["necessary"]["resource"]["zookeeper"]["limits"]["cpu"])),
+            (
+                PodKey::CpuLimit,
+                read::text(&spec["necessary"]["resource"]["zookeeper"]["limits"]["cpu"]),
+            ),
             (PodKey::JvmOptions, jvm_options(&parameters["pod"])),
             (PodKey::NodeAffinity, declared_affinity(spec)),
-            (PodKey::LogCollection, log_collection(LOG_SWITCHES.map(|(parameter, _)| logging[parameter] != false))),
+            (
+                PodKey::LogCollection,
+                log_collection(LOG_SWITCHES.map(|(parameter, _)| logging[parameter] != false)),
+            ),
         ];
         to_values(fields, &parameters["probes"])
     }
@@ -69,66 +90,134 @@ impl PodFormat for OpenSaola {
             (PodKey::CpuLimit, read::text(&container["resources"]["limits"]["cpu"])),
             (PodKey::JvmOptions, jvm_options(container)),
             (PodKey::NodeAffinity, read::node_affinity(spec)),
-            (PodKey::LogCollection, log_collection(LOG_SWITCHES.map(|(_, variable)| !named(&container["env"], variable).is_null()))),
+            (
+                PodKey::LogCollection,
+                log_collection(
+                    LOG_SWITCHES.map(|(_, variable)| !named(&container["env"], variable).is_null()),
+                ),
+            ),
         ];
         to_values(fields, container)
     }
 
     fn read_only(&self, spec: &Value) -> Vec<(PodKey, ReadOnlyReason)> {
-        let options = jvm_options(&spec["parameters"]["pod"]).is_none().then_some((PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions));
-        let affinity = declared_affinity(spec).is_none().then_some((PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity));
+        let options = jvm_options(&spec["parameters"]["pod"])
+            .is_none()
+            .then_some((PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions));
+        let affinity = declared_affinity(spec)
+            .is_none()
+            .then_some((PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity));
         options.into_iter().chain(affinity).collect()
     }
 }
 
-/// Adds a change of the CPU or the memory. The CPU's limit is raised if it would be below the request.
+/// Adds a change of the CPU or the memory. The CPU's limit is raised if it would be below the
+/// request.
 fn add_resources(patch: &mut Value, body: &Value, change: &PodChange) {
     let after = change.after.as_deref().unwrap_or_default();
     let (resource, limit) = match change.key {
         PodKey::Cpu => {
             let limit = OpenSaola.declared(&body["spec"]).remove(&PodKey::CpuLimit);
-            ("cpu", limit.filter(|limit| !PodKey::Cpu.may_exceed(Some(after), Some(limit))).unwrap_or_else(|| cpu_limit(after)))
+            (
+                "cpu",
+                limit
+                    .filter(|limit| !PodKey::Cpu.may_exceed(Some(after), Some(limit)))
+                    .unwrap_or_else(|| cpu_limit(after)),
+            )
         }
         PodKey::Memory => ("memory", after.to_owned()),
         _ => return,
     };
-    set_path(patch, &["spec", "necessary", "resource", "zookeeper", "requests", resource], json!(after));
-    set_path(patch, &["spec", "necessary", "resource", "zookeeper", "limits", resource], json!(limit));
+    set_path(
+        patch,
+        &["spec", "necessary", "resource", "zookeeper", "requests", resource],
+        json!(after),
+    );
+    set_path(
+        patch,
+        &["spec", "necessary", "resource", "zookeeper", "limits", resource],
+        json!(limit),
+    );
 }
 
 /// Adds a change of one of the package's own fields to a merge patch for `body`.
 fn add_to_patch(patch: &mut Value, body: &Value, change: &PodChange) {
     let after = change.after.as_deref().unwrap_or_default();
     match change.key {
-        PodKey::CpuLimit => set_path(patch, &["spec", "necessary", "resource", "zookeeper", "limits", "cpu"], json!(after)),
+        PodKey::CpuLimit => set_path(
+            patch,
+            &["spec", "necessary", "resource", "zookeeper", "limits", "cpu"],
+            json!(after),
+        ),
         PodKey::JvmOptions => {
-            set_in_list(patch, body, &["spec", "parameters", "pod", "env"], OPTIONS_VAR, &["value"], json!(after.replace('\n', " ")));
+            set_in_list(
+                patch,
+                body,
+                &["spec", "parameters", "pod", "env"],
+                OPTIONS_VAR,
+                &["value"],
+                json!(after.replace('\n', " ")),
+            );
         }
         PodKey::NodeAffinity => {
             let terms = node_affinity(if after.is_empty() { ANY_NODE } else { after });
             if has_required_affinity(&body["spec"]["parameters"]["pod"]) {
-                set_path(patch, &["spec", "parameters", "pod", "affinity", "nodeAffinity", REQUIRED_AFFINITY], Value::Null);
+                set_path(
+                    patch,
+                    &["spec", "parameters", "pod", "affinity", "nodeAffinity", REQUIRED_AFFINITY],
+                    Value::Null,
+                );
             }
-            set_in_list(patch, body, &["spec", "preActions"], AFFINITY_ACTION, &["parameters", "nodeAffinity", REQUIRED_AFFINITY], terms);
+            set_in_list(
+                patch,
+                body,
+                &["spec", "preActions"],
+                AFFINITY_ACTION,
+                &["parameters", "nodeAffinity", REQUIRED_AFFINITY],
+                terms,
+            );
         }
         PodKey::LogCollection => {
-            let switches = LOG_CHOICES.into_iter().filter(|(choice, _)| *choice == after).flat_map(|(_, switches)| switches);
+            let switches = LOG_CHOICES
+                .into_iter()
+                .filter(|(choice, _)| *choice == after)
+                .flat_map(|(_, switches)| switches);
             for ((parameter, _), is_on) in LOG_SWITCHES.into_iter().zip(switches) {
-                set_in_list(patch, body, &["spec", "preActions"], LOGGING_ACTION, &["parameters", parameter], json!(is_on));
+                set_in_list(
+                    patch,
+                    body,
+                    &["spec", "preActions"],
+                    LOGGING_ACTION,
+                    &["parameters", parameter],
+                    json!(is_on),
+                );
             }
         }
         PodKey::LivenessProbe | PodKey::ReadinessProbe => {
             for (name, value) in pairs(after) {
-                set_path(patch, &["spec", "parameters", "probes", change.key.key(), name], json!(value.parse::<u32>().ok()));
+                set_path(
+                    patch,
+                    &["spec", "parameters", "probes", change.key.key(), name],
+                    json!(value.parse::<u32>().ok()),
+                );
             }
         }
         _ => {}
     }
 }
 
-/// Sets a field of the entry with this name. A merge patch replaces a list, so the other entries are repeated.
-fn set_in_list(patch: &mut Value, body: &Value, list: &[&str], name: &str, field: &[&str], value: Value) {
-    let entries_in = |root: &Value| list.iter().fold(root, |value, key| &value[*key]).as_array().cloned();
+/// Sets a field of the entry with this name. A merge patch replaces a list, so the other entries
+/// are repeated.
+fn set_in_list(
+    patch: &mut Value,
+    body: &Value,
+    list: &[&str],
+    name: &str,
+    field: &[&str],
+    value: Value,
+) {
+    let entries_in =
+        |root: &Value| list.iter().fold(root, |value, key| &value[*key]).as_array().cloned();
     let mut entries = entries_in(patch).or_else(|| entries_in(body)).unwrap_or_default();
     if entries.iter().all(|entry| entry["name"] != name) {
         entries.push(json!({"name": name}));
@@ -140,23 +229,32 @@ fn set_in_list(patch: &mut Value, body: &Value, list: &[&str], name: &str, field
 }
 
 fn to_values(fields: [(PodKey, Option<String>); 4], probes: &Value) -> PodValues {
-    let set = fields.into_iter().filter_map(|(key, value)| Some((key, value.filter(|value| !value.is_empty() && value != ANY_NODE)?)));
+    let set = fields.into_iter().filter_map(|(key, value)| {
+        Some((key, value.filter(|value| !value.is_empty() && value != ANY_NODE)?))
+    });
     set.chain(PROBES.map(|key| (key, timings(&probes[key.key()])))).collect()
 }
 
 fn timings(probe: &Value) -> String {
     let lines = PROBE_TIMINGS.map(|timing| {
         let fallback = if probe.is_null() { timing.default } else { timing.if_unset };
-        format!("{}={}", timing.name, probe[timing.name].as_u64().filter(|value| *value > 0).unwrap_or(fallback.into()))
+        format!(
+            "{}={}",
+            timing.name,
+            probe[timing.name].as_u64().filter(|value| *value > 0).unwrap_or(fallback.into())
+        )
     });
     lines.join("\n")
 }
 
-/// Returns one option per line, or `None` if Menagerie wouldn't have written them. Such options may hold secrets.
+/// Returns one option per line, or `None` if Menagerie wouldn't have written them. Such options may
+/// hold secrets.
 fn jvm_options(container: &Value) -> Option<String> {
     let variable = named(&container["env"], OPTIONS_VAR);
-    let options: Vec<&str> = variable["value"].as_str().unwrap_or_default().split_whitespace().collect();
-    (variable["valueFrom"].is_null() && options.iter().all(|option| is_tuning(option))).then(|| options.join("\n"))
+    let options: Vec<&str> =
+        variable["value"].as_str().unwrap_or_default().split_whitespace().collect();
+    (variable["valueFrom"].is_null() && options.iter().all(|option| is_tuning(option)))
+        .then(|| options.join("\n"))
 }
 
 /// Returns `None` if both places have rules, because OpenSaola then mixes them by position.
@@ -175,7 +273,10 @@ fn has_required_affinity(pod: &Value) -> bool {
 }
 
 fn log_collection(switches: [bool; 2]) -> Option<String> {
-    LOG_CHOICES.into_iter().find(|(_, other)| *other == switches).map(|(choice, _)| choice.to_owned())
+    LOG_CHOICES
+        .into_iter()
+        .find(|(_, other)| *other == switches)
+        .map(|(choice, _)| choice.to_owned())
 }
 
 fn action_parameters<'a>(spec: &'a Value, action: &str) -> &'a Value {
@@ -184,5 +285,7 @@ fn action_parameters<'a>(spec: &'a Value, action: &str) -> &'a Value {
 
 /// Returns the last entry with this name, which is the one that counts among variables.
 fn named<'a>(list: &'a Value, name: &str) -> &'a Value {
-    list.as_array().and_then(|entries| entries.iter().rfind(|entry| entry["name"] == name)).unwrap_or(&Value::Null)
+    list.as_array()
+        .and_then(|entries| entries.iter().rfind(|entry| entry["name"] == name))
+        .unwrap_or(&Value::Null)
 }

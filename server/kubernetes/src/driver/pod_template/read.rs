@@ -3,8 +3,8 @@
 use k8s_openapi::api::apps::v1::StatefulSet;
 use menagerie_model::{
     actions::pod_template::{
-        AntiAffinity, DEFAULT_SERVICE_ACCOUNT, NodeRule, PodKey, PodObject, PodTemplateSource, PodValues, Toleration, TolerationEffect,
-        is_reserved, is_tuning,
+        AntiAffinity, DEFAULT_SERVICE_ACCOUNT, NodeRule, PodKey, PodObject, PodTemplateSource,
+        PodValues, Toleration, TolerationEffect, is_reserved, is_tuning,
     },
     kubernetes::pod::ZONE,
 };
@@ -21,7 +21,8 @@ pub(crate) const CONTAINER: &str = "zookeeper";
 /// The value shown for an anti-affinity that matches none of the presets.
 const OTHER: &str = "other";
 const DEFAULT_LOG_LEVEL: &str = "INFO";
-/// Goes into `JAVA_TOOL_OPTIONS` with the JVM options. The JVM reads that variable itself, so it works with every start script.
+/// Goes into `JAVA_TOOL_OPTIONS` with the JVM options. The JVM reads that variable itself, so it
+/// works with every start script.
 pub(crate) const JSON_LOG_OPTION: &str = "-Dlogback.configurationFile=/config/logback-json.xml";
 pub(crate) const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
@@ -29,7 +30,9 @@ pub(crate) const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDurin
 const fn heap_var_name(source: PodTemplateSource) -> &'static str {
     match source {
         PodTemplateSource::StatefulSet => HEAP_MB_VAR,
-        PodTemplateSource::Pravega | PodTemplateSource::OpenSaola | PodTemplateSource::Stackable => HEAP_VAR,
+        PodTemplateSource::Pravega
+        | PodTemplateSource::OpenSaola
+        | PodTemplateSource::Stackable => HEAP_VAR,
     }
 }
 
@@ -44,7 +47,14 @@ pub(crate) fn values(object: &PodObject, template: &Value) -> PodValues {
     let fields = [
         (PodKey::Cpu, text(&requests["cpu"]).or_else(|| text(&limits["cpu"]))),
         (PodKey::Memory, memory(text(&requests["memory"]), text(&limits["memory"]))),
-        (PodKey::HeapMb, if source == PodTemplateSource::Stackable { None } else { variable(container, heap_var_name(source)) }),
+        (
+            PodKey::HeapMb,
+            if source == PodTemplateSource::Stackable {
+                None
+            } else {
+                variable(container, heap_var_name(source))
+            },
+        ),
         (PodKey::NodeSelector, map_to_lines(&spec["nodeSelector"], |_| true)),
         (PodKey::Tolerations, tolerations(&spec["tolerations"])),
         (PodKey::AntiAffinity, anti_affinity(object, &spec["affinity"])),
@@ -52,12 +62,17 @@ pub(crate) fn values(object: &PodObject, template: &Value) -> PodValues {
         (PodKey::Annotations, map_to_lines(&metadata["annotations"], |key| !is_reserved(key))),
         (
             PodKey::LogLevel,
-            (source == PodTemplateSource::StatefulSet)
-                .then(|| variable(container, "LOG_LEVEL").unwrap_or_else(|| DEFAULT_LOG_LEVEL.to_owned())),
+            (source == PodTemplateSource::StatefulSet).then(|| {
+                variable(container, "LOG_LEVEL").unwrap_or_else(|| DEFAULT_LOG_LEVEL.to_owned())
+            }),
         ),
     ];
     let own_fields = (source == PodTemplateSource::StatefulSet).then(|| own_fields(spec));
-    fields.into_iter().chain(own_fields.into_iter().flatten()).filter_map(|(key, value)| Some((key, value?))).collect()
+    fields
+        .into_iter()
+        .chain(own_fields.into_iter().flatten())
+        .filter_map(|(key, value)| Some((key, value?)))
+        .collect()
 }
 
 /// Extracts the fields that only Menagerie's own ensembles have.
@@ -65,7 +80,9 @@ fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 10] {
     let server = container(spec);
     let is_read_only = server["securityContext"]["readOnlyRootFilesystem"] == true;
     let (has_json_log, options) = tool_options(spec);
-    let zones = spec["topologySpreadConstraints"].as_array().and_then(|all| all.iter().find(|spread| spread["topologyKey"] == ZONE));
+    let zones = spec["topologySpreadConstraints"]
+        .as_array()
+        .and_then(|all| all.iter().find(|spread| spread["topologyKey"] == ZONE));
     let zone_spread = match zones {
         None => "off",
         Some(spread) if spread["maxSkew"] != 1 => OTHER,
@@ -74,26 +91,39 @@ fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 10] {
     };
     [
         (PodKey::LogFormat, Some(if has_json_log { "json" } else { "text" }.to_owned())),
-        (PodKey::JvmOptions, (!options.is_empty() && !has_custom_options(spec)).then(|| options.join("\n"))),
+        (
+            PodKey::JvmOptions,
+            (!options.is_empty() && !has_custom_options(spec)).then(|| options.join("\n")),
+        ),
         (PodKey::NodeAffinity, node_affinity(spec).filter(|lines| !lines.is_empty())),
         (PodKey::ZoneSpread, Some(zone_spread.to_owned())),
         (PodKey::CpuLimit, text(&server["resources"]["limits"]["cpu"])),
         (PodKey::ImagePullSecrets, names(&spec["imagePullSecrets"])),
         (PodKey::PriorityClass, text(&spec["priorityClassName"]).filter(|name| !name.is_empty())),
-        (PodKey::ServiceAccount, text(&spec["serviceAccountName"]).filter(|name| !["", DEFAULT_SERVICE_ACCOUNT].contains(&name.as_str()))),
+        (
+            PodKey::ServiceAccount,
+            text(&spec["serviceAccountName"])
+                .filter(|name| !["", DEFAULT_SERVICE_ACCOUNT].contains(&name.as_str())),
+        ),
         (PodKey::ReadOnlyRoot, Some(if is_read_only { "on" } else { "off" }.to_owned())),
         (PodKey::ProbeType, probe_type(spec).map(str::to_owned)),
     ]
 }
 
-/// Returns `None` unless the server has the probes of `Probes.java`. A mesh may redirect a pod's HTTP probes to a port of its own.
+/// Returns `None` unless the server has the probes of `Probes.java`. A mesh may redirect a pod's
+/// HTTP probes to a port of its own.
 pub(crate) fn probe_type(spec: &Value) -> Option<&'static str> {
     let probe = &container(spec)["readinessProbe"];
-    if probe["tcpSocket"]["port"] == "serving" { Some("tcp") } else { probe["httpGet"].is_object().then_some("http") }
+    if probe["tcpSocket"]["port"] == "serving" {
+        Some("tcp")
+    } else {
+        probe["httpGet"].is_object().then_some("http")
+    }
 }
 
 fn names(references: &Value) -> Option<String> {
-    let mut names: Vec<String> = references.as_array()?.iter().filter_map(|reference| text(&reference["name"])).collect();
+    let mut names: Vec<String> =
+        references.as_array()?.iter().filter_map(|reference| text(&reference["name"])).collect();
     names.sort();
     (!names.is_empty()).then(|| names.join("\n"))
 }
@@ -113,15 +143,20 @@ pub(crate) fn has_custom_options(spec: &Value) -> bool {
 
 /// Formats the required node affinity as sorted lines. Returns `None` if lines can't express it.
 pub(crate) fn node_affinity(spec: &Value) -> Option<String> {
-    let terms = spec["affinity"]["nodeAffinity"][REQUIRED_AFFINITY]["nodeSelectorTerms"].as_array().map(Vec::as_slice).unwrap_or_default();
+    let terms = spec["affinity"]["nodeAffinity"][REQUIRED_AFFINITY]["nodeSelectorTerms"]
+        .as_array()
+        .map(Vec::as_slice)
+        .unwrap_or_default();
     let expressions = match terms {
         [] => return Some(String::new()),
         [only] if only["matchFields"].is_null() => only["matchExpressions"].as_array()?,
         _ => return None,
     };
     let line = |expression: &Value| {
-        let operator = NodeRule::OPERATORS.into_iter().find(|operator| expression["operator"] == *operator)?;
-        let values = expression["values"].as_array().into_iter().flatten().filter_map(text).collect();
+        let operator =
+            NodeRule::OPERATORS.into_iter().find(|operator| expression["operator"] == *operator)?;
+        let values =
+            expression["values"].as_array().into_iter().flatten().filter_map(text).collect();
         Some(NodeRule { key: text(&expression["key"])?, operator, values }.to_string())
     };
     let mut lines: Vec<String> = expressions.iter().map(line).collect::<Option<_>>()?;
@@ -131,7 +166,8 @@ pub(crate) fn node_affinity(spec: &Value) -> Option<String> {
 
 pub(crate) fn container(spec: &Value) -> &Value {
     let containers = spec["containers"].as_array();
-    let named = containers.and_then(|containers| containers.iter().find(|container| container["name"] == CONTAINER));
+    let named = containers
+        .and_then(|containers| containers.iter().find(|container| container["name"] == CONTAINER));
     named.or_else(|| containers.and_then(|containers| containers.first())).unwrap_or(&Value::Null)
 }
 
@@ -142,7 +178,9 @@ pub(crate) fn text(value: &Value) -> Option<String> {
 /// Formats the memory, as `request/limit` if the two differ.
 fn memory(request: Option<String>, limit: Option<String>) -> Option<String> {
     match (request, limit) {
-        (Some(request), Some(limit)) if !PodKey::Memory.is_equivalent(&request, &limit) => Some(format!("{request}/{limit}")),
+        (Some(request), Some(limit)) if !PodKey::Memory.is_equivalent(&request, &limit) => {
+            Some(format!("{request}/{limit}"))
+        }
         (request, limit) => limit.or(request),
     }
 }
@@ -152,10 +190,13 @@ fn variable(container: &Value, name: &str) -> Option<String> {
     text(&entry["value"])
 }
 
-/// Formats a map as sorted `key=value` lines. Multi-line values are omitted, so edits leave them unchanged.
+/// Formats a map as sorted `key=value` lines. Multi-line values are omitted, so edits leave them
+/// unchanged.
 fn map_to_lines(map: &Value, include: fn(&str) -> bool) -> Option<String> {
     let pairs = map.as_object()?.iter().filter(|(key, _)| include(key));
-    let pair = |(key, value): (&String, &Value)| text(value).filter(|value| !value.contains('\n')).map(|value| format!("{key}={value}"));
+    let pair = |(key, value): (&String, &Value)| {
+        text(value).filter(|value| !value.contains('\n')).map(|value| format!("{key}={value}"))
+    };
     let mut lines: Vec<String> = pairs.filter_map(pair).collect();
     lines.sort();
     (!lines.is_empty()).then(|| lines.join("\n"))
@@ -168,26 +209,38 @@ fn tolerations(list: &Value) -> Option<String> {
         effect: entry["effect"].as_str().and_then(TolerationEffect::from_key),
         seconds: entry["tolerationSeconds"].as_i64(),
     };
-    let mut lines: Vec<String> = list.as_array()?.iter().map(|entry| parse(entry).to_string()).collect();
+    let mut lines: Vec<String> =
+        list.as_array()?.iter().map(|entry| parse(entry).to_string()).collect();
     lines.sort();
     (!lines.is_empty()).then(|| lines.join("\n"))
 }
 
-/// Matches the anti-affinity to a preset, provided that all terms select the members themselves. Returns `None` if it is unset and the
-/// operator's default applies.
+/// Matches the anti-affinity to a preset, provided that all terms select the members themselves.
+/// Returns `None` if it is unset and the operator's default applies.
 fn anti_affinity(object: &PodObject, affinity: &Value) -> Option<String> {
     let terms = &affinity["podAntiAffinity"];
-    if terms.is_null() && (object.source.rolls_automatically() && affinity.is_null() || object.source == PodTemplateSource::Stackable) {
+    if terms.is_null()
+        && (object.source.rolls_automatically() && affinity.is_null()
+            || object.source == PodTemplateSource::Stackable)
+    {
         return None;
     }
     let list = |field: &str| terms[field].as_array().map(Vec::as_slice).unwrap_or_default();
-    let required: Vec<&Value> = list("requiredDuringSchedulingIgnoredDuringExecution").iter().collect();
-    let mut preferred: Vec<&Value> = list("preferredDuringSchedulingIgnoredDuringExecution").iter().collect();
+    let required: Vec<&Value> =
+        list("requiredDuringSchedulingIgnoredDuringExecution").iter().collect();
+    let mut preferred: Vec<&Value> =
+        list("preferredDuringSchedulingIgnoredDuringExecution").iter().collect();
     preferred.sort_by_key(|term| std::cmp::Reverse(term["weight"].as_i64()));
-    let preferred: Vec<&Value> = preferred.into_iter().map(|term| &term["podAffinityTerm"]).collect();
-    let selects_members = |term: &&Value| term["labelSelector"].to_string().contains(&format!("\"{}\"", object.name));
+    let preferred: Vec<&Value> =
+        preferred.into_iter().map(|term| &term["podAffinityTerm"]).collect();
+    let selects_members =
+        |term: &&Value| term["labelSelector"].to_string().contains(&format!("\"{}\"", object.name));
     let selects_only_members = required.iter().chain(&preferred).all(selects_members);
-    let kind = if selects_only_members { AntiAffinity::from_topologies(&topologies(&required), &topologies(&preferred)) } else { None };
+    let kind = if selects_only_members {
+        AntiAffinity::from_topologies(&topologies(&required), &topologies(&preferred))
+    } else {
+        None
+    };
     Some(kind.map_or(OTHER, AntiAffinity::key).to_owned())
 }
 
@@ -195,7 +248,8 @@ fn topologies<'a>(terms: &[&'a Value]) -> Vec<&'a str> {
     terms.iter().map(|term| term["topologyKey"].as_str().unwrap_or_default()).collect()
 }
 
-/// Returns whether the controller has observed the latest generation and the strategy is `OnDelete`, so that it replaces no pods by itself.
+/// Returns whether the controller has observed the latest generation and the strategy is
+/// `OnDelete`, so that it replaces no pods by itself.
 pub(crate) fn is_effective(set: &StatefulSet) -> bool {
     !is_generation_unobserved(set) && is_on_delete(set)
 }

@@ -50,16 +50,28 @@ pub(in crate::driver) fn to_template(pod: &Value, resources: &Value) -> Value {
 }
 
 /// Builds the patch for `spec.pod`, without the resources, which OpenSaola keeps elsewhere.
-pub(in crate::driver) fn pod_patch(object: &PodObject, pod: &Value, changes: &[PodChange]) -> Value {
+pub(in crate::driver) fn pod_patch(
+    object: &PodObject,
+    pod: &Value,
+    changes: &[PodChange],
+) -> Value {
     let mut patch = Value::Null;
     for change in changes {
         let after = change.after.as_deref().unwrap_or_default();
         match change.key {
             PodKey::HeapMb => set_path(&mut patch, &["env"], env_with_heap(pod, after)),
-            PodKey::NodeSelector | PodKey::Labels | PodKey::Annotations => set_entries(&mut patch, &[change.key.key()], change),
-            PodKey::Tolerations => set_path(&mut patch, &["tolerations"], tolerations(object.source, after)),
+            PodKey::NodeSelector | PodKey::Labels | PodKey::Annotations => {
+                set_entries(&mut patch, &[change.key.key()], change)
+            }
+            PodKey::Tolerations => {
+                set_path(&mut patch, &["tolerations"], tolerations(object.source, after))
+            }
             PodKey::AntiAffinity => {
-                set_path(&mut patch, &["affinity", "podAntiAffinity"], anti_affinity(object.source, &json!({"app": object.name}), after));
+                set_path(
+                    &mut patch,
+                    &["affinity", "podAntiAffinity"],
+                    anti_affinity(object.source, &json!({"app": object.name}), after),
+                );
             }
             _ => {}
         }
@@ -67,7 +79,8 @@ pub(in crate::driver) fn pod_patch(object: &PodObject, pod: &Value, changes: &[P
     patch
 }
 
-/// Returns all environment variables with only the heap size changed, because a merge patch replaces the entire list.
+/// Returns all environment variables with only the heap size changed, because a merge patch
+/// replaces the entire list.
 fn env_with_heap(pod: &Value, heap_mb: &str) -> Value {
     let mut env = pod["env"].as_array().cloned().unwrap_or_default();
     let heap = json!({"name": HEAP_VAR, "value": heap_mb});

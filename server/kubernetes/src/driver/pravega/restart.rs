@@ -7,14 +7,22 @@ use crate::{driver::Withdrawal, mark};
 
 /// Builds the patch that sets the flag for this operation.
 ///
-/// The flag and the annotation are written together. The operator clears the flag immediately, so the annotation tells an engine not to
-/// write it again.
+/// The flag and the annotation are written together. The operator clears the flag immediately, so
+/// the annotation tells an engine not to write it again.
 pub(crate) fn flag_patch(operation: &str) -> Value {
-    json!({"metadata": {"annotations": {mark::RESTART: operation}}, "spec": {"triggerRollingRestart": true}})
+    json!({
+        "metadata": {"annotations": {mark::RESTART: operation}},
+        "spec": {"triggerRollingRestart": true},
+    })
 }
 
 pub(crate) fn is_flagged_by(cluster: &DynamicObject, operation: &str) -> bool {
-    cluster.metadata.annotations.as_ref().and_then(|annotations| annotations.get(mark::RESTART)).is_some_and(|id| id == operation)
+    cluster
+        .metadata
+        .annotations
+        .as_ref()
+        .and_then(|annotations| annotations.get(mark::RESTART))
+        .is_some_and(|id| id == operation)
 }
 
 /// Returns `None` unless this operation's flag is still pending.
@@ -22,7 +30,10 @@ pub(crate) fn withdraw_flag(cluster: &DynamicObject, operation: &str) -> Option<
     if cluster.data["spec"]["triggerRollingRestart"] != true || !is_flagged_by(cluster, operation) {
         return None;
     }
-    let patch = json!({"metadata": {"annotations": {mark::RESTART: null}}, "spec": {"triggerRollingRestart": null}});
+    let patch = json!({
+        "metadata": {"annotations": {mark::RESTART: null}},
+        "spec": {"triggerRollingRestart": null},
+    });
     Some(Withdrawal { patch, fields: vec!["spec.triggerRollingRestart"] })
 }
 
@@ -34,7 +45,10 @@ mod tests {
     fn flag_and_operation_annotation_share_one_patch() {
         assert_eq!(
             flag_patch("7"),
-            json!({"metadata": {"annotations": {"menagerie.dev/restart": "7"}}, "spec": {"triggerRollingRestart": true}})
+            json!({
+                "metadata": {"annotations": {"menagerie.dev/restart": "7"}},
+                "spec": {"triggerRollingRestart": true},
+            })
         );
     }
 

@@ -10,11 +10,14 @@ pub(crate) fn is_blocked(status: &Value) -> bool {
     status[conditions_field(status)].as_array().into_iter().flatten().any(is_blocking)
 }
 
-/// Builds the patch that resets the blocking conditions. It repeats the others, because a merge patch replaces the entire list.
+/// Builds the patch that resets the blocking conditions. It repeats the others, because a merge
+/// patch replaces the entire list.
 pub(crate) fn clear_upgrade_patch(status: &Value) -> Value {
     let field = conditions_field(status);
     let mut conditions = status[field].clone();
-    for condition in conditions.as_array_mut().into_iter().flatten().filter(|condition| is_blocking(condition)) {
+    for condition in
+        conditions.as_array_mut().into_iter().flatten().filter(|condition| is_blocking(condition))
+    {
         if let Some(fields) = condition.as_object_mut() {
             fields.retain(|key, _| !["reason", "message"].contains(&key.as_str()));
             fields.insert("status".into(), json!("False"));
@@ -29,7 +32,8 @@ fn conditions_field(status: &Value) -> &'static str {
 }
 
 fn is_blocking(condition: &Value) -> bool {
-    condition["type"].as_str().is_some_and(|kind| BLOCKING_CONDITIONS.contains(&kind)) && condition["status"] == "True"
+    condition["type"].as_str().is_some_and(|kind| BLOCKING_CONDITIONS.contains(&kind))
+        && condition["status"] == "True"
 }
 
 #[cfg(test)]
@@ -40,14 +44,23 @@ mod tests {
 
     #[test]
     fn clear_upgrade_resets_only_blocking_conditions() {
-        let object: DynamicObject = serde_saphyr::from_str(include_str!("../../fixtures/pravega/upgrade_failed.yaml")).unwrap();
+        let object: DynamicObject =
+            serde_saphyr::from_str(include_str!("../../fixtures/pravega/upgrade_failed.yaml"))
+                .unwrap();
         let conditions = object.data["status"]["conditions"].clone();
         assert!(is_blocked(&object.data["status"]));
         let patch = clear_upgrade_patch(&object.data["status"]);
         assert_eq!(patch["status"]["targetVersion"], Value::Null);
         let after = &patch["status"]["conditions"];
         assert!(!is_blocked(&patch["status"]));
-        assert_eq!((after[0].clone(), after.as_array().unwrap().len()), (conditions[0].clone(), 3), "PodsReady is left to the operator");
-        assert_eq!((&after[2]["type"], &after[2]["status"], after[2].get("reason")), (&json!("Error"), &json!("False"), None));
+        assert_eq!(
+            (after[0].clone(), after.as_array().unwrap().len()),
+            (conditions[0].clone(), 3),
+            "PodsReady is left to the operator"
+        );
+        assert_eq!(
+            (&after[2]["type"], &after[2]["status"], after[2].get("reason")),
+            (&json!("Error"), &json!("False"), None)
+        );
     }
 }

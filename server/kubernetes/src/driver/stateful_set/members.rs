@@ -1,5 +1,5 @@
-//! Builds members by ordinal: one per desired replica, and one per surplus pod. Pods are matched by owner UID, which excludes those of an
-//! earlier StatefulSet with the same name.
+//! Builds members by ordinal: one per desired replica, and one per surplus pod. Pods are matched by
+//! owner UID, which excludes those of an earlier StatefulSet with the same name.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -35,22 +35,38 @@ pub(super) fn members(
 ) -> Vec<ObservedMember> {
     let Some(name) = objects.stateful_set.metadata.name.as_deref() else { return vec![] };
     let desired = desired_ordinals(spec);
-    let pods: Vec<(u16, &Arc<Pod>)> =
-        owned_pods(objects).filter_map(|pod| Some((parse_ordinal(pod.metadata.name.as_deref()?, name)?, pod))).collect();
-    let ordinals: BTreeSet<u16> =
-        desired.clone().chain(stopped_ordinals(objects, spec)).chain(pods.iter().map(|(ordinal, _)| *ordinal)).collect();
-    let origin = storage::Origin { driver, is_managed: layout::scaling(&objects.stateful_set.metadata) == ScalingMethod::Menagerie };
+    let pods: Vec<(u16, &Arc<Pod>)> = owned_pods(objects)
+        .filter_map(|pod| Some((parse_ordinal(pod.metadata.name.as_deref()?, name)?, pod)))
+        .collect();
+    let ordinals: BTreeSet<u16> = desired
+        .clone()
+        .chain(stopped_ordinals(objects, spec))
+        .chain(pods.iter().map(|(ordinal, _)| *ordinal))
+        .collect();
+    let origin = storage::Origin {
+        driver,
+        is_managed: layout::scaling(&objects.stateful_set.metadata) == ScalingMethod::Menagerie,
+    };
     let observers = mark::observers(&objects.stateful_set.metadata);
     let member = |ordinal: u16| {
         let myid = layout::myid(container, ordinal)?;
         let pod = pods.iter().find(|(pod_ordinal, _)| *pod_ordinal == ordinal).map(|(_, pod)| pod);
-        let claims: Vec<(&str, String)> =
-            claim_templates(spec).map(|template| (template, format!("{template}-{name}-{ordinal}"))).collect();
-        let mut mounts = storage::mounts(objects, spec, container, pod.map(|pod| &***pod), &claims, origin);
-        // Pick the data volume. Others have different uses, such as holding the address of Stackable's listener.
+        let claims: Vec<(&str, String)> = claim_templates(spec)
+            .map(|template| (template, format!("{template}-{name}-{ordinal}")))
+            .collect();
+        let mut mounts =
+            storage::mounts(objects, spec, container, pod.map(|pod| &***pod), &claims, origin);
+        // Pick the data volume. Others have different uses, such as holding the address of
+        // Stackable's listener.
         let data = mounts.storage(None).data;
-        let has_data = |volume: &Volume| matches!(&data, StorageLocation::Claim { claim, .. } if *claim == volume.claim);
-        let mut volumes: Vec<Volume> = claims.iter().filter_map(|(_, claim)| find_volume(objects, claim)).collect();
+        let has_data = |volume: &Volume| {
+            matches!(
+                &data,
+                StorageLocation::Claim { claim, .. } if *claim == volume.claim
+            )
+        };
+        let mut volumes: Vec<Volume> =
+            claims.iter().filter_map(|(_, claim)| find_volume(objects, claim)).collect();
         volumes.sort_by_key(|volume| !has_data(volume));
         let mut volumes = volumes.into_iter();
         let volume = volumes.next();
@@ -60,8 +76,18 @@ pub(super) fn members(
             ordinal,
             pod: format!("{name}-{ordinal}"),
             is_desired: desired.contains(&ordinal),
-            peer_type: if observers.contains(&myid) { PeerType::Observer } else { layout::peer_type(container, myid) },
-            facts: pod.map(|pod| Arc::new(pod_facts::from_pod(pod, container.map(|c| c.name.as_str()), &objects.events))),
+            peer_type: if observers.contains(&myid) {
+                PeerType::Observer
+            } else {
+                layout::peer_type(container, myid)
+            },
+            facts: pod.map(|pod| {
+                Arc::new(pod_facts::from_pod(
+                    pod,
+                    container.map(|c| c.name.as_str()),
+                    &objects.events,
+                ))
+            }),
             volume,
             mounts,
             names: names(objects, spec, format!("{name}-{ordinal}")),
@@ -72,26 +98,39 @@ pub(super) fn members(
     members
 }
 
-/// Returns the pod's name and the Services that reach only this pod, either by its label or because it is the only replica.
+/// Returns the pod's name and the Services that reach only this pod, either by its label or because
+/// it is the only replica.
 fn names(objects: &StatefulSetObjects, spec: &StatefulSetSpec, pod: String) -> HostNames {
     let name = |service: &Arc<Service>| service.metadata.name.clone();
-    let selects_pod = |service: &&Arc<Service>| service.spec.as_ref().and_then(|spec| spec.selector.as_ref()?.get(POD_NAME)) == Some(&pod);
+    let selects_pod = |service: &&Arc<Service>| {
+        service.spec.as_ref().and_then(|spec| spec.selector.as_ref()?.get(POD_NAME)) == Some(&pod)
+    };
     let dedicated = objects.pod_services.iter().filter(selects_pod).filter_map(name);
     let set_wide = if replicas(spec) == 1 { objects.services.as_slice() } else { &[] };
     HostNames { services: dedicated.chain(set_wide.iter().filter_map(name)).collect(), host: pod }
 }
 
-/// Returns the volumes left over from an earlier, larger ensemble: those of neither a desired nor a stopped member.
-pub(super) fn spare_volumes(objects: &StatefulSetObjects, spec: &StatefulSetSpec) -> Vec<SpareVolume> {
+/// Returns the volumes left over from an earlier, larger ensemble: those of neither a desired nor a
+/// stopped member.
+pub(super) fn spare_volumes(
+    objects: &StatefulSetObjects,
+    spec: &StatefulSetSpec,
+) -> Vec<SpareVolume> {
     let set = &objects.stateful_set.metadata;
     let Some(name) = set.name.as_deref() else { return vec![] };
     let desired = desired_ordinals(spec);
     let on_trial = if replicas(spec) == 1 { stopped::recorded_members(objects) } else { None };
-    let reserved = on_trial.map_or_else(|| stopped_ordinals(objects, spec), |members| desired.start..desired.start.saturating_add(members));
+    let reserved = on_trial.map_or_else(
+        || stopped_ordinals(objects, spec),
+        |members| desired.start..desired.start.saturating_add(members),
+    );
     let spare = |claim: &Arc<PersistentVolumeClaim>| {
-        let claim_ordinal = |template: &str| parse_ordinal(claim.metadata.name.as_deref()?, &format!("{template}-{name}"));
-        let ordinal =
-            claim_templates(spec).find_map(claim_ordinal).filter(|ordinal| !desired.contains(ordinal) && !reserved.contains(ordinal))?;
+        let claim_ordinal = |template: &str| {
+            parse_ordinal(claim.metadata.name.as_deref()?, &format!("{template}-{name}"))
+        };
+        let ordinal = claim_templates(spec)
+            .find_map(claim_ordinal)
+            .filter(|ordinal| !desired.contains(ordinal) && !reserved.contains(ordinal))?;
         let created = claim.metadata.creation_timestamp.as_ref();
         let set_created = set.creation_timestamp.as_ref();
         Some(SpareVolume {
@@ -99,7 +138,9 @@ pub(super) fn spare_volumes(objects: &StatefulSetObjects, spec: &StatefulSetSpec
             pod: format!("{name}-{ordinal}"),
             members: ordinal.checked_sub(desired.start).map(|index| index.saturating_add(1)),
             created_at: created.map(|at| Timestamp::from_ms(at.0.as_millisecond())),
-            is_inherited: created.zip(set_created).is_some_and(|(created, set_created)| created.0 < set_created.0),
+            is_inherited: created
+                .zip(set_created)
+                .is_some_and(|(created, set_created)| created.0 < set_created.0),
         })
     };
     let mut volumes: Vec<SpareVolume> = objects.claims.iter().filter_map(spare).collect();
@@ -107,25 +148,35 @@ pub(super) fn spare_volumes(objects: &StatefulSetObjects, spec: &StatefulSetSpec
     volumes
 }
 
-/// Returns the ordinals that should have a pod. `spec.ordinals.start` moves the first one (Kubernetes 1.31).
+/// Returns the ordinals that should have a pod. `spec.ordinals.start` moves the first one
+/// (Kubernetes 1.31).
 fn desired_ordinals(spec: &StatefulSetSpec) -> std::ops::Range<u16> {
-    let start = spec.ordinals.as_ref().and_then(|o| o.start).and_then(|start| u16::try_from(start).ok()).unwrap_or_default();
+    let start = spec
+        .ordinals
+        .as_ref()
+        .and_then(|o| o.start)
+        .and_then(|start| u16::try_from(start).ok())
+        .unwrap_or_default();
     start..start.saturating_add(replicas(spec))
 }
 
 /// Returns the ordinals of stopped members, which come back when the ensemble is started.
 fn stopped_ordinals(objects: &StatefulSetObjects, spec: &StatefulSetSpec) -> std::ops::Range<u16> {
     let desired = desired_ordinals(spec);
-    let members = stopped::stopped(objects, spec).map_or(0, |stopped| stopped.members.min(MAX_MEMBERS));
+    let members =
+        stopped::stopped(objects, spec).map_or(0, |stopped| stopped.members.min(MAX_MEMBERS));
     desired.end..desired.end.saturating_add(members)
 }
 
 /// Counts the consecutive stopped members, from the first, that have a volume.
 pub(super) fn count_with_volumes(objects: &StatefulSetObjects, spec: &StatefulSetSpec) -> u16 {
     let name = objects.stateful_set.metadata.name.as_deref().unwrap_or_default();
-    let has_volume =
-        |ordinal: &u16| claim_templates(spec).any(|template| find_volume(objects, &format!("{template}-{name}-{ordinal}")).is_some());
-    (desired_ordinals(spec).end..).take_while(has_volume).take(usize::from(MAX_MEMBERS)).count() as u16
+    let has_volume = |ordinal: &u16| {
+        claim_templates(spec)
+            .any(|template| find_volume(objects, &format!("{template}-{name}-{ordinal}")).is_some())
+    };
+    (desired_ordinals(spec).end..).take_while(has_volume).take(usize::from(MAX_MEMBERS)).count()
+        as u16
 }
 
 fn claim_templates(spec: &StatefulSetSpec) -> impl Iterator<Item = &str> {
@@ -134,7 +185,9 @@ fn claim_templates(spec: &StatefulSetSpec) -> impl Iterator<Item = &str> {
 
 fn owned_pods(objects: &StatefulSetObjects) -> impl Iterator<Item = &Arc<Pod>> {
     let uid = objects.stateful_set.metadata.uid.as_deref();
-    objects.pods.iter().filter(move |pod| pod.metadata.owner_references.iter().flatten().any(|owner| Some(owner.uid.as_str()) == uid))
+    objects.pods.iter().filter(move |pod| {
+        pod.metadata.owner_references.iter().flatten().any(|owner| Some(owner.uid.as_str()) == uid)
+    })
 }
 
 /// Parses the ordinal in `<prefix>-<ordinal>`.
@@ -143,14 +196,22 @@ fn parse_ordinal(name: &str, prefix: &str) -> Option<u16> {
 }
 
 fn find_volume(objects: &StatefulSetObjects, name: &str) -> Option<Volume> {
-    objects.claims.iter().find(|claim| claim.metadata.name.as_deref() == Some(name)).and_then(|claim| to_volume(claim))
+    objects
+        .claims
+        .iter()
+        .find(|claim| claim.metadata.name.as_deref() == Some(name))
+        .and_then(|claim| to_volume(claim))
 }
 
 /// Summarises a claim for display.
 pub fn to_volume(claim: &PersistentVolumeClaim) -> Option<Volume> {
     Some(Volume {
         claim: claim.metadata.name.clone()?,
-        phase: claim.status.as_ref().and_then(|status| status.phase.clone()).unwrap_or_else(|| "Unknown".into()),
+        phase: claim
+            .status
+            .as_ref()
+            .and_then(|status| status.phase.clone())
+            .unwrap_or_else(|| "Unknown".into()),
         size: size(claim),
         storage_class: claim.spec.as_ref().and_then(|spec| spec.storage_class_name.clone()),
         deleting: claim.metadata.deletion_timestamp.is_some(),

@@ -17,11 +17,13 @@ pub enum StopCommand {
     Stop { members: u16, at: Timestamp, by: String },
     /// Scales back up to `members`.
     Start { members: u16 },
-    /// Runs only the first member of a stopped StatefulSet, or stops it again. The member count stays recorded.
+    /// Runs only the first member of a stopped StatefulSet, or stops it again. The member count
+    /// stays recorded.
     Trial { members: u16, is_running: bool },
 }
 
-/// Returns the update strategy that leaves pod replacement to Menagerie, since Kubernetes can't restart followers first and the leader last.
+/// Returns the update strategy that leaves pod replacement to Menagerie, since Kubernetes can't
+/// restart followers first and the leader last.
 ///
 /// A `partition` wouldn't work: a deleted pod below it comes back with the old template.
 pub(crate) fn on_delete_strategy() -> Value {
@@ -45,27 +47,49 @@ pub(crate) fn image_patch(image: &str) -> Value {
 }
 
 pub(crate) fn template_image(set: &StatefulSet) -> Option<&str> {
-    set.spec.as_ref()?.template.spec.as_ref()?.containers.iter().find(|container| container.name == CONTAINER)?.image.as_deref()
+    set.spec
+        .as_ref()?
+        .template
+        .spec
+        .as_ref()?
+        .containers
+        .iter()
+        .find(|container| container.name == CONTAINER)?
+        .image
+        .as_deref()
 }
 
 pub(crate) fn has_image(set: &StatefulSet, image: &str) -> bool {
     template_image(set) == Some(image) && is_on_delete(set)
 }
 
-/// Sets the replicas and annotations in one patch, so that a stopped ensemble always has the member count needed to start it.
+/// Sets the replicas and annotations in one patch, so that a stopped ensemble always has the member
+/// count needed to start it.
 pub(crate) fn stop_patch(command: &StopCommand) -> Value {
-    let annotations =
-        |members: Value, at: Value, by: Value| json!({mark::STOPPED_MEMBERS: members, mark::STOPPED_AT: at, mark::STOPPED_BY: by});
+    let annotations = |members: Value, at: Value, by: Value| {
+        json!({
+            mark::STOPPED_MEMBERS: members,
+            mark::STOPPED_AT: at,
+            mark::STOPPED_BY: by,
+        })
+    };
     match command {
         StopCommand::Stop { members, at, by } => {
-            let annotations = annotations(json!(members.to_string()), json!(at.rfc3339()), json!(by));
+            let annotations =
+                annotations(json!(members.to_string()), json!(at.rfc3339()), json!(by));
             json!({"metadata": {"annotations": annotations}, "spec": {"replicas": 0}})
         }
         StopCommand::Trial { members, is_running } => {
-            json!({"metadata": {"annotations": {mark::STOPPED_MEMBERS: members.to_string()}}, "spec": {"replicas": u16::from(*is_running)}})
+            json!({
+                "metadata": {"annotations": {mark::STOPPED_MEMBERS: members.to_string()}},
+                "spec": {"replicas": u16::from(*is_running)},
+            })
         }
         StopCommand::Start { members } => {
-            json!({"metadata": {"annotations": annotations(Value::Null, Value::Null, Value::Null)}, "spec": {"replicas": members}})
+            json!({
+                "metadata": {"annotations": annotations(Value::Null, Value::Null, Value::Null)},
+                "spec": {"replicas": members},
+            })
         }
     }
 }
@@ -75,7 +99,8 @@ pub(crate) fn restart_patch(at: Timestamp) -> Value {
 }
 
 pub(crate) fn is_restarted_at(set: &StatefulSet, at: Timestamp) -> bool {
-    let annotations = set.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref()?.annotations.as_ref());
+    let annotations =
+        set.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref()?.annotations.as_ref());
     annotations.and_then(|annotations| annotations.get(RESTARTED_AT)) == Some(&at.rfc3339())
 }
 
@@ -86,18 +111,32 @@ mod tests {
     #[test]
     fn stateful_set_patch_sets_image_and_on_delete() {
         let patch = upgrade_patch("zookeeper:3.9.4", "3.9.4");
-        assert_eq!(patch["spec"]["updateStrategy"], json!({"type": "OnDelete", "rollingUpdate": null}));
-        assert_eq!(patch["spec"]["template"]["spec"]["containers"], json!([{"name": "zookeeper", "image": "zookeeper:3.9.4"}]));
+        assert_eq!(
+            patch["spec"]["updateStrategy"],
+            json!({"type": "OnDelete", "rollingUpdate": null})
+        );
+        assert_eq!(
+            patch["spec"]["template"]["spec"]["containers"],
+            json!([{"name": "zookeeper", "image": "zookeeper:3.9.4"}])
+        );
         assert_eq!(patch["metadata"], json!({"labels": {"app.kubernetes.io/version": "3.9.4"}}));
     }
 
     #[test]
     fn written_check_requires_image_and_strategy() {
         let set = |image: &str, strategy: &str| -> StatefulSet {
-            let containers = json!([{"name": "agent", "image": "agent:1"}, {"name": "zookeeper", "image": image}]);
-            serde_json::from_value(json!({"spec": {
-                "selector": {}, "serviceName": "x", "updateStrategy": {"type": strategy}, "template": {"spec": {"containers": containers}},
-            }}))
+            let containers = json!([
+                {"name": "agent", "image": "agent:1"},
+                {"name": "zookeeper", "image": image},
+            ]);
+            serde_json::from_value(json!({
+                "spec": {
+                    "selector": {},
+                    "serviceName": "x",
+                    "updateStrategy": {"type": strategy},
+                    "template": {"spec": {"containers": containers}},
+                },
+            }))
             .unwrap()
         };
         assert!(has_image(&set("zookeeper:3.9.4", "OnDelete"), "zookeeper:3.9.4"));
@@ -107,11 +146,25 @@ mod tests {
 
     #[test]
     fn start_removes_stop_annotations() {
-        let stop = StopCommand::Stop { members: 3, at: Timestamp::from_ms(1_795_442_537_000), by: "mei".into() };
+        let stop = StopCommand::Stop {
+            members: 3,
+            at: Timestamp::from_ms(1_795_442_537_000),
+            by: "mei".into(),
+        };
         let patch = stop_patch(&stop);
-        assert_eq!((&patch["spec"], &patch["metadata"]["annotations"][mark::STOPPED_MEMBERS]), (&json!({"replicas": 0}), &json!("3")));
+        assert_eq!(
+            (&patch["spec"], &patch["metadata"]["annotations"][mark::STOPPED_MEMBERS]),
+            (&json!({"replicas": 0}), &json!("3"))
+        );
         let start_patch = stop_patch(&StopCommand::Start { members: 3 });
         assert_eq!(start_patch["spec"], json!({"replicas": 3}));
-        assert!(start_patch["metadata"]["annotations"].as_object().unwrap().values().all(Value::is_null), "null removes the annotations");
+        assert!(
+            start_patch["metadata"]["annotations"]
+                .as_object()
+                .unwrap()
+                .values()
+                .all(Value::is_null),
+            "null removes the annotations"
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! The scheduling requirements of a StatefulSet's pod template.
 //!
-//! Requests cover only the ZooKeeper container. They are a lower bound for the pod, so a node that can't meet them certainly doesn't fit.
+//! Requests cover only the ZooKeeper container. They are a lower bound for the pod, so a node that
+//! can't meet them certainly doesn't fit.
 
 use std::collections::BTreeMap;
 
@@ -21,10 +22,14 @@ use super::Container;
 type Labels = BTreeMap<String, String>;
 
 pub(super) fn from_stateful_set(set: &StatefulSet, server: Option<&Container>) -> PodRequirements {
-    let Some(template) = set.spec.as_ref().map(|spec| &spec.template) else { return PodRequirements::default() };
+    let Some(template) = set.spec.as_ref().map(|spec| &spec.template) else {
+        return PodRequirements::default();
+    };
     let Some(pod) = &template.spec else { return PodRequirements::default() };
     let requests = server.and_then(|server| server.resources.as_ref()?.requests.as_ref());
-    let amount = |name: &str| requests.and_then(|requests| requests.get(name)).map(|amount| amount.0.clone());
+    let amount = |name: &str| {
+        requests.and_then(|requests| requests.get(name)).map(|amount| amount.0.clone())
+    };
     let empty = Labels::new();
     let labels = template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&empty);
     PodRequirements {
@@ -40,25 +45,39 @@ pub(super) fn from_stateful_set(set: &StatefulSet, server: Option<&Container>) -
 fn toleration(raw: &KubeToleration) -> Toleration {
     Toleration {
         key: raw.key.clone().filter(|key| !key.is_empty()),
-        value: (raw.operator.as_deref() != Some("Exists")).then(|| raw.value.clone().unwrap_or_default()),
+        value: (raw.operator.as_deref() != Some("Exists"))
+            .then(|| raw.value.clone().unwrap_or_default()),
         effect: raw.effect.as_deref().and_then(TolerationEffect::from_key),
         seconds: raw.toleration_seconds,
     }
 }
 
-/// Returns the required anti-affinity among the pods themselves. No other term affects how many nodes or zones they need.
+/// Returns the required anti-affinity among the pods themselves. No other term affects how many
+/// nodes or zones they need.
 fn anti_affinity(pod: &PodSpec, labels: &Labels) -> Option<AntiAffinity> {
-    let terms = pod.affinity.as_ref()?.pod_anti_affinity.as_ref()?.required_during_scheduling_ignored_during_execution.as_ref()?;
-    let selects_self = |term: &&PodAffinityTerm| term.label_selector.as_ref().is_some_and(|selector| selector_matches(selector, labels));
+    let terms = pod
+        .affinity
+        .as_ref()?
+        .pod_anti_affinity
+        .as_ref()?
+        .required_during_scheduling_ignored_during_execution
+        .as_ref()?;
+    let selects_self = |term: &&PodAffinityTerm| {
+        term.label_selector.as_ref().is_some_and(|selector| selector_matches(selector, labels))
+    };
     let kind = |term: &PodAffinityTerm| AntiAffinity::from_topologies(&[&term.topology_key], &[]);
     terms.iter().filter(selects_self).find_map(kind)
 }
 
 fn selector_matches(selector: &LabelSelector, labels: &Labels) -> bool {
-    let labels_match = selector.match_labels.iter().flatten().all(|(key, value)| labels.get(key) == Some(value));
+    let labels_match =
+        selector.match_labels.iter().flatten().all(|(key, value)| labels.get(key) == Some(value));
     let expressions_match = selector.match_expressions.iter().flatten().all(|expression| {
         let value = labels.get(&expression.key);
-        expression.operator == "In" && value.is_some_and(|value| expression.values.iter().flatten().any(|allowed| allowed == value))
+        expression.operator == "In"
+            && value.is_some_and(|value| {
+                expression.values.iter().flatten().any(|allowed| allowed == value)
+            })
     });
     let has_terms = selector.match_labels.is_some() || selector.match_expressions.is_some();
     has_terms && labels_match && expressions_match

@@ -1,5 +1,5 @@
-//! Infers start-up settings from the objects: the heap size, and features open to any client. A value stays unknown if configuration that
-//! isn't visible could override it.
+//! Infers start-up settings from the objects: the heap size, and features open to any client. A
+//! value stays unknown if configuration that isn't visible could override it.
 
 use menagerie_core::observed::Startup;
 use menagerie_model::{
@@ -12,7 +12,10 @@ use menagerie_model::{
     kubernetes::quantity::Quantity,
 };
 
-use super::{Container, StatefulSetObjects, directories, layout::variable, secure_port, server_container, tls_candidates};
+use super::{
+    Container, StatefulSetObjects, directories, layout::variable, secure_port, server_container,
+    tls_candidates,
+};
 use crate::{
     custom::HEAP_VAR,
     driver::{
@@ -26,26 +29,43 @@ use crate::{
 const HEAP_VARS: [&str; 2] = [HEAP_VAR, "ZOO_HEAP_SIZE"];
 
 pub fn startup(objects: &EnsembleObjects) -> Startup {
-    let read_set = |set: &StatefulSetObjects| Some(from_stateful_set(objects, set, server_container(&set.stateful_set)?));
+    let read_set = |set: &StatefulSetObjects| {
+        Some(from_stateful_set(objects, set, server_container(&set.stateful_set)?))
+    };
     objects.sets.iter().filter_map(read_set).reduce(Startup::merge).unwrap_or_default()
 }
 
-fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, container: &Container) -> Startup {
+fn from_stateful_set(
+    objects: &EnsembleObjects,
+    set: &StatefulSetObjects,
+    container: &Container,
+) -> Startup {
     if mark::is_managed(&set.stateful_set.metadata) {
-        let heap_mb = variable(container, flags::HEAP_MB_VAR).and_then(|heap_mb| heap_mb.parse().ok());
-        let mut settings = variable(container, "JVMFLAGS").unwrap_or_default().split_whitespace().filter_map(flags::parse_setting);
-        let acls_skipped = settings.any(|setting| setting == (flags::SKIP_ACL, "yes")).then_some(SkippedBy::Settings);
+        let heap_mb =
+            variable(container, flags::HEAP_MB_VAR).and_then(|heap_mb| heap_mb.parse().ok());
+        let mut settings = variable(container, "JVMFLAGS")
+            .unwrap_or_default()
+            .split_whitespace()
+            .filter_map(flags::parse_setting);
+        let acls_skipped = settings
+            .any(|setting| setting == (flags::SKIP_ACL, "yes"))
+            .then_some(SkippedBy::Settings);
         let security = security_state(set);
         let configurations = || security.iter().flat_map(|state| state.pods.values());
-        let has_tls = configurations().next().is_some() && configurations().all(|security| security.tls.is_some());
+        let has_tls = configurations().next().is_some()
+            && configurations().all(|security| security.tls.is_some());
         return Startup {
             heap_mb,
             acls_skipped,
             heap_above_limit: above_limit(container, heap_mb),
             secure_port: has_tls.then_some(TLS_PORT),
-            tls_candidates: Vec::from_iter(configurations().any(|security| !security.allows_plaintext()).then_some(TLS_PORT)),
-            // Menagerie turns FIPS mode off together with its own SASL, and with adopted logins between members.
-            has_sasl_in_fips_mode: has_variable(container, "SASL_USERS") && !has_variable(container, "QUORUM_USERS"),
+            tls_candidates: Vec::from_iter(
+                configurations().any(|security| !security.allows_plaintext()).then_some(TLS_PORT),
+            ),
+            // Menagerie turns FIPS mode off together with its own SASL, and with adopted logins
+            // between members.
+            has_sasl_in_fips_mode: has_variable(container, "SASL_USERS")
+                && !has_variable(container, "QUORUM_USERS"),
             security,
             observers: mark::observers(&set.stateful_set.metadata),
             observer_target: mark::observer_target(&set.stateful_set.metadata),
@@ -54,30 +74,45 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
     }
     let operator = objects.owners.last().filter(|owner| owner.driver == DriverKind::Pravega);
     let is_official_config = directories::uses_official_config(container);
-    let lines = if is_official_config { variable(container, flags::EXTRA_CONFIG_VAR) } else { None };
+    let lines =
+        if is_official_config { variable(container, flags::EXTRA_CONFIG_VAR) } else { None };
     let flags = flags::JVM_FLAG_VARS
         .iter()
         .chain([&flags::TOOL_OPTIONS_VAR, &flags::KAFKA_OPTIONS_VAR])
         .filter_map(|name| variable(container, name));
-    let mut settings: Vec<(String, String)> =
-        flags.chain(lines).flat_map(str::split_whitespace).filter_map(flags::parse_setting).map(to_owned_pair).collect();
+    let mut settings: Vec<(String, String)> = flags
+        .chain(lines)
+        .flat_map(str::split_whitespace)
+        .filter_map(flags::parse_setting)
+        .map(to_owned_pair)
+        .collect();
     settings.extend(operator.map(additional_config).unwrap_or_default());
-    let configured_port = settings.iter().find(|(key, _)| key == flags::SECURE_PORT).and_then(|(_, port)| port.parse().ok());
-    let is_config_known =
-        has_literal_env(container) && (is_official_config || operator.is_some_and(|operator| is_upstream(objects, operator)));
+    let configured_port = settings
+        .iter()
+        .find(|(key, _)| key == flags::SECURE_PORT)
+        .and_then(|(_, port)| port.parse().ok());
+    let is_config_known = has_literal_env(container)
+        && (is_official_config || operator.is_some_and(|operator| is_upstream(objects, operator)));
     let heap_mb = if has_literal_env(container) { heap_mb(container) } else { None };
     Startup {
         heap_mb,
         heap_above_limit: above_limit(container, heap_mb),
         acls_skipped: match operator {
             Some(operator) => skips_acls(operator).then_some(SkippedBy::Operator),
-            None => settings.contains(&to_owned_pair((flags::SKIP_ACL, "yes"))).then_some(SkippedBy::Settings),
+            None => settings
+                .contains(&to_owned_pair((flags::SKIP_ACL, "yes")))
+                .then_some(SkippedBy::Settings),
         },
         snapshots_open: is_config_known
-            && !flags::are_snapshots_disabled(settings.iter().map(|(key, value)| (key.as_str(), value.as_str()))),
+            && !flags::are_snapshots_disabled(
+                settings.iter().map(|(key, value)| (key.as_str(), value.as_str())),
+            ),
         has_sasl_in_fips_mode: has_sasl(container) && !is_fips_mode_off(container, &settings),
         secure_port: secure_port(container),
-        listed_voters: listed_voters(container, set.stateful_set.metadata.name.as_deref().unwrap_or_default()),
+        listed_voters: listed_voters(
+            container,
+            set.stateful_set.metadata.name.as_deref().unwrap_or_default(),
+        ),
         tls_candidates: tls_candidates(container, configured_port),
         adoption: mark::adoption(&set.stateful_set.metadata).map(Box::new),
         security: None,
@@ -86,15 +121,22 @@ fn from_stateful_set(objects: &EnsembleObjects, set: &StatefulSetObjects, contai
     }
 }
 
-/// Returns whether the template names a JAAS file, or the users from which Bitnami's image writes one.
+/// Returns whether the template names a JAAS file, or the users from which Bitnami's image writes
+/// one.
 fn has_sasl(container: &Container) -> bool {
-    let mut flag_values =
-        container.env.iter().flatten().filter(|variable| flags::is_flag_var(&variable.name)).flat_map(|variable| &variable.value);
-    has_variable(container, "ZOO_SERVER_USERS") || flag_values.any(|value| value.contains(flags::JAAS_FLAG))
+    let mut flag_values = container
+        .env
+        .iter()
+        .flatten()
+        .filter(|variable| flags::is_flag_var(&variable.name))
+        .flat_map(|variable| &variable.value);
+    has_variable(container, "ZOO_SERVER_USERS")
+        || flag_values.any(|value| value.contains(flags::JAAS_FLAG))
 }
 
 fn is_fips_mode_off(container: &Container, settings: &[(String, String)]) -> bool {
-    matches!(variable(container, "ZOO_FIPS_MODE"), Some("no" | "false")) || settings.contains(&to_owned_pair((flags::FIPS_MODE, "false")))
+    matches!(variable(container, "ZOO_FIPS_MODE"), Some("no" | "false"))
+        || settings.contains(&to_owned_pair((flags::FIPS_MODE, "false")))
 }
 
 fn has_variable(container: &Container, name: &str) -> bool {
@@ -110,14 +152,20 @@ fn security_state(set: &StatefulSetObjects) -> Option<Box<SecurityState>> {
         parsed.unwrap_or_default()
     };
     let template = read(set.stateful_set.spec.as_ref()?.template.metadata.as_ref());
-    let pods = set.pods.iter().filter_map(|pod| Some((pod.metadata.name.clone()?, read(Some(&pod.metadata))))).collect();
+    let pods = set
+        .pods
+        .iter()
+        .filter_map(|pod| Some((pod.metadata.name.clone()?, read(Some(&pod.metadata)))))
+        .collect();
     let state = SecurityState { template, pods, is_unreadable };
     (is_unreadable || !state.all().all(Security::is_default)).then(|| Box::new(state))
 }
 
 fn above_limit(container: &Container, heap_mb: Option<u32>) -> Option<(u32, u32)> {
     let limit = Quantity::parse(&container.resources.as_ref()?.limits.as_ref()?.get("memory")?.0)?;
-    heap_mb.zip(u32::try_from(limit.mib()).ok()).filter(|(heap_mb, limit_mb)| *limit_mb > 0 && heap_mb >= limit_mb)
+    heap_mb
+        .zip(u32::try_from(limit.mib()).ok())
+        .filter(|(heap_mb, limit_mb)| *limit_mb > 0 && heap_mb >= limit_mb)
 }
 
 fn to_owned_pair((key, value): (&str, &str)) -> (String, String) {
@@ -126,57 +174,91 @@ fn to_owned_pair((key, value): (&str, &str)) -> (String, String) {
 
 /// Returns whether every relevant variable has a literal value in the template.
 fn has_literal_env(container: &Container) -> bool {
-    let mut indirect = container.env.iter().flatten().filter(|variable| variable.value.is_none()).map(|variable| variable.name.as_str());
-    container.env_from.iter().flatten().next().is_none() && !indirect.any(|name| flags::is_flag_var(name) || HEAP_VARS.contains(&name))
+    let mut indirect = container
+        .env
+        .iter()
+        .flatten()
+        .filter(|variable| variable.value.is_none())
+        .map(|variable| variable.name.as_str());
+    container.env_from.iter().flatten().next().is_none()
+        && !indirect.any(|name| flags::is_flag_var(name) || HEAP_VARS.contains(&name))
 }
 
-/// Returns the heap size if all sources agree. Otherwise the image decides which one wins, so it is unknown.
+/// Returns the heap size if all sources agree. Otherwise the image decides which one wins, so it is
+/// unknown.
 fn heap_mb(container: &Container) -> Option<u32> {
-    let numbers = HEAP_VARS.iter().filter_map(|name| variable(container, name)).map(|heap_mb| heap_mb.parse().ok());
-    let flags = flags::JVM_FLAG_VARS.iter().filter_map(|name| variable(container, name)).flat_map(str::split_whitespace);
-    let mut sizes: Vec<Option<u32>> = numbers.chain(flags.filter_map(flags::parse_heap).map(flags::parse_mib)).collect();
+    let numbers = HEAP_VARS
+        .iter()
+        .filter_map(|name| variable(container, name))
+        .map(|heap_mb| heap_mb.parse().ok());
+    let flags = flags::JVM_FLAG_VARS
+        .iter()
+        .filter_map(|name| variable(container, name))
+        .flat_map(str::split_whitespace);
+    let mut sizes: Vec<Option<u32>> =
+        numbers.chain(flags.filter_map(flags::parse_heap).map(flags::parse_mib)).collect();
     sizes.dedup();
     if let [only] = sizes[..] { only } else { None }
 }
 
-/// Returns whether ACL checks are off. The pravega operator (v0.2.15) always writes `skipACL=yes`; the fork takes the value from the
-/// resource.
+/// Returns whether ACL checks are off. The pravega operator (v0.2.15) always writes `skipACL=yes`;
+/// the fork takes the value from the resource.
 fn skips_acls(operator: &OwnerObject) -> bool {
     // Only the upstream operator reports this condition.
-    let is_pravega = operator.body.status["conditions"]
-        .as_array()
-        .is_some_and(|conditions| conditions.iter().any(|condition| condition["type"] == "PodsReady"));
+    let is_pravega = operator.body.status["conditions"].as_array().is_some_and(|conditions| {
+        conditions.iter().any(|condition| condition["type"] == "PodsReady")
+    });
     is_pravega || str_at(&operator.body.spec, &["config", flags::SKIP_ACL]) != Some("no")
 }
 
 /// Returns the extra entries that the operator writes to `zoo.cfg`.
 fn additional_config(operator: &OwnerObject) -> Vec<(String, String)> {
-    let config = value_at(&operator.body.spec, &["config", "additionalConfig"]).and_then(|config| config.as_object());
-    config.into_iter().flatten().filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect()
+    let config = value_at(&operator.body.spec, &["config", "additionalConfig"])
+        .and_then(|config| config.as_object());
+    config
+        .into_iter()
+        .flatten()
+        .filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned())))
+        .collect()
 }
 
-/// Returns whether this is the upstream operator, whose `zoo.cfg` is known. That of the fork, which OpenSaola uses, isn't.
+/// Returns whether this is the upstream operator, whose `zoo.cfg` is known. That of the fork, which
+/// OpenSaola uses, isn't.
 fn is_upstream(objects: &EnsembleObjects, operator: &OwnerObject) -> bool {
-    objects.owners.len() == 1 && value_at(&operator.body.spec, &["config", flags::SKIP_ACL]).is_none()
+    objects.owners.len() == 1
+        && value_at(&operator.body.spec, &["config", flags::SKIP_ACL]).is_none()
 }
 
 /// Returns the listed voters; none if one of the servers isn't a pod of this StatefulSet.
 fn listed_voters(container: &Container, set: &str) -> Vec<MyId> {
-    let list = variable(container, "ZOO_SERVERS").or_else(|| variable(container, "ZOOKEEPER_SERVERS"));
+    let list =
+        variable(container, "ZOO_SERVERS").or_else(|| variable(container, "ZOOKEEPER_SERVERS"));
     list.and_then(|list| parse_server_list(list, set)).unwrap_or_default()
 }
 
 /// Parses the server list variable of the official, Bitnami and Confluent images.
 fn parse_server_list(list: &str, set: &str) -> Option<Vec<MyId>> {
     // A semicolon precedes either the next server or a client address, which has fewer colons.
-    let servers = list.split([' ', '\t', '\n', ',', ';']).filter(|entry| entry.matches(':').count() >= 2);
+    let servers =
+        list.split([' ', '\t', '\n', ',', ';']).filter(|entry| entry.matches(':').count() >= 2);
     let mut voters = Vec::new();
     for (position, entry) in (1..=MyId::MAX).zip(servers) {
-        let (myid, address) = match (entry.strip_prefix("server.").and_then(|rest| rest.split_once('=')), entry.split_once("::")) {
-            (Some((myid, address)), _) | (None, Some((address, myid))) => (myid.parse().ok()?, address),
+        let (myid, address) = match (
+            entry.strip_prefix("server.").and_then(|rest| rest.split_once('=')),
+            entry.split_once("::"),
+        ) {
+            (Some((myid, address)), _) | (None, Some((address, myid))) => {
+                (myid.parse().ok()?, address)
+            }
             (None, None) => (position, entry),
         };
-        address.split(['.', ':']).next()?.strip_prefix(set)?.strip_prefix('-')?.parse::<u16>().ok()?;
+        address
+            .split(['.', ':'])
+            .next()?
+            .strip_prefix(set)?
+            .strip_prefix('-')?
+            .parse::<u16>()
+            .ok()?;
         if !address.ends_with(":observer") && !voters.contains(&myid) {
             voters.push(myid);
         }
@@ -192,7 +274,8 @@ mod tests {
     fn parse_accepts_common_image_formats() {
         for (list, voters) in [
             (
-                "server.1=zk-0.zk:2888:3888;2181 server.2=zk-1.zk:2888:3888;0.0.0.0:2181\nserver.3=zk-2:2888:3888:observer;2181",
+                "server.1=zk-0.zk:2888:3888;2181 server.2=zk-1.zk:2888:3888;0.0.0.0:2181\n\
+                 server.3=zk-2:2888:3888:observer;2181",
                 Some(vec![1, 2]),
             ),
             ("zk-0.zk:2888:3888::4 zk-1.zk:2888:3888::5", Some(vec![4, 5])),

@@ -1,4 +1,5 @@
-//! A member's mounts, and which of them outlive the pod. The current pod's come from its spec, and the next pod's from the template.
+//! A member's mounts, and which of them outlive the pod. The current pod's come from its spec, and
+//! the next pod's from the template.
 
 use std::sync::Arc;
 
@@ -29,19 +30,41 @@ pub(super) fn mounts(
     origin: Origin,
 ) -> Mounts {
     let Some(container) = container else { return Mounts::default() };
-    let resolver =
-        MountResolver { claims: &objects.claims, is_pinned: is_pinned(spec), image_volumes: directories::image_volumes(container) };
+    let resolver = MountResolver {
+        claims: &objects.claims,
+        is_pinned: is_pinned(spec),
+        image_volumes: directories::image_volumes(container),
+    };
     let volumes = || spec.template.spec.iter().flat_map(|pod| pod.volumes.iter().flatten());
     let template_volume = |name: &str| {
-        let claim = claims.iter().find(|(template, _)| *template == name).map(|(_, claim)| VolumeKind::Claim(claim.clone()));
+        let claim = claims
+            .iter()
+            .find(|(template, _)| *template == name)
+            .map(|(_, claim)| VolumeKind::Claim(claim.clone()));
         claim.or_else(|| volumes().find(|volume| volume.name == name).map(VolumeKind::from_volume))
     };
-    let next =
-        container.volume_mounts.iter().flatten().filter_map(|mount| Some((mount.mount_path.as_str(), template_volume(&mount.name)?)));
+    let next = container
+        .volume_mounts
+        .iter()
+        .flatten()
+        .filter_map(|mount| Some((mount.mount_path.as_str(), template_volume(&mount.name)?)));
     let current_mounts = |pod: &Pod| {
         let container = pod.spec.containers.iter().find(|other| other.name == container.name)?;
-        let kind = |name: &str| pod.spec.volumes.iter().find(|volume| volume.name == name).map(|volume| volume.kind.clone());
-        Some(resolver.resolve(container.volume_mounts.iter().filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?)))))
+        let kind = |name: &str| {
+            pod.spec
+                .volumes
+                .iter()
+                .find(|volume| volume.name == name)
+                .map(|volume| volume.kind.clone())
+        };
+        Some(
+            resolver.resolve(
+                container
+                    .volume_mounts
+                    .iter()
+                    .filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?))),
+            ),
+        )
     };
     Mounts {
         current: pod.and_then(current_mounts),
@@ -53,12 +76,29 @@ pub(super) fn mounts(
 }
 
 /// Returns the mounts of a pod whose template isn't visible.
-pub fn pod_mounts(pod: &Pod, container: &Container, claims: &[Arc<PersistentVolumeClaim>]) -> Mounts {
-    let resolver = MountResolver { claims, is_pinned: false, image_volumes: directories::image_volumes(container) };
-    let kind = |name: &str| pod.spec.volumes.iter().find(|volume| volume.name == name).map(|volume| volume.kind.clone());
-    let spec = pod.spec.containers.iter().filter(|spec| spec.name == container.name).flat_map(|spec| &spec.volume_mounts);
+pub fn pod_mounts(
+    pod: &Pod,
+    container: &Container,
+    claims: &[Arc<PersistentVolumeClaim>],
+) -> Mounts {
+    let resolver = MountResolver {
+        claims,
+        is_pinned: false,
+        image_volumes: directories::image_volumes(container),
+    };
+    let kind = |name: &str| {
+        pod.spec.volumes.iter().find(|volume| volume.name == name).map(|volume| volume.kind.clone())
+    };
+    let spec = pod
+        .spec
+        .containers
+        .iter()
+        .filter(|spec| spec.name == container.name)
+        .flat_map(|spec| &spec.volume_mounts);
     Mounts {
-        current: Some(resolver.resolve(spec.filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?))))),
+        current: Some(resolver.resolve(
+            spec.filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?))),
+        )),
         ..Mounts::default()
     }
 }
@@ -80,10 +120,12 @@ struct MountResolver<'a> {
 impl MountResolver<'_> {
     fn resolve<'a>(&self, mounts: impl Iterator<Item = (&'a str, VolumeKind)>) -> Vec<Mount> {
         let to_mount = |(path, kind): (&str, VolumeKind)| {
-            (kind != VolumeKind::ReadOnly).then(|| Mount { path: path.to_owned(), location: self.locate(kind) })
+            (kind != VolumeKind::ReadOnly)
+                .then(|| Mount { path: path.to_owned(), location: self.locate(kind) })
         };
         let mut resolved: Vec<Mount> = mounts.filter_map(to_mount).collect();
-        let is_covered = |path: &&&str| resolved.iter().any(|mount| mount.path.trim_end_matches('/') == **path);
+        let is_covered =
+            |path: &&&str| resolved.iter().any(|mount| mount.path.trim_end_matches('/') == **path);
         let image_volumes: Vec<Mount> = self
             .image_volumes
             .iter()
@@ -97,7 +139,9 @@ impl MountResolver<'_> {
 
     fn locate(&self, kind: VolumeKind) -> StorageLocation {
         match kind {
-            VolumeKind::Claim(claim) => StorageLocation::Claim { deleting: self.is_being_deleted(&claim), claim },
+            VolumeKind::Claim(claim) => {
+                StorageLocation::Claim { deleting: self.is_being_deleted(&claim), claim }
+            }
             VolumeKind::HostPath if !self.is_pinned => StorageLocation::Node,
             VolumeKind::HostPath | VolumeKind::Network => StorageLocation::External,
             VolumeKind::Ephemeral => StorageLocation::Pod,

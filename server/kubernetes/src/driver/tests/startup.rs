@@ -1,4 +1,5 @@
-//! Tests of the start-up settings inferred from variables and images, including cases in which they are unknown.
+//! Tests of the start-up settings inferred from variables and images, including cases in which they
+//! are unknown.
 
 use menagerie_core::observed::Startup;
 use menagerie_model::ensemble::finding::SkippedBy;
@@ -6,10 +7,11 @@ use serde_json::{Value, json};
 
 use super::*;
 
-/// Returns the start-up settings of the plain fixture with `env` and `change` applied. The official image's script generates its
-/// configuration.
+/// Returns the start-up settings of the plain fixture with `env` and `change` applied. The official
+/// image's script generates its configuration.
 fn plain_with(env: Value, change: impl FnOnce(&mut Value)) -> Startup {
-    let mut value: Value = serde_saphyr::from_str(include_str!("../../fixtures/plain.yaml")).unwrap();
+    let mut value: Value =
+        serde_saphyr::from_str(include_str!("../../fixtures/plain.yaml")).unwrap();
     let container = &mut value["stateful_set"]["spec"]["template"]["spec"]["containers"][1];
     container["args"] = json!(["zkServer.sh", "start-foreground"]);
     container["env"] = env;
@@ -32,9 +34,18 @@ fn heap_is_known_only_if_sources_agree() {
         (variable("SERVER_JVMFLAGS", "-Xmx786432k"), Some(768)),
         (variable("JVMFLAGS", "-Xmx$(HEAP)"), None),
         (variable("HEAP_MB", "512"), None),
-        (json!([{"name": "ZK_SERVER_HEAP", "value": "512"}, {"name": "JVMFLAGS", "value": "-Xmx2g"}]), None),
         (
-            json!([{"name": "ZK_SERVER_HEAP", "value": "512"}, {"name": "JVMFLAGS", "valueFrom": {"secretKeyRef": {"name": "a", "key": "b"}}}]),
+            json!([
+                {"name": "ZK_SERVER_HEAP", "value": "512"},
+                {"name": "JVMFLAGS", "value": "-Xmx2g"},
+            ]),
+            None,
+        ),
+        (
+            json!([
+                {"name": "ZK_SERVER_HEAP", "value": "512"},
+                {"name": "JVMFLAGS", "valueFrom": {"secretKeyRef": {"name": "a", "key": "b"}}},
+            ]),
             None,
         ),
     ] {
@@ -69,17 +80,29 @@ fn official_image_leaves_snapshots_open_by_default() {
         (variable("ZOO_CFG_EXTRA", both), false),
         (variable("JVMFLAGS", flags), false),
         (variable("JAVA_TOOL_OPTIONS", flags), false),
-        (json!([{"name": "ZOO_CFG_EXTRA", "valueFrom": {"configMapKeyRef": {"name": "a", "key": "b"}}}]), false),
+        (
+            json!([{
+                "name": "ZOO_CFG_EXTRA",
+                "valueFrom": {"configMapKeyRef": {"name": "a", "key": "b"}},
+            }]),
+            false,
+        ),
     ] {
         assert_eq!(plain_with(env.clone(), |_| {}).snapshots_open, open, "{env}");
     }
     type Change = fn(&mut Value);
     let changes: [(&str, Change); 5] = [
-        ("other settings", |container| container["volumeMounts"] = json!([{"name": "conf", "mountPath": "/conf"}])),
+        ("other settings", |container| {
+            container["volumeMounts"] = json!([{"name": "conf", "mountPath": "/conf"}])
+        }),
         ("another script", |container| container["args"] = json!(["bash", "/scripts/run.sh"])),
         ("another command", |container| container["command"] = json!(["/scripts/run.sh"])),
-        ("variables from elsewhere", |container| container["envFrom"] = json!([{"configMapRef": {"name": "a"}}])),
-        ("another image", |container| container["image"] = json!("docker.io/bitnami/zookeeper:3.9.4")),
+        ("variables from elsewhere", |container| {
+            container["envFrom"] = json!([{"configMapRef": {"name": "a"}}])
+        }),
+        ("another image", |container| {
+            container["image"] = json!("docker.io/bitnami/zookeeper:3.9.4")
+        }),
     ];
     for (case, change) in changes {
         assert!(!plain_with(json!([]), change).snapshots_open, "{case}");
@@ -94,24 +117,39 @@ fn skip_acl_is_read_from_effective_settings() {
     assert_eq!(skipped(variable("JVMFLAGS", "-Dzookeeper.skipACL=yes"), |_| {}), by_settings);
     assert_eq!(skipped(variable("JVMFLAGS", "-Dzookeeper.skipACL=no"), |_| {}), None);
     assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), |_| {}), by_settings);
-    let mounted = |container: &mut Value| container["volumeMounts"] = json!([{"name": "conf", "mountPath": "/conf"}]);
-    assert_eq!(skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), mounted), None, "the image ignores the variable if /conf is mounted");
+    let mounted = |container: &mut Value| {
+        container["volumeMounts"] = json!([{"name": "conf", "mountPath": "/conf"}])
+    };
+    assert_eq!(
+        skipped(variable("ZOO_CFG_EXTRA", "skipACL=yes"), mounted),
+        None,
+        "the image ignores the variable if /conf is mounted"
+    );
 }
 
 #[test]
 fn second_client_port_is_detected_as_tls() {
-    let secure_port_for = |ports: Value| plain_with(json!([]), |container| container["ports"] = ports).secure_port;
+    let secure_port_for =
+        |ports: Value| plain_with(json!([]), |container| container["ports"] = ports).secure_port;
     let client = json!({"name": "client", "containerPort": 2181});
-    assert_eq!(secure_port_for(json!([client, {"name": "secure-client", "containerPort": 2281}])), Some(2281));
+    assert_eq!(
+        secure_port_for(json!([client, {"name": "secure-client", "containerPort": 2281}])),
+        Some(2281)
+    );
     assert_eq!(secure_port_for(json!([client, {"containerPort": 3181}])), Some(3181), "Bitnami's");
     assert_eq!(secure_port_for(json!([client, {"name": "follower", "containerPort": 2888}])), None);
-    assert_eq!(secure_port_for(json!([{"containerPort": 2282}])), None, "Stackable's only client port");
+    assert_eq!(
+        secure_port_for(json!([{"containerPort": 2282}])),
+        None,
+        "Stackable's only client port"
+    );
 }
 
 #[test]
 fn heap_is_compared_with_the_memory_limit() {
     let with_limit = |limit: &str| {
-        let set_limit = |container: &mut Value| container["resources"] = json!({"limits": {"memory": limit}});
+        let set_limit =
+            |container: &mut Value| container["resources"] = json!({"limits": {"memory": limit}});
         plain_with(json!([{"name": "JVMFLAGS", "value": "-Xmx1024m"}]), set_limit).heap_above_limit
     };
     assert_eq!(with_limit("384Mi"), Some((1_024, 384)));

@@ -56,7 +56,8 @@ pub struct Operation {
 
 impl Operation {
     fn from_plan(plan: &Plan, is_recovery: bool) -> Option<Self> {
-        let promised = restore::promised_write(plan).map(|last| ALL_WRITES[last.zxid.0 as usize - 1]);
+        let promised =
+            restore::promised_write(plan).map(|last| ALL_WRITES[last.zxid.0 as usize - 1]);
         let mut lost = [false; 3];
         let mut phases = plan.steps.iter().filter_map(|planned| {
             Some(match &planned.step {
@@ -75,7 +76,13 @@ impl Operation {
             })
         });
         let phases = std::array::from_fn(|_| phases.next());
-        plan.blocker().is_none().then_some(Self { is_recovery, lost, promised, phases, is_saved: false })
+        plan.blocker().is_none().then_some(Self {
+            is_recovery,
+            lost,
+            promised,
+            phases,
+            is_saved: false,
+        })
     }
 
     pub const fn has_succeeded(&self) -> bool {
@@ -87,7 +94,12 @@ impl Operation {
     }
 
     pub fn expects(&self, tree: Tree) -> bool {
-        tree.is_restored && if self.is_recovery { Some(tree.writes) >= self.promised } else { tree.writes == Writes::Backup }
+        tree.is_restored
+            && if self.is_recovery {
+                Some(tree.writes) >= self.promised
+            } else {
+                tree.writes == Writes::Backup
+            }
     }
 
     fn next(mut self) -> Option<Self> {
@@ -122,18 +134,33 @@ impl Engine {
             let example = observe(world);
             let cx = example.context();
             let backup = inputs(world, world.has_backup.then_some(Writes::Backup));
-            let restore = world.has_backup.then(|| restore::plan(&cx, &example.status.name, Timestamp::from_ms(0), None, true, &backup));
+            let restore = world.has_backup.then(|| {
+                restore::plan(&cx, &example.status.name, Timestamp::from_ms(0), None, true, &backup)
+            });
             let recover = |choice: u8| {
-                let lost: Vec<MyId> = (1..=3).filter(|myid| choice >> (myid - 1) & 1 == 1).collect();
-                Operation::from_plan(&restore::plan_recovery(&cx, &lost, true, &inputs(world, world.stored())), true)
+                let lost: Vec<MyId> =
+                    (1..=3).filter(|myid| choice >> (myid - 1) & 1 == 1).collect();
+                Operation::from_plan(
+                    &restore::plan_recovery(&cx, &lost, true, &inputs(world, world.stored())),
+                    true,
+                )
             };
-            restore.and_then(|plan| Operation::from_plan(&plan, false)).into_iter().chain(choices.filter_map(recover)).collect()
+            restore
+                .and_then(|plan| Operation::from_plan(&plan, false))
+                .into_iter()
+                .chain(choices.filter_map(recover))
+                .collect()
         };
         self.allowed.entry(*world).or_insert_with(plan_all).clone()
     }
 
-    /// Returns each possible next move, with `None` if it ends the operation. Any step may also fail or be aborted.
-    pub fn advance(&mut self, world: &World, operation: Operation) -> Vec<(World, Option<Operation>)> {
+    /// Returns each possible next move, with `None` if it ends the operation. Any step may also
+    /// fail or be aborted.
+    pub fn advance(
+        &mut self,
+        world: &World,
+        operation: Operation,
+    ) -> Vec<(World, Option<Operation>)> {
         let Some(phase) = operation.phases[0] else { return vec![(*world, None)] };
         let kept = || (0..3).filter(|ordinal| !operation.lost[*ordinal]);
         let are_held = kept().all(|ordinal| world.servers[ordinal].is(Pod::Held));
@@ -141,30 +168,59 @@ impl Engine {
         match phase {
             Phase::Verify => moves.push((*world, operation.next())),
             Phase::Hold if !world.is_held => {
-                let is_same = |allowed: &Operation| (allowed.is_recovery, allowed.lost) == (operation.is_recovery, operation.lost);
-                moves.extend(self.requests(world).iter().any(is_same).then_some((World { is_held: true, ..*world }, Some(operation))));
+                let is_same = |allowed: &Operation| {
+                    (allowed.is_recovery, allowed.lost) == (operation.is_recovery, operation.lost)
+                };
+                moves.extend(
+                    self.requests(world)
+                        .iter()
+                        .any(is_same)
+                        .then_some((World { is_held: true, ..*world }, Some(operation))),
+                );
             }
             Phase::Hold if are_held => moves.push((*world, operation.next())),
             Phase::Hold => {
-                let delete =
-                    |ordinal: usize| (world.with_server(ordinal, Server { pod: Pod::Missing, ..world.servers[ordinal] }), Some(operation));
-                moves.extend(kept().filter(|ordinal| world.servers[*ordinal].is(Pod::Running)).map(delete));
+                let delete = |ordinal: usize| {
+                    (
+                        world.with_server(
+                            ordinal,
+                            Server { pod: Pod::Missing, ..world.servers[ordinal] },
+                        ),
+                        Some(operation),
+                    )
+                };
+                moves.extend(
+                    kept().filter(|ordinal| world.servers[*ordinal].is(Pod::Running)).map(delete),
+                );
             }
             Phase::Save if are_held => {
-                let newest = kept().filter_map(|ordinal| world.servers[ordinal].data).map(|tree| tree.writes).max();
-                moves.push((World { saved: world.saved.max(newest), ..*world }, Operation { is_saved: true, ..operation }.next()));
+                let newest = kept()
+                    .filter_map(|ordinal| world.servers[ordinal].data)
+                    .map(|tree| tree.writes)
+                    .max();
+                moves.push((
+                    World { saved: world.saved.max(newest), ..*world },
+                    Operation { is_saved: true, ..operation }.next(),
+                ));
                 // The files may turn out to be damaged.
                 moves.push((*world, operation.next()));
             }
             Phase::Stage if are_held => moves.extend(self.stage(world, operation)),
-            Phase::Switch => moves.push((World { is_held: false, is_switched: true, ..*world }, operation.next())),
-            Phase::AwaitServing if world.served().is_some() && world.servers.iter().all(|server| server.is(Pod::Running)) => {
+            Phase::Switch => moves
+                .push((World { is_held: false, is_switched: true, ..*world }, operation.next())),
+            Phase::AwaitServing
+                if world.served().is_some()
+                    && world.servers.iter().all(|server| server.is(Pod::Running)) =>
+            {
                 moves.push((*world, operation.next()));
             }
             Phase::Compare if world.served().is_some_and(|tree| tree.is_restored) => {
                 let mut next = *world;
                 if operation.is_saved || self.bug == Some(Bug::RemovesUnsavedData) {
-                    next.servers.iter_mut().filter(|server| server.is_available()).for_each(|server| server.set_aside = None);
+                    next.servers
+                        .iter_mut()
+                        .filter(|server| server.is_available())
+                        .for_each(|server| server.set_aside = None);
                 }
                 moves.push((next, operation.next()));
             }
@@ -177,12 +233,21 @@ impl Engine {
         let source = if operation.is_recovery { world.stored() } else { Some(Writes::Backup) };
         let keeps_promise = source.is_some() && source >= operation.promised;
         match operation.lost.iter().position(|is_lost| *is_lost) {
-            Some(ordinal) if (keeps_promise || self.bug == Some(Bug::DeletesClaimsFirst)) && !world.servers[ordinal].is_available() => {
+            Some(ordinal)
+                if (keeps_promise || self.bug == Some(Bug::DeletesClaimsFirst))
+                    && !world.servers[ordinal].is_available() =>
+            {
                 operation.lost[ordinal] = false;
                 Some((world.with_server(ordinal, Server::EMPTY), Some(operation)))
             }
             None if keeps_promise || source.is_some() && self.bug == Some(Bug::IgnoresPromise) => {
-                Some((World { servers: world.servers.map(|server| Server { staged: source, ..server }), ..*world }, operation.next()))
+                Some((
+                    World {
+                        servers: world.servers.map(|server| Server { staged: source, ..server }),
+                        ..*world
+                    },
+                    operation.next(),
+                ))
             }
             _ => None,
         }
@@ -191,7 +256,11 @@ impl Engine {
     fn release(&self, mut world: World) -> World {
         world.is_held &= self.bug == Some(Bug::NeverReleases);
         if !world.is_switched {
-            world.servers.iter_mut().filter(|server| server.is_available()).for_each(|server| server.staged = None);
+            world
+                .servers
+                .iter_mut()
+                .filter(|server| server.is_available())
+                .for_each(|server| server.staged = None);
         }
         world
     }
@@ -200,7 +269,10 @@ impl Engine {
 fn observe(world: &World) -> Example {
     let apply = |example: Example, (myid, server): (MyId, &Server)| match server.pod {
         _ if !server.is_reachable => example.unschedulable(myid),
-        Pod::Missing => example.down(myid).update_members(|member| member.myid == myid, |member: &mut Member| member.facts = None),
+        Pod::Missing => example.down(myid).update_members(
+            |member| member.myid == myid,
+            |member: &mut Member| member.facts = None,
+        ),
         Pod::Running if world.served().is_some() => example,
         Pod::Running | Pod::Held => example.not_serving(myid),
     };
@@ -214,7 +286,16 @@ fn inputs(world: &World, backup: Option<Writes>) -> RestoreInputs {
         Some(tree) => VolumeContent::Data(last(tree.writes)),
         None => VolumeContent::Empty,
     };
-    let facts =
-        |writes| BackupFacts { last: last(writes), bytes: 0, contents: Contents::default(), matches_digest: Some(true), is_own: true };
-    RestoreInputs { backup: backup.map(facts), volumes: (1..).zip(world.servers.iter().map(content)).collect(), ..RestoreInputs::default() }
+    let facts = |writes| BackupFacts {
+        last: last(writes),
+        bytes: 0,
+        contents: Contents::default(),
+        matches_digest: Some(true),
+        is_own: true,
+    };
+    RestoreInputs {
+        backup: backup.map(facts),
+        volumes: (1..).zip(world.servers.iter().map(content)).collect(),
+        ..RestoreInputs::default()
+    }
 }

@@ -28,7 +28,13 @@ fn text() -> String {
 
 pub fn findings() -> Vec<Finding> {
     let mut findings = vec![
-        Finding::MemberDown { myid: 3, pod: text(), votes: false, since: None, cause: DownCause::Terminating },
+        Finding::MemberDown {
+            myid: 3,
+            pod: text(),
+            votes: false,
+            since: None,
+            cause: DownCause::Terminating,
+        },
         Finding::MemberNotServing { myid: 3, pod: text(), votes: false, since: None },
         Finding::MemberCannotJoin { myid: 3, pod: text(), votes: false, since: None, ready: false },
         Finding::ImagePullFailed { members: vec![3], image: text(), reason: None },
@@ -36,7 +42,10 @@ pub fn findings() -> Vec<Finding> {
         Finding::MembersIsolated { members: vec![3], since: None },
         Finding::ServerListTooLong { myid: 3, object: text() },
         Finding::TlsOnly { members: vec![3] },
-        Finding::Address { members: vec![3], problem: menagerie_model::addresses::AddressProblem::NotAllowed },
+        Finding::Address {
+            members: vec![3],
+            problem: menagerie_model::addresses::AddressProblem::NotAllowed,
+        },
         Finding::Tenant { problem: menagerie_model::tenants::TenantProblem::HostDown },
         Finding::ExternalMembers { members: vec![3], hosts: vec![], in_sync: false },
         Finding::ListsDiffer { counts: vec![] },
@@ -154,7 +163,10 @@ fn problems() -> Vec<OperatorProblem> {
         OperatorProblem::NotObserved { object: text() },
         OperatorProblem::NoStatefulSet { object: text() },
         OperatorProblem::SizeNotApplied { object: text(), declared: 3, replicas: 3 },
-        OperatorProblem::NotReconciled { object: text(), change: UnappliedChange::PodTemplate { fields: vec![] } },
+        OperatorProblem::NotReconciled {
+            object: text(),
+            change: UnappliedChange::PodTemplate { fields: vec![] },
+        },
         OperatorProblem::RecordMissing { object: text() },
         OperatorProblem::RecordConflict { object: text() },
         OperatorProblem::RecordLost { object: text(), declared: 3, replicas: 3 },

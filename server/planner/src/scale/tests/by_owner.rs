@@ -20,19 +20,33 @@ fn operator_scales_one_member_at_a_time() {
     assert_eq!(warnings(&grown), [&GuardFact::Scale(ScaleFact::TemporarilyEven { voters: 4 })]);
     assert_eq!(grown.after.quorum().fault_tolerance(), Some(2));
     assert_eq!(grown.writes[0].object, "ZookeeperCluster prod/orders");
-    assert_eq!(step_labels(&ensemble(5).run_by_pravega().scale(3)), ["check", "shrink to 4", "shrink to 3", "watch"]);
+    assert_eq!(
+        step_labels(&ensemble(5).run_by_pravega().scale(3)),
+        ["check", "shrink to 4", "shrink to 3", "watch"]
+    );
 }
 
 #[test]
 fn one_to_three_is_single_write() {
-    assert_eq!(step_labels(&ensemble(1).run_by_pravega().scale(3)), ["check", "grow to 3", "watch"]);
+    assert_eq!(
+        step_labels(&ensemble(1).run_by_pravega().scale(3)),
+        ["check", "grow to 3", "watch"]
+    );
 }
 
 #[test]
 fn operator_size_below_three_is_blocked() {
     let object = "ZookeeperCluster orders".to_owned();
     let plan = ensemble(3).run_by_pravega().scale(1);
-    assert_eq!(plan.blocker(), Some(&GuardFact::Scale(ScaleFact::OperatorSizeRange { object, min: 3, max: 7, fits: false })));
+    assert_eq!(
+        plan.blocker(),
+        Some(&GuardFact::Scale(ScaleFact::OperatorSizeRange {
+            object,
+            min: 3,
+            max: 7,
+            fits: false
+        }))
+    );
 }
 
 #[test]
@@ -45,7 +59,15 @@ fn orphaned_votes_are_removed_first() {
     assert_eq!((down.after.voters.len(), down.after.observers.len()), (3, 0));
     let up = orphaned().scale(5);
     assert_eq!(up.blocker(), None, "{:?}", up.guards);
-    let steps = ["check", "take 4+5", "delete data-orders-3", "delete data-orders-4", "grow to 4", "grow to 5", "watch"];
+    let steps = [
+        "check",
+        "take 4+5",
+        "delete data-orders-3",
+        "delete data-orders-4",
+        "grow to 4",
+        "grow to 5",
+        "watch",
+    ];
     assert_eq!(step_labels(&up), steps);
     // Blocked while the operator is still scaling.
     assert!(matches!(
@@ -58,11 +80,20 @@ fn orphaned_votes_are_removed_first() {
 fn short_grace_period_warns_on_scale_down() {
     let with_grace = |grace| ensemble(5).run_by_pravega().with_grace(grace).with_clients(7);
     let field = "spec.pod.terminationGracePeriodSeconds".to_owned();
-    let fact = GuardFact::Scale(ScaleFact::GracePeriodTooShort { object: "ZookeeperCluster orders".into(), field, seconds: 30 });
+    let fact = GuardFact::Scale(ScaleFact::GracePeriodTooShort {
+        object: "ZookeeperCluster orders".into(),
+        field,
+        seconds: 30,
+    });
     assert!(warnings(&with_grace(30).scale(3)).contains(&&fact));
-    for plan in [with_grace(30).scale(7), with_grace(90).scale(3), with_grace(30).with_clients(0).scale(3)] {
+    for plan in
+        [with_grace(30).scale(7), with_grace(90).scale(3), with_grace(30).with_clients(0).scale(3)]
+    {
         assert!(
-            !warnings(&plan).iter().any(|fact| matches!(fact, GuardFact::Scale(ScaleFact::GracePeriodTooShort { .. }))),
+            !warnings(&plan).iter().any(|fact| matches!(
+                fact,
+                GuardFact::Scale(ScaleFact::GracePeriodTooShort { .. })
+            )),
             "{:?}",
             plan.guards
         );
@@ -81,8 +112,11 @@ fn static_server_lists_block_scaling() {
         (stackable(3).without_list_reload(), 5, StaticListRisk::NotRead),
     ];
     for (example, to, reason) in cases {
-        let fact =
-            GuardFact::Scale(ScaleFact::ListsStatic { object: "ZookeeperCluster orders".into(), stateful_set: "orders".into(), reason });
+        let fact = GuardFact::Scale(ScaleFact::ListsStatic {
+            object: "ZookeeperCluster orders".into(),
+            stateful_set: "orders".into(),
+            reason,
+        });
         assert_eq!(example.scale(to).blocker(), Some(&fact));
         assert_eq!(blocker(&example.context()), Some(fact), "scaling isn't offered");
     }
@@ -101,6 +135,9 @@ fn missing_record_blocks_scaling_but_not_restart() {
 fn running_upgrade_blocks_scaling_and_restart() {
     let problem = OperatorProblem::Upgrading { object: "ZookeeperCluster orders".into(), to: None };
     let ensemble = ensemble(3).run_by_pravega().with_problem(problem.clone());
-    assert_eq!(ensemble.restart().blocker(), Some(&GuardFact::OperatorProblem { problem: problem.clone() }));
+    assert_eq!(
+        ensemble.restart().blocker(),
+        Some(&GuardFact::OperatorProblem { problem: problem.clone() })
+    );
     assert_eq!(ensemble.scale(5).blocker(), Some(&GuardFact::OperatorProblem { problem }));
 }

@@ -1,4 +1,5 @@
-//! Buffers the last use of accounts and tokens in memory. It is written periodically, so that no request waits for the write.
+//! Buffers the last use of accounts and tokens in memory. It is written periodically, so that no
+//! request waits for the write.
 
 use std::{collections::HashMap, sync::Arc};
 

@@ -1,4 +1,5 @@
-//! Resolves cookies and tokens to callers through the access cache, and keeps that cache in sync with Postgres.
+//! Resolves cookies and tokens to callers through the access cache, and keeps that cache in sync
+//! with Postgres.
 
 use std::{
     sync::{Arc, atomic::Ordering},
@@ -28,12 +29,14 @@ impl Accounts {
         Ok(())
     }
 
-    /// Reloads the access cache after a change, so that it applies at once. If that fails, the background task catches up shortly.
+    /// Reloads the access cache after a change, so that it applies at once. If that fails, the
+    /// background task catches up shortly.
     pub(crate) async fn refresh_after_commit(&self) {
         self.refresh().await.ok_or_warn("could not reload the access cache");
     }
 
-    /// Drops expired bindings from the cache, which makes open streams check their permissions again.
+    /// Drops expired bindings from the cache, which makes open streams check their permissions
+    /// again.
     pub fn evict_expired_bindings(&self) {
         let now = self.clock.now();
         let has_expired = self.cache.borrow().has_expired_bindings(now);
@@ -42,10 +45,11 @@ impl Accounts {
         }
     }
 
-    /// Refreshes the cache after a miss, because another replica may have just added the account or token.
+    /// Refreshes the cache after a miss, because another replica may have just added the account or
+    /// token.
     ///
-    /// Only one refresh runs at a time, and it serves every request that arrived before it began. Without Postgres the cache stays
-    /// unchanged.
+    /// Only one refresh runs at a time, and it serves every request that arrived before it began.
+    /// Without Postgres the cache stays unchanged.
     async fn refresh_after_miss(&self) {
         let arrived_at = Instant::now();
         let mut last_refresh = self.last_miss_refresh.lock().await;
@@ -56,24 +60,39 @@ impl Accounts {
         }
     }
 
-    /// Returns whether the cache has been loaded. Until then, valid callers cannot be distinguished from unknown ones.
+    /// Returns whether the cache has been loaded. Until then, valid callers cannot be distinguished
+    /// from unknown ones.
     pub fn is_loaded(&self) -> bool {
         self.loaded.load(Ordering::Relaxed)
     }
 
-    /// Authenticates a web session. An uncached account has no permissions, so a miss refreshes the cache without waiting for the
-    /// background task.
-    pub async fn authenticate_session(&self, user: User, id: &Id, visitor: &Visitor) -> Option<RequestContext> {
+    /// Authenticates a web session. An uncached account has no permissions, so a miss refreshes the
+    /// cache without waiting for the background task.
+    pub async fn authenticate_session(
+        &self,
+        user: User,
+        id: &Id,
+        visitor: &Visitor,
+    ) -> Option<RequestContext> {
         if !self.cache.borrow().accounts.contains_key(&user.account) {
             self.refresh_after_miss().await;
         }
         let name = self.cache.borrow().accounts.get(&user.account)?.name.clone();
         self.activity.record(user.account, None, self.clock.now());
-        Some(self.request_context(name, user.account, AuthMethod::Session(web_session::storage_key(id)), visitor))
+        Some(self.request_context(
+            name,
+            user.account,
+            AuthMethod::Session(web_session::storage_key(id)),
+            visitor,
+        ))
     }
 
     /// Authenticates an API token, including one that was only just created.
-    pub async fn authenticate_token(&self, secret: &str, visitor: &Visitor) -> Result<RequestContext> {
+    pub async fn authenticate_token(
+        &self,
+        secret: &str,
+        visitor: &Visitor,
+    ) -> Result<RequestContext> {
         let refused = || Error::new(AppError::TokenRefused, "could not accept a token");
         let key = secret::sha256(secret);
         if !self.cache.borrow().tokens.contains_key(&key) {
@@ -82,23 +101,40 @@ impl Accounts {
         let now = self.clock.now();
         let (token, name) = {
             let cache = self.cache.borrow();
-            let token = cache.tokens.get(&key).filter(|token| token.expires_at > now).cloned().ok_or_else(refused)?;
-            let name = cache.accounts.get(&token.account).map(|account| account.name.clone()).ok_or_else(refused)?;
+            let token = cache
+                .tokens
+                .get(&key)
+                .filter(|token| token.expires_at > now)
+                .cloned()
+                .ok_or_else(refused)?;
+            let name = cache
+                .accounts
+                .get(&token.account)
+                .map(|account| account.name.clone())
+                .ok_or_else(refused)?;
             (token, name)
         };
         self.activity.record(token.account, Some((token.id, &visitor.origin)), now);
         Ok(self.request_context(name, token.account, AuthMethod::Token(key, token.label), visitor))
     }
 
-    /// Builds a context from the cache for an account that authenticated earlier, optionally with a token.
-    pub(crate) fn deferred_context(&self, account: Uuid, token: Option<Uuid>) -> Option<RequestContext> {
+    /// Builds a context from the cache for an account that authenticated earlier, optionally with a
+    /// token.
+    pub(crate) fn deferred_context(
+        &self,
+        account: Uuid,
+        token: Option<Uuid>,
+    ) -> Option<RequestContext> {
         let cache = self.cache.borrow().clone();
         let name = cache.accounts.get(&account)?.name.clone();
         let now = self.clock.now();
         let method = match token {
             None => AuthMethod::Deferred,
             Some(id) => {
-                let (key, token) = cache.tokens.iter().find(|(_, token)| token.id == id && token.expires_at > now)?;
+                let (key, token) = cache
+                    .tokens
+                    .iter()
+                    .find(|(_, token)| token.id == id && token.expires_at > now)?;
                 AuthMethod::Token(*key, token.label.clone())
             }
         };
@@ -111,7 +147,13 @@ impl Accounts {
         accounts.into_iter().filter_map(|account| self.deferred_context(account, None))
     }
 
-    fn request_context(&self, actor: String, account: Uuid, method: AuthMethod, visitor: &Visitor) -> RequestContext {
+    fn request_context(
+        &self,
+        actor: String,
+        account: Uuid,
+        method: AuthMethod,
+        visitor: &Visitor,
+    ) -> RequestContext {
         RequestContext {
             actor,
             access: Access::new(self.cache.subscribe(), account, method),
@@ -122,14 +164,17 @@ impl Accounts {
         }
     }
 
-    /// Returns whether a caller's session or token is still valid. Streams check this after every access change.
+    /// Returns whether a caller's session or token is still valid. Streams check this after every
+    /// access change.
     pub async fn is_still_authenticated(&self, cx: &RequestContext) -> bool {
         let is_known = self.cache.borrow().accounts.contains_key(&cx.account());
         is_known
             && match cx.access.auth_method() {
                 AuthMethod::Session(key) => self.sessions.is_live(*key).await,
                 AuthMethod::Deferred => true,
-                AuthMethod::Token(..) => cx.access.expires_at().is_some_and(|end| end > self.clock.now()),
+                AuthMethod::Token(..) => {
+                    cx.access.expires_at().is_some_and(|end| end > self.clock.now())
+                }
             }
     }
 

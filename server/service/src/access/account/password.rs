@@ -1,6 +1,7 @@
 //! Argon2id password hashing with the library's defaults (19 MiB, 2 passes: OWASP's minimum).
 //!
-//! Only a few hashes run at a time, on blocking threads, so that password guessing cannot exhaust memory and CPU.
+//! Only a few hashes run at a time, on blocking threads, so that password guessing cannot exhaust
+//! memory and CPU.
 
 use std::{sync::Arc, time::Duration};
 
@@ -33,8 +34,13 @@ impl Default for Passwords {
 }
 
 impl Passwords {
-    /// Returns whether the password matches the hash. Without a hash, takes just as long and returns `false`.
-    pub(super) async fn matches(&self, hash: Option<String>, password: SecretString) -> Result<bool> {
+    /// Returns whether the password matches the hash. Without a hash, takes just as long and
+    /// returns `false`.
+    pub(super) async fn matches(
+        &self,
+        hash: Option<String>,
+        password: SecretString,
+    ) -> Result<bool> {
         self.run_limited(move || {
             let is_known = hash.is_some();
             let is_match = verify_blocking(hash.as_deref().unwrap_or(DUMMY_HASH), &password);
@@ -47,28 +53,41 @@ impl Passwords {
         self.run_limited(move || hash_blocking(&password)).await
     }
 
-    async fn run_limited<T: Send + 'static>(&self, work: impl FnOnce() -> Result<T> + Send + 'static) -> Result<T> {
-        let Ok(Ok(permit)) = timeout(QUEUE_TIMEOUT, self.permits.clone().acquire_owned()).await else {
+    async fn run_limited<T: Send + 'static>(
+        &self,
+        work: impl FnOnce() -> Result<T> + Send + 'static,
+    ) -> Result<T> {
+        let Ok(Ok(permit)) = timeout(QUEUE_TIMEOUT, self.permits.clone().acquire_owned()).await
+        else {
             let wait_s = QUEUE_TIMEOUT.as_secs() as u32;
-            return Err(Error::new(AppError::SignInThrottled { wait_s }, "could not verify a password: too many requests are queued"));
+            return Err(Error::new(
+                AppError::SignInThrottled { wait_s },
+                "could not verify a password: too many requests are queued",
+            ));
         };
         let task = spawn_blocking(move || {
             let result = work();
             drop(permit);
             result
         });
-        task.await.map_err(|error| Error::internal("could not verify a password").with_source(error))?
+        task.await
+            .map_err(|error| Error::internal("could not verify a password").with_source(error))?
     }
 }
 
 fn hash_blocking(password: &SecretString) -> Result<String> {
-    let map_error = |error: argon2::password_hash::Error| Error::internal("could not hash a password").with_source(error.to_string());
-    let hash = Argon2::default().hash_password(password.expose_secret().as_bytes()).map_err(map_error)?;
+    let map_error = |error: argon2::password_hash::Error| {
+        Error::internal("could not hash a password").with_source(error.to_string())
+    };
+    let hash =
+        Argon2::default().hash_password(password.expose_secret().as_bytes()).map_err(map_error)?;
     Ok(hash.to_string())
 }
 
 fn verify_blocking(hash: &str, password: &SecretString) -> bool {
-    PasswordHash::new(hash).is_ok_and(|hash| Argon2::default().verify_password(password.expose_secret().as_bytes(), &hash).is_ok())
+    PasswordHash::new(hash).is_ok_and(|hash| {
+        Argon2::default().verify_password(password.expose_secret().as_bytes(), &hash).is_ok()
+    })
 }
 
 #[cfg(test)]
@@ -95,7 +114,13 @@ mod tests {
         let real = hash_blocking(&"right".into()).unwrap();
         let cost = |text| {
             let hash = PasswordHash::new(text).unwrap();
-            (hash.algorithm, hash.version, hash.params, hash.salt.unwrap().len(), hash.hash.unwrap().len())
+            (
+                hash.algorithm,
+                hash.version,
+                hash.params,
+                hash.salt.unwrap().len(),
+                hash.hash.unwrap().len(),
+            )
         };
         assert_eq!(cost(DUMMY_HASH), cost(&real));
     }

@@ -1,7 +1,7 @@
 //! Web sessions, stored in Postgres behind a small cache.
 //!
-//! While Postgres is available, cached sessions are at most 30 seconds old. During an outage they stay valid until they expire, so that
-//! signed-in users can go on reading.
+//! While Postgres is available, cached sessions are at most 30 seconds old. During an outage they
+//! stay valid until they expire, so that signed-in users can go on reading.
 
 mod cache;
 mod store;
@@ -103,7 +103,8 @@ impl WebSessions {
 
     fn new_row(&self, record: &Record) -> SessionResult<SessionRow> {
         let user = record.data.get(USER_KEY).cloned().unwrap_or(Value::Null);
-        let user: User = serde_json::from_value(user).map_err(|error| SessionError::Encode(error.to_string()))?;
+        let user: User = serde_json::from_value(user)
+            .map_err(|error| SessionError::Encode(error.to_string()))?;
         let now = self.clock.now();
         let ends_at = now.plus_ms(self.max_age_ms);
         Ok(SessionRow {

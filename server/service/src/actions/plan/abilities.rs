@@ -6,26 +6,39 @@ use menagerie_model::{
     plan::GuardFact,
 };
 use menagerie_planner::{
-    adopt, configure, context::PlanContext, delete, expand_volumes, outage, parent_blocker, pod_template, repair, replace, restart,
-    restore, scale, security, upgrade,
+    adopt, configure, context::PlanContext, delete, expand_volumes, outage, parent_blocker,
+    pod_template, repair, replace, restart, restore, scale, security, upgrade,
 };
 use menagerie_view::ensemble::page::ActionAvailability;
 
 use crate::actions::ActionService;
 
 impl ActionService {
-    /// Returns an ensemble's actions, with the reason for each blocked one. Uses only in-memory state.
+    /// Returns an ensemble's actions, with the reason for each blocked one. Uses only in-memory
+    /// state.
     pub fn abilities(&self, status: &EnsembleStatus) -> Vec<ActionAvailability> {
         self.abilities_among(status, &ActionKind::MENU)
     }
 
     /// Returns one of [`Self::abilities`], without planning the others.
-    pub(crate) fn ability(&self, status: &EnsembleStatus, action: ActionKind) -> Option<ActionAvailability> {
+    pub(crate) fn ability(
+        &self,
+        status: &EnsembleStatus,
+        action: ActionKind,
+    ) -> Option<ActionAvailability> {
         self.abilities_among(status, &[action]).pop()
     }
 
-    fn abilities_among(&self, status: &EnsembleStatus, actions: &[ActionKind]) -> Vec<ActionAvailability> {
-        let Some(observed) = self.state.observed(&status.name).filter(|observed| observed.name.has_pods()) else { return Vec::new() };
+    fn abilities_among(
+        &self,
+        status: &EnsembleStatus,
+        actions: &[ActionKind],
+    ) -> Vec<ActionAvailability> {
+        let Some(observed) =
+            self.state.observed(&status.name).filter(|observed| observed.name.has_pods())
+        else {
+            return Vec::new();
+        };
         let running = self.running_operation(&status.name);
         let stopped = observed.stopped.is_some();
         let context = self.plan_context(status, &observed, None, &[]);
@@ -36,7 +49,11 @@ impl ActionService {
             ActionKind::Security => security::is_offered(status),
             ActionKind::UndoAdoption => adopt::can_undo(&context),
             ActionKind::Restore => self.backups().may_have_exact_backups() && status.is_native(),
-            ActionKind::Recover => self.backups().is_enabled() && running.is_none() && restore::is_recovery_offered(&context),
+            ActionKind::Recover => {
+                self.backups().is_enabled()
+                    && running.is_none()
+                    && restore::is_recovery_offered(&context)
+            }
             ActionKind::Replace => running.is_none() && replace::candidate(&context).is_some(),
             _ => ActionKind::MENU.contains(action),
         };
@@ -47,18 +64,26 @@ impl ActionService {
                 AppliesTo::Any => true,
             };
             if !is_applicable {
-                return ActionAvailability { action, blocked_by: Some(GuardFact::IsStopped { stopped }) };
+                return ActionAvailability {
+                    action,
+                    blocked_by: Some(GuardFact::IsStopped { stopped }),
+                };
             }
             let missing = self.missing_permissions(&status.name, action, status.driver);
             let context = self.plan_context(status, &observed, running.as_ref(), &missing);
-            let blocked_by = parent_blocker(&context, action).or_else(|| self.action_blocker(&context, action));
+            let blocked_by =
+                parent_blocker(&context, action).or_else(|| self.action_blocker(&context, action));
             ActionAvailability { action, blocked_by }
         };
         actions.iter().copied().filter(is_listed).map(ability).collect()
     }
 
     /// Returns the reason to show in place of an action's form.
-    pub(crate) fn form_blocker(&self, name: &EnsembleName, action: ActionKind) -> Option<GuardFact> {
+    pub(crate) fn form_blocker(
+        &self,
+        name: &EnsembleName,
+        action: ActionKind,
+    ) -> Option<GuardFact> {
         let (status, _) = self.ensemble_state(name).ok()?;
         self.ability(&status, action)?.blocked_by
     }
@@ -76,7 +101,9 @@ impl ActionService {
             ActionKind::Restore => restore::blocker(context, self.backups().is_enabled()),
             ActionKind::Recover => restore::recovery_blocker(context, self.backups().is_enabled()),
             ActionKind::Replace => replace::blocker(context, replace::candidate(context)?),
-            ActionKind::ExpandVolumes => expand_volumes::blocker(context, &self.member_claims(context.status)),
+            ActionKind::ExpandVolumes => {
+                expand_volumes::blocker(context, &self.member_claims(context.status))
+            }
             _ => self.intent_blocker(context, action.descriptor().intent?),
         }
     }
@@ -84,6 +111,9 @@ impl ActionService {
     /// Returns the action that recovers from a failed change, if it is needed and not blocked.
     pub fn recovery_action(&self, status: &EnsembleStatus) -> Option<ActionKind> {
         let offered = self.abilities_among(status, &[ActionKind::Repair, ActionKind::UndoAdoption]);
-        offered.into_iter().find(|ability| ability.blocked_by.is_none()).map(|ability| ability.action)
+        offered
+            .into_iter()
+            .find(|ability| ability.blocked_by.is_none())
+            .map(|ability| ability.action)
     }
 }

@@ -22,9 +22,10 @@ impl ActionService {
         }
         let Ok(status) = self.status_of(name) else { return Vec::new() };
         match pods_change(plan, &status) {
-            Some(change) if status.is_native() => {
-                cluster.check_changed_pods(&name.namespace, &self.state.stateful_set(name), &change).await.unwrap_or_else(unchecked)
-            }
+            Some(change) if status.is_native() => cluster
+                .check_changed_pods(&name.namespace, &self.state.stateful_set(name), &change)
+                .await
+                .unwrap_or_else(unchecked),
             Some(_) => unchecked(),
             None => Vec::new(),
         }
@@ -38,7 +39,9 @@ fn unchecked() -> Vec<Guard> {
 fn pods_change<'a>(plan: &'a Plan, status: &EnsembleStatus) -> Option<PodsChange<'a>> {
     // The last member that starts has the highest ordinal.
     plan.steps.iter().rev().find_map(|planned| match (&planned.step, &plan.intent) {
-        (Step::WritePodTemplate { object }, Intent::PodTemplate { changes }) => Some(PodsChange::Template(object, changes)),
+        (Step::WritePodTemplate { object }, Intent::PodTemplate { changes }) => {
+            Some(PodsChange::Template(object, changes))
+        }
         (Step::WriteImage { image, .. }, _) => Some(PodsChange::Image(image)),
         (Step::StartMember { myid, .. }, _) => Some(PodsChange::Replicas(status.position(*myid))),
         (Step::GrowByOwner { members, .. }, _) => Some(PodsChange::Replicas(*members)),

@@ -21,17 +21,33 @@ use super::dry_run_guard;
 use crate::actions::ActionService;
 
 impl ActionService {
-    pub(super) async fn adoption_inputs(&self, name: &EnsembleName, intent: &Intent) -> Result<AdoptionInputs> {
+    pub(super) async fn adoption_inputs(
+        &self,
+        name: &EnsembleName,
+        intent: &Intent,
+    ) -> Result<AdoptionInputs> {
         let status = self.status_of(name)?;
-        let mut inputs = AdoptionInputs { can_back_up: self.backups().is_backed_up(name), ..AdoptionInputs::default() };
+        let mut inputs = AdoptionInputs {
+            can_back_up: self.backups().is_backed_up(name),
+            ..AdoptionInputs::default()
+        };
         // Guards report both.
-        if !adopt::is_adoptable(&status) || !self.missing_permissions(name, intent.action(), status.driver).is_empty() {
+        if !adopt::is_adoptable(&status)
+            || !self.missing_permissions(name, intent.action(), status.driver).is_empty()
+        {
             return Ok(inputs);
         }
-        match self.read_adoption_inputs(&*self.cluster(&name.cluster)?, &status, intent, &mut inputs).await {
+        match self
+            .read_adoption_inputs(&*self.cluster(&name.cluster)?, &status, intent, &mut inputs)
+            .await
+        {
             Err(error) if error.is_unreachable() => {
                 let message = format!("could not read the objects of ensemble `{name}`");
-                return Err(Error::new(AppError::ClusterUnreachable { cluster: name.cluster.clone() }, message).with_source(error));
+                return Err(Error::new(
+                    AppError::ClusterUnreachable { cluster: name.cluster.clone() },
+                    message,
+                )
+                .with_source(error));
             }
             Ok(()) if inputs.conversion.is_none() => {}
             result => inputs.dry_run = Some(dry_run_guard(result)),
@@ -55,7 +71,9 @@ impl ActionService {
         }
         inputs.recreation = cluster.needed_pod_management(&live).await?;
         inputs.has_second_round = live.has_second_round();
-        inputs.is_reverted = live.stage().is_some_and(|stage| stage == AdoptionStage::Undoing || !live.matches_stage());
+        inputs.is_reverted = live
+            .stage()
+            .is_some_and(|stage| stage == AdoptionStage::Undoing || !live.matches_stage());
         if live.stage().is_some() || status.leader.is_none() {
             return Ok(());
         }
@@ -65,7 +83,9 @@ impl ActionService {
             return Ok(());
         };
         if VersionChange::between(Some(&version), &offer.version) != VersionChange::Same {
-            inputs.facts.push(AdoptionFact::VersionChanges { from: version, to: offer.version.clone() });
+            inputs
+                .facts
+                .push(AdoptionFact::VersionChanges { from: version, to: offer.version.clone() });
         }
         let conversion = match self.convert(cluster, status, &live, &offer.image).await? {
             Ok(conversion) => conversion,
@@ -94,17 +114,33 @@ impl ActionService {
         image: &str,
     ) -> Result<Result<Conversion, AdoptionFact>, WriteError> {
         let name = &status.name;
-        if let Some(port) = self.state.observed(name).map(|observed| observed.client_port).filter(|port| *port != 2181) {
+        if let Some(port) = self
+            .state
+            .observed(name)
+            .map(|observed| observed.client_port)
+            .filter(|port| *port != 2181)
+        {
             return Ok(Err(Refusal::Unsupported.of(format!("clientPort {port}"))));
         }
         let Some(config) = read_committed(&self.znodes().hosts_of(name).await).await else {
             return Ok(Err(Refusal::Unreadable.of("/zookeeper/config")));
         };
-        let reported = |member: &Member| self.state.update_probe(name, &member.pod, |probe| probe.conf.clone())?;
+        let reported = |member: &Member| {
+            self.state.update_probe(name, &member.pod, |probe| probe.conf.clone())?
+        };
         let running = Running {
             is_versioned: config.as_ref().is_some_and(|config| config.version.0 != 0),
-            servers: config.into_iter().flat_map(|config| config.servers).map(|server| (server.myid, server.address)).collect(),
-            directories: status.members.iter().filter_map(reported).map(|conf| conf.directories).collect(),
+            servers: config
+                .into_iter()
+                .flat_map(|config| config.servers)
+                .map(|server| (server.myid, server.address))
+                .collect(),
+            directories: status
+                .members
+                .iter()
+                .filter_map(reported)
+                .map(|conf| conf.directories)
+                .collect(),
         };
         cluster.convert(live, &running, image).await
     }

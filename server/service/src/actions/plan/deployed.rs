@@ -24,7 +24,10 @@ impl ActionService {
         }
         let cluster = self.cluster(&name.cluster)?;
         let read = async {
-            let live = match cluster.fetch_deployment(&name.namespace, &self.state.stateful_set(name)).await? {
+            let live = match cluster
+                .fetch_deployment(&name.namespace, &self.state.stateful_set(name))
+                .await?
+            {
                 Ok(live) => live,
                 Err(fact) => return Ok(Err(fact)),
             };
@@ -34,11 +37,20 @@ impl ActionService {
             }
             let running = cluster.running_settings(&status, &live).await?;
             let changed_config_map = cluster.changed_config_map(&status, &live).await?;
-            Ok(Ok(DeployedInputs { running, changed_config_map, template: live.settings(), fragment: live.fragment(changes) }))
+            Ok(Ok(DeployedInputs {
+                running,
+                changed_config_map,
+                template: live.settings(),
+                fragment: live.fragment(changes),
+            }))
         };
         match Box::pin(read).await {
-            Err(WriteError::NotFound { object }) => Ok(Some(Err(DeploymentFact::SettingsUnreadable { subject: object }))),
-            Err(error) if !error.is_unreachable() => Ok(Some(Err(DeploymentFact::SettingsUnreadable { subject: error.to_string() }))),
+            Err(WriteError::NotFound { object }) => {
+                Ok(Some(Err(DeploymentFact::SettingsUnreadable { subject: object })))
+            }
+            Err(error) if !error.is_unreachable() => {
+                Ok(Some(Err(DeploymentFact::SettingsUnreadable { subject: error.to_string() })))
+            }
             result => ignore_refusal(name, result),
         }
     }

@@ -1,4 +1,5 @@
-//! Checks that the pods which a plan deletes can be recreated. Runs once for the plan, and again in the engine before each pod.
+//! Checks that the pods which a plan deletes can be recreated. Runs once for the plan, and again in
+//! the engine before each pod.
 
 use std::collections::HashSet;
 
@@ -6,7 +7,10 @@ use menagerie_core::{error::LogError, observed::ObservedEnsemble};
 use menagerie_kubernetes::{LeaseState, PreflightRequest};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member,
-    actions::{delete::DeleteFact, intent::Intent, pod_template::PodKey, security::SecurityFact, settings::SettingRisk},
+    actions::{
+        delete::DeleteFact, intent::Intent, pod_template::PodKey, security::SecurityFact,
+        settings::SettingRisk,
+    },
     ensemble::driver::DriverKind,
     plan::{
         DiffLine, Guard, GuardFact, Plan, Step, Write,
@@ -19,16 +23,20 @@ use super::inputs::PlanInputs;
 use crate::actions::ActionService;
 
 impl ActionService {
-    /// Adds guards for whatever would stop the pods from being recreated, and diffs for how they will change.
+    /// Adds guards for whatever would stop the pods from being recreated, and diffs for how they
+    /// will change.
     pub(super) async fn add_preflight(&self, plan: &mut Plan, inputs: PlanInputs) {
         let Ok((status, observed)) = self.ensemble_state(&plan.ensemble) else { return };
         if let Some(lost) = self.lost_chroots_guard(&observed, &plan.intent).await {
             plan.add_guard(lost);
         }
         if let Intent::Security(change) = &plan.intent
-            && let Some(tenant) = Box::pin(self.tenants().find_outdated_secret(&observed.uid, &change.retire)).await
+            && let Some(tenant) =
+                Box::pin(self.tenants().find_outdated_secret(&observed.uid, &change.retire)).await
         {
-            plan.add_guard(Guard::blocks(SecurityFact::TenantSecretOutdated { tenant: tenant.to_string() }));
+            plan.add_guard(Guard::blocks(SecurityFact::TenantSecretOutdated {
+                tenant: tenant.to_string(),
+            }));
         }
         for guard in Box::pin(self.tenants().isolation_guards(plan, &status)).await {
             plan.add_guard(guard);
@@ -41,7 +49,9 @@ impl ActionService {
         if observed.outdated > 0 && !pods.is_empty() {
             self.check_deployed_settings(plan, inputs).await;
         }
-        let Some(preflight) = self.run_preflight(&observed, &plan.intent, &pods).await else { return };
+        let Some(preflight) = self.run_preflight(&observed, &plan.intent, &pods).await else {
+            return;
+        };
         for guard in preflight::guards(&preflight) {
             plan.add_guard(guard);
         }
@@ -51,10 +61,15 @@ impl ActionService {
         }
     }
 
-    /// Blocks on a deployed setting that deletes data. The other risks are warnings, because a restart is how a user takes one on purpose.
+    /// Blocks on a deployed setting that deletes data. The other risks are warnings, because a
+    /// restart is how a user takes one on purpose.
     async fn check_deployed_settings(&self, plan: &mut Plan, inputs: PlanInputs) {
         let deployed = match inputs.deployed {
-            None => self.deployed_inputs(&plan.ensemble, &[]).await.ok_or_debug("could not read the deployed settings").flatten(),
+            None => self
+                .deployed_inputs(&plan.ensemble, &[])
+                .await
+                .ok_or_debug("could not read the deployed settings")
+                .flatten(),
             read => read,
         };
         let Some(Ok(deployed)) = deployed else { return };
@@ -65,11 +80,20 @@ impl ActionService {
     }
 
     /// Warns where new claims or pods fall back to the sizes in the StatefulSet's templates.
-    async fn warn_of_lost_sizes(&self, plan: &mut Plan, observed: &ObservedEnsemble, restarted: &[String]) {
+    async fn warn_of_lost_sizes(
+        &self,
+        plan: &mut Plan,
+        observed: &ObservedEnsemble,
+        restarted: &[String],
+    ) {
         let Some(cluster) = self.clusters.find(&observed.name.cluster) else { return };
         let set_with_new_claims = plan.steps.iter().find_map(|planned| match &planned.step {
-            Step::ReplaceMember { lost } => lost.pod.rsplit_once('-').map(|(set, _)| set.to_owned()),
-            Step::StartMember { .. } | Step::GrowByOwner { .. } => Some(self.state.stateful_set(&observed.name)),
+            Step::ReplaceMember { lost } => {
+                lost.pod.rsplit_once('-').map(|(set, _)| set.to_owned())
+            }
+            Step::StartMember { .. } | Step::GrowByOwner { .. } => {
+                Some(self.state.stateful_set(&observed.name))
+            }
             _ => None,
         });
         if let Some(set) = set_with_new_claims {
@@ -89,35 +113,65 @@ impl ActionService {
     }
 
     /// Warns about the Stackable chroots whose data a deletion destroys.
-    async fn lost_chroots_guard(&self, observed: &ObservedEnsemble, intent: &Intent) -> Option<Guard> {
+    async fn lost_chroots_guard(
+        &self,
+        observed: &ObservedEnsemble,
+        intent: &Intent,
+    ) -> Option<Guard> {
         if !matches!(intent, Intent::Delete { .. }) {
             return None;
         }
         let size = observed.size.as_ref().filter(|size| size.driver == DriverKind::Stackable)?;
-        let objects = self.clusters.find(&observed.name.cluster)?.chroots(&observed.name.namespace, &size.name).await;
+        let objects = self
+            .clusters
+            .find(&observed.name.cluster)?
+            .chroots(&observed.name.namespace, &size.name)
+            .await;
         (!objects.is_empty()).then(|| Guard::warns(DeleteFact::ChrootsLost { objects }))
     }
 
-    /// Blocks the plan if the ensemble's Lease has another holder. An unreadable Lease doesn't block it.
+    /// Blocks the plan if the ensemble's Lease has another holder. An unreadable Lease doesn't
+    /// block it.
     async fn lease_guard(&self, name: &EnsembleName) -> Option<Guard> {
         let cluster = self.clusters.find(&name.cluster)?;
-        match cluster.lease_state(&name.namespace, &self.state.stateful_set(name), self.clock.now()).await {
-            Ok(LeaseState::HeldByOther { holder, .. }) => Some(Guard::blocks(GuardFact::LeaseHeldByOther { holder })),
+        match cluster
+            .lease_state(&name.namespace, &self.state.stateful_set(name), self.clock.now())
+            .await
+        {
+            Ok(LeaseState::HeldByOther { holder, .. }) => {
+                Some(Guard::blocks(GuardFact::LeaseHeldByOther { holder }))
+            }
             _ => None,
         }
     }
 
     /// Returns what would stop one pod from being recreated. Call this just before deleting it.
-    pub async fn preflight_blocker(&self, observed: &ObservedEnsemble, intent: &Intent, pod: &str) -> Option<GuardFact> {
+    pub async fn preflight_blocker(
+        &self,
+        observed: &ObservedEnsemble,
+        intent: &Intent,
+        pod: &str,
+    ) -> Option<GuardFact> {
         // By now the round has written its template, which is meant to differ from the pod's.
         let has_rounds = intent.action().has_rounds();
-        let mut preflight = self.run_preflight(observed, if has_rounds { &Intent::RESTART } else { intent }, &[pod.to_owned()]).await?;
+        let mut preflight = self
+            .run_preflight(
+                observed,
+                if has_rounds { &Intent::RESTART } else { intent },
+                &[pod.to_owned()],
+            )
+            .await?;
         preflight.owns_template |= has_rounds;
         Guard::first_blocker(preflight::guards(&preflight))
     }
 
     /// Reads what the pods would be recreated from, and what could prevent it.
-    pub async fn run_preflight(&self, observed: &ObservedEnsemble, intent: &Intent, pods: &[String]) -> Option<Preflight> {
+    pub async fn run_preflight(
+        &self,
+        observed: &ObservedEnsemble,
+        intent: &Intent,
+        pods: &[String],
+    ) -> Option<Preflight> {
         if pods.is_empty() {
             return None;
         }
@@ -141,24 +195,40 @@ impl ActionService {
 
 /// Returns whether the plan itself defines the new pods, in which case its other guards cover them.
 const fn writes_template(intent: &Intent) -> bool {
-    matches!(intent, Intent::Upgrade { .. } | Intent::PodTemplate { .. } | Intent::Repair) || intent.action().has_rounds()
+    matches!(intent, Intent::Upgrade { .. } | Intent::PodTemplate { .. } | Intent::Repair)
+        || intent.action().has_rounds()
 }
 
-/// Returns the pods to be replaced, in order: those that Menagerie deletes or, if the owner replaces them, all from the highest ordinal
-/// down.
+/// Returns the pods to be replaced, in order: those that Menagerie deletes or, if the owner
+/// replaces them, all from the highest ordinal down.
 fn pods_to_replace(plan: &Plan, status: &EnsembleStatus) -> Vec<String> {
     let deleted = |step: &Step| match step {
-        Step::RestartMember { pod, .. } | Step::TryChange { pod, .. } | Step::TrySettings { pod, .. } => vec![pod.clone()],
-        Step::ReplacePods { pods } if plan.is_for_outage() => pods.iter().map(|planned| planned.pod.clone()).collect(),
+        Step::RestartMember { pod, .. }
+        | Step::TryChange { pod, .. }
+        | Step::TrySettings { pod, .. } => vec![pod.clone()],
+        Step::ReplacePods { pods } if plan.is_for_outage() => {
+            pods.iter().map(|planned| planned.pod.clone()).collect()
+        }
         _ => Vec::new(),
     };
     let mut seen = HashSet::new();
-    let pods: Vec<String> = plan.steps.iter().flat_map(|planned| deleted(&planned.step)).filter(|pod| seen.insert(pod.clone())).collect();
-    let is_by_owner = |step: &Step| matches!(step, Step::TriggerRestart { .. } | Step::AwaitPods { .. } | Step::AwaitRollout { .. });
+    let pods: Vec<String> = plan
+        .steps
+        .iter()
+        .flat_map(|planned| deleted(&planned.step))
+        .filter(|pod| seen.insert(pod.clone()))
+        .collect();
+    let is_by_owner = |step: &Step| {
+        matches!(
+            step,
+            Step::TriggerRestart { .. } | Step::AwaitPods { .. } | Step::AwaitRollout { .. }
+        )
+    };
     if pods.is_empty() && plan.steps.iter().any(|planned| is_by_owner(&planned.step)) {
         // A member that fails to start goes first, or the others would wait for it.
         let first = restart::first_member(plan);
-        let mut all: Vec<&Member> = status.members.iter().rev().filter(|member| member.facts.is_some()).collect();
+        let mut all: Vec<&Member> =
+            status.members.iter().rev().filter(|member| member.facts.is_some()).collect();
         all.sort_by_key(|member| Some(member.myid) != first);
         return all.into_iter().map(|member| member.pod.clone()).collect();
     }

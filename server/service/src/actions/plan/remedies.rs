@@ -1,4 +1,5 @@
-//! Decides which evidence a viewer gets, and which remedies they can use now. Uses only in-memory state, so policies and dry runs are left to the plan.
+//! Decides which evidence a viewer gets, and which remedies they can use now. Uses only in-memory
+//! state, so policies and dry runs are left to the plan.
 
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Verb,
@@ -21,20 +22,33 @@ use crate::actions::ActionService;
 
 impl ActionService {
     /// Returns the remedies for a finding, or none if its ensemble has just disappeared.
-    pub(crate) fn remedies(&self, rights: &Rights, name: &EnsembleName, finding: &Finding) -> Vec<Remedy> {
+    pub(crate) fn remedies(
+        &self,
+        rights: &Rights,
+        name: &EnsembleName,
+        finding: &Finding,
+    ) -> Vec<Remedy> {
         self.finding_remedies(Some(rights), name, finding)
     }
 
-    /// Returns a finding's explanation and remedies. Without `rights`, they are for a receiver, whose readers may have any role.
-    pub(crate) fn diagnose_finding(&self, rights: Option<&Rights>, status: &EnsembleStatus, finding: &Finding) -> Diagnosis {
+    /// Returns a finding's explanation and remedies. Without `rights`, they are for a receiver,
+    /// whose readers may have any role.
+    pub(crate) fn diagnose_finding(
+        &self,
+        rights: Option<&Rights>,
+        status: &EnsembleStatus,
+        finding: &Finding,
+    ) -> Diagnosis {
         let explanation = status.explanation_of(finding).cloned().unwrap_or_default();
         Diagnosis {
-            explanation: explanation.redacted(|clue| rights.is_none_or(|rights| may_read(rights, &status.name, clue))),
+            explanation: explanation
+                .redacted(|clue| rights.is_none_or(|rights| may_read(rights, &status.name, clue))),
             remedies: self.finding_remedies(rights, &status.name, finding),
         }
     }
 
-    /// Adds the diagnosis of a firing alert's finding, if that is still current. `rights` is as in [`Self::diagnose_finding`].
+    /// Adds the diagnosis of a firing alert's finding, if that is still current. `rights` is as in
+    /// [`Self::diagnose_finding`].
     pub fn diagnose_alert(&self, rights: Option<&Rights>, alert: &Alert) -> Alert {
         let mut alert = alert.clone();
         if let (Scope::Ensemble(name), None) = (&alert.scope, alert.resolved_at)
@@ -54,7 +68,12 @@ impl ActionService {
         })
     }
 
-    fn finding_remedies(&self, rights: Option<&Rights>, name: &EnsembleName, finding: &Finding) -> Vec<Remedy> {
+    fn finding_remedies(
+        &self,
+        rights: Option<&Rights>,
+        name: &EnsembleName,
+        finding: &Finding,
+    ) -> Vec<Remedy> {
         self.choose_remedies(rights, name, |context, is_available| {
             remedy::for_finding(context, finding, &self.config.versions, is_available)
         })
@@ -68,38 +87,58 @@ impl ActionService {
     ) -> Vec<Remedy> {
         let Ok((status, observed)) = self.ensemble_state(name) else { return Vec::new() };
         let may = |verb| rights.is_none_or(|rights| rights.may(verb, name));
-        // Whether a volume is retained would have to be read, so only an export counts as a way to keep data that differs.
-        let resources =
-            MemberResources { can_export: status.has_data_difference() && self.backups().is_enabled(), ..MemberResources::default() };
+        // Whether a volume is retained would have to be read, so only an export counts as a way to
+        // keep data that differs.
+        let resources = MemberResources {
+            can_export: status.has_data_difference() && self.backups().is_enabled(),
+            ..MemberResources::default()
+        };
         let inputs = PlanInputs { resources, ..PlanInputs::default() };
         let can_plan = |intent: Intent| {
-            may(intent.action().descriptor().verb) && self.compute_plan(name, &intent, &inputs).is_ok_and(|plan| plan.blocker().is_none())
+            may(intent.action().descriptor().verb)
+                && self
+                    .compute_plan(name, &intent, &inputs)
+                    .is_ok_and(|plan| plan.blocker().is_none())
         };
-        let is_available = |remedy: &Remedy| match remedy {
-            _ if !name.has_pods() && remedy.needs_kubernetes() => false,
-            Remedy::Addresses => rights.is_none_or(|rights| rights.may_everywhere(Verb::Admin)),
-            Remedy::Action(action) => {
-                may(action.descriptor().verb) && self.ability(&status, *action).is_some_and(|ability| ability.blocked_by.is_none())
-            }
-            Remedy::RestartMember(myid) => can_plan(Intent::RestartMember { myid: *myid }),
-            Remedy::ReplaceMember(myid) => can_plan(Intent::Replace { myid: *myid }),
-            Remedy::ScaleTo(to) => can_plan(Intent::Scale { to: *to }),
-            Remedy::UpgradeTo(_) => rights.is_none_or(|rights| self.upgrade_blocker(&status, rights, name).is_none()),
-            Remedy::IsolateTenants => may(Verb::Admin),
-            Remedy::Logs(_) => may(Verb::LogRead),
-            Remedy::Clients => may(Verb::ZnodeRead),
-            Remedy::Znode(path) => rights.is_none_or(|rights| rights.may_at(Verb::ZnodeRead, name, path)),
-            Remedy::CleanUp(path) => path.depth() > 0 && rights.is_none_or(|rights| rights.may_at(Verb::ZnodeDelete, name, path)),
-            Remedy::CloseZnodes => rights.is_none_or(|rights| rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root())),
-            Remedy::Backups => rights.is_some_and(|rights| self.backups().backup_summary(rights, name).is_some()),
-            Remedy::Credentials => may(Verb::Admin),
-            Remedy::Command(Purpose::ExpandVolume, _) => {
-                self.member_claims(&status).iter().all(|claim| claim.allows_expansion != Some(false))
-            }
-            Remedy::Command(..) => true,
-        };
+        let is_available =
+            |remedy: &Remedy| match remedy {
+                _ if !name.has_pods() && remedy.needs_kubernetes() => false,
+                Remedy::Addresses => rights.is_none_or(|rights| rights.may_everywhere(Verb::Admin)),
+                Remedy::Action(action) => {
+                    may(action.descriptor().verb)
+                        && self
+                            .ability(&status, *action)
+                            .is_some_and(|ability| ability.blocked_by.is_none())
+                }
+                Remedy::RestartMember(myid) => can_plan(Intent::RestartMember { myid: *myid }),
+                Remedy::ReplaceMember(myid) => can_plan(Intent::Replace { myid: *myid }),
+                Remedy::ScaleTo(to) => can_plan(Intent::Scale { to: *to }),
+                Remedy::UpgradeTo(_) => rights
+                    .is_none_or(|rights| self.upgrade_blocker(&status, rights, name).is_none()),
+                Remedy::IsolateTenants => may(Verb::Admin),
+                Remedy::Logs(_) => may(Verb::LogRead),
+                Remedy::Clients => may(Verb::ZnodeRead),
+                Remedy::Znode(path) => {
+                    rights.is_none_or(|rights| rights.may_at(Verb::ZnodeRead, name, path))
+                }
+                Remedy::CleanUp(path) => {
+                    path.depth() > 0
+                        && rights.is_none_or(|rights| rights.may_at(Verb::ZnodeDelete, name, path))
+                }
+                Remedy::CloseZnodes => rights
+                    .is_none_or(|rights| rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root())),
+                Remedy::Backups => rights
+                    .is_some_and(|rights| self.backups().backup_summary(rights, name).is_some()),
+                Remedy::Credentials => may(Verb::Admin),
+                Remedy::Command(Purpose::ExpandVolume, _) => self
+                    .member_claims(&status)
+                    .iter()
+                    .all(|claim| claim.allows_expansion != Some(false)),
+                Remedy::Command(..) => true,
+            };
         let running = self.running_operation(name);
-        let mut remedies = choose(&self.plan_context(&status, &observed, running.as_ref(), &[]), &is_available);
+        let mut remedies =
+            choose(&self.plan_context(&status, &observed, running.as_ref(), &[]), &is_available);
         remedies.retain(|remedy| name.has_pods() || !remedy.needs_kubernetes());
         remedies
     }
@@ -108,8 +147,14 @@ impl ActionService {
 fn may_read(rights: &Rights, name: &EnsembleName, clue: &Clue) -> bool {
     match clue.source {
         ClueSource::Log => rights.may(Verb::LogRead, name),
-        ClueSource::Znode => clue.path().is_some_and(|path| rights.may_at(Verb::ZnodeRead, name, &path)),
+        ClueSource::Znode => {
+            clue.path().is_some_and(|path| rights.may_at(Verb::ZnodeRead, name, &path))
+        }
         ClueSource::Client => rights.may(Verb::ZnodeRead, name),
-        ClueSource::Event | ClueSource::Pod | ClueSource::File | ClueSource::Poll | ClueSource::Comparison => true,
+        ClueSource::Event
+        | ClueSource::Pod
+        | ClueSource::File
+        | ClueSource::Poll
+        | ClueSource::Comparison => true,
     }
 }

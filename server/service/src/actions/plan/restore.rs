@@ -26,19 +26,33 @@ use crate::{
 const ACTION: ActionKind = ActionKind::Restore;
 
 impl ActionService {
-    /// Loads the form with the times that can be restored. For a review, adds its error or its plan.
-    pub async fn get_restore(&self, cx: &RequestContext, name: &EnsembleName, form: RestorePointForm) -> Result<RestorePage> {
+    /// Loads the form with the times that can be restored. For a review, adds its error or its
+    /// plan.
+    pub async fn get_restore(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: RestorePointForm,
+    ) -> Result<RestorePage> {
         cx.authorize(ACTION.descriptor().verb, name)?;
         let (status, observed) = self.ensemble_state(name)?;
         let missing = self.missing_permissions(name, ACTION, status.driver);
         let running = self.running_operation(name);
-        let blocker = restore::blocker(&self.plan_context(&status, &observed, running.as_ref(), &missing), self.backups().is_enabled());
+        let blocker = restore::blocker(
+            &self.plan_context(&status, &observed, running.as_ref(), &missing),
+            self.backups().is_enabled(),
+        );
         let mut error = None;
         let mut plan = None;
         if form.review {
             match self.plan_input(cx, name, form.clone()).await {
                 Ok(planned) => plan = Some(planned),
-                Err(failure) if matches!(failure.kind, AppError::BadParameter { .. } | AppError::BackupBlocked { .. }) => {
+                Err(failure)
+                    if matches!(
+                        failure.kind,
+                        AppError::BadParameter { .. } | AppError::BackupBlocked { .. }
+                    ) =>
+                {
                     error = Some(failure.kind)
                 }
                 Err(failure) => return Err(failure),
@@ -48,12 +62,27 @@ impl ActionService {
             Ok(source) if plan.is_none() => self.backups().get_exact_backups(cx, &source).await?,
             _ => ExactBackups::default(),
         };
-        let backups = backups.iter().filter(|backup| backup.is_done()).map(|backup| backup.at).collect();
+        let backups =
+            backups.iter().filter(|backup| backup.is_done()).map(|backup| backup.at).collect();
         let blocked_by = if plan.is_none() { blocker } else { None };
-        Ok(RestorePage { name: name.clone(), form, backups, ranges, error, blocked_by, plan, now: self.clock.now() })
+        Ok(RestorePage {
+            name: name.clone(),
+            form,
+            backups,
+            ranges,
+            error,
+            blocked_by,
+            plan,
+            now: self.clock.now(),
+        })
     }
 
-    pub(super) async fn restore_inputs(&self, cx: &RequestContext, name: &EnsembleName, intent: &Intent) -> Result<RestoreInputs> {
+    pub(super) async fn restore_inputs(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        intent: &Intent,
+    ) -> Result<RestoreInputs> {
         let (status, observed) = self.ensemble_state(name)?;
         let mut inputs = RestoreInputs::default();
         if !status.is_native() || !self.backups().is_enabled() {
@@ -61,7 +90,10 @@ impl ActionService {
         }
         if let Intent::Restore { source, at, zxid } = intent {
             inputs.settings = self.own_settings(name).await?;
-            let (backup, log_warnings) = self.backups().restore_source(cx, name, source, *at, *zxid, &inputs.settings).await?;
+            let (backup, log_warnings) = self
+                .backups()
+                .restore_source(cx, name, source, *at, *zxid, &inputs.settings)
+                .await?;
             inputs.backup = Some(backup);
             inputs.log_warnings = log_warnings;
         } else if restore::has_lost_quorum(&self.plan_context(&status, &observed, None, &[])) {
@@ -75,22 +107,35 @@ impl ActionService {
 
     /// Reads the settings that the members of one of Menagerie's own ensembles start with.
     pub async fn own_settings(&self, name: &EnsembleName) -> Result<SettingValues> {
-        let Some(object) = SettingsObject::for_ensemble(&*self.status_of(name)?, &self.state.stateful_set(name)) else {
+        let Some(object) =
+            SettingsObject::for_ensemble(&*self.status_of(name)?, &self.state.stateful_set(name))
+        else {
             return Ok(SettingValues::new());
         };
-        let settings = self.cluster(&name.cluster)?.rendered_settings(&name.namespace, &object).await;
+        let settings =
+            self.cluster(&name.cluster)?.rendered_settings(&name.namespace, &object).await;
         Ok(ignore_refusal(name, settings)?.flatten().unwrap_or_default())
     }
 
-    pub(crate) async fn restore_intent(&self, cx: &RequestContext, name: &EnsembleName, form: &RestorePointForm) -> Result<Intent> {
+    pub(crate) async fn restore_intent(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &RestorePointForm,
+    ) -> Result<Intent> {
         let source = parse_source(name, &form.source)?;
         if let Some(zxid) = Zxid::parse_hex(&form.time.to_ascii_lowercase()) {
             let backup = parse_time("backup", &form.backup)?.map(Timestamp::from);
             let at = self.backups().find_backup_before(cx, &source, zxid, backup).await?;
             return Ok(Intent::Restore { source, at, zxid: Some(zxid) });
         }
-        let missing = || bad_parameter("time", "Give a backup's time, one that the logs cover, or a zxid.");
-        Ok(Intent::Restore { source, at: parse_time("time", &form.time)?.ok_or_else(missing)?.into(), zxid: None })
+        let missing =
+            || bad_parameter("time", "Give a backup's time, one that the logs cover, or a zxid.");
+        Ok(Intent::Restore {
+            source,
+            at: parse_time("time", &form.time)?.ok_or_else(missing)?.into(),
+            zxid: None,
+        })
     }
 }
 

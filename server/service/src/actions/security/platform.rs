@@ -1,4 +1,5 @@
-//! The SASL user of an OpenSaola ensemble. Its `Middleware` only declares the password, so logins show which members have it.
+//! The SASL user of an OpenSaola ensemble. Its `Middleware` only declares the password, so logins
+//! show which members have it.
 
 use futures::future::join_all;
 use menagerie_core::error::{Error, Result};
@@ -13,26 +14,60 @@ use crate::actions::{ActionService, plan::dry_run_guard};
 
 impl ActionService {
     /// Fetches the user from the ensemble's `Middleware`.
-    pub async fn platform_login(&self, cluster: &Cluster, name: &EnsembleName) -> Result<LiveLogin, WriteError> {
+    pub async fn platform_login(
+        &self,
+        cluster: &Cluster,
+        name: &EnsembleName,
+    ) -> Result<LiveLogin, WriteError> {
         let gone = || WriteError::NotFound { object: format!("Middleware {}", name.name) };
         let (status, observed) = self.ensemble_state(name).map_err(|_| gone())?;
-        cluster.fetch_login(&name.namespace, &observed.size.as_ref().ok_or_else(gone)?.name, &status.uid).await
+        cluster
+            .fetch_login(
+                &name.namespace,
+                &observed.size.as_ref().ok_or_else(gone)?.name,
+                &status.uid,
+            )
+            .await
     }
 
     /// Tries the login on every serving member, and returns the pods that accept it.
-    pub async fn pods_accepting(&self, name: &EnsembleName, user: &str, password: &SecretString) -> Vec<String> {
+    pub async fn pods_accepting(
+        &self,
+        name: &EnsembleName,
+        user: &str,
+        password: &SecretString,
+    ) -> Vec<String> {
         let hosts = self.znodes().hosts_of(name).await;
-        let results = join_all(hosts.hosts.iter().map(|host| login::accepts_sasl(host, user, password))).await;
-        hosts.hosts.iter().zip(results).filter(|(_, result)| *result == Some(true)).map(|(host, _)| host.pod.clone()).collect()
+        let results =
+            join_all(hosts.hosts.iter().map(|host| login::accepts_sasl(host, user, password)))
+                .await;
+        hosts
+            .hosts
+            .iter()
+            .zip(results)
+            .filter(|(_, result)| *result == Some(true))
+            .map(|(host, _)| host.pod.clone())
+            .collect()
     }
 
     pub(super) async fn platform_overview(&self, name: &EnsembleName) -> Result<SecurityOverview> {
         let cluster = self.cluster(&name.cluster)?;
-        let live = self.platform_login(&cluster, name).await.map_err(|error| read_error(name, error))?;
+        let live =
+            self.platform_login(&cluster, name).await.map_err(|error| read_error(name, error))?;
         // Without access to Secrets, Menagerie can't have begun a rotation.
         let is_unfinished = matches!(cluster.fetch_rotation(&live).await, Ok(Some(_)));
-        let is_accepted = login::first_accepts_sasl(&self.znodes().hosts_of(name).await, &live.user, &live.password).await;
-        let login = PlatformLogin { is_default: live.is_default(), is_accepted, middleware: live.middleware, user: live.user };
+        let is_accepted = login::first_accepts_sasl(
+            &self.znodes().hosts_of(name).await,
+            &live.user,
+            &live.password,
+        )
+        .await;
+        let login = PlatformLogin {
+            is_default: live.is_default(),
+            is_accepted,
+            middleware: live.middleware,
+            user: live.user,
+        };
         Ok(SecurityOverview { is_unfinished, platform: Some(login), ..SecurityOverview::default() })
     }
 
@@ -43,7 +78,10 @@ impl ActionService {
             let live = self.platform_login(&cluster, name).await?;
             let rotation = cluster.fetch_rotation(&live).await?;
             let newest = rotation.as_ref().map_or(&live.password, |rotation| &rotation.next);
-            password = PasswordState { is_rotating: rotation.is_some(), accepting: self.pods_accepting(name, &live.user, newest).await };
+            password = PasswordState {
+                is_rotating: rotation.is_some(),
+                accepting: self.pods_accepting(name, &live.user, newest).await,
+            };
             cluster.write_password(&live, &live.password, true).await
         };
         let dry_run = Some(dry_run_guard(result.await));
@@ -54,7 +92,9 @@ impl ActionService {
 fn read_error(name: &EnsembleName, error: WriteError) -> Error {
     let kind = match &error {
         WriteError::NotFound { object } => AppError::NoObject { object: object.clone() },
-        WriteError::Refused { .. } => AppError::ServerForbidden { permission: Permission::new("get", "middleware.cn", "middlewares") },
+        WriteError::Refused { .. } => AppError::ServerForbidden {
+            permission: Permission::new("get", "middleware.cn", "middlewares"),
+        },
         _ => AppError::ClusterUnreachable { cluster: name.cluster.clone() },
     };
     Error::new(kind, format!("could not read the SASL user of `{name}`")).with_source(error)

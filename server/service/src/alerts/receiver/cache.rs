@@ -1,4 +1,5 @@
-//! The receivers of the configuration file and the console in memory, so that alerts go out while Postgres is down.
+//! The receivers of the configuration file and the console in memory, so that alerts go out while
+//! Postgres is down.
 
 use std::sync::Arc;
 
@@ -41,7 +42,12 @@ pub struct ReceiverEntry {
 
 impl ReceiverCache {
     pub fn new(config: &Config, key: Option<&SecretString>) -> Self {
-        let entries = config.alerts.receivers.iter().map(|config| ReceiverEntry { config: config.clone(), stored: None }).collect();
+        let entries = config
+            .alerts
+            .receivers
+            .iter()
+            .map(|config| ReceiverEntry { config: config.clone(), stored: None })
+            .collect();
         Self {
             current: watch::Sender::new(Arc::new(Receivers { entries, hosts: Arc::new([]) })),
             cipher: key.map(Cipher::from_secret),
@@ -57,15 +63,31 @@ impl ReceiverCache {
         self.current.subscribe()
     }
 
-    pub(super) fn decrypt(&self, stored: StoredReceiver, hosts: &Arc<[AllowedHost]>) -> ReceiverEntry {
+    pub(super) fn decrypt(
+        &self,
+        stored: StoredReceiver,
+        hosts: &Arc<[AllowedHost]>,
+    ) -> ReceiverEntry {
         let settings = stored.settings.clone();
         let destination = match &self.mail {
             // A domain that is no longer allowed gets no more mail.
-            Some(mail) if settings.kind == ReceiverKind::Email => mail.receiver(String::new(), settings.to),
+            Some(mail) if settings.kind == ReceiverKind::Email => {
+                mail.receiver(String::new(), settings.to)
+            }
             _ => {
-                let secrets = self.cipher.as_ref().and_then(|cipher| ReceiverSecrets::decrypt(cipher, &stored)).unwrap_or_default();
-                let non_empty = |secret: SecretString| Some(secret).filter(|secret| !secret.expose_secret().is_empty());
-                ReceiverConfig { url: non_empty(secrets.url), secret: non_empty(secrets.secret), ..ReceiverConfig::default() }
+                let secrets = self
+                    .cipher
+                    .as_ref()
+                    .and_then(|cipher| ReceiverSecrets::decrypt(cipher, &stored))
+                    .unwrap_or_default();
+                let non_empty = |secret: SecretString| {
+                    Some(secret).filter(|secret| !secret.expose_secret().is_empty())
+                };
+                ReceiverConfig {
+                    url: non_empty(secrets.url),
+                    secret: non_empty(secrets.secret),
+                    ..ReceiverConfig::default()
+                }
             }
         };
         let config = ReceiverConfig {
@@ -102,30 +124,43 @@ impl ReceiverEntry {
         self.config.topics().contains(&topic)
     }
 
-    /// Returns why every delivery to a console receiver will fail: the encryption key has changed, or its host, its domains
-    /// or the mail server were removed.
+    /// Returns why every delivery to a console receiver will fail: the encryption key has changed,
+    /// or its host, its domains or the mail server were removed.
     pub(super) fn known_error(&self) -> Option<DeliveryError> {
         let hosts = self.config.allowed_hosts.as_ref()?;
         let Some(url) = &self.config.url else { return Some(DeliveryError::Misconfigured) };
         match self.config.kind {
-            ReceiverKind::Email => self.config.to.is_empty().then_some(DeliveryError::Misconfigured),
-            _ => check_url(hosts, url.expose_secret()).is_err().then_some(DeliveryError::HostNotAllowed),
+            ReceiverKind::Email => {
+                self.config.to.is_empty().then_some(DeliveryError::Misconfigured)
+            }
+            _ => check_url(hosts, url.expose_secret())
+                .is_err()
+                .then_some(DeliveryError::HostNotAllowed),
         }
     }
 }
 
 impl AlertService {
-    /// Reloads the console receivers and the allowed hosts. A receiver from the file hides a console receiver of its name.
+    /// Reloads the console receivers and the allowed hosts. A receiver from the file hides a
+    /// console receiver of its name.
     pub async fn refresh_receivers(&self) -> Result<Arc<Receivers>> {
         let hosts: Arc<[AllowedHost]> = self.store.allowed_hosts().await?.into();
         let mut stored = self.store.receivers().await?;
-        stored.retain(|stored| self.config.alerts.receivers.iter().all(|configured| configured.name != stored.settings.name));
+        stored.retain(|stored| {
+            self.config
+                .alerts
+                .receivers
+                .iter()
+                .all(|configured| configured.name != stored.settings.name)
+        });
         let current = self.alerts.receivers.current();
         if current.hosts == hosts && current.stored().eq(&stored) {
             return Ok(current);
         }
         let configured = current.entries.iter().filter(|entry| entry.stored.is_none()).cloned();
-        let entries = configured.chain(stored.into_iter().map(|stored| self.alerts.receivers.decrypt(stored, &hosts))).collect();
+        let entries = configured
+            .chain(stored.into_iter().map(|stored| self.alerts.receivers.decrypt(stored, &hosts)))
+            .collect();
         let receivers = Arc::new(Receivers { entries, hosts });
         self.alerts.receivers.current.send_replace(receivers.clone());
         Ok(receivers)

@@ -41,7 +41,8 @@ impl ReceiverSecrets {
         (self.url.expose_secret().trim(), self.secret.expose_secret().trim())
     }
 
-    /// Fills empty fields from the stored ones. A stored secret never goes with a new URL, whose owner could read it.
+    /// Fills empty fields from the stored ones. A stored secret never goes with a new URL, whose
+    /// owner could read it.
     pub(super) fn or_stored(&self, stored: Option<&Self>) -> Self {
         let (url, secret) = match (self.expose(), stored.map(Self::expose)) {
             ((url, ""), Some(stored)) if url.is_empty() || url == stored.0 => stored,
@@ -64,8 +65,12 @@ impl ReceiverSecrets {
             ReceiverKind::Webhook if secret.chars().count() < usize::from(MIN_SIGNING_KEY_LEN) => {
                 Err(invalid(Field::Secret, FieldError::TooShort { min: MIN_SIGNING_KEY_LEN }))
             }
-            ReceiverKind::Webhook if signing_key(secret).is_none() => Err(rejected(Field::Secret, ReceiverError::NotBase64)),
-            _ if !kind.uses_secret() && !secret.is_empty() => Err(rejected(Field::Secret, ReceiverError::UnusedSecret)),
+            ReceiverKind::Webhook if signing_key(secret).is_none() => {
+                Err(rejected(Field::Secret, ReceiverError::NotBase64))
+            }
+            _ if !kind.uses_secret() && !secret.is_empty() => {
+                Err(rejected(Field::Secret, ReceiverError::UnusedSecret))
+            }
             _ => Ok(host),
         }
     }
@@ -74,14 +79,18 @@ impl ReceiverSecrets {
         cipher.encrypt(&(&settings.name, &settings.scope, self.expose()))
     }
 
-    /// Returns `None` if another key encrypted them, or if the ciphertext was moved to a row with another name or scope.
+    /// Returns `None` if another key encrypted them, or if the ciphertext was moved to a row with
+    /// another name or scope.
     pub(super) fn decrypt(cipher: &Cipher, stored: &StoredReceiver) -> Option<Self> {
-        let (name, scope, (url, secret)): (String, Scope, (String, String)) = cipher.decrypt(&stored.encrypted)?;
-        (name == stored.settings.name && scope == stored.settings.scope).then(|| Self { url: url.into(), secret: secret.into() })
+        let (name, scope, (url, secret)): (String, Scope, (String, String)) =
+            cipher.decrypt(&stored.encrypted)?;
+        (name == stored.settings.name && scope == stored.settings.scope)
+            .then(|| Self { url: url.into(), secret: secret.into() })
     }
 }
 
-/// Parses the form. The host and the recipients stay empty, because their checks need more than the form.
+/// Parses the form. The host and the recipients stay empty, because their checks need more than the
+/// form.
 pub(super) fn parse_settings(form: &ReceiverForm, scope: Scope) -> Result<ReceiverSettings> {
     let name = form.name.trim();
     check_label(name, 63).map_err(|error| invalid(Field::Name, FieldError::Label(error)))?;
@@ -93,42 +102,74 @@ pub(super) fn parse_settings(form: &ReceiverForm, scope: Scope) -> Result<Receiv
         kind,
         host: String::new(),
         topics: parse_topics(&form.topics, kind)?,
-        severity: choose(Field::Severity, &form.severity, &[Severity::Warning, Severity::Critical], Severity::key)?,
-        labels: form.labels.parse().map_err(|_| invalid(Field::Labels, FieldError::NotASelector))?,
-        language: choose(Field::Language, &form.language, &Language::ALL, Language::tag)?.tag().into(),
+        severity: choose(
+            Field::Severity,
+            &form.severity,
+            &[Severity::Warning, Severity::Critical],
+            Severity::key,
+        )?,
+        labels: form
+            .labels
+            .parse()
+            .map_err(|_| invalid(Field::Labels, FieldError::NotASelector))?,
+        language: choose(Field::Language, &form.language, &Language::ALL, Language::tag)?
+            .tag()
+            .into(),
         to: Vec::new(),
     })
 }
 
 /// Validates the destination of an e-mail receiver, and returns its addresses.
-pub(super) fn parse_recipients(mail: Option<&MailConfig>, text: &str, secrets: &ReceiverSecrets) -> Result<Vec<String>> {
+pub(super) fn parse_recipients(
+    mail: Option<&MailConfig>,
+    text: &str,
+    secrets: &ReceiverSecrets,
+) -> Result<Vec<String>> {
     let mail = mail.ok_or_else(|| rejected(Field::Kind, ReceiverError::NoMailServer))?;
     let (url, secret) = secrets.expose();
-    if let Some((field, _)) = [(Field::Url, url), (Field::Secret, secret)].into_iter().find(|(_, value)| !value.is_empty()) {
+    if let Some((field, _)) = [(Field::Url, url), (Field::Secret, secret)]
+        .into_iter()
+        .find(|(_, value)| !value.is_empty())
+    {
         return Err(rejected(field, ReceiverError::UnusedByKind));
     }
     check_length(Field::Recipients, text)?;
     let entries = text.split([',', ';', '\n', '，', '；']).filter(|entry| !entry.trim().is_empty());
-    let addresses = entries.map(|entry| mail.check_recipient(entry).map_err(|error| rejected(Field::Recipients, error)));
+    let addresses = entries.map(|entry| {
+        mail.check_recipient(entry).map_err(|error| rejected(Field::Recipients, error))
+    });
     let addresses = addresses.collect::<Result<BTreeSet<String>>>()?;
     match addresses.len() {
         0 => Err(invalid(Field::Recipients, FieldError::Missing)),
-        count if count > usize::from(MAX_RECIPIENTS) => Err(invalid(Field::Recipients, FieldError::AtMost { limit: MAX_RECIPIENTS })),
+        count if count > usize::from(MAX_RECIPIENTS) => {
+            Err(invalid(Field::Recipients, FieldError::AtMost { limit: MAX_RECIPIENTS }))
+        }
         _ => Ok(addresses.into_iter().collect()),
     }
 }
 
 /// Finds the option with this key. An empty input means the default.
-fn choose<T: Copy + Default>(field: Field, input: &str, options: &[T], key: fn(T) -> &'static str) -> Result<T> {
+fn choose<T: Copy + Default>(
+    field: Field,
+    input: &str,
+    options: &[T],
+    key: fn(T) -> &'static str,
+) -> Result<T> {
     match input.trim() {
         "" => Ok(T::default()),
-        input => options.iter().copied().find(|option| key(*option) == input).ok_or_else(|| not_offered(field, input)),
+        input => options
+            .iter()
+            .copied()
+            .find(|option| key(*option) == input)
+            .ok_or_else(|| not_offered(field, input)),
     }
 }
 
 fn parse_topics(input: &str, kind: ReceiverKind) -> Result<Vec<Topic>> {
     let keys = input.split(',').map(str::trim).filter(|key| !key.is_empty());
-    let topics = keys.map(|key| key.parse().map_err(|_| not_offered(Field::Topics, key))).collect::<Result<BTreeSet<Topic>>>()?;
+    let topics = keys
+        .map(|key| key.parse().map_err(|_| not_offered(Field::Topics, key)))
+        .collect::<Result<BTreeSet<Topic>>>()?;
     if topics.is_empty() {
         return Err(rejected(Field::Topics, ReceiverError::NoTopic));
     }
@@ -174,7 +215,11 @@ mod tests {
     #[test]
     fn ciphertext_is_bound_to_its_scope() {
         let cipher = Cipher::from_secret(&"key".into());
-        let form = ReceiverForm { name: "chat".into(), topics: "alerts".into(), ..ReceiverForm::default() };
+        let form = ReceiverForm {
+            name: "chat".into(),
+            topics: "alerts".into(),
+            ..ReceiverForm::default()
+        };
         let settings = parse_settings(&form, "alpha/orders".parse().unwrap()).unwrap();
         let encrypted = secrets(("url", "key")).encrypt(&cipher, &settings);
         let mut stored = StoredReceiver { settings, revision: uuid::Uuid::nil(), encrypted };

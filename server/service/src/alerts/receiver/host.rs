@@ -29,7 +29,8 @@ impl AlertService {
     /// Allows a host, or changes whether it is internal. Idempotent.
     pub async fn allow_host(&self, cx: &RequestContext, form: &HostForm) -> Result<AllowedHost> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
-        let pattern = form.host.parse().map_err(|_| rejected(Field::Host, ReceiverError::NotAHost))?;
+        let pattern =
+            form.host.parse().map_err(|_| rejected(Field::Host, ReceiverError::NotAHost))?;
         let host = AllowedHost { pattern, is_internal: form.internal };
         host.network().map_err(|error| rejected(Field::Host, error))?;
         let hosts = self.store.allowed_hosts().await?;
@@ -38,8 +39,8 @@ impl AlertService {
             return Err(invalid(Field::Host, FieldError::TooMany { limit: MAX_HOSTS }));
         }
         if old != Some(&host) {
-            let intent =
-                AuditIntent::new(cx, AuditAction::AllowHost, self.clock.now()).with_change(old.map(audit_json), Some(audit_json(&host)));
+            let intent = AuditIntent::new(cx, AuditAction::AllowHost, self.clock.now())
+                .with_change(old.map(audit_json), Some(audit_json(&host)));
             self.change_receivers(ReceiverChange::AllowHost(&host), &intent).await?;
         }
         Ok(host)
@@ -49,8 +50,15 @@ impl AlertService {
     pub async fn remove_host(&self, cx: &RequestContext, pattern: &str) -> Result<()> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
         let pattern: HostPattern = pattern.parse().map_err(|_| not_found())?;
-        let host = self.store.allowed_hosts().await?.into_iter().find(|host| host.pattern == pattern).ok_or_else(not_found)?;
-        let intent = AuditIntent::new(cx, AuditAction::RemoveHost, self.clock.now()).with_change(Some(audit_json(&host)), None);
+        let host = self
+            .store
+            .allowed_hosts()
+            .await?
+            .into_iter()
+            .find(|host| host.pattern == pattern)
+            .ok_or_else(not_found)?;
+        let intent = AuditIntent::new(cx, AuditAction::RemoveHost, self.clock.now())
+            .with_change(Some(audit_json(&host)), None);
         self.change_receivers(ReceiverChange::RemoveHost(&host), &intent).await
     }
 }

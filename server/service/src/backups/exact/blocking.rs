@@ -1,4 +1,5 @@
-//! Runs the blocking readers and writers of `menagerie_backup` on threads of their own, connected to asynchronous streams.
+//! Runs the blocking readers and writers of `menagerie_backup` on threads of their own, connected
+//! to asynchronous streams.
 
 use std::{
     cell::RefCell,
@@ -35,7 +36,9 @@ pub struct Runtime {
 
 impl Runtime {
     pub fn wait<T>(&self, future: impl Future<Output = io::Result<T>>) -> io::Result<T> {
-        self.handle.block_on(self.cancel.run_until_cancelled(future)).unwrap_or_else(|| Err(io::Error::other("it was cancelled")))
+        self.handle
+            .block_on(self.cancel.run_until_cancelled(future))
+            .unwrap_or_else(|| Err(io::Error::other("it was cancelled")))
     }
 
     pub fn open(&self, archive: &Arc<dyn Archive>, key: String) -> Open<'static> {
@@ -44,7 +47,8 @@ impl Runtime {
         Box::new(move || runtime.read(&key, archive.get(&key)))
     }
 
-    /// Opens files that are read in order. The next ones are requested ahead, because a day of logs is 1,440 small files.
+    /// Opens files that are read in order. The next ones are requested ahead, because a day of logs
+    /// is 1,440 small files.
     pub fn open_series(&self, archive: &Arc<dyn Archive>, keys: Vec<String>) -> Vec<Open<'static>> {
         let keys: Rc<[String]> = keys.into();
         let requests = Rc::new(RefCell::new(HashMap::new()));
@@ -73,8 +77,13 @@ impl Runtime {
         (0..keys.len()).map(open).collect()
     }
 
-    fn read(&self, key: &str, request: impl Future<Output = io::Result<Content<'static>>>) -> io::Result<Box<dyn Read>> {
-        let content = self.wait(request).map_err(|error| io::Error::other(format!("{key}: {error}")))?;
+    fn read(
+        &self,
+        key: &str,
+        request: impl Future<Output = io::Result<Content<'static>>>,
+    ) -> io::Result<Box<dyn Read>> {
+        let content =
+            self.wait(request).map_err(|error| io::Error::other(format!("{key}: {error}")))?;
         Ok(self.reader(content))
     }
 
@@ -84,26 +93,42 @@ impl Runtime {
 }
 
 /// Runs `work` on a thread. Dropping the future fails its next wait.
-pub async fn run<T: Send + 'static>(work: impl FnOnce(Runtime) -> Result<T, Error> + Send + 'static) -> Result<T, Error> {
+pub async fn run<T: Send + 'static>(
+    work: impl FnOnce(Runtime) -> Result<T, Error> + Send + 'static,
+) -> Result<T, Error> {
     let runtime = Runtime { handle: Handle::current(), cancel: CancellationToken::new() };
     let _cancel_on_drop = runtime.cancel.clone().drop_guard();
     let span = Span::current();
-    tokio::task::spawn_blocking(move || span.in_scope(|| work(runtime))).await.map_err(io::Error::other)?
+    tokio::task::spawn_blocking(move || span.in_scope(|| work(runtime)))
+        .await
+        .map_err(io::Error::other)?
 }
 
-/// Returns what `work` writes, and a future that runs it. The stream ends with an error unless `work` succeeds.
-pub fn pipe<T: Send + 'static, F>(size: Size, work: F) -> (Content<'static>, impl Future<Output = Result<T, Error>> + use<T, F>)
+/// Returns what `work` writes, and a future that runs it. The stream ends with an error unless
+/// `work` succeeds.
+pub fn pipe<T: Send + 'static, F>(
+    size: Size,
+    work: F,
+) -> (Content<'static>, impl Future<Output = Result<T, Error>> + use<T, F>)
 where
     F: FnOnce(Runtime, &mut (dyn Write + Send)) -> Result<T, Error> + Send + 'static,
 {
     let (sender, receiver) = mpsc::channel(QUEUED_CHUNKS);
-    let content = stream::try_unfold(receiver, async |mut receiver: mpsc::Receiver<Option<Bytes>>| {
-        let chunk = receiver.recv().await.ok_or_else(|| io::Error::other("the file wasn't finished"))?;
-        Ok(chunk.map(|chunk| (chunk, receiver)))
-    });
+    let content =
+        stream::try_unfold(receiver, async |mut receiver: mpsc::Receiver<Option<Bytes>>| {
+            let chunk = receiver
+                .recv()
+                .await
+                .ok_or_else(|| io::Error::other("the file wasn't finished"))?;
+            Ok(chunk.map(|chunk| (chunk, receiver)))
+        });
     let result = run(move |runtime| {
-        let mut writer = io::BufWriter::with_capacity(CHUNK_BYTES, ChannelWriter { runtime: runtime.clone(), sender, size });
-        let result = work(runtime, &mut writer).and_then(|result| Ok(writer.flush().map(|()| result)?));
+        let mut writer = io::BufWriter::with_capacity(
+            CHUNK_BYTES,
+            ChannelWriter { runtime: runtime.clone(), sender, size },
+        );
+        let result =
+            work(runtime, &mut writer).and_then(|result| Ok(writer.flush().map(|()| result)?));
         // After an error, what is still buffered must not look like the start of a result.
         let (channel, _) = writer.into_parts();
         result.and_then(|result| Ok(channel.send(None).map(|()| result)?))
@@ -132,8 +157,12 @@ pub async fn put<T: Send + 'static>(
     match tokio::join!(result, archive.put(key, content)) {
         (Ok(result), Ok(())) => Ok(result),
         (Ok(_), Err(error)) => Err(WriteFailure::Store(error)),
-        (Err(Error::Io(own)), Err(error)) if own.kind() == io::ErrorKind::BrokenPipe => Err(WriteFailure::Store(error)),
-        (Err(Error::Io(error)), _) if error.kind() == io::ErrorKind::FileTooLarge => Err(WriteFailure::Store(error)),
+        (Err(Error::Io(own)), Err(error)) if own.kind() == io::ErrorKind::BrokenPipe => {
+            Err(WriteFailure::Store(error))
+        }
+        (Err(Error::Io(error)), _) if error.kind() == io::ErrorKind::FileTooLarge => {
+            Err(WriteFailure::Store(error))
+        }
         (Err(error), _) => Err(WriteFailure::Source(error)),
     }
 }
@@ -172,7 +201,11 @@ struct ChannelWriter {
 
 impl ChannelWriter {
     fn send(&self, chunk: Option<Bytes>) -> io::Result<()> {
-        self.runtime.wait(async { timeout(STALL_TIMEOUT, self.sender.send(chunk)).await?.map_err(|_| io::ErrorKind::BrokenPipe.into()) })
+        self.runtime.wait(async {
+            timeout(STALL_TIMEOUT, self.sender.send(chunk))
+                .await?
+                .map_err(|_| io::ErrorKind::BrokenPipe.into())
+        })
     }
 }
 
@@ -203,7 +236,9 @@ impl Read for ContentReader {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         while self.chunk.is_empty() {
             // Any other kind could be taken for damage to the file.
-            let Some(chunk) = self.runtime.wait(self.content.try_next()).map_err(io::Error::other)? else {
+            let Some(chunk) =
+                self.runtime.wait(self.content.try_next()).map_err(io::Error::other)?
+            else {
                 self.content = stream::empty().boxed();
                 return Ok(0);
             };

@@ -1,4 +1,5 @@
-//! Compares a subtree in an exact backup with the live one. Neither is held in memory, only a hash of each past path.
+//! Compares a subtree in an exact backup with the live one. Neither is held in memory, only a hash
+//! of each past path.
 
 use std::{
     hash::{BuildHasher, RandomState},
@@ -39,12 +40,23 @@ const BATCH_BYTES: usize = 1 << 20;
 type Batch = Vec<(ZnodePath, Option<Vec<u8>>)>;
 
 impl BackupService {
-    /// Compares a subtree as it was with the live one. That ignores past ACLs, so it is audited and for administrators.
-    pub async fn compare_past_znodes(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastComparison> {
+    /// Compares a subtree as it was with the live one. That ignores past ACLs, so it is audited and
+    /// for administrators.
+    pub async fn compare_past_znodes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &PastQuery,
+    ) -> Result<PastComparison> {
         in_time(Box::pin(self.compare_past(cx, name, query))).await
     }
 
-    async fn compare_past(&self, cx: &RequestContext, name: &EnsembleName, query: &PastQuery) -> Result<PastComparison> {
+    async fn compare_past(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &PastQuery,
+    ) -> Result<PastComparison> {
         cx.authorize(Verb::Admin, name)?;
         let root = parse_path(&query.path)?;
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
@@ -53,17 +65,27 @@ impl BackupService {
         let session = self.znodes().require_session(cx, name, &root).await?;
         let open = self.opener(&stored).await?;
         let permit = self.acquire_read(cx).await?;
-        self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root, "comparison": true })).await?;
+        self.audit_backup_read(
+            cx,
+            name,
+            json!({ "backup": at.rfc3339(), "path": root, "comparison": true }),
+        )
+        .await?;
         let (sender, receiver) = mpsc::channel(1);
         let subtree = root.clone();
         let read_past = blocking::run(move |runtime| {
-            let send = |batch: Batch| runtime.wait(async { sender.send(batch).await.map_err(io::Error::other) });
+            let send = |batch: Batch| {
+                runtime.wait(async { sender.send(batch).await.map_err(io::Error::other) })
+            };
             let mut batch = Batch::new();
             let mut bytes = 0;
             let keeps = |path: &str| subtree.contains_str(path);
             open(&runtime).walk(keeps, |path, znode| {
-                let path = ZnodePath::parse(path).map_err(|_| io::Error::other("a path can't be compared"))?;
-                if is_selected(&subtree, &path) && !matches!(znode.stat.lifetime, Lifetime::Ephemeral(_)) {
+                let path = ZnodePath::parse(path)
+                    .map_err(|_| io::Error::other("a path can't be compared"))?;
+                if is_selected(&subtree, &path)
+                    && !matches!(znode.stat.lifetime, Lifetime::Ephemeral(_))
+                {
                     bytes += path.as_str().len() + znode.data.as_ref().map_or(0, Vec::len);
                     batch.push((path, znode.data));
                 }
@@ -76,7 +98,12 @@ impl BackupService {
             send(batch)?;
             Ok(permit)
         });
-        let mut comparer = Comparer { session, comparison: PastComparison::default(), hasher: RandomState::new(), past_paths: Vec::new() };
+        let mut comparer = Comparer {
+            session,
+            comparison: PastComparison::default(),
+            hasher: RandomState::new(),
+            past_paths: Vec::new(),
+        };
         let unreadable = |error: ReadError| ZnodeAccessError::from(error).into_error(name, &root);
         let (permit, compared) = tokio::join!(read_past, comparer.compare_past(receiver));
         compared.map_err(unreadable)?;
@@ -103,13 +130,21 @@ impl Comparer {
             let compare = |index: usize, outcome| {
                 let (count, live_bytes) = match outcome {
                     ReadOutcome::Data(live, _) if live == data[index] => (&mut counts.same, None),
-                    ReadOutcome::Data(live, _) => (&mut counts.changed, Some(Some(size(live.as_deref())))),
+                    ReadOutcome::Data(live, _) => {
+                        (&mut counts.changed, Some(Some(size(live.as_deref()))))
+                    }
                     ReadOutcome::Denied => (&mut counts.denied, None),
-                    ReadOutcome::NotFound | ReadOutcome::Children(_) => (&mut counts.deleted, Some(None)),
+                    ReadOutcome::NotFound | ReadOutcome::Children(_) => {
+                        (&mut counts.deleted, Some(None))
+                    }
                 };
                 *count += 1;
                 let bytes = Some(size(data[index].as_deref()));
-                Ok(live_bytes.map(|other_bytes| Difference { relative_path: paths[index].to_string(), bytes, other_bytes }))
+                Ok(live_bytes.map(|other_bytes| Difference {
+                    relative_path: paths[index].to_string(),
+                    bytes,
+                    other_bytes,
+                }))
             };
             let rows = self.session.read_each(&paths, compare).await?;
             rows.into_iter().flatten().for_each(|row| self.add_row(row));
@@ -126,7 +161,12 @@ impl Comparer {
                 Ok(None) | Err(ReadError::NoNode) => return Ok(()),
                 Err(error) => return Err(error),
             };
-            if !is_selected(root, step.path()) || self.past_paths.binary_search(&self.hasher.hash_one(step.path().as_str())).is_ok() {
+            if !is_selected(root, step.path())
+                || self
+                    .past_paths
+                    .binary_search(&self.hasher.hash_one(step.path().as_str()))
+                    .is_ok()
+            {
                 continue;
             }
             match step {

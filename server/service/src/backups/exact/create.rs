@@ -1,9 +1,12 @@
-//! Makes an exact backup: copies one member's files into the archive, and replays what was stored. If that fails, tries another
-//! snapshot or member.
+//! Makes an exact backup: copies one member's files into the archive, and replays what was stored.
+//! If that fails, tries another snapshot or member.
 
 use std::{io, mem, sync::Arc, time::Duration};
 
-use menagerie_backup::{Copied, Error as FileError, Files, Folder, Keys, Manifest, RemoteFile, Summary, Volume, write_backup};
+use menagerie_backup::{
+    Copied, Error as FileError, Files, Folder, Keys, Manifest, RemoteFile, Summary, Volume,
+    write_backup,
+};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, LogError, Result},
@@ -42,9 +45,11 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 const MEMBER_WAIT: Duration = Duration::from_secs(10);
 /// The newest snapshot may still be being written.
 const MAX_TRIED_SNAPSHOTS: usize = 3;
-/// Logs that are purged faster than they are shipped would otherwise cause one backup after another.
+/// Logs that are purged faster than they are shipped would otherwise cause one backup after
+/// another.
 const MIN_GAP_INTERVAL_MS: i64 = 600_000;
-/// Every later restore under the name goes above a backup's epoch, and ZooKeeper's epochs end at 2^31.
+/// Every later restore under the name goes above a backup's epoch, and ZooKeeper's epochs end at
+/// 2^31.
 const MAX_EPOCH: u32 = 1 << 30;
 
 /// The files of one server.
@@ -97,7 +102,13 @@ impl BackupService {
         let now = self.clock.now();
         let (cause, since) = if self.lacks_scheduled_backup(name, &uid) {
             (BackupCause::Schedule, Timestamp::from_ms(self.period_start(name, now)))
-        } else if self.store.log_chains(name).await?.iter().any(|chain| chain.is_open && chain.ensemble_uid == uid) {
+        } else if self
+            .store
+            .log_chains(name)
+            .await?
+            .iter()
+            .any(|chain| chain.is_open && chain.ensemble_uid == uid)
+        {
             return Ok(());
         } else {
             (BackupCause::Gap, now.plus_ms(-MIN_GAP_INTERVAL_MS))
@@ -109,24 +120,35 @@ impl BackupService {
     }
 
     /// Starts an exact backup on request, and returns without waiting for it.
-    pub async fn back_up_exactly(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ExactBackup> {
+    pub async fn back_up_exactly(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<ExactBackup> {
         cx.authorize(Verb::Admin, name)?;
         self.status_of(name)?;
         if !self.has_exact_backups(name) {
             return Err(blocked(BackupBlocker::ExactOff));
         }
-        let backup = self.begin_exact_backup(name, BackupCause::Request, None).await?.ok_or_else(|| blocked(BackupBlocker::Running))?;
+        let backup = self
+            .begin_exact_backup(name, BackupCause::Request, None)
+            .await?
+            .ok_or_else(|| blocked(BackupBlocker::Running))?;
         let number = self.audit_exact_backup(cx, AuditAction::BackUp, name, &backup).await?;
         let services = self.clone();
         let name = name.clone();
         let started = backup.clone();
-        self.audit().spawn_and_record(cx, number, async move { services.copy_serving_member(&name, started).await }, |(), now| {
-            AuditOutcome::done(now)
-        });
+        self.audit().spawn_and_record(
+            cx,
+            number,
+            async move { services.copy_serving_member(&name, started).await },
+            |(), now| AuditOutcome::done(now),
+        );
         Ok(backup)
     }
 
-    /// Records who has begun a backup, and returns the audit row's number. Ends the backup if that fails.
+    /// Records who has begun a backup, and returns the audit row's number. Ends the backup if that
+    /// fails.
     pub(super) async fn audit_exact_backup(
         &self,
         cx: &RequestContext,
@@ -135,18 +157,27 @@ impl BackupService {
         backup: &ExactBackup,
     ) -> Result<i64> {
         let intent = AuditIntent::new(cx, action, self.clock.now()).with_ensemble(name);
-        let audited = self.store.begin_audit(&intent.with_change(None, Some(json!({ "format": "exact" })))).await;
+        let audited = self
+            .store
+            .begin_audit(&intent.with_change(None, Some(json!({ "format": "exact" }))))
+            .await;
         if audited.is_err() {
             // A running backup blocks all others until it counts as interrupted.
-            let failed = ExactBackup { state: BackupState::Failed { reason: "could not write the audit entry".into() }, ..backup.clone() };
-            if let Err(error) = self.store.update_exact_backup(name, &failed, self.clock.now()).await {
+            let failed = ExactBackup {
+                state: BackupState::Failed { reason: "could not write the audit entry".into() },
+                ..backup.clone()
+            };
+            if let Err(error) =
+                self.store.update_exact_backup(name, &failed, self.clock.now()).await
+            {
                 warn!(ensemble = %name, %error, "could not mark an exact backup as failed");
             }
         }
         Ok(audited?)
     }
 
-    /// Backs up an ensemble whose data was just replaced. Its earlier backups and logs don't lead to that data.
+    /// Backs up an ensemble whose data was just replaced. Its earlier backups and logs don't lead
+    /// to that data.
     pub async fn back_up_after_restore(&self, name: &EnsembleName) -> Result<()> {
         if self.has_exact_backups(name)
             && let Some(backup) = self.begin_exact_backup(name, BackupCause::Gap, None).await?
@@ -163,30 +194,44 @@ impl BackupService {
         cause: BackupCause,
         unless_since: Option<Timestamp>,
     ) -> Result<Option<ExactBackup>> {
-        let mut started = ExactBackup::started(self.clock.now().floor_to_second(), cause, self.status_of(name)?.uid.clone());
+        let mut started = ExactBackup::started(
+            self.clock.now().floor_to_second(),
+            cause,
+            self.status_of(name)?.uid.clone(),
+        );
         if cause == BackupCause::Upload {
-            // Its zxids have nothing to do with the ensemble's, so no recovery must take it for more recent data.
-            started.assigned_uid = Some(mem::replace(&mut started.ensemble_uid, Uuid::now_v7().to_string().into()));
+            // Its zxids have nothing to do with the ensemble's, so no recovery must take it for
+            // more recent data.
+            started.assigned_uid =
+                Some(mem::replace(&mut started.ensemble_uid, Uuid::now_v7().to_string().into()));
             started.ownership = Ownership::Assigned;
         }
         let backup = ExactBackup { is_encrypted: self.config.backup.exact.has_key(), ..started };
         Ok(self.store.begin_exact_backup(name, &backup, unless_since).await?.then_some(backup))
     }
 
-    pub(super) async fn copy_serving_member(&self, name: &EnsembleName, backup: ExactBackup) -> Result<()> {
+    pub(super) async fn copy_serving_member(
+        &self,
+        name: &EnsembleName,
+        backup: ExactBackup,
+    ) -> Result<()> {
         // A replica that has just started hasn't asked the members for their directories yet.
         let deadline = Instant::now() + MEMBER_WAIT;
         while self.serving_files(name).is_err() && Instant::now() < deadline {
             sleep(MEMBER_WAIT / 20).await;
         }
-        let members = self
-            .serving_files(name)
-            .map(|all| all.into_iter().map(|files| Candidate { source: Source::Member(files), last_write: Zxid(0) }).collect());
+        let members = self.serving_files(name).map(|all| {
+            all.into_iter()
+                .map(|files| Candidate { source: Source::Member(files), last_write: Zxid(0) })
+                .collect()
+        });
         let result = self.complete_exact_backup(name, backup, members).await;
         if let Err(error) = self.remove_old_exact_backups(name).await {
             warn!(ensemble = %name, error = error.chain(), "could not remove old exact backups");
         }
-        result.map(drop).map_err(|failure| Error::internal("could not make an exact backup").with_source(failure.reason))
+        result.map(drop).map_err(|failure| {
+            Error::internal("could not make an exact backup").with_source(failure.reason)
+        })
     }
 
     /// Copies from the first of `members` that gives a usable backup, and records the result.
@@ -200,12 +245,29 @@ impl BackupService {
         let size = Size::up_to(config.max_mib);
         let copy = async {
             // The members of a restore are waiting.
-            let _permit = if started.cause == BackupCause::Restore { None } else { self.backups.cache.exact.copies.acquire().await.ok() };
-            let (archive, keys) = self.exact_store().await.map_err(|error| Failure::other(error.chain()))?;
-            let copy = BackupCopy { services: self, name, started: &started, archive, keys, size: size.clone() };
+            let _permit = if started.cause == BackupCause::Restore {
+                None
+            } else {
+                self.backups.cache.exact.copies.acquire().await.ok()
+            };
+            let (archive, keys) =
+                self.exact_store().await.map_err(|error| Failure::other(error.chain()))?;
+            let copy = BackupCopy {
+                services: self,
+                name,
+                started: &started,
+                archive,
+                keys,
+                size: size.clone(),
+            };
             copy.try_members(&members.map_err(Failure::other)?).await
         };
-        let too_slow = || Failure::other(format!("it took more than {} minutes (backup.max_minutes)", config.max_minutes));
+        let too_slow = || {
+            Failure::other(format!(
+                "it took more than {} minutes (backup.max_minutes)",
+                config.max_minutes
+            ))
+        };
         let deadline = Instant::now() + config.time_limit();
         let result = tokio::select! {
             result = timeout_at(deadline, copy) => result.unwrap_or_else(|_| Err(too_slow())),
@@ -219,24 +281,45 @@ impl BackupService {
                 ..started
             },
         };
-        if !self.store.update_exact_backup(name, &backup, self.clock.now()).await.map_err(Failure::other)? {
+        if !self
+            .store
+            .update_exact_backup(name, &backup, self.clock.now())
+            .await
+            .map_err(Failure::other)?
+        {
             return Err(Failure::other("it was marked as interrupted"));
         }
-        let (_, copied) =
-            result.inspect_err(|failure| warn!(ensemble = %name, error = failure.reason, "could not make an exact backup"))?;
-        info!(ensemble = %name, znodes = backup.znodes, bytes = backup.bytes, zxid = %backup.zxid, "made an exact backup");
+        let (_, copied) = result.inspect_err(|failure| {
+            warn!(
+                ensemble = %name,
+                error = failure.reason,
+                "could not make an exact backup"
+            )
+        })?;
+        info!(
+            ensemble = %name,
+            znodes = backup.znodes,
+            bytes = backup.bytes,
+            zxid = %backup.zxid,
+            "made an exact backup"
+        );
         if self.ships_logs(name) && backup.is_committed() {
-            self.store.open_log_chain(&first_link(name, &backup, copied)).await.map_err(Failure::other)?;
+            self.store
+                .open_log_chain(&first_link(name, &backup, copied))
+                .await
+                .map_err(Failure::other)?;
         }
         Ok(backup)
     }
 
-    /// Returns only if the backup was marked as interrupted. A brief database outage doesn't abort it.
+    /// Returns only if the backup was marked as interrupted. A brief database outage doesn't abort
+    /// it.
     async fn report_exact_progress(&self, name: &EnsembleName, started: &ExactBackup, size: &Size) {
         loop {
             sleep(PROGRESS_INTERVAL).await;
             let progress = ExactBackup { bytes: size.bytes(), ..started.clone() };
-            let is_running = self.store.update_exact_backup(name, &progress, self.clock.now()).await;
+            let is_running =
+                self.store.update_exact_backup(name, &progress, self.clock.now()).await;
             if is_running.ok_or_warn("could not record the progress of a backup") == Some(false) {
                 return;
             }
@@ -245,7 +328,13 @@ impl BackupService {
 }
 
 /// Describes a verified backup, which has every transaction before `complete_at`.
-pub(super) fn finish(started: ExactBackup, member: &str, bytes: u64, complete_at: Timestamp, summary: Summary) -> ExactBackup {
+pub(super) fn finish(
+    started: ExactBackup,
+    member: &str,
+    bytes: u64,
+    complete_at: Timestamp,
+    summary: Summary,
+) -> ExactBackup {
     ExactBackup {
         state: BackupState::Done,
         member: member.to_owned(),
@@ -261,10 +350,15 @@ pub(super) fn finish(started: ExactBackup, member: &str, bytes: u64, complete_at
 
 /// Fails if files from outside have an epoch that leaves too few for later restores.
 pub(super) fn check_epoch(zxid: Zxid) -> Result<(), FileError> {
-    if zxid.epoch() <= MAX_EPOCH { Ok(()) } else { Err(FileError::Format(format!("its epoch {} is implausible", zxid.epoch()))) }
+    if zxid.epoch() <= MAX_EPOCH {
+        Ok(())
+    } else {
+        Err(FileError::Format(format!("its epoch {} is implausible", zxid.epoch())))
+    }
 }
 
-/// Returns whether the replay has reached the newest uploaded snapshot. If not, an older one was used, and writes are missing.
+/// Returns whether the replay has reached the newest uploaded snapshot. If not, an older one was
+/// used, and writes are missing.
 fn is_whole_upload(files: &Files, reached: Zxid) -> bool {
     files.snapshots.last().is_some_and(|(newest, _)| has_reached(reached, *newest))
 }
@@ -301,8 +395,9 @@ impl BackupCopy<'_> {
         self.started.cause == BackupCause::Restore
     }
 
-    /// Stops at the first verified copy that no later member can beat. Otherwise takes the best, because the digest also depends on the
-    /// server's charset, and a doubtful backup is better than none.
+    /// Stops at the first verified copy that no later member can beat. Otherwise takes the best,
+    /// because the digest also depends on the server's charset, and a doubtful backup is better
+    /// than none.
     async fn try_members(&self, members: &[Candidate]) -> Result<(ExactBackup, Copied), Failure> {
         let mut reasons = Vec::new();
         let mut is_in_data = true;
@@ -316,15 +411,24 @@ impl BackupCopy<'_> {
             stored = None;
             match self.try_member(member).await {
                 Ok((backup, copied)) => {
-                    let rank = (!backup.is_doubtful(), if self.is_before_restore() { backup.zxid } else { Zxid(0) });
+                    let rank = (
+                        !backup.is_doubtful(),
+                        if self.is_before_restore() { backup.zxid } else { Zxid(0) },
+                    );
                     if best.is_none_or(|(best, _)| rank > best) {
                         best = Some((rank, member));
                         stored = Some((backup, copied));
                     }
                 }
-                Err(WriteFailure::Store(error)) => return Err(Failure::other(format!("could not store it: {error}"))),
+                Err(WriteFailure::Store(error)) => {
+                    return Err(Failure::other(format!("could not store it: {error}")));
+                }
                 // The next member may lack this one's last writes.
-                Err(WriteFailure::Source(error)) if self.is_before_restore() && !error.is_in_data() => return Err(Failure::other(error)),
+                Err(WriteFailure::Source(error))
+                    if self.is_before_restore() && !error.is_in_data() =>
+                {
+                    return Err(Failure::other(error));
+                }
                 Err(WriteFailure::Source(error)) => {
                     is_in_data &= error.is_in_data();
                     reasons.push(format!("{}: {error}", member.name()));
@@ -333,13 +437,18 @@ impl BackupCopy<'_> {
         }
         match (stored, best) {
             (Some(done), _) => self.check_ensemble(done),
-            (None, Some((_, member))) => self.check_ensemble(self.try_member(member).await.map_err(Failure::other)?),
+            (None, Some((_, member))) => {
+                self.check_ensemble(self.try_member(member).await.map_err(Failure::other)?)
+            }
             (None, None) => Err(Failure { reason: reasons.join("; "), is_in_data }),
         }
     }
 
     /// Pods are addressed by name, so they could be those of a new ensemble by now.
-    fn check_ensemble(&self, done: (ExactBackup, Copied)) -> Result<(ExactBackup, Copied), Failure> {
+    fn check_ensemble(
+        &self,
+        done: (ExactBackup, Copied),
+    ) -> Result<(ExactBackup, Copied), Failure> {
         if self.services.backups().ownership(self.name, &done.0) != Ownership::Earlier {
             Ok(done)
         } else {
@@ -356,21 +465,41 @@ impl BackupCopy<'_> {
         let committed = if self.started.cause.is_of_stopped_server() {
             None
         } else {
-            Some(self.services.backups().committed_zxid(self.name, member.name()).await.map_err(unreachable)?)
+            Some(
+                self.services
+                    .backups()
+                    .committed_zxid(self.name, member.name())
+                    .await
+                    .map_err(unreachable)?,
+            )
         };
         let mut first_error = None;
         for snapshot in files.snapshots.iter().rev().take(MAX_TRIED_SNAPSHOTS) {
-            match self.try_snapshot(member, &files, snapshot, committed.map(|(zxid, _)| zxid)).await {
-                Ok((_, summary)) if self.started.cause == BackupCause::Upload && !is_whole_upload(&files, summary.zxid) => break,
+            match self.try_snapshot(member, &files, snapshot, committed.map(|(zxid, _)| zxid)).await
+            {
+                Ok((_, summary))
+                    if self.started.cause == BackupCause::Upload
+                        && !is_whole_upload(&files, summary.zxid) =>
+                {
+                    break;
+                }
                 Ok((copied, summary)) => {
                     if self.started.cause == BackupCause::Upload {
                         check_epoch(summary.zxid).map_err(WriteFailure::Source)?;
                     }
                     let asked_at = committed.map_or(self.started.at, |(_, at)| at);
-                    let backup = finish(self.started.clone(), member.name(), self.size.bytes(), asked_at, summary);
+                    let backup = finish(
+                        self.started.clone(),
+                        member.name(),
+                        self.size.bytes(),
+                        asked_at,
+                        summary,
+                    );
                     return Ok((backup, copied));
                 }
-                Err(WriteFailure::Source(error)) if error.is_in_data() => first_error = first_error.or(Some(error)),
+                Err(WriteFailure::Source(error)) if error.is_in_data() => {
+                    first_error = first_error.or(Some(error))
+                }
                 Err(failure) => return Err(failure),
             }
         }
@@ -385,24 +514,43 @@ impl BackupCopy<'_> {
         committed: Option<Zxid>,
     ) -> Result<(Copied, Summary), WriteFailure> {
         let key = backup_key(self.name, self.started);
-        let manifest = Manifest::new(self.name.to_string(), self.started.ensemble_uid.clone(), member.name().to_owned(), self.started.at);
+        let manifest = Manifest::new(
+            self.name.to_string(),
+            self.started.ensemble_uid.clone(),
+            member.name().to_owned(),
+            self.started.at,
+        );
         let member = member.clone();
         let files = files.clone();
         let snapshot = snapshot.clone();
         let keys = self.keys.clone();
         self.size.reset();
-        let copied = blocking::put(&*self.archive, &key, self.size.clone(), move |runtime, target| {
-            write_backup(&mut *member.into_volume(runtime), &files, &snapshot, committed, manifest, &keys, target)
-        });
+        let copied =
+            blocking::put(&*self.archive, &key, self.size.clone(), move |runtime, target| {
+                write_backup(
+                    &mut *member.into_volume(runtime),
+                    &files,
+                    &snapshot,
+                    committed,
+                    manifest,
+                    &keys,
+                    target,
+                )
+            });
         let copied = copied.await?;
 
-        let point = StoredPoint::at_backup(self.name, &ExactBackup { zxid: copied.last.zxid, ..self.started.clone() });
+        let point = StoredPoint::at_backup(
+            self.name,
+            &ExactBackup { zxid: copied.last.zxid, ..self.started.clone() },
+        );
         let open = point.opener(self.archive.clone(), self.keys.clone());
         let summary = blocking::run(move |runtime| open(&runtime).summarize_backup());
         match summary.await {
             Ok(summary) => Ok((copied, summary)),
             Err(error) if error.is_in_data() => Err(WriteFailure::Source(error)),
-            Err(error) => Err(WriteFailure::Store(io::Error::other(format!("it can't be read back: {error}")))),
+            Err(error) => Err(WriteFailure::Store(io::Error::other(format!(
+                "it can't be read back: {error}"
+            )))),
         }
     }
 }

@@ -35,7 +35,10 @@ pub struct MemberFiles {
 impl MemberFiles {
     pub async fn list(&self) -> io::Result<Vec<RemoteFile>> {
         let entries = self.container.list_files(&self.directories).await?;
-        Ok(entries.into_iter().map(|entry| RemoteFile { path: entry.path, bytes: entry.bytes }).collect())
+        Ok(entries
+            .into_iter()
+            .map(|entry| RemoteFile { path: entry.path, bytes: entry.bytes })
+            .collect())
     }
 
     pub const fn into_volume(self, runtime: Runtime) -> MemberVolume {
@@ -44,12 +47,16 @@ impl MemberFiles {
 }
 
 impl BackupService {
-    /// Returns the files of the serving members, with the leader last. Leaves out those that have diverged.
+    /// Returns the files of the serving members, with the leader last. Leaves out those that have
+    /// diverged.
     ///
-    /// A diverged leader logs the digests of its own tree, so its copy would be the only one that passes verification.
+    /// A diverged leader logs the digests of its own tree, so its copy would be the only one that
+    /// passes verification.
     pub(super) fn serving_files(&self, name: &EnsembleName) -> Result<Vec<MemberFiles>, String> {
         if self.lacks_exec(name) {
-            return Err("Menagerie lacks permission to run commands in the pods: bind the role menagerie-files".into());
+            return Err("Menagerie lacks permission to run commands in the pods: bind the role \
+                menagerie-files"
+                .into());
         }
         let status = self.status_of(name).map_err(|error| error.chain())?;
         let mut members = status.members.clone();
@@ -63,36 +70,70 @@ impl BackupService {
             return Err("the data of every serving member differs from that of the majority".into());
         }
         // An observer may keep no log.
-        members.sort_by_key(|member| (member.state == MemberState::Leader, member.state == MemberState::Observer));
-        let reported =
-            |member: &Member| self.state.update_probe(name, &member.pod, |probe| probe.conf.clone())?.map(|conf| conf.directories);
-        let files: Vec<MemberFiles> = members.iter().filter_map(|member| self.member_files(name, member, reported(member))).collect();
+        members.sort_by_key(|member| {
+            (member.state == MemberState::Leader, member.state == MemberState::Observer)
+        });
+        let reported = |member: &Member| {
+            self.state
+                .update_probe(name, &member.pod, |probe| probe.conf.clone())?
+                .map(|conf| conf.directories)
+        };
+        let files: Vec<MemberFiles> = members
+            .iter()
+            .filter_map(|member| self.member_files(name, member, reported(member)))
+            .collect();
         if files.is_empty() {
-            return Err("the members don't report their dataDir: allow the command `conf`, or enable the AdminServer".into());
+            return Err("the members don't report their dataDir: allow the command `conf`, or \
+                enable the AdminServer"
+                .into());
         }
         Ok(files)
     }
 
-    /// Without `reported` directories, uses those that the pod template implies. Wrong ones fail a backup, because it must reach the
-    /// member's own zxid. Those of Menagerie's own members, the only ones that are written to, are always known.
-    pub(super) fn member_files(&self, name: &EnsembleName, member: &Member, reported: Option<Directories>) -> Option<MemberFiles> {
+    /// Without `reported` directories, uses those that the pod template implies. Wrong ones fail a
+    /// backup, because it must reach the member's own zxid. Those of Menagerie's own members, the
+    /// only ones that are written to, are always known.
+    pub(super) fn member_files(
+        &self,
+        name: &EnsembleName,
+        member: &Member,
+        reported: Option<Directories>,
+    ) -> Option<MemberFiles> {
         let observed = self.state.observed(name)?;
-        let mounts = observed.members.iter().find(|observed| observed.pod == member.pod).map(|observed| &observed.mounts);
-        let implied = || mounts.and_then(|mounts| mounts.default_dirs.clone().or_else(|| mounts.likely_dirs.clone()));
+        let mounts = observed
+            .members
+            .iter()
+            .find(|observed| observed.pod == member.pod)
+            .map(|observed| &observed.mounts);
+        let implied = || {
+            mounts.and_then(|mounts| {
+                mounts.default_dirs.clone().or_else(|| mounts.likely_dirs.clone())
+            })
+        };
         let image = member.facts.as_ref()?.image.as_deref();
-        let container = self.clusters.find(&name.cluster)?.container(&name.namespace, &member.pod, image);
+        let container =
+            self.clusters.find(&name.cluster)?.container(&name.namespace, &member.pod, image);
         Some(MemberFiles { container, directories: reported.or_else(implied)? })
     }
 
-    /// Asks a member for the last transaction that it has applied, which is committed while it serves. Also returns the time of that.
-    pub(super) async fn committed_zxid(&self, name: &EnsembleName, pod: &str) -> io::Result<(Zxid, Timestamp)> {
+    /// Asks a member for the last transaction that it has applied, which is committed while it
+    /// serves. Also returns the time of that.
+    pub(super) async fn committed_zxid(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+    ) -> io::Result<(Zxid, Timestamp)> {
         let asked = Instant::now();
         self.state.poll_requests.request(name);
         while asked.elapsed() < POLL_TIMEOUT {
             sleep(POLL_INTERVAL).await;
-            let last = self.state.update_probe(name, pod, |probe| if probe.polled_at > Some(asked) { probe.last.clone() } else { None });
+            let last = self.state.update_probe(name, pod, |probe| {
+                if probe.polled_at > Some(asked) { probe.last.clone() } else { None }
+            });
             match last.flatten() {
-                Some((at, ProbeOutcome::Serving { mode, srvr })) if mode != Mode::ReadOnly => return Ok((srvr.zxid, at)),
+                Some((at, ProbeOutcome::Serving { mode, srvr })) if mode != Mode::ReadOnly => {
+                    return Ok((srvr.zxid, at));
+                }
                 Some(_) => break,
                 None => {}
             }
@@ -123,8 +164,11 @@ impl Volume for MemberVolume {
 
     fn read(&mut self, path: &str, first_block: u64, blocks: u64) -> io::Result<Vec<u8>> {
         let range = Range { path: path.to_owned(), first_block, blocks };
-        let task =
-            self.prefetched.take().filter(|(prefetched, _)| *prefetched == range).map_or_else(|| self.spawn_read(range), |(_, task)| task);
+        let task = self
+            .prefetched
+            .take()
+            .filter(|(prefetched, _)| *prefetched == range)
+            .map_or_else(|| self.spawn_read(range), |(_, task)| task);
         self.runtime.wait(async { task.await? })
     }
 
@@ -143,11 +187,18 @@ impl Volume for MemberVolume {
 }
 
 impl MemberVolume {
-    fn spawn_read(&self, Range { path, first_block, blocks }: Range) -> JoinHandle<io::Result<Vec<u8>>> {
+    fn spawn_read(
+        &self,
+        Range { path, first_block, blocks }: Range,
+    ) -> JoinHandle<io::Result<Vec<u8>>> {
         let container = self.files.container.clone();
         self.runtime.handle.spawn(async move {
             for _ in 1..READ_ATTEMPTS {
-                match container.read_blocks(&path, BLOCK_BYTES, first_block, blocks).await.ok_or_debug("will read a member's file again") {
+                match container
+                    .read_blocks(&path, BLOCK_BYTES, first_block, blocks)
+                    .await
+                    .ok_or_debug("will read a member's file again")
+                {
                     Some(bytes) => return Ok(bytes),
                     None => sleep(RETRY_DELAY).await,
                 }

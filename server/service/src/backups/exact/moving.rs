@@ -13,8 +13,14 @@ use crate::backups::{BackupService, blocked};
 
 impl BackupService {
     /// Returns why the files of `source` can't be restored on `target`, if they can't.
-    pub(crate) async fn exact_move_obstacle(&self, source: &EnsembleName, target: &EnsembleName) -> Result<Option<InexactReason>> {
-        if [source, target].iter().any(|name| self.may_read_files(name) != Some(true)) || self.serving_files(source).is_err() {
+    pub(crate) async fn exact_move_obstacle(
+        &self,
+        source: &EnsembleName,
+        target: &EnsembleName,
+    ) -> Result<Option<InexactReason>> {
+        if [source, target].iter().any(|name| self.may_read_files(name) != Some(true))
+            || self.serving_files(source).is_err()
+        {
             return Ok(Some(InexactReason::NoFiles));
         }
         let coverage = self.coverage(source);
@@ -26,9 +32,13 @@ impl BackupService {
         Ok((!is_free(&restore, &policies)).then_some(InexactReason::Restricted))
     }
 
-    /// Makes a backup, and returns its time. It has the cause of the others that Menagerie adds, so that it pushes out no scheduled one.
+    /// Makes a backup, and returns its time. It has the cause of the others that Menagerie adds, so
+    /// that it pushes out no scheduled one.
     pub(crate) async fn back_up_for_move(&self, name: &EnsembleName) -> Result<Timestamp> {
-        let backup = self.begin_exact_backup(name, BackupCause::Gap, None).await?.ok_or_else(|| blocked(BackupBlocker::Running))?;
+        let backup = self
+            .begin_exact_backup(name, BackupCause::Gap, None)
+            .await?
+            .ok_or_else(|| blocked(BackupBlocker::Running))?;
         let at = backup.at;
         self.copy_serving_member(name, backup).await?;
         Ok(at)

@@ -34,7 +34,14 @@ pub(super) struct StoredPoint {
 impl StoredPoint {
     pub fn at_backup(name: &EnsembleName, backup: &ExactBackup) -> Self {
         let last = LastWrite { zxid: backup.zxid, at: Some(backup.cut_at) };
-        Self { name: name.clone(), backup: backup.clone(), chain: None, segments: Vec::new(), until: Until::Zxid(backup.zxid), last }
+        Self {
+            name: name.clone(),
+            backup: backup.clone(),
+            chain: None,
+            segments: Vec::new(),
+            until: Until::Zxid(backup.zxid),
+            last,
+        }
     }
 
     pub const fn has_segments(&self) -> bool {
@@ -42,12 +49,23 @@ impl StoredPoint {
     }
 
     /// Returns a function that opens the files on a blocking thread.
-    pub fn opener(&self, archive: Arc<dyn Archive>, keys: Keys) -> impl FnOnce(&Runtime) -> Point<'static> + Send + use<> {
+    pub fn opener(
+        &self,
+        archive: Arc<dyn Archive>,
+        keys: Keys,
+    ) -> impl FnOnce(&Runtime) -> Point<'static> + Send + use<> {
         let backup = backup_key(&self.name, &self.backup);
-        let segments = self.segments.iter().map(|segment| segment_key(&self.name, segment.shipped_at, segment.is_encrypted)).collect();
+        let segments = self
+            .segments
+            .iter()
+            .map(|segment| segment_key(&self.name, segment.shipped_at, segment.is_encrypted))
+            .collect();
         let until = self.until;
-        let origin =
-            Origin { ensemble_uid: self.backup.ensemble_uid.clone(), taken_at: self.backup.at, is_encrypted: self.backup.is_encrypted };
+        let origin = Origin {
+            ensemble_uid: self.backup.ensemble_uid.clone(),
+            taken_at: self.backup.at,
+            is_encrypted: self.backup.is_encrypted,
+        };
         move |runtime: &Runtime| Point {
             backup: runtime.open(&archive, backup),
             segments: runtime.open_series(&archive, segments),
@@ -61,23 +79,41 @@ impl StoredPoint {
 
 impl BackupService {
     /// Finds the one of `backups` that began at `at`, or else the way there through shipped logs.
-    pub(super) async fn find_point(&self, name: &EnsembleName, backups: &[ExactBackup], at: Timestamp) -> Result<StoredPoint> {
+    pub(super) async fn find_point(
+        &self,
+        name: &EnsembleName,
+        backups: &[ExactBackup],
+        at: Timestamp,
+    ) -> Result<StoredPoint> {
         if let Some(backup) = backups.iter().find(|backup| backup.is_done() && backup.at == at) {
             return Ok(StoredPoint::at_backup(name, backup));
         }
         let chains = self.store.log_chains(name).await?;
         let Some((backup, chain)) = find_start(backups, &chains, at) else {
-            let is_unshipped = |chain: &&LogChain| chain.covered_until < at && at <= self.clock.now();
-            let wait_s = self.shipping_chain(backups, &chains).filter(is_unshipped).map(|chain| self.next_segment_s(chain));
-            return Err(blocked(wait_s.map_or(BackupBlocker::NotCovered, |wait_s| BackupBlocker::NotShippedYet { wait_s })));
+            let is_unshipped =
+                |chain: &&LogChain| chain.covered_until < at && at <= self.clock.now();
+            let wait_s = self
+                .shipping_chain(backups, &chains)
+                .filter(is_unshipped)
+                .map(|chain| self.next_segment_s(chain));
+            return Err(blocked(wait_s.map_or(BackupBlocker::NotCovered, |wait_s| {
+                BackupBlocker::NotShippedYet { wait_s }
+            })));
         };
         let mut segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
         segments.truncate(count_needed(&segments, Until::Time(at)));
         let last = LastWrite { zxid: backup.zxid, at: Some(at) };
-        Ok(StoredPoint { chain: Some(chain.id), segments, until: Until::Time(at), last, ..StoredPoint::at_backup(name, backup) })
+        Ok(StoredPoint {
+            chain: Some(chain.id),
+            segments,
+            until: Until::Time(at),
+            last,
+            ..StoredPoint::at_backup(name, backup)
+        })
     }
 
-    /// Finds the way to a zxid. `of` is the time of a backup, which chooses among the ensembles that have had this name.
+    /// Finds the way to a zxid. `of` is the time of a backup, which chooses among the ensembles
+    /// that have had this name.
     pub(super) async fn find_zxid(
         &self,
         name: &EnsembleName,
@@ -87,22 +123,34 @@ impl BackupService {
     ) -> Result<StoredPoint> {
         let chains = self.store.log_chains(name).await?;
         let (backup, chain) = find_zxid_start(backups, &chains, zxid, of).map_err(|blocker| {
-            let unshipped =
-                self.shipping_chain(backups, &chains).filter(|chain| chain.covered_zxid() < zxid && self.has_applied(name, zxid));
-            blocked(unshipped.map_or(blocker, |chain| BackupBlocker::NotShippedYet { wait_s: self.next_segment_s(chain) }))
+            let unshipped = self
+                .shipping_chain(backups, &chains)
+                .filter(|chain| chain.covered_zxid() < zxid && self.has_applied(name, zxid));
+            blocked(unshipped.map_or(blocker, |chain| BackupBlocker::NotShippedYet {
+                wait_s: self.next_segment_s(chain),
+            }))
         })?;
-        let Some(chain) = chain.filter(|chain| chain.last_zxid > backup.zxid) else { return Ok(StoredPoint::at_backup(name, backup)) };
+        let Some(chain) = chain.filter(|chain| chain.last_zxid > backup.zxid) else {
+            return Ok(StoredPoint::at_backup(name, backup));
+        };
         // The transactions after the last shipped one have changed no znode.
         let zxid = zxid.min(chain.last_zxid);
         let mut segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
         segments.truncate(count_needed(&segments, Until::Zxid(zxid)));
         let last = LastWrite { zxid, at: segments.last().map(|segment| segment.first_at) };
-        Ok(StoredPoint { chain: Some(chain.id), segments, until: Until::Zxid(zxid), last, ..StoredPoint::at_backup(name, backup) })
+        Ok(StoredPoint {
+            chain: Some(chain.id),
+            segments,
+            until: Until::Zxid(zxid),
+            last,
+            ..StoredPoint::at_backup(name, backup)
+        })
     }
 
     /// Returns whether a member had reached this zxid at its last poll.
     fn has_applied(&self, name: &EnsembleName, zxid: Zxid) -> bool {
-        let has_reached = |member: &Member| member.srvr.as_ref().is_some_and(|srvr| srvr.value.zxid >= zxid);
+        let has_reached =
+            |member: &Member| member.srvr.as_ref().is_some_and(|srvr| srvr.value.zxid >= zxid);
         self.state.statuses.find(name).is_some_and(|row| row.status.members.iter().any(has_reached))
     }
 
@@ -121,41 +169,77 @@ impl BackupService {
     }
 
     /// Returns the chain that continues one of `backups` and is being shipped without an error.
-    pub(super) fn shipping_chain<'a>(&self, backups: &[ExactBackup], chains: &'a [LogChain]) -> Option<&'a LogChain> {
-        chains
-            .iter()
-            .find(|chain| self.is_shipping(chain) && chain.error.is_none() && backups.iter().any(|backup| continues(chain, backup)))
+    pub(super) fn shipping_chain<'a>(
+        &self,
+        backups: &[ExactBackup],
+        chains: &'a [LogChain],
+    ) -> Option<&'a LogChain> {
+        chains.iter().find(|chain| {
+            self.is_shipping(chain)
+                && chain.error.is_none()
+                && backups.iter().any(|backup| continues(chain, backup))
+        })
     }
 
     /// A deleted ensemble's chain stays open until its next segment is due.
     pub(super) fn is_shipping(&self, chain: &LogChain) -> bool {
-        chain.is_open && self.ensembles().belongs_to_current(&chain.ensemble, Some(&chain.ensemble_uid), chain.began_at)
+        chain.is_open
+            && self.ensembles().belongs_to_current(
+                &chain.ensemble,
+                Some(&chain.ensemble_uid),
+                chain.began_at,
+            )
     }
 
     pub(super) fn next_segment_s(&self, chain: &LogChain) -> u32 {
-        let remaining_s = i64::from(self.config.backup.exact.ship_every_s) - chain.covered_until.seconds_until(self.clock.now());
+        let remaining_s = i64::from(self.config.backup.exact.ship_every_s)
+            - chain.covered_until.seconds_until(self.clock.now());
         u32::try_from(remaining_s).unwrap_or(0).max(1)
     }
 
-    /// Finds the newest of `backups` that was taken while the ensemble served, with all logs that follow it.
-    pub(super) async fn find_latest_point(&self, name: &EnsembleName, backups: &[ExactBackup]) -> Result<Option<StoredPoint>> {
+    /// Finds the newest of `backups` that was taken while the ensemble served, with all logs that
+    /// follow it.
+    pub(super) async fn find_latest_point(
+        &self,
+        name: &EnsembleName,
+        backups: &[ExactBackup],
+    ) -> Result<Option<StoredPoint>> {
         let chains = self.store.log_chains(name).await?;
         let Some((backup, chain)) = find_latest_start(backups, &chains) else { return Ok(None) };
         let point = StoredPoint::at_backup(name, backup);
         let Some(chain) = chain else { return Ok(Some(point)) };
         let segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
-        let last = LastWrite { zxid: chain.last_zxid.max(backup.zxid), at: Some(chain.covered_until) };
-        Ok(Some(StoredPoint { chain: Some(chain.id), segments, until: Until::Zxid(last.zxid), last, ..point }))
+        let last =
+            LastWrite { zxid: chain.last_zxid.max(backup.zxid), at: Some(chain.covered_until) };
+        Ok(Some(StoredPoint {
+            chain: Some(chain.id),
+            segments,
+            until: Until::Zxid(last.zxid),
+            last,
+            ..point
+        }))
     }
 
-    /// Returns the latest time for [`Self::find_point`]: the end of the shipped logs, or else the newest backup.
-    pub(super) async fn latest_time(&self, name: &EnsembleName, backups: &[ExactBackup]) -> Result<Timestamp> {
+    /// Returns the latest time for [`Self::find_point`]: the end of the shipped logs, or else the
+    /// newest backup.
+    pub(super) async fn latest_time(
+        &self,
+        name: &EnsembleName,
+        backups: &[ExactBackup],
+    ) -> Result<Timestamp> {
         let chains = self.store.log_chains(name).await?;
-        let (backup, chain) = find_latest_start(backups, &chains).ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
-        Ok(chain.map(|chain| chain.covered_until).filter(|until| *until > backup.cut_at).unwrap_or(backup.at))
+        let (backup, chain) =
+            find_latest_start(backups, &chains).ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
+        Ok(chain
+            .map(|chain| chain.covered_until)
+            .filter(|until| *until > backup.cut_at)
+            .unwrap_or(backup.at))
     }
 
-    pub(super) async fn opener(&self, stored: &StoredPoint) -> Result<impl FnOnce(&Runtime) -> Point<'static> + Send + use<>> {
+    pub(super) async fn opener(
+        &self,
+        stored: &StoredPoint,
+    ) -> Result<impl FnOnce(&Runtime) -> Point<'static> + Send + use<>> {
         let (archive, keys) = self.exact_store().await?;
         Ok(stored.opener(archive, keys))
     }
@@ -182,54 +266,95 @@ pub(super) fn continues(chain: &LogChain, backup: &ExactBackup) -> bool {
 pub(super) fn count_needed(segments: &[LogSegment], until: Until) -> usize {
     match until {
         Until::Time(at) => segments.iter().take_while(|segment| segment.first_at < at).count(),
-        Until::Zxid(zxid) => segments.iter().take_while(|segment| segment.last_zxid < zxid).count() + 1,
+        Until::Zxid(zxid) => {
+            segments.iter().take_while(|segment| segment.last_zxid < zxid).count() + 1
+        }
         Until::End => segments.len(),
     }
 }
 
-/// Returns the newest backup that was taken while the ensemble served, with its chain if it has one. `backups` is newest first.
-fn find_latest_start<'a>(backups: &'a [ExactBackup], chains: &'a [LogChain]) -> Option<(&'a ExactBackup, Option<&'a LogChain>)> {
-    let chain_of = |backup: &ExactBackup| chains.iter().find(|chain| continues(chain, backup) && chain.covered_zxid() >= backup.zxid);
-    let mut starts = backups.iter().filter(|backup| backup.is_committed()).map(|backup| (backup, chain_of(backup)));
+/// Returns the newest backup that was taken while the ensemble served, with its chain if it has
+/// one. `backups` is newest first.
+fn find_latest_start<'a>(
+    backups: &'a [ExactBackup],
+    chains: &'a [LogChain],
+) -> Option<(&'a ExactBackup, Option<&'a LogChain>)> {
+    let chain_of = |backup: &ExactBackup| {
+        chains.iter().find(|chain| continues(chain, backup) && chain.covered_zxid() >= backup.zxid)
+    };
+    let mut starts = backups
+        .iter()
+        .filter(|backup| backup.is_committed())
+        .map(|backup| (backup, chain_of(backup)));
     let (newest, chain) = starts.next()?;
     if chain.is_some() || newest.cause != BackupCause::Found {
         return Some((newest, chain));
     }
-    // The files of an earlier release don't say that a restore saved them, perhaps from a member that lagged behind the shipped logs.
-    let reaches_further = |chain: &LogChain| chain.ensemble_uid == newest.ensemble_uid && chain.last_zxid > newest.zxid;
+    // The files of an earlier release don't say that a restore saved them, perhaps from a member
+    // that lagged behind the shipped logs.
+    let reaches_further = |chain: &LogChain| {
+        chain.ensemble_uid == newest.ensemble_uid && chain.last_zxid > newest.zxid
+    };
     starts.find(|(_, chain)| chain.is_some_and(reaches_further)).or(Some((newest, None)))
 }
 
 /// Returns the newest backup before `at` whose logs reach that time. `backups` is newest first.
-pub(super) fn find_start<'a>(backups: &'a [ExactBackup], chains: &'a [LogChain], at: Timestamp) -> Option<(&'a ExactBackup, &'a LogChain)> {
+pub(super) fn find_start<'a>(
+    backups: &'a [ExactBackup],
+    chains: &'a [LogChain],
+    at: Timestamp,
+) -> Option<(&'a ExactBackup, &'a LogChain)> {
     let mut earlier = backups.iter().filter(|backup| backup.cut_at <= at);
-    earlier.find_map(|backup| Some((backup, chains.iter().find(|chain| at <= chain.covered_until && continues(chain, backup))?)))
+    earlier.find_map(|backup| {
+        Some((
+            backup,
+            chains.iter().find(|chain| at <= chain.covered_until && continues(chain, backup))?,
+        ))
+    })
 }
 
-/// Returns the newest backup that leads to `zxid`, with its chain unless it ends there. `backups` is newest first.
+/// Returns the newest backup that leads to `zxid`, with its chain unless it ends there. `backups`
+/// is newest first.
 fn find_zxid_start<'a>(
     backups: &'a [ExactBackup],
     chains: &'a [LogChain],
     zxid: Zxid,
     of: Option<Timestamp>,
 ) -> Result<(&'a ExactBackup, Option<&'a LogChain>), BackupBlocker> {
-    let chosen = of.map(|at| backups.iter().find(|backup| backup.at == at).ok_or(BackupBlocker::NoBackup)).transpose()?;
-    let candidates = backups.iter().filter(|backup| backup.is_done() && chosen.is_none_or(|of| of.ensemble_uid == backup.ensemble_uid));
+    let chosen = of
+        .map(|at| backups.iter().find(|backup| backup.at == at).ok_or(BackupBlocker::NoBackup))
+        .transpose()?;
+    let candidates = backups.iter().filter(|backup| {
+        backup.is_done() && chosen.is_none_or(|of| of.ensemble_uid == backup.ensemble_uid)
+    });
     let mut starts = candidates.filter_map(|backup| match backup.zxid.cmp(&zxid) {
         Ordering::Equal => Some((backup, None)),
-        Ordering::Less => Some((backup, Some(chains.iter().find(|chain| zxid <= chain.covered_zxid() && continues(chain, backup))?))),
+        Ordering::Less => Some((
+            backup,
+            Some(
+                chains
+                    .iter()
+                    .find(|chain| zxid <= chain.covered_zxid() && continues(chain, backup))?,
+            ),
+        )),
         Ordering::Greater => None,
     });
     let start = starts.next().ok_or(BackupBlocker::NotCovered)?;
-    if starts.any(|(other, _)| other.ensemble_uid != start.0.ensemble_uid) { Err(BackupBlocker::SeveralEnsembles) } else { Ok(start) }
+    if starts.any(|(other, _)| other.ensemble_uid != start.0.ensemble_uid) {
+        Err(BackupBlocker::SeveralEnsembles)
+    } else {
+        Ok(start)
+    }
 }
 
-/// Returns where a chain's period begins, which is at its oldest backup. The segments before that are removed.
+/// Returns where a chain's period begins, which is at its oldest backup. The segments before that
+/// are removed.
 pub(super) fn start_of(chain: &LogChain, backups: &[ExactBackup]) -> Option<Timestamp> {
     backups.iter().rfind(|backup| continues(chain, backup)).map(|backup| backup.cut_at)
 }
 
-/// Returns the whole seconds that each chain covers. A chain that covers none is listed only if it has an error to show.
+/// Returns the whole seconds that each chain covers. A chain that covers none is listed only if it
+/// has an error to show.
 pub(super) fn ranges(backups: &[ExactBackup], chains: &[LogChain]) -> Vec<RestoreRange> {
     let range = |chain: &LogChain| {
         let from = start_of(chain, backups)?.plus_ms(999).floor_to_second();
@@ -256,7 +381,11 @@ mod tests {
     }
 
     fn backup(second: i64, cause: BackupCause, uid: &str) -> ExactBackup {
-        ExactBackup { state: BackupState::Done, cut_at: at(second).plus_ms(500), ..ExactBackup::started(at(second), cause, uid.into()) }
+        ExactBackup {
+            state: BackupState::Done,
+            cut_at: at(second).plus_ms(500),
+            ..ExactBackup::started(at(second), cause, uid.into())
+        }
     }
 
     fn chain(from: i64, until: i64) -> LogChain {
@@ -278,9 +407,16 @@ mod tests {
 
     #[test]
     fn zxid_that_two_ensembles_had_needs_a_backup_of_one() {
-        let with_zxid = |second, uid, zxid| ExactBackup { zxid: Zxid(zxid), ..backup(second, BackupCause::Schedule, uid) };
-        let backups = [with_zxid(80, "now", 6), with_zxid(70, "now", 4), with_zxid(10, "earlier", 2)];
-        let chains = [chain(70, 90), LogChain { ensemble_uid: "earlier".into(), last_zxid: Zxid(5), ..chain(10, 50) }];
+        let with_zxid = |second, uid, zxid| ExactBackup {
+            zxid: Zxid(zxid),
+            ..backup(second, BackupCause::Schedule, uid)
+        };
+        let backups =
+            [with_zxid(80, "now", 6), with_zxid(70, "now", 4), with_zxid(10, "earlier", 2)];
+        let chains = [
+            chain(70, 90),
+            LogChain { ensemble_uid: "earlier".into(), last_zxid: Zxid(5), ..chain(10, 50) },
+        ];
         for (zxid, of, expected) in [
             (1, None, Err(BackupBlocker::NotCovered)),
             (3, None, Ok(10)),
@@ -300,25 +436,53 @@ mod tests {
     #[test]
     fn found_backup_without_logs_yields_to_logs_that_reach_further() {
         let chains = [chain(10, 50)];
-        for (cause, zxid, expected) in [(BackupCause::Found, 8, 10), (BackupCause::Found, 9, 60), (BackupCause::Schedule, 8, 60)] {
-            let backups = [ExactBackup { zxid: Zxid(zxid), ..backup(60, cause, "now") }, backup(10, BackupCause::Found, "now")];
-            assert_eq!(find_latest_start(&backups, &chains).map(|(backup, _)| backup.at), Some(at(expected)), "{cause:?} {zxid}");
+        for (cause, zxid, expected) in [
+            (BackupCause::Found, 8, 10),
+            (BackupCause::Found, 9, 60),
+            (BackupCause::Schedule, 8, 60),
+        ] {
+            let backups = [
+                ExactBackup { zxid: Zxid(zxid), ..backup(60, cause, "now") },
+                backup(10, BackupCause::Found, "now"),
+            ];
+            assert_eq!(
+                find_latest_start(&backups, &chains).map(|(backup, _)| backup.at),
+                Some(at(expected)),
+                "{cause:?} {zxid}"
+            );
         }
     }
 
     #[test]
     fn time_is_reached_only_within_a_chain() {
         use BackupCause::{Restore, Schedule};
-        let backups =
-            [(70, Schedule, "now"), (40, Restore, "now"), (35, Schedule, "earlier"), (30, Schedule, "now"), (10, Schedule, "now")];
+        let backups = [
+            (70, Schedule, "now"),
+            (40, Restore, "now"),
+            (35, Schedule, "earlier"),
+            (30, Schedule, "now"),
+            (10, Schedule, "now"),
+        ];
         let backups = backups.map(|(second, cause, uid)| backup(second, cause, uid));
         let chains = [chain(70, 90), chain(10, 50)];
-        for (second, expected) in
-            [(10, None), (11, Some(10)), (30, Some(10)), (45, Some(30)), (50, Some(30)), (60, None), (90, Some(70)), (91, None)]
-        {
-            assert_eq!(find_start(&backups, &chains, at(second)).map(|(backup, _)| backup.at), expected.map(at), "{second}");
+        for (second, expected) in [
+            (10, None),
+            (11, Some(10)),
+            (30, Some(10)),
+            (45, Some(30)),
+            (50, Some(30)),
+            (60, None),
+            (90, Some(70)),
+            (91, None),
+        ] {
+            assert_eq!(
+                find_start(&backups, &chains, at(second)).map(|(backup, _)| backup.at),
+                expected.map(at),
+                "{second}"
+            );
         }
-        let covered: Vec<_> = ranges(&backups, &chains).into_iter().map(|range| (range.from, range.until)).collect();
+        let covered: Vec<_> =
+            ranges(&backups, &chains).into_iter().map(|range| (range.from, range.until)).collect();
         assert_eq!(covered, [(at(71), at(90)), (at(11), at(50))]);
     }
 }

@@ -2,9 +2,10 @@
 //!
 //! # Invariants
 //!
-//! - A rehearsal has the permissions of the administrator who started or scheduled it, as they are at each of its operations.
-//! - No role reads the znodes of its ensemble, no stored credential applies to it, and it is never backed up. Menagerie creates no
-//!   other ensemble with such a name.
+//! - A rehearsal has the permissions of the administrator who started or scheduled it, as they are
+//!   at each of its operations.
+//! - No role reads the znodes of its ensemble, no stored credential applies to it, and it is never
+//!   backed up. Menagerie creates no other ensemble with such a name.
 
 mod run;
 
@@ -40,21 +41,35 @@ use crate::{
 const REMOVAL: Intent = Intent::Delete { volumes: true };
 
 impl BackupService {
-    /// Returns an ensemble's last rehearsals and its schedule. Reasons are left out for those who can't view the temporary ensemble.
-    pub async fn get_rehearsals(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Rehearsals> {
+    /// Returns an ensemble's last rehearsals and its schedule. Reasons are left out for those who
+    /// can't view the temporary ensemble.
+    pub async fn get_rehearsals(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<Rehearsals> {
         cx.authorize(Verb::View, name)?;
         let uid = self.status_of(name)?.uid.clone();
-        let (stored, schedule) = tokio::try_join!(self.store.rehearsals(&uid), self.store.find_rehearsal_schedule(&uid))?;
+        let (stored, schedule) = tokio::try_join!(
+            self.store.rehearsals(&uid),
+            self.store.find_rehearsal_schedule(&uid)
+        )?;
         let rights = cx.rights();
-        let to_visible = |StoredRehearsal { rehearsal, .. }| match rights.may(Verb::View, &rehearsal.target) {
-            true => rehearsal,
-            false => Rehearsal { operation: None, failure: None, delay: None, ..rehearsal },
-        };
+        let to_visible =
+            |StoredRehearsal { rehearsal, .. }| match rights.may(Verb::View, &rehearsal.target) {
+                true => rehearsal,
+                false => Rehearsal { operation: None, failure: None, delay: None, ..rehearsal },
+            };
         Ok(Rehearsals { schedule, all: stored.into_iter().map(to_visible).collect() })
     }
 
     /// Begins a rehearsal in `namespace`, or in the ensemble's own if that is empty.
-    pub async fn rehearse(&self, cx: &RequestContext, name: &EnsembleName, namespace: &str) -> Result<Rehearsal> {
+    pub async fn rehearse(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        namespace: &str,
+    ) -> Result<Rehearsal> {
         let owner = self.rehearsal_owner(cx, name)?;
         let target = self.check_rehearsal(cx, name, namespace).await?;
         if !self.has_committed_backup(name).await? {
@@ -68,7 +83,8 @@ impl BackupService {
         }
     }
 
-    /// Sets the schedule, or removes it if the form has no interval. The next rehearsal is due one interval after the last proven one.
+    /// Sets the schedule, or removes it if the form has no interval. The next rehearsal is due one
+    /// interval after the last proven one.
     pub async fn save_rehearsal_schedule(
         &self,
         cx: &RequestContext,
@@ -80,15 +96,27 @@ impl BackupService {
         let now = self.clock.now();
         let mut schedule = None;
         if !form.every_days.trim().is_empty() {
-            let every_days = validate::number(Field::EveryDays, 1..=MAX_EVERY_DAYS, &form.every_days)?;
+            let every_days =
+                validate::number(Field::EveryDays, 1..=MAX_EVERY_DAYS, &form.every_days)?;
             let namespace = self.check_rehearsal(cx, name, &form.namespace).await?.namespace;
-            let due_at = current.last_proven().map_or(now, |proven| now.max(proven.began_at.plus_ms(i64::from(every_days) * DAY)));
-            schedule = Some(RehearsalSchedule { every_days, namespace, set_by: cx.actor.clone(), due_at });
+            let due_at = current.last_proven().map_or(now, |proven| {
+                now.max(proven.began_at.plus_ms(i64::from(every_days) * DAY))
+            });
+            schedule =
+                Some(RehearsalSchedule { every_days, namespace, set_by: cx.actor.clone(), due_at });
         }
-        let audit_state = |schedule: &RehearsalSchedule| json!({ "every_days": schedule.every_days, "namespace": schedule.namespace });
+        let audit_state = |schedule: &RehearsalSchedule| {
+            json!({
+                "every_days": schedule.every_days,
+                "namespace": schedule.namespace,
+            })
+        };
         let intent = AuditIntent::new(cx, AuditAction::SetRehearsalSchedule, now)
             .with_ensemble(name)
-            .with_change(current.schedule.as_ref().map(audit_state), schedule.as_ref().map(audit_state));
+            .with_change(
+                current.schedule.as_ref().map(audit_state),
+                schedule.as_ref().map(audit_state),
+            );
         self.store.save_rehearsal_schedule(&owner, schedule.as_ref(), &intent).await?;
         Ok(schedule)
     }
@@ -99,17 +127,36 @@ impl BackupService {
         if scheduled.borrow().is_empty() {
             return Ok(());
         }
-        // The schedule of a deleted ensemble never runs, and another replica may know a cluster that this one doesn't.
-        let statuses = self.state.statuses.statuses().into_iter().filter(|status| self.has_exact_backups(&status.name));
-        let uids: Vec<Uid> = statuses.map(|status| status.uid.clone()).filter(|uid| scheduled.borrow().contains_key(uid)).collect();
+        // The schedule of a deleted ensemble never runs, and another replica may know a cluster
+        // that this one doesn't.
+        let statuses = self
+            .state
+            .statuses
+            .statuses()
+            .into_iter()
+            .filter(|status| self.has_exact_backups(&status.name));
+        let uids: Vec<Uid> = statuses
+            .map(|status| status.uid.clone())
+            .filter(|uid| scheduled.borrow().contains_key(uid))
+            .collect();
         let now = self.clock.now();
-        let Some(due) = self.store.claim_rehearsal_schedule(now, now.plus_ms(MINUTE), &uids).await? else { return Ok(()) };
+        let Some(due) =
+            self.store.claim_rehearsal_schedule(now, now.plus_ms(MINUTE), &uids).await?
+        else {
+            return Ok(());
+        };
         let StoredRehearsalSchedule { owner, schedule } = due;
         if self.has_committed_backup(&owner.ensemble).await? {
             let target = temporary_ensemble(&owner.ensemble, &schedule.namespace);
             let new = self.new_rehearsal(owner, schedule.set_by, target);
             let next_due = now.plus_ms(i64::from(schedule.every_days) * DAY);
-            self.store.begin_rehearsal(&new, Some(next_due), &describe(self.audit().internal_intent(AuditAction::Rehearse), &new)).await?;
+            self.store
+                .begin_rehearsal(
+                    &new,
+                    Some(next_due),
+                    &describe(self.audit().internal_intent(AuditAction::Rehearse), &new),
+                )
+                .await?;
         }
         Ok(())
     }
@@ -117,14 +164,24 @@ impl BackupService {
     fn rehearsal_owner(&self, cx: &RequestContext, name: &EnsembleName) -> Result<RehearsalOwner> {
         cx.authorize(Verb::Admin, name)?;
         let ensemble_uid = self.status_of(name)?.uid.clone();
-        Ok(RehearsalOwner { ensemble: name.clone(), ensemble_uid, account: cx.account(), token: cx.access.token_id() })
+        Ok(RehearsalOwner {
+            ensemble: name.clone(),
+            ensemble_uid,
+            account: cx.account(),
+            token: cx.access.token_id(),
+        })
     }
 
     async fn has_committed_backup(&self, name: &EnsembleName) -> Result<bool> {
         Ok(self.current_exact_backups(name).await?.iter().any(|backup| backup.is_committed()))
     }
 
-    fn new_rehearsal(&self, owner: RehearsalOwner, requested_by: String, target: EnsembleName) -> StoredRehearsal {
+    fn new_rehearsal(
+        &self,
+        owner: RehearsalOwner,
+        requested_by: String,
+        target: EnsembleName,
+    ) -> StoredRehearsal {
         let rehearsal = Rehearsal {
             began_at: self.clock.now(),
             requested_by,
@@ -139,25 +196,45 @@ impl BackupService {
         StoredRehearsal { id: Uuid::now_v7(), owner, rehearsal }
     }
 
-    /// Finds what would keep a rehearsal from starting, while the caller can still correct it. Returns a temporary ensemble's name.
-    async fn check_rehearsal(&self, cx: &RequestContext, name: &EnsembleName, namespace: &str) -> Result<EnsembleName> {
+    /// Finds what would keep a rehearsal from starting, while the caller can still correct it.
+    /// Returns a temporary ensemble's name.
+    async fn check_rehearsal(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        namespace: &str,
+    ) -> Result<EnsembleName> {
         if !self.has_exact_backups(name) {
             return Err(blocked(BackupBlocker::ExactOff));
         }
-        let namespace = Some(namespace.trim()).filter(|namespace| !namespace.is_empty()).unwrap_or(&name.namespace);
-        check_label(namespace, MAX_LABEL_LEN).map_err(|error| invalid(Field::Namespace, FieldError::Label(error)))?;
+        let namespace = Some(namespace.trim())
+            .filter(|namespace| !namespace.is_empty())
+            .unwrap_or(&name.namespace);
+        check_label(namespace, MAX_LABEL_LEN)
+            .map_err(|error| invalid(Field::Namespace, FieldError::Label(error)))?;
         let target = temporary_ensemble(name, namespace);
         let plan = Box::pin(self.plan_temporary(cx, name, &target)).await?;
         match plan.blocker() {
-            Some(fact) => Err(Error::new(AppError::Blocked { fact: Box::new(fact.clone()) }, "could not plan a rehearsal")),
+            Some(fact) => Err(Error::new(
+                AppError::Blocked { fact: Box::new(fact.clone()) },
+                "could not plan a rehearsal",
+            )),
             None => Ok(target),
         }
     }
 
     /// Plans the temporary ensemble, if the caller could also restore into it and remove it.
-    async fn plan_temporary(&self, cx: &RequestContext, name: &EnsembleName, target: &EnsembleName) -> Result<Plan> {
+    async fn plan_temporary(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        target: &EnsembleName,
+    ) -> Result<Plan> {
         cx.authorize(Verb::Admin, name)?;
-        if !cx.rights().may_within(Verb::Admin, &Scope::Namespace(target.cluster.clone(), target.namespace.clone())) {
+        if !cx.rights().may_within(
+            Verb::Admin,
+            &Scope::Namespace(target.cluster.clone(), target.namespace.clone()),
+        ) {
             return Err(invalid(Field::Namespace, FieldError::NotGranted));
         }
         let policies = self.self_service().covering_policies(target).await?;
@@ -166,21 +243,34 @@ impl BackupService {
         let (status, observed) = self.ensemble_state(name)?;
         let cluster = self.cluster(&name.cluster)?.offer();
         let mut versions = self.config.versions.clone();
-        versions.retain(|offer| policies.iter().all(|policy| policy.allows_version(&offer.version)));
-        let form = rehearsal::create_form(target, &status, observed.requirements.cpu.as_deref(), backup, &cluster, &versions);
+        versions
+            .retain(|offer| policies.iter().all(|policy| policy.allows_version(&offer.version)));
+        let form = rehearsal::create_form(
+            target,
+            &status,
+            observed.requirements.cpu.as_deref(),
+            backup,
+            &cluster,
+            &versions,
+        );
         let plan = self.actions().plan_creation_with_any_name(cx, &form).await?;
         let restore = Intent::Restore { source: name.clone(), at: plan.planned_at, zxid: None };
-        if ![&plan.intent, &restore, &REMOVAL].into_iter().all(|intent| is_free(intent, &policies)) {
+        if ![&plan.intent, &restore, &REMOVAL].into_iter().all(|intent| is_free(intent, &policies))
+        {
             return Err(blocked(BackupBlocker::RehearsalRestricted));
         }
         Ok(plan)
     }
 }
 
-/// Returns whether no policy forbids the intent or asks for an approval, which a rehearsal can't wait for.
+/// Returns whether no policy forbids the intent or asks for an approval, which a rehearsal can't
+/// wait for.
 pub(super) fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
     let change = ProposedChange::from_intent(intent, EnsembleSize::default());
-    policies.iter().flat_map(|policy| policy.evaluate(&change)).all(|check| check.result == CheckResult::Passes)
+    policies
+        .iter()
+        .flat_map(|policy| policy.evaluate(&change))
+        .all(|check| check.result == CheckResult::Passes)
 }
 
 fn temporary_ensemble(source: &EnsembleName, namespace: &str) -> EnsembleName {
@@ -188,6 +278,7 @@ fn temporary_ensemble(source: &EnsembleName, namespace: &str) -> EnsembleName {
 }
 
 fn describe(intent: AuditIntent, new: &StoredRehearsal) -> AuditIntent {
-    let details = json!({ "into": new.rehearsal.target.to_string(), "as": new.rehearsal.requested_by });
+    let details =
+        json!({ "into": new.rehearsal.target.to_string(), "as": new.rehearsal.requested_by });
     intent.with_ensemble(&new.owner.ensemble).with_change(None, Some(details))
 }

@@ -18,7 +18,10 @@ use crate::backups::{
 
 impl BackupService {
     /// Returns the backups that count towards the retention.
-    pub(in crate::backups) async fn counted_exact_backups(&self, name: &EnsembleName) -> Result<Vec<Facts>> {
+    pub(in crate::backups) async fn counted_exact_backups(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Vec<Facts>> {
         Ok(counted(&self.current_exact_backups(name).await?))
     }
 
@@ -37,10 +40,13 @@ impl BackupService {
         }
         let Some(oldest) = oldest_retained(&backups, keep) else { return Ok(()) };
         let chains = self.store.log_chains(name).await?;
-        for chain in chains.iter().filter(|chain| chain.ensemble_uid == oldest.ensemble_uid && chain.began_at <= oldest.at) {
+        for chain in chains.iter().filter(|chain| {
+            chain.ensemble_uid == oldest.ensemble_uid && chain.began_at <= oldest.at
+        }) {
             let is_obsolete = !chain.is_open && chain.covered_until < oldest.cut_at;
             self.store.shorten_log_chain(chain.id, oldest.at).await?;
-            self.remove_segments(chain, if is_obsolete { chain.last_zxid } else { oldest.zxid }).await?;
+            self.remove_segments(chain, if is_obsolete { chain.last_zxid } else { oldest.zxid })
+                .await?;
             if is_obsolete {
                 self.store.remove_log_chain(chain.id).await?;
             }
@@ -48,22 +54,38 @@ impl BackupService {
         Ok(())
     }
 
-    pub(in crate::backups) async fn remove_exact_backup(&self, name: &EnsembleName, backup: &ExactBackup) -> Result<()> {
+    pub(in crate::backups) async fn remove_exact_backup(
+        &self,
+        name: &EnsembleName,
+        backup: &ExactBackup,
+    ) -> Result<()> {
         self.remove_file(&backup_key(name, backup)).await?;
         Ok(self.store.remove_exact_backup(name, backup.at).await?)
     }
 
     /// Removes the segments that end no later than `until`.
-    pub(in crate::backups) async fn remove_segments(&self, chain: &LogChain, until: Zxid) -> Result<()> {
+    pub(in crate::backups) async fn remove_segments(
+        &self,
+        chain: &LogChain,
+        until: Zxid,
+    ) -> Result<()> {
         for segment in self.store.log_segments(chain.id, Zxid(0), until).await? {
-            self.remove_file(&segment_key(&chain.ensemble, segment.shipped_at, segment.is_encrypted)).await?;
+            self.remove_file(&segment_key(
+                &chain.ensemble,
+                segment.shipped_at,
+                segment.is_encrypted,
+            ))
+            .await?;
             self.store.remove_log_segment(chain.id, segment.last_zxid).await?;
         }
         Ok(())
     }
 
     pub(in crate::backups) async fn remove_file(&self, key: &str) -> Result<()> {
-        self.archive()?.remove(key).await.map_err(|error| Error::internal("could not remove a file").with_source(error))
+        self.archive()?
+            .remove(key)
+            .await
+            .map_err(|error| Error::internal("could not remove a file").with_source(error))
     }
 }
 
@@ -97,7 +119,8 @@ fn counted_and_found(all: &[ExactBackup]) -> Vec<Facts> {
     all.iter().filter(|backup| is_counted(backup) || is_found(backup)).map(to_facts).collect()
 }
 
-/// Returns the backups to mark. Found ones have lost their marks with the database, so each is compared with its successor again.
+/// Returns the backups to mark. Found ones have lost their marks with the database, so each is
+/// compared with its successor again.
 fn before_drops(all: &[ExactBackup], keep: usize) -> Vec<Timestamp> {
     let mut marked = retention::before_drops(&counted_and_found(all), all.len());
     marked.retain(|at| all.iter().filter(is_found).any(|found| found.at == *at));
@@ -115,16 +138,21 @@ fn expired(all: &[ExactBackup], keep: usize) -> Vec<&ExactBackup> {
     let old: Vec<Timestamp> = retention::expired(&counted(all), keep, &[]);
     let unprotected = retention::expired(&counted_and_found(all), keep, &[]);
     let cutoff = oldest_retained(all, keep).map(|backup| backup.at);
-    let saved = all.iter().filter(|backup| backup.is_done() && backup.cause == BackupCause::Restore);
+    let saved =
+        all.iter().filter(|backup| backup.is_done() && backup.cause == BackupCause::Restore);
     let old_saved: Vec<Timestamp> = saved.skip(keep).map(|backup| backup.at).collect();
     let is_expired = |(index, backup): &(usize, &ExactBackup)| match (&backup.state, backup.cause) {
         (BackupState::Running, _) => false,
         // It may have finished after the database was dumped, so its file waits for a scan.
         (state, _) if state.is_interrupted() => Some(backup.at) < cutoff,
         (BackupState::Failed { .. }, _) => *index > 0,
-        (BackupState::Done, BackupCause::Schedule | BackupCause::Request) => old.contains(&backup.at),
+        (BackupState::Done, BackupCause::Schedule | BackupCause::Request) => {
+            old.contains(&backup.at)
+        }
         (BackupState::Done, BackupCause::Gap) => Some(backup.at) < cutoff,
-        (BackupState::Done, BackupCause::Found) => Some(backup.at) < cutoff && unprotected.contains(&backup.at),
+        (BackupState::Done, BackupCause::Found) => {
+            Some(backup.at) < cutoff && unprotected.contains(&backup.at)
+        }
         (BackupState::Done, BackupCause::Upload) => false,
         (BackupState::Done, BackupCause::Restore) => old_saved.contains(&backup.at),
     };
@@ -138,11 +166,20 @@ mod tests {
         *,
     };
 
-    /// Takes the causes newest first, with `None` for a failure. Returns the positions that are removed when two are kept.
+    /// Takes the causes newest first, with `None` for a failure. Returns the positions that are
+    /// removed when two are kept.
     fn removed(causes: &[Option<BackupCause>]) -> Vec<i64> {
         let backup = |(position, cause): (i64, &Option<BackupCause>)| ExactBackup {
-            state: if cause.is_some() { BackupState::Done } else { BackupState::Failed { reason: String::new() } },
-            ..ExactBackup::started(Timestamp::from_ms(-position), cause.unwrap_or(Schedule), "".into())
+            state: if cause.is_some() {
+                BackupState::Done
+            } else {
+                BackupState::Failed { reason: String::new() }
+            },
+            ..ExactBackup::started(
+                Timestamp::from_ms(-position),
+                cause.unwrap_or(Schedule),
+                "".into(),
+            )
         };
         let all: Vec<ExactBackup> = (0..).zip(causes).map(backup).collect();
         expired(&all, 2).into_iter().map(|backup| -backup.at.ms()).collect()
@@ -150,7 +187,10 @@ mod tests {
 
     #[test]
     fn backups_after_gaps_do_not_push_out_scheduled_ones() {
-        assert_eq!(removed(&[Gap, Gap, Gap, Schedule, Gap, Schedule, Gap, Schedule].map(Some)), [6, 7]);
+        assert_eq!(
+            removed(&[Gap, Gap, Gap, Schedule, Gap, Schedule, Gap, Schedule].map(Some)),
+            [6, 7]
+        );
     }
 
     #[test]
@@ -161,7 +201,15 @@ mod tests {
 
     #[test]
     fn found_backup_before_a_drop_outlives_the_new_ones() {
-        let newest_first = [(Schedule, 5), (Schedule, 5), (Found, 5), (Found, 5), (Found, 5), (Found, 900), (Found, 900)];
+        let newest_first = [
+            (Schedule, 5),
+            (Schedule, 5),
+            (Found, 5),
+            (Found, 5),
+            (Found, 5),
+            (Found, 900),
+            (Found, 900),
+        ];
         let backup = |(position, (cause, znodes)): (i64, _)| ExactBackup {
             state: BackupState::Done,
             znodes,
@@ -172,12 +220,18 @@ mod tests {
         for backup in &mut all {
             backup.precedes_drop = marked.contains(&backup.at);
         }
-        assert_eq!(expired(&all, 2).into_iter().map(|backup| -backup.at.ms()).collect::<Vec<_>>(), [2, 3, 4, 6]);
+        assert_eq!(
+            expired(&all, 2).into_iter().map(|backup| -backup.at.ms()).collect::<Vec<_>>(),
+            [2, 3, 4, 6]
+        );
     }
 
     #[test]
     fn data_saved_by_a_restore_outlives_the_schedule() {
-        assert_eq!(removed(&[Schedule, Schedule, Schedule, Restore, Restore, Restore].map(Some)), [2, 5]);
+        assert_eq!(
+            removed(&[Schedule, Schedule, Schedule, Restore, Restore, Restore].map(Some)),
+            [2, 5]
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! Finds the exact backups and log segments in the store that the database doesn't list, as after the loss of the database.
+//! Finds the exact backups and log segments in the store that the database doesn't list, as after
+//! the loss of the database.
 //!
 //! # Invariants
 //!
@@ -7,7 +8,9 @@
 
 use std::{collections::HashSet, io, sync::Arc, time::Duration};
 
-use menagerie_backup::{Error as FileError, Keys, Manifest, Point, Segment, Until, read_manifest, verify_segment};
+use menagerie_backup::{
+    Error as FileError, Keys, Manifest, Point, Segment, Until, read_manifest, verify_segment,
+};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -60,18 +63,28 @@ impl BackupService {
         self.archive()?;
         let scope = match scope.trim() {
             "" => Scope::Everything,
-            scope => scope.parse().map_err(|error: ScopeError| bad_parameter("scope", &format!("{error}.")))?,
+            scope => scope
+                .parse()
+                .map_err(|error: ScopeError| bad_parameter("scope", &format!("{error}.")))?,
         };
         let scan = StoreScan::started(scope.ensembles().clone(), self.clock.now());
-        let number = self.begin_scan(&scan, AuditIntent::new(cx, AuditAction::ScanBackups, scan.began_at)).await?;
+        let number = self
+            .begin_scan(&scan, AuditIntent::new(cx, AuditAction::ScanBackups, scan.began_at))
+            .await?;
         let services = self.clone();
         let started = scan.clone();
         let number = number.ok_or_else(|| blocked(BackupBlocker::Running))?;
-        self.audit().spawn_and_record(cx, number, async move { services.run_scan(started).await }, |(), now| AuditOutcome::done(now));
+        self.audit().spawn_and_record(
+            cx,
+            number,
+            async move { services.run_scan(started).await },
+            |(), now| AuditOutcome::done(now),
+        );
         Ok(scan)
     }
 
-    /// Scans everything if the store has exact backups and the database has none. Fails only if it should be called again.
+    /// Scans everything if the store has exact backups and the database has none. Fails only if it
+    /// should be called again.
     pub async fn scan_store_for_new_database(&self) -> Result<()> {
         if self.config.backup.exact.ensembles.is_empty() || self.store.has_exact_backups().await? {
             return Ok(());
@@ -89,16 +102,25 @@ impl BackupService {
             Ok(true) => {}
             Ok(false) => return Ok(()),
             Err(error) => {
-                info!(%error, "could not list the backup store, which only a scan for earlier backups needs");
+                info!(
+                    %error,
+                    "could not list the backup store, which only a scan for earlier backups needs"
+                );
                 return Ok(());
             }
         }
         let deadline = Instant::now() + CLUSTER_TIMEOUT;
-        while self.clusters.iter().any(|cluster| self.is_pending(&cluster)) && Instant::now() < deadline {
+        while self.clusters.iter().any(|cluster| self.is_pending(&cluster))
+            && Instant::now() < deadline
+        {
             sleep(PROGRESS_INTERVAL).await;
         }
         let scan = StoreScan::started(Scope::Everything, self.clock.now());
-        let Some(number) = self.begin_scan(&scan, self.audit().internal_intent(AuditAction::ScanBackups)).await? else { return Ok(()) };
+        let Some(number) =
+            self.begin_scan(&scan, self.audit().internal_intent(AuditAction::ScanBackups)).await?
+        else {
+            return Ok(());
+        };
         let outcome = match self.run_scan(scan).await {
             Ok(()) => AuditOutcome::done(self.clock.now()),
             Err(error) => AuditOutcome::failed(self.clock.now(), error.kind.key()),
@@ -111,7 +133,11 @@ impl BackupService {
         if !self.store.begin_backup_scan(scan).await? {
             return Ok(None);
         }
-        Ok(Some(self.store.begin_audit(&intent.with_change(None, Some(json!({ "scope": scan.scope })))).await?))
+        Ok(Some(
+            self.store
+                .begin_audit(&intent.with_change(None, Some(json!({ "scope": scan.scope }))))
+                .await?,
+        ))
     }
 
     async fn run_scan(&self, scan: StoreScan) -> Result<()> {
@@ -120,7 +146,13 @@ impl BackupService {
         let work = async {
             let (archive, keys) = self.exact_store().await?;
             for name in stored_ensembles(&*archive, &scope).await.map_err(unlisted)? {
-                let scan = EnsembleScan { services: self, name, archive: archive.clone(), keys: keys.clone(), progress: &progress };
+                let scan = EnsembleScan {
+                    services: self,
+                    name,
+                    archive: archive.clone(),
+                    keys: keys.clone(),
+                    progress: &progress,
+                };
                 scan.add_backups().await?;
                 scan.add_logs().await?;
             }
@@ -131,7 +163,14 @@ impl BackupService {
             never = self.report_scan(&progress) => never,
         };
         let scan = StoreScan { state: state_after(&result), ..progress.into_inner() };
-        info!(%scope, backups = scan.backups, segments = scan.segments, skipped = scan.skipped, state = scan.state.key(), "scanned the backup store");
+        info!(
+            %scope,
+            backups = scan.backups,
+            segments = scan.segments,
+            skipped = scan.skipped,
+            state = scan.state.key(),
+            "scanned the backup store"
+        );
         self.store.update_backup_scan(&scan, self.clock.now()).await?;
         result
     }
@@ -162,13 +201,21 @@ async fn stored_ensembles(archive: &dyn Archive, scope: &Scope) -> io::Result<Ve
                 None => archive.list(&key).await?.folders,
             };
             // A file system has folders of its own, such as `lost+found` and `.snapshot`.
-            let names = folders.into_iter().filter(|name| !name.starts_with('.') && name != "lost+found");
-            below.extend(names.map(|name| if key.is_empty() { name } else { format!("{key}/{name}") }));
+            let names =
+                folders.into_iter().filter(|name| !name.starts_with('.') && name != "lost+found");
+            below.extend(
+                names.map(|name| if key.is_empty() { name } else { format!("{key}/{name}") }),
+            );
         }
         keys = below;
     }
     keys.sort();
-    Ok(keys.iter().filter_map(|key| if let Ok(Scope::Ensemble(name)) = key.parse() { Some(name) } else { None }).collect())
+    Ok(keys
+        .iter()
+        .filter_map(
+            |key| if let Ok(Scope::Ensemble(name)) = key.parse() { Some(name) } else { None },
+        )
+        .collect())
 }
 
 async fn has_exact_files(archive: &dyn Archive) -> io::Result<bool> {
@@ -183,7 +230,9 @@ async fn has_exact_files(archive: &dyn Archive) -> io::Result<bool> {
 /// Lists the backups or the segments in a folder with their sizes, oldest first.
 async fn list_files(archive: &dyn Archive, folder: &str) -> io::Result<Vec<(String, u64)>> {
     let mut files = archive.list(folder).await?.files;
-    files.retain(|(name, _)| !name.starts_with('.') && (name.ends_with(".tar.gz") || name.ends_with(".tar.gz.enc")));
+    files.retain(|(name, _)| {
+        !name.starts_with('.') && (name.ends_with(".tar.gz") || name.ends_with(".tar.gz.enc"))
+    });
     files.sort();
     Ok(files)
 }
@@ -203,10 +252,14 @@ impl EnsembleScan<'_> {
         // In this order, because a backup has its row before its file.
         let files = list_files(&*self.archive, &folder).await.map_err(unlisted)?;
         let listed = self.services.store.exact_backups(&self.name).await?;
-        // A backup that ran while the database was dumped may have finished since. An upload may have been refused.
+        // A backup that ran while the database was dumped may have finished since. An upload may
+        // have been refused.
         let (interrupted, settled): (Vec<ExactBackup>, Vec<ExactBackup>) =
-            listed.into_iter().partition(|backup| backup.state.is_interrupted() && backup.cause != BackupCause::Upload);
-        let known: HashSet<String> = settled.iter().map(|backup| file_name(backup.at, backup.is_encrypted)).collect();
+            listed.into_iter().partition(|backup| {
+                backup.state.is_interrupted() && backup.cause != BackupCause::Upload
+            });
+        let known: HashSet<String> =
+            settled.iter().map(|backup| file_name(backup.at, backup.is_encrypted)).collect();
         for (file, bytes) in files.into_iter().rev().filter(|(file, _)| !known.contains(file)) {
             let key = format!("{folder}/{file}");
             match self.verify_backup(key.clone(), file, bytes).await {
@@ -214,7 +267,8 @@ impl EnsembleScan<'_> {
                     if interrupted.iter().any(|row| row.at == backup.at) {
                         self.services.store.remove_exact_backup(&self.name, backup.at).await?;
                     }
-                    let is_added = self.services.store.add_exact_backup(&self.name, &backup).await?;
+                    let is_added =
+                        self.services.store.add_exact_backup(&self.name, &backup).await?;
                     self.progress.lock().backups += u64::from(is_added);
                 }
                 Err(error) => self.progress.lock().skip(1, format!("{key}: {error}")),
@@ -223,25 +277,43 @@ impl EnsembleScan<'_> {
         Ok(())
     }
 
-    async fn verify_backup(&self, key: String, file: String, bytes: u64) -> Result<ExactBackup, FileError> {
+    async fn verify_backup(
+        &self,
+        key: String,
+        file: String,
+        bytes: u64,
+    ) -> Result<ExactBackup, FileError> {
         let _permit = self.services.backups.cache.exact.copies.acquire().await;
         let archive = self.archive.clone();
         let keys = self.keys.clone();
-        let present_uid = self.services.state.observed(&self.name).map(|observed| observed.uid.clone());
+        let present_uid =
+            self.services.state.observed(&self.name).map(|observed| observed.uid.clone());
         blocking::run(move |runtime| {
             let backup = runtime.open(&archive, key);
             let manifest = read_manifest(backup()?, &keys)?;
             check_name(&file, &manifest)?;
             // Anyone who can write to the store could otherwise give a recovery its data.
-            if !manifest.is_encrypted && !keys.is_empty() && Some(&manifest.ensemble_uid) == present_uid.as_ref() {
-                return Err(FileError::Format("it isn't encrypted, but names the ensemble that runs now".into()));
+            if !manifest.is_encrypted
+                && !keys.is_empty()
+                && Some(&manifest.ensemble_uid) == present_uid.as_ref()
+            {
+                return Err(FileError::Format(
+                    "it isn't encrypted, but names the ensemble that runs now".into(),
+                ));
             }
             let cause = match (manifest.is_of_stopped_server, manifest.member.as_str()) {
                 (true, UPLOAD_SOURCE) => BackupCause::Upload,
                 (true, _) => BackupCause::Restore,
                 (false, _) => BackupCause::Found,
             };
-            let point = Point { backup, segments: Vec::new(), until: Until::End, keys, origin: None, appended: None };
+            let point = Point {
+                backup,
+                segments: Vec::new(),
+                until: Until::End,
+                keys,
+                origin: None,
+                appended: None,
+            };
             let started = ExactBackup::started(manifest.taken_at, cause, manifest.ensemble_uid);
             let started = ExactBackup { is_encrypted: manifest.is_encrypted, ..started };
             let summary = point.summarize_backup()?;
@@ -258,22 +330,33 @@ impl EnsembleScan<'_> {
         let chains = store.log_chains(&self.name).await?;
         for chain in &chains {
             let segments = store.log_segments(chain.id, Zxid(0), chain.last_zxid).await?;
-            let known: HashSet<String> = segments.iter().map(|segment| file_name(segment.shipped_at, segment.is_encrypted)).collect();
+            let known: HashSet<String> = segments
+                .iter()
+                .map(|segment| file_name(segment.shipped_at, segment.is_encrypted))
+                .collect();
             files.retain(|(file, _)| !known.contains(file));
         }
         let mut segments = self.verify_segments(&folder, files).await?;
-        // The replica that ships a chain stores a file before its row. Older files are from before the database was restored from a dump.
+        // The replica that ships a chain stores a file before its row. Older files are from before
+        // the database was restored from a dump.
         let recent = self.services.clock.now().plus_ms(-SHIPMENT_MS);
         let is_being_shipped = |segment: &Segment| {
             segment.manifest.taken_at > recent
-                && chains.iter().any(|chain| self.services.backups().is_shipping(chain) && may_belong_to(segment, chain))
+                && chains.iter().any(|chain| {
+                    self.services.backups().is_shipping(chain) && may_belong_to(segment, chain)
+                })
         };
         segments.retain(|segment| !is_being_shipped(segment));
         let backups = store.exact_backups(&self.name).await?;
         // A replay refuses these, so one that anyone has put there would end the chain's use.
-        for Segment { manifest, .. } in segments.extract_if(.., |segment| !self.keys.is_empty() && lacks_encryption(segment, &backups)) {
+        for Segment { manifest, .. } in segments
+            .extract_if(.., |segment| !self.keys.is_empty() && lacks_encryption(segment, &backups))
+        {
             let file = file_name(manifest.taken_at, manifest.is_encrypted);
-            self.progress.lock().skip(1, format!("{folder}/{file}: it isn't encrypted, unlike the backup before it"));
+            self.progress.lock().skip(
+                1,
+                format!("{folder}/{file}: it isn't encrypted, unlike the backup before it"),
+            );
         }
         for run in link(segments) {
             match to_chain(&self.name, &run, &backups, &chains) {
@@ -284,18 +367,29 @@ impl EnsembleScan<'_> {
                     }
                 }
                 None => {
-                    let first =
-                        run.first().map(|first| file_name(first.manifest.taken_at, first.manifest.is_encrypted)).unwrap_or_default();
-                    self.progress
-                        .lock()
-                        .skip(run.len() as u64, format!("{folder}/{first}: no backup leads to it, or to the segments after it"));
+                    let first = run
+                        .first()
+                        .map(|first| {
+                            file_name(first.manifest.taken_at, first.manifest.is_encrypted)
+                        })
+                        .unwrap_or_default();
+                    self.progress.lock().skip(
+                        run.len() as u64,
+                        format!(
+                            "{folder}/{first}: no backup leads to it, or to the segments after it"
+                        ),
+                    );
                 }
             }
         }
         Ok(())
     }
 
-    async fn verify_segments(&self, folder: &str, files: Vec<(String, u64)>) -> Result<Vec<Segment>> {
+    async fn verify_segments(
+        &self,
+        folder: &str,
+        files: Vec<(String, u64)>,
+    ) -> Result<Vec<Segment>> {
         let keys: Vec<String> = files.iter().map(|(file, _)| format!("{folder}/{file}")).collect();
         let archive = self.archive.clone();
         let secrets = self.keys.clone();
@@ -303,7 +397,9 @@ impl EnsembleScan<'_> {
             let opens = runtime.open_series(&archive, keys);
             Ok(opens.iter().map(|open| verify_segment(open, &secrets)).collect::<Vec<_>>())
         });
-        let verified = verified.await.map_err(|error| Error::internal("could not read log segments").with_source(error))?;
+        let verified = verified
+            .await
+            .map_err(|error| Error::internal("could not read log segments").with_source(error))?;
         let mut segments = Vec::new();
         for ((file, _), result) in files.iter().zip(verified) {
             let checked = match result {
@@ -323,17 +419,25 @@ impl EnsembleScan<'_> {
 /// The database finds a file by the time in its manifest.
 fn check_name(file: &str, manifest: &Manifest) -> Result<(), FileError> {
     let expected = file_name(manifest.taken_at, manifest.is_encrypted);
-    if file == expected { Ok(()) } else { Err(FileError::Format(format!("its name must be {expected}"))) }
+    if file == expected {
+        Ok(())
+    } else {
+        Err(FileError::Format(format!("its name must be {expected}")))
+    }
 }
 
 /// `backups` is newest first.
 fn lacks_encryption(Segment { manifest, .. }: &Segment, backups: &[ExactBackup]) -> bool {
-    let precedes = |backup: &&ExactBackup| backup.ensemble_uid == manifest.ensemble_uid && backup.at <= manifest.taken_at;
-    !manifest.is_encrypted && backups.iter().find(precedes).is_some_and(|backup| backup.is_encrypted)
+    let precedes = |backup: &&ExactBackup| {
+        backup.ensemble_uid == manifest.ensemble_uid && backup.at <= manifest.taken_at
+    };
+    !manifest.is_encrypted
+        && backups.iter().find(precedes).is_some_and(|backup| backup.is_encrypted)
 }
 
 fn may_belong_to(segment: &Segment, chain: &LogChain) -> bool {
-    segment.manifest.ensemble_uid == chain.ensemble_uid && segment.manifest.taken_at >= chain.began_at
+    segment.manifest.ensemble_uid == chain.ensemble_uid
+        && segment.manifest.taken_at >= chain.began_at
 }
 
 /// Groups segments, oldest first, into runs without a gap.
@@ -354,15 +458,27 @@ fn link(segments: Vec<Segment>) -> Vec<Vec<Segment>> {
     runs
 }
 
-/// Returns the chain that a run makes or extends, and for the latter the zxid at which it ended. `None` if no backup leads to the run.
-fn to_chain(name: &EnsembleName, run: &[Segment], backups: &[ExactBackup], chains: &[LogChain]) -> Option<(LogChain, Option<Zxid>)> {
+/// Returns the chain that a run makes or extends, and for the latter the zxid at which it ended.
+/// `None` if no backup leads to the run.
+fn to_chain(
+    name: &EnsembleName,
+    run: &[Segment],
+    backups: &[ExactBackup],
+    chains: &[LogChain],
+) -> Option<(LogChain, Option<Zxid>)> {
     let (first, last) = run.first().zip(run.last())?;
     let uid = &first.manifest.ensemble_uid;
-    let continued = chains.iter().find(|chain| may_belong_to(first, chain) && chain.last_zxid == first.manifest.after);
+    let continued = chains
+        .iter()
+        .find(|chain| may_belong_to(first, chain) && chain.last_zxid == first.manifest.after);
     let leads_to_run = |backup: &&ExactBackup| {
-        backup.is_committed() && backup.ensemble_uid == *uid && (first.manifest.after..=last.last_zxid).contains(&backup.zxid)
+        backup.is_committed()
+            && backup.ensemble_uid == *uid
+            && (first.manifest.after..=last.last_zxid).contains(&backup.zxid)
     };
-    let began_at = continued.map(|chain| chain.began_at).or_else(|| backups.iter().filter(leads_to_run).map(|backup| backup.at).min())?;
+    let began_at = continued
+        .map(|chain| chain.began_at)
+        .or_else(|| backups.iter().filter(leads_to_run).map(|backup| backup.at).min())?;
     let chain = LogChain {
         id: continued.map_or(0, |chain| chain.id),
         ensemble: name.clone(),
@@ -383,7 +499,12 @@ fn to_chain(name: &EnsembleName, run: &[Segment], backups: &[ExactBackup], chain
 
 const fn to_row(segment: &Segment) -> LogSegment {
     let Segment { manifest, first_at, last_zxid, .. } = segment;
-    LogSegment { last_zxid: *last_zxid, shipped_at: manifest.taken_at, is_encrypted: manifest.is_encrypted, first_at: *first_at }
+    LogSegment {
+        last_zxid: *last_zxid,
+        shipped_at: manifest.taken_at,
+        is_encrypted: manifest.is_encrypted,
+        first_at: *first_at,
+    }
 }
 
 #[cfg(test)]
@@ -395,11 +516,20 @@ mod tests {
     #[test]
     fn plain_segment_may_follow_only_a_plain_backup() {
         let at = Timestamp::from_ms;
-        let backup = |(ms, is_encrypted)| ExactBackup { is_encrypted, ..ExactBackup::started(at(ms), BackupCause::Found, "uid".into()) };
+        let backup = |(ms, is_encrypted)| ExactBackup {
+            is_encrypted,
+            ..ExactBackup::started(at(ms), BackupCause::Found, "uid".into())
+        };
         let backups = [(20, true), (10, false)].map(backup);
-        for (ms, is_encrypted, expected) in [(15, false, false), (25, false, true), (25, true, false)] {
-            let manifest = Manifest { is_encrypted, ..Manifest::new(String::new(), "uid".into(), String::new(), at(ms)) };
-            let segment = Segment { manifest, first_at: at(ms), last_at: at(ms), last_zxid: Zxid(1) };
+        for (ms, is_encrypted, expected) in
+            [(15, false, false), (25, false, true), (25, true, false)]
+        {
+            let manifest = Manifest {
+                is_encrypted,
+                ..Manifest::new(String::new(), "uid".into(), String::new(), at(ms))
+            };
+            let segment =
+                Segment { manifest, first_at: at(ms), last_at: at(ms), last_zxid: Zxid(1) };
             assert_eq!(lacks_encryption(&segment, &backups), expected, "{ms} {is_encrypted}");
         }
     }
@@ -408,13 +538,27 @@ mod tests {
     fn segments_are_linked_only_without_a_gap_and_within_one_ensemble() {
         let at = Timestamp::from_ms(0);
         let segment = |(uid, after, last): (&str, u64, u64)| Segment {
-            manifest: Manifest { after: Zxid(after), ..Manifest::new(String::new(), uid.into(), String::new(), at) },
+            manifest: Manifest {
+                after: Zxid(after),
+                ..Manifest::new(String::new(), uid.into(), String::new(), at)
+            },
             first_at: at,
             last_at: at,
             last_zxid: Zxid(last),
         };
-        let all = [("a", 1, 4), ("a", 4, 8), ("a", 4, 6), ("a", 6, 9), ("b", 9, 12), ("a", 10, 14), ("a", 14, 15)];
-        let ends: Vec<Vec<u64>> = link(all.map(segment).into()).iter().map(|run| run.iter().map(|one| one.last_zxid.0).collect()).collect();
+        let all = [
+            ("a", 1, 4),
+            ("a", 4, 8),
+            ("a", 4, 6),
+            ("a", 6, 9),
+            ("b", 9, 12),
+            ("a", 10, 14),
+            ("a", 14, 15),
+        ];
+        let ends: Vec<Vec<u64>> = link(all.map(segment).into())
+            .iter()
+            .map(|run| run.iter().map(|one| one.last_zxid.0).collect())
+            .collect();
         assert_eq!(ends, [vec![4, 8, 9], vec![12], vec![14, 15]]);
     }
 }

@@ -1,6 +1,7 @@
 //! Reads the logs around a restore's point, for what its plan should say about that choice.
 //!
-//! Logs that can't be read give a warning, but no error: the restore may not need them, and verifies those that it does.
+//! Logs that can't be read give a warning, but no error: the restore may not need them, and
+//! verifies those that it does.
 
 use std::{io, time::Duration};
 
@@ -18,45 +19,79 @@ use super::{
 };
 use crate::backups::{BackupService, blocked};
 
-/// The one with the point, and those before it. A series that began earlier is reported without its beginning.
+/// The one with the point, and those before it. A series that began earlier is reported without its
+/// beginning.
 const SEGMENTS_BEFORE: usize = 4;
 const READ_TIMEOUT: Duration = Duration::from_secs(15);
 
 impl BackupService {
-    /// Returns the warnings that the logs give. For a zxid, checks that it exists, and gives the point its time.
-    pub(super) async fn inspect_surroundings(&self, point: &mut StoredPoint) -> Result<Vec<RestoreFact>> {
+    /// Returns the warnings that the logs give. For a zxid, checks that it exists, and gives the
+    /// point its time.
+    pub(super) async fn inspect_surroundings(
+        &self,
+        point: &mut StoredPoint,
+    ) -> Result<Vec<RestoreFact>> {
         let Some(chain) = self.find_chain(point).await? else {
             // No series goes on after a server has stopped.
-            return Ok(if point.backup.is_committed() { vec![RestoreFact::NoLaterLogs] } else { Vec::new() });
+            return Ok(if point.backup.is_committed() {
+                vec![RestoreFact::NoLaterLogs]
+            } else {
+                Vec::new()
+            });
         };
-        let segments = self.store.log_segments(chain, Zxid(0), Zxid(i64::MAX.cast_unsigned())).await?;
+        let segments =
+            self.store.log_segments(chain, Zxid(0), Zxid(i64::MAX.cast_unsigned())).await?;
         let until = point.until;
         let next = count_needed(&segments, until);
         let first = next.saturating_sub(SEGMENTS_BEFORE);
         // No segment has the transactions before a chain's first backup.
-        let begins_at_backup = first == 0 && segments.first().is_some_and(|segment| segment.last_zxid > point.backup.zxid);
+        let begins_at_backup = first == 0
+            && segments.first().is_some_and(|segment| segment.last_zxid > point.backup.zxid);
         let backup = begins_at_backup.then(|| backup_key(&point.name, &point.backup));
-        let key = |segment: &LogSegment| segment_key(&point.name, segment.shipped_at, segment.is_encrypted);
-        let files: Vec<String> = backup.into_iter().chain(segments.iter().take(next + 1).skip(first).map(key)).collect();
+        let key = |segment: &LogSegment| {
+            segment_key(&point.name, segment.shipped_at, segment.is_encrypted)
+        };
+        let files: Vec<String> =
+            backup.into_iter().chain(segments.iter().take(next + 1).skip(first).map(key)).collect();
         let (archive, keys) = self.exact_store().await?;
-        let read = blocking::run(move |runtime| read_surroundings(&runtime.open_series(&archive, files), &keys, until));
-        let read = timeout(READ_TIMEOUT, read).await.unwrap_or_else(|elapsed| Err(io::Error::from(elapsed).into()));
+        let read = blocking::run(move |runtime| {
+            read_surroundings(&runtime.open_series(&archive, files), &keys, until)
+        });
+        let read = timeout(READ_TIMEOUT, read)
+            .await
+            .unwrap_or_else(|elapsed| Err(io::Error::from(elapsed).into()));
         let Surroundings { last, divided, may_begin_earlier, has_earlier_times } = match read {
             Ok(surroundings) => surroundings,
             Err(error) => {
-                warn!(ensemble = %point.name, %error, "could not read the logs of a restore's point");
+                warn!(
+                    ensemble = %point.name,
+                    %error,
+                    "could not read the logs of a restore's point"
+                );
                 return Ok(vec![RestoreFact::LogsUnread]);
             }
         };
         if let (Until::Zxid(zxid), Some(_)) = (until, point.chain) {
-            point.last = last.filter(|last| last.zxid == zxid).ok_or_else(|| blocked(BackupBlocker::NotCovered))?;
+            point.last = last
+                .filter(|last| last.zxid == zxid)
+                .ok_or_else(|| blocked(BackupBlocker::NotCovered))?;
         }
         let series = divided.map(|series| {
-            let is_beginning_seen = !may_begin_earlier || first == 0 && series.before >= point.backup.zxid;
-            RestoreFact::WithinSeries { session: series.session, before: is_beginning_seen.then_some(series.before) }
+            let is_beginning_seen =
+                !may_begin_earlier || first == 0 && series.before >= point.backup.zxid;
+            RestoreFact::WithinSeries {
+                session: series.session,
+                before: is_beginning_seen.then_some(series.before),
+            }
         });
-        let has_earlier_segment = matches!(until, Until::Time(at) if segments.iter().skip(next).any(|segment| segment.first_at < at));
-        Ok(series.into_iter().chain((has_earlier_times || has_earlier_segment).then_some(RestoreFact::ClockWentBack)).collect())
+        let has_earlier_segment = matches!(
+            until,
+            Until::Time(at) if segments.iter().skip(next).any(|segment| segment.first_at < at)
+        );
+        Ok(series
+            .into_iter()
+            .chain((has_earlier_times || has_earlier_segment).then_some(RestoreFact::ClockWentBack))
+            .collect())
     }
 
     /// Returns the chain that leads to the point, or that continues it if it is a backup.
@@ -65,7 +100,9 @@ impl BackupService {
             return Ok(point.chain);
         }
         let chains = self.store.log_chains(&point.name).await?;
-        let follows = |chain: &&LogChain| continues(chain, &point.backup) && chain.covered_until > point.backup.cut_at;
+        let follows = |chain: &&LogChain| {
+            continues(chain, &point.backup) && chain.covered_until > point.backup.cut_at
+        };
         Ok(chains.iter().find(follows).map(|chain| chain.id))
     }
 }

@@ -1,6 +1,7 @@
 //! Makes an exact backup of a server's files that an administrator uploads, and deletes it again.
 //!
-//! The files arrive in any order, so they wait in a temporary folder. Only snapshots and logs are kept, by their names without folders.
+//! The files arrive in any order, so they wait in a temporary folder. Only snapshots and logs are
+//! kept, by their names without folders.
 
 use std::{
     env,
@@ -79,7 +80,9 @@ impl Upload {
 
     /// Waits for a small part of the request. A stalled client would block other uploads.
     pub async fn in_time<T>(&self, part: impl Future<Output = T>) -> Result<T> {
-        timeout_at(self.deadline.min(Instant::now() + IDLE_TIMEOUT), part).await.map_err(|elapsed| unreadable(elapsed.into()))
+        timeout_at(self.deadline.min(Instant::now() + IDLE_TIMEOUT), part)
+            .await
+            .map_err(|elapsed| unreadable(elapsed.into()))
     }
 
     /// Passes `content` to `work`, which runs on a thread.
@@ -93,10 +96,14 @@ impl Upload {
         let mut chunks = end_when_idle(content, IDLE_TIMEOUT).map(Ok);
         // Only a failure of `work` closes the channel, and that is the one to report.
         let send = async move { drop(sender.send_all(&mut chunks).await) };
-        let work = blocking::run(move |runtime| Ok(work(&mut spool, runtime.reader(receiver.boxed())).map(|()| spool)));
+        let work = blocking::run(move |runtime| {
+            Ok(work(&mut spool, runtime.reader(receiver.boxed())).map(|()| spool))
+        });
         let both = timeout_at(self.deadline, async { tokio::join!(send, work) });
         let ((), result) = both.await.map_err(|elapsed| unreadable(elapsed.into()))?;
-        self.spool = Some(result.map_err(|error| Error::internal("could not receive an upload").with_source(error))??);
+        self.spool = Some(result.map_err(|error| {
+            Error::internal("could not receive an upload").with_source(error)
+        })??);
         Ok(())
     }
 }
@@ -130,8 +137,11 @@ impl Spool {
     fn add_archive(&mut self, content: Box<dyn Read>) -> Result<()> {
         let mut content = BufReader::new(content);
         let is_gzip = content.fill_buf().map_err(unreadable)?.starts_with(GZIP_MAGIC);
-        let mut archive =
-            tar::Archive::new(if is_gzip { Box::new(MultiGzDecoder::new(content)) as Box<dyn Read> } else { Box::new(content) });
+        let mut archive = tar::Archive::new(if is_gzip {
+            Box::new(MultiGzDecoder::new(content)) as Box<dyn Read>
+        } else {
+            Box::new(content)
+        });
         let mut long_name = None;
         // Otherwise the library would hold a long name in memory, whatever its size.
         for entry in archive.entries().map_err(unreadable)?.raw(true) {
@@ -147,7 +157,9 @@ impl Spool {
             if kind.is_gnu_sparse() {
                 return Err(unreadable(io::Error::other("it has a sparse file")));
             }
-            let path = long_name.take().unwrap_or_else(|| String::from_utf8_lossy(&entry.path_bytes()).into_owned().into());
+            let path = long_name.take().unwrap_or_else(|| {
+                String::from_utf8_lossy(&entry.path_bytes()).into_owned().into()
+            });
             if kind.is_file() {
                 self.add(&path, &mut entry)?;
             } else {
@@ -217,17 +229,31 @@ impl BackupService {
             return Err(self.backups_are_off());
         }
         self.check_upload_count(name).await?;
-        let permit = self.backups.cache.exact.uploads.clone().try_acquire_owned().map_err(|_| blocked(BackupBlocker::Running))?;
+        let permit = self
+            .backups
+            .cache
+            .exact
+            .uploads
+            .clone()
+            .try_acquire_owned()
+            .map_err(|_| blocked(BackupBlocker::Running))?;
         let config = &self.config.backup;
         let deadline = Instant::now() + config.time_limit();
-        Ok(Upload { name: name.clone(), spool: Some(Spool::new(config.max_mib).map_err(unwritable)?), deadline, permit })
+        Ok(Upload {
+            name: name.clone(),
+            spool: Some(Spool::new(config.max_mib).map_err(unwritable)?),
+            deadline,
+            permit,
+        })
     }
 
     /// Fails if the ensemble has all the uploads that it may have. Removes those that have failed.
     async fn check_upload_count(&self, name: &EnsembleName) -> Result<()> {
         let mut count = 0;
         for backup in self.store.exact_backups(name).await? {
-            if backup.cause != BackupCause::Upload || self.ownership(name, &backup) != Ownership::Assigned {
+            if backup.cause != BackupCause::Upload
+                || self.ownership(name, &backup) != Ownership::Assigned
+            {
                 continue;
             }
             match backup.state {
@@ -240,11 +266,18 @@ impl BackupService {
     }
 
     /// Starts the backup of the uploaded files, and returns without waiting for its verification.
-    pub async fn finish_upload(&self, cx: &RequestContext, upload: Upload, accepts_no_logs: bool) -> Result<ExactBackup> {
+    pub async fn finish_upload(
+        &self,
+        cx: &RequestContext,
+        upload: Upload,
+        accepts_no_logs: bool,
+    ) -> Result<ExactBackup> {
         let Upload { name, spool, permit, .. } = upload;
         // The upload may have outlasted the role.
         cx.authorize(Verb::Admin, &name)?;
-        let spool = spool.filter(|spool| spool.snapshots_from.is_some()).ok_or_else(|| refused(UploadFault::NoSnapshot))?;
+        let spool = spool
+            .filter(|spool| spool.snapshots_from.is_some())
+            .ok_or_else(|| refused(UploadFault::NoSnapshot))?;
         if spool.logs_from.is_none() && !accepts_no_logs {
             return Err(refused(UploadFault::NoLogs));
         }
@@ -254,15 +287,27 @@ impl BackupService {
         let started = backup.clone();
         let copy = async move {
             let _permit = permit;
-            let candidate = Candidate { source: Source::Uploaded(Arc::new(spool.folder)), last_write: Zxid(0) };
+            let candidate =
+                Candidate { source: Source::Uploaded(Arc::new(spool.folder)), last_write: Zxid(0) };
             let key = backup_key(&name, &started);
             let at = started.at;
             let result = services.complete_exact_backup(&name, started, Ok(vec![candidate])).await;
-            // A scan can't tell that it was refused. After an error of the database, it may have been recorded as done.
-            if result.is_err() && !services.store.exact_backups(&name).await?.iter().any(|backup| backup.at == at && backup.is_done()) {
+            // A scan can't tell that it was refused. After an error of the database, it may have
+            // been recorded as done.
+            if result.is_err()
+                && !services
+                    .store
+                    .exact_backups(&name)
+                    .await?
+                    .iter()
+                    .any(|backup| backup.at == at && backup.is_done())
+            {
                 services.remove_file(&key).await?;
             }
-            result.map(drop).map_err(|failure| Error::internal("could not make a backup of uploaded files").with_source(failure.reason))
+            result.map(drop).map_err(|failure| {
+                Error::internal("could not make a backup of uploaded files")
+                    .with_source(failure.reason)
+            })
         };
         self.audit().spawn_and_record(cx, number, copy, |(), now| AuditOutcome::done(now));
         Ok(backup)
@@ -279,23 +324,38 @@ impl BackupService {
     }
 
     /// Deletes the uploaded backup of this time. Retention never does.
-    pub async fn delete_uploaded_backup(&self, cx: &RequestContext, name: &EnsembleName, at: &str) -> Result<()> {
+    pub async fn delete_uploaded_backup(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        at: &str,
+    ) -> Result<()> {
         cx.authorize(Verb::Admin, name)?;
         let at = parse_time("at", at)?.map(Timestamp::from);
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
-        let backup = backups.into_iter().find(|backup| backup.cause == BackupCause::Upload && Some(backup.at) == at);
+        let backup = backups
+            .into_iter()
+            .find(|backup| backup.cause == BackupCause::Upload && Some(backup.at) == at);
         let backup = backup.ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
-        if backup.state == BackupState::Running || self.store.are_exact_backups_in_use(name).await? {
+        if backup.state == BackupState::Running || self.store.are_exact_backups_in_use(name).await?
+        {
             return Err(blocked(BackupBlocker::InUse));
         }
-        let intent = AuditIntent::new(cx, AuditAction::DeleteBackups, self.clock.now()).with_ensemble(name);
-        let number = self.store.begin_audit(&intent.with_change(Some(json!({ "upload": backup.at.rfc3339() })), None)).await?;
+        let intent =
+            AuditIntent::new(cx, AuditAction::DeleteBackups, self.clock.now()).with_ensemble(name);
+        let number = self
+            .store
+            .begin_audit(&intent.with_change(Some(json!({ "upload": backup.at.rfc3339() })), None))
+            .await?;
         let services = self.clone();
         let name = name.clone();
         self.audit()
-            .run_and_record(cx, number, async move { services.remove_exact_backup(&name, &backup).await }, |(), now| {
-                AuditOutcome::done(now)
-            })
+            .run_and_record(
+                cx,
+                number,
+                async move { services.remove_exact_backup(&name, &backup).await },
+                |(), now| AuditOutcome::done(now),
+            )
             .await
     }
 }
@@ -323,10 +383,14 @@ mod tests {
         let mut spool = Spool::new(1).unwrap();
         match spool.add_archive(Box::new(Cursor::new(archive))).map_err(|error| error.kind) {
             Ok(()) => {
-                let names = std::fs::read_dir(spool.folder.path()).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
+                let names = std::fs::read_dir(spool.folder.path())
+                    .unwrap()
+                    .map(|entry| entry.unwrap().file_name().into_string().unwrap());
                 Ok(std::collections::BTreeSet::from_iter(names).into_iter().collect())
             }
-            Err(AppError::BackupBlocked { blocker: BackupBlocker::BadUpload { fault } }) => Err(fault),
+            Err(AppError::BackupBlocked { blocker: BackupBlocker::BadUpload { fault } }) => {
+                Err(fault)
+            }
             Err(other) => panic!("{other:?}"),
         }
     }
@@ -334,7 +398,12 @@ mod tests {
     #[test]
     fn only_snapshots_and_logs_are_taken_from_any_folder() {
         let deep = format!("{}/version-2/log.1", "logs".repeat(40));
-        let plain = archive(&[("data/myid", 1), ("data/version-2/snapshot.0", 9), ("data/version-2/._snapshot.0", 9), (&deep, 600)]);
+        let plain = archive(&[
+            ("data/myid", 1),
+            ("data/version-2/snapshot.0", 9),
+            ("data/version-2/._snapshot.0", 9),
+            (&deep, 600),
+        ]);
         let mut gzip = GzEncoder::new(Vec::new(), Compression::fast());
         gzip.write_all(&plain).unwrap();
         for archive in [plain, gzip.finish().unwrap()] {
@@ -344,7 +413,10 @@ mod tests {
 
     #[tokio::test]
     async fn content_fails_once_its_client_stalls() {
-        let mut content = end_when_idle(stream::iter([Ok("a".into())]).chain(stream::pending()).boxed(), Duration::from_millis(1));
+        let mut content = end_when_idle(
+            stream::iter([Ok("a".into())]).chain(stream::pending()).boxed(),
+            Duration::from_millis(1),
+        );
         assert_eq!(content.try_next().await.unwrap().unwrap(), "a");
         assert_eq!(content.try_next().await.unwrap_err().kind(), io::ErrorKind::TimedOut);
     }

@@ -1,4 +1,5 @@
-//! The temporary folder of an upload. Its files aren't encrypted yet, so no other user may open it, and it must not outlast a crash.
+//! The temporary folder of an upload. Its files aren't encrypted yet, so no other user may open it,
+//! and it must not outlast a crash.
 
 use std::{
     env,
@@ -16,13 +17,17 @@ const PREFIX: &str = "menagerie-upload-";
 /// A folder that is deleted when it is dropped.
 pub(super) struct UploadFolder {
     folder: TempDir,
-    /// Tells other replicas on this machine that the folder is in use. The lock ends with the process.
+    /// Tells other replicas on this machine that the folder is in use. The lock ends with the
+    /// process.
     _lock: File,
 }
 
 impl UploadFolder {
     pub fn create_in(parent: &Path) -> io::Result<Self> {
-        let folder = tempfile::Builder::new().prefix(PREFIX).permissions(Permissions::from_mode(0o700)).tempdir_in(parent)?;
+        let folder = tempfile::Builder::new()
+            .prefix(PREFIX)
+            .permissions(Permissions::from_mode(0o700))
+            .tempdir_in(parent)?;
         let lock = File::open(folder.path())?;
         lock.lock()?;
         Ok(Self { folder, _lock: lock })
@@ -35,7 +40,8 @@ impl UploadFolder {
 
 /// Deletes the uploads of replicas that have crashed.
 pub async fn remove_abandoned_uploads() {
-    let removal = async { tokio::task::spawn_blocking(|| remove_abandoned(&env::temp_dir())).await? };
+    let removal =
+        async { tokio::task::spawn_blocking(|| remove_abandoned(&env::temp_dir())).await? };
     removal.await.ok_or_warn("could not look for abandoned uploads");
 }
 
@@ -72,7 +78,11 @@ mod tests {
     fn only_an_upload_without_a_lock_is_removed() {
         let parent = tempfile::tempdir().unwrap();
         let running = UploadFolder::create_in(parent.path()).unwrap();
-        let folders = [running.path().to_owned(), parent.path().join("other"), parent.path().join(format!("{PREFIX}crashed"))];
+        let folders = [
+            running.path().to_owned(),
+            parent.path().join("other"),
+            parent.path().join(format!("{PREFIX}crashed")),
+        ];
         for folder in &folders {
             fs::create_dir_all(folder).unwrap();
             fs::write(folder.join("snapshot.0"), "secret").unwrap();

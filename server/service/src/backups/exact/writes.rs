@@ -1,11 +1,14 @@
 //! Tells who wrote what in a period, from the shipped logs and those of the members.
 //!
-//! Reading a night's logs takes longer than a request may, so it goes on in the background, and requests get the figures so far.
+//! Reading a night's logs takes longer than a request may, so it goes on in the background, and
+//! requests get the figures so far.
 //!
 //! # Invariants
 //!
-//! - An analysis counts only the paths that its viewers' roles cover, and is shared only by those with the same.
-//! - The logs don't obey ACLs, so only an administrator sees the names below a znode that can't be listed now, which is audited.
+//! - An analysis counts only the paths that its viewers' roles cover, and is shared only by those
+//!   with the same.
+//! - The logs don't obey ACLs, so only an administrator sees the names below a znode that can't be
+//!   listed now, which is audited.
 //! - Each part of the period is either counted or listed as a gap.
 
 mod analysis;
@@ -50,12 +53,22 @@ struct Figures {
 }
 
 impl BackupService {
-    /// Returns the writes at and below a path. While `read_until` is set, ask again with the same period.
-    pub async fn get_writes(&self, cx: &RequestContext, name: &EnsembleName, query: &WritesQuery) -> Result<WritesPage> {
+    /// Returns the writes at and below a path. While `read_until` is set, ask again with the same
+    /// period.
+    pub async fn get_writes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        query: &WritesQuery,
+    ) -> Result<WritesPage> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let path = parse_path(&query.path)?;
         let readable = cx.rights().paths(Verb::ZnodeRead, name);
-        let literal = path.ancestry().into_iter().rfind(|ancestor| !ancestor.as_str().contains('*')).unwrap_or_else(ZnodePath::root);
+        let literal = path
+            .ancestry()
+            .into_iter()
+            .rfind(|ancestor| !ancestor.as_str().contains('*'))
+            .unwrap_or_else(ZnodePath::root);
         // The way from the root to the user's subtrees shows only their writes.
         if !readable.iter().any(|root| literal.contains(root) || root.contains(&path)) {
             cx.authorize_at(Verb::ZnodeRead, name, &path)?;
@@ -63,7 +76,12 @@ impl BackupService {
         let now = self.clock.now();
         let period = parse_period(query, now)?;
         let uid = self.status_of(name)?.uid.clone();
-        let mut subject = Subject { name: name.clone(), uid: uid.clone(), period: period.clone(), scope: readable };
+        let mut subject = Subject {
+            name: name.clone(),
+            uid: uid.clone(),
+            period: period.clone(),
+            scope: readable,
+        };
         let read = |progress: &Progress| Figures {
             summary: progress.tree.summarize(path.as_str(), MAX_ROWS, MAX_SESSIONS),
             read_until: progress.read_until(),
@@ -77,7 +95,8 @@ impl BackupService {
         let Figures { summary, read_until, gaps } = figures;
         let WriteSummary { kinds, mut children, sessions, is_cut } =
             summary.unwrap_or(WriteSummary { is_cut: true, ..WriteSummary::default() });
-        let hides_children = !children.is_empty() && !self.may_name_children(cx, name, &path, read_until.is_none()).await?;
+        let hides_children = !children.is_empty()
+            && !self.may_name_children(cx, name, &path, read_until.is_none()).await?;
         if hides_children {
             children.clear();
         }
@@ -98,11 +117,20 @@ impl BackupService {
         })
     }
 
-    /// An administrator's look past an ACL waits for the complete figures, so that it is audited once.
-    async fn may_name_children(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath, is_complete: bool) -> Result<bool> {
+    /// An administrator's look past an ACL waits for the complete figures, so that it is audited
+    /// once.
+    async fn may_name_children(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        path: &ZnodePath,
+        is_complete: bool,
+    ) -> Result<bool> {
         let rights = cx.rights();
         // Above the caller's subtrees, the only names are those on the way to them.
-        if !rights.may_at(Verb::ZnodeRead, name, path) || Box::pin(self.try_live_czxid(cx, name, path)).await.is_some() {
+        if !rights.may_at(Verb::ZnodeRead, name, path)
+            || Box::pin(self.try_live_czxid(cx, name, path)).await.is_some()
+        {
             return Ok(true);
         }
         if !is_complete || !rights.may(Verb::Admin, name) {
@@ -113,7 +141,11 @@ impl BackupService {
     }
 
     /// `sessions` has those that have written most first.
-    async fn group_by_client(&self, uid: &Uid, sessions: Vec<(SessionId, WriteCount)>) -> Result<Vec<Writer>> {
+    async fn group_by_client(
+        &self,
+        uid: &Uid,
+        sessions: Vec<(SessionId, WriteCount)>,
+    ) -> Result<Vec<Writer>> {
         let ids: Vec<i64> = sessions.iter().map(|(session, _)| session.0.cast_signed()).collect();
         let mut known = self.store.client_sessions(uid, &ids).await?;
         let mut writers: BTreeMap<WriteSource, Writer> = BTreeMap::new();
@@ -139,9 +171,18 @@ impl BackupService {
 }
 
 fn source_of(session: i64, client: Option<&KnownClient>) -> WriteSource {
-    let Some(client) = client else { return if session == 0 { WriteSource::ZooKeeper } else { WriteSource::Unseen } };
-    let workload = client.pod.as_ref().and_then(|pod| Some(format!("{}/{}", pod.namespace, pod.workload.as_ref()?)));
-    WriteSource::Client(if client.is_own { client.name() } else { workload.unwrap_or_else(|| client.name()) })
+    let Some(client) = client else {
+        return if session == 0 { WriteSource::ZooKeeper } else { WriteSource::Unseen };
+    };
+    let workload = client
+        .pod
+        .as_ref()
+        .and_then(|pod| Some(format!("{}/{}", pod.namespace, pod.workload.as_ref()?)));
+    WriteSource::Client(if client.is_own {
+        client.name()
+    } else {
+        workload.unwrap_or_else(|| client.name())
+    })
 }
 
 /// Returns the parts of `scope` at and below `path`.
@@ -159,9 +200,14 @@ fn parse_period(query: &WritesQuery, now: Timestamp) -> Result<Range<Timestamp>>
         if text.trim().is_empty() {
             return Ok(default);
         }
-        let ago = parse_age(text).map(|seconds| now.plus_ms(-1_000 * i64::from(seconds)).max(Timestamp::from_ms(0)));
-        let at = ago.or_else(|| TypedTime::parse(text).map(|time| Timestamp::from(time.at).floor_to_second()));
-        at.ok_or_else(|| bad_parameter(field, "Expected a time like 2026-12-25T03:10:00Z, or an age like 12h."))
+        let ago = parse_age(text)
+            .map(|seconds| now.plus_ms(-1_000 * i64::from(seconds)).max(Timestamp::from_ms(0)));
+        let at = ago.or_else(|| {
+            TypedTime::parse(text).map(|time| Timestamp::from(time.at).floor_to_second())
+        });
+        at.ok_or_else(|| {
+            bad_parameter(field, "Expected a time like 2026-12-25T03:10:00Z, or an age like 12h.")
+        })
     };
     let to = parse("to", &query.to, now)?.min(now);
     let from = parse("from", &query.from, to.plus_ms(-HOUR))?;
@@ -192,7 +238,9 @@ mod tests {
             let query = WritesQuery { path: String::new(), from: from.into(), to: to.into() };
             match (parse_period(&query, hour(48).plus_ms(300)), expected) {
                 (Ok(period), Ok(expected)) => assert_eq!(period, expected),
-                (Err(error), Err(field)) => assert!(matches!(error.kind, AppError::BadParameter { name, .. } if name == field)),
+                (Err(error), Err(field)) => assert!(
+                    matches!(error.kind, AppError::BadParameter { name, .. } if name == field)
+                ),
                 (period, _) => panic!("{from} to {to}: {period:?}"),
             }
         }

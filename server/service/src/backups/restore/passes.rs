@@ -32,8 +32,8 @@ const MAX_LISTED_PARENTS: usize = 20;
 const BUILT_IN_SCHEMES: [&str; 3] = ["world", "digest", "ip"];
 const MAX_CHECKED_SCHEMES: usize = 16;
 
-/// Checks the file against the target, creates the znodes, advances their counters and versions, and compares them. Quotas and narrow
-/// ACLs come last.
+/// Checks the file against the target, creates the znodes, advances their counters and versions,
+/// and compares them. Quotas and narrow ACLs come last.
 pub(crate) async fn run(
     services: &Services,
     cx: &RequestContext,
@@ -45,10 +45,19 @@ pub(crate) async fn run(
 ) -> Result<()> {
     let into = restore.into.clone();
     let mut target = RestoreTarget::open(services, cx, &into, reason).await?;
-    let mut passes = Passes { services, name, backup, substitute, restore, earlier_user: None, reported_at: Instant::now() };
+    let mut passes = Passes {
+        services,
+        name,
+        backup,
+        substitute,
+        restore,
+        earlier_user: None,
+        reported_at: Instant::now(),
+    };
     let CheckResult { znodes, needs_login, root } = passes.check(&mut target).await?;
     let has_counters = passes.restore.gaps.has_counters;
-    // A client, or a restore that ended before this one began, may have written since the target was found empty.
+    // A client, or a restore that ended before this one began, may have written since the target
+    // was found empty.
     if attempts.is_empty() && !services.znodes().is_empty(cx, &into).await? {
         let kind = AppError::BackupBlocked { blocker: BackupBlocker::NotEmpty };
         return Err(Error::new(kind, "the target is no longer empty, so nothing was written"));
@@ -57,7 +66,8 @@ pub(crate) async fn run(
     passes.restore.target_uid = Some(services.status_of(&into)?.uid.clone());
     passes.save_progress().await?;
     if let Err(error) = passes.create(&mut target).await {
-        // A restore that wrote nothing must not be resumable: any znodes that the next attempt finds belong to clients.
+        // A restore that wrote nothing must not be resumable: any znodes that the next attempt
+        // finds belong to clients.
         if !target.may_have_written()
             || services
                 .znodes()
@@ -71,10 +81,14 @@ pub(crate) async fn run(
         return Err(error);
     }
 
-    // An earlier attempt may have set final ACLs that deny reads. Reuse its comparison if nothing has been created since.
+    // An earlier attempt may have set final ACLs that deny reads. Reuse its comparison if nothing
+    // has been created since.
     let is_compared = |attempt: &Restore| attempt.same + attempt.different == znodes;
-    let last_effective = attempts.iter().find(|attempt| attempt.written > 0 || is_compared(attempt));
-    match last_effective.filter(|attempt| needs_login && passes.restore.written == 0 && is_compared(attempt)) {
+    let last_effective =
+        attempts.iter().find(|attempt| attempt.written > 0 || is_compared(attempt));
+    match last_effective
+        .filter(|attempt| needs_login && passes.restore.written == 0 && is_compared(attempt))
+    {
         Some(compared) => {
             passes.restore.same = compared.same;
             passes.restore.different = compared.different;
@@ -136,7 +150,8 @@ impl Passes<'_> {
         let mut file = self.open().await?;
         while let Some(mut records) = self.next_as_stored(&mut file).await? {
             let roots = records.iter().take_while(|record| is_root(record)).count();
-            self.restore.gaps.substituted += substitute_hidden_digests(&mut records[roots..], self.substitute)?;
+            self.restore.gaps.substituted +=
+                substitute_hidden_digests(&mut records[roots..], self.substitute)?;
             for record in records {
                 requirements.add(record, target)?;
             }
@@ -151,7 +166,11 @@ impl Passes<'_> {
         for (path, entry) in requirements.schemes.values() {
             target.check_scheme(path, entry).await?;
         }
-        let needs_login = if has_counters { requirements.needs_login } else { requirements.needs_login_without_counters };
+        let needs_login = if has_counters {
+            requirements.needs_login
+        } else {
+            requirements.needs_login_without_counters
+        };
         if needs_login {
             target.log_in(hex::encode(requirements.digest.finalize()).into());
         }
@@ -181,7 +200,11 @@ impl Passes<'_> {
         Ok(())
     }
 
-    async fn advance_counters(&mut self, target: &mut RestoreTarget<'_>, records: &[Record]) -> Result<()> {
+    async fn advance_counters(
+        &mut self,
+        target: &mut RestoreTarget<'_>,
+        records: &[Record],
+    ) -> Result<()> {
         for record in records {
             if !target.advance_counter(record).await? {
                 let gaps = &mut self.restore.gaps;
@@ -215,11 +238,13 @@ impl Passes<'_> {
         Ok(Some(records))
     }
 
-    /// Gives a tenant what the ACLs granted to the one that was backed up. Each has a user of its own.
+    /// Gives a tenant what the ACLs granted to the one that was backed up. Each has a user of its
+    /// own.
     fn replace_tenant_user(&mut self, records: &mut [Record]) {
         let Some(tenant) = self.services.tenant_of(&self.restore.into) else { return };
         if let Some(root) = records.first().filter(|record| is_root(record)) {
-            let is_owner = |entry: &&Acl| entry.scheme == "sasl" && entry.admin && is_tenant_user(&entry.id);
+            let is_owner =
+                |entry: &&Acl| entry.scheme == "sasl" && entry.admin && is_tenant_user(&entry.id);
             self.earlier_user = root.acl.iter().rfind(is_owner).map(|entry| entry.id.clone());
         }
         for entry in records.iter_mut().flat_map(|record| &mut record.acl) {
@@ -230,7 +255,11 @@ impl Passes<'_> {
     }
 
     async fn report_progress(&mut self) -> Result<()> {
-        if self.reported_at.elapsed() >= PROGRESS_INTERVAL { self.save_progress().await } else { Ok(()) }
+        if self.reported_at.elapsed() >= PROGRESS_INTERVAL {
+            self.save_progress().await
+        } else {
+            Ok(())
+        }
     }
 
     async fn save_progress(&mut self) -> Result<()> {
@@ -266,19 +295,28 @@ impl Requirements {
             return Ok(());
         }
         if record.has_hidden_digests() {
-            return Err(Error::internal(format!("digests are hidden in the ACL of {}: give a substitute ACL", record.path)));
+            return Err(Error::internal(format!(
+                "digests are hidden in the ACL of {}: give a substitute ACL",
+                record.path
+            )));
         }
-        self.has_ledgers |= record.path.name() == "LAYOUT" || record.path.name() == "managed-ledgers";
+        self.has_ledgers |=
+            record.path.name() == "LAYOUT" || record.path.name() == "managed-ledgers";
         self.needs_login |= target.needs_login(&record, true);
         self.needs_login_without_counters |= target.needs_login(&record, false);
         self.digest.update(record.path.as_str());
         self.digest.update(record.bytes());
-        for entry in record.acl.iter().filter(|entry| !BUILT_IN_SCHEMES.contains(&entry.scheme.as_str())) {
+        for entry in
+            record.acl.iter().filter(|entry| !BUILT_IN_SCHEMES.contains(&entry.scheme.as_str()))
+        {
             if entry.scheme != "auth" && self.schemes.len() < MAX_CHECKED_SCHEMES {
-                self.schemes.entry(entry.scheme.clone()).or_insert_with(|| (record.path.clone(), entry.clone()));
+                self.schemes
+                    .entry(entry.scheme.clone())
+                    .or_insert_with(|| (record.path.clone(), entry.clone()));
             }
         }
-        if self.largest.as_ref().is_none_or(|largest| largest.bytes().len() < record.bytes().len()) {
+        if self.largest.as_ref().is_none_or(|largest| largest.bytes().len() < record.bytes().len())
+        {
             self.largest = Some(record);
         }
         Ok(())

@@ -1,4 +1,5 @@
-//! Caches the members' client reports across requests, so that open pages don't multiply the load on an ensemble.
+//! Caches the members' client reports across requests, so that open pages don't multiply the load
+//! on an ensemble.
 
 use std::{sync::Arc, time::Duration};
 
@@ -29,7 +30,8 @@ impl<T: Send + Sync + 'static> FetchCache<T> {
         Self(Cache::builder().time_to_idle(idle_timeout).build())
     }
 
-    /// Returns a response whose fetch began at most `max_age` before this call. `fetch` gets the previous one.
+    /// Returns a response whose fetch began at most `max_age` before this call. `fetch` gets the
+    /// previous one.
     pub async fn get<F: Future<Output = T>>(
         &self,
         name: &EnsembleName,
@@ -71,8 +73,15 @@ mod tests {
         let cache = FetchCache::default();
         let name = EnsembleName::new("a", "b", "c");
         let fetches = AtomicU32::new(0);
-        let get = |max_age| cache.get(&name, max_age, |_| async { fetches.fetch_add(1, Ordering::SeqCst) + 1 });
-        assert!(join_all((0..50).map(|_| get(IDLE_TIMEOUT))).await.iter().all(|response| **response == 1));
+        let get = |max_age| {
+            cache.get(&name, max_age, |_| async { fetches.fetch_add(1, Ordering::SeqCst) + 1 })
+        };
+        assert!(
+            join_all((0..50).map(|_| get(IDLE_TIMEOUT)))
+                .await
+                .iter()
+                .all(|response| **response == 1)
+        );
         assert_eq!(*get(Duration::ZERO).await, 2);
     }
 }

@@ -13,15 +13,24 @@ use super::{EnsembleService, MAX_AGE, workloads};
 
 impl EnsembleService {
     /// Lists the workloads and addresses of the connected clients, without Menagerie.
-    pub(crate) async fn list_connected(&self, cx: &RequestContext, name: &EnsembleName) -> Connected {
-        let Some(readable) = self.readable(cx, name).ok_or_debug("could not list the connected clients") else {
+    pub(crate) async fn list_connected(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Connected {
+        let Some(readable) =
+            self.readable(cx, name).ok_or_debug("could not list the connected clients")
+        else {
             return Connected::default();
         };
         let mut clients = Box::pin(self.connected_clients(&readable, MAX_AGE)).await;
         self.describe_sessions(&readable.host, &mut clients.sessions).await;
         // A session whose user is unknown may be the tenant's.
-        let is_undecided = |session: &ClientSession| session.user.is_none() && !session.is_own && !readable.includes(session);
-        let is_complete = self.has_all_sessions(&readable.host, &clients) && !clients.sessions.iter().any(is_undecided);
+        let is_undecided = |session: &ClientSession| {
+            session.user.is_none() && !session.is_own && !readable.includes(session)
+        };
+        let is_complete = self.has_all_sessions(&readable.host, &clients)
+            && !clients.sessions.iter().any(is_undecided);
         clients.sessions.retain(|session| readable.includes(session));
         let (workloads, more) = workloads::group(clients.sessions, &LoadQuery::default());
         let others = workloads.iter().filter(|workload| workload.owner != ClientOwner::Menagerie);
@@ -33,9 +42,11 @@ impl EnsembleService {
         Connected { clients: clients.collect(), is_complete: is_complete && more == 0 }
     }
 
-    /// Returns whether the members, asked now, list a session that isn't Menagerie's. `None` if some sessions are unknown.
+    /// Returns whether the members, asked now, list a session that isn't Menagerie's. `None` if
+    /// some sessions are unknown.
     pub(crate) async fn has_other_clients(&self, name: &EnsembleName) -> Option<bool> {
-        let mut clients = self.to_clients(name, &*self.read_sessions(name, Duration::ZERO).await, |_, _| {});
+        let mut clients =
+            self.to_clients(name, &*self.read_sessions(name, Duration::ZERO).await, |_, _| {});
         clients.sessions.retain(|session| !session.is_own);
         self.describe_sessions(name, &mut clients.sessions).await;
         let has_others = clients.sessions.iter().any(|session| !session.is_own);
@@ -45,9 +56,11 @@ impl EnsembleService {
     /// Returns whether every member either has listed its sessions or is known to have none.
     fn has_all_sessions(&self, name: &EnsembleName, clients: &Clients) -> bool {
         let Ok(status) = self.status_of(name) else { return false };
-        let is_known = |state: MemberState| !matches!(state, MemberState::Unknown | MemberState::ReadOnly);
-        let knows_members =
-            status.quorum.serving > 0 && !status.is_partly_visible() && status.members.iter().all(|member| is_known(member.state));
+        let is_known =
+            |state: MemberState| !matches!(state, MemberState::Unknown | MemberState::ReadOnly);
+        let knows_members = status.quorum.serving > 0
+            && !status.is_partly_visible()
+            && status.members.iter().all(|member| is_known(member.state));
         knows_members && clients.unreachable.is_empty()
     }
 }

@@ -28,10 +28,18 @@ impl EnsembleService {
     pub(super) fn readable(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Readable> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let tenant = self.status_of(name)?.tenant.clone();
-        let gone = || Error::new(AppError::EnsembleUnreachable { name: name.clone() }, "could not find a tenant's shared ensemble");
+        let gone = || {
+            Error::new(
+                AppError::EnsembleUnreachable { name: name.clone() },
+                "could not find a tenant's shared ensemble",
+            )
+        };
         let mut roots = cx.rights().paths(Verb::ZnodeRead, name);
         if let Some(tenant) = &tenant {
-            roots = roots.iter().filter_map(|root| root.rebase(&ZnodePath::root(), &tenant.chroot)).collect();
+            roots = roots
+                .iter()
+                .filter_map(|root| root.rebase(&ZnodePath::root(), &tenant.chroot))
+                .collect();
         }
         Ok(Readable { host: self.host_of(name).ok_or_else(gone)?, roots, tenant })
     }
@@ -52,7 +60,9 @@ impl Readable {
             None => Some(0),
             Some(paths) if self.is_everything() => Some(paths.count),
             Some(paths) if paths.is_cut() => None,
-            Some(paths) => Some(paths.paths.iter().filter(|path| self.contains(path)).count() as u64),
+            Some(paths) => {
+                Some(paths.paths.iter().filter(|path| self.contains(path)).count() as u64)
+            }
         }
     }
 
@@ -60,14 +70,16 @@ impl Readable {
     pub fn first(&self, paths: Option<&SessionPaths>) -> Vec<ZnodePath> {
         let root = ZnodePath::root();
         let chroot = self.tenant.as_ref().map_or(&root, |tenant| &tenant.chroot);
-        let readable = paths.into_iter().flat_map(|paths| &paths.paths).filter(|path| self.contains(path));
+        let readable =
+            paths.into_iter().flat_map(|paths| &paths.paths).filter(|path| self.contains(path));
         let parsed = readable.filter_map(|path| ZnodePath::parse(path).ok()?.rebase(chroot, &root));
         let mut first: Vec<ZnodePath> = parsed.take(MAX_ZNODES_PER_SESSION).collect();
         first.sort();
         first
     }
 
-    /// Returns whether a session is listed. Members don't list users, so a tenant's session is known by its znodes until a log names it.
+    /// Returns whether a session is listed. Members don't list users, so a tenant's session is
+    /// known by its znodes until a log names it.
     pub fn includes(&self, session: &ClientSession) -> bool {
         let Some(tenant) = &self.tenant else { return true };
         let is_by_user = match &session.user {

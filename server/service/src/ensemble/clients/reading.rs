@@ -23,7 +23,8 @@ pub struct Reading {
 
 impl Reading {
     pub async fn take(sources: &[MemberSource], previous: Option<&Self>, now: Timestamp) -> Self {
-        let read = async |source: &MemberSource| Some((source.connections().await?, Instant::now()));
+        let read =
+            async |source: &MemberSource| Some((source.connections().await?, Instant::now()));
         let mut reading = Self::empty(previous, now);
         for (source, answer) in sources.iter().zip(join_all(sources.iter().map(read)).await) {
             let Some((connections, answered_at)) = answer else {
@@ -32,7 +33,9 @@ impl Reading {
             };
             reading.add(source.pod(), connections, answered_at, previous);
         }
-        if let Some(source) = sources.iter().find(|source| reading.answered_at.contains_key(source.pod())) {
+        if let Some(source) =
+            sources.iter().find(|source| reading.answered_at.contains_key(source.pod()))
+        {
             reading.max_per_address = source.max_per_address().await;
         }
         reading
@@ -40,26 +43,44 @@ impl Reading {
 
     fn empty(previous: Option<&Self>, at: Timestamp) -> Self {
         let is_first = previous.is_none();
-        Self { sessions: HashMap::new(), unreachable: Vec::new(), max_per_address: None, at, is_first, answered_at: HashMap::new() }
+        Self {
+            sessions: HashMap::new(),
+            unreachable: Vec::new(),
+            max_per_address: None,
+            at,
+            is_first,
+            answered_at: HashMap::new(),
+        }
     }
 
-    fn add(&mut self, member: &str, connections: Vec<Connection>, answered_at: Instant, previous: Option<&Self>) {
+    fn add(
+        &mut self,
+        member: &str,
+        connections: Vec<Connection>,
+        answered_at: Instant,
+        previous: Option<&Self>,
+    ) {
         self.answered_at.insert(member.to_owned(), answered_at);
-        let elapsed = previous.and_then(|previous| previous.answered_at.get(member)).map(|before| answered_at.duration_since(*before));
+        let elapsed = previous
+            .and_then(|previous| previous.answered_at.get(member))
+            .map(|before| answered_at.duration_since(*before));
         for connection in connections {
             let id = connection.session;
             let mut session = to_session(member, connection);
             let mut new_requests = session.requests;
             if let Some(before) = previous.and_then(|previous| previous.sessions.get(&id)) {
-                let is_same_connection =
-                    (&before.member, &before.address, before.since) == (&session.member, &session.address, session.since);
+                let is_same_connection = (&before.member, &before.address, before.since)
+                    == (&session.member, &session.address, session.since);
                 session.reconnects = before.reconnects + u32::from(!is_same_connection);
                 if is_same_connection {
                     // `crst` resets the counter.
-                    new_requests = session.requests.checked_sub(before.requests).unwrap_or(session.requests);
+                    new_requests =
+                        session.requests.checked_sub(before.requests).unwrap_or(session.requests);
                 }
             }
-            session.rate = elapsed.filter(|elapsed| !elapsed.is_zero()).map(|elapsed| new_requests as f64 / elapsed.as_secs_f64());
+            session.rate = elapsed
+                .filter(|elapsed| !elapsed.is_zero())
+                .map(|elapsed| new_requests as f64 / elapsed.as_secs_f64());
             // A member may still list a connection that its client has given up.
             if self.sessions.get(&id).is_none_or(|other| other.since < session.since) {
                 self.sessions.insert(id, session);
@@ -98,22 +119,41 @@ mod tests {
     use super::*;
 
     fn connection(session: i64, port: u16, requests: u64) -> Connection {
-        Connection { session, address: format!("10.0.0.7:{port}"), requests, ..Connection::default() }
+        Connection {
+            session,
+            address: format!("10.0.0.7:{port}"),
+            requests,
+            ..Connection::default()
+        }
     }
 
     #[test]
     fn rate_counts_only_the_requests_since_the_previous_reading() {
         let start = Instant::now();
         let mut first = Reading::empty(None, Timestamp::from_ms(0));
-        first.add("zk-0", vec![connection(1, 1, 6_000), connection(2, 2, 10), connection(3, 3, 500)], start, None);
+        first.add(
+            "zk-0",
+            vec![connection(1, 1, 6_000), connection(2, 2, 10), connection(3, 3, 500)],
+            start,
+            None,
+        );
         assert!(first.sessions.values().all(|session| session.rate.is_none()));
 
         let later = start + Duration::from_secs(2);
         let mut second = Reading::empty(Some(&first), Timestamp::from_ms(2_000));
-        let connections = vec![connection(1, 1, 6_000), connection(2, 2, 50), connection(3, 33, 4), connection(4, 4, 8)];
+        let connections = vec![
+            connection(1, 1, 6_000),
+            connection(2, 2, 50),
+            connection(3, 33, 4),
+            connection(4, 4, 8),
+        ];
         second.add("zk-0", connections, later, Some(&first));
         second.add("zk-1", vec![connection(5, 5, 9_000)], later, Some(&first));
-        let figures = [1, 2, 3, 4, 5].map(|id| (second.sessions[&id].rate, second.sessions[&id].reconnects));
-        assert_eq!(figures, [(Some(0.0), 0), (Some(20.0), 0), (Some(2.0), 1), (Some(4.0), 0), (None, 0)]);
+        let figures =
+            [1, 2, 3, 4, 5].map(|id| (second.sessions[&id].rate, second.sessions[&id].reconnects));
+        assert_eq!(
+            figures,
+            [(Some(0.0), 0), (Some(20.0), 0), (Some(2.0), 1), (Some(4.0), 0), (None, 0)]
+        );
     }
 }

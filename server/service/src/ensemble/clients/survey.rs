@@ -1,6 +1,7 @@
 //! Watches what the clients of one ensemble do to it, while no user looks.
 //!
-//! Each check runs only when the regular polls show a reason, so an ensemble at rest costs next to nothing. The findings are in memory.
+//! Each check runs only when the regular polls show a reason, so an ensemble at rest costs next to
+//! nothing. The findings are in memory.
 
 mod ephemerals;
 mod refusals;
@@ -27,7 +28,10 @@ use menagerie_zookeeper::log::EntryParser;
 use tokio::time::timeout;
 
 pub(super) use self::tree::Suspects;
-use self::{ephemerals::EphemeralCheck, refusals::RefusalCheck, sessions::SessionCheck, tree::TreeCheck, trends::TrendCheck};
+use self::{
+    ephemerals::EphemeralCheck, refusals::RefusalCheck, sessions::SessionCheck, tree::TreeCheck,
+    trends::TrendCheck,
+};
 use crate::ensemble::EnsembleService;
 
 /// The shortest time between two runs of a check.
@@ -59,13 +63,23 @@ struct Scene<'a> {
 }
 
 impl<'a> Scene<'a> {
-    /// Returns `None` without a leader, and during planned work, when clients and counters are unsteady.
+    /// Returns `None` without a leader, and during planned work, when clients and counters are
+    /// unsteady.
     fn new(services: &'a EnsembleService, status: &'a EnsembleStatus) -> Option<Self> {
         if status.maintenance.is_some() || services.running_operation(&status.name).is_some() {
             return None;
         }
-        let interval_ms = i64::try_from(services.config.probe.survey_interval_s).unwrap_or(i64::MAX).saturating_mul(1_000).max(1);
-        Some(Self { services, status, leader: status.members.get(usize::from(status.leader?))?, interval_ms, now: services.clock.now() })
+        let interval_ms = i64::try_from(services.config.probe.survey_interval_s)
+            .unwrap_or(i64::MAX)
+            .saturating_mul(1_000)
+            .max(1);
+        Some(Self {
+            services,
+            status,
+            leader: status.members.get(usize::from(status.leader?))?,
+            interval_ms,
+            now: services.clock.now(),
+        })
     }
 
     const fn name(&self) -> &EnsembleName {
@@ -76,9 +90,12 @@ impl<'a> Scene<'a> {
         self.leader.mntr.as_ref().map(|mntr| &mntr.value)
     }
 
-    /// Returns whether something was never done, or at least this long ago. A clock that goes back ends the wait too.
+    /// Returns whether something was never done, or at least this long ago. A clock that goes back
+    /// ends the wait too.
     fn has_waited(&self, last: Option<Timestamp>, ms: i64) -> bool {
-        last.is_none_or(|last| !(0..ms.min(self.interval_ms)).contains(&(self.now.ms() - last.ms())))
+        last.is_none_or(|last| {
+            !(0..ms.min(self.interval_ms)).contains(&(self.now.ms() - last.ms()))
+        })
     }
 
     fn clue(&self, source: ClueSource, text: String) -> Clue {
@@ -93,17 +110,34 @@ impl<'a> Scene<'a> {
     async fn read_logs(&self, since: Timestamp, mut visit: impl FnMut(&LogEntry) + Send) {
         let namespace = &self.name().namespace;
         let cluster = self.services.clusters.find(&self.name().cluster);
-        let Some(cluster) = cluster.filter(|cluster| cluster.has_permissions(&[READ_LOG], namespace)) else { return };
+        let Some(cluster) =
+            cluster.filter(|cluster| cluster.has_permissions(&[READ_LOG], namespace))
+        else {
+            return;
+        };
         for member in self.status.members.iter().filter(|member| member.state.is_serving()) {
             let read = async {
                 let image = member.facts.as_ref().and_then(|facts| facts.image.as_deref());
-                let request = LogRequest { pod: &member.pod, image, previous: false, tail: TAIL_LINES, since: Some(since) };
+                let request = LogRequest {
+                    pod: &member.pod,
+                    image,
+                    previous: false,
+                    tail: TAIL_LINES,
+                    since: Some(since),
+                };
                 let mut parser = EntryParser::new(member.myid, &member.pod, false);
-                cluster.visit_log_lines(namespace, &request, |line| drop(parser.push(line).inspect(&mut visit))).await?;
+                cluster
+                    .visit_log_lines(namespace, &request, |line| {
+                        drop(parser.push(line).inspect(&mut visit))
+                    })
+                    .await?;
                 parser.flush().inspect(&mut visit);
                 io::Result::Ok(())
             };
-            timeout(LOG_TIMEOUT, read).await.unwrap_or_else(|elapsed| Err(elapsed.into())).ok_or_debug("could not read a log for clients");
+            timeout(LOG_TIMEOUT, read)
+                .await
+                .unwrap_or_else(|elapsed| Err(elapsed.into()))
+                .ok_or_debug("could not read a log for clients");
         }
     }
 
@@ -114,7 +148,9 @@ impl<'a> Scene<'a> {
             None => None,
         };
         match pod {
-            Some(ClientPod { namespace, name, workload: Some(workload), .. }) => format!("{namespace}/{workload}, Pod {name}, {host}"),
+            Some(ClientPod { namespace, name, workload: Some(workload), .. }) => {
+                format!("{namespace}/{workload}, Pod {name}, {host}")
+            }
             Some(ClientPod { namespace, name, .. }) => format!("{namespace}/Pod {name}, {host}"),
             None => host.to_owned(),
         }
@@ -134,13 +170,19 @@ impl<'a> Scene<'a> {
 
 impl Survey {
     fn reports(&self, now: Timestamp) -> Vec<ClientReport> {
-        let reports = self.ephemerals.report().into_iter().chain(self.refusals.reports(now)).chain(self.tree.reports(now));
+        let reports = self
+            .ephemerals
+            .report()
+            .into_iter()
+            .chain(self.refusals.reports(now))
+            .chain(self.tree.reports(now));
         reports.chain(self.trends.reports(self.tree.growing_branch())).collect()
     }
 }
 
 impl EnsembleService {
-    /// Follows the polls, and publishes what is known. Returns whether [`Self::run_survey`] has work. Makes no requests.
+    /// Follows the polls, and publishes what is known. Returns whether [`Self::run_survey`] has
+    /// work. Makes no requests.
     pub fn update_survey(&self, survey: &mut Survey, status: &EnsembleStatus) -> bool {
         let Some(scene) = Scene::new(self, status) else {
             let now = self.clock.now();
@@ -153,7 +195,12 @@ impl EnsembleService {
         }
         survey.trends.update(&scene);
         survey.refusals.update(&scene);
-        self.state.set_client_reports(&status.name, &status.uid, survey.reports(scene.now), scene.now);
+        self.state.set_client_reports(
+            &status.name,
+            &status.uid,
+            survey.reports(scene.now),
+            scene.now,
+        );
         survey.ephemerals.is_due(&scene)
             || survey.sessions.is_due(&scene)
             || survey.refusals.is_due(&scene)
@@ -164,8 +211,14 @@ impl EnsembleService {
     /// Runs the checks that are due, the most urgent first.
     pub async fn run_survey(&self, survey: &mut Survey, status: &EnsembleStatus) {
         let Some(scene) = Scene::new(self, status) else { return };
-        let publish =
-            |survey: &Survey| self.state.set_client_reports(&status.name, &status.uid, survey.reports(scene.now), self.clock.now());
+        let publish = |survey: &Survey| {
+            self.state.set_client_reports(
+                &status.name,
+                &status.uid,
+                survey.reports(scene.now),
+                self.clock.now(),
+            )
+        };
         if survey.ephemerals.is_due(&scene) {
             Box::pin(survey.ephemerals.run(&scene)).await;
             publish(survey);
@@ -187,10 +240,17 @@ impl EnsembleService {
         publish(survey);
     }
 
-    /// Has the survey keep an eye on the wide parents and high counters that a measurement has found.
+    /// Has the survey keep an eye on the wide parents and high counters that a measurement has
+    /// found.
     pub(crate) fn suspect(&self, name: &EnsembleName, usage: &Usage) {
         if !usage.wide.is_empty() || !usage.counters.is_empty() {
-            self.ensemble.client_cache.suspects.lock().entry(name.clone()).or_default().add(&usage.wide, &usage.counters);
+            self.ensemble
+                .client_cache
+                .suspects
+                .lock()
+                .entry(name.clone())
+                .or_default()
+                .add(&usage.wide, &usage.counters);
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Lists the watches of each session. A member fires no watch while it copies its list, so one that has many is asked only on request.
+//! Lists the watches of each session. A member fires no watch while it copies its list, so one that
+//! has many is asked only on request.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -26,7 +27,10 @@ pub(super) async fn list_if_few(sources: &[MemberSource]) -> HashMap<String, Mem
         let watches = match source.watch_count().await {
             Some(0) => MemberWatches::Listed(PathsBySession::default()),
             Some(count) if count > MAX_UNASKED_WATCHES => MemberWatches::Crowded(count),
-            Some(_) => source.watches(LIST_TIMEOUT).await.map_or(MemberWatches::Unlisted, MemberWatches::Listed),
+            Some(_) => source
+                .watches(LIST_TIMEOUT)
+                .await
+                .map_or(MemberWatches::Unlisted, MemberWatches::Listed),
             None => MemberWatches::Unlisted,
         };
         (source.pod().to_owned(), watches)
@@ -53,7 +57,10 @@ impl RequestedCount {
                 break;
             }
             if let Some(paths) = source.watches(deadline - began_at).await {
-                members.insert(source.pod().to_owned(), paths.iter().map(|(session, paths)| (session, paths.count)).collect());
+                members.insert(
+                    source.pod().to_owned(),
+                    paths.iter().map(|(session, paths)| (session, paths.count)).collect(),
+                );
             }
             longest = longest.max(began_at.elapsed());
         }

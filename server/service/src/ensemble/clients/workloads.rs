@@ -30,12 +30,16 @@ pub fn group(mut sessions: Vec<ClientSession>, query: &LoadQuery) -> (Vec<Worklo
         session.znodes.truncate(MAX_ZNODES);
         owners.entry(ClientOwner::of(&session)).or_default().push(session);
     }
-    let mut workloads: Vec<Workload> = owners.into_iter().map(|(owner, sessions)| to_workload(owner, sessions)).collect();
+    let mut workloads: Vec<Workload> =
+        owners.into_iter().map(|(owner, sessions)| to_workload(owner, sessions)).collect();
     let is_own = |workload: &Workload| workload.owner == ClientOwner::Menagerie;
-    workloads.sort_by(|a, b| is_own(a).cmp(&is_own(b)).then_with(|| busiest_first(&a.figures, &b.figures)));
+    workloads.sort_by(|a, b| {
+        is_own(a).cmp(&is_own(b)).then_with(|| busiest_first(&a.figures, &b.figures))
+    });
     let more = workloads.len().saturating_sub(MAX_WORKLOADS) as u64;
     workloads.truncate(MAX_WORKLOADS);
-    let opens_all = query.open == LoadQuery::ALL || (has_filter && workloads.len() <= MAX_OPENED_BY_FILTER);
+    let opens_all =
+        query.open == LoadQuery::ALL || (has_filter && workloads.len() <= MAX_OPENED_BY_FILTER);
     for workload in &mut workloads {
         if !opens_all && workload.key() != query.open {
             workload.hosts.clear();
@@ -46,7 +50,8 @@ pub fn group(mut sessions: Vec<ClientSession>, query: &LoadQuery) -> (Vec<Worklo
 
 fn is_match(session: &ClientSession, filter: &ListQuery) -> bool {
     let pod = session.pod.as_ref().map(|pod| {
-        let details = [pod.workload.as_deref(), pod.node.as_deref()].map(Option::unwrap_or_default).join(" ");
+        let details =
+            [pod.workload.as_deref(), pod.node.as_deref()].map(Option::unwrap_or_default).join(" ");
         format!("{}/{} {details}", pod.namespace, pod.name)
     });
     let own = if session.is_own { "Menagerie" } else { "" };
@@ -60,7 +65,8 @@ fn to_workload(owner: ClientOwner, sessions: Vec<ClientSession>) -> Workload {
     for session in sessions {
         addresses.entry(session.host().to_owned()).or_default().push(session);
     }
-    let mut hosts: Vec<ClientHost> = addresses.into_iter().map(|(address, sessions)| to_host(address, sessions)).collect();
+    let mut hosts: Vec<ClientHost> =
+        addresses.into_iter().map(|(address, sessions)| to_host(address, sessions)).collect();
     hosts.sort_by(|a, b| busiest_first(&a.figures, &b.figures));
     let host_count = hosts.len() as u64;
     let most_on_member = hosts.iter().map(|host| host.most_on_member).max().unwrap_or_default();
@@ -75,12 +81,21 @@ fn to_host(address: String, mut sessions: Vec<ClientSession>) -> ClientHost {
     }
     let most_on_member = by_member.into_values().max().unwrap_or_default();
     let figures = LoadFigures::sum(sessions.iter());
-    sessions.sort_by(|a, b| busiest_first(&LoadFigures::sum([a].into_iter()), &LoadFigures::sum([b].into_iter())));
+    sessions.sort_by(|a, b| {
+        busiest_first(&LoadFigures::sum([a].into_iter()), &LoadFigures::sum([b].into_iter()))
+    });
     sessions.truncate(MAX_SESSIONS);
-    ClientHost { address, pod: sessions.first().and_then(|session| session.pod.clone()), figures, most_on_member, sessions }
+    ClientHost {
+        address,
+        pod: sessions.first().and_then(|session| session.pod.clone()),
+        figures,
+        most_on_member,
+        sessions,
+    }
 }
 
-/// Orders by whole requests per second, so that pings don't shuffle idle clients. Among those, the one that holds the most comes first.
+/// Orders by whole requests per second, so that pings don't shuffle idle clients. Among those, the
+/// one that holds the most comes first.
 fn busiest_first(a: &LoadFigures, b: &LoadFigures) -> Ordering {
     let key = |figures: &LoadFigures| {
         let held = figures.watches.unwrap_or_default() + figures.ephemerals.unwrap_or_default();
@@ -138,25 +153,48 @@ mod tests {
 
     #[test]
     fn workloads_are_ordered_by_the_sum_of_their_pods() {
-        let (workloads, more) = group(sessions(), &LoadQuery { open: "shop/Deployment api".into(), ..LoadQuery::default() });
-        let rows: Vec<_> = workloads.iter().map(|workload| (workload.key(), workload.hosts.len())).collect();
-        let expected = [("shop/Deployment api", 2), ("shop/Job import", 0), ("192.0.2.2", 0), ("192.0.2.1", 0), ("Menagerie", 0)];
-        assert_eq!((rows, more), (expected.map(|(key, hosts)| (key.to_owned(), hosts)).to_vec(), 0));
+        let (workloads, more) = group(
+            sessions(),
+            &LoadQuery { open: "shop/Deployment api".into(), ..LoadQuery::default() },
+        );
+        let rows: Vec<_> =
+            workloads.iter().map(|workload| (workload.key(), workload.hosts.len())).collect();
+        let expected = [
+            ("shop/Deployment api", 2),
+            ("shop/Job import", 0),
+            ("192.0.2.2", 0),
+            ("192.0.2.1", 0),
+            ("Menagerie", 0),
+        ];
+        assert_eq!(
+            (rows, more),
+            (expected.map(|(key, hosts)| (key.to_owned(), hosts)).to_vec(), 0)
+        );
         assert_eq!((workloads[0].figures.rate, workloads[0].figures.watches), (Some(45.0), None));
     }
 
     #[test]
     fn filter_opens_the_workloads_that_match() {
-        let (workloads, _) = group(sessions(), &LoadQuery { q: "API 10.0.0.3".into(), ..LoadQuery::default() });
+        let (workloads, _) =
+            group(sessions(), &LoadQuery { q: "API 10.0.0.3".into(), ..LoadQuery::default() });
         let [Workload { hosts, .. }] = &workloads[..] else { panic!("{workloads:?}") };
-        assert_eq!(hosts.iter().map(|host| host.address.as_str()).collect::<Vec<_>>(), ["10.0.0.3"]);
+        assert_eq!(
+            hosts.iter().map(|host| host.address.as_str()).collect::<Vec<_>>(),
+            ["10.0.0.3"]
+        );
     }
 
     #[test]
     fn long_lists_are_cut_but_counted() {
         let addresses = (0..150).map(|n| session(&format!("192.0.2.{n}"), None, 0.0));
         let pods = (0..30).map(|n| session(&format!("10.0.0.{n}"), Some("Deployment api"), 1.0));
-        let (workloads, more) = group(addresses.chain(pods).collect(), &LoadQuery { open: LoadQuery::ALL.into(), ..LoadQuery::default() });
-        assert_eq!((workloads.len(), more, workloads[0].hosts.len(), workloads[0].host_count), (100, 51, 20, 30));
+        let (workloads, more) = group(
+            addresses.chain(pods).collect(),
+            &LoadQuery { open: LoadQuery::ALL.into(), ..LoadQuery::default() },
+        );
+        assert_eq!(
+            (workloads.len(), more, workloads[0].hosts.len(), workloads[0].host_count),
+            (100, 51, 20, 30)
+        );
     }
 }

@@ -30,14 +30,18 @@ pub(super) struct Filter {
 
 impl Filter {
     pub fn from_query(query: &LogQuery) -> Result<Self> {
-        let level = LogLevel::ALL.into_iter().find(|level| query.level.is_empty() || query.level.eq_ignore_ascii_case(level.key()));
+        let level = LogLevel::ALL
+            .into_iter()
+            .find(|level| query.level.is_empty() || query.level.eq_ignore_ascii_case(level.key()));
         let since = parse_time("since", &query.since)?;
         let before = parse_time("before", &query.before)?;
         Ok(Self {
-            level: level.ok_or_else(|| bad_parameter("level", "Expected debug, info, warn or error."))?,
+            level: level
+                .ok_or_else(|| bad_parameter("level", "Expected debug, info, warn or error."))?,
             text: search_pattern(&query.text),
             with_probes: query.probes == "true",
-            range_ns: since.map_or(0, |at| at.unix_timestamp_nanos())..before.map_or(i128::MAX, |at| at.unix_timestamp_nanos()),
+            range_ns: since.map_or(0, |at| at.unix_timestamp_nanos())
+                ..before.map_or(i128::MAX, |at| at.unix_timestamp_nanos()),
             since: since.map(|since| Timestamp::from(since).plus_ms(-LOOKBACK_MS)),
         })
     }

@@ -36,8 +36,13 @@ impl Source<'_> {
         let Member { myid, pod, facts, .. } = self.member;
         let image = facts.as_ref().and_then(|facts| facts.image.as_deref());
         let request = LogRequest { pod, image, previous: self.previous, tail, since: filter.since };
-        let lines = self.cluster.log_lines(self.namespace, &request).await.map_err(io::Error::other)?;
-        Ok(Reader { lines: lines.fuse(), entries: EntryParser::new(*myid, pod, self.previous), lines_read: 0 })
+        let lines =
+            self.cluster.log_lines(self.namespace, &request).await.map_err(io::Error::other)?;
+        Ok(Reader {
+            lines: lines.fuse(),
+            entries: EntryParser::new(*myid, pod, self.previous),
+            lines_read: 0,
+        })
     }
 
     /// Returns the newest matching entries, up to one more than a page holds.
@@ -52,7 +57,8 @@ impl Source<'_> {
                 }
                 newest.push_back(entry);
             }
-            // Kubernetes counts each fragment of a long line, so a full tail may have fewer lines than requested.
+            // Kubernetes counts each fragment of a long line, so a full tail may have fewer lines
+            // than requested.
             if newest.len() > LogPage::SIZE || reader.lines_read < tail / 2 {
                 break;
             }

@@ -1,4 +1,5 @@
-//! Masks secrets in the strings of a manifest: commands, JVM options, and settings that operators pass on.
+//! Masks secrets in the strings of a manifest: commands, JVM options, and settings that operators
+//! pass on.
 
 use std::mem;
 
@@ -11,31 +12,45 @@ const REFERENCE_SUFFIXES: [&str; 6] = ["name", "ref", "class", "path", "file", "
 /// Masks every string as a log line would be, together with the key or the arguments before it.
 pub fn mask(value: &mut Value) {
     match value {
-        Value::String(text) => *text = text.split('\n').map(mask_secrets).collect::<Vec<_>>().join("\n"),
+        Value::String(text) => {
+            *text = text.split('\n').map(mask_secrets).collect::<Vec<_>>().join("\n")
+        }
         Value::Array(items) => {
             // The two preceding arguments, enough to recognise `addauth digest`.
             let mut before: [String; 2] = Default::default();
             for item in items {
                 let text = item.as_str().unwrap_or_default().to_owned();
-                let is_secret =
-                    !text.is_empty() && !mask_secrets(&format!(" {} {} {text}", before[0], before[1])).ends_with(&mask_secrets(&text));
+                let is_secret = !text.is_empty()
+                    && !mask_secrets(&format!(" {} {} {text}", before[0], before[1]))
+                        .ends_with(&mask_secrets(&text));
                 if is_secret {
                     *item = MASK.into()
                 } else {
                     mask(item)
                 }
-                before = if is_secret || text.contains([' ', '=', '\n']) { Default::default() } else { [mem::take(&mut before[1]), text] };
+                before = if is_secret || text.contains([' ', '=', '\n']) {
+                    Default::default()
+                } else {
+                    [mem::take(&mut before[1]), text]
+                };
             }
         }
         Value::Object(fields) => {
             // A probe's HTTP header is an object with a `name` and a `value`.
-            let is_authorization = fields.get("name").and_then(Value::as_str).is_some_and(is_secret_header);
+            let is_authorization =
+                fields.get("name").and_then(Value::as_str).is_some_and(is_secret_header);
             for (key, value) in fields {
                 match value {
-                    Value::Object(variables) if key == "envOverrides" => variables.values_mut().for_each(|value| *value = MASK.into()),
+                    Value::Object(variables) if key == "envOverrides" => {
+                        variables.values_mut().for_each(|value| *value = MASK.into())
+                    }
                     // Passwords have already been replaced by a description of their kind.
                     Value::String(_) if key.to_ascii_lowercase().contains("password") => {}
-                    Value::String(_) if holds_secret(key) || (is_authorization && key == "value") => *value = MASK.into(),
+                    Value::String(_)
+                        if holds_secret(key) || (is_authorization && key == "value") =>
+                    {
+                        *value = MASK.into()
+                    }
                     _ => mask(value),
                 }
             }
@@ -46,12 +61,15 @@ pub fn mask(value: &mut Value) {
 
 fn is_secret_header(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
-    name == "cookie" || name.ends_with("authorization") || (name.starts_with("x-") && holds_secret(&name))
+    name == "cookie"
+        || name.ends_with("authorization")
+        || (name.starts_with("x-") && holds_secret(&name))
 }
 
 fn holds_secret(key: &str) -> bool {
     let lowercase = key.to_ascii_lowercase();
-    !REFERENCE_SUFFIXES.iter().any(|ending| lowercase.ends_with(ending)) && is_secret_after(&format!("{key}="))
+    !REFERENCE_SUFFIXES.iter().any(|ending| lowercase.ends_with(ending))
+        && is_secret_after(&format!("{key}="))
 }
 
 fn is_secret_after(prefix: &str) -> bool {
@@ -67,13 +85,32 @@ mod tests {
     #[test]
     fn secrets_in_commands_and_overrides_are_masked() {
         let mut manifest = json!({
-            "command": ["sh", "-c", "echo 'Server { user_admin=\"hunter2\"; };' > jaas\nexec zkServer.sh start-foreground"],
-            "args": ["-Dzookeeper.ssl.keyStore.password=hunter2", "--password", "hunter2", "-Xmx1g"],
-            "additionalConfig": { "DigestAuthenticationProvider.superDigest": "super:hunter2", "tickTime": "2000" },
+            "command": [
+                "sh",
+                "-c",
+                "echo 'Server { user_admin=\"hunter2\"; };' > jaas\nexec zkServer.sh \
+                 start-foreground",
+            ],
+            "args": [
+                "-Dzookeeper.ssl.keyStore.password=hunter2",
+                "--password",
+                "hunter2",
+                "-Xmx1g",
+            ],
+            "additionalConfig": {
+                "DigestAuthenticationProvider.superDigest": "super:hunter2",
+                "tickTime": "2000",
+            },
             "envOverrides": { "ANYTHING": "hunter2" },
             "jvmArgumentOverrides": { "add": ["-Dstore.pwd=hunter2"] },
-            "probes": [["curl", "-u", "admin:hunter2", "-m", "5"], ["zkCli.sh", "addauth", "digest", "super:hunter2"]],
-            "httpHeaders": [{ "name": "Authorization", "value": "Basic hunter2" }, { "name": "X-Api-Key", "value": "hunter2" }],
+            "probes": [
+                ["curl", "-u", "admin:hunter2", "-m", "5"],
+                ["zkCli.sh", "addauth", "digest", "super:hunter2"],
+            ],
+            "httpHeaders": [
+                { "name": "Authorization", "value": "Basic hunter2" },
+                { "name": "X-Api-Key", "value": "hunter2" },
+            ],
             "secret": { "secretName": "zk-tls" },
         });
         mask(&mut manifest);

@@ -16,7 +16,9 @@ pub fn from_health(health: Health, maintenance: Option<Maintenance>) -> Availabi
     match health {
         Health::Healthy | Health::Degraded | Health::AtRisk => Availability::Available,
         Health::Stopped => Availability::InMaintenance,
-        _ if maintenance.is_some_and(Maintenance::affects_all_members) => Availability::InMaintenance,
+        _ if maintenance.is_some_and(Maintenance::affects_all_members) => {
+            Availability::InMaintenance
+        }
         Health::NoQuorum => Availability::Unavailable,
         Health::Unknown => Availability::Unknown,
     }
@@ -25,19 +27,34 @@ pub fn from_health(health: Health, maintenance: Option<Maintenance>) -> Availabi
 /// Summarises each day from the state changes, given oldest first.
 ///
 /// `recorded` lists the days that have any data. Other days without a state change are unknown.
-pub fn days(states: &[(Timestamp, Availability)], recorded: &[Timestamp], now: Timestamp) -> Vec<StatusDay> {
+pub fn days(
+    states: &[(Timestamp, Availability)],
+    recorded: &[Timestamp],
+    now: Timestamp,
+) -> Vec<StatusDay> {
     let ends = states.iter().skip(1).map(|(at, _)| *at).chain([now]);
     let spans: Vec<_> = states.iter().zip(ends).collect();
     let day = |day: Timestamp| {
-        let is_recorded = recorded.contains(&day) || states.iter().any(|(at, _)| at.floor(DAY) == day);
+        let is_recorded =
+            recorded.contains(&day) || states.iter().any(|(at, _)| at.floor(DAY) == day);
         let duration_ms = |target: Availability| -> u64 {
             let matching = spans.iter().filter(|((_, state), _)| *state == target && is_recorded);
-            matching.map(|((from, _), to)| u64::try_from((*to).min(day.plus_ms(DAY)).ms() - (*from).max(day).ms()).unwrap_or(0)).sum()
+            matching
+                .map(|((from, _), to)| {
+                    u64::try_from((*to).min(day.plus_ms(DAY)).ms() - (*from).max(day).ms())
+                        .unwrap_or(0)
+                })
+                .sum()
         };
-        let worst = [Availability::Unavailable, Availability::Available, Availability::InMaintenance]
-            .into_iter()
-            .find(|state| duration_ms(*state) > 0);
-        StatusDay { day, worst: worst.unwrap_or(Availability::Unknown), down_ms: duration_ms(Availability::Unavailable) }
+        let worst =
+            [Availability::Unavailable, Availability::Available, Availability::InMaintenance]
+                .into_iter()
+                .find(|state| duration_ms(*state) > 0);
+        StatusDay {
+            day,
+            worst: worst.unwrap_or(Availability::Unknown),
+            down_ms: duration_ms(Availability::Unavailable),
+        }
     };
     (0..DAYS).map(|index| day(first_day(now).plus_ms(index * DAY))).collect()
 }
@@ -55,13 +72,26 @@ mod tests {
     fn days_split_outage_at_midnight_and_mark_gaps_unknown() {
         let today = Timestamp::from_ms(20_000 * DAY);
         let at = |days: i64, minutes: i64| today.plus_ms(days * DAY + minutes * MINUTE);
-        let states =
-            [(at(-90, 0), Available), (at(-3, -2), Unavailable), (at(-3, 5), Available), (at(-1, 0), InMaintenance), (at(0, 9), Available)];
+        let states = [
+            (at(-90, 0), Available),
+            (at(-3, -2), Unavailable),
+            (at(-3, 5), Available),
+            (at(-1, 0), InMaintenance),
+            (at(0, 9), Available),
+        ];
         let all = days(&states, &[at(-29, 0), at(-5, 0)], today.plus_ms(HOUR));
         let last: Vec<_> = all[23..].iter().map(|day| (day.worst, day.down_ms / 60_000)).collect();
         assert_eq!(
             last,
-            [(Unknown, 0), (Available, 0), (Unavailable, 2), (Unavailable, 5), (Unknown, 0), (InMaintenance, 0), (Available, 0)]
+            [
+                (Unknown, 0),
+                (Available, 0),
+                (Unavailable, 2),
+                (Unavailable, 5),
+                (Unknown, 0),
+                (InMaintenance, 0),
+                (Available, 0)
+            ]
         );
         assert_eq!((all.len(), all[0].worst), (30, Available));
     }

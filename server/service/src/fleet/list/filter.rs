@@ -1,4 +1,5 @@
-//! The filters of the fleet page, parsed from the query string. Unrecognised values don't filter anything.
+//! The filters of the fleet page, parsed from the query string. Unrecognised values don't filter
+//! anything.
 
 use std::sync::Arc;
 
@@ -36,7 +37,8 @@ impl<'a> Filter<'a> {
         }
     }
 
-    /// Returns whether an ensemble matches. Reads only the fields being filtered, because most of a thousand rows aren't in the CPU cache.
+    /// Returns whether an ensemble matches. Reads only the fields being filtered, because most of a
+    /// thousand rows aren't in the CPU cache.
     pub fn matches(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
         let field_matches = |expected: &str, value: &str| expected.is_empty() || expected == value;
         self.health.is_none_or(|health| health == status.health)
@@ -49,7 +51,8 @@ impl<'a> Filter<'a> {
             && self.terms.iter().all(|term| contains_term(status, term))
     }
 
-    /// Returns whether an ensemble matches on the fleet page, whose health filter excludes ensembles in maintenance.
+    /// Returns whether an ensemble matches on the fleet page, whose health filter excludes
+    /// ensembles in maintenance.
     pub fn matches_on_page(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
         (self.health.is_none() || status.maintenance.is_none()) && self.matches(status, operations)
     }
@@ -58,7 +61,10 @@ impl<'a> Filter<'a> {
     pub fn nearest(&self, statuses: &[Arc<EnsembleStatus>]) -> Option<EnsembleName> {
         let similarity = |name: &EnsembleName| {
             let score = |term: &String| {
-                [name.name.as_str(), name.namespace.as_str()].into_iter().map(|part| strsim::jaro_winkler(term, part)).fold(0.0, f64::max)
+                [name.name.as_str(), name.namespace.as_str()]
+                    .into_iter()
+                    .map(|part| strsim::jaro_winkler(term, part))
+                    .fold(0.0, f64::max)
             };
             self.terms.iter().map(score).fold(0.0, f64::max)
         };
@@ -71,10 +77,13 @@ impl<'a> Filter<'a> {
     }
 }
 
-/// Returns whether a lower-case term occurs in the name of the ensemble, its namespace, a pod or a node.
+/// Returns whether a lower-case term occurs in the name of the ensemble, its namespace, a pod or a
+/// node.
 fn contains_term(status: &EnsembleStatus, term: &str) -> bool {
     let has = |text: &str| text.to_lowercase().contains(term);
     has(&status.name.name)
         || has(&status.name.namespace)
-        || status.members.iter().any(|m| has(&m.pod) || m.facts.as_ref().and_then(|f| f.node.as_deref()).is_some_and(has))
+        || status.members.iter().any(|m| {
+            has(&m.pod) || m.facts.as_ref().and_then(|f| f.node.as_deref()).is_some_and(has)
+        })
 }

@@ -1,4 +1,5 @@
-//! Sorts the fleet's rows. Unknown values come last in both directions, and ties are ordered by name.
+//! Sorts the fleet's rows. Unknown values come last in both directions, and ties are ordered by
+//! name.
 
 use std::cmp::Ordering;
 
@@ -24,7 +25,10 @@ fn cmp_column(column: Sort, descending: bool, a: &EnsembleStatus, b: &EnsembleSt
     match column {
         Sort::Health => reverse_if(health_rank(a).cmp(&health_rank(b)), descending),
         Sort::Name => reverse_if(a.name.cmp(&b.name), descending),
-        Sort::Survives => cmp_optional(super::fault_tolerance(a).map(u64::from), super::fault_tolerance(b).map(u64::from)),
+        Sort::Survives => cmp_optional(
+            super::fault_tolerance(a).map(u64::from),
+            super::fault_tolerance(b).map(u64::from),
+        ),
         Sort::Lag => cmp_optional(a.lag.map(u64::from), b.lag.map(u64::from)),
         Sort::Cluster => reverse_if(a.name.cluster.cmp(&b.name.cluster), descending),
         Sort::Version => match (&a.version, &b.version) {
@@ -46,9 +50,11 @@ fn reverse_if(order: Ordering, descending: bool) -> Ordering {
     if descending { order.reverse() } else { order }
 }
 
-/// Compares dot-separated parts, numerically where possible: `3.9.4` before `3.10.0`, and `3` before `11`.
+/// Compares dot-separated parts, numerically where possible: `3.9.4` before `3.10.0`, and `3`
+/// before `11`.
 pub fn cmp_natural(a: &str, b: &str) -> Ordering {
-    let parts =
-        |text: &str| -> Vec<(u64, String)> { text.split('.').map(|part| (part.parse().unwrap_or(u64::MAX), part.to_owned())).collect() };
+    let parts = |text: &str| -> Vec<(u64, String)> {
+        text.split('.').map(|part| (part.parse().unwrap_or(u64::MAX), part.to_owned())).collect()
+    };
     parts(a).cmp(&parts(b))
 }

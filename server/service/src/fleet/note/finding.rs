@@ -1,4 +1,5 @@
-//! Lists and accepts findings across the fleet. An acceptance is audited, and has a reason and an expiry date.
+//! Lists and accepts findings across the fleet. An acceptance is audited, and has a reason and an
+//! expiry date.
 
 use std::collections::HashMap;
 
@@ -46,50 +47,90 @@ impl FleetService {
             by_ensemble.entry(&acceptance.ensemble).or_default().push(acceptance);
         }
         let is_open = |name: &EnsembleName, finding: &Finding| {
-            include(name, finding) && !by_ensemble.get(name).into_iter().flatten().any(|accepted| accepted.covers(name, finding, now))
+            include(name, finding)
+                && !by_ensemble
+                    .get(name)
+                    .into_iter()
+                    .flatten()
+                    .any(|accepted| accepted.covers(name, finding, now))
         };
         let may_accept = |name: &EnsembleName| rights.may(Verb::Configure, name);
         let mut groups = super::finding_groups::group_by_kind(&statuses, is_open, may_accept);
         for row in groups.iter_mut().flat_map(|group| &mut group.rows) {
             row.remedies = self.actions().remedies(&rights, &row.ensemble, &row.finding);
         }
-        let visible = accepted.iter().filter(|accepted| accepted.until > now && covers(scopes, &accepted.ensemble));
-        let accepted = visible.map(|accepted| (accepted.clone(), may_accept(&accepted.ensemble))).collect();
+        let visible = accepted
+            .iter()
+            .filter(|accepted| accepted.until > now && covers(scopes, &accepted.ensemble));
+        let accepted =
+            visible.map(|accepted| (accepted.clone(), may_accept(&accepted.ensemble))).collect();
         FleetFindings { groups, accepted }
     }
 
     /// Returns an ensemble's unexpired acceptances.
     pub(crate) fn accepted_findings(&self, name: &EnsembleName) -> Vec<Acceptance> {
         let now = self.clock.now();
-        self.fleet.notes.accepted.borrow().iter().filter(|accepted| accepted.until > now && accepted.ensemble == *name).cloned().collect()
+        self.fleet
+            .notes
+            .accepted
+            .borrow()
+            .iter()
+            .filter(|accepted| accepted.until > now && accepted.ensemble == *name)
+            .cloned()
+            .collect()
     }
 
     /// Accepts one of an ensemble's current findings.
-    pub async fn accept_finding(&self, cx: &RequestContext, name: &EnsembleName, form: &AcceptForm) -> Result<()> {
+    pub async fn accept_finding(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        form: &AcceptForm,
+    ) -> Result<()> {
         cx.authorize(Verb::Configure, name)?;
         let status = self.status_of(name)?;
-        let is_acceptable = status.findings.iter().any(|finding| finding.kind() == form.kind && finding.can_be_accepted());
+        let is_acceptable = status
+            .findings
+            .iter()
+            .any(|finding| finding.kind() == form.kind && finding.can_be_accepted());
         if !is_acceptable {
-            return Err(unknown_finding(&form.kind, "This ensemble has no such finding that can be accepted."));
+            return Err(unknown_finding(
+                &form.kind,
+                "This ensemble has no such finding that can be accepted.",
+            ));
         }
         let reason = validate_reason(&form.reason)?;
         let days = days(&form.days)?;
         let now = self.clock.now();
         let until = now.plus_ms(i64::from(days) * DAY);
-        let accepted =
-            Acceptance { ensemble: name.clone(), kind: form.kind.clone(), reason: reason.to_owned(), by: cx.actor.clone(), until };
+        let accepted = Acceptance {
+            ensemble: name.clone(),
+            kind: form.kind.clone(),
+            reason: reason.to_owned(),
+            by: cx.actor.clone(),
+            until,
+        };
         let after = json!({ "finding": form.kind, "until": until.rfc3339() });
-        let intent =
-            AuditIntent::new(cx, AuditAction::AcceptFinding, now).with_ensemble(name).with_reason(reason).with_change(None, Some(after));
+        let intent = AuditIntent::new(cx, AuditAction::AcceptFinding, now)
+            .with_ensemble(name)
+            .with_reason(reason)
+            .with_change(None, Some(after));
         self.store.accept_finding(&accepted, &intent).await?;
         self.refresh_notes().await
     }
 
     /// Withdraws the acceptance of a finding.
-    pub async fn reopen_finding(&self, cx: &RequestContext, name: &EnsembleName, kind: &str) -> Result<()> {
+    pub async fn reopen_finding(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        kind: &str,
+    ) -> Result<()> {
         cx.authorize(Verb::Configure, name)?;
         let before = json!({ "finding": kind });
-        let intent = AuditIntent::new(cx, AuditAction::ReopenFinding, self.clock.now()).with_ensemble(name).with_change(Some(before), None);
+        let intent = AuditIntent::new(cx, AuditAction::ReopenFinding, self.clock.now())
+            .with_ensemble(name)
+            .with_change(Some(before), None);
         if !self.store.reopen_finding(name, kind, &intent).await? {
             return Err(unknown_finding(kind, "It was not accepted."));
         }
@@ -99,5 +140,8 @@ impl FleetService {
 
 fn unknown_finding(kind: &str, reason: &str) -> Error {
     let name = "kind".into();
-    Error::new(AppError::BadParameter { name, reason: reason.into() }, format!("could not find the finding `{kind}`"))
+    Error::new(
+        AppError::BadParameter { name, reason: reason.into() },
+        format!("could not find the finding `{kind}`"),
+    )
 }

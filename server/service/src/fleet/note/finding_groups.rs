@@ -9,7 +9,8 @@ use std::{
 use menagerie_model::{EnsembleName, EnsembleStatus, Health, ensemble::finding::Finding};
 use menagerie_view::fleet::findings::{FindingGroup, FindingRow, MAX_ROWS_PER_KIND};
 
-/// Groups the open findings that pass `include`. Sorts the groups by severity, then by the number of affected ensembles.
+/// Groups the open findings that pass `include`. Sorts the groups by severity, then by the number
+/// of affected ensembles.
 pub fn group_by_kind(
     statuses: &[Arc<EnsembleStatus>],
     include: impl Fn(&EnsembleName, &Finding) -> bool,
@@ -17,16 +18,25 @@ pub fn group_by_kind(
 ) -> Vec<FindingGroup> {
     let mut kinds: BTreeMap<&str, (Health, FindingGroup)> = BTreeMap::new();
     for status in statuses {
-        let open = status.findings.iter().filter(|finding| is_open(status, finding) && include(&status.name, finding));
+        let open = status
+            .findings
+            .iter()
+            .filter(|finding| is_open(status, finding) && include(&status.name, finding));
         let mut counted_kinds = BTreeSet::new();
         for finding in open {
-            let empty_group = || (finding.severity(), FindingGroup { rows: Vec::new(), ensembles: 0 });
+            let empty_group =
+                || (finding.severity(), FindingGroup { rows: Vec::new(), ensembles: 0 });
             let (severity, group) = kinds.entry(finding.kind()).or_insert_with(empty_group);
             *severity = (*severity).min(finding.severity());
             group.ensembles += u32::from(counted_kinds.insert(finding.kind()));
             if group.rows.len() < MAX_ROWS_PER_KIND {
                 let can_accept = finding.can_be_accepted() && can_accept(&status.name);
-                group.rows.push(FindingRow { ensemble: status.name.clone(), finding: finding.clone(), can_accept, remedies: Vec::new() });
+                group.rows.push(FindingRow {
+                    ensemble: status.name.clone(),
+                    finding: finding.clone(),
+                    can_accept,
+                    remedies: Vec::new(),
+                });
             }
         }
     }
@@ -35,7 +45,8 @@ pub fn group_by_kind(
     groups.into_iter().map(|(_, group)| group).collect()
 }
 
-/// Excludes findings that are expected: a stopped ensemble, and the side effects of a running change.
+/// Excludes findings that are expected: a stopped ensemble, and the side effects of a running
+/// change.
 fn is_open(status: &EnsembleStatus, finding: &Finding) -> bool {
     !matches!(finding, Finding::Stopped { .. }) && !status.is_expected(finding)
 }
@@ -56,14 +67,17 @@ mod tests {
     #[test]
     fn groups_are_sorted_by_severity_and_count_ensembles() {
         let groups = group_by_kind(&fleet(), |_, _| true, |name| name.name != "c");
-        let counts: Vec<_> = groups.iter().map(|group| (group.rows[0].finding.kind(), group.ensembles)).collect();
+        let counts: Vec<_> =
+            groups.iter().map(|group| (group.rows[0].finding.kind(), group.ensembles)).collect();
         assert_eq!(counts[0], ("member_down", 1));
         assert!(counts.contains(&("single_member", 2)), "{counts:?}");
-        let single = groups.iter().find(|group| group.rows[0].finding.kind() == "single_member").unwrap();
+        let single =
+            groups.iter().find(|group| group.rows[0].finding.kind() == "single_member").unwrap();
         assert_eq!(single.rows.iter().map(|row| row.can_accept).collect::<Vec<_>>(), [true, false]);
         let down = &groups[0].rows[0];
         assert!(!down.can_accept, "a member_down finding can't be accepted");
-        let filtered = group_by_kind(&fleet(), |_, finding| finding.kind() != "single_member", |_| true);
+        let filtered =
+            group_by_kind(&fleet(), |_, finding| finding.kind() != "single_member", |_| true);
         assert!(filtered.iter().all(|group| group.rows[0].finding.kind() != "single_member"));
     }
 

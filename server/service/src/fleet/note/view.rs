@@ -29,9 +29,14 @@ impl FleetService {
         let scopes = cx.rights().scopes(Verb::View);
         let shares_scope = |author| {
             let author_scopes = cx.access.rights_of(author).scopes(Verb::View);
-            is_admin || author_scopes.iter().any(|other| scopes.iter().any(|visible| visible.intersect(other).is_some()))
+            is_admin
+                || author_scopes
+                    .iter()
+                    .any(|other| scopes.iter().any(|visible| visible.intersect(other).is_some()))
         };
-        let visible = views.iter().filter(|view| view.account == account || (view.is_shared && shares_scope(view.account)));
+        let visible = views.iter().filter(|view| {
+            view.account == account || (view.is_shared && shares_scope(view.account))
+        });
         let view = |view: &StoredView| SavedView {
             id: view.id.to_string(),
             name: view.name.clone(),
@@ -42,7 +47,13 @@ impl FleetService {
         visible.map(view).collect()
     }
 
-    pub async fn save_view(&self, cx: &RequestContext, name: &str, query: &str, is_shared: bool) -> Result<()> {
+    pub async fn save_view(
+        &self,
+        cx: &RequestContext,
+        name: &str,
+        query: &str,
+        is_shared: bool,
+    ) -> Result<()> {
         let name = validate::name(name)?;
         if is_shared {
             cx.authorize_somewhere(Verb::View)?;
@@ -50,8 +61,13 @@ impl FleetService {
         if query.chars().count() > MAX_QUERY_CHARS.into() {
             return Err(invalid(Field::Data, FieldError::TooLong { limit: MAX_QUERY_CHARS }));
         }
-        let view =
-            StoredView { id: Uuid::now_v7(), account: cx.account(), name, query: query.trim_start_matches('?').to_owned(), is_shared };
+        let view = StoredView {
+            id: Uuid::now_v7(),
+            account: cx.account(),
+            name,
+            query: query.trim_start_matches('?').to_owned(),
+            is_shared,
+        };
         if !self.store.save_view(&view, MAX_VIEWS).await? {
             return Err(invalid(Field::Name, FieldError::TooMany { limit: MAX_VIEWS }));
         }

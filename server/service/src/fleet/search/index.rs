@@ -1,5 +1,5 @@
-//! Searches ensembles, members and nodes by substring, and pages and actions by title. If nothing matches, it assumes a typo and falls back
-//! to fuzzy matching.
+//! Searches ensembles, members and nodes by substring, and pages and actions by title. If nothing
+//! matches, it assumes a typo and falls back to fuzzy matching.
 
 mod destinations;
 
@@ -25,20 +25,27 @@ pub struct SearchContext<'a> {
     pub path: Option<ZnodePath>,
 }
 
-/// Returns the permitted results that match every term of `query`, best first. An empty query gives the open ensemble's pages.
-pub fn search(context: &SearchContext, query: &str, is_permitted: impl Fn(&SearchHit) -> bool) -> Vec<SearchHit> {
+/// Returns the permitted results that match every term of `query`, best first. An empty query gives
+/// the open ensemble's pages.
+pub fn search(
+    context: &SearchContext,
+    query: &str,
+    is_permitted: impl Fn(&SearchHit) -> bool,
+) -> Vec<SearchHit> {
     if let Some(znode) = destinations::znode_at(context, query) {
         return [znode].into_iter().filter(is_permitted).collect();
     }
     // A slash separates terms too, so that a name can be pasted as it is shown.
-    let terms: Vec<String> = query.to_lowercase().replace('/', " ").split_whitespace().map(str::to_owned).collect();
+    let terms: Vec<String> =
+        query.to_lowercase().replace('/', " ").split_whitespace().map(str::to_owned).collect();
     if terms.is_empty() {
         return destinations::suggestions(context).filter(is_permitted).collect();
     }
     // The parts of a name such as `logs/zk` aren't titles.
     let is_name = query.contains('/') && !query.contains(char::is_whitespace);
     let find = |scorer: Scorer| {
-        let mut hits = if is_name { Vec::new() } else { destinations::find(context, &terms, scorer) };
+        let mut hits =
+            if is_name { Vec::new() } else { destinations::find(context, &terms, scorer) };
         hits.extend(find_matches(context.statuses, &terms, scorer));
         hits
     };
@@ -53,33 +60,53 @@ pub fn search(context: &SearchContext, query: &str, is_permitted: impl Fn(&Searc
 /// A function that scores a term against a name. Zero means no match.
 type Scorer = fn(&str, &str) -> u16;
 
-fn find_matches(statuses: &[Arc<EnsembleStatus>], terms: &[String], scorer: Scorer) -> Vec<(u16, SearchHit)> {
+fn find_matches(
+    statuses: &[Arc<EnsembleStatus>],
+    terms: &[String],
+    scorer: Scorer,
+) -> Vec<(u16, SearchHit)> {
     let mut results = Vec::new();
     let mut nodes: BTreeMap<(&str, &str), u16> = BTreeMap::new();
     let mut members = Vec::new();
     for status in statuses {
         if let Some(score) = ensemble_score(status, terms, scorer) {
-            results.push((score, SearchHit::Ensemble { name: status.name.clone(), health: status.health }));
+            results.push((
+                score,
+                SearchHit::Ensemble { name: status.name.clone(), health: status.health },
+            ));
         }
         for member in &status.members {
             let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
-            if let Some(node) = node.filter(|node| terms.iter().all(|term| scorer(term, node) > 0)) {
+            if let Some(node) = node.filter(|node| terms.iter().all(|term| scorer(term, node) > 0))
+            {
                 *nodes.entry((&status.name.cluster, node)).or_default() += 1;
             }
-            // A pod's name contains its ensemble's name, so list the pod only if a term matches more than that.
-            let is_pod_specific = |term: &String| member.pod.contains(term.as_str()) && !status.name.name.contains(term.as_str());
+            // A pod's name contains its ensemble's name, so list the pod only if a term matches
+            // more than that.
+            let is_pod_specific = |term: &String| {
+                member.pod.contains(term.as_str()) && !status.name.name.contains(term.as_str())
+            };
             if members.len() < MAX_MEMBER_RESULTS
                 && terms.iter().any(is_pod_specific)
                 && terms.iter().all(|term| scorer(term, &member.pod) > 0)
             {
                 let ensemble = status.name.clone();
                 let pod = member.pod.clone();
-                members.push((90, SearchHit::Member { ensemble, myid: member.myid, pod, node: node.map(str::to_owned) }));
+                members.push((
+                    90,
+                    SearchHit::Member {
+                        ensemble,
+                        myid: member.myid,
+                        pod,
+                        node: node.map(str::to_owned),
+                    },
+                ));
             }
         }
     }
-    let node =
-        |((cluster, node), members): ((&str, &str), u16)| (60, SearchHit::Node { cluster: cluster.into(), node: node.into(), members });
+    let node = |((cluster, node), members): ((&str, &str), u16)| {
+        (60, SearchHit::Node { cluster: cluster.into(), node: node.into(), members })
+    };
     results.extend(members);
     results.extend(nodes.into_iter().map(node));
     results
@@ -89,7 +116,11 @@ fn find_matches(statuses: &[Arc<EnsembleStatus>], terms: &[String], scorer: Scor
 fn ensemble_score(status: &EnsembleStatus, terms: &[String], score: Scorer) -> Option<u16> {
     let name = &status.name;
     let best = |term: &String| {
-        [&name.name, &name.namespace, &name.cluster].into_iter().map(|part| score(term, part)).max().filter(|score| *score > 0)
+        [&name.name, &name.namespace, &name.cluster]
+            .into_iter()
+            .map(|part| score(term, part))
+            .max()
+            .filter(|score| *score > 0)
     };
     let sum = terms.iter().map(best).try_fold(0, |sum, score| Some(sum + score?))?;
     Some(sum / u16::try_from(terms.len()).unwrap_or(u16::MAX))
@@ -107,7 +138,8 @@ fn substring_score(term: &str, name: &str) -> u16 {
 
 fn fuzzy_score(term: &str, name: &str) -> u16 {
     let is_similar = |part: &str| strsim::jaro_winkler(term, part) >= MIN_SIMILARITY;
-    let is_match = term.chars().count() >= MIN_FUZZY_CHARS && (is_similar(name) || name.split(['-', '.', '_']).any(is_similar));
+    let is_match = term.chars().count() >= MIN_FUZZY_CHARS
+        && (is_similar(name) || name.split(['-', '.', '_']).any(is_similar));
     substring_score(term, name).max(if is_match { 30 } else { 0 })
 }
 
@@ -136,13 +168,20 @@ mod tests {
             SearchHit::Node { node, .. } => format!("node {node}"),
             SearchHit::Page { page, .. } => format!("{page:?}"),
             SearchHit::Subpage { ensemble, page } => format!("{page:?} {}", ensemble.name),
-            SearchHit::Znode { path, action, .. } => format!("{} {path}", action.map_or("open", ZnodeAction::key)),
+            SearchHit::Znode { path, action, .. } => {
+                format!("{} {path}", action.map_or("open", ZnodeAction::key))
+            }
             SearchHit::Operation { .. } | SearchHit::User { .. } => "not found here".into(),
         };
-        let all = ["zk-orders", "zk-payments", "orders-archive"].map(|name| Arc::new(status(name).namespace("shop").status()));
+        let all = ["zk-orders", "zk-payments", "orders-archive"]
+            .map(|name| Arc::new(status(name).namespace("shop").status()));
         let path = path.map(|path| ZnodePath::parse(path).unwrap());
-        let context =
-            SearchContext { statuses: &all, clusters: vec!["alpha".into()], ensemble: path.is_some().then_some(&all[1].name), path };
+        let context = SearchContext {
+            statuses: &all,
+            clusters: vec!["alpha".into()],
+            ensemble: path.is_some().then_some(&all[1].name),
+            path,
+        };
         search(&context, query, |_| true).into_iter().map(label).collect()
     }
 
@@ -163,10 +202,17 @@ mod tests {
     #[test]
     fn every_page_and_action_is_found_by_its_title() {
         for text in Language::ALL.map(Messages::for_language) {
-            let pages = GlobalPage::ALL.iter().map(|page| ((text.destinations.global)(*page)[0], format!("{page:?}")));
-            let subpages = Subpage::ALL.iter().map(|page| ((text.destinations.subpage)(*page)[0], format!("{page:?} zk-payments")));
-            let actions = ActionKind::MENU.map(|action| ((text.plan.action_title)(action), format!("{} zk-payments", action.key())));
-            let changes = ZnodeAction::ALL.map(|action| ((text.znode_change.open)(action), format!("{} /app", action.key())));
+            let pages = GlobalPage::ALL
+                .iter()
+                .map(|page| ((text.destinations.global)(*page)[0], format!("{page:?}")));
+            let subpages = Subpage::ALL.iter().map(|page| {
+                ((text.destinations.subpage)(*page)[0], format!("{page:?} zk-payments"))
+            });
+            let actions = ActionKind::MENU.map(|action| {
+                ((text.plan.action_title)(action), format!("{} zk-payments", action.key()))
+            });
+            let changes = ZnodeAction::ALL
+                .map(|action| ((text.znode_change.open)(action), format!("{} /app", action.key())));
             for (title, expected) in pages.chain(subpages).chain(actions).chain(changes) {
                 assert!(labels_from(Some("/app"), title).contains(&expected), "{title}");
             }
@@ -185,7 +231,10 @@ mod tests {
         ] {
             assert_eq!(labels_from(Some("/app"), query)[0], first, "{query}");
         }
-        assert_eq!(search_labels("timeline"), ["Timeline zk-orders", "Timeline zk-payments", "Timeline orders-archive"]);
+        assert_eq!(
+            search_labels("timeline"),
+            ["Timeline zk-orders", "Timeline zk-payments", "Timeline orders-archive"]
+        );
     }
 
     #[test]
@@ -197,23 +246,37 @@ mod tests {
             ("history", "History zk-payments"),
             ("help", "Help"),
         ] {
-            assert!(labels_from(Some("/app"), word).iter().take(3).any(|label| label == expected), "{word}");
+            assert!(
+                labels_from(Some("/app"), word).iter().take(3).any(|label| label == expected),
+                "{word}"
+            );
         }
     }
 
     #[test]
     fn pasted_name_is_not_taken_for_a_title() {
-        let all = ["shop", "logs"].map(|namespace| Arc::new(status("zk").namespace(namespace).status()));
-        let context = SearchContext { statuses: &all, clusters: Vec::new(), ensemble: None, path: None };
+        let all =
+            ["shop", "logs"].map(|namespace| Arc::new(status("zk").namespace(namespace).status()));
+        let context =
+            SearchContext { statuses: &all, clusters: Vec::new(), ensemble: None, path: None };
         let hits = search(&context, "logs/zk", |_| true);
-        assert!(matches!(&hits[0], SearchHit::Ensemble { name, .. } if name.namespace == "logs"), "{hits:?}");
+        assert!(
+            matches!(&hits[0], SearchHit::Ensemble { name, .. } if name.namespace == "logs"),
+            "{hits:?}"
+        );
     }
 
     #[test]
     fn forbidden_results_leave_room_for_permitted_ones() {
-        let all: Vec<_> = (0..=MAX_RESULTS).map(|number| Arc::new(status(&format!("zk-{number}")).status())).collect();
-        let context = SearchContext { statuses: &all, clusters: Vec::new(), ensemble: None, path: None };
-        let last = SearchHit::Action { ensemble: all[MAX_RESULTS].name.clone(), action: ActionKind::Restart };
+        let all: Vec<_> = (0..=MAX_RESULTS)
+            .map(|number| Arc::new(status(&format!("zk-{number}")).status()))
+            .collect();
+        let context =
+            SearchContext { statuses: &all, clusters: Vec::new(), ensemble: None, path: None };
+        let last = SearchHit::Action {
+            ensemble: all[MAX_RESULTS].name.clone(),
+            action: ActionKind::Restart,
+        };
         let hits = search(&context, "restart", |hit| *hit == last);
         assert_eq!(hits, [last]);
     }

@@ -30,9 +30,18 @@ fn unpack_error(archive: &[u8]) -> PackageErrorKind {
 
 #[test]
 fn unpack_accepts_each_compression_and_layout() {
-    let plain = tar(&[("zk/metadata.yaml", "a: b"), ("zk/baselines/x.yaml", "c: d"), ("zk/.git/config", "x")]);
-    let expected = Files::from([("metadata.yaml".into(), b"a: b".to_vec()), ("baselines/x.yaml".into(), b"c: d".to_vec())]);
-    for archive in [plain.clone(), gzip(&plain), compress_to_vec(plain.as_slice(), CompressionLevel::Fastest)] {
+    let plain = tar(&[
+        ("zk/metadata.yaml", "a: b"),
+        ("zk/baselines/x.yaml", "c: d"),
+        ("zk/.git/config", "x"),
+    ]);
+    let expected = Files::from([
+        ("metadata.yaml".into(), b"a: b".to_vec()),
+        ("baselines/x.yaml".into(), b"c: d".to_vec()),
+    ]);
+    for archive in
+        [plain.clone(), gzip(&plain), compress_to_vec(plain.as_slice(), CompressionLevel::Fastest)]
+    {
         assert_eq!(unpack(&archive).unwrap(), expected);
     }
     let flat = tar(&[("./metadata.yaml", "a: b"), ("./baselines/x.yaml", "c: d")]);
@@ -42,8 +51,14 @@ fn unpack_accepts_each_compression_and_layout() {
 
 #[test]
 fn unpack_rejects_escaping_paths() {
-    for path in ["../etc/passwd", "zk/../../x", "/etc/passwd", "zk//x", "zk/./x", "zk\\..\\x", "c:/x"] {
-        assert_eq!(unpack_error(&tar(&[("zk/metadata.yaml", "a: b"), (path, "x")])), PackageErrorKind::Path, "{path}");
+    for path in
+        ["../etc/passwd", "zk/../../x", "/etc/passwd", "zk//x", "zk/./x", "zk\\..\\x", "c:/x"]
+    {
+        assert_eq!(
+            unpack_error(&tar(&[("zk/metadata.yaml", "a: b"), (path, "x")])),
+            PackageErrorKind::Path,
+            "{path}"
+        );
     }
     assert_eq!(
         unpack_error(&tar(&[("zk/metadata.yaml", "a: b"), ("other/x.yaml", "x")])),
@@ -62,9 +77,19 @@ fn unpack_rejects_links_and_invalid_archives() {
     assert_eq!(unpack_error(&link.into_inner().unwrap()), PackageErrorKind::NotAFile);
     assert_eq!(unpack_error(&tar(&[("zk/readme", "x")])), PackageErrorKind::Missing);
     assert_eq!(unpack_error(b""), PackageErrorKind::Missing);
-    for broken in [&b"not an archive, and longer than one block of a tar has to be "[..], &[0x1f, 0x8b, 0, 0], &[0x28, 0xb5, 0x2f, 0xfd]] {
+    for broken in [
+        &b"not an archive, and longer than one block of a tar has to be "[..],
+        &[0x1f, 0x8b, 0, 0],
+        &[0x28, 0xb5, 0x2f, 0xfd],
+    ] {
         let long = [broken, &[7; 600]].concat();
-        assert!(matches!(unpack_error(&long), PackageErrorKind::Unreadable { .. } | PackageErrorKind::TooLarge { .. }), "{broken:?}");
+        assert!(
+            matches!(
+                unpack_error(&long),
+                PackageErrorKind::Unreadable { .. } | PackageErrorKind::TooLarge { .. }
+            ),
+            "{broken:?}"
+        );
     }
 }
 
@@ -73,7 +98,10 @@ fn unpack_enforces_size_and_file_limits() {
     let zeros = vec![0; MAX_UNPACKED_BYTES + 4096];
     let too_large = PackageErrorKind::TooLarge { max: MAX_UNPACKED_BYTES as u64 };
     assert_eq!(unpack_error(&gzip(&zeros)), too_large);
-    assert_eq!(unpack_error(&compress_to_vec(zeros.as_slice(), CompressionLevel::Fastest)), too_large);
+    assert_eq!(
+        unpack_error(&compress_to_vec(zeros.as_slice(), CompressionLevel::Fastest)),
+        too_large
+    );
     assert_eq!(unpack_error(&zeros), too_large);
     let names: Vec<String> = (0..=MAX_FILES).map(|number| format!("zk/{number}")).collect();
     let many: Vec<(&str, &str)> = names.iter().map(|name| (name.as_str(), "x")).collect();

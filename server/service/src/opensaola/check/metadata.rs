@@ -1,4 +1,5 @@
-//! Validates a package's `metadata.yaml`. Its name and version become Kubernetes names and labels, so both have a strict format.
+//! Validates a package's `metadata.yaml`. Its name and version become Kubernetes names and labels,
+//! so both have a strict format.
 
 use menagerie_model::opensaola::{PackageError, PackageErrorKind};
 use serde_json::Value;
@@ -30,7 +31,10 @@ pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Option<Metadata> {
     let mut field = |name: &str, example: &str, is_valid: fn(&str) -> bool| {
         let found = value[name].as_str().filter(|text| is_valid(text)).map(str::to_owned);
         if found.is_none() {
-            errors.push(PackageError { file: FILE.into(), kind: PackageErrorKind::Field { field: name.into(), expected: example.into() } });
+            errors.push(PackageError {
+                file: FILE.into(),
+                kind: PackageErrorKind::Field { field: name.into(), expected: example.into() },
+            });
         }
         found
     };
@@ -38,22 +42,32 @@ pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Option<Metadata> {
     let version = field("version", "1.3.1-1.0.0", is_version);
     field("type", "mq", is_word);
     if let Some(other) = component.as_ref().filter(|name| *name != COMPONENT) {
-        errors.push(PackageError { file: FILE.into(), kind: PackageErrorKind::OtherComponent { component: other.clone() } });
+        errors.push(PackageError {
+            file: FILE.into(),
+            kind: PackageErrorKind::OtherComponent { component: other.clone() },
+        });
         return None;
     }
     let app_versions = app_versions(&value).unwrap_or_else(|| {
-        let kind = PackageErrorKind::Field { field: "app.version".into(), expected: "[\"3.7.2\"]".into() };
+        let kind =
+            PackageErrorKind::Field { field: "app.version".into(), expected: "[\"3.7.2\"]".into() };
         errors.push(PackageError { file: FILE.into(), kind });
         Vec::new()
     });
     Some(Metadata { component: component?, version: version?, app_versions })
 }
 
-/// Accepts dotted numbers, optionally followed by a dash and more numbers or lowercase words. The version becomes part of a Secret's name.
+/// Accepts dotted numbers, optionally followed by a dash and more numbers or lowercase words. The
+/// version becomes part of a Secret's name.
 fn is_version(text: &str) -> bool {
-    let (numbers, rest) = text.split_once('-').map_or((text, None), |(numbers, rest)| (numbers, Some(rest)));
-    let number = |part: &str| !part.is_empty() && part.len() <= 9 && part.chars().all(|c| c.is_ascii_digit());
-    let word = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
+    let (numbers, rest) =
+        text.split_once('-').map_or((text, None), |(numbers, rest)| (numbers, Some(rest)));
+    let number = |part: &str| {
+        !part.is_empty() && part.len() <= 9 && part.chars().all(|c| c.is_ascii_digit())
+    };
+    let word = |part: &str| {
+        !part.is_empty() && part.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit())
+    };
     text.len() <= MAX_VERSION_LEN
         && numbers.contains('.')
         && numbers.split('.').all(number)
@@ -61,13 +75,17 @@ fn is_version(text: &str) -> bool {
 }
 
 fn is_word(text: &str) -> bool {
-    (1..=30).contains(&text.len()) && text.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-')
+    (1..=30).contains(&text.len())
+        && text.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-')
 }
 
 /// Returns the ZooKeeper versions. Each must be quoted, because YAML reads `3.10` as a number.
 fn app_versions(value: &Value) -> Option<Vec<String>> {
     let versions = value["app"]["version"].as_array().filter(|versions| !versions.is_empty())?;
-    versions.iter().map(|version| version.as_str().filter(|text| is_version(text)).map(str::to_owned)).collect()
+    versions
+        .iter()
+        .map(|version| version.as_str().filter(|text| is_version(text)).map(str::to_owned))
+        .collect()
 }
 
 #[cfg(test)]
@@ -79,7 +97,19 @@ mod tests {
         for version in ["1.3.1-1.0.0", "1.2", "3.7.2", "1.3.1-1.0.0-rc1"] {
             assert!(is_version(version), "{version}");
         }
-        for version in ["", "1", "1.", "1.2-", "1.2-A", "v1.2", "1.2 3", "1.2\n", "1.2_3", "1.2-a..b", &format!("1.{}", "2".repeat(40))] {
+        for version in [
+            "",
+            "1",
+            "1.",
+            "1.2-",
+            "1.2-A",
+            "v1.2",
+            "1.2 3",
+            "1.2\n",
+            "1.2_3",
+            "1.2-a..b",
+            &format!("1.{}", "2".repeat(40)),
+        ] {
             assert!(!is_version(version), "{version}");
         }
     }

@@ -17,8 +17,12 @@ const ACTION: &str = "MiddlewareActionBaseline";
 const CONFIGURATION: &str = "MiddlewareConfiguration";
 const CRD: &str = "CustomResourceDefinition";
 /// The kinds allowed in each folder.
-const FOLDERS: [(&str, &[&str]); 4] =
-    [("baselines", &[BASELINE, OPERATOR]), ("actions", &[ACTION]), ("configurations", &[CONFIGURATION]), ("crds", &[CONFIGURATION, CRD])];
+const FOLDERS: [(&str, &[&str]); 4] = [
+    ("baselines", &[BASELINE, OPERATOR]),
+    ("actions", &[ACTION]),
+    ("configurations", &[CONFIGURATION]),
+    ("crds", &[CONFIGURATION, CRD]),
+];
 /// Kubernetes' limit for object names.
 const MAX_NAME_LEN: usize = 253;
 
@@ -42,9 +46,11 @@ impl Object {
 
     /// Returns the name of the CRD that this object is, or that its template creates.
     pub fn crd_name(&self) -> Option<String> {
-        let templated = || serde_saphyr::from_str::<Value>(self.value["spec"]["template"].as_str()?).ok();
+        let templated =
+            || serde_saphyr::from_str::<Value>(self.value["spec"]["template"].as_str()?).ok();
         let value = if self.is_crd() { self.value.clone() } else { templated()? };
-        (value["kind"] == CRD).then(|| value["metadata"]["name"].as_str().unwrap_or_default().to_owned())
+        (value["kind"] == CRD)
+            .then(|| value["metadata"]["name"].as_str().unwrap_or_default().to_owned())
     }
 
     fn error(&self, kind: PackageErrorKind) -> PackageError {
@@ -56,11 +62,16 @@ impl Object {
 pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Vec<Object> {
     let mut objects = Vec::new();
     for (path, bytes) in files {
-        let folder = FOLDERS.iter().find(|(folder, _)| path.split_once('/').is_some_and(|(first, _)| first == *folder));
+        let folder = FOLDERS
+            .iter()
+            .find(|(folder, _)| path.split_once('/').is_some_and(|(first, _)| first == *folder));
         match folder {
             Some((_, kinds)) => match parse_object(path, bytes, kinds) {
                 Ok(object) => {
-                    errors.extend(find_template_error(&object.value).map(|error| object.error(PackageErrorKind::Template { error })));
+                    errors.extend(
+                        find_template_error(&object.value)
+                            .map(|error| object.error(PackageErrorKind::Template { error })),
+                    );
                     objects.push(object);
                 }
                 Err(error) => errors.push(error),
@@ -103,7 +114,9 @@ fn kind_line(kind: &str) -> String {
 
 fn find_stray_kind(bytes: &[u8]) -> Option<&'static str> {
     let text = String::from_utf8_lossy(bytes);
-    [BASELINE, OPERATOR, ACTION, CONFIGURATION].into_iter().find(|kind| text.contains(&kind_line(kind)))
+    [BASELINE, OPERATOR, ACTION, CONFIGURATION]
+        .into_iter()
+        .find(|kind| text.contains(&kind_line(kind)))
 }
 
 /// Returns the first template syntax error anywhere in a value.
@@ -116,22 +129,29 @@ fn find_template_error(value: &Value) -> Option<TemplateError> {
     }
 }
 
-/// Checks that names are unique, that every reference resolves, and that the baselines from which Menagerie creates ensembles exist.
+/// Checks that names are unique, that every reference resolves, and that the baselines from which
+/// Menagerie creates ensembles exist.
 pub fn compare(objects: &[Object], errors: &mut Vec<PackageError>) {
     let mut by_name: BTreeMap<(&str, &str), &Object> = BTreeMap::new();
     for object in objects {
         match by_name.get(&(&*object.kind, &*object.name)) {
-            Some(other) => errors.push(object.error(PackageErrorKind::Duplicate { other: other.file.clone() })),
+            Some(other) => {
+                errors.push(object.error(PackageErrorKind::Duplicate { other: other.file.clone() }))
+            }
             None => drop(by_name.insert((&object.kind, &object.name), object)),
         }
     }
     for object in objects {
         let unknown = |object: String| PackageErrorKind::Unknown { object };
-        for (kind, name) in references(object).filter(|reference| !by_name.contains_key(reference)) {
+        for (kind, name) in references(object).filter(|reference| !by_name.contains_key(reference))
+        {
             errors.push(object.error(unknown(format!("{kind} {name}"))));
         }
         errors.extend(unknown_gvk(object, &by_name).map(|gvk| object.error(unknown(gvk))));
-        errors.extend(expected_crd_name(object).map(|expected| object.error(PackageErrorKind::DefinitionName { expected })));
+        errors.extend(
+            expected_crd_name(object)
+                .map(|expected| object.error(PackageErrorKind::DefinitionName { expected })),
+        );
     }
     let title = |kind: &str, name: &str| format!("{kind} {name}").trim_end().to_owned();
     if !by_name.contains_key(&(BASELINE, platform::BASELINE)) {
@@ -141,11 +161,15 @@ pub fn compare(objects: &[Object], errors: &mut Vec<PackageError>) {
         });
     }
     if !objects.iter().any(|object| object.kind == OPERATOR) {
-        errors.push(PackageError { file: "baselines".into(), kind: PackageErrorKind::MissingObject { object: title(OPERATOR, "") } });
+        errors.push(PackageError {
+            file: "baselines".into(),
+            kind: PackageErrorKind::MissingObject { object: title(OPERATOR, "") },
+        });
     }
 }
 
-/// Returns the objects that a baseline refers to: its operator baseline, pre-actions and configurations.
+/// Returns the objects that a baseline refers to: its operator baseline, pre-actions and
+/// configurations.
 fn references(object: &Object) -> impl Iterator<Item = (&str, &str)> {
     let spec = &object.value["spec"];
     let is_baseline = [BASELINE, OPERATOR].contains(&object.kind.as_str());
@@ -153,8 +177,15 @@ fn references(object: &Object) -> impl Iterator<Item = (&str, &str)> {
         let items = spec[field].as_array().into_iter().flatten().filter(move |_| is_baseline);
         items.map(move |item| (kind, item["name"].as_str().unwrap_or_default()))
     };
-    let operator = if object.kind == BASELINE { spec["operatorBaseline"]["name"].as_str().map(|name| (OPERATOR, name)) } else { None };
-    operator.into_iter().chain(list("preActions", ACTION)).chain(list("configurations", CONFIGURATION))
+    let operator = if object.kind == BASELINE {
+        spec["operatorBaseline"]["name"].as_str().map(|name| (OPERATOR, name))
+    } else {
+        None
+    };
+    operator
+        .into_iter()
+        .chain(list("preActions", ACTION))
+        .chain(list("configurations", CONFIGURATION))
 }
 
 /// Returns a baseline's `gvkName` if its operator baseline doesn't define it.
@@ -165,7 +196,11 @@ fn unknown_gvk(object: &Object, by_name: &BTreeMap<(&str, &str), &Object>) -> Op
     let reference = &object.value["spec"]["operatorBaseline"];
     let operator = by_name.get(&(OPERATOR, reference["name"].as_str()?))?;
     let name = reference["gvkName"].as_str().unwrap_or_default();
-    let is_defined = operator.value["spec"]["gvks"].as_array().into_iter().flatten().any(|gvk| gvk["name"] == name);
+    let is_defined = operator.value["spec"]["gvks"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .any(|gvk| gvk["name"] == name);
     (!is_defined).then(|| format!("gvks {name}"))
 }
 

@@ -1,5 +1,5 @@
-//! Lists the fields in which an operator overrides its baseline, one per line. Environment variables are masked, because they may hold
-//! secrets.
+//! Lists the fields in which an operator overrides its baseline, one per line. Environment
+//! variables are masked, because they may hold secrets.
 
 use menagerie_model::opensaola::operator::FieldOverride;
 use serde_json::Value;
@@ -8,7 +8,8 @@ use serde_json::Value;
 const UNMASKED_VARIABLE: &str = "WATCH_NAMESPACE";
 const MASK: &str = "…";
 
-/// Returns every value under `spec.deployment` with its path. List items are identified by name, or else by index.
+/// Returns every value under `spec.deployment` with its path. List items are identified by name, or
+/// else by index.
 pub fn fields(deployment: &Value) -> Vec<FieldOverride> {
     let mut overrides = Vec::new();
     walk(deployment, "", true, &mut overrides);
@@ -19,21 +20,29 @@ fn walk(value: &Value, path: &str, is_visible: bool, overrides: &mut Vec<FieldOv
     match value {
         Value::Object(map) if !map.is_empty() => {
             let is_variable = path.ends_with(']') && path.contains(".env[");
-            for (key, inner) in map.iter().filter(|(key, _)| !(path.ends_with(']') && *key == "name")) {
-                let is_secret =
-                    key.to_ascii_lowercase().contains("password") || (is_variable && !path.ends_with(&format!("[{UNMASKED_VARIABLE}]")));
+            for (key, inner) in
+                map.iter().filter(|(key, _)| !(path.ends_with(']') && *key == "name"))
+            {
+                let is_secret = key.to_ascii_lowercase().contains("password")
+                    || (is_variable && !path.ends_with(&format!("[{UNMASKED_VARIABLE}]")));
                 walk(inner, &join(path, key), is_visible && !is_secret, overrides);
             }
         }
         Value::Array(items) if !items.is_empty() => {
             for (index, item) in items.iter().enumerate() {
-                let name = item.get("name").and_then(Value::as_str).map_or_else(|| index.to_string(), str::to_owned);
+                let name = item
+                    .get("name")
+                    .and_then(Value::as_str)
+                    .map_or_else(|| index.to_string(), str::to_owned);
                 walk(item, &format!("{path}[{name}]"), is_visible, overrides);
             }
         }
         leaf => {
             let text = leaf.as_str().map_or_else(|| leaf.to_string(), str::to_owned);
-            overrides.push(FieldOverride { path: path.to_owned(), value: if is_visible { text } else { MASK.to_owned() } });
+            overrides.push(FieldOverride {
+                path: path.to_owned(),
+                value: if is_visible { text } else { MASK.to_owned() },
+            });
         }
     }
 }
@@ -55,10 +64,19 @@ mod tests {
             {"name": "TOKEN", "value": "secret"},
             {"name": "KEY", "valueFrom": {"secretKeyRef": {"name": "s", "key": "k"}}},
         ], "resources": {"limits": {"cpu": "1"}}});
-        let pod = json!({"containers": [container], "tolerations": [{"key": "zk", "operator": "Exists"}]});
-        let actual = fields(&json!({"spec": {"replicas": 2, "template": {"spec": pod}}, "adminPassword": "x"}));
-        let actual: Vec<_> =
-            actual.iter().map(|field| (field.path.trim_start_matches("spec.template.spec."), field.value.as_str())).collect();
+        let pod = json!({
+            "containers": [container],
+            "tolerations": [{"key": "zk", "operator": "Exists"}],
+        });
+        let actual = fields(
+            &json!({"spec": {"replicas": 2, "template": {"spec": pod}}, "adminPassword": "x"}),
+        );
+        let actual: Vec<_> = actual
+            .iter()
+            .map(|field| {
+                (field.path.trim_start_matches("spec.template.spec."), field.value.as_str())
+            })
+            .collect();
         let name = "containers[{{ .Globe.Name }}]";
         let expected = [
             ("adminPassword", "…"),
@@ -76,6 +94,9 @@ mod tests {
         actual.sort_unstable();
         expected.sort_unstable();
         assert_eq!(actual, expected);
-        assert!(fields(&json!({"spec": {}})).iter().all(|field| field.value == "{}"), "an empty object is listed as such");
+        assert!(
+            fields(&json!({"spec": {}})).iter().all(|field| field.value == "{}"),
+            "an empty object is listed as such"
+        );
     }
 }

@@ -3,7 +3,8 @@
 //! # Invariants
 //!
 //! - Nothing is kept in memory between two calls, so any replica can take over from a killed one.
-//! - An item and its operation are committed together, over the revision that was read. No ensemble starts twice, or after a pause.
+//! - An item and its operation are committed together, over the revision that was read. No ensemble
+//!   starts twice, or after a pause.
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
@@ -44,7 +45,8 @@ enum Turn {
 }
 
 impl RequestService {
-    /// Follows the running operations, tries the next ensemble if there is room, and ends the request after the last.
+    /// Follows the running operations, tries the next ensemble if there is room, and ends the
+    /// request after the last.
     pub(in crate::requests) async fn advance_bulk(&self, stored: StoredRequest) -> Result<()> {
         let mut bulk = stored.request.subject.bulk().ok_or_else(not_bulk)?.clone();
         self.observe_bulk(&mut bulk).await?;
@@ -59,8 +61,11 @@ impl RequestService {
                 Ok(Turn::Started) => return Ok(()),
                 Ok(Turn::HeldBack) => {}
                 Ok(Turn::Unchanged) => item.settle(ItemState::Unchanged, None),
-                Err(cause) if !cause.is_temporary() => item.settle(ItemState::Outdated, Some(cause)),
-                // Until its canary starts, the request waits as any other does, and an override ends the wait at once.
+                Err(cause) if !cause.is_temporary() => {
+                    item.settle(ItemState::Outdated, Some(cause))
+                }
+                // Until its canary starts, the request waits as any other does, and an override
+                // ends the wait at once.
                 Err(cause) if stored.request.state == RequestState::Approved => {
                     let until = RETRY.next_attempt(&cause, now).min(stored.request.expires_at);
                     return Ok(self.store.defer_request(&stored, until, Some(&cause)).await?);
@@ -77,7 +82,13 @@ impl RequestService {
         self.save_progress(stored, bulk).await
     }
 
-    async fn take_turn(&self, stored: &StoredRequest, bulk: &mut BulkChange, index: usize, now: Timestamp) -> Result<Turn, Cause> {
+    async fn take_turn(
+        &self,
+        stored: &StoredRequest,
+        bulk: &mut BulkChange,
+        index: usize,
+        now: Timestamp,
+    ) -> Result<Turn, Cause> {
         let item = &bulk.items[index];
         let requester = self.bulk_requester(stored).await?;
         self.ensure_approver_rights(stored, &Scope::Ensemble(item.ensemble.clone())).await?;
@@ -99,7 +110,13 @@ impl RequestService {
         Ok(Turn::Started)
     }
 
-    async fn start_item(&self, requester: &RequestContext, mut stored: StoredRequest, bulk: BulkChange, plan: Plan) -> Result<()> {
+    async fn start_item(
+        &self,
+        requester: &RequestContext,
+        mut stored: StoredRequest,
+        bulk: BulkChange,
+        plan: Plan,
+    ) -> Result<()> {
         let now = self.clock.now();
         stored.request.subject = Subject::Bulk(bulk);
         let mut events = Vec::new();
@@ -111,11 +128,16 @@ impl RequestService {
         stored.due_at = Some(now);
         stored.request.expires_at = now.plus_ms(MAX_IDLE_MS);
         let reason = stored.request.reason.clone();
-        let options = BeginOptions { claim: self.self_service().capacity_claim(&plan).await?, request: Some(stored), events };
+        let options = BeginOptions {
+            claim: self.self_service().capacity_claim(&plan).await?,
+            request: Some(stored),
+            events,
+        };
         self.operations().record_operation(requester, plan, &reason, &options).await.map(drop)
     }
 
-    /// If another replica or a person was faster, the writes here find another revision and do nothing.
+    /// If another replica or a person was faster, the writes here find another revision and do
+    /// nothing.
     async fn save_progress(&self, mut stored: StoredRequest, bulk: BulkChange) -> Result<()> {
         let due_at = next_visit(&bulk, self.clock.now());
         let outcome = bulk.is_finished().then(|| outcome(&stored.request, &bulk));
@@ -135,11 +157,13 @@ impl RequestService {
     }
 }
 
-/// Records in an ensemble's own audit who approved its change, and tells its receivers if an emergency skipped its window.
+/// Records in an ensemble's own audit who approved its change, and tells its receivers if an
+/// emergency skipped its window.
 ///
 /// It names no other ensemble, because its readers may not see those.
 fn item_event(request: &ChangeRequest, plan: &Plan, at: Timestamp) -> AuditedNotice {
-    let is_outside_window = plan.policy.as_ref().is_some_and(|decision| decision.timing() != Timing::Open);
+    let is_outside_window =
+        plan.policy.as_ref().is_some_and(|decision| decision.timing() != Timing::Open);
     let emergency = if is_outside_window { request.emergency.as_ref() } else { None };
     let action = request.subject.audit_action();
     let state = json!({
@@ -149,7 +173,10 @@ fn item_event(request: &ChangeRequest, plan: &Plan, at: Timestamp) -> AuditedNot
         "approved_by": request.approval.as_ref().map(|approval| &approval.by),
         "emergency": emergency,
     });
-    let audit = AuditIntent { after: Some(state.to_string()), ..event::by_server(request, NoticeKind::Started, at).audit };
+    let audit = AuditIntent {
+        after: Some(state.to_string()),
+        ..event::by_server(request, NoticeKind::Started, at).audit
+    };
     let notice = emergency.map(|emergency| Notice {
         kind: NoticeKind::Overridden,
         at,
@@ -161,7 +188,10 @@ fn item_event(request: &ChangeRequest, plan: &Plan, at: Timestamp) -> AuditedNot
         reason: emergency.comment.clone(),
         is_aborted: false,
     });
-    AuditedNotice { audit: audit.with_ensemble(&plan.ensemble), notices: notice.into_iter().collect() }
+    AuditedNotice {
+        audit: audit.with_ensemble(&plan.ensemble),
+        notices: notice.into_iter().collect(),
+    }
 }
 
 fn next_visit(bulk: &BulkChange, now: Timestamp) -> Timestamp {
@@ -178,11 +208,16 @@ fn next_visit(bulk: &BulkChange, now: Timestamp) -> Timestamp {
 /// Returns the final state of a finished bulk change.
 fn outcome(request: &ChangeRequest, bulk: &BulkChange) -> (RequestState, Option<Cause>) {
     match bulk.failure() {
-        Some(item) if request.state == RequestState::Approved => (RequestState::Outdated, item.cause.clone()),
+        Some(item) if request.state == RequestState::Approved => {
+            (RequestState::Outdated, item.cause.clone())
+        }
         Some(item) => (RequestState::Failed, item.cause.clone()),
         None if request.closure.is_some() => (RequestState::Withdrawn, None),
         None if bulk.count(ItemState::Cancelled) > 0 => {
-            let cause = request.cause.clone().or_else(|| bulk.items.iter().find_map(|item| item.cause.clone()));
+            let cause = request
+                .cause
+                .clone()
+                .or_else(|| bulk.items.iter().find_map(|item| item.cause.clone()));
             (RequestState::Expired, Some(cause.unwrap_or(Cause::StartMissed)))
         }
         None => (RequestState::Done, None),

@@ -1,4 +1,5 @@
-//! Encodes the znode data and ACLs of a request. They are encrypted if a key is configured, and otherwise stored as JSON, like undo data.
+//! Encodes the znode data and ACLs of a request. They are encrypted if a key is configured, and
+//! otherwise stored as JSON, like undo data.
 
 use menagerie_core::{
     cipher::Cipher,
@@ -19,22 +20,24 @@ impl RequestService {
 
     pub(super) async fn load_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.find_payload(request).await?;
-        decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?).ok_or_else(unreadable)
+        decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?)
+            .ok_or_else(unreadable)
     }
 
     /// Loads a payload and erases it, so that it can't be applied again.
     pub(super) async fn take_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.take_payload(request).await?;
-        decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?).ok_or_else(unreadable)
+        decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?)
+            .ok_or_else(unreadable)
     }
 }
 
 fn encode(cipher: Option<&Cipher>, payload: &impl Serialize) -> Result<String> {
     match cipher {
         Some(cipher) => Ok(format!("{ENCRYPTED_PREFIX}{}", cipher.encrypt(payload))),
-        None => {
-            serde_json::to_string(payload).map_err(|error| Error::internal("could not encode the data of a request").with_source(error))
-        }
+        None => serde_json::to_string(payload).map_err(|error| {
+            Error::internal("could not encode the data of a request").with_source(error)
+        }),
     }
 }
 
@@ -52,7 +55,10 @@ fn erased() -> Error {
 
 /// An internal error leaves the request open for a replica that can read it.
 fn unreadable() -> Error {
-    Error::internal("could not read the data of a request: it was written with another encryption key or release")
+    Error::internal(
+        "could not read the data of a request: it was written with another encryption key or \
+         release",
+    )
 }
 
 #[cfg(test)]
@@ -64,8 +70,10 @@ mod tests {
         let [key, other] = ["a", "b"].map(|secret| Cipher::from_secret(&secret.into()));
         let encrypted = encode(Some(&key), &"password").unwrap();
         assert!(!encrypted.contains("password"));
-        let readable =
-            |stored: &str| [Some(&key), Some(&other), None].map(|key| decode::<String>(key, stored).as_deref() == Some("password"));
+        let readable = |stored: &str| {
+            [Some(&key), Some(&other), None]
+                .map(|key| decode::<String>(key, stored).as_deref() == Some("password"))
+        };
         assert_eq!(readable(&encrypted), [true, false, false]);
         assert_eq!(readable(&encode(None, &"password").unwrap()), [true; 3]);
     }

@@ -1,4 +1,5 @@
-//! Compares a policy with the stored one, and with the ensembles and open requests of its scope. This module writes nothing.
+//! Compares a policy with the stored one, and with the ensembles and open requests of its scope.
+//! This module writes nothing.
 
 use std::slice;
 
@@ -8,11 +9,16 @@ use menagerie_model::{
     access::Scope,
     requests::{ChangeRequest, Subject},
     self_service::{
-        policy::{CheckResult, Policy, PolicyCheck, ProposedChange, StoredPolicy, TimeLimits, Timing, enclosing_scopes},
+        policy::{
+            CheckResult, Policy, PolicyCheck, ProposedChange, StoredPolicy, TimeLimits, Timing,
+            enclosing_scopes,
+        },
         request_state::RequestState,
     },
 };
-use menagerie_view::self_service::policy_preview::{AffectedRequest, FieldChange, OverCeiling, PolicyPreview, RuleChange, Sample};
+use menagerie_view::self_service::policy_preview::{
+    AffectedRequest, FieldChange, OverCeiling, PolicyPreview, RuleChange, Sample,
+};
 
 use super::{
     decide::{all_readable, checks_at},
@@ -23,8 +29,13 @@ use crate::self_service::PolicyService;
 const REQUESTS_PER_QUERY: i64 = 200;
 
 impl PolicyService {
-    /// Returns what [`Self::save_policy`] would change. It needs the same rights, which show everything in the scope.
-    pub async fn preview_policy(&self, cx: &RequestContext, policy: Policy) -> Result<PolicyPreview> {
+    /// Returns what [`Self::save_policy`] would change. It needs the same rights, which show
+    /// everything in the scope.
+    pub async fn preview_policy(
+        &self,
+        cx: &RequestContext,
+        policy: Policy,
+    ) -> Result<PolicyPreview> {
         let policy = self.prepare_policy(cx, policy)?;
         let scope = &policy.scope;
         let mut entries = self.store.policies_of(&enclosing_scopes(scope)).await?;
@@ -38,11 +49,18 @@ impl PolicyService {
         let requests = self.affected_requests(cx, &before, &policy).await?;
         let usage = self.scope_usage(scope).await?;
 
-        let ceilings = policy.ceilings.limits().map(|(resource, limit)| OverCeiling { resource, used: usage.used.get(resource), limit });
-        let mut ensembles: Vec<EnsembleName> = self.state.names().into_iter().filter(|name| scope.covers(name)).collect();
+        let ceilings = policy.ceilings.limits().map(|(resource, limit)| OverCeiling {
+            resource,
+            used: usage.used.get(resource),
+            limit,
+        });
+        let mut ensembles: Vec<EnsembleName> =
+            self.state.names().into_iter().filter(|name| scope.covers(name)).collect();
         ensembles.sort();
         let runs_unlisted_version = |name: &&EnsembleName| {
-            self.status_of(name).is_ok_and(|status| status.version.as_deref().is_some_and(|version| !policy.allows_version(version)))
+            self.status_of(name).is_ok_and(|status| {
+                status.version.as_deref().is_some_and(|version| !policy.allows_version(version))
+            })
         };
         Ok(PolicyPreview {
             revision,
@@ -59,22 +77,41 @@ impl PolicyService {
         })
     }
 
-    async fn affected_requests(&self, cx: &RequestContext, before: &Policy, after: &Policy) -> Result<Sample<AffectedRequest>> {
+    async fn affected_requests(
+        &self,
+        cx: &RequestContext,
+        before: &Policy,
+        after: &Policy,
+    ) -> Result<Sample<AffectedRequest>> {
         let mut affected = Sample::default();
         let mut cursor = None;
         loop {
-            let requests = self.store.open_requests_within(&after.scope, cursor.as_ref(), REQUESTS_PER_QUERY).await?;
+            let requests = self
+                .store
+                .open_requests_within(&after.scope, cursor.as_ref(), REQUESTS_PER_QUERY)
+                .await?;
             let Some(last) = requests.last() else { return Ok(affected) };
             cursor = Some(last.id.clone());
             for request in requests {
                 let changes = self.changes_within(&after.scope, &request.subject);
-                let checks = changes.iter().filter_map(|change| self.strictest_new_check(&request, change, before, after));
+                let checks = changes
+                    .iter()
+                    .filter_map(|change| self.strictest_new_check(&request, change, before, after));
                 if let Some(check) = checks.min_by_key(|check| check.result) {
                     // A bulk change can include ensembles that the caller doesn't see.
-                    if request.subject.bulk().is_some_and(|bulk| !bulk.is_granted(&cx.rights(), Verb::View)) {
+                    if request
+                        .subject
+                        .bulk()
+                        .is_some_and(|bulk| !bulk.is_granted(&cx.rights(), Verb::View))
+                    {
                         continue;
                     }
-                    affected.push(AffectedRequest { id: request.id, scope: request.scope, requested_by: request.requested_by, check });
+                    affected.push(AffectedRequest {
+                        id: request.id,
+                        scope: request.scope,
+                        requested_by: request.requested_by,
+                        check,
+                    });
                 }
             }
         }
@@ -82,10 +119,19 @@ impl PolicyService {
 
     fn changes_within<'a>(&self, scope: &Scope, subject: &'a Subject) -> Vec<ProposedChange<'a>> {
         match subject {
-            Subject::Operation { ensemble, intent, .. } => vec![ProposedChange::from_intent(intent, self.ensemble_size(ensemble))],
+            Subject::Operation { ensemble, intent, .. } => {
+                vec![ProposedChange::from_intent(intent, self.ensemble_size(ensemble))]
+            }
             Subject::Bulk(bulk) => {
                 let items = bulk.items.iter().filter(|item| scope.covers(&item.ensemble));
-                items.map(|item| ProposedChange::from_intent(&item.intent, self.ensemble_size(&item.ensemble))).collect()
+                items
+                    .map(|item| {
+                        ProposedChange::from_intent(
+                            &item.intent,
+                            self.ensemble_size(&item.ensemble),
+                        )
+                    })
+                    .collect()
             }
             Subject::Direct(change) => vec![ProposedChange::from_effect(&change.effect)],
             Subject::Role(_) => Vec::new(),
@@ -104,19 +150,29 @@ impl PolicyService {
     ) -> Option<PolicyCheck> {
         let now = self.clock.now();
         let earliest = request.start.time().map_or(now, |at| at.max(now));
-        // A request that waits already is affected by what happens at the opening that it waits for.
-        let start = match calendar::timing(slice::from_ref(before), change.time_limits(), 0, earliest) {
-            Timing::WaitsUntil(opening) => opening,
-            Timing::Open | Timing::NoOpening => earliest,
-        };
+        // A request that waits already is affected by what happens at the opening that it waits
+        // for.
+        let start =
+            match calendar::timing(slice::from_ref(before), change.time_limits(), 0, earliest) {
+                Timing::WaitsUntil(opening) => opening,
+                Timing::Open | Timing::NoOpening => earliest,
+            };
         let known = checks_at(before, change, start);
-        let is_new = |check: &PolicyCheck| !known.iter().any(|old| old.fact == check.fact && old.result == check.result);
+        let is_new = |check: &PolicyCheck| {
+            !known.iter().any(|old| old.fact == check.fact && old.result == check.result)
+        };
         let holds_back = |check: &PolicyCheck| match check.result {
             CheckResult::Refuses => true,
-            CheckResult::NeedsApproval => request.state == RequestState::Approved && request.approval.is_none(),
+            CheckResult::NeedsApproval => {
+                request.state == RequestState::Approved && request.approval.is_none()
+            }
             CheckResult::Waits => request.emergency.is_none(),
             CheckResult::Passes => false,
         };
-        checks_at(after, change, start).into_iter().filter(is_new).filter(holds_back).min_by_key(|check| check.result)
+        checks_at(after, change, start)
+            .into_iter()
+            .filter(is_new)
+            .filter(holds_back)
+            .min_by_key(|check| check.result)
     }
 }

@@ -1,6 +1,7 @@
 //! Deletes the children of a znode in batches, because they may be too many for a single change.
 //!
-//! Each batch applies the filter anew, and its deletes name the versions that were read. So a child goes only if it still matches.
+//! Each batch applies the filter anew, and its deletes name the versions that were read. So a child
+//! goes only if it still matches.
 
 mod scan;
 
@@ -40,7 +41,8 @@ pub struct Selection<'a> {
 
 impl<'a> Selection<'a> {
     async fn scan(&self, session: &'a Session, after: &str) -> Result<Scan<'a>, ReadError> {
-        let selector = Selector::new(session, self.parent, self.filter, self.newest, self.now).await?;
+        let selector =
+            Selector::new(session, self.parent, self.filter, self.newest, self.now).await?;
         Scan::start(session, self.parent, selector, after).await
     }
 }
@@ -55,7 +57,8 @@ struct BatchSize {
 
 impl BatchSize {
     const fn has_room(&self, branch: &Branch, max_children: u32) -> bool {
-        let fits = self.znodes + branch.deletes.len() <= MAX_CHANGED_ZNODES && self.path_bytes + branch.path_bytes <= MAX_PATH_BYTES;
+        let fits = self.znodes + branch.deletes.len() <= MAX_CHANGED_ZNODES
+            && self.path_bytes + branch.path_bytes <= MAX_PATH_BYTES;
         self.children == 0 || (self.children < max_children && fits)
     }
 
@@ -84,7 +87,9 @@ pub(crate) async fn batch(
                 writes.extend(branch.deletes.into_iter().rev());
             }
             Some(_) => {
-                let (later, _) = session.list_into(selection.parent, LaterNames { after: last.clone(), count: 0 }).await?;
+                let (later, _) = session
+                    .list_into(selection.parent, LaterNames { after: last.clone(), count: 0 })
+                    .await?;
                 cleared.remaining = later.count.max(1);
                 cleared.last = Some(last);
                 break;
@@ -94,7 +99,10 @@ pub(crate) async fn batch(
         path.name().clone_into(&mut last);
     }
     if writes.is_empty() {
-        return Err(ZnodeAccessError::blocked(selection.parent, ZnodeBlocker::NothingToClear { skipped: cleared.skipped }));
+        return Err(ZnodeAccessError::blocked(
+            selection.parent,
+            ZnodeBlocker::NothingToClear { skipped: cleared.skipped },
+        ));
     }
     Ok((writes, ClearOutcome { deleted: size.children.into(), ..cleared }))
 }
@@ -112,7 +120,12 @@ impl NameSink for LaterNames {
 }
 
 /// Corrects the counts of a batch for the children that clients deleted or changed in the meantime.
-pub fn without_skipped(mut cleared: ClearOutcome, parent: &ZnodePath, deletes: &[Write], skipped: &[SkippedDelete]) -> ClearOutcome {
+pub fn without_skipped(
+    mut cleared: ClearOutcome,
+    parent: &ZnodePath,
+    deletes: &[Write],
+    skipped: &[SkippedDelete],
+) -> ClearOutcome {
     for child in skipped.iter().filter(|skipped| is_child(parent, &deletes[skipped.index])) {
         cleared.deleted -= 1;
         cleared.skipped += u64::from(!child.is_gone);
@@ -131,7 +144,10 @@ pub(crate) async fn without_newest(
     let mut writes = Vec::new();
     let mut cleared = ClearOutcome::default();
     for branch in deletes.split_inclusive(|delete| is_child(parent, delete)) {
-        if matches!(branch.last(), Some(Write::Delete { path, czxid: Some(czxid), .. }) if kept.contains(*czxid, path)) {
+        if matches!(
+            branch.last(),
+            Some(Write::Delete { path, czxid: Some(czxid), .. }) if kept.contains(*czxid, path)
+        ) {
             cleared.skipped += 1;
         } else {
             cleared.deleted += 1;
@@ -139,7 +155,10 @@ pub(crate) async fn without_newest(
         }
     }
     if writes.is_empty() {
-        return Err(ZnodeAccessError::blocked(parent, ZnodeBlocker::NothingToClear { skipped: cleared.skipped }));
+        return Err(ZnodeAccessError::blocked(
+            parent,
+            ZnodeBlocker::NothingToClear { skipped: cleared.skipped },
+        ));
     }
     Ok((writes, cleared))
 }
@@ -158,7 +177,11 @@ struct Tally {
 }
 
 impl Tally {
-    async fn count(&mut self, session: &Session, selection: &Selection<'_>) -> Result<(), ReadError> {
+    async fn count(
+        &mut self,
+        session: &Session,
+        selection: &Selection<'_>,
+    ) -> Result<(), ReadError> {
         let mut scan = selection.scan(session, "").await?;
         while let Some(Child { path, branch }) = scan.next().await? {
             let Some(branch) = branch else {
@@ -181,7 +204,8 @@ impl Tally {
 }
 
 impl ZnodeService {
-    /// Counts what all batches would delete, and returns why one of them couldn't be undone. Only the first children's ACLs are read.
+    /// Counts what all batches would delete, and returns why one of them couldn't be undone. Only
+    /// the first children's ACLs are read.
     pub(super) async fn preview_clear(
         &self,
         session: &Session,
@@ -192,8 +216,11 @@ impl ZnodeService {
             Ok(result) => result?,
             Err(_) => tally.preview.is_partial = true,
         }
-        let no_undo =
-            if tally.is_too_large_to_undo { Some(NoUndo::TooLarge) } else { self.preview_undo(session, &tally.first_deletes).await? };
+        let no_undo = if tally.is_too_large_to_undo {
+            Some(NoUndo::TooLarge)
+        } else {
+            self.preview_undo(session, &tally.first_deletes).await?
+        };
         Ok((tally.preview, no_undo))
     }
 }

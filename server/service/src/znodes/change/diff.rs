@@ -10,20 +10,30 @@ use super::super::indent;
 /// Longer texts are not compared, because the diff would be too long to read in a browser.
 const MAX_DIFF_BYTES: usize = 64 * 1024;
 
-/// Describes the conflict between the `current` text and the user's `edited` one. `base` is the text that the user started from, if still
-/// known.
+/// Describes the conflict between the `current` text and the user's `edited` one. `base` is the
+/// text that the user started from, if still known.
 pub fn conflict(version: i32, base: Option<&str>, current: &str, edited: &str) -> Conflict {
     let base = base.filter(|base| base.len() <= MAX_DIFF_BYTES);
-    let merged = base.and_then(|base| merge(base, edited, current).ok()).filter(|merged| merged != edited && merged != current);
-    Conflict { version, theirs: base.map_or_else(Vec::new, |base| diff_lines(base, current)), ours: diff_lines(current, edited), merged }
+    let merged = base
+        .and_then(|base| merge(base, edited, current).ok())
+        .filter(|merged| merged != edited && merged != current);
+    Conflict {
+        version,
+        theirs: base.map_or_else(Vec::new, |base| diff_lines(base, current)),
+        ours: diff_lines(current, edited),
+        merged,
+    }
 }
 
-/// Returns the differing lines with some context. JSON is pretty-printed first, so that it is compared field by field.
+/// Returns the differing lines with some context. JSON is pretty-printed first, so that it is
+/// compared field by field.
 pub fn diff_lines(old: &str, new: &str) -> Vec<DiffLine> {
     if old.len().max(new.len()) > MAX_DIFF_BYTES {
         return Vec::new();
     }
-    let pretty = |text: &str| if is_json(old) && is_json(new) { indent::json(text) } else { text.to_owned() };
+    let pretty = |text: &str| {
+        if is_json(old) && is_json(new) { indent::json(text) } else { text.to_owned() }
+    };
     let old = pretty(old);
     let new = pretty(new);
     let patch = create_patch(&old, &new);
@@ -50,7 +60,10 @@ mod tests {
     fn separate_edits_are_merged() {
         let result = conflict(15, Some("a\nb\nc\nd\ne\n"), "A\nb\nc\nd\ne\n", "a\nb\nc\nd\nE\n");
         assert_eq!(result.merged.as_deref(), Some("A\nb\nc\nd\nE\n"));
-        assert_eq!(result.theirs[..2], [DiffLine::Removed("a".into()), DiffLine::Added("A".into())]);
+        assert_eq!(
+            result.theirs[..2],
+            [DiffLine::Removed("a".into()), DiffLine::Added("A".into())]
+        );
         assert_eq!(result.ours.iter().filter(|line| !matches!(line, DiffLine::Same(_))).count(), 4);
     }
 
@@ -63,7 +76,11 @@ mod tests {
     #[test]
     fn single_line_json_is_compared_by_field() {
         let result = conflict(2, None, r#"{"a":1,"b":2}"#, r#"{"a":1,"b":3}"#);
-        let changed: Vec<_> = result.ours.iter().filter(|line| !matches!(line, DiffLine::Same(_))).collect();
-        assert_eq!(changed, [&DiffLine::Removed("  \"b\": 2".into()), &DiffLine::Added("  \"b\": 3".into())]);
+        let changed: Vec<_> =
+            result.ours.iter().filter(|line| !matches!(line, DiffLine::Same(_))).collect();
+        assert_eq!(
+            changed,
+            [&DiffLine::Removed("  \"b\": 2".into()), &DiffLine::Added("  \"b\": 3".into())]
+        );
     }
 }

@@ -14,12 +14,18 @@ const MAX_EXACT_BYTES: usize = 1 << 20;
 
 pub fn fill(form: &mut ZnodeForm, data: Option<&[u8]>) {
     let is_exact = form.is_exact();
-    let (encoding, text) = match data.map(|bytes| (bytes, if is_exact { decode::as_text(bytes) } else { as_text(bytes) })) {
+    let (encoding, text) = match data
+        .map(|bytes| (bytes, if is_exact { decode::as_text(bytes) } else { as_text(bytes) }))
+    {
         Some((bytes, _)) if bytes.len() > MAX_EXACT_BYTES => (ZnodeForm::FILE_ONLY, String::new()),
         None => (InputFormat::Null.key(), String::new()),
-        Some((_, Some(text))) if decode::is_json(text) => (InputFormat::Json.key(), text.to_owned()),
+        Some((_, Some(text))) if decode::is_json(text) => {
+            (InputFormat::Json.key(), text.to_owned())
+        }
         Some((_, Some(text))) => (InputFormat::Text.key(), text.to_owned()),
-        Some((bytes, None)) if is_exact || bytes.len() * 3 <= MAX_EDITABLE_BYTES => (InputFormat::Hex.key(), to_hex(bytes)),
+        Some((bytes, None)) if is_exact || bytes.len() * 3 <= MAX_EDITABLE_BYTES => {
+            (InputFormat::Hex.key(), to_hex(bytes))
+        }
         Some(_) => (ZnodeForm::FILE_ONLY, String::new()),
     };
     form.format = encoding.into();
@@ -34,19 +40,23 @@ fn to_hex(bytes: &[u8]) -> String {
     bytes.chunks(16).map(|line| hex::encode(line) + "\n").collect()
 }
 
-/// Merges an exact form with the `current` data, which becomes its `original`. The explorer computes the diffs itself.
+/// Merges an exact form with the `current` data, which becomes its `original`. The explorer
+/// computes the diffs itself.
 pub fn exact_conflict(form: &mut ZnodeForm, version: i32, current: &[u8]) -> Conflict {
     let text = if form.format() == InputFormat::Hex { None } else { decode::as_text(current) };
     let is_small = form.original.len().max(form.data.len()).max(current.len()) <= MAX_MERGE_BYTES;
     let merged = match text {
-        Some(text) if is_small && !form.original.is_empty() => diffy::merge(&form.original, &form.data, text).ok(),
+        Some(text) if is_small && !form.original.is_empty() => {
+            diffy::merge(&form.original, &form.data, text).ok()
+        }
         _ => None,
     };
     form.original = text.map_or_else(|| to_hex(current), str::to_owned);
     Conflict { version, theirs: Vec::new(), ours: Vec::new(), merged }
 }
 
-/// Returns the data as text if a text area can hold it. Browsers normalise line endings, so these must already be uniform.
+/// Returns the data as text if a text area can hold it. Browsers normalise line endings, so these
+/// must already be uniform.
 pub fn as_text(bytes: &[u8]) -> Option<&str> {
     let text = decode::as_text(bytes).filter(|text| text.len() <= MAX_EDITABLE_BYTES)?;
     let [returns, feeds, pairs] = ["\r", "\n", "\r\n"].map(|end| text.matches(end).count());
@@ -68,34 +78,67 @@ mod tests {
 
     #[test]
     fn unchanged_save_writes_the_same_bytes() {
-        let parts: [&[u8]; 9] = [b"", b"\n", b"\r", b"\r\n", b" 2", b"{}", b"\xff", b"\0", "\u{feff}".as_bytes()];
-        let combine = |number: usize| [0, 1, 2, 3].map(|position| parts[number / parts.len().pow(position) % parts.len()]).concat();
+        let parts: [&[u8]; 9] =
+            [b"", b"\n", b"\r", b"\r\n", b" 2", b"{}", b"\xff", b"\0", "\u{feff}".as_bytes()];
+        let combine = |number: usize| {
+            [0, 1, 2, 3]
+                .map(|position| parts[number / parts.len().pow(position) % parts.len()])
+                .concat()
+        };
         for data in (0..parts.len().pow(4)).map(combine).map(Some).chain([None]) {
-            assert!(matches!(save_unchanged(data.as_deref()), Some(ZnodeChange::Write { data: saved, .. }) if saved == data), "{data:?}");
+            assert!(
+                matches!(
+                    save_unchanged(data.as_deref()),
+                    Some(ZnodeChange::Write { data: saved, .. }) if saved == data
+                ),
+                "{data:?}"
+            );
         }
     }
 
     fn exact_form(data: Option<&[u8]>) -> ZnodeForm {
-        let mut form = ZnodeForm { path: "/a".into(), version: "0".into(), line_endings: ZnodeForm::EXACT.into(), ..ZnodeForm::default() };
+        let mut form = ZnodeForm {
+            path: "/a".into(),
+            version: "0".into(),
+            line_endings: ZnodeForm::EXACT.into(),
+            ..ZnodeForm::default()
+        };
         fill(&mut form, data);
         form
     }
 
     #[test]
     fn exact_form_writes_the_same_bytes() {
-        let parts: [&[u8]; 8] = [b"", b"\n", b"\r", b" 2", b"{}", b"\xff", b"\0", "\u{feff}".as_bytes()];
-        let combine = |number: usize| [0, 1, 2, 3].map(|position| parts[number / parts.len().pow(position) % parts.len()]).concat();
-        for data in (0..parts.len().pow(4)).map(combine).chain([vec![b'a'; 70_000], vec![0; 30_000]]).map(Some).chain([None]) {
+        let parts: [&[u8]; 8] =
+            [b"", b"\n", b"\r", b" 2", b"{}", b"\xff", b"\0", "\u{feff}".as_bytes()];
+        let combine = |number: usize| {
+            [0, 1, 2, 3]
+                .map(|position| parts[number / parts.len().pow(position) % parts.len()])
+                .concat()
+        };
+        for data in (0..parts.len().pow(4))
+            .map(combine)
+            .chain([vec![b'a'; 70_000], vec![0; 30_000]])
+            .map(Some)
+            .chain([None])
+        {
             let change = exact_form(data.as_deref()).to_change(ZnodeAction::Write, None);
-            assert!(matches!(change, Ok(ZnodeChange::Write { data: saved, .. }) if saved == data), "{data:?}");
+            assert!(
+                matches!(change, Ok(ZnodeChange::Write { data: saved, .. }) if saved == data),
+                "{data:?}"
+            );
         }
         assert!(exact_form(Some(&vec![b'a'; MAX_EXACT_BYTES + 1])).needs_file());
     }
 
     #[test]
     fn exact_merge_keeps_mixed_line_ends() {
-        let mut form = ZnodeForm { original: "a\r\nb\nc\nd\r".into(), ..exact_form(Some(b"A\r\nb\nc\nd\r")) };
-        assert_eq!(exact_conflict(&mut form, 1, b"a\r\nb\nc\nD\r").merged.as_deref(), Some("A\r\nb\nc\nD\r"));
+        let mut form =
+            ZnodeForm { original: "a\r\nb\nc\nd\r".into(), ..exact_form(Some(b"A\r\nb\nc\nd\r")) };
+        assert_eq!(
+            exact_conflict(&mut form, 1, b"a\r\nb\nc\nD\r").merged.as_deref(),
+            Some("A\r\nb\nc\nD\r")
+        );
         assert_eq!(exact_conflict(&mut form, 2, b"\xff").merged, None);
         assert_eq!(form.original, "ff\n");
     }

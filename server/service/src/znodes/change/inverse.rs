@@ -52,12 +52,15 @@ impl Inverse {
 
     /// Expects this version of the znode that the write with this index has written.
     pub fn expect_version(&mut self, index: usize, raised: i32) {
-        if let Some(Step::DeleteCreated { version } | Step::Write(Write::Set { version, .. })) = self.0.get_mut(index) {
+        if let Some(Step::DeleteCreated { version } | Step::Write(Write::Set { version, .. })) =
+            self.0.get_mut(index)
+        {
             *version = raised;
         }
     }
 
-    /// Returns the undo of the first `done` writes, as JSON. `None` if it is empty, or a created znode can't be identified.
+    /// Returns the undo of the first `done` writes, as JSON. `None` if it is empty, or a created
+    /// znode can't be identified.
     pub fn to_json(&self, done: usize, created: &[Created]) -> Option<String> {
         let mut created = created.iter();
         let mut undo = Vec::new();
@@ -66,7 +69,11 @@ impl Inverse {
                 Step::Write(write) => undo.push(Cow::Borrowed(write)),
                 Step::DeleteCreated { version } => {
                     let Created { path, czxid } = created.next()?;
-                    undo.push(Cow::Owned(Write::Delete { path: path.clone(), version: *version, czxid: Some((*czxid)?) }));
+                    undo.push(Cow::Owned(Write::Delete {
+                        path: path.clone(),
+                        version: *version,
+                        czxid: Some((*czxid)?),
+                    }));
                 }
                 Step::KeepCreated => drop(created.next()),
                 Step::Nothing => {}
@@ -78,7 +85,10 @@ impl Inverse {
 }
 
 /// Returns why one of these deletes couldn't be undone, even in a part of its own. Reads no data.
-pub(crate) async fn find_obstacle(session: &Session, deletes: &[Write]) -> Result<Option<NoUndo>, ZnodeAccessError> {
+pub(crate) async fn find_obstacle(
+    session: &Session,
+    deletes: &[Write],
+) -> Result<Option<NoUndo>, ZnodeAccessError> {
     for deletes in deletes.chunks(MAX_WRITES) {
         let paths: Vec<ZnodePath> = deletes.iter().map(|delete| delete.path().clone()).collect();
         let mut checks = Vec::new();
@@ -105,19 +115,35 @@ async fn check_acl(session: &Session, path: &ZnodePath) -> Result<(), ReadError>
     }
 }
 
-/// Reads the state needed to undo these writes, or returns why no undo can be stored. Checks sizes before reading any data.
-pub(crate) async fn build(session: &Session, writes: &[Write]) -> Result<Result<Inverse, NoUndo>, ZnodeAccessError> {
+/// Reads the state needed to undo these writes, or returns why no undo can be stored. Checks sizes
+/// before reading any data.
+pub(crate) async fn build(
+    session: &Session,
+    writes: &[Write],
+) -> Result<Result<Inverse, NoUndo>, ZnodeAccessError> {
     if writes.len() > MAX_WRITES {
         return Ok(Err(NoUndo::TooLarge));
     }
-    let overwritten = writes.iter().filter(|write| matches!(write, Write::Set { .. } | Write::Delete { .. }));
+    let overwritten =
+        writes.iter().filter(|write| matches!(write, Write::Set { .. } | Write::Delete { .. }));
     let overwritten: Vec<ZnodePath> = overwritten.map(|write| write.path().clone()).collect();
-    let size = |result: StatResult| if let StatResult::Stat(stat) = result { stat.data_length.unsigned_abs() as usize } else { 0 };
+    let size = |result: StatResult| {
+        if let StatResult::Stat(stat) = result {
+            stat.data_length.unsigned_abs() as usize
+        } else {
+            0
+        }
+    };
     if session.stats(&overwritten).await?.into_iter().map(size).sum::<usize>() > MAX_BYTES {
         return Ok(Err(NoUndo::TooLarge));
     }
     let step_bytes = |step: &Step| if let Step::Write(write) = step { write.bytes() } else { 0 };
-    let steps = match join_within_bytes(writes.iter().map(|write| step_unless_gone(session, write)).collect(), MAX_BYTES, step_bytes).await
+    let steps = match join_within_bytes(
+        writes.iter().map(|write| step_unless_gone(session, write)).collect(),
+        MAX_BYTES,
+        step_bytes,
+    )
+    .await
     {
         Err(ReadError::NoAuth) => return Ok(Err(NoUndo::Unreadable)),
         steps => steps?,
@@ -143,15 +169,26 @@ async fn undo_step(session: &Session, write: &Write) -> Result<Step, ReadError> 
     let path = write.path().clone();
     let undo = match write {
         // Keep the parents of a quota record, because other quotas may be under them by now.
-        Write::Create { .. } if quota::target_path(&path).is_some() && !quota::is_record(&path) => return Ok(Step::KeepCreated),
+        Write::Create { .. } if quota::target_path(&path).is_some() && !quota::is_record(&path) => {
+            return Ok(Step::KeepCreated);
+        }
         Write::Create { .. } => return Ok(Step::DeleteCreated { version: 0 }),
         Write::Set { version, .. } => {
             let (data, stat) = session.data_and_stat(&path).await?;
-            Write::Set { path, data, version: version.wrapping_add(1), czxid: Some(stat.czxid), final_version: None }
+            Write::Set {
+                path,
+                data,
+                version: version.wrapping_add(1),
+                czxid: Some(stat.czxid),
+                final_version: None,
+            }
         }
-        Write::Acl { version, czxid, .. } => {
-            Write::Acl { acl: read_unmasked_acl(session, &path).await?.into(), path, version: version.wrapping_add(1), czxid: *czxid }
-        }
+        Write::Acl { version, czxid, .. } => Write::Acl {
+            acl: read_unmasked_acl(session, &path).await?.into(),
+            path,
+            version: version.wrapping_add(1),
+            czxid: *czxid,
+        },
         Write::Delete { .. } => {
             let (data, stat) = session.data_and_stat(&path).await?;
             if stat.is_ephemeral() {

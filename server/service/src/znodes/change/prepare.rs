@@ -72,14 +72,22 @@ pub(crate) async fn writes(
         ZnodeChange::Create { data, acl, mode, ttl_s, .. } => {
             let parent = path.parent().unwrap_or_else(ZnodePath::root);
             let acl = match acl {
-                Some(acl) if acl.iter().any(Acl::is_masked) => unmask(path, acl, session.acl(&parent).await?)?,
+                Some(acl) if acl.iter().any(Acl::is_masked) => {
+                    unmask(path, acl, session.acl(&parent).await?)?
+                }
                 Some(acl) => acl.clone(),
                 None => match session.acl(&parent).await {
-                    Err(ReadError::NoNode) => return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NoParent)),
+                    Err(ReadError::NoNode) => {
+                        return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NoParent));
+                    }
                     acl => require_unmasked(&parent, acl?)?,
                 },
             };
-            let details = json!({ "znode": path, "bytes": data.as_ref().map_or(0, Vec::len), "mode": mode.key() });
+            let details = json!({
+                "znode": path,
+                "bytes": data.as_ref().map_or(0, Vec::len),
+                "mode": mode.key(),
+            });
             let create = Write::Create {
                 path: path.clone(),
                 data: data.clone(),
@@ -94,16 +102,30 @@ pub(crate) async fn writes(
         ZnodeChange::Write { data, version, .. } => {
             let stat = stat_unless_recreated(session, path, observed).await?;
             check_version(path, *version, stat.version)?;
-            let details = json!({ "znode": path, "version": version, "bytes": data.as_ref().map_or(0, Vec::len) });
-            let set =
-                Write::Set { path: path.clone(), data: data.clone(), version: *version, czxid: Some(stat.czxid), final_version: None };
+            let details = json!({
+                "znode": path,
+                "version": version,
+                "bytes": data.as_ref().map_or(0, Vec::len),
+            });
+            let set = Write::Set {
+                path: path.clone(),
+                data: data.clone(),
+                version: *version,
+                czxid: Some(stat.czxid),
+                final_version: None,
+            };
             (vec![set], path.clone(), stat.is_ephemeral(), details)
         }
         ZnodeChange::Acl { acl, version, subtree_count, .. } => {
             let stat = stat_unless_recreated(session, path, observed).await?;
             check_version(path, *version, stat.aversion)?;
             let acl: Arc<[_]> = unmask(path, acl, session.acl(path).await?)?.into();
-            let mut writes = vec![Write::Acl { path: path.clone(), acl: acl.clone(), version: *version, czxid: Some(stat.czxid) }];
+            let mut writes = vec![Write::Acl {
+                path: path.clone(),
+                acl: acl.clone(),
+                version: *version,
+                czxid: Some(stat.czxid),
+            }];
             let mut znodes = Vec::new();
             if let Some(count) = subtree_count {
                 znodes = read_tree(session, path, MAX_CHANGED_ZNODES).await?;
@@ -116,14 +138,16 @@ pub(crate) async fn writes(
                     czxid: Some(znode.stat.czxid),
                 }));
             }
-            let masked: Vec<String> = acl.iter().map(|entry| entry.clone().masked().to_string()).collect();
+            let masked: Vec<String> =
+                acl.iter().map(|entry| entry.clone().masked().to_string()).collect();
             let details = json!({ "znode": path, "acl": masked, "znodes": writes.len() });
             (writes, path.clone(), znodes.iter().any(is_ephemeral), details)
         }
         ZnodeChange::Quota { limits, version, .. } => {
             stat_unless_recreated(session, path, observed).await?;
             let writes = quota::writes(session, path, limits, *version).await?;
-            let limits: serde_json::Map<_, _> = limits.iter().map(|(limit, max)| (limit.key().to_owned(), json!(max))).collect();
+            let limits: serde_json::Map<_, _> =
+                limits.iter().map(|(limit, max)| (limit.key().to_owned(), json!(max))).collect();
             (writes, path.clone(), false, json!({ "znode": path, "quota": limits }))
         }
         ZnodeChange::Copy { to, .. } => {
@@ -144,9 +168,16 @@ pub(crate) async fn writes(
         ZnodeChange::Clear { limit, filter, after, previewed_at, .. } => {
             let now = previewed_at.map_or(now, |previewed_at| previewed_at.min(now));
             stat_unless_recreated(session, path, observed).await?;
-            let selection = Selection { parent: path, filter, newest: observed.newest, batch_size: *limit, now };
+            let selection = Selection {
+                parent: path,
+                filter,
+                newest: observed.newest,
+                batch_size: *limit,
+                now,
+            };
             let (writes, counts) = clear::batch(session, &selection, after).await?;
-            let mut details = json!({ "znode": path, "children": counts.deleted, "znodes": writes.len() });
+            let mut details =
+                json!({ "znode": path, "children": counts.deleted, "znodes": writes.len() });
             if *filter != ClearFilter::default() {
                 details["filter"] = json!(filter);
             }
@@ -167,10 +198,17 @@ pub(crate) async fn writes(
                     let stat = stat_unless_recreated(session, path, observed).await?;
                     if stat.num_children > 0 {
                         let children = u64::from(stat.num_children.unsigned_abs());
-                        return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NotEmpty { children }));
+                        return Err(ZnodeAccessError::blocked(
+                            path,
+                            ZnodeBlocker::NotEmpty { children },
+                        ));
                     }
                     check_version(path, version.unwrap_or(stat.version), stat.version)?;
-                    let delete = Write::Delete { path: path.clone(), version: stat.version, czxid: Some(stat.czxid) };
+                    let delete = Write::Delete {
+                        path: path.clone(),
+                        version: stat.version,
+                        czxid: Some(stat.czxid),
+                    };
                     (vec![delete], stat.is_ephemeral())
                 }
             };
@@ -182,18 +220,31 @@ pub(crate) async fn writes(
     Ok(Prepared { writes, result_path, details, owner, cleared })
 }
 
-/// Reports a version conflict before anything is recorded. The write's own version check catches a later one.
+/// Reports a version conflict before anything is recorded. The write's own version check catches a
+/// later one.
 fn check_version(path: &ZnodePath, expected: i32, version: i32) -> Result<(), ZnodeAccessError> {
-    if expected == version { Ok(()) } else { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Changed { version })) }
+    if expected == version {
+        Ok(())
+    } else {
+        Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Changed { version }))
+    }
 }
 
-async fn stat_unless_recreated(session: &Session, path: &ZnodePath, observed: ObservedZxids) -> Result<Stat, ZnodeAccessError> {
+async fn stat_unless_recreated(
+    session: &Session,
+    path: &ZnodePath,
+    observed: ObservedZxids,
+) -> Result<Stat, ZnodeAccessError> {
     let stat = session.stat(path).await?;
     check_czxid(path, observed, &stat)?;
     Ok(stat)
 }
 
-fn check_czxid(path: &ZnodePath, observed: ObservedZxids, stat: &Stat) -> Result<(), ZnodeAccessError> {
+fn check_czxid(
+    path: &ZnodePath,
+    observed: ObservedZxids,
+    stat: &Stat,
+) -> Result<(), ZnodeAccessError> {
     if observed.czxid.is_none_or(|czxid| czxid == stat.czxid) {
         Ok(())
     } else {
@@ -210,14 +261,23 @@ fn check_tree_unchanged(
 ) -> Result<(), ZnodeAccessError> {
     znodes.first().map_or(Ok(()), |top| check_czxid(path, observed, &top.stat))?;
     let count = znodes.len() as u64;
-    let has_newer = observed.newest.is_some_and(|newest| znodes.iter().any(|znode| znode.stat.czxid > newest));
-    if count == observed_count && !has_newer { Ok(()) } else { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::CountChanged { count })) }
+    let has_newer =
+        observed.newest.is_some_and(|newest| znodes.iter().any(|znode| znode.stat.czxid > newest));
+    if count == observed_count && !has_newer {
+        Ok(())
+    } else {
+        Err(ZnodeAccessError::blocked(path, ZnodeBlocker::CountChanged { count }))
+    }
 }
 
 pub fn deletes(znodes: &[WalkEntry]) -> Vec<Write> {
     znodes
         .iter()
         .rev()
-        .map(|znode| Write::Delete { path: znode.path.clone(), version: znode.stat.version, czxid: Some(znode.stat.czxid) })
+        .map(|znode| Write::Delete {
+            path: znode.path.clone(),
+            version: znode.stat.version,
+            czxid: Some(znode.stat.czxid),
+        })
         .collect()
 }

@@ -1,7 +1,7 @@
 //! Compares requested writes with the current znodes, for their approver.
 //!
-//! New data is shown only to the requester and to approvers, so that declining a copy keeps its source private. Even they see it only if
-//! their credentials could read it afterwards.
+//! New data is shown only to the requester and to approvers, so that declining a copy keeps its
+//! source private. Even they see it only if their credentials could read it afterwards.
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
@@ -10,7 +10,9 @@ use menagerie_model::{
     requests::direct_change::ZnodeEffect,
     znodes::{Acl, change::ZnodeMode},
 };
-use menagerie_view::requests::direct_change::{DataPreview, DirectPreview, WriteKind, WritePreview};
+use menagerie_view::requests::direct_change::{
+    DataPreview, DirectPreview, WriteKind, WritePreview,
+};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{ReadError, Write},
@@ -43,15 +45,32 @@ impl ZnodeService {
     ) -> Result<DirectPreview> {
         let name = &preview.change.ensemble;
         let are_acls_skipped = self.are_acls_skipped(name);
-        let shows_data = cx.account() == requested.requester || cx.rights().may(Verb::Approve, name);
+        let shows_data =
+            cx.account() == requested.requester || cx.rights().may(Verb::Approve, name);
         let read = || async {
             let session = self.session(cx, name, &effect.path).await?;
             requested.check_versions(&session).await?;
-            Previewer { session: &session, are_acls_skipped, shows_data, remaining_bytes: MAX_COMPARED_BYTES }.list(&requested.writes).await
+            Previewer {
+                session: &session,
+                are_acls_skipped,
+                shows_data,
+                remaining_bytes: MAX_COMPARED_BYTES,
+            }
+            .list(&requested.writes)
+            .await
         };
-        let writes = self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &effect.path))?;
+        let writes = self
+            .retry_if_lost(name, read)
+            .await
+            .map_err(|error| error.into_error(name, &effect.path))?;
         let omitted = (requested.writes.len() - writes.len()) as u64;
-        Ok(DirectPreview { writes, omitted, counters: requested.counters.len() as u64, no_undo: requested.no_undo, ..preview })
+        Ok(DirectPreview {
+            writes,
+            omitted,
+            counters: requested.counters.len() as u64,
+            no_undo: requested.no_undo,
+            ..preview
+        })
     }
 }
 
@@ -86,16 +105,29 @@ impl Previewer<'_> {
         };
         Ok(match write {
             Write::Create { data, acl, mode, ttl_s, .. } => {
-                let is_readable = self.are_acls_skipped || self.session.identity.is_granted(acl, |entry| entry.read);
-                let data = Some(self.compare(is_readable.then_some(&[][..]), data.as_deref().unwrap_or_default()));
-                WritePreview { kind: WriteKind::Create, data, acl: diff_acl(&[], acl), mode: *mode, ttl_s: *ttl_s, ..base }
+                let is_readable = self.are_acls_skipped
+                    || self.session.identity.is_granted(acl, |entry| entry.read);
+                let data =
+                    Some(self.compare(
+                        is_readable.then_some(&[][..]),
+                        data.as_deref().unwrap_or_default(),
+                    ));
+                WritePreview {
+                    kind: WriteKind::Create,
+                    data,
+                    acl: diff_acl(&[], acl),
+                    mode: *mode,
+                    ttl_s: *ttl_s,
+                    ..base
+                }
             }
             Write::Set { path, data, .. } => {
                 let current = match self.session.data_and_stat(path).await {
                     Err(ReadError::NoAuth) => None,
                     current => Some(current?.0.unwrap_or_default()),
                 };
-                let data = Some(self.compare(current.as_deref(), data.as_deref().unwrap_or_default()));
+                let data =
+                    Some(self.compare(current.as_deref(), data.as_deref().unwrap_or_default()));
                 WritePreview { kind: WriteKind::SetData, data, ..base }
             }
             Write::Acl { path, acl, .. } => {
@@ -132,7 +164,17 @@ impl Previewer<'_> {
 /// Compares before masking, so that a new password shows as a removed and an added entry.
 fn diff_acl(current: &[Acl], new: &[Acl]) -> Vec<DiffLine> {
     let text = |entry: &Acl| entry.clone().masked().to_string();
-    let removed = current.iter().filter(|entry| !new.contains(entry)).take(MAX_REMOVED_ENTRIES).map(|entry| DiffLine::Removed(text(entry)));
-    let others = new.iter().map(|entry| if current.contains(entry) { DiffLine::Same(text(entry)) } else { DiffLine::Added(text(entry)) });
+    let removed = current
+        .iter()
+        .filter(|entry| !new.contains(entry))
+        .take(MAX_REMOVED_ENTRIES)
+        .map(|entry| DiffLine::Removed(text(entry)));
+    let others = new.iter().map(|entry| {
+        if current.contains(entry) {
+            DiffLine::Same(text(entry))
+        } else {
+            DiffLine::Added(text(entry))
+        }
+    });
     removed.chain(others).collect()
 }

@@ -1,7 +1,9 @@
-//! Puts prepared writes before the policies, and applies them at once or stores them with a request.
+//! Puts prepared writes before the policies, and applies them at once or stores them with a
+//! request.
 //!
-//! The rules are chosen by the writes, not by the form that produced them: a move also deletes, and so does the undo of a creation.
-//! A request holds the writes themselves, each with the version that it expects, so exactly what was approved is applied.
+//! The rules are chosen by the writes, not by the form that produced them: a move also deletes, and
+//! so does the undo of a creation. A request holds the writes themselves, each with the version
+//! that it expects, so exactly what was approved is applied.
 
 use std::collections::HashMap;
 
@@ -11,7 +13,9 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, Verb,
-    requests::direct_change::{Effect, MAX_BYTES, MAX_DATA_WRITES, MAX_WRITES, ZnodeEffect, common_ancestor},
+    requests::direct_change::{
+        Effect, MAX_BYTES, MAX_DATA_WRITES, MAX_WRITES, ZnodeEffect, common_ancestor,
+    },
     znodes::{
         Stat, ZnodePath,
         change::{NoUndo, ZnodeBlocker, ZnodeMode},
@@ -33,7 +37,8 @@ use crate::{
     znodes::{ZnodeService, versions},
 };
 
-/// The payload of a request: the writes, and the parts of their [`ChangeRecord`] that the request lacks.
+/// The payload of a request: the writes, and the parts of their [`ChangeRecord`] that the request
+/// lacks.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct RequestedWrites {
     pub(super) writes: Vec<Write>,
@@ -48,7 +53,8 @@ pub(crate) struct RequestedWrites {
 }
 
 impl ZnodeService {
-    /// Applies authorised writes if the policies allow it now, or files a request. `session` was opened for the znode `selected`.
+    /// Applies authorised writes if the policies allow it now, or files a request. `session` was
+    /// opened for the znode `selected`.
     pub(in crate::znodes) async fn submit_writes(
         &self,
         cx: &RequestContext,
@@ -59,32 +65,51 @@ impl ZnodeService {
         record: ChangeRecord<'_>,
     ) -> Result<Submitted<AppliedChange>> {
         versions::complete(&mut writes);
-        // An undo may hold the only copy of the data, so it goes ahead and reports the version afterwards.
+        // An undo may hold the only copy of the data, so it goes ahead and reports the version
+        // afterwards.
         if record.undoes.is_none() {
             versions::check(&writes)?;
         }
         let mut verbs: Vec<Verb> = writes.iter().map(|write| required_verb(write).0).collect();
         verbs.dedup();
         let decision = self.requests().znode_decision(name, &verbs).await?;
-        let change = Change { action: record.action, reason: record.reason, ensemble: Some(name), details: record.details.clone() };
+        let change = Change {
+            action: record.action,
+            reason: record.reason,
+            ensemble: Some(name),
+            details: record.details.clone(),
+        };
         if self.requests().admit_change(cx, &change, decision.as_ref()).await? == Handling::Run {
-            return self.write_audited(cx, name, session, writes, record).await.map(Submitted::Started);
+            return self
+                .write_audited(cx, name, session, writes, record)
+                .await
+                .map(Submitted::Started);
         }
         if !fits_request(&writes, &record.counters) {
             return Err(blocked(selected, ZnodeBlocker::TooLargeToRequest));
         }
         if self.access().credentials().cipher().is_none()
-            && let Some(secret) = writes.iter().find(|write| !matches!(write, Write::Delete { .. }) && self.is_secret(write.path()))
+            && let Some(secret) = writes.iter().find(|write| {
+                !matches!(write, Write::Delete { .. }) && self.is_secret(write.path())
+            })
         {
             return Err(blocked(secret.path(), ZnodeBlocker::SecretNeedsKey));
         }
         let no_undo = self.check_size_and_undo(name, &session, &writes, &record).await?.undo.err();
-        let effect = Effect::Znodes(describe(selected, &writes, &record, |verb| cx.rights().paths(verb, name)));
+        let effect = Effect::Znodes(describe(selected, &writes, &record, |verb| {
+            cx.rights().paths(verb, name)
+        }));
         // An undo is the only change that takes no reason.
-        let reason = record.undoes.map_or_else(|| record.reason.to_owned(), |number| format!("undo #{number}"));
+        let reason = record
+            .undoes
+            .map_or_else(|| record.reason.to_owned(), |number| format!("undo #{number}"));
         let payload = self.requests().encode_payload(&RequestedWrites {
             writes,
-            counters: record.counters.into_iter().map(|counter| (counter.parent, counter.next)).collect(),
+            counters: record
+                .counters
+                .into_iter()
+                .map(|counter| (counter.parent, counter.next))
+                .collect(),
             no_undo,
             requester: cx.account(),
             result_path: record.path,
@@ -92,7 +117,9 @@ impl ZnodeService {
             undoes: record.undoes,
             cleared_children: record.clears.map(|planned| planned.deleted),
         })?;
-        self.requests().request_effect(cx, name, effect, decision.as_ref(), &reason, Some(payload)).await
+        self.requests()
+            .request_effect(cx, name, effect, decision.as_ref(), &reason, Some(payload))
+            .await
     }
 
     /// Fails if a znode has changed since the writes were requested.
@@ -103,8 +130,13 @@ impl ZnodeService {
         effect: &ZnodeEffect,
         requested: &RequestedWrites,
     ) -> Result<()> {
-        let check = || async { requested.check_versions(&self.session(cx, name, &effect.path).await?).await };
-        self.retry_if_lost(name, check).await.map(drop).map_err(|error| error.into_error(name, &effect.path))
+        let check = || async {
+            requested.check_versions(&self.session(cx, name, &effect.path).await?).await
+        };
+        self.retry_if_lost(name, check)
+            .await
+            .map(drop)
+            .map_err(|error| error.into_error(name, &effect.path))
     }
 
     pub(crate) async fn run_writes(
@@ -116,12 +148,16 @@ impl ZnodeService {
         reason: &str,
     ) -> Result<()> {
         let session = self.require_session(cx, name, &effect.path).await?;
-        let counters = requested.check_versions(&session).await.map_err(|error| error.into_error(name, &effect.path))?;
+        let counters = requested
+            .check_versions(&session)
+            .await
+            .map_err(|error| error.into_error(name, &effect.path))?;
         raise_counters(&mut requested.writes, &effect.path, &counters);
         let mut clears = None;
         if requested.cleared_children.is_some() {
             let filter = requested.clear_filter()?;
-            let batch = clear::without_newest(&session, &effect.path, &filter, &requested.writes).await;
+            let batch =
+                clear::without_newest(&session, &effect.path, &filter, &requested.writes).await;
             let (writes, planned) = batch.map_err(|error| error.into_error(name, &effect.path))?;
             requested.writes = writes;
             clears = Some(planned);
@@ -132,7 +168,11 @@ impl ZnodeService {
             path: requested.result_path,
             details: requested.details,
             undoes: requested.undoes,
-            counters: requested.counters.into_iter().map(|(parent, next)| Counter { parent, next }).collect(),
+            counters: requested
+                .counters
+                .into_iter()
+                .map(|(parent, next)| Counter { parent, next })
+                .collect(),
             needs_undo: requested.no_undo.is_none(),
             clears,
         };
@@ -144,13 +184,19 @@ impl RequestedWrites {
     /// Returns the filter that selected the children to delete.
     fn clear_filter(&self) -> Result<ClearFilter> {
         let Some(filter) = self.details.get("filter") else { return Ok(ClearFilter::default()) };
-        ClearFilter::deserialize(filter).map_err(|error| Error::internal("could not read the filter of a request").with_source(error))
+        ClearFilter::deserialize(filter).map_err(|error| {
+            Error::internal("could not read the filter of a request").with_source(error)
+        })
     }
 
-    /// Checks every znode before the first write, so that a change of several transactions doesn't stop halfway.
+    /// Checks every znode before the first write, so that a change of several transactions doesn't
+    /// stop halfway.
     ///
     /// Returns the sequence counters of the znodes to delete, which a move carries over.
-    pub(super) async fn check_versions(&self, session: &Session) -> Result<HashMap<ZnodePath, u32>, ZnodeAccessError> {
+    pub(super) async fn check_versions(
+        &self,
+        session: &Session,
+    ) -> Result<HashMap<ZnodePath, u32>, ZnodeAccessError> {
         let mut counters = HashMap::new();
         session.sync().await?;
         // Clearing skips the children that clients have changed or consumed.
@@ -158,7 +204,12 @@ impl RequestedWrites {
             return Ok(counters);
         }
         let mut deleted_children: HashMap<ZnodePath, i32> = HashMap::new();
-        for parent in self.writes.iter().filter(|write| matches!(write, Write::Delete { .. })).filter_map(|write| write.path().parent()) {
+        for parent in self
+            .writes
+            .iter()
+            .filter(|write| matches!(write, Write::Delete { .. }))
+            .filter_map(|write| write.path().parent())
+        {
             *deleted_children.entry(parent).or_default() += 1;
         }
         let paths: Vec<ZnodePath> = self.writes.iter().map(|write| write.path().clone()).collect();
@@ -169,10 +220,13 @@ impl RequestedWrites {
                 StatResult::NotFound if !matches!(write, Write::Create { .. }) => {
                     return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::Deleted));
                 }
-                // An approver may lack the requester's credentials. ZooKeeper still checks the version of each write.
+                // An approver may lack the requester's credentials. ZooKeeper still checks the
+                // version of each write.
                 StatResult::NotFound | StatResult::Denied => continue,
             };
-            if let Some(blocker) = find_conflict(write, &stat, deleted_children.get(path).copied().unwrap_or(0)) {
+            if let Some(blocker) =
+                find_conflict(write, &stat, deleted_children.get(path).copied().unwrap_or(0))
+            {
                 return Err(ZnodeAccessError::blocked(path, blocker));
             }
             if matches!(write, Write::Delete { .. }) {
@@ -186,10 +240,16 @@ impl RequestedWrites {
 /// Returns why a write can't be applied to the existing znode, if it can't.
 fn find_conflict(write: &Write, stat: &Stat, deleted_children: i32) -> Option<ZnodeBlocker> {
     let (expected, version) = match write {
-        Write::Create { mode, .. } => return (*mode != ZnodeMode::Sequential).then_some(ZnodeBlocker::Exists),
-        _ if write.czxid().is_some_and(|czxid| czxid != stat.czxid) => return Some(ZnodeBlocker::Recreated),
+        Write::Create { mode, .. } => {
+            return (*mode != ZnodeMode::Sequential).then_some(ZnodeBlocker::Exists);
+        }
+        _ if write.czxid().is_some_and(|czxid| czxid != stat.czxid) => {
+            return Some(ZnodeBlocker::Recreated);
+        }
         Write::Delete { .. } if stat.num_children > deleted_children => {
-            return Some(ZnodeBlocker::NotEmpty { children: stat.num_children.unsigned_abs().into() });
+            return Some(ZnodeBlocker::NotEmpty {
+                children: stat.num_children.unsigned_abs().into(),
+            });
         }
         Write::Set { version, .. } | Write::Delete { version, .. } => (*version, stat.version),
         Write::Acl { version, .. } => (*version, stat.aversion),
@@ -211,29 +271,62 @@ pub(super) const fn sets_data(write: &Write) -> bool {
 }
 
 fn fits_request(writes: &[Write], counters: &[Counter]) -> bool {
-    let bytes: usize = writes.iter().map(Write::bytes).chain(counters.iter().map(|counter| counter.parent.as_str().len())).sum();
+    let bytes: usize = writes
+        .iter()
+        .map(Write::bytes)
+        .chain(counters.iter().map(|counter| counter.parent.as_str().len()))
+        .sum();
     writes.len().max(counters.len()) <= MAX_WRITES
         && writes.iter().filter(|write| sets_data(write)).count() <= MAX_DATA_WRITES
         && bytes <= MAX_BYTES
 }
 
-/// Summarises writes. `granted` returns the subtrees in which the requester has a verb; the writes within each are merged into one path.
-fn describe(selected: &ZnodePath, writes: &[Write], record: &ChangeRecord<'_>, granted: impl Fn(Verb) -> Vec<ZnodePath>) -> ZnodeEffect {
+/// Summarises writes. `granted` returns the subtrees in which the requester has a verb; the writes
+/// within each are merged into one path.
+fn describe(
+    selected: &ZnodePath,
+    writes: &[Write],
+    record: &ChangeRecord<'_>,
+    granted: impl Fn(Verb) -> Vec<ZnodePath>,
+) -> ZnodeEffect {
     // The parents of a quota record mirror ancestors that the requester needs no rights to.
-    let is_quota_parent = |write: &Write| quota::target_path(write.path()).is_some() && !quota::is_record(write.path());
+    let is_quota_parent = |write: &Write| {
+        quota::target_path(write.path()).is_some() && !quota::is_record(write.path())
+    };
     let counters = record.counters.iter().map(|counter| (Verb::ZnodeWrite, counter.parent.clone()));
-    let mut needed: Vec<_> = writes.iter().filter(|write| !is_quota_parent(write)).map(required_verb).chain(counters).collect();
+    let mut needed: Vec<_> = writes
+        .iter()
+        .filter(|write| !is_quota_parent(write))
+        .map(required_verb)
+        .chain(counters)
+        .collect();
     let mut verbs = Vec::new();
     for verb in [Verb::ZnodeWrite, Verb::ZnodeDelete] {
-        // The root catches the writes whose role has just ended, so that none goes unchecked at the start.
+        // The root catches the writes whose role has just ended, so that none goes unchecked at the
+        // start.
         for subtree in granted(verb).into_iter().chain([ZnodePath::root()]) {
-            let paths = needed.extract_if(.., |(needed, path)| *needed == verb && subtree.contains(path)).map(|(_, path)| path);
-            verbs.extend(paths.reduce(|ancestor, path| common_ancestor(ancestor, &path)).map(|ancestor| (verb, ancestor)));
+            let paths = needed
+                .extract_if(.., |(needed, path)| *needed == verb && subtree.contains(path))
+                .map(|(_, path)| path);
+            verbs.extend(
+                paths
+                    .reduce(|ancestor, path| common_ancestor(ancestor, &path))
+                    .map(|ancestor| (verb, ancestor)),
+            );
         }
     }
-    let created = writes.iter().filter(|write| matches!(write, Write::Create { .. })).count() as u64;
-    let deleted = writes.iter().filter(|write| matches!(write, Write::Delete { .. })).count() as u64;
-    ZnodeEffect { action: record.action, path: selected.clone(), verbs, created, changed: writes.len() as u64 - created - deleted, deleted }
+    let created =
+        writes.iter().filter(|write| matches!(write, Write::Create { .. })).count() as u64;
+    let deleted =
+        writes.iter().filter(|write| matches!(write, Write::Delete { .. })).count() as u64;
+    ZnodeEffect {
+        action: record.action,
+        path: selected.clone(),
+        verbs,
+        created,
+        changed: writes.len() as u64 - created - deleted,
+        deleted,
+    }
 }
 
 #[cfg(test)]
@@ -247,7 +340,13 @@ mod tests {
     }
 
     fn set(text: &str, bytes: usize) -> Write {
-        Write::Set { path: path(text), data: Some(vec![0; bytes]), version: 0, czxid: None, final_version: None }
+        Write::Set {
+            path: path(text),
+            data: Some(vec![0; bytes]),
+            version: 0,
+            czxid: None,
+            final_version: None,
+        }
     }
 
     fn delete(text: &str) -> Write {
@@ -267,20 +366,32 @@ mod tests {
             clears: None,
         };
         for (writes, expected) in [
-            (vec![set("/a/x/1", 0), set("/a/x/2", 0), set("/b/y", 0)], "znode_write /a/x, znode_write /b/y"),
-            (vec![set("/b/y", 0), delete("/a/x/1"), delete("/a/x")], "znode_write /b/y, znode_delete /a/x"),
-            (vec![set("/zookeeper/quota/a", 0), delete("/zookeeper/quota/a/x/zookeeper_limits")], "znode_write /a/x"),
+            (
+                vec![set("/a/x/1", 0), set("/a/x/2", 0), set("/b/y", 0)],
+                "znode_write /a/x, znode_write /b/y",
+            ),
+            (
+                vec![set("/b/y", 0), delete("/a/x/1"), delete("/a/x")],
+                "znode_write /b/y, znode_delete /a/x",
+            ),
+            (
+                vec![set("/zookeeper/quota/a", 0), delete("/zookeeper/quota/a/x/zookeeper_limits")],
+                "znode_write /a/x",
+            ),
             (vec![delete("/c")], "znode_delete /c"),
         ] {
             let effect = describe(&record.path, &writes, &record, |_| vec![path("/a"), path("/b")]);
-            let verbs: Vec<String> = effect.verbs.iter().map(|(verb, path)| format!("{} {path}", verb.key())).collect();
+            let verbs: Vec<String> =
+                effect.verbs.iter().map(|(verb, path)| format!("{} {path}", verb.key())).collect();
             assert_eq!(verbs.join(", "), expected);
         }
     }
 
     #[test]
     fn request_is_limited_by_count_and_size() {
-        for (write, max) in [(delete("/a"), MAX_WRITES), (set("/a", 1), MAX_DATA_WRITES), (set("/a", 1_000_000), 2)] {
+        for (write, max) in
+            [(delete("/a"), MAX_WRITES), (set("/a", 1), MAX_DATA_WRITES), (set("/a", 1_000_000), 2)]
+        {
             assert!(fits_request(&vec![write.clone(); max], &[]));
             assert!(!fits_request(&vec![write; max + 1], &[]));
         }
@@ -293,6 +404,10 @@ mod tests {
             r#""requester":"0199c0de-0000-7000-8000-000000000001","#,
             r#""result_path":"/a","details":{"znode":"/a"},"undoes":12,"cleared_children":null}"#
         );
-        assert_eq!(serde_json::to_string(&serde_json::from_str::<RequestedWrites>(stored).unwrap()).unwrap(), stored);
+        assert_eq!(
+            serde_json::to_string(&serde_json::from_str::<RequestedWrites>(stored).unwrap())
+                .unwrap(),
+            stored
+        );
     }
 }

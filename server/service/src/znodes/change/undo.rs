@@ -32,8 +32,14 @@ const CLOCK_SKEW_MS: i64 = 1_000;
 impl ZnodeService {
     /// Restores the state before a completed change, or before the completed part of one.
     ///
-    /// A delete in parts is undone as a whole, the last part first because it has the parents. A repeat continues an interrupted undo.
-    pub async fn undo_znode_change(&self, cx: &RequestContext, name: &EnsembleName, number: i64) -> Result<Submitted<AppliedChange>> {
+    /// A delete in parts is undone as a whole, the last part first because it has the parents. A
+    /// repeat continues an interrupted undo.
+    pub async fn undo_znode_change(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        number: i64,
+    ) -> Result<Submitted<AppliedChange>> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let parts = self.store.znode_change_parts(number).await?;
         let is_in_parts = parts.len() > 1;
@@ -51,22 +57,31 @@ impl ZnodeService {
             match Box::pin(self.undo_part(cx, name, part, &undo, writes)).await? {
                 PartUndo::Submitted(submitted @ Submitted::Requested(_)) => return Ok(submitted),
                 PartUndo::Submitted(Submitted::Started(applied)) => result = Ok(applied),
-                PartUndo::Nothing(blocker) if result.is_err() => result = Err(blocked(&undo.path, blocker)),
+                PartUndo::Nothing(blocker) if result.is_err() => {
+                    result = Err(blocked(&undo.path, blocker))
+                }
                 PartUndo::Nothing(_) => {}
             }
         }
         let mut applied = result?;
-        // Each child that is created advances its parent's counter, so the counters follow the last part.
+        // Each child that is created advances its parent's counter, so the counters follow the last
+        // part.
         if !counters.is_empty() {
             let session = self.require_session(cx, name, &applied.path).await?;
             let mut budget = MAX_COUNTER_STEPS;
-            applied.counters_behind = self.advance_counters(name, &session, &counters, &mut budget).await;
+            applied.counters_behind =
+                self.advance_counters(name, &session, &counters, &mut budget).await;
         }
         Ok(Submitted::Started(applied))
     }
 
     /// Fails if an undo would have to wait as a request, which holds only one part.
-    async fn refuse_request(&self, cx: &RequestContext, name: &EnsembleName, path: &ZnodePath) -> Result<()> {
+    async fn refuse_request(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        path: &ZnodePath,
+    ) -> Result<()> {
         let decision = self.requests().znode_decision(name, &[Verb::ZnodeWrite]).await?;
         match self.requests().admit(cx, decision.as_ref()) {
             Ok(Admission::Request) => Err(blocked(path, ZnodeBlocker::TooLargeToRequest)),
@@ -74,12 +89,17 @@ impl ZnodeService {
         }
     }
 
-    /// Returns no writes if none were kept. In a part, that means that it deleted nothing that can come back.
+    /// Returns no writes if none were kept. In a part, that means that it deleted nothing that can
+    /// come back.
     fn parse_undo(&self, number: i64, undo: &Undo) -> Result<Vec<Write>> {
         let Some(writes) = &undo.writes else { return Ok(Vec::new()) };
         // The parser's message could quote the data of a znode.
-        let parsed = serde_json::from_str::<Vec<Write>>(writes).map_err(|_| "the writes that undo it are not understood");
-        self.store.unreadable.check("znode_change", number, parsed).map_err(|_| blocked(&undo.path, ZnodeBlocker::NoUndoData))
+        let parsed = serde_json::from_str::<Vec<Write>>(writes)
+            .map_err(|_| "the writes that undo it are not understood");
+        self.store
+            .unreadable
+            .check("znode_change", number, parsed)
+            .map_err(|_| blocked(&undo.path, ZnodeBlocker::NoUndoData))
     }
 
     async fn undo_part(
@@ -108,7 +128,8 @@ impl ZnodeService {
         let map_error = |error: ZnodeAccessError| error.into_error(name, &undo.path);
         let mut counters = Vec::new();
         if let Some(completed_at) = completed_at {
-            let current = check_unchanged(&session, &mut writes, completed_at).await.map_err(map_error)?;
+            let current =
+                check_unchanged(&session, &mut writes, completed_at).await.map_err(map_error)?;
             raise_counters(&mut writes, &undo.path, &current);
         } else {
             // An interrupted undo may have created a parent without its counter.
@@ -129,7 +150,10 @@ impl ZnodeService {
             needs_undo: false,
             clears: None,
         };
-        self.submit_writes(cx, name, &undo.path, session, writes, record).await.map(PartUndo::Submitted).map_err(as_superseded)
+        self.submit_writes(cx, name, &undo.path, session, writes, record)
+            .await
+            .map(PartUndo::Submitted)
+            .map_err(as_superseded)
     }
 }
 
@@ -144,8 +168,12 @@ fn take_counter(write: &mut Write) -> Option<Counter> {
     Some(Counter { next: sequence.take()?, parent: path.clone() })
 }
 
-/// Returns the writes whose znodes don't exist, and one for each znode that an interrupted undo has left below its version.
-async fn keep_missing(session: &Session, writes: Vec<Write>) -> Result<Vec<Write>, ZnodeAccessError> {
+/// Returns the writes whose znodes don't exist, and one for each znode that an interrupted undo has
+/// left below its version.
+async fn keep_missing(
+    session: &Session,
+    writes: Vec<Write>,
+) -> Result<Vec<Write>, ZnodeAccessError> {
     let paths: Vec<ZnodePath> = writes.iter().map(|write| write.path().clone()).collect();
     session.sync().await?;
     let results = session.stats(&paths).await?;
@@ -153,19 +181,29 @@ async fn keep_missing(session: &Session, writes: Vec<Write>) -> Result<Vec<Write
     for (write, result) in writes.into_iter().zip(results) {
         if result == StatResult::NotFound {
             missing.push(write);
-        } else if let Write::Create { path, data, final_version: final_version @ Some(_), .. } = write {
+        } else if let Write::Create { path, data, final_version: final_version @ Some(_), .. } =
+            write
+        {
             let (present, stat) = session.data_and_stat(&path).await?;
             if present == data && Some(stat.version) < final_version {
-                missing.push(Write::Set { path, data, version: stat.version, czxid: Some(stat.czxid), final_version });
+                missing.push(Write::Set {
+                    path,
+                    data,
+                    version: stat.version,
+                    czxid: Some(stat.czxid),
+                    final_version,
+                });
             }
         }
     }
     Ok(missing)
 }
 
-/// Checks every znode before the first write, so that an undo of several transactions doesn't stop halfway. Returns their counters.
+/// Checks every znode before the first write, so that an undo of several transactions doesn't stop
+/// halfway. Returns their counters.
 ///
-/// Undos stored by release 8ac5f9c have no `czxid`. They take that of the current znode, if it was created before the change ended.
+/// Undos stored by release 8ac5f9c have no `czxid`. They take that of the current znode, if it was
+/// created before the change ended.
 async fn check_unchanged(
     session: &Session,
     writes: &mut [Write],
@@ -174,7 +212,11 @@ async fn check_unchanged(
     let is_single = writes.len() == 1;
     let paths: Vec<ZnodePath> = writes.iter().map(|write| write.path().clone()).collect();
     let mut deleted_children: HashMap<ZnodePath, i32> = HashMap::new();
-    for parent in writes.iter().filter(|write| matches!(write, Write::Delete { .. })).filter_map(|write| write.path().parent()) {
+    for parent in writes
+        .iter()
+        .filter(|write| matches!(write, Write::Delete { .. }))
+        .filter_map(|write| write.path().parent())
+    {
         *deleted_children.entry(parent).or_default() += 1;
     }
     let mut counters = HashMap::new();
@@ -182,19 +224,29 @@ async fn check_unchanged(
     for ((write, result), path) in writes.iter_mut().zip(session.stats(&paths).await?).zip(&paths) {
         let is_acl = matches!(write, Write::Acl { .. });
         let is_unchanged = match (write, result) {
-            (Write::Delete { .. }, StatResult::Stat(stat)) if stat.num_children > deleted_children.get(path).copied().unwrap_or(0) => false,
+            (Write::Delete { .. }, StatResult::Stat(stat))
+                if stat.num_children > deleted_children.get(path).copied().unwrap_or(0) =>
+            {
+                false
+            }
             (_, StatResult::Denied) => return Err(ZnodeAccessError::Denied(path.clone())),
             (Write::Create { .. }, result) => result == StatResult::NotFound,
             (_, StatResult::NotFound) => false,
             (
-                Write::Set { version, czxid, .. } | Write::Acl { version, czxid, .. } | Write::Delete { version, czxid, .. },
+                Write::Set { version, czxid, .. }
+                | Write::Acl { version, czxid, .. }
+                | Write::Delete { version, czxid, .. },
                 StatResult::Stat(stat),
             ) => {
-                let is_same = czxid.map_or(stat.ctime <= completed_at.plus_ms(CLOCK_SKEW_MS), |czxid| czxid == stat.czxid);
+                let is_same = czxid
+                    .map_or(stat.ctime <= completed_at.plus_ms(CLOCK_SKEW_MS), |czxid| {
+                        czxid == stat.czxid
+                    });
                 *czxid = Some(stat.czxid);
                 counters.insert(path.clone(), stat.next_sequence());
                 // A single write is atomic, and ZooKeeper checks its version.
-                is_same && (is_single || *version == if is_acl { stat.aversion } else { stat.version })
+                is_same
+                    && (is_single || *version == if is_acl { stat.aversion } else { stat.version })
             }
         };
         if !is_unchanged {
@@ -204,13 +256,19 @@ async fn check_unchanged(
     Ok(counters)
 }
 
-/// Raises the sequence counters in stored writes that move the subtree at `source`, so that numbers issued since are not reused.
-pub(super) fn raise_counters(writes: &mut [Write], source: &ZnodePath, counters: &HashMap<ZnodePath, u32>) {
+/// Raises the sequence counters in stored writes that move the subtree at `source`, so that numbers
+/// issued since are not reused.
+pub(super) fn raise_counters(
+    writes: &mut [Write],
+    source: &ZnodePath,
+    counters: &HashMap<ZnodePath, u32>,
+) {
     let Some(Write::Create { path: origin, .. }) = writes.first() else { return };
     let origin = origin.clone();
     for write in writes {
         if let Write::Create { path, sequence, .. } = write {
-            *sequence = (*sequence).max(path.rebase(&origin, source).and_then(|moved| counters.get(&moved).copied()));
+            *sequence = (*sequence)
+                .max(path.rebase(&origin, source).and_then(|moved| counters.get(&moved).copied()));
         }
     }
 }
@@ -218,9 +276,10 @@ pub(super) fn raise_counters(writes: &mut [Write], source: &ZnodePath, counters:
 fn as_superseded(error: Error) -> Error {
     match error.kind {
         AppError::NoZnode { path }
-        | AppError::ZnodeBlocked { path, blocker: ZnodeBlocker::Changed { .. } | ZnodeBlocker::Recreated | ZnodeBlocker::Exists } => {
-            blocked(&path, ZnodeBlocker::Superseded)
-        }
+        | AppError::ZnodeBlocked {
+            path,
+            blocker: ZnodeBlocker::Changed { .. } | ZnodeBlocker::Recreated | ZnodeBlocker::Exists,
+        } => blocked(&path, ZnodeBlocker::Superseded),
         _ => error,
     }
 }

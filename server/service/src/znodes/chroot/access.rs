@@ -1,4 +1,5 @@
-//! Takes the access to a chroot away: from all clients while it is saved, or from a deleted tenant for good.
+//! Takes the access to a chroot away: from all clients while it is saved, or from a deleted tenant
+//! for good.
 
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
@@ -17,12 +18,15 @@ const MAX_PASSES: usize = 10;
 type Rewrite<'a> = &'a (dyn Fn(&ZnodePath, Vec<Acl>) -> Vec<Acl> + Sync);
 
 impl SharedTree {
-    /// Locks every client out of a chroot, beginning with its root. Once that succeeds, only the super-user can change anything there.
+    /// Locks every client out of a chroot, beginning with its root. Once that succeeds, only the
+    /// super-user can change anything there.
     pub async fn freeze(&self, chroot: &ZnodePath) -> Result<()> {
         if self.rewrite_acls(chroot, &|_, acl| freeze_acl(acl)).await? {
             Ok(())
         } else {
-            Err(Error::internal("could not lock the clients out of a chroot, because they keep creating znodes"))
+            Err(Error::internal(
+                "could not lock the clients out of a chroot, because they keep creating znodes",
+            ))
         }
     }
 
@@ -30,34 +34,60 @@ impl SharedTree {
         Ok(self.acl(chroot).await?.is_some_and(|acl| acl.iter().any(is_frozen)))
     }
 
-    /// Undoes a whole or partial freeze. The root comes last, so that it still counts as frozen after an interruption.
+    /// Undoes a whole or partial freeze. The root comes last, so that it still counts as frozen
+    /// after an interruption.
     pub async fn thaw(&self, chroot: &ZnodePath) -> Result<()> {
         if !self.is_frozen(chroot).await? {
             return Ok(());
         }
-        self.rewrite_acls(chroot, &|path, acl| if path == chroot { acl } else { thaw_acl(acl) }).await?;
+        self.rewrite_acls(chroot, &|path, acl| if path == chroot { acl } else { thaw_acl(acl) })
+            .await?;
         let Some(acl) = self.acl(chroot).await? else { return Ok(()) };
-        self.write(&[Write::Acl { path: chroot.clone(), acl: thaw_acl(acl).into(), version: ANY_VERSION, czxid: None }]).await
+        self.write(&[Write::Acl {
+            path: chroot.clone(),
+            acl: thaw_acl(acl).into(),
+            version: ANY_VERSION,
+            czxid: None,
+        }])
+        .await
     }
 
-    /// Returns whether a persistent znode in a chroot admits clients without a login. [`Self::revoke`] wouldn't keep a tenant from it.
+    /// Returns whether a persistent znode in a chroot admits clients without a login.
+    /// [`Self::revoke`] wouldn't keep a tenant from it.
     pub async fn is_open_to_any_login(&self, chroot: &ZnodePath) -> Result<bool> {
         let mut walk = Walk::new(chroot);
-        while let Some(znodes) = read_acls(&self.session, &mut walk).await.map_err(|error| self.to_error(error, chroot))? {
-            if znodes.iter().any(|znode| !znode.stat.is_ephemeral() && is_open_to_any_login(&znode.acl)) {
+        while let Some(znodes) = read_acls(&self.session, &mut walk)
+            .await
+            .map_err(|error| self.to_error(error, chroot))?
+        {
+            if znodes
+                .iter()
+                .any(|znode| !znode.stat.is_ephemeral() && is_open_to_any_login(&znode.acl))
+            {
                 return Ok(true);
             }
         }
         Ok(false)
     }
 
-    /// Takes every permission from a tenant's user. Its entries stay, so that no ACL becomes empty, and the chroot tells whose it was.
+    /// Takes every permission from a tenant's user. Its entries stay, so that no ACL becomes empty,
+    /// and the chroot tells whose it was.
     pub async fn revoke(&self, tenant: &Tenant) -> Result<()> {
-        let revoked = Acl { read: false, write: false, create: false, delete: false, admin: false, ..tenant.acl_entry() };
-        let rewrite = |_: &ZnodePath, acl: Vec<Acl>| -> Vec<Acl> {
-            acl.into_iter().map(|entry| if tenant.is_named_by(&entry) { revoked.clone() } else { entry }).collect()
+        let revoked = Acl {
+            read: false,
+            write: false,
+            create: false,
+            delete: false,
+            admin: false,
+            ..tenant.acl_entry()
         };
-        // Below a znode that is open to everyone, the tenant can go on creating others. That must not hold up its deletion.
+        let rewrite = |_: &ZnodePath, acl: Vec<Acl>| -> Vec<Acl> {
+            acl.into_iter()
+                .map(|entry| if tenant.is_named_by(&entry) { revoked.clone() } else { entry })
+                .collect()
+        };
+        // Below a znode that is open to everyone, the tenant can go on creating others. That must
+        // not hold up its deletion.
         self.rewrite_acls(&tenant.chroot, &rewrite).await?;
         self.rewrite_acls(&quota::storage_path(&tenant.chroot), &rewrite).await.map(drop)
     }
@@ -67,7 +97,10 @@ impl SharedTree {
         for _ in 0..MAX_PASSES {
             let mut is_settled = true;
             let mut walk = Walk::new(root);
-            while let Some(znodes) = read_acls(&self.session, &mut walk).await.map_err(|error| self.to_error(error, root))? {
+            while let Some(znodes) = read_acls(&self.session, &mut walk)
+                .await
+                .map_err(|error| self.to_error(error, root))?
+            {
                 let mut writes = Vec::new();
                 for ZnodeAcl { path, acl, stat } in znodes {
                     let rewritten = rewrite(&path, acl.clone());
@@ -92,7 +125,9 @@ impl SharedTree {
 
     async fn write_unless_changed(&self, write: Write) -> Result<()> {
         match self.session.write(&[write], &mut Vec::new()).await {
-            Err(error) if !matches!(error.cause, Cause::NoNode | Cause::BadVersion) => Err(self.to_write_error(error)),
+            Err(error) if !matches!(error.cause, Cause::NoNode | Cause::BadVersion) => {
+                Err(self.to_write_error(error))
+            }
             _ => Ok(()),
         }
     }

@@ -1,4 +1,5 @@
-//! Finds the znodes of a tenant that others may read or write, and closes them as ordinary changes of ACLs.
+//! Finds the znodes of a tenant that others may read or write, and closes them as ordinary changes
+//! of ACLs.
 
 use std::mem::take;
 
@@ -6,7 +7,9 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{EnsembleName, Verb, audit::AuditAction, error::AppError, tenants::Tenant, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Verb, audit::AuditAction, error::AppError, tenants::Tenant, znodes::ZnodePath,
+};
 use menagerie_view::{
     requests::page::Submitted,
     tenants::{Closed, ClosingPlan},
@@ -21,7 +24,8 @@ use super::{ZnodeAcl, read_acls};
 use crate::znodes::{AppliedChange, ZnodeAccessError, ZnodeService, change::ChangeRecord};
 
 const MAX_LISTED_PATHS: usize = 20;
-/// A change ends once it has reached one of these. Both leave room for one more read within the limits of an undo and a request.
+/// A change ends once it has reached one of these. Both leave room for one more read within the
+/// limits of an undo and a request.
 const WRITES_PER_CHANGE: usize = 4_000;
 const BYTES_PER_CHANGE: usize = 1 << 20;
 
@@ -35,13 +39,23 @@ pub(crate) struct OpenZnodes {
 
 impl ZnodeService {
     /// Searches with the tenant's login. It doesn't authorize.
-    pub(crate) async fn find_open_znodes(&self, tenant: &Tenant, max_listed: usize) -> Result<OpenZnodes, ZnodeAccessError> {
+    pub(crate) async fn find_open_znodes(
+        &self,
+        tenant: &Tenant,
+        max_listed: usize,
+    ) -> Result<OpenZnodes, ZnodeAccessError> {
         Ok(search(&self.tenant_session(&tenant.name).await?, tenant, max_listed).await?)
     }
 
-    pub async fn plan_closing(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ClosingPlan> {
+    pub async fn plan_closing(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<ClosingPlan> {
         let (tenant, session) = self.open_for_closing(cx, name).await?;
-        let open = search(&session, &tenant, MAX_LISTED_PATHS).await.map_err(|error| to_error(name, error))?;
+        let open = search(&session, &tenant, MAX_LISTED_PATHS)
+            .await
+            .map_err(|error| to_error(name, error))?;
         Ok(ClosingPlan {
             znodes: open.count - open.locked,
             first: open.first,
@@ -51,21 +65,36 @@ impl ZnodeService {
         })
     }
 
-    /// Closes the open znodes in changes that can each be undone. If the policies ask for a request, it files only the first change.
+    /// Closes the open znodes in changes that can each be undone. If the policies ask for a
+    /// request, it files only the first change.
     ///
-    /// Ephemeral znodes get changes of their own, because the end of a session would keep the others from being undone.
-    pub async fn close_open_znodes(&self, cx: &RequestContext, name: &EnsembleName, reason: &str) -> Result<Submitted<Closed>> {
+    /// Ephemeral znodes get changes of their own, because the end of a session would keep the
+    /// others from being undone.
+    pub async fn close_open_znodes(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        reason: &str,
+    ) -> Result<Submitted<Closed>> {
         let (tenant, session) = self.open_for_closing(cx, name).await?;
         let reason = self.validate_znode_reason(name, reason).await?;
         let mut closed = Closed::default();
         let mut walk = Walk::new(&ZnodePath::root());
         let (mut persistent, mut ephemeral) = (Vec::new(), Vec::new());
         loop {
-            let znodes = read_acls(&session, &mut walk).await.map_err(|error| to_error(name, error))?;
+            let znodes =
+                read_acls(&session, &mut walk).await.map_err(|error| to_error(name, error))?;
             let has_ended = znodes.is_none();
             for ZnodeAcl { path, acl, stat } in znodes.into_iter().flatten() {
-                if tenant.is_open_to_others(&acl) && session.identity.is_granted(&acl, |entry| entry.admin) {
-                    let write = Write::Acl { path, acl: tenant.close(&acl).into(), version: stat.aversion, czxid: Some(stat.czxid) };
+                if tenant.is_open_to_others(&acl)
+                    && session.identity.is_granted(&acl, |entry| entry.admin)
+                {
+                    let write = Write::Acl {
+                        path,
+                        acl: tenant.close(&acl).into(),
+                        version: stat.aversion,
+                        czxid: Some(stat.czxid),
+                    };
                     if stat.is_ephemeral() { ephemeral.push(write) } else { persistent.push(write) }
                 }
             }
@@ -74,7 +103,8 @@ impl ZnodeService {
                     continue;
                 }
                 let count = writes.len() as u64;
-                match Box::pin(self.submit_closing(cx, name, &session, take(writes), reason)).await {
+                match Box::pin(self.submit_closing(cx, name, &session, take(writes), reason)).await
+                {
                     Ok(Submitted::Started(applied)) => {
                         closed.znodes += count;
                         closed.changes.push(applied.number);
@@ -83,7 +113,10 @@ impl ZnodeService {
                     // Locks come and go. The finding reports those that stay open.
                     Err(error)
                         if are_ephemeral
-                            && matches!(error.kind, AppError::NoZnode { .. } | AppError::ZnodeBlocked { .. })
+                            && matches!(
+                                error.kind,
+                                AppError::NoZnode { .. } | AppError::ZnodeBlocked { .. }
+                            )
                             && closed.znodes > 0 => {}
                     Err(error) => return Err(error),
                 }
@@ -94,7 +127,11 @@ impl ZnodeService {
         }
     }
 
-    async fn open_for_closing(&self, cx: &RequestContext, name: &EnsembleName) -> Result<(Tenant, Session)> {
+    async fn open_for_closing(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+    ) -> Result<(Tenant, Session)> {
         let root = ZnodePath::root();
         cx.authorize_at(Verb::ZnodeWrite, name, &root)?;
         let tenant = self.tenants().get_tenant(cx, name)?.tenant;
@@ -126,7 +163,11 @@ impl ZnodeService {
     }
 }
 
-async fn search(session: &Session, tenant: &Tenant, max_listed: usize) -> Result<OpenZnodes, ReadError> {
+async fn search(
+    session: &Session,
+    tenant: &Tenant,
+    max_listed: usize,
+) -> Result<OpenZnodes, ReadError> {
     let mut walk = Walk::new(&ZnodePath::root());
     let mut open = OpenZnodes::default();
     while let Some(znodes) = read_acls(session, &mut walk).await? {
@@ -142,7 +183,8 @@ async fn search(session: &Session, tenant: &Tenant, max_listed: usize) -> Result
 }
 
 fn is_full(writes: &[Write]) -> bool {
-    writes.len() >= WRITES_PER_CHANGE || writes.iter().map(Write::bytes).sum::<usize>() >= BYTES_PER_CHANGE
+    writes.len() >= WRITES_PER_CHANGE
+        || writes.iter().map(Write::bytes).sum::<usize>() >= BYTES_PER_CHANGE
 }
 
 fn to_error(name: &EnsembleName, error: ReadError) -> Error {

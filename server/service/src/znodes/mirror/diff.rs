@@ -1,6 +1,8 @@
-//! Turns the znodes of two trees, in walk order, into the changes that make the target equal to the source.
+//! Turns the znodes of two trees, in walk order, into the changes that make the target equal to the
+//! source.
 //!
-//! No change replaces a client's write to the target, or reverts its deletion. Each carries the version that was read, and none follows the first such write.
+//! No change replaces a client's write to the target, or reverts its deletion. Each carries the
+//! version that was read, and none follows the first such write.
 
 use std::{mem, ops::Range};
 
@@ -72,22 +74,35 @@ pub struct Diff<'a> {
 
 impl<'a> Diff<'a> {
     pub fn new(own_writes: &'a OwnWrites) -> Self {
-        Self { differences: Differences::default(), own_writes, ancestors: Vec::new(), changes: Changes::default(), bytes: 0 }
+        Self {
+            differences: Differences::default(),
+            own_writes,
+            ancestors: Vec::new(),
+            changes: Changes::default(),
+            bytes: 0,
+        }
     }
 
     /// Takes the next path, with its znode in each tree that has it.
     pub fn add(&mut self, source: Option<Znode>, target: Option<Znode>) {
-        let Some(path) = source.as_ref().or(target.as_ref()).map(|znode| znode.path.clone()) else { return };
+        let Some(path) = source.as_ref().or(target.as_ref()).map(|znode| znode.path.clone()) else {
+            return;
+        };
         while self.ancestors.last().is_some_and(|ancestor| !ancestor.path().contains(&path)) {
             self.close_ancestor();
         }
         let parent = path.parent();
         let kept_parent = match self.ancestors.last_mut() {
-            Some(Ancestor::Kept { counter, missing_steps }) if Some(&counter.parent) == parent.as_ref() => Some(missing_steps),
+            Some(Ancestor::Kept { counter, missing_steps })
+                if Some(&counter.parent) == parent.as_ref() =>
+            {
+                Some(missing_steps)
+            }
             _ => None,
         };
         // A source that is in use can lose a parent between two reads.
-        let is_orphan = kept_parent.is_none() && parent.is_some_and(|parent| !is_quota_root(&parent));
+        let is_orphan =
+            kept_parent.is_none() && parent.is_some_and(|parent| !is_quota_root(&parent));
         let source = if is_orphan { None } else { source };
         match (source, target) {
             (Some(source), Some(target)) => self.update(source, &target),
@@ -117,7 +132,8 @@ impl<'a> Diff<'a> {
     }
 
     pub const fn has_full_batch(&self) -> bool {
-        self.changes.writes.len() + self.changes.counters.len() >= MAX_CHANGES || self.bytes >= MAX_BYTES
+        self.changes.writes.len() + self.changes.counters.len() >= MAX_CHANGES
+            || self.bytes >= MAX_BYTES
     }
 
     pub fn take_changes(&mut self) -> Changes {
@@ -127,7 +143,11 @@ impl<'a> Diff<'a> {
 
     fn create(&mut self, source: Znode) {
         self.keep(&source, 0);
-        let version = if source.keeps_version && source.stat.version <= MAX_VERSION { source.stat.version } else { 0 };
+        let version = if source.keeps_version && source.stat.version <= MAX_VERSION {
+            source.stat.version
+        } else {
+            0
+        };
         let Znode { path, data, acl, .. } = source;
         self.push(Write::create(path.clone(), data.clone(), acl));
         if version > 0 {
@@ -146,24 +166,38 @@ impl<'a> Diff<'a> {
         }
         // Setting an ACL leaves no zxid, so only the one of the creation is known to be the move's.
         let has_own_acl = target.stat.aversion == 0 && self.own_writes.includes(target.stat.czxid);
-        if (has_other_data && !self.own_writes.includes(target.stat.mzxid)) || (has_other_acl && !has_own_acl) {
+        if (has_other_data && !self.own_writes.includes(target.stat.mzxid))
+            || (has_other_acl && !has_own_acl)
+        {
             self.differences.foreign.push(target.path.clone());
         }
 
         let present = target.stat.version;
         // A version only grows, so a lower one takes a new znode.
-        if has_other_data && source.keeps_version && source.stat.version <= present && target.stat.num_children == 0 {
+        if has_other_data
+            && source.keeps_version
+            && source.stat.version <= present
+            && target.stat.num_children == 0
+        {
             self.push(to_delete(target));
             return self.create(source);
         }
         self.keep(&source, target.sequence);
         if has_other_data {
-            let is_reachable = source.keeps_version && source.stat.version > present && source.stat.version <= MAX_VERSION;
-            let version = if is_reachable { source.stat.version } else { present.saturating_add(1) };
+            let is_reachable = source.keeps_version
+                && source.stat.version > present
+                && source.stat.version <= MAX_VERSION;
+            let version =
+                if is_reachable { source.stat.version } else { present.saturating_add(1) };
             self.set(source.path.clone(), source.data, present..version, Some(target.stat.czxid));
         }
         if has_other_acl {
-            self.push(Write::Acl { path: source.path, acl: source.acl.into(), version: target.stat.aversion, czxid: None });
+            self.push(Write::Acl {
+                path: source.path,
+                acl: source.acl.into(),
+                version: target.stat.aversion,
+                czxid: None,
+            });
         }
     }
 
@@ -177,17 +211,32 @@ impl<'a> Diff<'a> {
     }
 
     /// Writes a znode once at each of these versions. Only the last write carries the data.
-    fn set(&mut self, path: ZnodePath, data: Option<Vec<u8>>, versions: Range<i32>, mut czxid: Option<Zxid>) {
+    fn set(
+        &mut self,
+        path: ZnodePath,
+        data: Option<Vec<u8>>,
+        versions: Range<i32>,
+        mut czxid: Option<Zxid>,
+    ) {
         let last = versions.end - 1;
         for version in versions.start..last {
-            self.push(Write::Set { path: path.clone(), data: Some(Vec::new()), version, czxid: czxid.take(), final_version: None });
+            self.push(Write::Set {
+                path: path.clone(),
+                data: Some(Vec::new()),
+                version,
+                czxid: czxid.take(),
+                final_version: None,
+            });
         }
         self.push(Write::Set { path, data, version: last, czxid, final_version: None });
     }
 
     fn keep(&mut self, source: &Znode, target_sequence: u32) {
         let counter = Counter { parent: source.path.clone(), next: source.sequence };
-        self.ancestors.push(Ancestor::Kept { counter, missing_steps: source.sequence.saturating_sub(target_sequence) });
+        self.ancestors.push(Ancestor::Kept {
+            counter,
+            missing_steps: source.sequence.saturating_sub(target_sequence),
+        });
     }
 
     fn close_ancestor(&mut self) {
@@ -214,7 +263,11 @@ impl<'a> Diff<'a> {
 }
 
 fn to_delete(target: &Znode) -> Write {
-    Write::Delete { path: target.path.clone(), version: target.stat.version, czxid: Some(target.stat.czxid) }
+    Write::Delete {
+        path: target.path.clone(),
+        version: target.stat.version,
+        czxid: Some(target.stat.czxid),
+    }
 }
 
 fn keep_oldest(oldest: &mut Option<(Zxid, ZnodePath)>, zxid: Zxid, path: &ZnodePath) {
@@ -247,7 +300,14 @@ mod tests {
             data_length: 0,
             num_children: 0,
         };
-        Znode { path: ZnodePath::parse(path).unwrap(), data: Some(data.into()), acl: Vec::new(), stat, sequence, keeps_version: false }
+        Znode {
+            path: ZnodePath::parse(path).unwrap(),
+            data: Some(data.into()),
+            acl: Vec::new(),
+            stat,
+            sequence,
+            keeps_version: false,
+        }
     }
 
     fn changes(rows: &[(&str, Side, Side)]) -> Vec<String> {
@@ -263,7 +323,13 @@ mod tests {
             Write::Delete { path, .. } => format!("delete {path}"),
             other => format!("set {}", other.path()),
         });
-        writes.chain(counters.iter().map(|counter| format!("advance {} to {}", counter.parent, counter.next))).collect()
+        writes
+            .chain(
+                counters
+                    .iter()
+                    .map(|counter| format!("advance {} to {}", counter.parent, counter.next)),
+            )
+            .collect()
     }
 
     const LEAF: Side = Some(("", 0));
@@ -278,23 +344,42 @@ mod tests {
             ("/old/child", None, LEAF),
             ("/older", Some(("b", 0)), Some(("a", 0))),
         ];
-        assert_eq!(changes(&rows), ["create /new", "create /new/child", "delete /old/child", "delete /old", "set /older"]);
+        assert_eq!(
+            changes(&rows),
+            ["create /new", "create /new/child", "delete /old/child", "delete /old", "set /older"]
+        );
     }
 
     #[test]
     fn counter_is_advanced_only_if_its_children_leave_it_behind() {
-        let rows = [("/", Some(("", 1)), Some(("", 5))), ("/queue", Some(("", 9)), Some(("", 7))), ("/queue/item", LEAF, None)];
+        let rows = [
+            ("/", Some(("", 1)), Some(("", 5))),
+            ("/queue", Some(("", 9)), Some(("", 7))),
+            ("/queue/item", LEAF, None),
+        ];
         assert_eq!(changes(&rows), ["create /queue/item", "advance /queue to 9"]);
     }
 
     #[test]
     fn parent_of_a_clients_znode_is_not_deleted() {
-        let rows = [("/", LEAF, LEAF), ("/new", LEAF, None), ("/old", None, LEAF), ("/old/child", None, Some(("theirs", 0)))];
+        let rows = [
+            ("/", LEAF, LEAF),
+            ("/new", LEAF, None),
+            ("/old", None, LEAF),
+            ("/old/child", None, Some(("theirs", 0))),
+        ];
         assert_eq!(changes(&rows), ["create /new"]);
     }
 
     #[test]
     fn child_of_a_parent_that_vanished_is_not_created() {
-        assert_eq!(changes(&[("/", LEAF, LEAF), ("/gone/child", LEAF, None), ("/gone/child/deep", LEAF, None)]), [""; 0]);
+        assert_eq!(
+            changes(&[
+                ("/", LEAF, LEAF),
+                ("/gone/child", LEAF, None),
+                ("/gone/child/deep", LEAF, None)
+            ]),
+            [""; 0]
+        );
     }
 }

@@ -1,7 +1,9 @@
-//! Tells which ACLs a pass needn't read, also if the source was restored since the pass that compared them.
+//! Tells which ACLs a pass needn't read, also if the source was restored since the pass that
+//! compared them.
 //!
-//! A restore brings back earlier znodes that look as if they had never changed. So the source's znodes are put into groups, each with a
-//! checksum of what decides their ACLs. A group whose checksum has changed is read again.
+//! A restore brings back earlier znodes that look as if they had never changed. So the source's
+//! znodes are put into groups, each with a checksum of what decides their ACLs. A group whose
+//! checksum has changed is read again.
 
 use menagerie_model::{
     moves::{ComparedZnodes, Creations},
@@ -26,7 +28,8 @@ impl Checksums {
         Self { earlier, of_earlier: vec![0; GROUPS], of_all: vec![0; GROUPS] }
     }
 
-    /// Adds a znode. The checksums are stored, so after a change of their computation all ACLs are read once more.
+    /// Adds a znode. The checksums are stored, so after a change of their computation all ACLs are
+    /// read once more.
     pub fn add(&mut self, path: &ZnodePath, stat: &Stat) {
         let mut hasher = Sha256::new();
         hasher.update(path.as_str());
@@ -51,9 +54,17 @@ pub struct KnownAcls {
 }
 
 impl KnownAcls {
-    /// Returns what remains of an earlier pass, before which the source had the checksums `earlier`.
+    /// Returns what remains of an earlier pass, before which the source had the checksums
+    /// `earlier`.
     pub fn since(compared: Option<ComparedZnodes>, earlier: &[u32], present: &Checksums) -> Self {
-        Self { compared, is_unchanged: earlier.iter().zip(&present.of_earlier).map(|(earlier, present)| earlier == present).collect() }
+        Self {
+            compared,
+            is_unchanged: earlier
+                .iter()
+                .zip(&present.of_earlier)
+                .map(|(earlier, present)| earlier == present)
+                .collect(),
+        }
     }
 
     /// Returns what the pass that has just ended has compared.

@@ -1,4 +1,5 @@
-//! Finds the writes that a source got after its copy. The target may have writes of its own by then.
+//! Finds the writes that a source got after its copy. The target may have writes of its own by
+//! then.
 
 use futures::TryStreamExt;
 use menagerie_core::error::Result;
@@ -9,7 +10,8 @@ use super::{Tree, may_be_container, pairs::read_pairs};
 impl Tree {
     /// Lists the znodes that have changed since the copy, and that `target` has otherwise.
     ///
-    /// `is_late` tells whether a znode of this tree was written after the copy. `target_zxid` is the target's newest write at the copy.
+    /// `is_late` tells whether a znode of this tree was written after the copy. `target_zxid` is
+    /// the target's newest write at the copy.
     pub async fn find_late_writes(
         &self,
         is_late: &(dyn Fn(&Stat) -> bool + Sync),
@@ -22,14 +24,23 @@ impl Tree {
         while let Some(pair) = pairs.try_next().await? {
             match pair {
                 (Some(source), Some(target)) => {
-                    // If the target's znode is as it was copied, the source's has changed, whatever its zxid is after a restore.
-                    let may_have_changed = is_late(&source.stat) || target.stat.mzxid <= target_zxid;
-                    if (may_have_changed && !source.has_data_of(&target)) || source.acl != target.acl || source.sequence > target.sequence {
+                    // If the target's znode is as it was copied, the source's has changed, whatever
+                    // its zxid is after a restore.
+                    let may_have_changed =
+                        is_late(&source.stat) || target.stat.mzxid <= target_zxid;
+                    if (may_have_changed && !source.has_data_of(&target))
+                        || source.acl != target.acl
+                        || source.sequence > target.sequence
+                    {
                         late.push(source.path);
                     }
                 }
                 (Some(source), None) if is_late(&source.stat) => late.push(source.path),
-                (None, Some(target)) if target.stat.czxid <= target_zxid && !may_be_container(&target.stat) => late.push(target.path),
+                (None, Some(target))
+                    if target.stat.czxid <= target_zxid && !may_be_container(&target.stat) =>
+                {
+                    late.push(target.path)
+                }
                 _ => {}
             }
         }

@@ -31,11 +31,13 @@ pub struct Znode {
 impl Znode {
     /// Returns whether `target` has the same data, and the same version if that matters.
     pub fn has_data_of(&self, target: &Self) -> bool {
-        self.data == target.data && (!self.keeps_version || self.stat.version == target.stat.version)
+        self.data == target.data
+            && (!self.keeps_version || self.stat.version == target.stat.version)
     }
 }
 
-/// Yields every path that either tree has. Where `skips_acls` accepts the source's and the target's stat, both znodes have an empty ACL.
+/// Yields every path that either tree has. Where `skips_acls` accepts the source's and the target's
+/// stat, both znodes have an empty ACL.
 pub async fn read_pairs<'a>(
     source: &'a Tree,
     target: &'a Tree,
@@ -50,7 +52,9 @@ pub async fn read_pairs<'a>(
             (Some(ours), Some(theirs)) if skips_acls(&ours.stat, &theirs.stat) => {
                 (Some(to_znode(ours, Vec::new())), Some(to_znode(theirs, Vec::new())))
             }
-            (ours, theirs) => tokio::try_join!(read_znode(source, ours), read_znode(target, theirs))?,
+            (ours, theirs) => {
+                tokio::try_join!(read_znode(source, ours), read_znode(target, theirs))?
+            }
         };
         if let Some(ours) = &mut ours {
             ours.keeps_version = keeps_version(source, &ours.path).await?;
@@ -61,7 +65,9 @@ pub async fn read_pairs<'a>(
 }
 
 async fn keeps_version(tree: &Tree, path: &ZnodePath) -> Result<bool> {
-    let Some(replicas) = versions::replicas_beside(path) else { return Ok(versions::is_broker_id_counter(path)) };
+    let Some(replicas) = versions::replicas_beside(path) else {
+        return Ok(versions::is_broker_id_counter(path));
+    };
     match tree.session.stat(&replicas).await {
         Ok(_) => Ok(true),
         Err(ReadError::NoNode) => Ok(false),
@@ -69,7 +75,10 @@ async fn keeps_version(tree: &Tree, path: &ZnodePath) -> Result<bool> {
     }
 }
 
-async fn next_pair(source: &mut Cursor<'_>, target: &mut Cursor<'_>) -> Result<Option<Pair<WalkEntry>>> {
+async fn next_pair(
+    source: &mut Cursor<'_>,
+    target: &mut Cursor<'_>,
+) -> Result<Option<Pair<WalkEntry>>> {
     let order = match (&source.next, &target.next) {
         (Some(source), Some(target)) => cmp_walk_order(source.path.as_str(), target.path.as_str()),
         (Some(_), None) => Ordering::Less,
@@ -84,14 +93,17 @@ async fn read_znode(tree: &Tree, znode: Option<WalkEntry>) -> Result<Option<Znod
     let Some(znode) = znode else { return Ok(None) };
     match tree.session.acl(&znode.path).await {
         // ZooKeeper hides the digests from a session that may not change the ACL.
-        Ok(acl) if acl.iter().any(Acl::is_masked) => Err(to_error(&tree.name, ZnodeAccessError::Denied(znode.path))),
+        Ok(acl) if acl.iter().any(Acl::is_masked) => {
+            Err(to_error(&tree.name, ZnodeAccessError::Denied(znode.path)))
+        }
         Ok(acl) => Ok(Some(to_znode(znode, without_repetitions(acl)))),
         Err(ReadError::NoNode) => Ok(None),
         Err(error) => Err(to_error(&tree.name, error)),
     }
 }
 
-/// A server drops the repetitions in an ACL that it is sent, but stores those that arise when it expands `auth`.
+/// A server drops the repetitions in an ACL that it is sent, but stores those that arise when it
+/// expands `auth`.
 fn without_repetitions(mut acl: Vec<Acl>) -> Vec<Acl> {
     if acl.len() > 1 {
         let mut seen = HashSet::new();
@@ -119,6 +131,10 @@ impl<'a> Cursor<'a> {
     }
 
     async fn take_if(&mut self, is_next: bool) -> Result<Option<WalkEntry>> {
-        if is_next { Ok(mem::replace(&mut self.next, self.tree.next_znode(&mut self.walk).await?)) } else { Ok(None) }
+        if is_next {
+            Ok(mem::replace(&mut self.next, self.tree.next_znode(&mut self.walk).await?))
+        } else {
+            Ok(None)
+        }
     }
 }

@@ -14,15 +14,26 @@ use super::{BACKUP_ROLES, global_rights, tls::TlsPolicy};
 use crate::znodes::ZnodeService;
 
 impl ZnodeService {
-    /// Opens a short session that reads only the configuration, with the stored certificate and SASL login.
+    /// Opens a short session that reads only the configuration, with the stored certificate and
+    /// SASL login.
     pub async fn visit(&self, address: &EnsembleAddress, endpoint: &Endpoint) -> Option<Visit> {
         let name = &address.name;
         let (host, _route) = self.open_address(address, endpoint).await?;
         let usable = self.access().usable_credentials(name);
-        let mut stored = self.select_credentials(&usable, &global_rights(BACKUP_ROLES), name, &ZnodePath::root());
+        let mut stored = self.select_credentials(
+            &usable,
+            &global_rights(BACKUP_ROLES),
+            name,
+            &ZnodePath::root(),
+        );
         stored.retain(|encrypted| encrypted.credential.scheme == Scheme::Sasl);
-        let sasl = self.logins(name, &stored).await.pop().map(|(credential, password)| SaslLogin { user: credential.user, password });
-        let with_login = if sasl.is_some() { visit(&Host { sasl, ..host.clone() }).await } else { None };
+        let sasl = self
+            .logins(name, &stored)
+            .await
+            .pop()
+            .map(|(credential, password)| SaslLogin { user: credential.user, password });
+        let with_login =
+            if sasl.is_some() { visit(&Host { sasl, ..host.clone() }).await } else { None };
         // The login may be meant for other ensembles of its scope.
         let visited = if with_login.is_some() { with_login } else { visit(&host).await }?;
         self.add_brief_session(name, visited.session).await;
@@ -34,9 +45,11 @@ impl ZnodeService {
         visit::is_standalone(&host).await
     }
 
-    /// Returns whether each candidate that answers is in the same running quorum as the known servers, by its label.
+    /// Returns whether each candidate that answers is in the same running quorum as the known
+    /// servers, by its label.
     ///
-    /// Each side comes with the address that says whether it uses TLS. Returns `None` if no known server grants a session.
+    /// Each side comes with the address that says whether it uses TLS. Returns `None` if no known
+    /// server grants a session.
     pub async fn check_quorum(
         &self,
         known: (&EnsembleAddress, &[Endpoint]),
@@ -52,7 +65,11 @@ impl ZnodeService {
         Some(check.is_shared)
     }
 
-    async fn open_addresses(&self, address: &EnsembleAddress, endpoints: &[Endpoint]) -> (Vec<Host>, Vec<MemberEndpoint>) {
+    async fn open_addresses(
+        &self,
+        address: &EnsembleAddress,
+        endpoints: &[Endpoint],
+    ) -> (Vec<Host>, Vec<MemberEndpoint>) {
         let mut opened = Vec::new();
         for endpoint in endpoints {
             opened.extend(self.open_address(address, endpoint).await);
@@ -61,18 +78,35 @@ impl ZnodeService {
     }
 
     /// Opens a route, with the stored certificate if the address or the polls ask for TLS.
-    async fn open_address(&self, address: &EnsembleAddress, endpoint: &Endpoint) -> Option<(Host, MemberEndpoint)> {
+    async fn open_address(
+        &self,
+        address: &EnsembleAddress,
+        endpoint: &Endpoint,
+    ) -> Option<(Host, MemberEndpoint)> {
         let name = &address.name;
         let uses_tls = address.uses_tls || self.requires_tls(name);
         let tls = if uses_tls { Some(Tls::new(self.certificates_for_polls(name)?)) } else { None };
         open_host(name, endpoint, tls).await
     }
 
-    /// Returns the addresses of the connect string that lead to none of these members. In Kubernetes there are none.
-    pub(super) async fn entry_hosts(&self, name: &EnsembleName, tls_policy: &TlsPolicy, members: &[Member]) -> Vec<(Host, MemberEndpoint)> {
-        let Some(addresses) = self.state.observed(name).and_then(|observed| observed.addresses.clone()) else { return Vec::new() };
-        let mut entries: Vec<_> =
-            addresses.entry_points.iter().filter(|entry| members.iter().all(|member| member.pod != entry.label)).collect();
+    /// Returns the addresses of the connect string that lead to none of these members. In
+    /// Kubernetes there are none.
+    pub(super) async fn entry_hosts(
+        &self,
+        name: &EnsembleName,
+        tls_policy: &TlsPolicy,
+        members: &[Member],
+    ) -> Vec<(Host, MemberEndpoint)> {
+        let Some(addresses) =
+            self.state.observed(name).and_then(|observed| observed.addresses.clone())
+        else {
+            return Vec::new();
+        };
+        let mut entries: Vec<_> = addresses
+            .entry_points
+            .iter()
+            .filter(|entry| members.iter().all(|member| member.pod != entry.label))
+            .collect();
         entries.sort_by_key(|entry| !addresses.accepted_at.contains_key(&entry.label));
         let mut hosts = Vec::new();
         for transport in tls_policy.transports() {
@@ -90,7 +124,11 @@ impl ZnodeService {
     }
 }
 
-async fn open_host(name: &EnsembleName, endpoint: &Endpoint, tls: Option<Tls>) -> Option<(Host, MemberEndpoint)> {
+async fn open_host(
+    name: &EnsembleName,
+    endpoint: &Endpoint,
+    tls: Option<Tls>,
+) -> Option<(Host, MemberEndpoint)> {
     let uses_tls = tls.is_some();
     let route = open_endpoint(name, endpoint, tls).await?;
     Some((
@@ -107,12 +145,24 @@ async fn open_host(name: &EnsembleName, endpoint: &Endpoint, tls: Option<Tls>) -
 }
 
 /// Returns `None` if the allowed list admits no address for it.
-pub(super) async fn open_endpoint(name: &EnsembleName, endpoint: &Endpoint, tls: Option<Tls>) -> Option<MemberEndpoint> {
+pub(super) async fn open_endpoint(
+    name: &EnsembleName,
+    endpoint: &Endpoint,
+    tls: Option<Tls>,
+) -> Option<MemberEndpoint> {
     let ip = Some(endpoint.address()?.ip().to_string());
-    let target = PodPort { namespace: name.namespace.clone(), pod: endpoint.label.clone(), ip, port: endpoint.port };
+    let target = PodPort {
+        namespace: name.namespace.clone(),
+        pod: endpoint.label.clone(),
+        ip,
+        port: endpoint.port,
+    };
     let tls = match tls {
         Some(tls) => Some(tls.for_host(&endpoint.host)?),
         None => None,
     };
-    MemberRoute::Direct.endpoint(target, tls).await.ok_or_debug("could not open a route to an address")
+    MemberRoute::Direct
+        .endpoint(target, tls)
+        .await
+        .ok_or_debug("could not open a route to an address")
 }

@@ -1,4 +1,5 @@
-//! Cuts the connections to servers outside Kubernetes that an ensemble may no longer use, also those of running work.
+//! Cuts the connections to servers outside Kubernetes that an ensemble may no longer use, also
+//! those of running work.
 
 use std::{collections::HashMap, net::SocketAddr};
 
@@ -20,12 +21,21 @@ struct OpenConnection {
 }
 
 impl ZnodeService {
-    /// Records a session of the ensemble that had this UID when it was asked for. Cuts it if that ensemble or address has gone since.
-    pub(super) fn track_connection(&self, name: &EnsembleName, uid: Option<Uid>, session: &Session) {
+    /// Records a session of the ensemble that had this UID when it was asked for. Cuts it if that
+    /// ensemble or address has gone since.
+    pub(super) fn track_connection(
+        &self,
+        name: &EnsembleName,
+        uid: Option<Uid>,
+        session: &Session,
+    ) {
         let addresses = self.state.observed(name).and_then(|observed| observed.addresses.clone());
-        // A load balancer has its label twice: as a member without an address, and as an entry point.
+        // A load balancer has its label twice: as a member without an address, and as an entry
+        // point.
         let endpoints = addresses.iter().flat_map(|addresses| addresses.endpoints());
-        let address = endpoints.filter(|endpoint| endpoint.label == session.pod).find_map(|endpoint| endpoint.address());
+        let address = endpoints
+            .filter(|endpoint| endpoint.label == session.pod)
+            .find_map(|endpoint| endpoint.address());
         let connection = session.connection();
         let mut by_ensemble = self.znodes.address_connections.0.lock();
         let open = by_ensemble.entry(name.clone()).or_default();
@@ -44,11 +54,16 @@ impl ZnodeService {
         let observed = self.state.observed(name);
         let uid = observed.as_ref().map(|observed| &observed.uid);
         let addresses = observed.as_ref().and_then(|observed| observed.addresses.as_ref());
-        let usable: Vec<SocketAddr> =
-            addresses.iter().flat_map(|addresses| addresses.endpoints()).filter_map(|endpoint| endpoint.address()).collect();
+        let usable: Vec<SocketAddr> = addresses
+            .iter()
+            .flat_map(|addresses| addresses.endpoints())
+            .filter_map(|endpoint| endpoint.address())
+            .collect();
         open.retain(|open| open.connection.is_in_use());
-        let is_stale =
-            |open: &mut OpenConnection| open.uid.as_ref() != uid || open.address.is_none_or(|address| !usable.contains(&address));
+        let is_stale = |open: &mut OpenConnection| {
+            open.uid.as_ref() != uid
+                || open.address.is_none_or(|address| !usable.contains(&address))
+        };
         for stale in open.extract_if(.., is_stale) {
             stale.connection.cut();
             self.close_sessions(name);

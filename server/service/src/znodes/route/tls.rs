@@ -1,6 +1,7 @@
 //! Decides whether a session uses TLS, and on which port.
 //!
-//! TLS is used if the members accept nothing else, or on the secure port if the caller has a client certificate.
+//! TLS is used if the members accept nothing else, or on the secure port if the caller has a client
+//! certificate.
 
 use std::sync::Arc;
 
@@ -37,7 +38,8 @@ impl TlsPolicy {
 
     /// Returns the transports to try, in order. `None` means plaintext.
     ///
-    /// A session with passwords never falls back to plaintext, or an attacker who disrupts TLS could read them.
+    /// A session with passwords never falls back to plaintext, or an attacker who disrupts TLS
+    /// could read them.
     pub(super) fn transports(&self) -> Vec<Option<(u16, Tls)>> {
         let plain = (!(self.is_required || self.is_used() && self.has_passwords)).then_some(None);
         self.endpoint.clone().map(Some).into_iter().chain(plain).collect()
@@ -53,46 +55,73 @@ impl TlsPolicy {
 }
 
 impl ZnodeService {
-    pub(super) fn tls_policy(&self, name: &EnsembleName, credentials: &[&EncryptedCredential]) -> TlsPolicy {
+    pub(super) fn tls_policy(
+        &self,
+        name: &EnsembleName,
+        credentials: &[&EncryptedCredential],
+    ) -> TlsPolicy {
         let Some(observed) = self.state.observed(name) else { return TlsPolicy::default() };
         let row = self.state.statuses.find(name);
         let members = || row.iter().flat_map(|row| &row.status.members);
         let is_required = self.requires_tls(name);
-        let found_port = members().find_map(|member| self.state.tls_port(name, &member.pod, &member.facts.as_ref()?.uid));
-        let encrypted = credentials.iter().find(|encrypted| encrypted.credential.scheme == Scheme::Tls);
-        let certificates = encrypted.and_then(|encrypted| self.access().credentials().password(encrypted));
-        let certificates = certificates.and_then(|text| Certificates::parse(text.expose_secret()).ok());
-        let secure_port = if certificates.as_ref().is_some_and(|certificates| certificates.has_client_certificate) {
+        let found_port = members()
+            .find_map(|member| self.state.tls_port(name, &member.pod, &member.facts.as_ref()?.uid));
+        let encrypted =
+            credentials.iter().find(|encrypted| encrypted.credential.scheme == Scheme::Tls);
+        let certificates =
+            encrypted.and_then(|encrypted| self.access().credentials().password(encrypted));
+        let certificates =
+            certificates.and_then(|text| Certificates::parse(text.expose_secret()).ok());
+        let secure_port = if certificates
+            .as_ref()
+            .is_some_and(|certificates| certificates.has_client_certificate)
+        {
             observed.startup.secure_port
         } else {
             None
         };
-        let port = if is_required { Some(found_port.unwrap_or(observed.client_port)) } else { secure_port };
-        let has_passwords = credentials.iter().any(|encrypted| encrypted.credential.scheme != Scheme::Tls);
+        let port = if is_required {
+            Some(found_port.unwrap_or(observed.client_port))
+        } else {
+            secure_port
+        };
+        let has_passwords =
+            credentials.iter().any(|encrypted| encrypted.credential.scheme != Scheme::Tls);
         TlsPolicy {
             is_required,
             has_passwords,
-            endpoint: port.zip(certificates).map(|(port, certificates)| (port, Tls::new(certificates.config))),
+            endpoint: port
+                .zip(certificates)
+                .map(|(port, certificates)| (port, Tls::new(certificates.config))),
         }
     }
 
     /// Returns whether the members accept only TLS, and sessions need a stored certificate for it.
     pub(super) fn requires_tls(&self, name: &EnsembleName) -> bool {
-        let Some((observed, row)) = self.state.observed(name).zip(self.state.statuses.find(name)) else { return false };
+        let Some((observed, row)) = self.state.observed(name).zip(self.state.statuses.find(name))
+        else {
+            return false;
+        };
         // Menagerie knows the CA of the ensembles to which it gave TLS.
-        observed.startup.security.is_none() && row.status.members.iter().any(|member| self.is_tls_only(name, member))
+        observed.startup.security.is_none()
+            && row.status.members.iter().any(|member| self.is_tls_only(name, member))
     }
 
-    /// Returns the ensemble's stored certificates with the narrowest scope. A poll reads no znodes, so it doesn't matter which users they
-    /// are for.
+    /// Returns the ensemble's stored certificates with the narrowest scope. A poll reads no znodes,
+    /// so it doesn't matter which users they are for.
     pub fn certificates_for_polls(&self, name: &EnsembleName) -> Option<Arc<ClientConfig>> {
         let usable = self.access().usable_credentials(name);
-        let text = self.access().credentials().password(usable.iter().rfind(|encrypted| encrypted.credential.scheme == Scheme::Tls)?)?;
+        let text = self.access().credentials().password(
+            usable.iter().rfind(|encrypted| encrypted.credential.scheme == Scheme::Tls)?,
+        )?;
         Certificates::parse(text.expose_secret()).ok().map(|certificates| certificates.config)
     }
 
     /// Returns whether a probe found that the member accepts only TLS.
     pub(super) fn is_tls_only(&self, name: &EnsembleName, member: &Member) -> bool {
-        member.facts.as_ref().is_some_and(|facts| self.state.is_tls_only(name, &member.pod, &facts.uid))
+        member
+            .facts
+            .as_ref()
+            .is_some_and(|facts| self.state.is_tls_only(name, &member.pod, &facts.uid))
     }
 }

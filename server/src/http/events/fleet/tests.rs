@@ -13,7 +13,12 @@ fn row(index: usize, health: Health, clients: u32) -> FleetRow {
         health,
         since: Timestamp::from_ms(0),
         maintenance: None,
-        quorum_bar: QuorumBar { needed: 2, voters: Vec::new(), observers: Vec::new(), by_weight: None },
+        quorum_bar: QuorumBar {
+            needed: 2,
+            voters: Vec::new(),
+            observers: Vec::new(),
+            by_weight: None,
+        },
         survives: None,
         lag: None,
         driver: DriverKind::StatefulSet,
@@ -51,13 +56,17 @@ fn sent_rows(update: Option<Shared<FleetUpdate>>) -> Vec<String> {
 fn update_is_shared_only_between_the_same_pages() {
     let recent = RecentUpdates::default();
     let between = |from, to| recent.between(from, to, Compare::Everything);
-    let [before, after, after_again, after_for_another_user] = [1, 2, 2, 7].map(|ensembles| page(ensembles, Vec::new()));
+    let [before, after, after_again, after_for_another_user] =
+        [1, 2, 2, 7].map(|ensembles| page(ensembles, Vec::new()));
     let update = between(Some(&before), &after).unwrap();
     assert!(update.ptr_eq(&between(Some(&before), &after).unwrap()));
 
     let other = between(Some(&before), &after_for_another_user).unwrap();
     assert!(matches!(&*other, FleetUpdate::Rows { tally, .. } if tally.all == 7));
-    assert!(matches!(*between(None, &after).unwrap(), FleetUpdate::Full(_)), "a new stream starts with a snapshot");
+    assert!(
+        matches!(*between(None, &after).unwrap(), FleetUpdate::Full(_)),
+        "a new stream starts with a snapshot"
+    );
     assert!(between(Some(&after_again), &after).is_none());
 }
 
@@ -73,7 +82,8 @@ fn old_updates_are_dropped() {
 #[test]
 fn change_is_sent_without_the_counters_of_other_rows() {
     let recent = RecentUpdates::default();
-    let mut sent = Sent::showing(&page(2, vec![row(0, Health::Healthy, 5), row(1, Health::Healthy, 5)]));
+    let mut sent =
+        Sent::showing(&page(2, vec![row(0, Health::Healthy, 5), row(1, Health::Healthy, 5)]));
     let after = page(2, vec![row(0, Health::Healthy, 6), row(1, Health::AtRisk, 5)]);
     assert_eq!(sent_rows(sent.update_changes(&recent, &after)), ["zk1"]);
     assert!(sent_rows(sent.update_everything(&recent, &after)).contains(&"zk0".to_owned()));
@@ -82,9 +92,18 @@ fn change_is_sent_without_the_counters_of_other_rows() {
 
 #[test]
 fn new_reason_is_a_change_but_its_age_is_not() {
-    let with = |summary: &str| FleetRow { summary: [summary.into(), String::new()], ..row(0, Health::AtRisk, 5) };
-    assert!(!differs_beyond_counters(&with("Member 2 is down for 9 s."), &with("Member 2 is down for 11 s.")));
-    assert!(differs_beyond_counters(&with("Member 2 is down for 9 s."), &with("Member 2 is starting.")));
+    let with = |summary: &str| FleetRow {
+        summary: [summary.into(), String::new()],
+        ..row(0, Health::AtRisk, 5)
+    };
+    assert!(!differs_beyond_counters(
+        &with("Member 2 is down for 9 s."),
+        &with("Member 2 is down for 11 s.")
+    ));
+    assert!(differs_beyond_counters(
+        &with("Member 2 is down for 9 s."),
+        &with("Member 2 is starting.")
+    ));
 }
 
 /// Applies an update as a browser does.

@@ -12,7 +12,11 @@ pub fn unusable(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
 /// The member has accepted a session since it stopped answering polls.
 pub fn commands_closed(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let accepted_at = *scene.observed.addresses.as_ref()?.accepted_at.get(&view.member.pod)?;
-    if Some(accepted_at) >= view.member.since { cause(view, AddressProblem::CommandsClosed) } else { None }
+    if Some(accepted_at) >= view.member.since {
+        cause(view, AddressProblem::CommandsClosed)
+    } else {
+        None
+    }
 }
 
 fn cause(view: &MemberView<'_>, problem: AddressProblem) -> Option<Cause> {

@@ -15,13 +15,23 @@ pub fn standalone(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
         return None;
     }
     let srvr = member.current_srvr()?;
-    let is_other_server = |other: &MemberView<'_>| other.member.myid != member.myid && other.member.keeps_serving();
+    let is_other_server =
+        |other: &MemberView<'_>| other.member.myid != member.myid && other.member.keeps_serving();
     if !member.keeps_serving() || !scene.views.iter().any(is_other_server) {
         return None;
     }
-    let mode = Clue { myid: member.myid, at: srvr.at, source: ClueSource::Poll, text: "Mode: standalone".into() };
+    let mode = Clue {
+        myid: member.myid,
+        at: srvr.at,
+        source: ClueSource::Poll,
+        text: "Mode: standalone".into(),
+    };
     let list = view.sightings().find(|sighting| matches!(sighting.sign, Sign::Voters(_)));
-    Some(Cause::new(view, ServerFault::RunsStandalone, [mode].into_iter().chain(list.map(|list| list.to_clue(member.myid)))))
+    Some(Cause::new(
+        view,
+        ServerFault::RunsStandalone,
+        [mode].into_iter().chain(list.map(|list| list.to_clue(member.myid))),
+    ))
 }
 
 /// The voters that have data are no quorum, and the empty ones wait for them.
@@ -31,10 +41,12 @@ pub fn lost(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     }
     let sighting = find_emptiness(scene, view)?;
     let has_enough_data = scene.is_quorum(|voter| find_emptiness(scene, voter).is_none());
-    (!has_enough_data).then(|| Cause::new(view, ServerFault::DataLost, [sighting.to_clue(view.member.myid)]))
+    (!has_enough_data)
+        .then(|| Cause::new(view, ServerFault::DataLost, [sighting.to_clue(view.member.myid)]))
 }
 
-/// An empty directory is ordinary until an ensemble has served, and only Menagerie's own record that.
+/// An empty directory is ordinary until an ensemble has served, and only Menagerie's own record
+/// that.
 fn find_emptiness<'a>(scene: &Scene<'_>, view: &'a MemberView<'_>) -> Option<&'a Sighting> {
     if view.member.state.is_serving() {
         return None;

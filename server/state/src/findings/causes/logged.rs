@@ -25,12 +25,17 @@ pub fn fault(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     Some(Cause::new(view, fault, clues))
 }
 
-/// Maps the exit codes that are specific to ZooKeeper, and can't come from a shell. Code 3 has several causes, so it is left to the log.
+/// Maps the exit codes that are specific to ZooKeeper, and can't come from a shell. Code 3 has
+/// several causes, so it is left to the log.
 pub fn exit_code(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
     let facts = member.facts.as_ref()?;
     let has_just_started = facts.started_at.is_some_and(|at| at.plus_ms(SURVIVAL_MS) > scene.now);
-    let code = if has_just_started && !member.state.responds() { facts.last_exit_code.or(facts.exit_code)? } else { facts.exit_code? };
+    let code = if has_just_started && !member.state.responds() {
+        facts.last_exit_code.or(facts.exit_code)?
+    } else {
+        facts.exit_code?
+    };
     let fault = match code {
         4 => ServerFault::AdminPortTaken,
         14 => ServerFault::CannotListen { address: None },
@@ -38,10 +43,22 @@ pub fn exit_code(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     };
     // The log says more, so the code counts only once the log has had its turn.
     let at = member.since?;
-    if !member.is_out_for(LOG_READ_MS, scene.now) || scene.has_outlived(member, at) || !is_settled(scene, member, &fault) {
+    if !member.is_out_for(LOG_READ_MS, scene.now)
+        || scene.has_outlived(member, at)
+        || !is_settled(scene, member, &fault)
+    {
         return None;
     }
-    Some(Cause::new(view, fault, [Clue { myid: member.myid, at, source: ClueSource::Pod, text: format!("exitCode: {code}") }]))
+    Some(Cause::new(
+        view,
+        fault,
+        [Clue {
+            myid: member.myid,
+            at,
+            source: ClueSource::Pod,
+            text: format!("exitCode: {code}"),
+        }],
+    ))
 }
 
 fn is_settled(scene: &Scene<'_>, member: &Member, fault: &ServerFault) -> bool {
@@ -49,9 +66,14 @@ fn is_settled(scene: &Scene<'_>, member: &Member, fault: &ServerFault) -> bool {
 }
 
 /// Tells whether a member with a later epoch may also have later writes.
-fn compare_with_leader(scene: &Scene<'_>, view: &MemberView<'_>, clues: &mut Vec<Clue>) -> ServerFault {
+fn compare_with_leader(
+    scene: &Scene<'_>,
+    view: &MemberView<'_>,
+    clues: &mut Vec<Clue>,
+) -> ServerFault {
     let myid = view.member.myid;
-    let own = view.find_sign(|sign| if let Sign::LastZxid(zxid) = sign { Some(*zxid) } else { None });
+    let own =
+        view.find_sign(|sign| if let Sign::LastZxid(zxid) = sign { Some(*zxid) } else { None });
     let leader = scene.leader.and_then(|leader| Some((leader.myid, leader.current_srvr()?)));
     clues.extend(own.map(|(sighting, _)| sighting.to_clue(myid)));
     clues.extend(leader.map(|(myid, srvr)| Clue {
@@ -60,24 +82,41 @@ fn compare_with_leader(scene: &Scene<'_>, view: &MemberView<'_>, clues: &mut Vec
         source: ClueSource::Poll,
         text: format!("Zxid: {}", srvr.value.zxid),
     }));
-    clues.extend(view.sightings().find(|sighting| matches!(sighting.sign, Sign::AcceptedEpoch(_))).map(|sighting| sighting.to_clue(myid)));
+    clues.extend(
+        view.sightings()
+            .find(|sighting| matches!(sighting.sign, Sign::AcceptedEpoch(_)))
+            .map(|sighting| sighting.to_clue(myid)),
+    );
     match (own, leader) {
-        (Some((_, zxid)), Some((_, srvr))) if zxid <= srvr.value.zxid => ServerFault::EpochNeverBegan,
+        (Some((_, zxid)), Some((_, srvr))) if zxid <= srvr.value.zxid => {
+            ServerFault::EpochNeverBegan
+        }
         _ => ServerFault::EpochAhead,
     }
 }
 
 /// Reports swapped IDs if the address that a member can't listen on belongs to another member.
-fn detect_swapped_id(fault: ServerFault, observed: &ObservedEnsemble, member: &Member) -> ServerFault {
+fn detect_swapped_id(
+    fault: ServerFault,
+    observed: &ObservedEnsemble,
+    member: &Member,
+) -> ServerFault {
     let ServerFault::CannotListen { address: Some(address) } = &fault else { return fault };
     let host = address.rsplit_once(':').map_or(address.as_str(), |(host, _)| host);
     let name = host.split('.').next().unwrap_or_default();
     let has_address = |other: &ObservedMember| {
         let ip = other.facts.as_ref().and_then(|facts| facts.ip.as_deref());
-        other.names.host == name || other.names.services.iter().any(|service| service == name) || ip == Some(host)
+        other.names.host == name
+            || other.names.services.iter().any(|service| service == name)
+            || ip == Some(host)
     };
-    let is_peer_address = observed.members.iter().any(|other| other.pod != member.pod && has_address(other));
-    if is_peer_address { ServerFault::IdAddressMismatch { address: Some(address.clone()) } } else { fault }
+    let is_peer_address =
+        observed.members.iter().any(|other| other.pod != member.pod && has_address(other));
+    if is_peer_address {
+        ServerFault::IdAddressMismatch { address: Some(address.clone()) }
+    } else {
+        fault
+    }
 }
 
 fn with_volume(fault: ServerFault, member: &Member) -> ServerFault {

@@ -22,10 +22,19 @@ const LISTEN_MS: i64 = 20_000;
 pub fn tls_only(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let is_declared = scene.observed.addresses.as_ref().is_some_and(|addresses| addresses.uses_tls);
     let has_failed = view.probe.tls_failure.as_ref().is_some_and(|(at, _)| scene.is_recent(*at));
-    let is_tls_only = view.member.state == MemberState::Unknown && (view.probe.tls_only == Some(true) || (is_declared && has_failed));
+    let is_tls_only = view.member.state == MemberState::Unknown
+        && (view.probe.tls_only == Some(true) || (is_declared && has_failed));
     let myid = view.member.myid;
-    let failure = view.probe.tls_failure.iter().map(|(at, cause)| Clue { myid, at: *at, source: ClueSource::Poll, text: cause.clone() });
-    is_tls_only.then(|| Cause { finding: Finding::TlsOnly { members: vec![myid] }, clues: failure.collect() })
+    let failure = view.probe.tls_failure.iter().map(|(at, cause)| Clue {
+        myid,
+        at: *at,
+        source: ClueSource::Poll,
+        text: cause.clone(),
+    });
+    is_tls_only.then(|| Cause {
+        finding: Finding::TlsOnly { members: vec![myid] },
+        clues: failure.collect(),
+    })
 }
 
 /// The only known voter is looking for others.
@@ -35,43 +44,77 @@ pub fn list_too_long(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> 
         return None;
     }
     let sighting = view.sightings().find(|sighting| match &sighting.sign {
-        Sign::Voters(voters) => voters.len() > 1 && voters.iter().any(|voter| voter.myid == member.myid),
+        Sign::Voters(voters) => {
+            voters.len() > 1 && voters.iter().any(|voter| voter.myid == member.myid)
+        }
         sign => matches!(sign, Sign::PeerUnreachable(..)),
     })?;
     let object = format!("StatefulSet {}", scene.observed.stateful_set.as_ref()?);
-    Some(Cause { finding: Finding::ServerListTooLong { myid: member.myid, object }, clues: vec![sighting.to_clue(member.myid)] })
+    Some(Cause {
+        finding: Finding::ServerListTooLong { myid: member.myid, object },
+        clues: vec![sighting.to_clue(member.myid)],
+    })
 }
 
-/// A service mesh forwards to the loopback address, so the binding counts only if a peer is refused.
+/// A service mesh forwards to the loopback address, so the binding counts only if a peer is
+/// refused.
 pub fn loopback(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
-    let binding = view.sightings().find(|sighting| sighting.sign == Sign::ElectionPortOnLoopback)?;
-    let is_refusal =
-        |sighting: &&Sighting| matches!(&sighting.sign, Sign::PeerUnreachable(peer, ConnectFailure::Refused) if peer.myid == member.myid);
-    let refusal = scene.views.iter().find_map(|other| Some(other.sightings().find(is_refusal)?.to_clue(other.member.myid)))?;
-    (member.state.responds() && member.is_out_for(ELECTION_MS, scene.now))
-        .then(|| Cause::new(view, ServerFault::ElectionPortOnLoopback, [binding.to_clue(member.myid), refusal]))
+    let binding =
+        view.sightings().find(|sighting| sighting.sign == Sign::ElectionPortOnLoopback)?;
+    let is_refusal = |sighting: &&Sighting| {
+        matches!(
+            &sighting.sign,
+            Sign::PeerUnreachable(peer, ConnectFailure::Refused) if peer.myid == member.myid
+        )
+    };
+    let refusal = scene
+        .views
+        .iter()
+        .find_map(|other| Some(other.sightings().find(is_refusal)?.to_clue(other.member.myid)))?;
+    (member.state.responds() && member.is_out_for(ELECTION_MS, scene.now)).then(|| {
+        Cause::new(
+            view,
+            ServerFault::ElectionPortOnLoopback,
+            [binding.to_clue(member.myid), refusal],
+        )
+    })
 }
 
-/// The name of a running peer doesn't resolve, or resolves to another address. A peer with a cause of its own is unreachable anyway.
+/// The name of a running peer doesn't resolve, or resolves to another address. A peer with a cause
+/// of its own is unreachable anyway.
 pub fn names(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let read_at = view.probe.inspection.as_ref()?.log_read_at.filter(|at| scene.is_recent(*at))?;
     let is_waiting = |peer: &Peer| {
-        !scene.is_explained(peer.myid) && scene.views.iter().any(|other| other.member.myid == peer.myid && is_stuck(&other.member, read_at))
+        !scene.is_explained(peer.myid)
+            && scene
+                .views
+                .iter()
+                .any(|other| other.member.myid == peer.myid && is_stuck(&other.member, read_at))
     };
     let peers = || {
         view.sightings().filter_map(|sighting| match &sighting.sign {
-            Sign::PeerUnreachable(peer, _) if is_waiting(peer) => Some((peer, sighting.to_clue(view.member.myid))),
+            Sign::PeerUnreachable(peer, _) if is_waiting(peer) => {
+                Some((peer, sighting.to_clue(view.member.myid)))
+            }
             _ => None,
         })
     };
-    let (mut hosts, clues): (Vec<String>, Vec<Clue>) =
-        peers().filter(|(peer, _)| peer.address.is_none()).map(|(peer, clue)| (peer.host.clone(), clue)).unzip();
+    let (mut hosts, clues): (Vec<String>, Vec<Clue>) = peers()
+        .filter(|(peer, _)| peer.address.is_none())
+        .map(|(peer, clue)| (peer.host.clone(), clue))
+        .unzip();
     if !hosts.is_empty() && !view.member.state.is_serving() {
         hosts.sort();
-        return Some(Cause::new(view, ServerFault::HostsUnknown { hosts }, clues.into_iter().take(1)));
+        return Some(Cause::new(
+            view,
+            ServerFault::HostsUnknown { hosts },
+            clues.into_iter().take(1),
+        ));
     }
-    peers().find_map(|(peer, clue)| Some(Cause::new(view, outdated_address(scene, peer, clue.at)?, [clue])))
+    peers().find_map(|(peer, clue)| {
+        Some(Cause::new(view, outdated_address(scene, peer, clue.at)?, [clue]))
+    })
 }
 
 fn outdated_address(scene: &Scene<'_>, peer: &Peer, seen_at: Timestamp) -> Option<ServerFault> {
@@ -81,38 +124,61 @@ fn outdated_address(scene: &Scene<'_>, peer: &Peer, seen_at: Timestamp) -> Optio
     let is_pod_host = peer.host.split('.').next() == Some(member.names.host.as_str());
     let facts = member.facts.as_ref().filter(|facts| has_settled_address(facts, seen_at))?;
     let is_outdated = is_pod_host && !is_same_address(&address, facts.ip.as_deref()?);
-    is_outdated.then(|| ServerFault::AddressOutdated { myid: peer.myid, host: peer.host.clone(), address })
+    is_outdated.then(|| ServerFault::AddressOutdated {
+        myid: peer.myid,
+        host: peer.host.clone(),
+        address,
+    })
 }
 
-/// Connections to running members fail, and the member needs them: they include the leader, or the rest is no quorum.
+/// Connections to running members fail, and the member needs them: they include the leader, or the
+/// rest is no quorum.
 pub fn partitioned(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
     // A server that can't open its port refuses connections, also while its fault may still pass.
-    let has_fault = |view: &MemberView<'_>| !view.member.state.is_serving() && scene.logged_fault(view).is_some();
+    let has_fault = |view: &MemberView<'_>| {
+        !view.member.state.is_serving() && scene.logged_fault(view).is_some()
+    };
     if !member.state.responds() || !member.is_out_for(ELECTION_MS, scene.now) || has_fault(view) {
         return None;
     }
-    let others = scene.views.iter().filter(|peer| peer.member.myid != member.myid && !scene.is_explained(peer.member.myid));
+    let others = scene
+        .views
+        .iter()
+        .filter(|peer| peer.member.myid != member.myid && !scene.is_explained(peer.member.myid));
     let mut failures: Vec<(MyId, &Sighting)> = Vec::new();
     for peer in others.filter(|peer| !has_fault(peer)) {
-        let failure = view.sightings().find(|sighting| scene.is_recent(sighting.at) && proves_cut(scene, sighting, peer));
+        let failure = view
+            .sightings()
+            .find(|sighting| scene.is_recent(sighting.at) && proves_cut(scene, sighting, peer));
         failures.extend(failure.map(|sighting| (peer.member.myid, sighting)));
     }
     let peers: Vec<MyId> = failures.iter().map(|(myid, _)| *myid).collect();
     let lacks_leader = failures.iter().any(|(myid, sighting)| {
-        matches!(sighting.sign, Sign::LeaderUnreachable(..)) || scene.leader.is_some_and(|leader| leader.myid == *myid)
+        matches!(sighting.sign, Sign::LeaderUnreachable(..))
+            || scene.leader.is_some_and(|leader| leader.myid == *myid)
     });
-    let lacks_quorum = !scene.is_quorum(|voter| voter.member.state.responds() && !peers.contains(&voter.member.myid));
+    let lacks_quorum = !scene
+        .is_quorum(|voter| voter.member.state.responds() && !peers.contains(&voter.member.myid));
     let clues = failures.iter().map(|(_, sighting)| sighting.to_clue(member.myid));
-    (!peers.is_empty() && (lacks_leader || lacks_quorum)).then(|| Cause::new(view, ServerFault::Partitioned { peers }, clues))
+    (!peers.is_empty() && (lacks_leader || lacks_quorum))
+        .then(|| Cause::new(view, ServerFault::Partitioned { peers }, clues))
 }
 
-/// Returns whether the sighting is of a failed connection to a port on which the peer should have been listening.
+/// Returns whether the sighting is of a failed connection to a port on which the peer should have
+/// been listening.
 fn proves_cut(scene: &Scene<'_>, sighting: &Sighting, view: &MemberView<'_>) -> bool {
     let peer = &view.member;
-    let Some(facts) = peer.facts.as_deref().filter(|facts| !facts.terminating && peer.state.responds()) else { return false };
-    let is_peer = |address: &str| facts.ip.as_deref().is_some_and(|ip| is_same_address(address, ip));
-    let precedes = |since: Option<Timestamp>| since.is_some_and(|since| since.plus_ms(LISTEN_MS) < sighting.at);
+    let Some(facts) =
+        peer.facts.as_deref().filter(|facts| !facts.terminating && peer.state.responds())
+    else {
+        return false;
+    };
+    let is_peer =
+        |address: &str| facts.ip.as_deref().is_some_and(|ip| is_same_address(address, ip));
+    let precedes = |since: Option<Timestamp>| {
+        since.is_some_and(|since| since.plus_ms(LISTEN_MS) < sighting.at)
+    };
     let is_cut = match &sighting.sign {
         Sign::Retransmits(address)
         | Sign::PeerUnreachable(Peer { address: Some(address), .. }, ConnectFailure::NoAnswer)
@@ -129,9 +195,11 @@ fn proves_cut(scene: &Scene<'_>, sighting: &Sighting, view: &MemberView<'_>) -> 
     is_cut && precedes(facts.started_at)
 }
 
-/// Returns whether the member has no reason of its own to refuse connections. If it doesn't serve, only its log can tell.
+/// Returns whether the member has no reason of its own to refuse connections. If it doesn't serve,
+/// only its log can tell.
 fn seems_to_listen(scene: &Scene<'_>, view: &MemberView<'_>) -> bool {
-    let is_on_loopback = view.sightings().any(|sighting| sighting.sign == Sign::ElectionPortOnLoopback);
+    let is_on_loopback =
+        view.sightings().any(|sighting| sighting.sign == Sign::ElectionPortOnLoopback);
     view.member.state.is_serving() || scene.has_read_log(view) && !is_on_loopback
 }
 
@@ -140,9 +208,12 @@ fn is_same_address(one: &str, other: &str) -> bool {
     one == other || one.parse::<core::net::IpAddr>().is_ok_and(|one| other.parse() == Ok(one))
 }
 
-/// Returns whether the member's pod is running but has not served for so long that DNS must have caught up.
+/// Returns whether the member's pod is running but has not served for so long that DNS must have
+/// caught up.
 pub fn is_stuck(member: &Member, now: Timestamp) -> bool {
-    let is_settled = |facts: &PodFacts| !facts.terminating && facts.phase == "Running" && has_settled_address(facts, now);
+    let is_settled = |facts: &PodFacts| {
+        !facts.terminating && facts.phase == "Running" && has_settled_address(facts, now)
+    };
     member.facts.as_deref().is_some_and(is_settled) && member.is_out_for(DNS_SETTLE_MS, now)
 }
 

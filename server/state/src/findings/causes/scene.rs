@@ -1,6 +1,8 @@
 //! The facts that the rules look at.
 
-use menagerie_core::observed::{Inspection, ObservedEnsemble, ObservedMember, ProbeState, Sighting, Sign};
+use menagerie_core::observed::{
+    Inspection, ObservedEnsemble, ObservedMember, ProbeState, Sighting, Sign,
+};
 use menagerie_model::{Member, MemberState, MyId, ServerFault, Timestamp, Votes};
 
 use crate::projection::MemberView;
@@ -32,7 +34,8 @@ impl Scene<'_> {
 
     /// Returns whether the voters that `predicate` selects could form a quorum.
     pub(super) fn is_quorum(&self, predicate: impl Fn(&MemberView<'_>) -> bool) -> bool {
-        let selected: Vec<MyId> = self.voters().filter(|view| predicate(view)).map(|view| view.member.myid).collect();
+        let selected: Vec<MyId> =
+            self.voters().filter(|view| predicate(view)).map(|view| view.member.myid).collect();
         match self.weights {
             Some(weights) => weights.has_quorum(&selected),
             None => selected.len() * 2 > self.voters().count(),
@@ -41,44 +44,72 @@ impl Scene<'_> {
 
     /// Returns whether the voters that run and have no cause of their own are too few for a quorum.
     pub(super) fn is_outage_explained(&self) -> bool {
-        !self.explained.is_empty() && !self.is_quorum(|view| view.member.state != MemberState::Down && !self.is_explained(view.member.myid))
+        !self.explained.is_empty()
+            && !self.is_quorum(|view| {
+                view.member.state != MemberState::Down && !self.is_explained(view.member.myid)
+            })
     }
 
-    /// Returns the member whose pod must become Ready before the StatefulSet creates the missing pod of this one.
+    /// Returns the member whose pod must become Ready before the StatefulSet creates the missing
+    /// pod of this one.
     pub(super) fn awaited_by(&self, myid: MyId) -> Option<&MemberView<'_>> {
         let members = &self.observed.members;
-        let missing = members.iter().find(|member| member.myid == myid && member.is_desired && member.facts.is_none())?;
-        let is_unready = |member: &&ObservedMember| member.facts.as_ref().is_some_and(|facts| !facts.ready && !facts.terminating);
-        let awaited = members.iter().filter(is_unready).find(|member| member.ordinal < missing.ordinal)?;
-        self.views.iter().find(|view| view.member.myid == awaited.myid && self.observed.membership.starts_in_order)
+        let missing = members
+            .iter()
+            .find(|member| member.myid == myid && member.is_desired && member.facts.is_none())?;
+        let is_unready = |member: &&ObservedMember| {
+            member.facts.as_ref().is_some_and(|facts| !facts.ready && !facts.terminating)
+        };
+        let awaited =
+            members.iter().filter(is_unready).find(|member| member.ordinal < missing.ordinal)?;
+        self.views.iter().find(|view| {
+            view.member.myid == awaited.myid && self.observed.membership.starts_in_order
+        })
     }
 
-    /// Returns whether the server has since run for a while without repeating what it did at this time.
+    /// Returns whether the server has since run for a while without repeating what it did at this
+    /// time.
     pub(super) fn has_outlived(&self, member: &Member, at: Timestamp) -> bool {
         let started_at = member.facts.as_ref().and_then(|facts| facts.started_at);
-        member.state.responds() && at.plus_ms(REPETITION_MS) < self.now && started_at.is_some_and(|at| at.plus_ms(SURVIVAL_MS) < self.now)
+        member.state.responds()
+            && at.plus_ms(REPETITION_MS) < self.now
+            && started_at.is_some_and(|at| at.plus_ms(SURVIVAL_MS) < self.now)
     }
 
     pub(super) fn has_read_log(&self, view: &MemberView<'_>) -> bool {
-        view.probe.inspection.as_ref().and_then(|inspection| inspection.log_read_at).is_some_and(|at| self.is_recent(at))
+        view.probe
+            .inspection
+            .as_ref()
+            .and_then(|inspection| inspection.log_read_at)
+            .is_some_and(|at| self.is_recent(at))
     }
 
     /// Returns the fault that the server has stated, unless it has got past it.
     ///
-    /// Some faults let a server serve for seconds before they recur. So a fault is kept until the member has either served for a while, or
-    /// been out of service for a while without repeating it.
-    pub(super) fn logged_fault<'v>(&self, view: &'v MemberView<'_>) -> Option<(&'v Sighting, &'v ServerFault)> {
+    /// Some faults let a server serve for seconds before they recur. So a fault is kept until the
+    /// member has either served for a while, or been out of service for a while without repeating
+    /// it.
+    pub(super) fn logged_fault<'v>(
+        &self,
+        view: &'v MemberView<'_>,
+    ) -> Option<(&'v Sighting, &'v ServerFault)> {
         let member = &view.member;
         member.facts.as_ref()?;
         let sightings = &view.probe.inspection.as_ref()?.sightings;
-        let has_just_changed = member.since.is_some_and(|since| since.plus_ms(ProbeState::RECOVERY_MS) > self.now);
+        let has_just_changed =
+            member.since.is_some_and(|since| since.plus_ms(ProbeState::RECOVERY_MS) > self.now);
         sightings.iter().enumerate().find_map(|(index, sighting)| {
             let Sign::Fault { fault, .. } = &sighting.sign else { return None };
-            let precedes = |at: Option<Timestamp>| Some(sighting.at.plus_ms(Inspection::CLOCK_SLACK_MS)) < at;
+            let precedes =
+                |at: Option<Timestamp>| Some(sighting.at.plus_ms(Inspection::CLOCK_SLACK_MS)) < at;
             let has_served_since = member.state.is_serving()
                 || precedes(view.probe.served_at)
-                || sightings[index..].iter().any(|later| later.sign == Sign::Served && later.source == sighting.source);
-            let may_recur = has_just_changed && self.is_recent(sighting.at) && !precedes(view.probe.recovered_at);
+                || sightings[index..]
+                    .iter()
+                    .any(|later| later.sign == Sign::Served && later.source == sighting.source);
+            let may_recur = has_just_changed
+                && self.is_recent(sighting.at)
+                && !precedes(view.probe.recovered_at);
             (!has_served_since || may_recur).then_some((sighting, fault))
         })
     }

@@ -21,24 +21,45 @@ pub fn throttled(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
 }
 
 pub fn long_pauses(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
-    if view.member.is_sluggish(scene.now) { from_sign(scene, view, &Sign::LongPause, ServerFault::LongPauses) } else { None }
+    if view.member.is_sluggish(scene.now) {
+        from_sign(scene, view, &Sign::LongPause, ServerFault::LongPauses)
+    } else {
+        None
+    }
 }
 
 pub fn suspended(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     // The sign is outdated once the server has responded.
-    let has_stayed_silent = |cause: &Cause| cause.clues.iter().all(|clue| view.probe.served_at < Some(clue.at));
+    let has_stayed_silent =
+        |cause: &Cause| cause.clues.iter().all(|clue| view.probe.served_at < Some(clue.at));
     from_sign(scene, view, &Sign::Suspended, ServerFault::Suspended)
         .filter(|cause| view.member.state == MemberState::Unknown && has_stayed_silent(cause))
 }
 
 pub fn slow_fsync(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
-    let slow = view.probe.slow_fsync.filter(|slow| slow.is_repeated && slow.is_recent(scene.now) && view.member.state.is_serving())?;
+    let slow = view.probe.slow_fsync.filter(|slow| {
+        slow.is_repeated && slow.is_recent(scene.now) && view.member.state.is_serving()
+    })?;
     let text = format!("fsynctime: {} ms on average", slow.mean_ms);
-    Some(Cause::new(view, ServerFault::SlowFsync, [Clue { myid: view.member.myid, at: slow.at, source: ClueSource::Poll, text }]))
+    Some(Cause::new(
+        view,
+        ServerFault::SlowFsync,
+        [Clue { myid: view.member.myid, at: slow.at, source: ClueSource::Poll, text }],
+    ))
 }
 
-fn from_sign(scene: &Scene<'_>, view: &MemberView<'_>, sign: &Sign, fault: ServerFault) -> Option<Cause> {
-    let sighting =
-        view.probe.inspection.as_ref()?.sightings.iter().find(|sighting| sighting.sign == *sign && scene.is_recent(sighting.at))?;
+fn from_sign(
+    scene: &Scene<'_>,
+    view: &MemberView<'_>,
+    sign: &Sign,
+    fault: ServerFault,
+) -> Option<Cause> {
+    let sighting = view
+        .probe
+        .inspection
+        .as_ref()?
+        .sightings
+        .iter()
+        .find(|sighting| sighting.sign == *sign && scene.is_recent(sighting.at))?;
     Some(Cause::new(view, fault, [sighting.to_clue(view.member.myid)]))
 }

@@ -23,19 +23,30 @@ fn stateful_set(name: &str, members: u16) -> ObservedEnsemble {
 
 fn observe_all(sets: &[(&str, u16)]) -> Ensembles {
     let mut ensembles = Ensembles::default();
-    sets.iter().for_each(|(name, members)| drop(ensembles.observe(stateful_set(name, *members), None)));
+    sets.iter()
+        .for_each(|(name, members)| drop(ensembles.observe(stateful_set(name, *members), None)));
     ensembles
 }
 
 fn config(voters: &[(MyId, &str)], observers: &[(MyId, &str)]) -> CommittedConfig {
-    let hosts = |servers: &[(MyId, &str)]| servers.iter().map(|(myid, host)| (*myid, (*host).to_owned())).collect();
+    let hosts = |servers: &[(MyId, &str)]| {
+        servers.iter().map(|(myid, host)| (*myid, (*host).to_owned())).collect()
+    };
     let votes = Votes::equal(voters.iter().map(|(myid, _)| *myid));
-    CommittedConfig { at: Timestamp::from_ms(0), voters: hosts(voters), observers: hosts(observers), votes }
+    CommittedConfig {
+        at: Timestamp::from_ms(0),
+        voters: hosts(voters),
+        observers: hosts(observers),
+        votes,
+    }
 }
 
 fn membership(ensembles: &Ensembles) -> Vec<(String, Vec<(MyId, String)>)> {
-    let members = |entry: &EnsembleEntry| entry.observed.members.iter().map(|member| (member.myid, member.pod.clone())).collect();
-    let mut all: Vec<_> = ensembles.by_name.iter().map(|(name, entry)| (name.name.clone(), members(entry))).collect();
+    let members = |entry: &EnsembleEntry| {
+        entry.observed.members.iter().map(|member| (member.myid, member.pod.clone())).collect()
+    };
+    let mut all: Vec<_> =
+        ensembles.by_name.iter().map(|(name, entry)| (name.name.clone(), members(entry))).collect();
     all.sort();
     all
 }
@@ -44,17 +55,25 @@ fn members(pairs: &[(MyId, &str)]) -> Vec<(MyId, String)> {
     pairs.iter().map(|(myid, pod)| (*myid, (*pod).to_owned())).collect()
 }
 
-const THREE: [(MyId, &str); 3] = [(1, "fjord-1-0.fjord"), (2, "fjord-2-0.fjord"), (3, "fjord-3-0.fjord")];
+const THREE: [(MyId, &str); 3] =
+    [(1, "fjord-1-0.fjord"), (2, "fjord-2-0.fjord"), (3, "fjord-3-0.fjord")];
 
 #[test]
 fn stateful_sets_merge_whichever_reports_the_config() {
     for reporter in ["fjord-1", "fjord-2", "fjord-3"] {
-        let mut ensembles = observe_all(&[("fjord-3", 1), ("fjord-1", 1), ("fjord-2", 1), ("other", 3)]);
+        let mut ensembles =
+            observe_all(&[("fjord-3", 1), ("fjord-1", 1), ("fjord-2", 1), ("other", 3)]);
         let changed = ensembles.apply_config(&name(reporter), config(&THREE, &[]));
         let expected = members(&[(1, "fjord-1-0"), (2, "fjord-2-0"), (3, "fjord-3-0")]);
         assert_eq!(membership(&ensembles)[0], ("fjord-1".to_owned(), expected), "{reporter}");
-        assert_eq!((membership(&ensembles).len(), ensembles.ensemble_of(&name("fjord-3"))), (2, Some(&name("fjord-1"))));
-        assert!(["fjord-1", "fjord-2", "fjord-3"].iter().all(|part| changed.contains(&name(part))), "{changed:?}");
+        assert_eq!(
+            (membership(&ensembles).len(), ensembles.ensemble_of(&name("fjord-3"))),
+            (2, Some(&name("fjord-1")))
+        );
+        assert!(
+            ["fjord-1", "fjord-2", "fjord-3"].iter().all(|part| changed.contains(&name(part))),
+            "{changed:?}"
+        );
         // Updating a part changes only the merged ensemble.
         assert_eq!(ensembles.observe(stateful_set("fjord-2", 2), None), name("fjord-1"));
         let grown = &membership(&ensembles)[0].1;
@@ -66,31 +85,53 @@ fn stateful_sets_merge_whichever_reports_the_config() {
 #[test]
 fn snapshots_open_survives_update_but_not_recreation() {
     let mut ensembles = observe_all(&[("ours", 3)]);
-    Arc::make_mut(&mut ensembles.get_mut(&name("ours")).unwrap().observed).startup.snapshots_open = true;
+    Arc::make_mut(&mut ensembles.get_mut(&name("ours")).unwrap().observed).startup.snapshots_open =
+        true;
     let is_open_after = |ensembles: &mut Ensembles, observed| {
         ensembles.observe(observed, None);
         ensembles.get(&name("ours")).unwrap().observed.startup.snapshots_open
     };
     assert!(is_open_after(&mut ensembles, stateful_set("ours", 5)));
-    assert!(!is_open_after(&mut ensembles, ObservedEnsemble { uid: "made anew".into(), ..stateful_set("ours", 5) }));
+    assert!(!is_open_after(
+        &mut ensembles,
+        ObservedEnsemble { uid: "made anew".into(), ..stateful_set("ours", 5) }
+    ));
 }
 
 #[test]
 fn merge_uses_voter_set_name_and_keeps_observer_ids() {
     let mut ensembles = observe_all(&[("indigo-readers", 2), ("indigo", 3)]);
     let voters = [(1, "indigo-0.nodes"), (2, "indigo-1.nodes"), (3, "indigo-2.nodes")];
-    let observers = [(4, "indigo-readers-0.nodes.prod.svc"), (5, "indigo-readers-1.nodes.prod.svc")];
+    let observers =
+        [(4, "indigo-readers-0.nodes.prod.svc"), (5, "indigo-readers-1.nodes.prod.svc")];
     ensembles.apply_config(&name("indigo-readers"), config(&voters, &observers));
     let merged = ensembles.get(&name("indigo")).unwrap();
-    let roles: Vec<_> = merged.observed.members.iter().map(|member| (member.myid, member.peer_type)).collect();
-    assert_eq!(roles[2..], [(3, PeerType::Participant), (4, PeerType::Observer), (5, PeerType::Observer)]);
+    let roles: Vec<_> =
+        merged.observed.members.iter().map(|member| (member.myid, member.peer_type)).collect();
+    assert_eq!(
+        roles[2..],
+        [(3, PeerType::Participant), (4, PeerType::Observer), (5, PeerType::Observer)]
+    );
 }
 
 #[test]
 fn ids_follow_config_and_continue_for_unlisted_pods() {
     let mut ensembles = observe_all(&[("juniper", 4)]);
-    ensembles.apply_config(&name("juniper"), config(&[(0, "juniper-0.juniper"), (1, "juniper-1.juniper"), (2, "juniper-2.juniper")], &[]));
-    let ids: Vec<MyId> = ensembles.get(&name("juniper")).unwrap().observed.members.iter().map(|member| member.myid).collect();
+    ensembles.apply_config(
+        &name("juniper"),
+        config(
+            &[(0, "juniper-0.juniper"), (1, "juniper-1.juniper"), (2, "juniper-2.juniper")],
+            &[],
+        ),
+    );
+    let ids: Vec<MyId> = ensembles
+        .get(&name("juniper"))
+        .unwrap()
+        .observed
+        .members
+        .iter()
+        .map(|member| member.myid)
+        .collect();
     assert_eq!(ids, [0, 1, 2, 3]);
     ensembles.observe(stateful_set("juniper", 3), None);
     assert_eq!(membership(&ensembles)[0].1[0].0, 0, "an update must not restore the default IDs");
@@ -118,7 +159,11 @@ fn removing_a_part_keeps_the_others() {
     assert_eq!(ensembles.missing("alpha", &remaining), [name("fjord-3")]);
     let changed = ensembles.remove(&name("fjord-3"));
     assert!(changed.contains(&name("fjord-1")));
-    assert_eq!(membership(&ensembles).len(), 2, "separate until a member reports the configuration again");
+    assert_eq!(
+        membership(&ensembles).len(),
+        2,
+        "separate until a member reports the configuration again"
+    );
     assert_eq!(ensembles.ensemble_of(&name("fjord-2")), None);
 }
 
@@ -133,7 +178,11 @@ fn part_removed_from_config_is_split_off() {
 
 #[test]
 fn stored_config_applies_to_same_uid_until_members_report() {
-    let stored = |uid: &str| StoredConfig { name: name("fjord-1"), uid: uid.into(), config: config(&THREE, &[]) };
+    let stored = |uid: &str| StoredConfig {
+        name: name("fjord-1"),
+        uid: uid.into(),
+        config: config(&THREE, &[]),
+    };
     let sets = [("fjord-1", 1), ("fjord-2", 1), ("fjord-3", 1)];
     let mut ensembles = observe_all(&sets);
     ensembles.set_stored_configs(vec![stored("uid-of-another")]);
@@ -150,7 +199,11 @@ fn stored_config_applies_to_same_uid_until_members_report() {
 
     let current = CommittedConfig { at: Timestamp::from_ms(9), ..config(&THREE[..1], &[]) };
     ensembles.apply_config(&name("fjord-1"), current);
-    assert_eq!((ensembles.apply_stored_configs(None), ensembles.by_name.len()), (vec![], 3), "the reported configuration wins");
+    assert_eq!(
+        (ensembles.apply_stored_configs(None), ensembles.by_name.len()),
+        (vec![], 3),
+        "the reported configuration wins"
+    );
 }
 
 #[test]
@@ -159,7 +212,9 @@ fn config_of_another_ensemble_is_rejected() {
     let b_config = config(&[(1, "b-0.b"), (2, "b-1.b"), (3, "b-2.b")], &[]);
     ensembles.apply_config(&name("a"), b_config.clone());
     let reported = |ensembles: &Ensembles, key: &str| {
-        ensembles.get(&name(key)).map(|entry| (entry.reported.listed_ensemble.clone(), entry.reported.config.is_some()))
+        ensembles
+            .get(&name(key))
+            .map(|entry| (entry.reported.listed_ensemble.clone(), entry.reported.config.is_some()))
     };
     assert_eq!(reported(&ensembles, "a"), Some((Some("b".into()), false)));
     ensembles.apply_config(&name("b"), b_config);

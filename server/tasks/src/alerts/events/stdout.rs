@@ -1,4 +1,5 @@
-//! Writes the audit to standard output as JSON lines. The replicas share one subscription, so a collector gets each row from one of them.
+//! Writes the audit to standard output as JSON lines. The replicas share one subscription, so a
+//! collector gets each row from one of them.
 
 use std::{
     io::{self, Write},
@@ -19,7 +20,8 @@ use tracing::warn;
 use super::{MAX_BACKOFF, POLL_INTERVAL, log_failure};
 
 /// No receiver can have this name.
-pub(super) const SUBSCRIPTION: Subscription<'static> = Subscription { receiver: "(stdout)", topic: Topic::Audit, revision: None };
+pub(super) const SUBSCRIPTION: Subscription<'static> =
+    Subscription { receiver: "(stdout)", topic: Topic::Audit, revision: None };
 
 pub(super) async fn run(services: &Services) {
     if !services.config.log.audit {
@@ -32,7 +34,8 @@ pub(super) async fn run(services: &Services) {
 }
 
 async fn print_new_rows(services: &Services) -> Result<()> {
-    while let Some(mut lease) = services.store.lease_subscriptions(&[SUBSCRIPTION], 1).await?.pop() {
+    while let Some(mut lease) = services.store.lease_subscriptions(&[SUBSCRIPTION], 1).await?.pop()
+    {
         let batch = services.store.next_events(&lease, &[Scope::Everything]).await?;
         if let Err(error) = print(batch.events).await {
             warn!("could not write the audit to standard output: {error}");
@@ -44,7 +47,8 @@ async fn print_new_rows(services: &Services) -> Result<()> {
     Ok(())
 }
 
-/// Writes on a thread of its own, because the runtime would wait at shutdown for a blocking task that is stuck on a full pipe.
+/// Writes on a thread of its own, because the runtime would wait at shutdown for a blocking task
+/// that is stuck on a full pipe.
 async fn print(events: Vec<Event>) -> io::Result<()> {
     let (sender, result) = oneshot::channel();
     thread::Builder::new().spawn(move || sender.send(write_lines(&events)))?;

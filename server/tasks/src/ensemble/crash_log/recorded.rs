@@ -1,4 +1,5 @@
-//! Replays the recordings of `make incidents` through the driver, the parsers and the rules for causes.
+//! Replays the recordings of `make incidents` through the driver, the parsers and the rules for
+//! causes.
 
 use crate::Arc;
 use std::{
@@ -22,7 +23,8 @@ use serde_json::{Value, json};
 use super::*;
 
 /// The kinds of findings that name a cause without having a fault.
-const CAUSE_KINDS: [&str; 5] = ["image_gone", "object_missing", "server_list_too_long", "voters_scaled_away", "data_differs"];
+const CAUSE_KINDS: [&str; 5] =
+    ["image_gone", "object_missing", "server_list_too_long", "voters_scaled_away", "data_differs"];
 /// Polls that time out delay the recorder's next ones.
 const POLL_VALIDITY_MS: i64 = 20_000;
 
@@ -36,7 +38,8 @@ struct Replay {
 }
 
 impl Replay {
-    /// A recording has only the last logs. They stand in for earlier ones, because a server repeats its errors.
+    /// A recording has only the last logs. They stand in for earlier ones, because a server repeats
+    /// its errors.
     fn new(entries: &[Value]) -> Self {
         let logs = entries.iter().filter(|entry| entry["kind"] == "inspection").map(|entry| {
             let mut scanner = LogScanner::new(Inspection::default());
@@ -56,19 +59,32 @@ impl Replay {
             return self.apply_objects(entry, at);
         }
         let Some(status) = self.status() else { return };
-        let (pod, uid, text) = (entry["pod"].as_str().unwrap(), entry["uid"].as_str().unwrap(), entry["text"].as_str());
+        let (pod, uid, text) = (
+            entry["pod"].as_str().unwrap(),
+            entry["uid"].as_str().unwrap(),
+            entry["text"].as_str(),
+        );
         let is_inspected = members_to_inspect(&status, at).any(|(member, _)| member.pod == pod);
         let log = if is_inspected { self.logs.get(uid) } else { None };
         self.state.record_probe(&status.name, pod, at, |probe| {
             if entry["kind"] == "srvr" {
-                probe.record_srvr(&uid.into(), POLL_VALIDITY_MS, at, parse_outcome(text), Source::Srvr);
+                probe.record_srvr(
+                    &uid.into(),
+                    POLL_VALIDITY_MS,
+                    at,
+                    parse_outcome(text),
+                    Source::Srvr,
+                );
             }
-            if let (Some("mntr"), Some(Ok(mntr::Reply::Mntr(mntr)))) = (entry["kind"].as_str(), text.map(mntr::parse)) {
+            if let (Some("mntr"), Some(Ok(mntr::Reply::Mntr(mntr)))) =
+                (entry["kind"].as_str(), text.map(mntr::parse))
+            {
                 probe.record_mntr(Observation { value: *mntr, at, from: Source::Mntr });
             }
             if let Some(log) = log {
                 let mut found = Inspection { log_read_at: Some(at), ..log.clone() };
-                found.set_files(inspection::parse(entry["report"].as_str().unwrap_or_default(), at));
+                found
+                    .set_files(inspection::parse(entry["report"].as_str().unwrap_or_default(), at));
                 probe.inspection = Some(Box::new(found));
             }
         });
@@ -79,7 +95,9 @@ impl Replay {
         for item in entry["changed"].as_array().unwrap() {
             self.objects.insert(item["metadata"]["uid"].as_str().unwrap().to_owned(), item.clone());
         }
-        if let Some(objects) = EnsembleObjects::from_items(&Vec::from_iter(self.objects.values())).unwrap() {
+        if let Some(objects) =
+            EnsembleObjects::from_items(&Vec::from_iter(self.objects.values())).unwrap()
+        {
             self.state.observe(driver::observe("incidents", &objects, at).unwrap(), None, at);
         }
     }
@@ -98,20 +116,31 @@ fn parse_outcome(response: Option<&str>) -> ProbeOutcome {
 fn causes(status: &EnsembleStatus) -> Vec<&'static str> {
     let cause = |finding: &Finding| match finding {
         Finding::Faulty { fault, .. } => Some(fault.key()),
-        _ if status.explanation_of(finding).is_some_and(|explanation| explanation.unknown.is_some()) => Some("unknown"),
+        _ if status
+            .explanation_of(finding)
+            .is_some_and(|explanation| explanation.unknown.is_some()) =>
+        {
+            Some("unknown")
+        }
         _ => Some(finding.kind()).filter(|kind| CAUSE_KINDS.contains(kind)),
     };
     status.findings.iter().filter_map(cause).collect()
 }
 
-/// Checks that no other cause than the expected ones ever appears, and that the right one stands at the end.
+/// Checks that no other cause than the expected ones ever appears, and that the right one stands at
+/// the end.
 fn judge(recording: &Path) -> Result<(), String> {
     let lines = BufReader::new(GzDecoder::new(File::open(recording).unwrap())).lines();
-    let mut entries: Vec<Value> = lines.map(|line| serde_json::from_str(&line.unwrap()).unwrap()).collect();
+    let mut entries: Vec<Value> =
+        lines.map(|line| serde_json::from_str(&line.unwrap()).unwrap()).collect();
     let expected = entries.remove(0);
     let cause = expected["cause"].as_str();
-    let is_listed = |field: &str, value: Value| expected[field].as_array().unwrap().contains(&value);
-    let is_true = |found: &&str| cause.is_some_and(|cause| [cause, "unknown"].contains(found)) || is_listed("also", json!(found));
+    let is_listed =
+        |field: &str, value: Value| expected[field].as_array().unwrap().contains(&value);
+    let is_true = |found: &&str| {
+        cause.is_some_and(|cause| [cause, "unknown"].contains(found))
+            || is_listed("also", json!(found))
+    };
     let mut replay = Replay::new(&entries);
     for entry in entries {
         replay.apply(&entry);
@@ -120,15 +149,21 @@ fn judge(recording: &Path) -> Result<(), String> {
         }
     }
     let status = replay.status().unwrap();
-    let is_named = cause.is_none_or(|cause| causes(&status).contains(&cause) && is_listed("health", json!(status.health)));
+    let is_named = cause.is_none_or(|cause| {
+        causes(&status).contains(&cause) && is_listed("health", json!(status.health))
+    });
     if is_named { Ok(()) } else { Err(format!("{:?} with {:?}", status.health, status.findings)) }
 }
 
 #[test]
 fn each_incident_gets_its_cause_and_no_other() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/incidents");
-    let recordings: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
+    let recordings: Vec<_> =
+        fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     assert!(recordings.len() >= 40);
-    let failures: Vec<String> = recordings.iter().filter_map(|file| Some(format!("{}: {}", file.display(), judge(file).err()?))).collect();
+    let failures: Vec<String> = recordings
+        .iter()
+        .filter_map(|file| Some(format!("{}: {}", file.display(), judge(file).err()?)))
+        .collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }

@@ -1,5 +1,5 @@
-//! AdminServer connections that stay open between polls. Connecting costs both sides more than the request, and a port-forward also costs
-//! an API server request.
+//! AdminServer connections that stay open between polls. Connecting costs both sides more than the
+//! request, and a port-forward also costs an API server request.
 
 use std::sync::Arc;
 
@@ -11,7 +11,8 @@ use super::open::Stream;
 /// The cap for a process with no limit on open files.
 const MAX_CONNECTIONS: u64 = 100_000;
 
-/// The budget for idle connections: half of the process's limit on open files. Members beyond it get a new connection for each request.
+/// The budget for idle connections: half of the process's limit on open files. Members beyond it
+/// get a new connection for each request.
 pub struct ConnectionBudget(Arc<Semaphore>);
 
 /// An open connection and its share of the budget.

@@ -33,7 +33,11 @@ impl Meter {
 
     /// Returns the totals so far.
     pub fn read(&self) -> Traffic {
-        Traffic { requests: self.requests.load(Relaxed), connections: self.connections.load(Relaxed), bytes: self.bytes.load(Relaxed) }
+        Traffic {
+            requests: self.requests.load(Relaxed),
+            connections: self.connections.load(Relaxed),
+            bytes: self.bytes.load(Relaxed),
+        }
     }
 
     fn add(&self, bytes: usize) {
@@ -48,7 +52,11 @@ pub struct Metered<'a, S> {
 }
 
 impl<S: AsyncRead + Unpin> AsyncRead for Metered<'_, S> {
-    fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        buf: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
         let before = buf.filled().len();
         ready!(Pin::new(&mut self.stream).poll_read(cx, buf))?;
         self.meter.add(buf.filled().len() - before);
@@ -57,7 +65,11 @@ impl<S: AsyncRead + Unpin> AsyncRead for Metered<'_, S> {
 }
 
 impl<S: AsyncWrite + Unpin> AsyncWrite for Metered<'_, S> {
-    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<io::Result<usize>> {
         let written = ready!(Pin::new(&mut self.stream).poll_write(cx, bytes))?;
         self.meter.add(written);
         Poll::Ready(Ok(written))

@@ -1,4 +1,5 @@
-//! Opens streams to members. The function is injected, so that tests can put a faulty proxy in front of a real member.
+//! Opens streams to members. The function is injected, so that tests can put a faulty proxy in
+//! front of a real member.
 
 use std::sync::Arc;
 
@@ -11,7 +12,8 @@ use rustls::ClientConfig;
 pub type Stream = Box<dyn MemberStream>;
 
 /// Opens a stream to a pod's port in the named cluster.
-pub type Connector = Arc<dyn Fn(String, PodPort) -> BoxFuture<'static, Result<Stream, ConnectError>> + Send + Sync>;
+pub type Connector =
+    Arc<dyn Fn(String, PodPort) -> BoxFuture<'static, Result<Stream, ConnectError>> + Send + Sync>;
 
 /// Returns the stored TLS certificates for an ensemble.
 pub type Certificates = Arc<dyn Fn(&EnsembleName) -> Option<Arc<ClientConfig>> + Send + Sync>;

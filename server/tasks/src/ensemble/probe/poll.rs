@@ -2,8 +2,8 @@
 //!
 //! # Invariants
 //!
-//! - A server that logs every four-letter command is polled often at its client port only while it isn't serving, provided that it has an
-//!   AdminServer.
+//! - A server that logs every four-letter command is polled often at its client port only while it
+//!   isn't serving, provided that it has an AdminServer.
 
 mod admin;
 mod conf;
@@ -35,11 +35,13 @@ pub struct Poll {
     pub uid: Uid,
     /// The container's restart count.
     pub restarts: u32,
-    /// Whether the member led at its last poll. The voting view is requested from the leader, or from any member while no leader is known.
+    /// Whether the member led at its last poll. The voting view is requested from the leader, or
+    /// from any member while no leader is known.
     pub is_leader: bool,
     pub target: PodPort,
     pub admin_port: Option<u16>,
-    /// Whether the server logs a line for each command on the client port. Servers set up by Menagerie don't.
+    /// Whether the server logs a line for each command on the client port. Servers set up by
+    /// Menagerie don't.
     pub logs_commands: bool,
     pub srvr: bool,
     pub mntr: bool,
@@ -79,7 +81,8 @@ impl Poll {
         let meter = Meter::default();
         let request_timeout = Duration::from_millis(prober.config.timeout_ms);
         let is_routine = prober.state.is_calm(&self.name, prober.clock.now());
-        let mut active = ActivePoll { poll: self, prober, budget, meter: &meter, request_timeout, is_routine };
+        let mut active =
+            ActivePoll { poll: self, prober, budget, meter: &meter, request_timeout, is_routine };
         let mode = if active.poll.srvr { active.poll_srvr().await } else { None };
         if active.poll.mntr {
             Box::pin(active.poll_mntr()).await;
@@ -102,22 +105,36 @@ impl<'a> ActivePoll<'a> {
         let port = self.prober.state.tls_port(name, &target.pod, uid).unwrap_or(target.port);
         let mut stream = self.open(port).await?;
         if self.is_tls_only() {
-            let handshake = timeout(self.request_timeout, tls::connect(stream, (self.prober.certificates)(&self.poll.name))).await;
+            let handshake = timeout(
+                self.request_timeout,
+                tls::connect(stream, (self.prober.certificates)(&self.poll.name)),
+            )
+            .await;
             let secured = handshake.map_err(|_| ConnectError::TimedOut)?;
-            stream = Box::new(secured.map_err(|error| ConnectError::NoRoute(format!("its client port speaks only TLS: {error}")))?);
+            stream = Box::new(secured.map_err(|error| {
+                ConnectError::NoRoute(format!("its client port speaks only TLS: {error}"))
+            })?);
         }
         Ok(self.meter.track_new(stream))
     }
 
     async fn open(&mut self, port: u16) -> Result<Stream, ConnectError> {
         let target = PodPort { port, ..self.poll.target.clone() };
-        timeout(self.request_timeout, (self.prober.connector)(self.poll.name.cluster.clone(), target))
-            .await
-            .unwrap_or(Err(ConnectError::TimedOut))
+        timeout(
+            self.request_timeout,
+            (self.prober.connector)(self.poll.name.cluster.clone(), target),
+        )
+        .await
+        .unwrap_or(Err(ConnectError::TimedOut))
     }
 
     fn recent_tls_failure(&self) -> Option<String> {
-        self.prober.state.recent_tls_failure(&self.poll.name, &self.poll.target.pod, &self.poll.uid, self.prober.clock.now())
+        self.prober.state.recent_tls_failure(
+            &self.poll.name,
+            &self.poll.target.pod,
+            &self.poll.uid,
+            self.prober.clock.now(),
+        )
     }
 
     fn is_tls_only(&self) -> bool {
@@ -126,12 +143,19 @@ impl<'a> ActivePoll<'a> {
 
     /// Returns whether to query the AdminServer instead of the client port.
     ///
-    /// On the client port, each command needs a new connection and usually logs a line ("Processing srvr command from …"), thousands a day.
+    /// On the client port, each command needs a new connection and usually logs a line ("Processing
+    /// srvr command from …"), thousands a day.
     fn prefers_admin_server(&self) -> bool {
         let Poll { name, target, uid, logs_commands, slack, .. } = &self.poll;
         let extra_time = *slack * POLLS_PER_CLIENT_PORT_POLL;
         (*logs_commands || self.is_routine)
-            && self.prober.state.can_poll_via_admin(name, &target.pod, uid, extra_time, self.prober.clock.now())
+            && self.prober.state.can_poll_via_admin(
+                name,
+                &target.pod,
+                uid,
+                extra_time,
+                self.prober.clock.now(),
+            )
     }
 
     fn update_status(&self) {

@@ -1,4 +1,5 @@
-//! Tests the findings for recorded responses of real members, using the production parsers and aggregation.
+//! Tests the findings for recorded responses of real members, using the production parsers and
+//! aggregation.
 
 use menagerie_core::observed::{Mode, ProbeOutcome, Startup};
 use menagerie_i18n::ENGLISH;
@@ -17,14 +18,22 @@ const MNTR: &str = include_str!("../../../../zookeeper/src/fixtures/3.9.4-leader
 const SRVR_3_8: &str = include_str!("../../../../zookeeper/src/fixtures/3.8.0-leader.srvr.txt");
 const MNTR_3_8: &str = include_str!("../../../../zookeeper/src/fixtures/3.8.0-leader.mntr.txt");
 
-/// Builds three members that all report one leader's recorded values. `source` is the origin of the `mntr` response.
+/// Builds three members that all report one leader's recorded values. `source` is the origin of the
+/// `mntr` response.
 fn three_members((srvr, mntr): (&str, &str), source: Source, startup: Startup) -> EnsembleFixture {
     let Ok(srvr::Reply::Serving(Mode::Leader, srvr)) = srvr::parse(srvr) else { panic!("{srvr}") };
     let Ok(mntr::Reply::Mntr(mntr)) = mntr::parse(mntr) else { panic!("{mntr}") };
     let modes = [(1, Mode::Leader), (2, Mode::Follower), (3, Mode::Follower)];
-    modes.into_iter().fold(ensemble("orders").voters(3).startup(startup), |fixture, (myid, mode)| {
-        fixture.responds(myid, ProbeOutcome::Serving { mode, srvr: srvr.clone() }).mntr(myid, (*mntr).clone(), source)
-    })
+    modes.into_iter().fold(
+        ensemble("orders").voters(3).startup(startup),
+        |fixture, (myid, mode)| {
+            fixture.responds(myid, ProbeOutcome::Serving { mode, srvr: srvr.clone() }).mntr(
+                myid,
+                (*mntr).clone(),
+                source,
+            )
+        },
+    )
 }
 
 /// Appends the finding that the recorded release always causes.
@@ -49,10 +58,19 @@ fn heap_use_warns_above_third_and_degrades_above_half() {
         (Some(541), Health::Degraded, heap_pressure(541)),
     ] {
         let status = status(Startup { heap_mb, ..Startup::default() });
-        assert_eq!((status.health, status.is_low_on_heap()), (health, health == Health::Degraded), "{heap_mb:?}");
+        assert_eq!(
+            (status.health, status.is_low_on_heap()),
+            (health, health == Health::Degraded),
+            "{heap_mb:?}"
+        );
         assert_eq!(status.findings, with_release(findings), "{heap_mb:?}");
         let verdict = (ENGLISH.verdict)(&status, status.since);
-        assert_eq!(verdict.advice == "raise the heap in the pod template.", health == Health::Degraded, "{}", verdict.advice);
+        assert_eq!(
+            verdict.advice == "raise the heap in the pod template.",
+            health == Health::Degraded,
+            "{}",
+            verdict.advice
+        );
     }
 }
 
@@ -66,7 +84,11 @@ fn epoch_end_is_reported_at_ninety_percent() {
     ] {
         let srvr = SRVR.replace("0x100030d70", zxid);
         let status = three_members((&srvr, MNTR), Source::Mntr, Startup::default()).status();
-        assert_eq!((status.health, status.findings), (Health::Healthy, with_release(findings)), "{zxid}");
+        assert_eq!(
+            (status.health, status.findings),
+            (Health::Healthy, with_release(findings)),
+            "{zxid}"
+        );
     }
 }
 
@@ -74,7 +96,10 @@ fn epoch_end_is_reported_at_ninety_percent() {
 fn skipped_acls_are_reported_without_degrading() {
     for by in [SkippedBy::Operator, SkippedBy::Settings] {
         let status = status(Startup { acls_skipped: Some(by), ..Startup::default() });
-        assert_eq!((status.health, status.findings), (Health::Healthy, with_release(vec![Finding::AclsSkipped { by }])));
+        assert_eq!(
+            (status.health, status.findings),
+            (Health::Healthy, with_release(vec![Finding::AclsSkipped { by }]))
+        );
     }
 }
 
@@ -88,12 +113,26 @@ fn open_snapshots_need_reachable_admin_server() {
     };
     let newer = (SRVR, MNTR);
     let older = (SRVR_3_8, MNTR_3_8);
-    assert!(is_reported(three_members(newer, Source::Mntr, startup(true))), "the AdminServer reported the voting view");
     assert!(
-        is_reported(three_members(newer, Source::AdminServer, startup(true)).without_admin_server()),
+        is_reported(three_members(newer, Source::Mntr, startup(true))),
+        "the AdminServer reported the voting view"
+    );
+    assert!(
+        is_reported(
+            three_members(newer, Source::AdminServer, startup(true)).without_admin_server()
+        ),
         "the AdminServer reported the metrics"
     );
-    assert!(!is_reported(three_members(newer, Source::Mntr, startup(true)).without_admin_server()), "the AdminServer never responded");
-    assert!(!is_reported(three_members(newer, Source::AdminServer, startup(false))), "the commands may be disabled");
-    assert!(!is_reported(three_members(older, Source::AdminServer, startup(true))), "3.8 has no such commands");
+    assert!(
+        !is_reported(three_members(newer, Source::Mntr, startup(true)).without_admin_server()),
+        "the AdminServer never responded"
+    );
+    assert!(
+        !is_reported(three_members(newer, Source::AdminServer, startup(false))),
+        "the commands may be disabled"
+    );
+    assert!(
+        !is_reported(three_members(older, Source::AdminServer, startup(true))),
+        "3.8 has no such commands"
+    );
 }

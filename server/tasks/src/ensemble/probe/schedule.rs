@@ -40,17 +40,25 @@ impl PollSchedule {
         Self { ensembles: HashMap::new(), config: config.clone(), slack: Slack::default() }
     }
 
-    /// Updates the schedule from the observed ensembles. New and changed pods become due immediately, and removed ones are dropped.
+    /// Updates the schedule from the observed ensembles. New and changed pods become due
+    /// immediately, and removed ones are dropped.
     ///
-    /// Skips ensembles that haven't been re-read, because this runs several times a second over thousands of members.
-    pub fn update(&mut self, all: &[Arc<ObservedEnsemble>], poll_now: &HashSet<EnsembleName>, now: Instant) {
+    /// Skips ensembles that haven't been re-read, because this runs several times a second over
+    /// thousands of members.
+    pub fn update(
+        &mut self,
+        all: &[Arc<ObservedEnsemble>],
+        poll_now: &HashSet<EnsembleName>,
+        now: Instant,
+    ) {
         for observed in all {
             let poll_now = poll_now.contains(&observed.name);
             match self.ensembles.get_mut(&observed.name) {
                 Some(ensemble) if !poll_now && Arc::ptr_eq(&ensemble.observed, observed) => {}
                 Some(ensemble) => ensemble.update(observed, poll_now, now),
                 None => {
-                    let mut ensemble = EnsembleSchedule { observed: observed.clone(), members: HashMap::new() };
+                    let mut ensemble =
+                        EnsembleSchedule { observed: observed.clone(), members: HashMap::new() };
                     ensemble.update(observed, poll_now, now);
                     self.ensembles.insert(observed.name.clone(), ensemble);
                 }
@@ -60,7 +68,8 @@ impl PollSchedule {
             let names: HashSet<&EnsembleName> = all.iter().map(|observed| &observed.name).collect();
             self.ensembles.retain(|name, _| names.contains(name));
         }
-        self.slack = Slack::for_fleet(&self.config, all.iter().map(|observed| observed.members.len()).sum());
+        self.slack =
+            Slack::for_fleet(&self.config, all.iter().map(|observed| observed.members.len()).sum());
     }
 
     /// Returns an ensemble to the usual poll intervals, because a user is viewing it.
@@ -73,12 +82,13 @@ impl PollSchedule {
     /// Returns the polls that are due, at most one per member.
     pub fn due(&mut self, now: Instant) -> Vec<Poll> {
         let burst_limit = now + self.config.request_gap() * ProbeConfig::BURST;
-        let members = self.ensembles.values_mut().flat_map(|ensemble| ensemble.members.values_mut());
+        let members =
+            self.ensembles.values_mut().flat_map(|ensemble| ensemble.members.values_mut());
         members.filter_map(|schedule| schedule.take_due(now, burst_limit)).collect()
     }
 
-    /// Records a finished poll. The next `srvr` is due after `interval`, or later if the poll was routine. A change in one member clears
-    /// the slack of its whole ensemble.
+    /// Records a finished poll. The next `srvr` is due after `interval`, or later if the poll was
+    /// routine. A change in one member clears the slack of its whole ensemble.
     pub fn finish(&mut self, report: Report, interval: Duration, now: Instant) {
         let Poll { name, target, .. } = &report.poll;
         let Some(ensemble) = self.ensembles.get_mut(name) else { return };
@@ -88,7 +98,13 @@ impl PollSchedule {
         let Some(schedule) = ensemble.members.get_mut(&target.pod) else { return };
         schedule.charge(report.requests, self.config.request_gap(), now);
         let slack = Slack { srvr: jittered(self.slack.srvr), mntr: self.slack.mntr };
-        schedule.finish(report, jittered(interval), jittered(Duration::from_millis(self.config.mntr_interval_ms)), slack, now);
+        schedule.finish(
+            report,
+            jittered(interval),
+            jittered(Duration::from_millis(self.config.mntr_interval_ms)),
+            slack,
+            now,
+        );
     }
 }
 
@@ -99,16 +115,31 @@ impl EnsembleSchedule {
 
     fn update(&mut self, observed: &Arc<ObservedEnsemble>, poll_now: bool, now: Instant) {
         // Every object is re-read twice a minute, usually without changes.
-        if poll_now || !self.observed.members.iter().map(running_pod).eq(observed.members.iter().map(running_pod)) {
+        if poll_now
+            || !self
+                .observed
+                .members
+                .iter()
+                .map(running_pod)
+                .eq(observed.members.iter().map(running_pod))
+        {
             self.clear_slack(now);
         }
         self.observed = observed.clone();
-        self.members.retain(|pod, _| observed.members.iter().any(|member| member.pod == *pod && running_pod(member).is_some()));
+        self.members.retain(|pod, _| {
+            observed
+                .members
+                .iter()
+                .any(|member| member.pod == *pod && running_pod(member).is_some())
+        });
         for (index, member) in observed.members.iter().enumerate() {
             let Some(facts) = running_pod(member) else { continue };
             match self.members.get_mut(&member.pod) {
                 None => {
-                    self.members.insert(member.pod.clone(), Box::new(MemberSchedule::new(observed, index, now)));
+                    self.members.insert(
+                        member.pod.clone(),
+                        Box::new(MemberSchedule::new(observed, index, now)),
+                    );
                 }
                 Some(schedule) => schedule.update(observed, index, facts, poll_now, now),
             }

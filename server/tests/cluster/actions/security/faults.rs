@@ -1,4 +1,5 @@
-//! Changes of TLS and SASL that meet killed replicas and unplanned elections, or that are abandoned.
+//! Changes of TLS and SASL that meet killed replicas and unplanned elections, or that are
+//! abandoned.
 
 use menagerie_model::{
     Operation,
@@ -17,7 +18,9 @@ use crate::support::{
 async fn turning_on_survives_a_killed_replica_at_every_step_and_an_election_in_every_round() {
     let fixture = Fixture::new(3, json!({})).await;
     let holder = fixture.hold_session().await;
-    let id = fixture.start(change(json!({"tls": "menagerie", "memberSasl": "yes", "addUsers": "app"}))).await;
+    let id = fixture
+        .start(change(json!({"tls": "menagerie", "memberSasl": "yes", "addUsers": "app"})))
+        .await;
     let Fixture { server, ensemble, database, .. } = fixture;
     drop(server);
     let replica = || ServerProcess::start_with_env(&database.url(), &ensemble.cluster(), &[]);
@@ -38,11 +41,19 @@ async fn change_aborted_in_its_second_round_can_be_taken_back() {
     let holder = fixture.hold_session().await;
     let id = fixture.start(change(json!({"tls": "menagerie", "memberSasl": "yes"}))).await;
     let is_in_second_round = |operation: &Operation| {
-        let mut restarts = operation.steps.iter().filter(|record| matches!(record.step, Step::RestartMember { .. }));
+        let mut restarts = operation
+            .steps
+            .iter()
+            .filter(|record| matches!(record.step, Step::RestartMember { .. }));
         restarts.nth(3).is_some_and(|record| record.checks.len() > 1)
     };
     wait_for_state(fixture.services(), &id, 300, is_in_second_round).await;
-    fixture.services().operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
+    fixture
+        .services()
+        .operations()
+        .control_operation(&admin(), &id, ControlRequest::Abort)
+        .await
+        .unwrap();
     assert_eq!(wait_for_end(fixture.services(), &id, 60).await.row.state, OperationState::Aborted);
     wait_for_leader(&fixture.ensemble).await;
     assert_eq!(fixture.overview().await["unfinished"], true);

@@ -1,4 +1,5 @@
-//! Checks that an intent takes the same roles when it is planned, when it is filed, and when its request starts.
+//! Checks that an intent takes the same roles when it is planned, when it is filed, and when its
+//! request starts.
 
 mod cases;
 
@@ -30,7 +31,11 @@ const COMMON_FIELDS: [&str; 2] = ["plan", "reason"];
 
 /// Returns the path below `/api/v1`.
 fn endpoint(action: ActionKind, ensemble: &str) -> String {
-    if action == ActionKind::Create { "/ensembles".into() } else { format!("/ensembles/{ensemble}/{}", action.descriptor().segment) }
+    if action == ActionKind::Create {
+        "/ensembles".into()
+    } else {
+        format!("/ensembles/{ensemble}/{}", action.descriptor().segment)
+    }
 }
 
 #[test]
@@ -38,12 +43,20 @@ fn every_parameter_of_every_action_has_a_case() {
     let document = json!(menagerie_api::document());
     let cases = cases("orders");
     for action in ActionKind::ALL {
-        let operation = &document["paths"][format!("/api/v1{}", endpoint(action, "{cluster}/{namespace}/{name}"))]["post"];
-        let reference = operation["requestBody"]["content"]["application/json"]["schema"]["$ref"].as_str().unwrap();
+        let operation = &document["paths"]
+            [format!("/api/v1{}", endpoint(action, "{cluster}/{namespace}/{name}"))]["post"];
+        let reference = operation["requestBody"]["content"]["application/json"]["schema"]["$ref"]
+            .as_str()
+            .unwrap();
         let schema = document.pointer(reference.trim_start_matches('#')).unwrap();
-        let documented: BTreeSet<&str> = schema["properties"].as_object().unwrap().keys().map(String::as_str).collect();
-        let bodies = cases.iter().filter(|case| case.intent.action() == action).map(|case| case.body.as_object().unwrap());
-        let covered: BTreeSet<&str> = bodies.flat_map(|body| body.keys()).map(String::as_str).chain(COMMON_FIELDS).collect();
+        let documented: BTreeSet<&str> =
+            schema["properties"].as_object().unwrap().keys().map(String::as_str).collect();
+        let bodies = cases
+            .iter()
+            .filter(|case| case.intent.action() == action)
+            .map(|case| case.body.as_object().unwrap());
+        let covered: BTreeSet<&str> =
+            bodies.flat_map(|body| body.keys()).map(String::as_str).chain(COMMON_FIELDS).collect();
         assert_eq!(covered, documented, "{action:?}");
     }
 }
@@ -59,7 +72,13 @@ struct Requester<'a> {
 impl<'a> Requester<'a> {
     async fn new(server: &'a TestServer, ensemble: EnsembleName) -> Self {
         let account = signed_in_user(server, "mei", "viewer", "*").await.id;
-        let form = TokenForm { name: "t".into(), role: "admin".into(), scope: "*".into(), days: "1".into(), account: account.0.clone() };
+        let form = TokenForm {
+            name: "t".into(),
+            role: "admin".into(),
+            scope: "*".into(),
+            days: "1".into(),
+            account: account.0.clone(),
+        };
         let (_, token) = server.app.services.access().create_token(&admin(), &form).await.unwrap();
         Self { server, ensemble, account, api: ApiClient::new(&server.url, &token.secret) }
     }
@@ -74,7 +93,14 @@ impl<'a> Requester<'a> {
             Level::AdminOfCluster => ("admin", "test".into(), ""),
         };
         let form = RoleForm { role: role.into(), scope, duration: duration.into() };
-        self.server.app.services.access().add_binding(&admin(), &self.account, &form).await.unwrap().id
+        self.server
+            .app
+            .services
+            .access()
+            .add_binding(&admin(), &self.account, &form)
+            .await
+            .unwrap()
+            .id
     }
 
     async fn unbind(&self, binding: &BindingId) {
@@ -83,19 +109,31 @@ impl<'a> Requester<'a> {
 
     async fn is_refused(&self, case: &Case, query: &str) -> bool {
         let url = format!("{}?{query}", endpoint(case.intent.action(), &self.ensemble.to_string()));
-        let (status, response) = self.api.post(&url, &merge(case.body.clone(), json!({"reason": "x"}))).await;
-        assert!(![400, 401, 404].contains(&status) && status < 500, "{url} {}: {response}", case.body);
+        let (status, response) =
+            self.api.post(&url, &merge(case.body.clone(), json!({"reason": "x"}))).await;
+        assert!(
+            ![400, 401, 404].contains(&status) && status < 500,
+            "{url} {}: {response}",
+            case.body
+        );
         status == 403
     }
 
-    /// Stores an approved request, because most changes are blocked on this ensemble and can't be filed through REST.
+    /// Stores an approved request, because most changes are blocked on this ensemble and can't be
+    /// filed through REST.
     ///
-    /// It is for another UID, so it ends instead of starting. It isn't due, so only the test advances it.
+    /// It is for another UID, so it ends instead of starting. It isn't due, so only the test
+    /// advances it.
     async fn file(&self, case: &Case) -> Uuid {
         let services = &self.server.app.services;
         let name = case.body["name"].as_str().unwrap_or(&self.ensemble.name);
         let ensemble = EnsembleName { name: name.into(), ..self.ensemble.clone() };
-        let subject = Subject::Operation { ensemble, uid: "other".into(), intent: case.intent.clone(), warnings: Vec::new() };
+        let subject = Subject::Operation {
+            ensemble,
+            uid: "other".into(),
+            intent: case.intent.clone(),
+            warnings: Vec::new(),
+        };
         let id = Uuid::now_v7();
         let now = services.clock.now();
         let request = ChangeRequest {
@@ -117,8 +155,24 @@ impl<'a> Requester<'a> {
         };
         let requester = Principal { account: self.account.0.parse().unwrap(), token: None };
         let due_at = Some(request.expires_at);
-        let stored = StoredRequest { id, revision: 0, request, requester, controllers: vec![requester.account], approver: None, due_at };
-        services.store.file_request(&NewRequest { stored: &stored, request_id: "test", payload: None }, None, &[]).await.unwrap()
+        let stored = StoredRequest {
+            id,
+            revision: 0,
+            request,
+            requester,
+            controllers: vec![requester.account],
+            approver: None,
+            due_at,
+        };
+        services
+            .store
+            .file_request(
+                &NewRequest { stored: &stored, request_id: "test", payload: None },
+                None,
+                &[],
+            )
+            .await
+            .unwrap()
     }
 
     async fn ends_for_lost_rights(&self, id: Uuid) -> bool {
@@ -134,13 +188,16 @@ impl<'a> Requester<'a> {
 async fn every_intent_takes_the_same_roles_at_planning_filing_and_start() {
     let members = Members::start("intents", 1, "3.9.7").await;
     let (server, _database) = signed_in_to(members.cluster()).await;
-    let requester = Requester::new(&server, EnsembleName::new("test", members.namespace.clone(), "zk")).await;
+    let requester =
+        Requester::new(&server, EnsembleName::new("test", members.namespace.clone(), "zk")).await;
     wait_until_healthy(&server.app.services, &requester.ensemble).await;
     let tomorrow = format!("startAt={}", server.app.services.clock.now().plus_ms(DAY).rfc3339());
     let cases = cases(&members.namespace);
 
     let mut mismatches = Vec::new();
-    for level in [Level::Viewer, Level::Operator, Level::TemporaryAdmin, Level::Admin, Level::AdminOfCluster] {
+    for level in
+        [Level::Viewer, Level::Operator, Level::TemporaryAdmin, Level::Admin, Level::AdminOfCluster]
+    {
         let at_filing = requester.bind(Level::AdminOfCluster).await;
         let mut requests = Vec::new();
         for case in &cases {
@@ -155,7 +212,11 @@ async fn every_intent_takes_the_same_roles_at_planning_filing_and_start() {
                 requester.ends_for_lost_rights(request).await,
             ];
             if refusals != [level < case.needs; 3] {
-                mismatches.push(format!("{level:?}, {:?} {}: refused at each stage: {refusals:?}", case.intent.action(), case.body));
+                mismatches.push(format!(
+                    "{level:?}, {:?} {}: refused at each stage: {refusals:?}",
+                    case.intent.action(),
+                    case.body
+                ));
             }
         }
         requester.unbind(&binding).await;

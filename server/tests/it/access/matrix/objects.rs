@@ -1,4 +1,5 @@
-//! Access decisions that depend on a znode path or a stored object, which the walk over all routes doesn't cover.
+//! Access decisions that depend on a znode path or a stored object, which the walk over all routes
+//! doesn't cover.
 
 use std::collections::BTreeSet;
 
@@ -48,12 +49,21 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
     let mut expected: BTreeSet<&str> = REST_OPERATIONS
         .iter()
         .filter(|(_, requirement, ..)| {
-            matches!(requirement, Requirement::OnEnsemble(Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete))
+            matches!(
+                requirement,
+                Requirement::OnEnsemble(Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete)
+            )
         })
         .map(|row| row.0)
         .collect();
-    expected.retain(|id| !["listClients", "getClientLoad", "undoZnodeChange", "closeTenantZnodes"].contains(id));
-    assert_eq!(ZNODE_OPERATIONS.iter().map(|row| row.0).collect::<BTreeSet<_>>(), expected, "add the new operation above");
+    expected.retain(|id| {
+        !["listClients", "getClientLoad", "undoZnodeChange", "closeTenantZnodes"].contains(id)
+    });
+    assert_eq!(
+        ZNODE_OPERATIONS.iter().map(|row| row.0).collect::<BTreeSet<_>>(),
+        expected,
+        "add the new operation above"
+    );
 
     let (server, _database) = signed_in_to(shared_namespace().await).await;
     let ensemble_url = shared_ensemble_path(&server).await;
@@ -62,16 +72,31 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
     let own = format!("/team-{:08x}", rand::random::<u32>());
     let other = format!("{own}-other");
     for root in [&own, &other] {
-        kazoo(&zk_address, root, &["for name in ['a', 'b', 'c', 'queue/item']: zk.create(f'{root}/{name}', makepath=True)"]).await;
+        kazoo(
+            &zk_address,
+            root,
+            &["for name in ['a', 'b', 'c', 'queue/item']: \
+                zk.create(f'{root}/{name}', makepath=True)"],
+        )
+        .await;
     }
     let global_editor = api_client(&server, "editor", "*").await;
-    let (status, change) =
-        global_editor.post(&format!("{ensemble_url}/znode/create"), &json!({ "path": format!("{other}/new"), "reason": "x" })).await;
+    let (status, change) = global_editor
+        .post(
+            &format!("{ensemble_url}/znode/create"),
+            &json!({ "path": format!("{other}/new"), "reason": "x" }),
+        )
+        .await;
     assert_eq!(status, 200, "{change}");
     let read_other = ["result = [repr(zk.get(root + below)) for below in ['', '/a', '/queue']]"];
     let before = kazoo(&zk_address, &other, &read_other).await;
 
-    let editor = api_client(&server, "editor", &format!("{}:{own}", ensemble_url.trim_start_matches("/ensembles/"))).await;
+    let editor = api_client(
+        &server,
+        "editor",
+        &format!("{}:{own}", ensemble_url.trim_start_matches("/ensembles/")),
+    )
+    .await;
     let documented = operations();
     for (id, input) in ZNODE_OPERATIONS {
         let operation = documented.iter().find(|operation| operation.id == *id).unwrap();
@@ -82,29 +107,52 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
             let input = input.replace("{p}", path).replace("{own}", &own);
             let request = match operation.method.as_str() {
                 "GET" => editor.request("GET", &format!("{url}?{input}")),
-                method => editor.request(method, &url).header("content-type", "application/json").body(input.clone()),
+                method => editor
+                    .request(method, &url)
+                    .header("content-type", "application/json")
+                    .body(input.clone()),
             };
             let response = request.send().await.unwrap();
             let status = response.status();
             assert_eq!(status, expected, "{id} {input}: {}", response.text().await.unwrap());
         }
     }
-    assert_eq!(editor.post(&format!("{ensemble_url}/znode/undo"), &json!({ "number": change["number"] })).await.0, 404);
+    assert_eq!(
+        editor
+            .post(&format!("{ensemble_url}/znode/undo"), &json!({ "number": change["number"] }))
+            .await
+            .0,
+        404
+    );
     assert_eq!(kazoo(&zk_address, &other, &read_other).await, before);
 
-    let mei = signed_in_user(&server, "mei", "editor", &format!("{}:{own}", ensemble_url.trim_start_matches("/ensembles/"))).await;
+    let mei = signed_in_user(
+        &server,
+        "mei",
+        "editor",
+        &format!("{}:{own}", ensemble_url.trim_start_matches("/ensembles/")),
+    )
+    .await;
     let response = mei.get(&format!("{ensemble_url}/znodes?path={own}")).await;
     assert_eq!(response.status(), 200);
     let page = response.text().await.unwrap();
-    let offered = ["znodes", "timeline", "logs", "audit"].map(|tab| page.contains(&format!(r#"href="{ensemble_url}/{tab}""#)));
-    assert_eq!(offered, [true, true, false, false], "the frame offers only the tabs that she may open");
+    let offered = ["znodes", "timeline", "logs", "audit"]
+        .map(|tab| page.contains(&format!(r#"href="{ensemble_url}/{tab}""#)));
+    assert_eq!(
+        offered,
+        [true, true, false, false],
+        "the frame offers only the tabs that she may open"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn removing_mute_or_threshold_needs_configure_on_scope() {
     let (server, _database) = signed_in_to(empty_namespace()).await;
     let owner = api_client(&server, "admin", "test/shop").await;
-    let outsiders = [api_client(&server, "viewer", "test/shop").await, api_client(&server, "admin", "test/lab").await];
+    let outsiders = [
+        api_client(&server, "viewer", "test/shop").await,
+        api_client(&server, "admin", "test/lab").await,
+    ];
     let settings: [(&str, Value); 2] = [
         ("/alert-mutes", json!({ "scope": "test/shop", "hours": 1, "reason": "x" })),
         ("/alert-thresholds", json!({ "scope": "test/shop", "rule": "latency", "limit": 100 })),

@@ -1,4 +1,5 @@
-//! Calls every route that a policy governs while its action needs approval, is forbidden, or is frozen.
+//! Calls every route that a policy governs while its action needs approval, is forbidden, or is
+//! frozen.
 //!
 //! The policy has a rule for that action alone, so a route that meets another action's rule fails.
 
@@ -47,16 +48,38 @@ struct Restriction {
 }
 
 const RESTRICTIONS: [Restriction; 3] = [
-    Restriction { rule: Rule::NeedsApproval, is_frozen: false, check: "needs_approval", refusal: "approval_required", filing: "pending" },
-    Restriction { rule: Rule::Forbidden, is_frozen: false, check: "refuses", refusal: "banned", filing: "banned" },
-    Restriction { rule: Rule::Free, is_frozen: true, check: "waits", refusal: "outside_window", filing: "approved" },
+    Restriction {
+        rule: Rule::NeedsApproval,
+        is_frozen: false,
+        check: "needs_approval",
+        refusal: "approval_required",
+        filing: "pending",
+    },
+    Restriction {
+        rule: Rule::Forbidden,
+        is_frozen: false,
+        check: "refuses",
+        refusal: "banned",
+        filing: "banned",
+    },
+    Restriction {
+        rule: Rule::Free,
+        is_frozen: true,
+        check: "waits",
+        refusal: "outside_window",
+        filing: "approved",
+    },
 ];
 
 pub(super) fn called_routes() -> Vec<(String, Dependency)> {
     let mut routes = Vec::new();
     for change in CHANGES {
         let plans = change.plans.iter().map(|url| normalize_route("GET", url));
-        let posts = change.rest.into_iter().chain([change.form]).map(|(url, _)| normalize_route("POST", url));
+        let posts = change
+            .rest
+            .into_iter()
+            .chain([change.form])
+            .map(|(url, _)| normalize_route("POST", url));
         routes.extend(plans.chain(posts).map(|route| (route, Dependency::Policy(change.action))));
     }
     routes
@@ -91,11 +114,25 @@ impl Attempt<'_> {
     async fn confirm(&self, fingerprint: &str) {
         let Self { fixture, caller, change, restriction } = *self;
         let is_bulk = change.form.0 == "/bulk";
-        let filing = if is_bulk && restriction.rule == Rule::Forbidden { "invalid" } else { restriction.filing };
-        // A recovery would start despite the freeze. Only a recovery can be scheduled into it, so that proves the same.
-        let (start, query) = if self.skips_freeze() { ("{tomorrow}", "startAt={tomorrow}:00Z") } else { ("", "request=true") };
+        let filing = if is_bulk && restriction.rule == Rule::Forbidden {
+            "invalid"
+        } else {
+            restriction.filing
+        };
+        // A recovery would start despite the freeze. Only a recovery can be scheduled into it, so
+        // that proves the same.
+        let (start, query) = if self.skips_freeze() {
+            ("{tomorrow}", "startAt={tomorrow}:00Z")
+        } else {
+            ("", "request=true")
+        };
         let (url, fields) = change.form;
-        self.submit(url, &format!("reason=x&fingerprint={fingerprint}&start_at={start}&{fields}"), filing).await;
+        self.submit(
+            url,
+            &format!("reason=x&fingerprint={fingerprint}&start_at={start}&{fields}"),
+            filing,
+        )
+        .await;
 
         let Some((url, body)) = change.rest else { return };
         self.submit(&format!("{url}?{query}"), body, filing).await;
@@ -107,19 +144,28 @@ impl Attempt<'_> {
             self.submit(url, body, restriction.refusal).await;
         }
         if !matches!(change.stage, Stage::Empty | Stage::WithZnodes) {
-            self.check_plan(&fixture.send(caller, "POST", &format!("{url}?dryRun=true"), body).await, false);
+            self.check_plan(
+                &fixture.send(caller, "POST", &format!("{url}?dryRun=true"), body).await,
+                false,
+            );
         }
     }
 
     fn denial(&self) -> Option<&'static str> {
-        Some(OnEnsemble(self.change.verb).expected(self.caller.role, self.caller.is_inside)).filter(|outcome| *outcome != "allowed")
+        Some(OnEnsemble(self.change.verb).expected(self.caller.role, self.caller.is_inside))
+            .filter(|outcome| *outcome != "allowed")
     }
 
     fn skips_freeze(&self) -> bool {
-        self.restriction.is_frozen && matches!(self.change.action, PolicyAction::Repair | PolicyAction::Replace | PolicyAction::Start)
+        self.restriction.is_frozen
+            && matches!(
+                self.change.action,
+                PolicyAction::Repair | PolicyAction::Replace | PolicyAction::Start
+            )
     }
 
-    /// Checks that a plan shows the policy's result. A page that `is_open` to a caller who can't make the change must show none.
+    /// Checks that a plan shows the policy's result. A page that `is_open` to a caller who can't
+    /// make the change must show none.
     fn check_plan(&self, answer: &Answer, is_open: bool) {
         let is_shown = |result: &&str| answer.status == 200 && answer.has_field("result", result);
         let shown = ["refuses", "needs_approval", "waits", "passes"].into_iter().find(is_shown);
@@ -129,7 +175,12 @@ impl Attempt<'_> {
             None if self.skips_freeze() => "passes",
             None => self.restriction.check,
         };
-        self.fixture.check(self.restriction.check, answer, shown.unwrap_or(&answer.outcome), expected);
+        self.fixture.check(
+            self.restriction.check,
+            answer,
+            shown.unwrap_or(&answer.outcome),
+            expected,
+        );
     }
 
     /// Submits the change, and withdraws the request that this files, if any.
@@ -137,10 +188,13 @@ impl Attempt<'_> {
         let answer = self.fixture.send(self.caller, "POST", url, body).await;
         let withdraw = "update change_request r set state = 'withdrawn', ended_at = now(), due_at = null
             from change_request filed where filed.id = r.id and r.ended_at is null returning filed.id::text, filed.state";
-        let filed: Vec<(String, String)> = sqlx::query_as(withdraw).fetch_all(&self.fixture.database.pool).await.unwrap();
+        let filed: Vec<(String, String)> =
+            sqlx::query_as(withdraw).fetch_all(&self.fixture.database.pool).await.unwrap();
         let actual = match filed.as_slice() {
             [] => answer.outcome.as_str(),
-            [(id, state)] if [202, 303].contains(&answer.status) && answer.text.contains(id) => state.as_str(),
+            [(id, state)] if [202, 303].contains(&answer.status) && answer.text.contains(id) => {
+                state.as_str()
+            }
             _ => "a request that the response doesn't name",
         };
         let expected = match (self.denial(), self.change.stage) {
@@ -159,17 +213,27 @@ fn is_open_to(caller: &Caller, url: &str) -> bool {
     let path = url.split('?').next().unwrap_or_default();
     let pages = || ROUTES.iter().filter(|(method, ..)| *method == "GET");
     // One server function plans several actions, each with its own verb.
-    let listed = pages().find(|(_, listed, ..)| *listed == url).or_else(|| pages().find(|(_, listed, ..)| listed.starts_with(path)));
-    listed.is_some_and(|(_, _, requirement, _)| requirement.expected(caller.role, caller.is_inside) == "allowed")
+    let listed = pages()
+        .find(|(_, listed, ..)| *listed == url)
+        .or_else(|| pages().find(|(_, listed, ..)| listed.starts_with(path)));
+    listed.is_some_and(|(_, _, requirement, _)| {
+        requirement.expected(caller.role, caller.is_inside) == "allowed"
+    })
 }
 
 /// Describes everything that one of the changes would alter.
 async fn observe(fixture: &Fixture, ensemble: &TestEnsemble, client: Option<&Client>) -> String {
-    let operations: i64 = sqlx::query_scalar("select count(*) from operation").fetch_one(&fixture.database.pool).await.unwrap();
+    let operations: i64 = sqlx::query_scalar("select count(*) from operation")
+        .fetch_one(&fixture.database.pool)
+        .await
+        .unwrap();
     let restores = fixture.database.store.restores(&fixture.name).await.unwrap().len();
     let mut lines = vec![format!("{operations} operations, {restores} restores")];
     for set in ensemble.stateful_sets().list_metadata(&ListParams::default()).await.unwrap().items {
-        lines.push(format!("{:?}", (set.metadata.uid, set.metadata.generation, set.metadata.labels)));
+        lines.push(format!(
+            "{:?}",
+            (set.metadata.uid, set.metadata.generation, set.metadata.labels)
+        ));
     }
     if let Some(client) = client {
         for path in ["/", "/t", "/t/a", "/t/c", "/zookeeper/quota"] {
@@ -179,15 +243,32 @@ async fn observe(fixture: &Fixture, ensemble: &TestEnsemble, client: Option<&Cli
     lines.join("\n")
 }
 
-/// Submits each selected change with every role inside the scope, and outside it with every role that may make the change.
+/// Submits each selected change with every role inside the scope, and outside it with every role
+/// that may make the change.
 ///
-/// Denied callers take turns at opening the plans, because pages are slow and the walk already opens them with every role.
-async fn try_changes(fixture: &Fixture, ensemble: &TestEnsemble, client: Option<&Client>, is_selected: fn(Stage) -> bool) {
+/// Denied callers take turns at opening the plans, because pages are slow and the walk already
+/// opens them with every role.
+async fn try_changes(
+    fixture: &Fixture,
+    ensemble: &TestEnsemble,
+    client: Option<&Client>,
+    is_selected: fn(Stage) -> bool,
+) {
     let mut before = observe(fixture, ensemble, client).await;
-    for (index, change) in CHANGES.iter().enumerate().filter(|(_, change)| is_selected(change.stage)) {
-        let (allowed, denied): (Vec<Role>, Vec<Role>) = Role::ALL.into_iter().partition(|role| role.may(change.verb));
+    for (index, change) in
+        CHANGES.iter().enumerate().filter(|(_, change)| is_selected(change.stage))
+    {
+        let (allowed, denied): (Vec<Role>, Vec<Role>) =
+            Role::ALL.into_iter().partition(|role| role.may(change.verb));
         for (turn, restriction) in (index..).zip(&RESTRICTIONS) {
-            fixture.set_policy(fixture.scope(true), &[change.action], restriction.rule, restriction.is_frozen).await;
+            fixture
+                .set_policy(
+                    fixture.scope(true),
+                    &[change.action],
+                    restriction.rule,
+                    restriction.is_frozen,
+                )
+                .await;
             let attempt = |caller| Attempt { fixture, caller, change, restriction };
             for role in &allowed {
                 let permitted = attempt(fixture.inside(*role));
@@ -202,7 +283,8 @@ async fn try_changes(fixture: &Fixture, ensemble: &TestEnsemble, client: Option<
         }
         let after = observe(fixture, ensemble, client).await;
         if after != before {
-            fixture.report(&format!("a route of {} changed\n{before}\ninto\n{after}", change.form.0));
+            fixture
+                .report(&format!("a route of {} changed\n{before}\ninto\n{after}", change.form.0));
             before = after;
         }
     }
@@ -211,17 +293,28 @@ async fn try_changes(fixture: &Fixture, ensemble: &TestEnsemble, client: Option<
 
 async fn back_up(fixture: &Fixture) {
     let server = &fixture.server;
-    server.wait_until("a backup begins", async || server.app.services.backups().back_up(&admin(), &fixture.name).await.is_ok()).await;
-    let is_done = async || fixture.database.store.backups(&fixture.name).await.unwrap()[0].state == BackupState::Done;
+    server
+        .wait_until("a backup begins", async || {
+            server.app.services.backups().back_up(&admin(), &fixture.name).await.is_ok()
+        })
+        .await;
+    let is_done = async || {
+        fixture.database.store.backups(&fixture.name).await.unwrap()[0].state == BackupState::Done
+    };
     server.wait_until("the backup is done", is_done).await;
 }
 
 async fn create_znodes(fixture: &mut Fixture, client: &Client) {
     for path in ["/t", "/t/a"] {
-        client.create(path, b"old", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await.unwrap();
+        client
+            .create(path, b"old", &CreateMode::Persistent.with_acls(Acls::anyone_all()))
+            .await
+            .unwrap();
     }
     let body = r#"{"path":"/t/c","reason":"x"}"#;
-    let created = fixture.send(fixture.inside(Role::Editor), "POST", "/api/v1/ensembles/{e}/znode/create", body).await;
+    let created = fixture
+        .send(fixture.inside(Role::Editor), "POST", "/api/v1/ensembles/{e}/znode/create", body)
+        .await;
     assert_eq!(created.status, 200, "{}", created.text);
     fixture.placeholders.push(("{created}", created.json()["number"].to_string()));
 }
@@ -232,24 +325,36 @@ async fn mark_as_managed(ensemble: &TestEnsemble) {
         "labels": {"app.kubernetes.io/managed-by": "menagerie"},
         "annotations": {"menagerie.dev/bundle": "2", "menagerie.dev/formed": "true"},
     });
-    let mut settings = json!({"metadata": metadata, "data": {"zoo.cfg": include_str!("../../../../kubernetes/src/bundle/zoo.cfg")}});
+    let mut settings = json!({
+        "metadata": metadata,
+        "data": {"zoo.cfg": include_str!("../../../../kubernetes/src/bundle/zoo.cfg")},
+    });
     settings["metadata"]["name"] = json!("zk-start");
     let maps: Api<ConfigMap> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     maps.create(&PostParams::default(), &serde_json::from_value(settings).unwrap()).await.unwrap();
     patch_stateful_set(ensemble, json!({"metadata": metadata})).await;
 }
 
-/// Starts the stopped member from a template that mounts a missing ConfigMap. Its pod stays pending, so no server runs.
+/// Starts the stopped member from a template that mounts a missing ConfigMap. Its pod stays
+/// pending, so no server runs.
 async fn break_template(ensemble: &TestEnsemble) {
     let set = json!(ensemble.stateful_sets().get("zk").await.unwrap());
     let mut spec = json!({"replicas": 1, "template": set["spec"]["template"]});
-    spec["template"]["spec"]["volumes"].as_array_mut().unwrap().push(json!({"name": "missing", "configMap": {"name": "missing"}}));
+    spec["template"]["spec"]["volumes"]
+        .as_array_mut()
+        .unwrap()
+        .push(json!({"name": "missing", "configMap": {"name": "missing"}}));
     let annotations = json!({"menagerie.dev/served-revision": set["status"]["updateRevision"]});
-    patch_stateful_set(ensemble, json!({"metadata": {"annotations": annotations}, "spec": spec})).await;
+    patch_stateful_set(ensemble, json!({"metadata": {"annotations": annotations}, "spec": spec}))
+        .await;
 }
 
 async fn patch_stateful_set(ensemble: &TestEnsemble, patch: Value) {
-    ensemble.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Merge(patch)).await.unwrap();
+    ensemble
+        .stateful_sets()
+        .patch("zk", &PatchParams::default(), &Patch::Merge(patch))
+        .await
+        .unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -257,9 +362,17 @@ async fn every_governed_route_meets_its_rule_and_changes_nothing() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 1).await;
     let folder = tempfile::tempdir().unwrap();
     let mut fixture = Fixture::start(ensemble.cluster(), |mut config| {
-        config.backup = BackupConfig { folder: Some(folder.path().into()), every_hours: u16::MAX, ..BackupConfig::default() };
+        config.backup = BackupConfig {
+            folder: Some(folder.path().into()),
+            every_hours: u16::MAX,
+            ..BackupConfig::default()
+        };
         let image = "docker.io/local/zookeeper:3.9.99".into();
-        config.versions.push(VersionOffer { version: "3.9.99".into(), image, driver: Default::default() });
+        config.versions.push(VersionOffer {
+            version: "3.9.99".into(),
+            image,
+            driver: Default::default(),
+        });
         config
     })
     .await;
@@ -271,7 +384,10 @@ async fn every_governed_route_meets_its_rule_and_changes_nothing() {
 
     create_znodes(&mut fixture, &client).await;
     wait_for_plan(&services, &fixture.name, &Intent::RESTART).await;
-    try_changes(&fixture, &ensemble, Some(&client), |stage| matches!(stage, Stage::WithZnodes | Stage::Running | Stage::Blocked(_))).await;
+    try_changes(&fixture, &ensemble, Some(&client), |stage| {
+        matches!(stage, Stage::WithZnodes | Stage::Running | Stage::Blocked(_))
+    })
+    .await;
 
     mark_as_managed(&ensemble).await;
     wait_for_plan(&services, &fixture.name, &Intent::Stop).await;
@@ -279,7 +395,10 @@ async fn every_governed_route_meets_its_rule_and_changes_nothing() {
 
     drop(client);
     patch_stateful_set(&ensemble, json!({"spec": {"replicas": 0}})).await;
-    fixture.server.wait_until("the pod is gone", async || ensemble.pod_uids().await.is_empty()).await;
+    fixture
+        .server
+        .wait_until("the pod is gone", async || ensemble.pod_uids().await.is_empty())
+        .await;
     wait_for_plan(&services, &fixture.name, &Intent::Start).await;
     try_changes(&fixture, &ensemble, None, |stage| stage == Stage::Stopped).await;
 

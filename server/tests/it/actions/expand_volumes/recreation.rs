@@ -18,7 +18,9 @@ use sqlx::{Connection, PgConnection};
 use super::{CLAIM, Fixture};
 use crate::support::{
     ensemble::TestEnsemble,
-    operations::{admin, assert_succeeded, wait_for_end, wait_for_plan, wait_until, wait_until_healthy},
+    operations::{
+        admin, assert_succeeded, wait_for_end, wait_for_plan, wait_until, wait_until_healthy,
+    },
     postgres::TestDatabase,
     process::ServerProcess,
     test_server::{TestServer, config},
@@ -31,12 +33,30 @@ async fn own_ensemble() -> Fixture {
     let patch = json!({
         "metadata": {
             "labels": {"app.kubernetes.io/managed-by": "menagerie"},
-            "annotations": {"menagerie.dev/bundle": "2", "menagerie.dev/formed": "yes", "example.com/team": "orders"},
+            "annotations": {
+                "menagerie.dev/bundle": "2",
+                "menagerie.dev/formed": "yes",
+                "example.com/team": "orders",
+            },
         },
-        "spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}, "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}},
+        "spec": {
+            "updateStrategy": {"type": "OnDelete", "rollingUpdate": null},
+            "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"},
+        },
     });
-    fixture.ensemble.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Merge(patch)).await.unwrap();
-    let plans_recreation = async || wait_for_plan(&fixture.services, &fixture.ensemble.name(), &expand_to("1Gi")).await.steps.len() == 2;
+    fixture
+        .ensemble
+        .stateful_sets()
+        .patch("zk", &PatchParams::default(), &Patch::Merge(patch))
+        .await
+        .unwrap();
+    let plans_recreation = async || {
+        wait_for_plan(&fixture.services, &fixture.ensemble.name(), &expand_to("1Gi"))
+            .await
+            .steps
+            .len()
+            == 2
+    };
     wait_until("the ensemble counts as Menagerie's own", 30, plans_recreation).await;
     wait_until_claim_is_owned(&fixture.ensemble).await;
     fixture
@@ -56,9 +76,14 @@ async fn wait_until_claim_is_owned(ensemble: &TestEnsemble) {
     wait_until("the StatefulSet owns the claim", 30, is_owned).await;
 }
 
-async fn assert_only_template_changed(ensemble: &TestEnsemble, before: &StatefulSet, storage: &str) {
+async fn assert_only_template_changed(
+    ensemble: &TestEnsemble,
+    before: &StatefulSet,
+    storage: &str,
+) {
     let mut expected = json!(before.spec);
-    expected["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] = storage.into();
+    expected["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] =
+        storage.into();
     let after = stateful_set(ensemble).await;
     assert_eq!(json!(after.spec), expected);
     assert_eq!(after.labels(), before.labels());
@@ -66,13 +91,21 @@ async fn assert_only_template_changed(ensemble: &TestEnsemble, before: &Stateful
     wait_until_claim_is_owned(ensemble).await;
 }
 
-/// Lets the claim grow, and holds the engine between its dry run and the deletion until the connection is closed.
+/// Lets the claim grow, and holds the engine between its dry run and the deletion until the
+/// connection is closed.
 async fn hold_before_deletion(ensemble: &TestEnsemble, database: &TestDatabase) -> PgConnection {
     let mut lock = PgConnection::connect(&database.url()).await.unwrap();
-    sqlx::raw_sql("begin; lock table stateful_set_recreation in share mode").execute(&mut lock).await.unwrap();
+    sqlx::raw_sql("begin; lock table stateful_set_recreation in share mode")
+        .execute(&mut lock)
+        .await
+        .unwrap();
     ensemble.finish_expansion(&[CLAIM], "1Gi").await;
-    let is_waiting = "select exists (select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid)))";
-    wait_until("the engine saves the manifest", 60, async || sqlx::query_scalar(is_waiting).fetch_one(&mut lock).await.unwrap()).await;
+    let is_waiting = "select exists (select from pg_locks where not granted and pg_backend_pid() = \
+        any(pg_blocking_pids(pid)))";
+    wait_until("the engine saves the manifest", 60, async || {
+        sqlx::query_scalar(is_waiting).fetch_one(&mut lock).await.unwrap()
+    })
+    .await;
     lock
 }
 
@@ -80,8 +113,15 @@ async fn hold_before_deletion(ensemble: &TestEnsemble, database: &TestDatabase) 
 async fn forbid_stateful_sets(ensemble: &TestEnsemble) -> Api<ResourceQuota> {
     let quotas: Api<ResourceQuota> = Api::namespaced(ensemble.client.clone(), &ensemble.namespace);
     let none = json!({"count/statefulsets.apps": "0"});
-    let quota: Value = json!({"metadata": {"name": "none"}, "spec": {"hard": none}, "status": {"hard": none, "used": none}});
-    quotas.create(&PostParams::default(), &serde_json::from_value(quota.clone()).unwrap()).await.unwrap();
+    let quota: Value = json!({
+        "metadata": {"name": "none"},
+        "spec": {"hard": none},
+        "status": {"hard": none, "used": none},
+    });
+    quotas
+        .create(&PostParams::default(), &serde_json::from_value(quota.clone()).unwrap())
+        .await
+        .unwrap();
     quotas.patch_status("none", &PatchParams::default(), &Patch::Merge(quota)).await.unwrap();
     quotas
 }
@@ -91,8 +131,18 @@ async fn recreated_ensemble_keeps_its_identity_but_a_copy_does_not() {
     let fixture = own_ensemble().await;
     let Fixture { ensemble, services, .. } = &fixture;
     let name = ensemble.name();
-    services.ensembles().create_status_link(&admin(), &name, &StatusLinkForm { name: "shop".into(), days: "1".into() }).await.unwrap();
-    let identity = || services.state.observed(&name).map(|observed| (observed.uid.clone(), observed.created_at));
+    services
+        .ensembles()
+        .create_status_link(
+            &admin(),
+            &name,
+            &StatusLinkForm { name: "shop".into(), days: "1".into() },
+        )
+        .await
+        .unwrap();
+    let identity = || {
+        services.state.observed(&name).map(|observed| (observed.uid.clone(), observed.created_at))
+    };
     let original = identity();
     let before = stateful_set(ensemble).await;
     let pods = ensemble.pod_uids().await;
@@ -112,19 +162,32 @@ async fn recreated_ensemble_keeps_its_identity_but_a_copy_does_not() {
     ensemble.stateful_sets().delete("zk", &DeleteParams::background()).await.unwrap();
     let copy = ensemble.stateful_sets().create(&PostParams::default(), &copy).await.unwrap();
     let listed_uid = || services.status_of(&name).ok().map(|status| status.uid.clone());
-    wait_until("the copy is another ensemble", 30, async || listed_uid() == copy.uid().map(Uid::from)).await;
+    wait_until("the copy is another ensemble", 30, async || {
+        listed_uid() == copy.uid().map(Uid::from)
+    })
+    .await;
     assert_eq!(services.ensembles().list_status_links(&admin(), &name).await.unwrap(), []);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stopped_ensemble_can_expand_its_claims() {
     let Fixture { ensemble, services, .. } = &own_ensemble().await;
-    ensemble.stateful_sets().patch("zk", &PatchParams::default(), &Patch::Merge(json!({"spec": {"replicas": 0}}))).await.unwrap();
-    let is_stopped =
-        async || services.status_of(&ensemble.name()).is_ok_and(|status| status.members.iter().all(|member| member.facts.is_none()));
+    ensemble
+        .stateful_sets()
+        .patch("zk", &PatchParams::default(), &Patch::Merge(json!({"spec": {"replicas": 0}})))
+        .await
+        .unwrap();
+    let is_stopped = async || {
+        services
+            .status_of(&ensemble.name())
+            .is_ok_and(|status| status.members.iter().all(|member| member.facts.is_none()))
+    };
     wait_until("the pod is gone", 60, is_stopped).await;
     let plan = wait_for_plan(services, &ensemble.name(), &expand_to("1Gi")).await;
-    assert!(matches!(&plan.steps[0].step, Step::ExpandClaims { claims, .. } if claims[0].name == CLAIM), "{plan:?}");
+    assert!(
+        matches!(&plan.steps[0].step, Step::ExpandClaims { claims, .. } if claims[0].name == CLAIM),
+        "{plan:?}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -132,9 +195,12 @@ async fn refused_recreation_is_left_out_of_the_plan() {
     let fixture = own_ensemble().await;
     forbid_stateful_sets(&fixture.ensemble).await;
     let is_left_out = async || {
-        let plan = wait_for_plan(&fixture.services, &fixture.ensemble.name(), &expand_to("1Gi")).await;
+        let plan =
+            wait_for_plan(&fixture.services, &fixture.ensemble.name(), &expand_to("1Gi")).await;
         plan.steps.iter().all(|planned| matches!(planned.step, Step::ExpandClaims { .. }))
-            && plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::Expansion(ExpansionFact::TemplateRefused { .. })))
+            && plan.guards.iter().any(|guard| {
+                matches!(guard.fact, GuardFact::Expansion(ExpansionFact::TemplateRefused { .. }))
+            })
     };
     wait_until("the plan keeps the template", 30, is_left_out).await;
 }
@@ -163,7 +229,10 @@ async fn recreation_survives_a_refusal_a_kill_and_an_abort_while_the_stateful_se
     let server = TestServer::start(config(&database.url(), vec![ensemble.cluster()])).await;
     let services = &server.app.services;
     wait_until_healthy(services, &name).await;
-    wait_until("the pod is no ensemble of its own", 30, async || services.state.all_observed().len() == 1).await;
+    wait_until("the pod is no ensemble of its own", 30, async || {
+        services.state.all_observed().len() == 1
+    })
+    .await;
     assert!(services.clusters.find("test").unwrap().retained_volumes().is_empty());
     services.operations().control_operation(&admin(), &id, ControlRequest::Abort).await.unwrap();
     victim.kill();
@@ -181,7 +250,14 @@ async fn volume_of_an_orphaned_pod_is_not_offered_for_removal() {
     let labels = json!({"metadata": {"labels": {"app.kubernetes.io/managed-by": "menagerie"}}});
     ensemble.claims().patch(CLAIM, &PatchParams::default(), &Patch::Merge(labels)).await.unwrap();
     ensemble.stateful_sets().delete("zk", &DeleteParams::orphan()).await.unwrap();
-    let names = || services.state.all_observed().iter().map(|observed| observed.name.name.clone()).collect::<Vec<_>>();
+    let names = || {
+        services
+            .state
+            .all_observed()
+            .iter()
+            .map(|observed| observed.name.name.clone())
+            .collect::<Vec<_>>()
+    };
     wait_until("only the pod is listed", 30, async || names() == ["zk-0"]).await;
     let cluster = services.clusters.find("test").unwrap();
     assert!(cluster.retained_volumes().is_empty());
@@ -199,7 +275,10 @@ async fn deletion_by_someone_else_is_not_undone() {
     lock.close().await.unwrap();
     assert_eq!(wait_for_end(services, &id, 60).await.failure, Some(FailureReason::EnsembleGone));
     assert!(ensemble.stateful_sets().get_opt("zk").await.unwrap().is_none());
-    wait_until("the ensemble is no longer listed", 30, async || services.state.observed(&ensemble.name()).is_none()).await;
+    wait_until("the ensemble is no longer listed", 30, async || {
+        services.state.observed(&ensemble.name()).is_none()
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -216,6 +295,9 @@ async fn late_finalizer_fails_the_step_and_leaves_the_stateful_set_as_it_was() {
     lock.close().await.unwrap();
     let failure = wait_for_end(services, &id, 60).await.failure;
     set_finalizers(&[]).await;
-    assert_eq!(failure, Some(FailureReason::KubernetesRefused { message: "finalizer example.com/backup".into() }));
+    assert_eq!(
+        failure,
+        Some(FailureReason::KubernetesRefused { message: "finalizer example.com/backup".into() })
+    );
     assert_only_template_changed(ensemble, &before, "100Mi").await;
 }

@@ -1,4 +1,5 @@
-//! Sizes that are stored twice: resources in both a pod and its template, and the member count that the operator also records in a znode.
+//! Sizes that are stored twice: resources in both a pod and its template, and the member count that
+//! the operator also records in a znode.
 
 use kube::api::{Patch, PatchParams};
 use menagerie_model::{
@@ -27,8 +28,14 @@ async fn restart_warns_of_pod_resized_in_place() {
     let warning = Guard::warns(PreflightFact::PodsResized { pods: vec!["zk-0".into()] });
     assert!(!wait_for_plan(services, &name, &Intent::RESTART).await.guards.contains(&warning));
 
-    let resize = json!({"spec": {"containers": [{"name": "zookeeper", "resources": {"requests": {"cpu": "50m"}}}]}});
-    ensemble.pods().patch_subresource("resize", "zk-0", &PatchParams::default(), &Patch::Strategic(resize)).await.unwrap();
+    let resize = json!({
+        "spec": {"containers": [{"name": "zookeeper", "resources": {"requests": {"cpu": "50m"}}}]},
+    });
+    ensemble
+        .pods()
+        .patch_subresource("resize", "zk-0", &PatchParams::default(), &Patch::Strategic(resize))
+        .await
+        .unwrap();
     let guards = wait_for_plan(services, &name, &Intent::RESTART).await.guards;
     assert!(guards.contains(&warning), "{guards:?}");
 }

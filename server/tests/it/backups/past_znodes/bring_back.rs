@@ -13,7 +13,9 @@ impl Fixture {
 
     /// Posts the restore form, and returns the address that it leads to.
     async fn choose(&self, form: &[(&str, &str)]) -> String {
-        TestServer::location(&self.server.post(&format!("/ensembles/{}/backups/preview", self.name), form).await)
+        TestServer::location(
+            &self.server.post(&format!("/ensembles/{}/backups/preview", self.name), form).await,
+        )
     }
 
     async fn bring_back(&self, url: &str) {
@@ -45,16 +47,22 @@ async fn deleted_subtree_comes_back_whole_from_its_row() {
 
     let history = format!("/ensembles/{}/backups/znode?path=/config/app", fixture.name);
     let page = fixture.page(&history).await;
-    let link = page.split("href=\"").map(|rest| rest.split('"').next().unwrap()).find(|href| href.contains("/znodes/import?"));
+    let link = page
+        .split("href=\"")
+        .map(|rest| rest.split('"').next().unwrap())
+        .find(|href| href.contains("/znodes/import?"));
     let link = unescape(link.unwrap_or_else(|| panic!("{page}")));
     let editor = signed_in_user(&fixture.server, "editor", "editor", "*").await;
     assert!(!editor.get_text(&history).await.contains("/znodes/import?"));
     assert_eq!(editor.get(&link).await.status(), 403, "a backup holds what ACLs hide");
 
     fixture.bring_back(&link).await;
-    for (path, expected) in
-        [("/config", Some("old")), ("/config/app/a", Some("new")), ("/config/app/b", Some("新")), ("/config/other", None)]
-    {
+    for (path, expected) in [
+        ("/config", Some("old")),
+        ("/config/app/a", Some("new")),
+        ("/config/app/b", Some("新")),
+        ("/config/other", None),
+    ] {
         assert_eq!(fixture.data(path).await.as_deref(), expected.map(str::as_bytes), "{path}");
     }
 }
@@ -77,29 +85,43 @@ async fn counter_of_broker_ids_comes_back_with_its_version() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn one_path_comes_back_from_a_portable_backup() {
-    let fixture = Fixture::start_with(|config| config.backup.ensembles = vec![Scope::Everything]).await;
+    let fixture =
+        Fixture::start_with(|config| config.backup.ensembles = vec![Scope::Everything]).await;
     grant_editor_role(&fixture.server).await;
     let services = &fixture.server.app.services;
     assert!(fixture.choose(&[("point", "2020-01-01 10:00")]).await.contains("nothing_before"));
     for path in ["/app", "/app/a", "/application"] {
         fixture.create(path, b"kept", Acls::anyone_all()).await;
     }
-    wait_until("a backup is made", 60, async || services.backups().back_up_for_operation(&fixture.name).await.is_ok()).await;
+    wait_until("a backup is made", 60, async || {
+        services.backups().back_up_for_operation(&fixture.name).await.is_ok()
+    })
+    .await;
     for path in ["/app/a", "/application"] {
         fixture.owner.delete(path, None).await.unwrap();
     }
     fixture.owner.set_data("/app", b"later", None).await.unwrap();
 
     fixture.bring_back(&fixture.choose(&[("one_path", "yes"), ("path", "/app/a")]).await).await;
-    for (path, expected) in [("/app", Some("later")), ("/app/a", Some("kept")), ("/application", None)] {
+    for (path, expected) in
+        [("/app", Some("later")), ("/app/a", Some("kept")), ("/application", None)]
+    {
         assert_eq!(fixture.data(path).await.as_deref(), expected.map(str::as_bytes), "{path}");
     }
     assert_eq!(fixture.audited_paths().await, ["/app/a"]);
 
-    let missing = fixture.page(&fixture.choose(&[("one_path", "yes"), ("path", "/nothing")]).await).await;
+    let missing =
+        fixture.page(&fixture.choose(&[("one_path", "yes"), ("path", "/nothing")]).await).await;
     assert!(missing.contains("have this znode"), "{missing}");
-    let refused = fixture.page(&fixture.choose(&[("point", "yesterday"), ("one_path", "yes"), ("path", "/app")]).await).await;
-    assert!(refused.contains("neither a time nor a zxid") && refused.contains("value=\"yesterday\""), "{refused}");
+    let refused = fixture
+        .page(
+            &fixture.choose(&[("point", "yesterday"), ("one_path", "yes"), ("path", "/app")]).await,
+        )
+        .await;
+    assert!(
+        refused.contains("neither a time nor a zxid") && refused.contains("value=\"yesterday\""),
+        "{refused}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -113,12 +135,24 @@ async fn backups_are_turned_on_by_rest_a_policy_and_apply() {
     assert!(fixture.page(&format!("/ensembles/{name}/backups")).await.contains("Turn on backups"));
     let operator = api_client(&fixture.server, "operator", "*").await;
     for (caller, mode, expected) in [(&operator, "scheduled", 403), (&client, "on", 422)] {
-        assert_eq!(caller.request("PUT", &url).json(&json!({ "mode": mode })).send().await.unwrap().status(), expected);
+        assert_eq!(
+            caller
+                .request("PUT", &url)
+                .json(&json!({ "mode": mode }))
+                .send()
+                .await
+                .unwrap()
+                .status(),
+            expected
+        );
     }
 
     let shell = Shell::new(&fixture.server.url, &client.secret);
     let file = fixture.folder.path().join("team.yaml");
-    let declared = format!("backups: [{{ensemble: {name}, mode: scheduled}}]\nschedules: [{{ensemble: {name}, everyHours: 6, keep: 3}}]");
+    let declared = format!(
+        "backups: [{{ensemble: {name}, mode: scheduled}}]\nschedules: [{{ensemble: {name}, \
+         everyHours: 6, keep: 3}}]"
+    );
     fs::write(&file, declared).unwrap();
     for outcome in [": applied", ": unchanged"] {
         let (code, output) = shell.run(&["apply", "-f", file.to_str().unwrap()]).await;
@@ -133,8 +167,17 @@ async fn backups_are_turned_on_by_rest_a_policy_and_apply() {
     let scope = format!("test/{}", name.namespace);
     assert_eq!(shell.run(&["policies", "set", &scope, "backups=continuous"]).await.0, 0);
     let by_policy = status().await;
-    assert!(by_policy["explanation"].as_str().unwrap().starts_with(&format!("The policy of {scope} turns on")), "{by_policy}");
+    assert!(
+        by_policy["explanation"]
+            .as_str()
+            .unwrap()
+            .starts_with(&format!("The policy of {scope} turns on")),
+        "{by_policy}"
+    );
     assert_eq!(by_policy["logs"], by_policy["exact"]);
     let audited = "select count(*) from audit_event where action = 'set_backup_mode'";
-    assert_eq!(sqlx::query_scalar::<_, i64>(audited).fetch_one(&fixture.database.pool).await.unwrap(), 2);
+    assert_eq!(
+        sqlx::query_scalar::<_, i64>(audited).fetch_one(&fixture.database.pool).await.unwrap(),
+        2
+    );
 }

@@ -1,6 +1,8 @@
-//! Clients write at random while a server writes one snapshot after another. Each restored point must equal what kazoo read then.
+//! Clients write at random while a server writes one snapshot after another. Each restored point
+//! must equal what kazoo read then.
 //!
-//! The seed chooses the versions, the settings and each client's requests. Their interleaving differs between runs.
+//! The seed chooses the versions, the settings and each client's requests. Their interleaving
+//! differs between runs.
 
 use std::time::Duration;
 
@@ -29,7 +31,10 @@ fn random_path(rng: &mut StdRng) -> String {
     let depth = rng.random_range(1..=3);
     // Deeper paths have fewer names, so that their parents often exist.
     (0..depth).fold(String::new(), |path, _| {
-        format!("{path}/{}", NAMES[..NAMES.len() / depth + 1 - usize::from(depth == 1)].choose(rng).unwrap())
+        format!(
+            "{path}/{}",
+            NAMES[..NAMES.len() / depth + 1 - usize::from(depth == 1)].choose(rng).unwrap()
+        )
     })
 }
 
@@ -50,27 +55,34 @@ fn random_data(rng: &mut StdRng) -> Vec<u8> {
 /// Most ACLs are unique, so that a snapshot that began earlier doesn't list them.
 fn random_acl(rng: &mut StdRng) -> Vec<Acl> {
     let id = format!("{}:{}", USERS.choose(rng).unwrap(), rng.random::<u32>());
-    let unique = rng.random_ratio(2, 3).then(|| Acl::new(Permission::READ, AuthId::new("digest", &id)));
+    let unique =
+        rng.random_ratio(2, 3).then(|| Acl::new(Permission::READ, AuthId::new("digest", &id)));
     unique.into_iter().chain([Acl::new(Permission::ALL, AuthId::anyone())]).collect()
 }
 
 fn random_options<'a>(rng: &mut StdRng, acl: &'a [Acl]) -> CreateOptions<'a> {
     if rng.random_ratio(1, 8) {
-        return CreateMode::Persistent.with_acls(Acls::new(acl)).with_ttl(Duration::from_secs(86_400));
+        return CreateMode::Persistent
+            .with_acls(Acls::new(acl))
+            .with_ttl(Duration::from_secs(86_400));
     }
     MODES.choose(rng).unwrap().with_acls(Acls::new(acl))
 }
 
 /// Sends one request. The server refuses many, and logs that too.
 async fn write_once(client: &Client, rng: &mut StdRng) {
-    let (path, other, data, acl) = (random_path(rng), random_path(rng), random_data(rng), random_acl(rng));
+    let (path, other, data, acl) =
+        (random_path(rng), random_path(rng), random_data(rng), random_acl(rng));
     let options = random_options(rng, &acl);
     let result = match rng.random_range(0..10) {
         0..=2 => client.create(&path, &data, &options).await.map(drop),
         3 => client.delete(&path, None).await,
         4 => client.set_data(&path, &data, None).await.map(drop),
         5 => client.set_acl(&path, &acl, None).await.map(drop),
-        6 | 7 => client.delete(&path, None).await.and(client.create(&path, &data, &options).await.map(drop)),
+        6 | 7 => client
+            .delete(&path, None)
+            .await
+            .and(client.create(&path, &data, &options).await.map(drop)),
         kind => {
             let mut multi = client.new_multi_writer();
             if kind == 8 {
@@ -82,12 +94,20 @@ async fn write_once(client: &Client, rng: &mut StdRng) {
         }
     };
     assert!(
-        matches!(result, Ok(()) | Err(Error::NoNode | Error::NodeExists | Error::NotEmpty | Error::NoChildrenForEphemerals)),
+        matches!(
+            result,
+            Ok(())
+                | Err(Error::NoNode
+                    | Error::NodeExists
+                    | Error::NotEmpty
+                    | Error::NoChildrenForEphemerals)
+        ),
         "{result:?}"
     );
 }
 
-/// Writes in several sessions. Returns the last one's client, which still holds its ephemeral znodes.
+/// Writes in several sessions. Returns the last one's client, which still holds its ephemeral
+/// znodes.
 async fn write_at_random(address: &str, mut rng: StdRng) -> Client {
     let mut client = connector().connect(address).await.unwrap();
     for _ in 0..REQUESTS_PER_POINT {
@@ -103,10 +123,14 @@ async fn write_at_random(address: &str, mut rng: StdRng) -> Client {
 
 fn random_server(rng: &mut StdRng) -> (&'static str, Vec<&'static str>) {
     let version = VERSIONS.choose(rng).unwrap();
-    (version, [NO_DIGESTS, NO_EPHEMERAL_LISTS].into_iter().filter(|_| rng.random_ratio(1, 3)).collect())
+    (
+        version,
+        [NO_DIGESTS, NO_EPHEMERAL_LISTS].into_iter().filter(|_| rng.random_ratio(1, 3)).collect(),
+    )
 }
 
-/// Lists the positions of the snapshots that were complete at `zxid`, with whether each is ahead of its name.
+/// Lists the positions of the snapshots that were complete at `zxid`, with whether each is ahead of
+/// its name.
 fn usable_snapshots(files: &Path, zxid: Zxid) -> Vec<(usize, bool)> {
     let listed = Files::from(Folder(files.into()).list().unwrap());
     let describe = |(position, (start, file)): (usize, &(Zxid, RemoteFile))| {
@@ -127,11 +151,16 @@ async fn check_seed(seed: u64) {
     // Compressing these keeps each snapshot open while clients write.
     for index in 0..6 {
         let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
-        clients[0].create(&format!("/slow-{index}"), &random_bytes(&mut rng, 40_000), &options).await.unwrap();
+        clients[0]
+            .create(&format!("/slow-{index}"), &random_bytes(&mut rng, 40_000), &options)
+            .await
+            .unwrap();
     }
     let mut points = Vec::new();
     for _ in 0..POINTS {
-        let writers: Vec<_> = (0..CLIENTS).map(|_| write_at_random(&source.address, StdRng::from_rng(&mut rng))).collect();
+        let writers: Vec<_> = (0..CLIENTS)
+            .map(|_| write_at_random(&source.address, StdRng::from_rng(&mut rng)))
+            .collect();
         clients.extend(join_all(writers).await);
         points.push((read_tree(&source.address).await, source.zxid().await));
     }
@@ -142,7 +171,10 @@ async fn check_seed(seed: u64) {
         let (snapshot, is_fuzzy) = *fuzzy.choose(&mut rng).copied().unwrap_or(&usable[0]);
         let closes_sessions = rng.random();
         let (target_version, target_flags) = random_server(&mut rng);
-        let label = format!("seed {seed}, {version} {flags:?} at {zxid} (fuzzy: {is_fuzzy}) into {target_version} {target_flags:?}");
+        let label = format!(
+            "seed {seed}, {version} {flags:?} at {zxid} (fuzzy: {is_fuzzy}) into {target_version} \
+             {target_flags:?}"
+        );
         println!("{label}");
         let staged = tempfile::tempdir().unwrap();
         stage(&back_up(&source.files, snapshot, Some(zxid)), closes_sessions, staged.path());
@@ -151,9 +183,13 @@ async fn check_seed(seed: u64) {
         if closes_sessions {
             expected = without_sessions(expected, &restored);
         }
-        // No file tells the parent's `pzxid` if a session's end removed a znode before the snapshot had reached it.
+        // No file tells the parent's `pzxid` if a session's end removed a znode before the snapshot
+        // had reached it.
         if !lists_ephemerals && is_fuzzy {
-            restored.values_mut().chain(expected.values_mut()).for_each(|znode| znode["stat"]["pzxid"] = Value::Null);
+            restored
+                .values_mut()
+                .chain(expected.values_mut())
+                .for_each(|znode| znode["stat"]["pzxid"] = Value::Null);
         }
         assert_same_tree(&restored, &expected, &label);
     }
@@ -162,7 +198,8 @@ async fn check_seed(seed: u64) {
 /// `MENAGERIE_SEEDS=100..300` runs those seeds instead of the first three.
 #[tokio::test(flavor = "multi_thread")]
 async fn restored_points_equal_the_source_under_random_writes() {
-    let seeds = std::env::var_os("MENAGERIE_SEEDS").map_or_else(|| "0..3".to_owned(), |seeds| seeds.into_string().unwrap());
+    let seeds = std::env::var_os("MENAGERIE_SEEDS")
+        .map_or_else(|| "0..3".to_owned(), |seeds| seeds.into_string().unwrap());
     let (first, end) = seeds.split_once("..").expect("a range such as 100..300");
     for seed in first.parse::<u64>().unwrap()..end.parse().unwrap() {
         check_seed(seed).await;

@@ -15,7 +15,9 @@ use menagerie_core::{
     config::Config,
     observed::{Mode, ProbeOutcome},
 };
-use menagerie_model::{EnsembleStatus, MyId, actions::intent::Intent, ensemble::finding::Finding, plan::Plan};
+use menagerie_model::{
+    EnsembleStatus, MyId, actions::intent::Intent, ensemble::finding::Finding, plan::Plan,
+};
 use menagerie_service::Services;
 use serde_json::Value;
 use tempfile::TempDir;
@@ -46,7 +48,12 @@ pub struct Fixture {
 
 impl Fixture {
     pub async fn start(size: MyId, zoo_cfg: &'static str) -> Self {
-        let ensemble = TestEnsemble::with_options(&test_cluster(), size, &EnsembleOptions { zoo_cfg, ..Default::default() }).await;
+        let ensemble = TestEnsemble::with_options(
+            &test_cluster(),
+            size,
+            &EnsembleOptions { zoo_cfg, ..Default::default() },
+        )
+        .await;
         let database = TestDatabase::new().await;
         let backups = tempfile::tempdir().unwrap();
         let server = TestServer::start(server_config(&database, &ensemble, &backups)).await;
@@ -62,7 +69,13 @@ impl Fixture {
         let Self { server, ensemble, size, backups, database } = self;
         drop(server);
         let server = TestServer::start(server_config(&database, &ensemble, &backups)).await;
-        let has_leader = async || server.app.services.status_of(&ensemble.name()).is_ok_and(|status| status.leader.is_some());
+        let has_leader = async || {
+            server
+                .app
+                .services
+                .status_of(&ensemble.name())
+                .is_ok_and(|status| status.leader.is_some())
+        };
         wait_until("the new server sees the leader", 30, has_leader).await;
         Self { server, ensemble, size, backups, database }
     }
@@ -76,7 +89,12 @@ impl Fixture {
     }
 
     pub fn differences(&self) -> Vec<Finding> {
-        self.status().findings.iter().filter(|finding| finding.is_data_difference()).cloned().collect()
+        self.status()
+            .findings
+            .iter()
+            .filter(|finding| finding.is_data_difference())
+            .cloned()
+            .collect()
     }
 
     pub fn others(&self, myid: MyId) -> Vec<MyId> {
@@ -84,7 +102,11 @@ impl Fixture {
     }
 
     pub async fn plan_replace(&self, myid: MyId) -> Plan {
-        self.services().actions().plan(&admin(), &self.ensemble.name(), &Intent::Replace { myid }).await.unwrap()
+        self.services()
+            .actions()
+            .plan(&admin(), &self.ensemble.name(), &Intent::Replace { myid })
+            .await
+            .unwrap()
     }
 
     pub async fn address(&self, myid: MyId) -> Option<SocketAddr> {
@@ -99,7 +121,11 @@ impl Fixture {
 
     /// Asks the member itself.
     pub async fn mode(&self, myid: MyId) -> Option<Mode> {
-        if let ProbeOutcome::Serving { mode, .. } = srvr(self.address(myid).await?).await { Some(mode) } else { None }
+        if let ProbeOutcome::Serving { mode, .. } = srvr(self.address(myid).await?).await {
+            Some(mode)
+        } else {
+            None
+        }
     }
 
     /// Returns the highest ID in this mode. Among followers, that one wins the next election.
@@ -117,7 +143,10 @@ impl Fixture {
         let (pods, name) = (self.ensemble.pods(), pod_name(myid));
         let old_uid = pods.get(&name).await.unwrap().uid();
         pods.delete(&name, &DeleteParams::default()).await.unwrap();
-        wait_until("the pod is new", 60, async || pods.get_opt(&name).await.unwrap().is_some_and(|pod| pod.uid() != old_uid)).await;
+        wait_until("the pod is new", 60, async || {
+            pods.get_opt(&name).await.unwrap().is_some_and(|pod| pod.uid() != old_uid)
+        })
+        .await;
         for myid in 1..=self.size {
             wait_until("all members serve", 60, async || self.mode(myid).await.is_some()).await;
         }
@@ -129,26 +158,37 @@ impl Fixture {
         assert!(Command::new("kill").args(["-9", &pid]).status().unwrap().success());
     }
 
-    /// Alters the last [`ORIGINAL`] in a member's log, and restarts the member so that it replays that.
+    /// Alters the last [`ORIGINAL`] in a member's log, and restarts the member so that it replays
+    /// that.
     pub async fn diverge(&self, myid: MyId) {
         // A member logs in order, so this session's end follows the transaction into the file.
         self.kazoo(myid, &["zk.create('/logged'); zk.delete('/logged')"]).await;
-        let logs = fs::read_dir(self.folder(myid).join("data/log/version-2")).unwrap().map(|entry| entry.unwrap().path());
+        let logs = fs::read_dir(self.folder(myid).join("data/log/version-2"))
+            .unwrap()
+            .map(|entry| entry.unwrap().path());
         let path = logs.max_by_key(|path| path.metadata().unwrap().modified().unwrap()).unwrap();
         let file = File::options().read(true).write(true).open(path).unwrap();
         let mut log = Vec::new();
         (&file).take(MAX_LOG_BYTES).read_to_end(&mut log).unwrap();
-        let offset = log.windows(ORIGINAL.len()).rposition(|bytes| bytes == ORIGINAL.as_bytes()).expect("the transaction is in the log");
+        let offset = log
+            .windows(ORIGINAL.len())
+            .rposition(|bytes| bytes == ORIGINAL.as_bytes())
+            .expect("the transaction is in the log");
         file.write_all_at(ALTERED.as_bytes(), offset as u64).unwrap();
         self.restart(myid).await;
     }
 
-    /// Waits until this member is named alone. Fails as soon as another is named, or could be replaced.
+    /// Waits until this member is named alone. Fails as soon as another is named, or could be
+    /// replaced.
     pub async fn wait_until_named(&self, myid: MyId) {
         let is_named = async || {
             let status = self.status();
             for other in self.others(myid) {
-                assert!(!status.findings.contains(&Finding::MemberDiverged { myid: other }), "{:?}", status.findings);
+                assert!(
+                    !status.findings.contains(&Finding::MemberDiverged { myid: other }),
+                    "{:?}",
+                    status.findings
+                );
                 assert_ne!(status.outlier(), Some(other));
             }
             self.differences() == [Finding::MemberDiverged { myid }]

@@ -1,6 +1,7 @@
 //! Emergencies, expiry and size of bulk changes.
 //!
-//! Their items are creations, which no form offers in bulk. The runner treats all intents alike, and these need no ZooKeeper.
+//! Their items are creations, which no form offers in bulk. The runner treats all intents alike,
+//! and these need no ZooKeeper.
 
 use menagerie_model::{
     EnsembleName,
@@ -30,12 +31,20 @@ impl FrozenBulk {
     async fn new() -> Self {
         let team = Team::new().await;
         let requester = team.person("mei", "operator").await;
-        team.set_policy(Rule::Free, &[&format!("{}..{}", &team.in_days(-1)[..10], &team.in_days(20)[..10])]).await;
+        team.set_policy(
+            Rule::Free,
+            &[&format!("{}..{}", &team.in_days(-1)[..10], &team.in_days(20)[..10])],
+        )
+        .await;
         let id = team.file(&requester, "zk", "startAt=window").await.parse().unwrap();
         let frozen = Self { team, requester, id };
         frozen
             .edit(|request| {
-                let Subject::Operation { ensemble, uid, intent, warnings } = request.subject.clone() else { panic!("{request:?}") };
+                let Subject::Operation { ensemble, uid, intent, warnings } =
+                    request.subject.clone()
+                else {
+                    panic!("{request:?}")
+                };
                 let item = BulkItem {
                     ensemble,
                     uid,
@@ -47,7 +56,12 @@ impl FrozenBulk {
                     retry_at: None,
                     operation: None,
                 };
-                request.subject = Subject::Bulk(BulkChange { action: ActionKind::Create, concurrency: 1, items: vec![item], paused: None });
+                request.subject = Subject::Bulk(BulkChange {
+                    action: ActionKind::Create,
+                    concurrency: 1,
+                    items: vec![item],
+                    paused: None,
+                });
             })
             .await;
         frozen
@@ -57,7 +71,8 @@ impl FrozenBulk {
         self.team.database.store.find_request(self.id).await.unwrap().unwrap()
     }
 
-    /// Changes the stored request, and returns its new revision. Tries again if the server wrote it meanwhile.
+    /// Changes the stored request, and returns its new revision. Tries again if the server wrote it
+    /// meanwhile.
     async fn edit(&self, change: impl Fn(&mut ChangeRequest)) -> i32 {
         for _ in 0..1_000 {
             let mut stored = self.read().await;
@@ -90,7 +105,11 @@ async fn override_starts_frozen_bulk_change_and_notifies_its_ensemble() {
     assert_eq!(waiting.state, RequestState::Approved);
 
     let services = &frozen.team.server.app.services;
-    services.requests().decide_request(&frozen.requester.cx, &waiting.id, RequestAction::Override, "INC-7", None).await.unwrap();
+    services
+        .requests()
+        .decide_request(&frozen.requester.cx, &waiting.id, RequestAction::Override, "INC-7", None)
+        .await
+        .unwrap();
     let started = frozen.advance().await.request;
     assert!(items(&started)[0].operation.is_some(), "{started:?}");
     let notices = frozen.team.count("select count(*) from notice where body like '%INC-7%'").await;
@@ -111,7 +130,11 @@ async fn bulk_emergency_lasts_a_day_from_the_start() {
             .await;
         let request = frozen.advance().await.request;
         let item = &items(&request)[0];
-        assert_eq!((item.cause.as_ref().map(Cause::key), item.operation.is_some()), (cause, cause.is_none()), "{hours_ago} h");
+        assert_eq!(
+            (item.cause.as_ref().map(Cause::key), item.operation.is_some()),
+            (cause, cause.is_none()),
+            "{hours_ago} h"
+        );
     }
 }
 
@@ -120,7 +143,10 @@ async fn expired_bulk_change_names_the_freeze() {
     let frozen = FrozenBulk::new().await;
     frozen.edit(|request| request.expires_at = request.requested_at).await;
     let request = frozen.advance().await.request;
-    assert_eq!((request.state, request.cause.as_ref().map(Cause::key)), (RequestState::Expired, Some("outside_window")));
+    assert_eq!(
+        (request.state, request.cause.as_ref().map(Cause::key)),
+        (RequestState::Expired, Some("outside_window"))
+    );
     assert_eq!(items(&request)[0].state, ItemState::Cancelled);
 }
 
@@ -128,14 +154,23 @@ async fn expired_bulk_change_names_the_freeze() {
 async fn largest_bulk_change_tries_one_ensemble_per_write_until_it_expires() {
     let frozen = FrozenBulk::new().await;
     // The token doesn't reach the other cluster.
-    frozen.team.database.pool.execute("update change_request set requester_token = null").await.unwrap();
+    frozen
+        .team
+        .database
+        .pool
+        .execute("update change_request set requester_token = null")
+        .await
+        .unwrap();
     let first_revision = frozen
         .edit(|request| {
             request.state = RequestState::Started;
             request.ended_at = Some(request.requested_at);
             request.cause = None;
             let template = items(request)[0].clone();
-            let item = |n: u16| BulkItem { ensemble: EnsembleName::new("removed", "orders", format!("zk{n}")), ..template.clone() };
+            let item = |n: u16| BulkItem {
+                ensemble: EnsembleName::new("removed", "orders", format!("zk{n}")),
+                ..template.clone()
+            };
             let bulk = request.subject.bulk_mut().unwrap();
             bulk.items = (0..MAX_ENSEMBLES).map(item).collect();
             bulk.items[0].state = ItemState::Succeeded;
@@ -159,7 +194,10 @@ async fn largest_bulk_change_tries_one_ensemble_per_write_until_it_expires() {
         })
         .await;
     let request = frozen.advance().await.request;
-    assert_eq!((request.state, request.cause.as_ref().map(Cause::key)), (RequestState::Expired, Some("cluster_silent")));
+    assert_eq!(
+        (request.state, request.cause.as_ref().map(Cause::key)),
+        (RequestState::Expired, Some("cluster_silent"))
+    );
     let bulk = request.subject.bulk().unwrap();
     assert_eq!((bulk.count(ItemState::Succeeded), bulk.count(ItemState::Cancelled)), (1, waiting));
     assert_eq!(bulk.paused, None);

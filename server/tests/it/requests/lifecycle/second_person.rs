@@ -10,10 +10,19 @@ use crate::support::{operations::admin, test_server::PASSWORD};
 /// Creates an administrator, and changes its password as that account.
 async fn create_and_take_over(team: &Team, creator: &RequestContext, name: &str) -> RequestContext {
     let services = &team.server.app.services;
-    let form = AccountForm { name: name.into(), kind: "person".into(), role: "admin".into(), scope: "*".into() };
+    let form = AccountForm {
+        name: name.into(),
+        kind: "person".into(),
+        role: "admin".into(),
+        scope: "*".into(),
+    };
     let (id, password) = services.access().add_account(creator, &form).await.unwrap();
     let cx = services.access().context_for(id.0.parse().unwrap(), None).await.unwrap().unwrap();
-    services.access().change_password(&cx, password.unwrap().secret.into(), PASSWORD.into()).await.unwrap();
+    services
+        .access()
+        .change_password(&cx, password.unwrap().secret.into(), PASSWORD.into())
+        .await
+        .unwrap();
     cx
 }
 
@@ -26,13 +35,29 @@ async fn account_approves_for_its_creator_only_as_last_resort() {
     let id = RequestId(team.file_for_tomorrow(&mei, "zk").await);
     let later = create_and_take_over(&team, &earlier, "later").await;
     let approve = async |cx: &RequestContext| {
-        services.requests().decide_request(cx, &id, RequestAction::Approve, "", None).await.map_err(|error| error.kind.key())
+        services
+            .requests()
+            .decide_request(cx, &id, RequestAction::Approve, "", None)
+            .await
+            .map_err(|error| error.kind.key())
     };
-    assert_eq!(approve(&earlier).await, Err("approval_refused"), "an independent administrator could approve");
+    assert_eq!(
+        approve(&earlier).await,
+        Err("approval_refused"),
+        "an independent administrator could approve"
+    );
 
     let independent = team.database.store.find_account("admin").await.unwrap().unwrap().id;
-    services.access().set_disabled(&admin(), &AccountId(independent.to_string()), true).await.unwrap();
-    assert_eq!(approve(&later).await, Err("approval_refused"), "its password was issued after the filing");
+    services
+        .access()
+        .set_disabled(&admin(), &AccountId(independent.to_string()), true)
+        .await
+        .unwrap();
+    assert_eq!(
+        approve(&later).await,
+        Err("approval_refused"),
+        "its password was issued after the filing"
+    );
     assert_eq!(approve(&earlier).await, Ok(()));
 }
 
@@ -45,10 +70,13 @@ async fn account_approves_for_ci_of_its_creator_unless_created_after_the_filing(
     let earlier = create_and_take_over(&team, &mei.cx, "earlier").await;
     let id = RequestId(team.file_for_tomorrow(&ci, "zk").await);
     let later = create_and_take_over(&team, &mei.cx, "later").await;
-    for (name, cx, expected) in
-        [("mei", &mei.cx, Err("approval_refused")), ("later", &later, Err("approval_refused")), ("earlier", &earlier, Ok(()))]
-    {
-        let approved = services.requests().decide_request(cx, &id, RequestAction::Approve, "", None).await;
+    for (name, cx, expected) in [
+        ("mei", &mei.cx, Err("approval_refused")),
+        ("later", &later, Err("approval_refused")),
+        ("earlier", &earlier, Ok(())),
+    ] {
+        let approved =
+            services.requests().decide_request(cx, &id, RequestAction::Approve, "", None).await;
         assert_eq!(approved.map_err(|error| error.kind.key()), expected, "{name}");
     }
 }

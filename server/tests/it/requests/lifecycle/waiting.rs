@@ -23,11 +23,27 @@ async fn request_waits_for_approvers_until_it_is_decided() {
     );
     for (member, is_waiting) in [(&approver, true), (&mei, false), (&viewer, false)] {
         assert_eq!(count(member), u32::from(is_waiting), "{}", member.cx.actor);
-        let page = services.requests().list_changes(&member.cx, None, &ChangesQuery::default()).await.unwrap();
-        let (listed, empty) = if is_waiting { (page.waiting, page.others) } else { (page.others, page.waiting) };
-        assert_eq!((listed.len(), listed[0].id(), empty.len()), (1, creation.0.as_str(), 0), "{}", member.cx.actor);
+        let page = services
+            .requests()
+            .list_changes(&member.cx, None, &ChangesQuery::default())
+            .await
+            .unwrap();
+        let (listed, empty) =
+            if is_waiting { (page.waiting, page.others) } else { (page.others, page.waiting) };
+        assert_eq!(
+            (listed.len(), listed[0].id(), empty.len()),
+            (1, creation.0.as_str(), 0),
+            "{}",
+            member.cx.actor
+        );
     }
 
-    services.requests().decide_request(&approver.cx, &creation, RequestAction::Decline, "not now", None).await.unwrap();
-    team.server.wait_until("the creation is no longer counted", async || count(&approver) == 0).await;
+    services
+        .requests()
+        .decide_request(&approver.cx, &creation, RequestAction::Decline, "not now", None)
+        .await
+        .unwrap();
+    team.server
+        .wait_until("the creation is no longer counted", async || count(&approver) == 0)
+        .await;
 }

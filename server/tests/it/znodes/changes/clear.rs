@@ -15,17 +15,49 @@ async fn command_clears_in_batches_and_skips_ephemerals() {
     fixture.kazoo(&fill).await;
     let holder = fixture.zk_client().await;
     holder.sync("/").await.unwrap();
-    holder.create(&fixture.path("/q/010/lock"), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
-    assert!(fixture.expect_refusal("clear", json!({ "path": fixture.path("/q") })).await.contains("Type its name"));
+    holder
+        .create(
+            &fixture.path("/q/010/lock"),
+            b"",
+            &CreateMode::Ephemeral.with_acls(Acls::anyone_all()),
+        )
+        .await
+        .unwrap();
+    assert!(
+        fixture
+            .expect_refusal("clear", json!({ "path": fixture.path("/q") }))
+            .await
+            .contains("Type its name")
+    );
     fixture.apply("create", json!({ "path": fixture.path("/caught-up") })).await;
 
     let clear = async |flags: &[&str]| {
-        fixture.command("clear", &[&[fixture.path("/q").as_str(), "--confirm", "q", "--reason", "x"], flags].concat()).await
+        fixture
+            .command(
+                "clear",
+                &[&[fixture.path("/q").as_str(), "--confirm", "q", "--reason", "x"], flags]
+                    .concat(),
+            )
+            .await
     };
-    assert_eq!(clear(&["--limit", "20", "--batch", "15"]).await, (0, "deleted 20 children, skipped 1, 679 left\n".into()));
-    assert_eq!(fixture.kazoo(&["result = sorted(zk.get_children(root + '/q'))[:2]"]).await, json!(["010", "021"]));
-    assert_eq!(clear(&["--batch", "300"]).await, (0, "deleted 679 children, skipped 1, 0 left\n".into()));
-    assert_eq!(fixture.kazoo(&["result = zk.get_children(root + '/q') + zk.get_children(root + '/q/010')"]).await, json!(["010", "lock"]));
+    assert_eq!(
+        clear(&["--limit", "20", "--batch", "15"]).await,
+        (0, "deleted 20 children, skipped 1, 679 left\n".into())
+    );
+    assert_eq!(
+        fixture.kazoo(&["result = sorted(zk.get_children(root + '/q'))[:2]"]).await,
+        json!(["010", "021"])
+    );
+    assert_eq!(
+        clear(&["--batch", "300"]).await,
+        (0, "deleted 679 children, skipped 1, 0 left\n".into())
+    );
+    assert_eq!(
+        fixture
+            .kazoo(&["result = zk.get_children(root + '/q') + zk.get_children(root + '/q/010')"])
+            .await,
+        json!(["010", "lock"])
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -41,7 +73,10 @@ async fn page_clears_in_batches_and_keeps_new_children() {
     let (status, next) = fixture.submit("clear", &page, &[("batch", "2"), ("typed", "q")]).await;
     assert!(status == 303 && next.contains("/znodes/clear?"), "{next}");
     assert!(fixture.server.get(&next).await.text().await.unwrap().contains("2 children left."));
-    assert_eq!(fixture.kazoo(&["result = sorted(zk.get_children(root + '/q'))"]).await, json!(["a", "d"]));
+    assert_eq!(
+        fixture.kazoo(&["result = sorted(zk.get_children(root + '/q'))"]).await,
+        json!(["a", "d"])
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -62,13 +97,22 @@ async fn undo_of_clear_does_not_restore_consumed_items() {
         }
         consumed
     };
-    let (consumed, change) = tokio::join!(consume, fixture.apply("clear", json!({ "path": fixture.path("/q"), "confirm": "q" })));
-    assert_eq!(change["cleared"], json!({ "deleted": ITEMS - consumed, "skipped": 0, "remaining": 0 }));
+    let (consumed, change) = tokio::join!(
+        consume,
+        fixture.apply("clear", json!({ "path": fixture.path("/q"), "confirm": "q" }))
+    );
+    assert_eq!(
+        change["cleared"],
+        json!({ "deleted": ITEMS - consumed, "skipped": 0, "remaining": 0 })
+    );
     assert_eq!(fixture.kazoo(&["result = zk.get_children(root + '/q')"]).await, json!([]));
 
     assert_eq!(fixture.undo(&change).await.0, 200);
     let remaining: Vec<String> = (consumed..ITEMS).map(|n| format!("{n:04}")).collect();
-    assert_eq!(fixture.kazoo(&["result = sorted(zk.get_children(root + '/q'))"]).await, json!(remaining));
+    assert_eq!(
+        fixture.kazoo(&["result = sorted(zk.get_children(root + '/q'))"]).await,
+        json!(remaining)
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -90,10 +134,15 @@ async fn clear_skips_child_that_is_being_written() {
     };
     let change = tokio::select! {
         change = work => change,
-        change = fixture.apply("clear", json!({ "path": fixture.path("/q"), "confirm": "q" })) => change,
+        change = fixture.apply("clear", json!({
+            "path": fixture.path("/q"),
+            "confirm": "q",
+        })) => change,
     };
     assert_eq!(change["cleared"], json!({ "deleted": 2, "skipped": 1, "remaining": 0 }));
-    let remaining = fixture.kazoo(&["result = zk.get_children(root + '/q') + zk.get_children(root + '/q/busy')"]).await;
+    let remaining = fixture
+        .kazoo(&["result = zk.get_children(root + '/q') + zk.get_children(root + '/q/busy')"])
+        .await;
     assert_eq!(remaining, json!(["busy", "payload"]));
 }
 
@@ -113,8 +162,16 @@ async fn command_succeeds_if_parent_empties_between_batches() {
         let deletes: Vec<_> = items.iter().rev().map(|item| consumer.delete(item, None)).collect();
         futures::future::join_all(deletes).await.into_iter().flatten().count()
     });
-    let (code, output) = fixture.command("clear", &[&queue, "--confirm", "q", "--reason", "x", "--batch", "1"]).await;
-    assert_eq!((code, output), (0, format!("deleted {} children, skipped 0, 0 left\n", 100 - consumer_task.await.unwrap())));
+    let (code, output) = fixture
+        .command("clear", &[&queue, "--confirm", "q", "--reason", "x", "--batch", "1"])
+        .await;
+    assert_eq!(
+        (code, output),
+        (
+            0,
+            format!("deleted {} children, skipped 0, 0 left\n", 100 - consumer_task.await.unwrap())
+        )
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -123,16 +180,28 @@ async fn command_gets_past_child_that_keeps_changing() {
     // On a busy machine the worker may pause for a whole batch, and then lose its znode.
     for attempt in 0..5 {
         let parent = fixture.path(&format!("/{attempt}/q"));
-        fixture.kazoo(&[&format!("for name in ['busy', 'later']: zk.create(f'{parent}/{{name}}', makepath=True)")]).await;
+        fixture
+            .kazoo(&[&format!(
+                "for name in ['busy', 'later']: zk.create(f'{parent}/{{name}}', makepath=True)"
+            )])
+            .await;
         let worker = fixture.zk_client().await;
         let busy = format!("{parent}/busy");
         worker.sync("/").await.unwrap();
-        let worker_task = tokio::spawn(async move { while worker.set_data(&busy, b"", None).await.is_ok() {} });
-        let (code, output) = fixture.command("clear", &[&parent, "--confirm", "q", "--reason", "x", "--batch", "1"]).await;
+        let worker_task =
+            tokio::spawn(async move { while worker.set_data(&busy, b"", None).await.is_ok() {} });
+        let (code, output) = fixture
+            .command("clear", &[&parent, "--confirm", "q", "--reason", "x", "--batch", "1"])
+            .await;
         worker_task.abort();
         if !output.starts_with("deleted 2 children") {
             assert_eq!((code, output.as_str()), (0, "deleted 1 children, skipped 1, 0 left\n"));
-            assert_eq!(fixture.kazoo(&["zk.sync(root)", &format!("result = zk.get_children('{parent}')")]).await, json!(["busy"]));
+            assert_eq!(
+                fixture
+                    .kazoo(&["zk.sync(root)", &format!("result = zk.get_children('{parent}')")])
+                    .await,
+                json!(["busy"])
+            );
             return;
         }
     }
@@ -142,10 +211,17 @@ async fn command_gets_past_child_that_keeps_changing() {
 #[tokio::test(flavor = "multi_thread")]
 async fn clear_handles_more_than_10_000_children() {
     let fixture = Fixture::new("clear-wide").await;
-    let fill = "for first in range(0, 11_000, 1_000): t = zk.transaction(); [t.create(f'{root}/q/{n:05}') for n in range(first, first + 1_000)]; t.commit()";
+    let fill = "for first in range(0, 11_000, 1_000): t = zk.transaction(); \
+        [t.create(f'{root}/q/{n:05}') for n in range(first, first + 1_000)]; t.commit()";
     fixture.kazoo(&["zk.create(root + '/q')", fill]).await;
     let parent = fixture.path("/q");
     let arguments = [parent.as_str(), "--confirm", "q", "--reason", "x", "--limit", "500"];
-    assert_eq!(fixture.command("clear", &arguments).await, (0, "deleted 500 children, skipped 0, 10500 left\n".into()));
-    assert_eq!(fixture.kazoo(&["zk.sync(root)", "result = min(zk.get_children(root + '/q'))"]).await, "00500");
+    assert_eq!(
+        fixture.command("clear", &arguments).await,
+        (0, "deleted 500 children, skipped 0, 10500 left\n".into())
+    );
+    assert_eq!(
+        fixture.kazoo(&["zk.sync(root)", "result = min(zk.get_children(root + '/q'))"]).await,
+        "00500"
+    );
 }

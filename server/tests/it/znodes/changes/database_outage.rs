@@ -1,4 +1,5 @@
-//! Postgres fails in the middle of a change. A trigger picks the moment, and answers as a server that shuts down does.
+//! Postgres fails in the middle of a change. A trigger picks the moment, and answers as a server
+//! that shuts down does.
 
 use sqlx::Executor;
 
@@ -18,7 +19,9 @@ impl Fixture {
     }
 
     async fn last_change(&self) -> Value {
-        self.editor.get(&format!("{}/znode/changes?path={}", self.ensemble_url, self.root)).await.1["items"][0].take()
+        self.editor.get(&format!("{}/znode/changes?path={}", self.ensemble_url, self.root)).await.1
+            ["items"][0]
+            .take()
     }
 }
 
@@ -26,17 +29,28 @@ impl Fixture {
 async fn unrecorded_outcome_is_reported_and_recorded_later() {
     let fixture = Fixture::new("late-outcome").await;
     fixture.fail_audit_rows("new.kind = 'outcome'").await;
-    let (code, output) = fixture.command("set", &[&fixture.root, "--text", "new", "--reason", "x"]).await;
-    assert!(code == 1 && output.contains("was made") && !output.contains("Nothing was changed"), "{code} {output}");
+    let (code, output) =
+        fixture.command("set", &[&fixture.root, "--text", "new", "--reason", "x"]).await;
+    assert!(
+        code == 1 && output.contains("was made") && !output.contains("Nothing was changed"),
+        "{code} {output}"
+    );
     assert_eq!(fixture.bytes("").await.unwrap(), b"new");
     fixture.database.pool.execute("drop trigger fail_audit on audit_event").await.unwrap();
-    fixture.server.wait_until("the outcome is recorded", async || fixture.last_change().await["result"] == "done").await;
+    fixture
+        .server
+        .wait_until("the outcome is recorded", async || {
+            fixture.last_change().await["result"] == "done"
+        })
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn undo_of_delete_without_outcome_creates_what_is_missing() {
     let fixture = Fixture::new("no-outcome").await;
-    fixture.kazoo(&["for name in 'abc': zk.create(f'{root}/t/{name}', b'precious', makepath=True)"]).await;
+    fixture
+        .kazoo(&["for name in 'abc': zk.create(f'{root}/t/{name}', b'precious', makepath=True)"])
+        .await;
     fixture.fail_audit_rows("exists (select from audit_event where number = new.intent and action = 'delete_znode')").await;
     fixture.request("delete", json!({ "path": fixture.path("/t"), "below": 4 })).await;
     // As if the delete had stopped before these two, and a client had written since.
@@ -44,22 +58,45 @@ async fn undo_of_delete_without_outcome_creates_what_is_missing() {
 
     let change = fixture.last_change().await;
     let (status, problem) = fixture.undo(&change).await;
-    assert_eq!((status, &change["result"], &change["undoable"]), (200, &json!("started"), &json!(true)), "{problem}");
-    let data = fixture.kazoo(&["result = [zk.get(f'{root}/t/{name}')[0].decode() for name in 'abc']"]).await;
+    assert_eq!(
+        (status, &change["result"], &change["undoable"]),
+        (200, &json!("started"), &json!(true)),
+        "{problem}"
+    );
+    let data = fixture
+        .kazoo(&["result = [zk.get(f'{root}/t/{name}')[0].decode() for name in 'abc']"])
+        .await;
     assert_eq!(data, json!(["theirs", "precious", "precious"]));
 
     fixture.kazoo(&["zk.delete(root + '/t/b')"]).await;
-    assert_eq!(fixture.undo(&change).await.0, 409, "a second undo would bring back what a client has deleted since");
+    assert_eq!(
+        fixture.undo(&change).await.0,
+        409,
+        "a second undo would bring back what a client has deleted since"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_import_says_how_far_it_got() {
     let fixture = Fixture::new("half-import").await;
     let file = tempfile::NamedTempFile::new().unwrap();
-    let lines: String = (0..1_100).map(|n| format!("{}\n", json!({ "path": fixture.path(&format!("/{n}")), "text": "" }))).collect();
+    let lines: String = (0..1_100)
+        .map(|n| format!("{}\n", json!({ "path": fixture.path(&format!("/{n}")), "text": "" })))
+        .collect();
     std::fs::write(&file, lines).unwrap();
-    fixture.fail_audit_rows("new.action = 'import_znodes' and exists (select from audit_event where action = 'import_znodes')").await;
-    let (code, output) = fixture.command("import", &[file.path().to_str().unwrap(), "--reason", "x"]).await;
-    assert!(code == 1 && output.contains("after 1000 znodes") && !output.contains("Nothing was changed"), "{code} {output}");
+    fixture
+        .fail_audit_rows(
+            "new.action = 'import_znodes' and exists (select from audit_event \
+             where action = 'import_znodes')",
+        )
+        .await;
+    let (code, output) =
+        fixture.command("import", &[file.path().to_str().unwrap(), "--reason", "x"]).await;
+    assert!(
+        code == 1
+            && output.contains("after 1000 znodes")
+            && !output.contains("Nothing was changed"),
+        "{code} {output}"
+    );
     assert_eq!(fixture.kazoo(&["result = len(zk.get_children(root))"]).await, 1_000);
 }

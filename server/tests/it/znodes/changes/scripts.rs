@@ -6,11 +6,19 @@ use super::*;
 async fn script_needs_a_flag_to_give_up_the_undo() {
     let fixture = Fixture::new("script").await;
     let hidden = "[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)]";
-    fixture.kazoo(&[&format!("zk.create(root + '/q'); [zk.create(root + path, acl={hidden}) for path in ['/a', '/q/b']]")]).await;
+    fixture
+        .kazoo(&[&format!(
+            "zk.create(root + '/q'); [zk.create(root + path, acl={hidden}) for \
+             path in ['/a', '/q/b']]"
+        )])
+        .await;
     fixture.apply("create", json!({ "path": fixture.path("/open") })).await;
     let [single, parent, open] = ["/a", "/q", "/open"].map(|subpath| fixture.path(subpath));
     let state = async || {
-        fixture.kazoo(&["result = [zk.exists(root + path) and zk.exists(root + path).aversion for path in ['/a', '/q/b', '/open']]"]).await
+        fixture
+            .kazoo(&["result = [zk.exists(root + path) and zk.exists(root + path).aversion for \
+                path in ['/a', '/q/b', '/open']]"])
+            .await
     };
     let commands = [
         ("delete", vec![single.as_str(), "--reason", "x"], "--without-undo"),
@@ -35,16 +43,30 @@ async fn rest_refuses_a_loss_until_it_is_accepted() {
     let hidden = "[make_acl('world', 'anyone', read=True), make_digest_acl('app', 'pw', all=True)]";
     let create = format!("[zk.create(root + path, acl={hidden}) for path in ['/a', '/q/b']]");
     fixture.kazoo(&["zk.create(root + '/q'); zk.create(root + '/open')", &create]).await;
-    let state = ["result = [zk.exists(root + path) and zk.exists(root + path).aversion for path in ['/a', '/q/b', '/open', '/new']]"];
+    let state = [
+        "result = [zk.exists(root + path) and zk.exists(root + path).aversion for path in ['/a', \
+         '/q/b', '/open', '/new']]",
+    ];
     let changes = [
         ("delete", json!({ "path": fixture.path("/a") }), "withoutUndo"),
         ("clear", json!({ "path": fixture.path("/q"), "confirm": "q" }), "withoutUndo"),
-        ("acl", json!({ "path": fixture.path("/open"), "acl": ["world:anyone:r"] }), "allowLockout"),
-        ("create", json!({ "path": fixture.path("/new"), "acl": ["world:anyone:r"] }), "allowLockout"),
+        (
+            "acl",
+            json!({ "path": fixture.path("/open"), "acl": ["world:anyone:r"] }),
+            "allowLockout",
+        ),
+        (
+            "create",
+            json!({ "path": fixture.path("/new"), "acl": ["world:anyone:r"] }),
+            "allowLockout",
+        ),
     ];
     for (action, body, field) in &changes {
         let refusal = fixture.expect_refusal(action, body.clone()).await;
-        assert!(refusal.contains(body["path"].as_str().unwrap()) && refusal.contains(field), "{action}: {refusal}");
+        assert!(
+            refusal.contains(body["path"].as_str().unwrap()) && refusal.contains(field),
+            "{action}: {refusal}"
+        );
     }
     assert_eq!(fixture.kazoo(&state).await, json!([0, 0, 0, null]));
     for (action, mut body, field) in changes {

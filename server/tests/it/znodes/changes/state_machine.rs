@@ -1,5 +1,5 @@
-//! Model-based test: random changes, undos, imports and a restore, while another client also writes. The result is read with kazoo and
-//! compared with a model of the tree.
+//! Model-based test: random changes, undos, imports and a restore, while another client also
+//! writes. The result is read with kazoo and compared with a model of the tree.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,11 @@ use crate::support::{
 
 const SEED: u64 = 36;
 const NAMES: [&str; 8] = ["a", "a ", " a", "A", "é", "e\u{301}", "%2F+&#?", ".x"];
-const ACLS: [&[&str]; 3] = [&["world:anyone:cdrwa"], &["world:anyone:cdrwa", "ip:10.0.0.0/8:r"], &["world:anyone:cdrwa", "ip:10.1.1.1:"]];
+const ACLS: [&[&str]; 3] = [
+    &["world:anyone:cdrwa"],
+    &["world:anyone:cdrwa", "ip:10.0.0.0/8:r"],
+    &["world:anyone:cdrwa", "ip:10.1.1.1:"],
+];
 const READ_TREE: &str = "import base64
 def letters(a): return ''.join(l for l, bit in zip('cdrwa', [4, 8, 1, 2, 16]) if a.perms & bit)
 def walk(p):
@@ -63,8 +67,10 @@ struct Step {
 
 fn generate_steps(seed: u64) -> Vec<Step> {
     use Action::*;
-    let texts = prop::sample::select(&["", "2", "\n2", "a\r\nb\r", " ", "\u{feff}词"][..]).prop_map(|text| text.as_bytes().to_vec());
-    let data = prop::option::weighted(0.85, prop_oneof![texts, prop::collection::vec(any::<u8>(), 0..20)]);
+    let texts = prop::sample::select(&["", "2", "\n2", "a\r\nb\r", " ", "\u{feff}词"][..])
+        .prop_map(|text| text.as_bytes().to_vec());
+    let data =
+        prop::option::weighted(0.85, prop_oneof![texts, prop::collection::vec(any::<u8>(), 0..20)]);
     let actions = prop::sample::select(vec![
         Create,
         Create,
@@ -82,9 +88,16 @@ fn generate_steps(seed: u64) -> Vec<Step> {
         Recreate,
     ]);
     let actions = prop_oneof![40 => actions, 1 => Just(ExportAndImport)];
-    let step = (actions, any::<prop::sample::Index>(), prop::sample::select(&NAMES[..]), data, prop::sample::select(&ACLS[..]))
+    let step = (
+        actions,
+        any::<prop::sample::Index>(),
+        prop::sample::select(&NAMES[..]),
+        data,
+        prop::sample::select(&ACLS[..]),
+    )
         .prop_map(|(action, znode, name, data, acl)| Step { action, znode, name, data, acl });
-    let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
+    let mut runner =
+        TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
     prop::collection::vec(step, 200).new_tree(&mut runner).unwrap().current()
 }
 
@@ -129,9 +142,15 @@ impl Machine {
         let path = self.model.keys().nth(step.znode.index(self.model.len())).unwrap().clone();
         let before = self.model.clone();
         let data = step.data.as_ref().map(|bytes| STANDARD.encode(bytes));
-        let mut body = data.as_ref().map_or_else(|| json!({ "null": true }), |base64| json!({ "base64": base64 }));
+        let mut body = data
+            .as_ref()
+            .map_or_else(|| json!({ "null": true }), |base64| json!({ "base64": base64 }));
         body["path"] = self.fixture.path(&path).into();
-        let new_path = format!("{}/{}", if matches!(step.action, Action::Create) { &path } else { "/t" }, step.name);
+        let new_path = format!(
+            "{}/{}",
+            if matches!(step.action, Action::Create) { &path } else { "/t" },
+            step.name
+        );
         let tree = subtree(&self.model, &path);
         let verb = match step.action {
             Action::Undo => return self.undo().await,
@@ -140,7 +159,13 @@ impl Machine {
             Action::ExportAndImport => return self.export_and_import().await,
             Action::Acl if self.model[&path].1 != step.acl => {
                 self.other_client.sync("/").await.unwrap();
-                let version = self.other_client.check_stat(&self.fixture.path(&path)).await.unwrap().unwrap().aversion;
+                let version = self
+                    .other_client
+                    .check_stat(&self.fixture.path(&path))
+                    .await
+                    .unwrap()
+                    .unwrap()
+                    .aversion;
                 body = json!({ "path": body["path"], "acl": step.acl, "version": version });
                 self.model.get_mut(&path).unwrap().1 = step.acl;
                 "acl"
@@ -153,7 +178,14 @@ impl Machine {
             }
             Action::Write if data.is_some() && self.model[&path].0 != data => {
                 self.other_client.sync("/").await.unwrap();
-                body["version"] = self.other_client.check_stat(&self.fixture.path(&path)).await.unwrap().unwrap().version.into();
+                body["version"] = self
+                    .other_client
+                    .check_stat(&self.fixture.path(&path))
+                    .await
+                    .unwrap()
+                    .unwrap()
+                    .version
+                    .into();
                 self.model.get_mut(&path).unwrap().0 = data;
                 "write"
             }
@@ -166,7 +198,9 @@ impl Machine {
                 body = json!({ "path": body["path"], "to": self.fixture.path(&new_path) });
                 let is_move = matches!(step.action, Action::Move);
                 self.model.retain(|path, _| !is_move || !tree.contains_key(path));
-                self.model.extend(tree.into_iter().map(|(old, znode)| (old.replacen(&path, &new_path, 1), znode)));
+                self.model.extend(
+                    tree.into_iter().map(|(old, znode)| (old.replacen(&path, &new_path, 1), znode)),
+                );
                 if is_move { "move" } else { "copy" }
             }
             _ => return,
@@ -188,25 +222,36 @@ impl Machine {
         self.external_writes.push(path);
     }
 
-    /// Recreates a leaf that the last change touched, so that only its `czxid` distinguishes it from the original.
+    /// Recreates a leaf that the last change touched, so that only its `czxid` distinguishes it
+    /// from the original.
     async fn recreate_as_other(&mut self) {
         let Some(last) = &self.last else { return };
         let is_leaf = |path: &str| path != "/t" && subtree(&self.model, path).len() == 1;
-        let Some(path) = self.model.keys().find(|path| last.touches(path) && is_leaf(path)).cloned() else { return };
+        let Some(path) =
+            self.model.keys().find(|path| last.touches(path) && is_leaf(path)).cloned()
+        else {
+            return;
+        };
         self.other_client.sync("/").await.unwrap();
         self.other_client.delete(&self.fixture.path(&path), None).await.unwrap();
         self.other_client
-            .create(&self.fixture.path(&path), b"theirs", &CreateMode::Persistent.with_acls(Acls::anyone_all()))
+            .create(
+                &self.fixture.path(&path),
+                b"theirs",
+                &CreateMode::Persistent.with_acls(Acls::anyone_all()),
+            )
             .await
             .unwrap();
         self.model.insert(path, (Some(STANDARD.encode("theirs")), ACLS[0]));
         self.has_recreated = true;
     }
 
-    /// Undoes the last change. The undo must succeed, unless the other client has changed an affected znode; then it must change nothing.
+    /// Undoes the last change. The undo must succeed, unless the other client has changed an
+    /// affected znode; then it must change nothing.
     async fn undo(&mut self) {
         let Some(last) = self.last.take() else { return };
-        let is_overwritten = !last.is_acl_change && self.external_writes.iter().any(|path| last.touches(path));
+        let is_overwritten =
+            !last.is_acl_change && self.external_writes.iter().any(|path| last.touches(path));
         let is_superseded = is_overwritten || self.has_recreated;
         let (status, response) = self.fixture.undo(&last.response).await;
         assert_eq!(status, if is_superseded { 409 } else { 200 }, "{response}");
@@ -232,11 +277,17 @@ impl Machine {
         let source_path = source.to_str().unwrap();
         let through_disk = async {
             if self.imports % 2 == 1 {
-                std::fs::write(&source, fixture.command("export", &[&fixture.path("/t")]).await.1).unwrap();
+                std::fs::write(&source, fixture.command("export", &[&fixture.path("/t")]).await.1)
+                    .unwrap();
             } else {
-                assert_eq!(fixture.command("export", &[&fixture.path("/t"), "--to", source_path]).await.0, 0);
+                assert_eq!(
+                    fixture.command("export", &[&fixture.path("/t"), "--to", source_path]).await.0,
+                    0
+                );
             }
-            let (code, output) = fixture.command("import", &[source_path, "--under", &fixture.path(&copy), "--reason", "x"]).await;
+            let (code, output) = fixture
+                .command("import", &[source_path, "--under", &fixture.path(&copy), "--reason", "x"])
+                .await;
             assert_eq!(code, 0, "{output}");
         };
         while_locking(&self.other_client, &fixture.path("/t"), through_disk).await;
@@ -247,21 +298,30 @@ impl Machine {
         self.assert_model(self.fixture.kazoo(&[READ_TREE]).await, root);
     }
 
-    /// Checks that the tree survives a backup and restore. Uses dedicated ensembles, because other tests write to the shared one.
+    /// Checks that the tree survives a backup and restore. Uses dedicated ensembles, because other
+    /// tests write to the shared one.
     async fn assert_restored(&self) {
         let cluster = test_cluster();
-        let (source, target) = tokio::join!(TestEnsemble::plain(&cluster, 1), TestEnsemble::plain(&cluster, 1));
+        let (source, target) =
+            tokio::join!(TestEnsemble::plain(&cluster, 1), TestEnsemble::plain(&cluster, 1));
         let from = source.name().to_string();
         let into = target.name().to_string();
         let database = TestDatabase::new().await;
         let folder = tempfile::tempdir().unwrap();
         let mut config = config(&database.url(), vec![cluster]);
         let ensembles = vec![from.parse().unwrap()];
-        config.backup = BackupConfig { folder: Some(folder.path().into()), ensembles, ..BackupConfig::default() };
+        config.backup = BackupConfig {
+            folder: Some(folder.path().into()),
+            ensembles,
+            ..BackupConfig::default()
+        };
         let server = TestServer::start(config).await;
         server.sign_in().await;
         wait_until_healthy(&self.fixture.server.app.services, &source.name()).await;
-        retry_while_unreachable(async || self.fixture.command("transfer", &[&self.fixture.root, &from, "--reason", "x"]).await).await;
+        retry_while_unreachable(async || {
+            self.fixture.command("transfer", &[&self.fixture.root, &from, "--reason", "x"]).await
+        })
+        .await;
 
         for ensemble in [&source, &target] {
             wait_until_healthy(&server.app.services, &ensemble.name()).await;
@@ -269,24 +329,43 @@ impl Machine {
         let admin = api_client(&server, "admin", "*").await;
         let backups = format!("/ensembles/{from}/backups");
         let back_up = async {
-            wait_until("a backup begins", 120, async || admin.post(&backups, &json!({})).await.0 == 201).await;
-            wait_until("the backup is done", 120, async || admin.get(&backups).await.1["items"][0]["state"] == "done").await;
+            wait_until("a backup begins", 120, async || {
+                admin.post(&backups, &json!({})).await.0 == 201
+            })
+            .await;
+            wait_until("the backup is done", 120, async || {
+                admin.get(&backups).await.1["items"][0]["state"] == "done"
+            })
+            .await;
         };
         let client = connector().connect(&source.client_address().await).await.unwrap();
         while_locking(&client, &self.fixture.path("/t"), back_up).await;
         let shell = Shell::new(&server.url, &admin.secret);
-        retry_while_unreachable(async || shell.run(&["znodes", "restore", &from, &into, "--reason", "x"]).await).await;
-        self.assert_model(kazoo(&target.client_address().await, &self.fixture.root, &[READ_TREE]).await, "/t");
+        retry_while_unreachable(async || {
+            shell.run(&["znodes", "restore", &from, &into, "--reason", "x"]).await
+        })
+        .await;
+        self.assert_model(
+            kazoo(&target.client_address().await, &self.fixture.root, &[READ_TREE]).await,
+            "/t",
+        );
     }
 
     fn assert_model(&self, mut tree: Value, root: &str) {
-        tree.as_object_mut().unwrap().retain(|path, _| format!("{path}/").starts_with(&format!("{root}/")));
-        let expected: Model = self.model.iter().map(|(path, znode)| (path.replacen("/t", root, 1), znode.clone())).collect();
+        tree.as_object_mut()
+            .unwrap()
+            .retain(|path, _| format!("{path}/").starts_with(&format!("{root}/")));
+        let expected: Model = self
+            .model
+            .iter()
+            .map(|(path, znode)| (path.replacen("/t", root, 1), znode.clone()))
+            .collect();
         assert_eq!(tree, json!(expected));
     }
 }
 
-/// Runs `work` while a client keeps creating and deleting an ephemeral child, which no export or backup may contain.
+/// Runs `work` while a client keeps creating and deleting an ephemeral child, which no export or
+/// backup may contain.
 async fn while_locking(client: &Client, parent: &str, work: impl Future<Output = ()>) {
     let client = client.clone();
     let path = format!("{parent}/lock");
@@ -294,7 +373,10 @@ async fn while_locking(client: &Client, parent: &str, work: impl Future<Output =
     let lock_task = tokio::spawn(async move {
         client.sync("/").await.unwrap();
         while !running.is_closed() {
-            client.create(&path, b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
+            client
+                .create(&path, b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all()))
+                .await
+                .unwrap();
             tokio::time::sleep(Duration::from_millis(20)).await;
             client.delete(&path, None).await.unwrap();
         }
@@ -304,12 +386,15 @@ async fn while_locking(client: &Client, parent: &str, work: impl Future<Output =
     lock_task.await.unwrap();
 }
 
-/// Retries an idempotent command while the ensemble is unreachable. On a busy machine, opening a session on a new server may time out.
+/// Retries an idempotent command while the ensemble is unreachable. On a busy machine, opening a
+/// session on a new server may time out.
 async fn retry_while_unreachable(command: impl AsyncFn() -> (i32, String)) {
     wait_until("the server responds", 120, async || {
         let (code, output) = command().await;
         let is_unreachable =
-            ["ensemble_silent", "can't be read", "no member accepted", "no response", "no answer"].iter().any(|text| output.contains(text));
+            ["ensemble_silent", "can't be read", "no member accepted", "no response", "no answer"]
+                .iter()
+                .any(|text| output.contains(text));
         assert!(code == 0 || is_unreachable, "{code} {output}");
         code == 0
     })

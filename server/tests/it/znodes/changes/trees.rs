@@ -11,18 +11,47 @@ async fn path_scope_exposes_only_subtree_and_ancestors() {
     let ensemble = fixture.ensemble_url.trim_start_matches("/ensembles/");
     let scope = format!("{ensemble}:{}", fixture.path("/ours"));
     let scoped_client = api_client(&fixture.server, "editor", &scope).await;
-    let read = async |path: String| scoped_client.get(&format!("{}/znode?path={path}", fixture.ensemble_url)).await.0;
-    assert_eq!((read(fixture.path("/ours/a")).await, read(fixture.path("/theirs")).await, read("/".into()).await), (200, 404, 404));
-    let write = async |path: String| {
-        scoped_client.post(&format!("{}/znode/create", fixture.ensemble_url), &json!({ "path": path, "reason": "x" })).await.0
+    let read = async |path: String| {
+        scoped_client.get(&format!("{}/znode?path={path}", fixture.ensemble_url)).await.0
     };
     assert_eq!(
-        (write(fixture.path("/ours/b")).await, write(fixture.path("/theirs/b")).await, write(fixture.path("/oursome")).await),
+        (
+            read(fixture.path("/ours/a")).await,
+            read(fixture.path("/theirs")).await,
+            read("/".into()).await
+        ),
         (200, 404, 404)
     );
-    let copy = json!({ "path": fixture.path("/theirs"), "to": fixture.path("/ours/c"), "reason": "x" });
-    assert_eq!(scoped_client.post(&format!("{}/znode/copy", fixture.ensemble_url), &copy).await.0, 404);
-    assert_eq!(scoped_client.get(&format!("{}/znode/changes?path={}", fixture.ensemble_url, fixture.root)).await.0, 404);
+    let write = async |path: String| {
+        scoped_client
+            .post(
+                &format!("{}/znode/create", fixture.ensemble_url),
+                &json!({ "path": path, "reason": "x" }),
+            )
+            .await
+            .0
+    };
+    assert_eq!(
+        (
+            write(fixture.path("/ours/b")).await,
+            write(fixture.path("/theirs/b")).await,
+            write(fixture.path("/oursome")).await
+        ),
+        (200, 404, 404)
+    );
+    let copy =
+        json!({ "path": fixture.path("/theirs"), "to": fixture.path("/ours/c"), "reason": "x" });
+    assert_eq!(
+        scoped_client.post(&format!("{}/znode/copy", fixture.ensemble_url), &copy).await.0,
+        404
+    );
+    assert_eq!(
+        scoped_client
+            .get(&format!("{}/znode/changes?path={}", fixture.ensemble_url, fixture.root))
+            .await
+            .0,
+        404
+    );
 
     let our_path = fixture.path("/ours");
     let their_path = fixture.path("/theirs");
@@ -34,7 +63,12 @@ async fn path_scope_exposes_only_subtree_and_ancestors() {
         &format!("compare?other={our_path}&path"),
     ] {
         let status = async |path: &str| {
-            scoped_client.request("GET", &format!("{}/znode/{query}={path}", fixture.ensemble_url)).send().await.unwrap().status()
+            scoped_client
+                .request("GET", &format!("{}/znode/{query}={path}", fixture.ensemble_url))
+                .send()
+                .await
+                .unwrap()
+                .status()
         };
         assert_eq!([status(&our_path).await, status(&their_path).await], [200, 404], "{query}");
     }
@@ -58,8 +92,21 @@ async fn viewer_cannot_copy_a_digest_to_a_path_that_they_edit() {
     fixture.apply("create", json!({ "path": fixture.path("/theirs"), "acl": acl })).await;
     fixture.apply("create", json!({ "path": fixture.path("/ours") })).await;
     let ensemble = fixture.ensemble_url.trim_start_matches("/ensembles/");
-    let user = signed_in_user(&fixture.server, "ours", "editor", &format!("{ensemble}:{}", fixture.path("/ours"))).await;
-    fixture.server.app.services.access().bind_role(&crate::support::actor::admin("admin"), &user.id, "viewer", ensemble).await.unwrap();
+    let user = signed_in_user(
+        &fixture.server,
+        "ours",
+        "editor",
+        &format!("{ensemble}:{}", fixture.path("/ours")),
+    )
+    .await;
+    fixture
+        .server
+        .app
+        .services
+        .access()
+        .bind_role(&crate::support::actor::admin("admin"), &user.id, "viewer", ensemble)
+        .await
+        .unwrap();
     let copy = async |from: &str| {
         let from = fixture.path(from);
         let to = fixture.path("/ours/copy");
@@ -81,21 +128,42 @@ async fn paginated_search_finds_each_match_once() {
         let mut writes = client.new_multi_writer();
         for n in 0..500 {
             let data = if n % 10 == 0 { "holds a Needle here" } else { "hay" };
-            writes.add_create(&fixture.path(&format!("/g{group}/n{n:03}")), data.as_bytes(), &options).unwrap();
+            writes
+                .add_create(&fixture.path(&format!("/g{group}/n{n:03}")), data.as_bytes(), &options)
+                .unwrap();
         }
         writes.commit().await.unwrap();
     }
     client.create(&fixture.path("/g1/needle"), b"", &options).await.unwrap();
-    let hidden = [zookeeper_client::Acl::new(zookeeper_client::Permission::ALL, zookeeper_client::AuthId::new("ip", "203.0.113.1"))];
-    client.create(&fixture.path("/g2/secret-needle"), b"", &CreateMode::Persistent.with_acls(Acls::new(&hidden))).await.unwrap();
+    let hidden = [zookeeper_client::Acl::new(
+        zookeeper_client::Permission::ALL,
+        zookeeper_client::AuthId::new("ip", "203.0.113.1"),
+    )];
+    client
+        .create(
+            &fixture.path("/g2/secret-needle"),
+            b"",
+            &CreateMode::Persistent.with_acls(Acls::new(&hidden)),
+        )
+        .await
+        .unwrap();
 
     let mut hits = Vec::new();
     let mut cursor = String::new();
     loop {
-        let url = format!("{}/znode/find?path={}&text=needle{cursor}", fixture.ensemble_url, fixture.root);
+        let url = format!(
+            "{}/znode/find?path={}&text=needle{cursor}",
+            fixture.ensemble_url, fixture.root
+        );
         let (status, page) = fixture.editor.get(&url).await;
         assert_eq!(status, 200, "{page}");
-        hits.extend(page["items"].as_array().unwrap().iter().map(|hit| hit["path"].as_str().unwrap().to_owned()));
+        hits.extend(
+            page["items"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|hit| hit["path"].as_str().unwrap().to_owned()),
+        );
         let Some(next) = page["next"].as_str() else { break };
         cursor = format!("&cursor={next}");
     }
@@ -103,10 +171,16 @@ async fn paginated_search_finds_each_match_once() {
     assert!(hits.is_sorted() && hits.contains(&fixture.path("/g1/needle")), "{hits:?}");
 
     grant_editor_role(&fixture.server).await;
-    let page =
-        fixture.server.get(&format!("{}/znodes/find?path={}&text=NEEDLE", fixture.ensemble_url, fixture.root)).await.text().await.unwrap();
+    let page = fixture
+        .server
+        .get(&format!("{}/znodes/find?path={}&text=NEEDLE", fixture.ensemble_url, fixture.root))
+        .await
+        .text()
+        .await
+        .unwrap();
     assert!(page.contains("<mark>Needle") && page.contains("Continue"), "{page}");
-    let redirect = fixture.server.get(&format!("{}/znodes?path=needle", fixture.ensemble_url)).await;
+    let redirect =
+        fixture.server.get(&format!("{}/znodes?path=needle", fixture.ensemble_url)).await;
     assert!(TestServer::location(&redirect).ends_with("/znodes/find?text=needle"), "{redirect:?}");
 }
 
@@ -116,10 +190,19 @@ async fn tree_round_trips_through_export_and_import() {
     let client = fixture.zk_client().await;
     let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
     client.create(&fixture.path("/binary"), &[0, 255], &options).await.unwrap();
-    client.create(&fixture.path("/held"), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all())).await.unwrap();
+    client
+        .create(&fixture.path("/held"), b"", &CreateMode::Ephemeral.with_acls(Acls::anyone_all()))
+        .await
+        .unwrap();
     let mut writes = client.new_multi_writer();
     for n in 0..900 {
-        writes.add_create(&fixture.path(&format!("/n{n:03}")), format!("value {n}").as_bytes(), &options).unwrap();
+        writes
+            .add_create(
+                &fixture.path(&format!("/n{n:03}")),
+                format!("value {n}").as_bytes(),
+                &options,
+            )
+            .unwrap();
     }
     writes.commit().await.unwrap();
     let exported = fixture
@@ -131,12 +214,17 @@ async fn tree_round_trips_through_export_and_import() {
         .text()
         .await
         .unwrap();
-    let mut znodes: Vec<Value> = exported.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    assert_eq!((znodes.len(), &znodes[0]["path"], &znodes[1]["base64"]), (902, &json!(fixture.root), &json!("AP8=")));
+    let mut znodes: Vec<Value> =
+        exported.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    assert_eq!(
+        (znodes.len(), &znodes[0]["path"], &znodes[1]["base64"]),
+        (902, &json!(fixture.root), &json!("AP8="))
+    );
 
     let other_root = format!("{}-other", fixture.root);
     for znode in &mut znodes {
-        znode["path"] = znode["path"].as_str().unwrap().replacen(&fixture.root, &other_root, 1).into();
+        znode["path"] =
+            znode["path"].as_str().unwrap().replacen(&fixture.root, &other_root, 1).into();
     }
     let import = async |query: &str, replace: bool| {
         let body = json!({ "znodes": znodes, "replace": replace, "reason": "CHG-9" });
@@ -148,7 +236,10 @@ async fn tree_round_trips_through_export_and_import() {
     assert_eq!(imported["created"], 902, "{imported}");
     client.set_data(&format!("{other_root}/n007"), b"theirs", None).await.unwrap();
     let (_, reimported) = import("", false).await;
-    assert_eq!((&reimported["same"], &reimported["first"]), (&json!(901), &json!([format!("{other_root}/n007")])));
+    assert_eq!(
+        (&reimported["same"], &reimported["first"]),
+        (&json!(901), &json!([format!("{other_root}/n007")]))
+    );
     assert_eq!(import("", true).await.1["replaced"], 1);
     assert_eq!(client.get_data(&format!("{other_root}/n007")).await.unwrap().0, b"value 7");
 }
@@ -161,14 +252,23 @@ async fn page_previews_file_before_import() {
     let url = format!("{}/znodes/import", fixture.ensemble_url);
     let to = fixture.path("/b");
     // A byte order mark and CRLF line endings, as a Windows editor saves them.
-    let file = "\u{feff}{\"path\":\"/x\",\"text\":\"<b>\"}\r\n\r\n{\"path\":\"/x/c\",\"text\":\"2\"}\r\n";
+    let file =
+        "\u{feff}{\"path\":\"/x\",\"text\":\"<b>\"}\r\n\r\n{\"path\":\"/x/c\",\"text\":\"2\"}\r\n";
     let send = async |fields: &[(&str, &str)]| {
         let fields: Vec<_> = fields.iter().map(|(name, value)| (*name, value.as_bytes())).collect();
         let (content_type, body) = multipart(&fields);
-        let request = fixture.server.client.post(format!("{}{url}", fixture.server.url)).header("content-type", content_type).body(body);
+        let request = fixture
+            .server
+            .client
+            .post(format!("{}{url}", fixture.server.url))
+            .header("content-type", content_type)
+            .body(body);
         let response = request.send().await.unwrap();
         match response.headers().get("location") {
-            Some(to) => (to.to_str().unwrap().to_owned(), fixture.server.get(to.to_str().unwrap()).await.text().await.unwrap()),
+            Some(to) => (
+                to.to_str().unwrap().to_owned(),
+                fixture.server.get(to.to_str().unwrap()).await.text().await.unwrap(),
+            ),
             None => (url.clone(), response.text().await.unwrap()),
         }
     };
@@ -176,19 +276,33 @@ async fn page_previews_file_before_import() {
     assert!(preview.contains("2 znodes to create, 0 to replace, 0 unchanged"), "{preview}");
     assert_eq!(fixture.znode("/b").await.0, 404, "the preview must not write anything");
     let (_, conflict) = send(&[("file", file), ("to", &fixture.path("/a"))]).await;
-    assert!(conflict.contains("1 znode to create") && conflict.contains("1 znode with other data will be left alone"), "{conflict}");
+    assert!(
+        conflict.contains("1 znode to create")
+            && conflict.contains("1 znode with other data will be left alone"),
+        "{conflict}"
+    );
     let (_, error_page) = send(&[("file", "{\"path\":\"/x\"}\n{\"path\":\"x\"}")]).await;
     assert!(error_page.contains("Line 2: It must start with"), "{error_page}");
     let (location, page) = send(&[("lines", file), ("to", &to), ("reason", "CHG-8")]).await;
     assert!(location.contains("/znodes?path=") && page.contains("Imported"), "{location}");
-    assert_eq!([fixture.text("/b").await, fixture.text("/b/c").await, fixture.text("/a").await], ["<b>", "2", "theirs"]);
+    assert_eq!(
+        [fixture.text("/b").await, fixture.text("/b/c").await, fixture.text("/a").await],
+        ["<b>", "2", "theirs"]
+    );
 
     fixture.apply("create", json!({ "path": fixture.path("/a/only-now") })).await;
     assert!(
         send(&[("file", file), ("to", &fixture.path("/a"))]).await.1.contains("/a/only-now"),
         "znodes missing from the file are listed"
     );
-    send(&[("lines", file), ("to", &fixture.path("/a")), ("on", &fixture.path("/a/c")), ("only", "chosen"), ("reason", "CHG-9")]).await;
+    send(&[
+        ("lines", file),
+        ("to", &fixture.path("/a")),
+        ("on", &fixture.path("/a/c")),
+        ("only", "chosen"),
+        ("reason", "CHG-9"),
+    ])
+    .await;
     assert_eq!([fixture.text("/a").await, fixture.text("/a/c").await], ["theirs", "2"]);
 }
 
@@ -203,7 +317,9 @@ async fn comparison_paginates_and_copies_differences() {
         for n in 0..600 {
             // The second tree has only every other znode, with the same data as in the first.
             if side == "/one" || n % 2 == 0 {
-                writes.add_create(&fixture.path(&format!("{side}/n{n:03}")), b"same", &options).unwrap();
+                writes
+                    .add_create(&fixture.path(&format!("{side}/n{n:03}")), b"same", &options)
+                    .unwrap();
             }
         }
         writes.commit().await.unwrap();
@@ -214,8 +330,12 @@ async fn comparison_paginates_and_copies_differences() {
         let mut differences = Vec::new();
         let mut cursor = String::new();
         loop {
-            let url =
-                format!("{}/znode/compare?path={}&other={}{cursor}", fixture.ensemble_url, fixture.path("/one"), fixture.path("/two"));
+            let url = format!(
+                "{}/znode/compare?path={}&other={}{cursor}",
+                fixture.ensemble_url,
+                fixture.path("/one"),
+                fixture.path("/two")
+            );
             let (status, page) = fixture.editor.get(&url).await;
             assert_eq!(status, 200, "{page}");
             differences.extend(page["items"].as_array().unwrap().clone());
@@ -231,11 +351,21 @@ async fn comparison_paginates_and_copies_differences() {
     grant_editor_role(&fixture.server).await;
     let first_tree = fixture.path("/one");
     let second_tree = fixture.path("/two");
-    let form = [("path", first_tree.as_str()), ("other", second_tree.as_str()), ("on", "n000"), ("on", "n001"), ("reason", "CHG-10")];
-    let response = fixture.server.post(&format!("{}/znodes/carry", fixture.ensemble_url), &form).await;
+    let form = [
+        ("path", first_tree.as_str()),
+        ("other", second_tree.as_str()),
+        ("on", "n000"),
+        ("on", "n001"),
+        ("reason", "CHG-10"),
+    ];
+    let response =
+        fixture.server.post(&format!("{}/znodes/carry", fixture.ensemble_url), &form).await;
     let page = fixture.server.get(&TestServer::location(&response)).await.text().await.unwrap();
     assert!(page.contains("n003") && !page.contains("n001") && !page.contains("n000"), "{page}");
-    assert_eq!((fixture.text("/two/n000").await, fixture.text("/two/n001").await), ("same".into(), "same".into()));
+    assert_eq!(
+        (fixture.text("/two/n000").await, fixture.text("/two/n001").await),
+        ("same".into(), "same".into())
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -244,23 +374,59 @@ async fn comparison_reports_branches_hidden_by_acls() {
     for subpath in ["/one", "/one/a", "/one/a/b", "/two", "/two/a"] {
         fixture.apply("create", json!({ "path": fixture.path(subpath) })).await;
     }
-    fixture.apply("acl", json!({ "path": fixture.path("/two/a"), "version": 0, "acl": ["world:anyone:a"], "allowLockout": true })).await;
+    fixture
+        .apply(
+            "acl",
+            json!({
+                "path": fixture.path("/two/a"),
+                "version": 0,
+                "acl": ["world:anyone:a"],
+                "allowLockout": true,
+            }),
+        )
+        .await;
     let trees = format!("compare?path={}&other={}", fixture.path("/one"), fixture.path("/two"));
-    let page = fixture.server.get(&format!("{}/znodes/{trees}", fixture.ensemble_url)).await.text().await.unwrap();
-    assert!(page.contains("ACLs hide 1 branch") && page.contains("0 differences in 1 znode"), "{page}");
+    let page = fixture
+        .server
+        .get(&format!("{}/znodes/{trees}", fixture.ensemble_url))
+        .await
+        .text()
+        .await
+        .unwrap();
+    assert!(
+        page.contains("ACLs hide 1 branch") && page.contains("0 differences in 1 znode"),
+        "{page}"
+    );
 
     fixture.apply("create", json!({ "path": fixture.path("/one/a/c") })).await;
-    let resumed = fixture.server.get(&format!("{}/znodes/{trees}&after=a/b", fixture.ensemble_url)).await.text().await.unwrap();
-    assert!(resumed.contains("ACLs hide 1 branch") && resumed.contains("0 differences"), "{resumed}");
+    let resumed = fixture
+        .server
+        .get(&format!("{}/znodes/{trees}&after=a/b", fixture.ensemble_url))
+        .await
+        .text()
+        .await
+        .unwrap();
+    assert!(
+        resumed.contains("ACLs hide 1 branch") && resumed.contains("0 differences"),
+        "{resumed}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn large_tree_can_be_deleted_but_not_copied() {
     let fixture = Fixture::new("large").await;
-    fixture.kazoo(&["zk.create(root + '/t')", "for n in range(34): zk.create(f'{root}/t/{n}', bytes(1_000_000))"]).await;
+    fixture
+        .kazoo(&[
+            "zk.create(root + '/t')",
+            "for n in range(34): zk.create(f'{root}/t/{n}', bytes(1_000_000))",
+        ])
+        .await;
     assert!(
         fixture
-            .expect_refusal("copy", json!({ "path": fixture.path("/t"), "to": fixture.path("/copy") }))
+            .expect_refusal(
+                "copy",
+                json!({ "path": fixture.path("/t"), "to": fixture.path("/copy") })
+            )
             .await
             .contains("holds more than")
     );
@@ -272,12 +438,22 @@ async fn large_tree_can_be_deleted_but_not_copied() {
 #[tokio::test(flavor = "multi_thread")]
 async fn comparison_of_deep_tree_terminates() {
     let fixture = Fixture::new("deep").await;
-    fixture.kazoo(&["zk.create(root + '/two')", "for depth in range(451): zk.create(root + '/one' + '/a' * depth)"]).await;
+    fixture
+        .kazoo(&[
+            "zk.create(root + '/two')",
+            "for depth in range(451): zk.create(root + '/one' + '/a' * depth)",
+        ])
+        .await;
     fixture.apply("create", json!({ "path": fixture.path("/caught-up") })).await;
     let mut differences = 0;
     let mut cursor = String::new();
     loop {
-        let url = format!("{}/znode/compare?path={}&other={}{cursor}", fixture.ensemble_url, fixture.path("/one"), fixture.path("/two"));
+        let url = format!(
+            "{}/znode/compare?path={}&other={}{cursor}",
+            fixture.ensemble_url,
+            fixture.path("/one"),
+            fixture.path("/two")
+        );
         let (status, page) = fixture.editor.get(&url).await;
         assert_eq!(status, 200, "{page}");
         differences += page["items"].as_array().unwrap().len();
@@ -292,20 +468,28 @@ async fn comparison_of_deep_tree_terminates() {
 async fn tree_with_large_acls_can_be_exported_but_not_copied() {
     let fixture = Fixture::new("large-acls").await;
     let fill = [
-        "acl = [make_acl('world', 'anyone', all=True)] + [make_acl('ip', f'10.0.{n // 250}.{n % 250}', read=True) for n in range(2_000)]",
+        "acl = [make_acl('world', 'anyone', all=True)] + [make_acl('ip', f'10.0.{n // 250}.{n % \
+         250}', read=True) for n in range(2_000)]",
         "zk.create(root + '/t')",
         "for n in range(70): zk.create(f'{root}/t/{n:02}', acl=acl)",
     ];
     fixture.kazoo(&fill).await;
     assert!(
         fixture
-            .expect_refusal("copy", json!({ "path": fixture.path("/t"), "to": fixture.path("/copy") }))
+            .expect_refusal(
+                "copy",
+                json!({ "path": fixture.path("/t"), "to": fixture.path("/copy") })
+            )
             .await
             .contains("holds more than")
     );
     let (code, exported) = fixture.command("export", &[&fixture.path("/t")]).await;
-    let paths: Vec<Value> = exported.lines().map(|line| line.parse::<Value>().unwrap()["path"].take()).collect();
-    let expected: Vec<String> = [fixture.path("/t")].into_iter().chain((0..70).map(|n| fixture.path(&format!("/t/{n:02}")))).collect();
+    let paths: Vec<Value> =
+        exported.lines().map(|line| line.parse::<Value>().unwrap()["path"].take()).collect();
+    let expected: Vec<String> = [fixture.path("/t")]
+        .into_iter()
+        .chain((0..70).map(|n| fixture.path(&format!("/t/{n:02}"))))
+        .collect();
     assert_eq!((code, json!(paths)), (0, json!(expected)));
 }
 
@@ -313,7 +497,12 @@ async fn tree_with_large_acls_can_be_exported_but_not_copied() {
 async fn export_refuses_excessively_deep_cursor() {
     let fixture = Fixture::new("cursor").await;
     for (levels, expected) in [(1_000, 200), (5_000, 422)] {
-        let url = format!("{}/znode/export?path={}&after={}", fixture.ensemble_url, fixture.path(""), fixture.path(&"/a".repeat(levels)));
+        let url = format!(
+            "{}/znode/export?path={}&after={}",
+            fixture.ensemble_url,
+            fixture.path(""),
+            fixture.path(&"/a".repeat(levels))
+        );
         assert_eq!(fixture.editor.get(&url).await.0, expected, "{levels} levels");
     }
 }

@@ -9,8 +9,16 @@ use crate::language::messages;
 
 /// What saving a policy would change.
 #[derive(Serialize, Deserialize, ToSchema)]
-#[schema(example = json!({"policy": {"scope": "alpha/orders", "timeZone": "UTC"}, "revision": 0, "unchanged": false, "differences": [],
-    "effects": ["The scope has no ensembles yet."], "requests": []}))]
+#[schema(
+    example = json!({
+        "policy": {"scope": "alpha/orders", "timeZone": "UTC"},
+        "revision": 0,
+        "unchanged": false,
+        "differences": [],
+        "effects": ["The scope has no ensembles yet."],
+        "requests": []
+    })
+)]
 pub struct PolicyPreview {
     /// The policy as it would be stored.
     pub policy: Policy,

@@ -26,7 +26,13 @@ impl Class<'_> {
     /// Returns the primitive's type code if this is a `java.lang` wrapper class, such as `Long`.
     pub fn boxed_type(&self) -> Option<u8> {
         match self.fields.as_slice() {
-            [(kind, field)] if field == "value" && self.name.starts_with("java.lang.") && !OBJECT_TYPES.contains(kind) => Some(*kind),
+            [(kind, field)]
+                if field == "value"
+                    && self.name.starts_with("java.lang.")
+                    && !OBJECT_TYPES.contains(kind) =>
+            {
+                Some(*kind)
+            }
             _ => None,
         }
     }
@@ -56,7 +62,8 @@ impl<'a> Reader<'a> {
         self.read_optional_class(0)?
     }
 
-    /// Reads the class `depth` levels up an inheritance chain. Returns `Some(None)` at the end of the chain, and `None` for invalid input.
+    /// Reads the class `depth` levels up an inheritance chain. Returns `Some(None)` at the end of
+    /// the chain, and `None` for invalid input.
     fn read_optional_class(&mut self, depth: usize) -> Option<Option<Rc<Class<'a>>>> {
         match self.source.read_byte()? {
             NULL => Some(None),
@@ -80,7 +87,8 @@ impl<'a> Reader<'a> {
         self.source.skip_if(END).then_some(())?;
         let parent = self.read_optional_class(depth + 1)?;
         let ancestors = parent.as_ref().map_or(0, |parent| parent.ancestors + 1);
-        let class = (ancestors < MAX_DEPTH).then(|| Rc::new(Class { name, flags, fields, parent, ancestors }))?;
+        let class = (ancestors < MAX_DEPTH)
+            .then(|| Rc::new(Class { name, flags, fields, parent, ancestors }))?;
         self.handles[handle] = Referent::Class(class.clone());
         Some(class)
     }

@@ -21,10 +21,13 @@ const BLOCK_DATA: u8 = 8;
 impl<'a> Reader<'a> {
     /// Reads an object's fields, starting with those of the topmost superclass.
     pub fn read_fields(&mut self, depth: usize, class: &Class<'a>) -> Option<()> {
-        let classes: Vec<&Class> = successors(Some(class), |class| class.parent.as_deref()).collect();
+        let classes: Vec<&Class> =
+            successors(Some(class), |class| class.parent.as_deref()).collect();
         for class in classes.into_iter().rev() {
             if class.flags & SERIALIZABLE != 0 {
-                class.fields.iter().try_for_each(|(kind, name)| self.read_element(depth, &format!("{name}: "), *kind))?;
+                class.fields.iter().try_for_each(|(kind, name)| {
+                    self.read_element(depth, &format!("{name}: "), *kind)
+                })?;
             }
             match class.flags & (EXTERNALIZABLE | BLOCK_DATA | WRITE_METHOD) {
                 0 => {}
@@ -35,8 +38,8 @@ impl<'a> Reader<'a> {
         Some(())
     }
 
-    /// Reads the data that a class's own serialisation code wrote. Skips the size that Java collections start with, because it is evident
-    /// from the elements.
+    /// Reads the data that a class's own serialisation code wrote. Skips the size that Java
+    /// collections start with, because it is evident from the elements.
     fn read_custom_data(&mut self, depth: usize, class: &Class) -> Option<()> {
         let is_collection = class.name.starts_with("java.util.") && class.name != "java.util.Date";
         while !self.source.skip_if(END) {
@@ -68,7 +71,9 @@ impl<'a> Reader<'a> {
         let value = match kind {
             b'L' | b'[' => return self.read_value(depth, name),
             b'B' => i8::from_be_bytes(source.read_array()?).to_string(),
-            b'C' => char::from_u32(u16::from_be_bytes(source.read_array()?).into()).unwrap_or_default().to_string(),
+            b'C' => char::from_u32(u16::from_be_bytes(source.read_array()?).into())
+                .unwrap_or_default()
+                .to_string(),
             b'D' => f64::from_be_bytes(source.read_array()?).to_string(),
             b'F' => f32::from_be_bytes(source.read_array()?).to_string(),
             b'I' => i32::from_be_bytes(source.read_array()?).to_string(),
@@ -85,7 +90,9 @@ impl<'a> Reader<'a> {
     pub fn render_block(&mut self, depth: usize, bytes: &'a [u8]) {
         let mut source = Source(bytes);
         match (source.read_string(), millis_from_bytes(bytes)) {
-            (Some(text), _) if source.0.is_empty() => self.lines.add(depth, format_args!("{}", quote_if_empty(&text))),
+            (Some(text), _) if source.0.is_empty() => {
+                self.lines.add(depth, format_args!("{}", quote_if_empty(&text)))
+            }
             (_, Some(time)) => self.lines.add(depth, format_args!("{}", MaybeTimestamp(time))),
             _ => self.lines.add(depth, format_args!("{}", Hex(bytes))),
         }

@@ -78,7 +78,11 @@ impl<'a> Reader<'a> {
                 self.lines.add(depth, format_args!("{name}{}", quote_if_empty(&text)));
             }
             tag @ (STRING | LONG_STRING) => {
-                let text = if tag == STRING { self.source.read_string()? } else { self.source.read_long_string()? };
+                let text = if tag == STRING {
+                    self.source.read_string()?
+                } else {
+                    self.source.read_long_string()?
+                };
                 self.lines.add(depth, format_args!("{name}{}", quote_if_empty(&text)));
                 self.register(Referent::Named(text))?;
             }
@@ -108,7 +112,11 @@ impl<'a> Reader<'a> {
                 self.read_value(depth, name)?;
             }
             tag @ (BLOCK | LONG_BLOCK) => {
-                let length = if tag == BLOCK { self.source.read_byte()?.into() } else { self.source.read_int()? };
+                let length = if tag == BLOCK {
+                    self.source.read_byte()?.into()
+                } else {
+                    self.source.read_int()?
+                };
                 let block = self.source.take(length)?;
                 self.render_block(depth, block);
             }

@@ -28,8 +28,8 @@ impl<'a> Source<'a> {
         self.read_array().map(|bytes| u32::from_be_bytes(bytes) as usize)
     }
 
-    /// Reads a string with a two-byte length prefix. Characters outside the Basic Multilingual Plane become replacement characters, because
-    /// Java writes modified UTF-8.
+    /// Reads a string with a two-byte length prefix. Characters outside the Basic Multilingual
+    /// Plane become replacement characters, because Java writes modified UTF-8.
     pub fn read_string(&mut self) -> Option<Cow<'a, str>> {
         let length = self.read_short()?;
         self.take(length).map(String::from_utf8_lossy)

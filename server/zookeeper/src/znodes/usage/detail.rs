@@ -11,7 +11,8 @@ use super::{sample::SampledZnode, tally::Sum};
 
 /// The number of levels below the root's children that are totalled.
 const NESTED_LEVELS: usize = 3;
-/// A branch is reported if it has at least one part in this many. That also bounds the number of branches.
+/// A branch is reported if it has at least one part in this many. That also bounds the number of
+/// branches.
 const MIN_SHARE: u64 = 200;
 const MAX_LARGEST: usize = 10;
 
@@ -24,7 +25,8 @@ pub struct DetailTally {
 
 impl DetailTally {
     pub fn new(root: &ZnodePath, stat: &Stat) -> Self {
-        let mut tally = Self { root_depth: root.depth(), nested: BTreeMap::new(), largest: Vec::new() };
+        let mut tally =
+            Self { root_depth: root.depth(), nested: BTreeMap::new(), largest: Vec::new() };
         tally.count(&SampledZnode::root(root), stat);
         tally
     }
@@ -50,9 +52,14 @@ impl DetailTally {
     }
 
     pub fn into_detail(self, total: &Branch) -> UsageDetail {
-        let is_notable =
-            |branch: &Branch| branch.bytes >= total.bytes.div_ceil(MIN_SHARE) || branch.znodes >= total.znodes.div_ceil(MIN_SHARE);
-        UsageDetail { nested: self.nested.into_values().map(Sum::into_branch).filter(is_notable).collect(), largest: self.largest }
+        let is_notable = |branch: &Branch| {
+            branch.bytes >= total.bytes.div_ceil(MIN_SHARE)
+                || branch.znodes >= total.znodes.div_ceil(MIN_SHARE)
+        };
+        UsageDetail {
+            nested: self.nested.into_values().map(Sum::into_branch).filter(is_notable).collect(),
+            largest: self.largest,
+        }
     }
 }
 
@@ -83,13 +90,29 @@ mod tests {
     fn nested_branches_total_their_weighted_descendants() {
         let root = ZnodePath::parse("/r").unwrap();
         let mut tally = DetailTally::new(&root, &stat(7));
-        for (path, weight, bytes) in [("/r/a", 1.0, 0), ("/r/a/b", 1.0, 4), ("/r/a/bb", 1.0, 0), ("/r/a/b/c", 1_000.0, 92)] {
-            tally.count(&SampledZnode { path: ZnodePath::parse(path).unwrap(), weight, branch: None }, &stat(bytes));
+        for (path, weight, bytes) in
+            [("/r/a", 1.0, 0), ("/r/a/b", 1.0, 4), ("/r/a/bb", 1.0, 0), ("/r/a/b/c", 1_000.0, 92)]
+        {
+            tally.count(
+                &SampledZnode { path: ZnodePath::parse(path).unwrap(), weight, branch: None },
+                &stat(bytes),
+            );
         }
-        let detail = tally.into_detail(&Branch { path: root, bytes: 100_030, znodes: 1_004, children: 1, is_estimate: true });
-        let nested: Vec<_> = detail.nested.iter().map(|branch| (branch.path.as_str(), branch.bytes, branch.znodes)).collect();
+        let detail = tally.into_detail(&Branch {
+            path: root,
+            bytes: 100_030,
+            znodes: 1_004,
+            children: 1,
+            is_estimate: true,
+        });
+        let nested: Vec<_> = detail
+            .nested
+            .iter()
+            .map(|branch| (branch.path.as_str(), branch.bytes, branch.znodes))
+            .collect();
         assert_eq!(nested, [("/r/a/b", 100_010, 1_001)]);
-        let largest: Vec<_> = detail.largest.iter().map(|(path, bytes)| (path.as_str(), *bytes)).collect();
+        let largest: Vec<_> =
+            detail.largest.iter().map(|(path, bytes)| (path.as_str(), *bytes)).collect();
         assert_eq!(largest, [("/r/a/b/c", 92), ("/r", 7), ("/r/a/b", 4)]);
     }
 }

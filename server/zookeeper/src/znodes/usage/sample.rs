@@ -25,8 +25,8 @@ impl SampledZnode {
     }
 }
 
-/// A sample of one parent's children, selected by path hash. Naming patterns can't bias it, and an unchanged tree always gives the same
-/// estimate.
+/// A sample of one parent's children, selected by path hash. Naming patterns can't bias it, and an
+/// unchanged tree always gives the same estimate.
 pub struct Sampler {
     pub parent: SampledZnode,
     /// The total number of children.
@@ -39,13 +39,23 @@ pub struct Sampler {
 
 impl Sampler {
     pub fn new(parent: &SampledZnode, max_samples: usize) -> Self {
-        Self { parent: parent.clone(), children: 0, name_bytes: 0, max_samples, samples: BinaryHeap::new() }
+        Self {
+            parent: parent.clone(),
+            children: 0,
+            name_bytes: 0,
+            max_samples,
+            samples: BinaryHeap::new(),
+        }
     }
 
     pub fn into_sample(self) -> impl Iterator<Item = SampledZnode> {
         let SampledZnode { path, weight, branch } = self.parent;
         let weight = weight * (self.children as f64 / self.samples.len() as f64);
-        self.samples.into_sorted_vec().into_iter().map(move |(_, name)| SampledZnode { path: path.child(&name), weight, branch })
+        self.samples.into_sorted_vec().into_iter().map(move |(_, name)| SampledZnode {
+            path: path.child(&name),
+            weight,
+            branch,
+        })
     }
 }
 
@@ -56,14 +66,15 @@ impl NameSink for Sampler {
         let hash = BuildHasherDefault::<DefaultHasher>::new().hash_one((&self.parent.path, name));
         if self.samples.len() < self.max_samples {
             self.samples.push((hash, name.to_owned()));
-        } else if let Some(mut highest) = self.samples.peek_mut().filter(|highest| hash < highest.0) {
+        } else if let Some(mut highest) = self.samples.peek_mut().filter(|highest| hash < highest.0)
+        {
             *highest = (hash, name.to_owned());
         }
     }
 }
 
-/// Returns the maximum number of children to sample per parent. Parents with few children contribute all of them, and the others share the
-/// rest of `budget`.
+/// Returns the maximum number of children to sample per parent. Parents with few children
+/// contribute all of them, and the others share the rest of `budget`.
 pub fn per_parent_limit(mut children: Vec<usize>, budget: usize) -> usize {
     children.sort_unstable();
     let mut remaining = budget;
@@ -84,7 +95,11 @@ mod tests {
     #[test]
     fn wide_parents_share_remaining_budget() {
         assert_eq!(
-            [per_parent_limit(vec![3, 5], 100), per_parent_limit(vec![900, 10, 300], 100), per_parent_limit(vec![2; 200], 100)],
+            [
+                per_parent_limit(vec![3, 5], 100),
+                per_parent_limit(vec![900, 10, 300], 100),
+                per_parent_limit(vec![2; 200], 100)
+            ],
             [100, 45, 1]
         );
     }
@@ -99,7 +114,11 @@ mod tests {
         };
         let sample: Vec<SampledZnode> = sample_of(&names).collect();
         assert_eq!(sample.iter().map(|znode| znode.weight).sum::<f64>(), 20_000.0);
-        let tenths: f64 = sample.iter().filter(|znode| znode.path.as_str().ends_with('0')).map(|znode| znode.weight).sum();
+        let tenths: f64 = sample
+            .iter()
+            .filter(|znode| znode.path.as_str().ends_with('0'))
+            .map(|znode| znode.weight)
+            .sum();
         assert!((1_500.0..2_500.0).contains(&tenths), "{tenths}");
         names.reverse();
         assert!(sample_of(&names).zip(&sample).all(|(second, first)| second.path == first.path));

@@ -12,11 +12,13 @@ use menagerie_model::{
 
 use super::sample::{SampledZnode, Sampler};
 
-/// The number of branches reported per measure, and the number of wide parents and of high counters reported.
+/// The number of branches reported per measure, and the number of wide parents and of high counters
+/// reported.
 const MAX_BRANCHES: usize = 30;
 const MAX_WIDE_PARENTS: usize = 5;
 const MAX_COUNTERS: usize = 5;
-/// The overhead of a `getChildren` reply: the header with the list's length, and each name's length prefix.
+/// The overhead of a `getChildren` reply: the header with the list's length, and each name's length
+/// prefix.
 const LIST_HEADER_BYTES: u64 = 20;
 const NAME_PREFIX_BYTES: u64 = 4;
 
@@ -71,9 +73,14 @@ impl Tally {
 
     /// Records a parent as wide if its child list exceeds half the packet limit.
     pub fn record_listing(&mut self, sampler: &Sampler) {
-        let list_bytes = LIST_HEADER_BYTES + sampler.children * NAME_PREFIX_BYTES + sampler.name_bytes;
+        let list_bytes =
+            LIST_HEADER_BYTES + sampler.children * NAME_PREFIX_BYTES + sampler.name_bytes;
         if list_bytes > PACKET_LIMIT / 2 {
-            self.wide.push(WideParent { path: sampler.parent.path.clone(), children: sampler.children, list_bytes });
+            self.wide.push(WideParent {
+                path: sampler.parent.path.clone(),
+                children: sampler.children,
+                list_bytes,
+            });
         }
     }
 
@@ -102,8 +109,13 @@ impl Tally {
 
 impl Sum {
     pub fn new(root: &SampledZnode, stat: &Stat) -> Self {
-        let mut sum =
-            Self { root: root.clone(), children: stat.num_children.unsigned_abs().into(), bytes: 0.0, znodes: 0.0, is_estimate: false };
+        let mut sum = Self {
+            root: root.clone(),
+            children: stat.num_children.unsigned_abs().into(),
+            bytes: 0.0,
+            znodes: 0.0,
+            is_estimate: false,
+        };
         sum.add(root, stat);
         sum
     }
@@ -117,6 +129,12 @@ impl Sum {
 
     pub fn into_branch(self) -> Branch {
         let Self { root, children, bytes, znodes, is_estimate } = self;
-        Branch { path: root.path, bytes: bytes.round() as u64, znodes: znodes.round() as u64, children, is_estimate }
+        Branch {
+            path: root.path,
+            bytes: bytes.round() as u64,
+            znodes: znodes.round() as u64,
+            children,
+            is_estimate,
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! The remaining work of a walk, in walk order. Does no I/O.
 //!
-//! Each round requests the first unread items, regardless of their parents. So requests are full for any tree shape, and the read-ahead
-//! grows with the tree's depth, not its size.
+//! Each round requests the first unread items, regardless of their parents. So requests are full
+//! for any tree shape, and the read-ahead grows with the tree's depth, not its size.
 
 use std::{collections::VecDeque, mem};
 
@@ -21,9 +21,11 @@ use crate::{
 
 /// The number of listed names that count as one read.
 const NAMES_PER_READ: usize = 16;
-/// A longer child list isn't read ahead, so that only the long lists on the current path are in memory.
+/// A longer child list isn't read ahead, so that only the long lists on the current path are in
+/// memory.
 const MAX_READ_AHEAD_CHILDREN: usize = 10_000;
-/// The read-ahead window. Nothing beyond it is read, and large data that has moved beyond it is dropped.
+/// The read-ahead window. Nothing beyond it is read, and large data that has moved beyond it is
+/// dropped.
 const READ_AHEAD_BYTES: usize = 4 << 20;
 /// Above this total, which the small znodes of many levels can reach, rounds shrink to a few reads.
 const MAX_BUFFERED_BYTES: usize = 12 << 20;
@@ -33,8 +35,8 @@ const MAX_ROUND_PATH_BYTES: usize = 512 << 10;
 const MIN_DROPPED_BYTES: usize = 1_000;
 /// The memory limit for the child names of all parents together. It exceeds the limit for one list.
 const MAX_NAME_BYTES: usize = MAX_LIST_BYTES + (2 << 20);
-/// If a parent has more children than this, a sample is read first. A member builds each entire reply on its heap, which one request for
-/// hundreds of large znodes could exhaust.
+/// If a parent has more children than this, a sample is read first. A member builds each entire
+/// reply on its heap, which one request for hundreds of large znodes could exhaust.
 const SAMPLING_THRESHOLD: usize = 32;
 const SAMPLE_SIZE: usize = 2;
 
@@ -50,13 +52,15 @@ enum Slot {
     Ready(Step),
     /// Consecutive reads that belong to a round in flight.
     InFlight { round: u64, reads: usize },
-    /// A znode whose data must be read again, with its size. Its children follow in slots of their own.
+    /// A znode whose data must be read again, with its size. Its children follow in slots of their
+    /// own.
     WithoutData(ZnodePath, usize),
     /// A `WithoutData` znode that the round with this number is reading.
     Rereading(u64),
     /// A parent whose children haven't been listed, and their count.
     Unlisted(ZnodePath, usize),
-    /// Like `Unlisted`, for a parent with very many children or very long names, which is listed in pages.
+    /// Like `Unlisted`, for a parent with very many children or very long names, which is listed in
+    /// pages.
     UnlistedRange(ZnodePath, NameRange),
     /// Listed children that are unread from the index `next` on. There is always at least one.
     Unread { parent: ZnodePath, names: NameList, next: usize, size: ChildSize },
@@ -74,8 +78,12 @@ enum ChildSize {
 impl Slot {
     fn buffered_bytes(&self) -> usize {
         match self {
-            Slot::Ready(Step::Found(entry)) => size_of::<Slot>() + entry.path.as_str().len() + entry.bytes().len(),
-            Slot::Ready(Step::Denied(path)) | Slot::WithoutData(path, _) => size_of::<Slot>() + path.as_str().len(),
+            Slot::Ready(Step::Found(entry)) => {
+                size_of::<Slot>() + entry.path.as_str().len() + entry.bytes().len()
+            }
+            Slot::Ready(Step::Denied(path)) | Slot::WithoutData(path, _) => {
+                size_of::<Slot>() + path.as_str().len()
+            }
             _ => 0,
         }
     }
@@ -103,7 +111,10 @@ impl Frontier {
     /// Creates a frontier for the subtree at `root`.
     pub fn new(root: &ZnodePath) -> Self {
         let mut frontier = Self::default();
-        frontier.push_front(root.parent().unwrap_or_else(ZnodePath::root), NameList::from_iter([root.name()]));
+        frontier.push_front(
+            root.parent().unwrap_or_else(ZnodePath::root),
+            NameList::from_iter([root.name()]),
+        );
         frontier
     }
 
@@ -115,7 +126,11 @@ impl Frontier {
         if let Some(rest) = names.rest() {
             self.slots.push_front(Slot::UnlistedRange(parent.clone(), rest.clone()));
         }
-        let size = if names.len() > SAMPLING_THRESHOLD { ChildSize::Unsampled } else { ChildSize::Bytes(0) };
+        let size = if names.len() > SAMPLING_THRESHOLD {
+            ChildSize::Unsampled
+        } else {
+            ChildSize::Bytes(0)
+        };
         self.slots.push_front(Slot::Unread { parent, names, next: 0, size });
     }
 
@@ -126,14 +141,18 @@ impl Frontier {
     /// Removes and returns the finished steps at the front.
     pub fn take_ready(&mut self) -> Vec<Step> {
         let ready = self.slots.iter().take_while(|slot| matches!(slot, Slot::Ready(_))).count();
-        let steps = self.slots.drain(..ready).filter_map(|slot| if let Slot::Ready(step) = slot { Some(step) } else { None }).collect();
+        let steps = self
+            .slots
+            .drain(..ready)
+            .filter_map(|slot| if let Slot::Ready(step) = slot { Some(step) } else { None })
+            .collect();
         self.drop_distant_data();
         self.drop_distant_names();
         steps
     }
 
-    /// Drops large data beyond the read-ahead window. It would otherwise pile up, because each level of a deep tree queues its znodes
-    /// before those that were read ahead.
+    /// Drops large data beyond the read-ahead window. It would otherwise pile up, because each
+    /// level of a deep tree queues its znodes before those that were read ahead.
     fn drop_distant_data(&mut self) {
         let mut bytes_ahead = 0;
         for slot in &mut self.slots {
@@ -147,7 +166,8 @@ impl Frontier {
         }
     }
 
-    /// Drops the lists that exceed [`MAX_NAME_BYTES`], such as those of wide ancestors. They are listed again when their turn comes.
+    /// Drops the lists that exceed [`MAX_NAME_BYTES`], such as those of wide ancestors. They are
+    /// listed again when their turn comes.
     pub fn drop_distant_names(&mut self) {
         let mut name_bytes = 0;
         for slot in &mut self.slots {
@@ -160,8 +180,8 @@ impl Frontier {
         }
     }
 
-    /// Starts a round with up to `remaining` of the first reads that aren't in flight. The round is empty if they lie beyond the read-ahead
-    /// window.
+    /// Starts a round with up to `remaining` of the first reads that aren't in flight. The round is
+    /// empty if they lie beyond the read-ahead window.
     pub fn start_round(&mut self, mut remaining: usize) -> Round {
         self.rounds += 1;
         let round = self.rounds;
@@ -181,8 +201,11 @@ impl Frontier {
             let free_bytes = MAX_REPLY_DATA_BYTES.saturating_sub(expected_bytes);
             match slot {
                 Slot::Ready(_) => bytes_ahead += slot.buffered_bytes(),
-                Slot::InFlight { .. } | Slot::Rereading(_) | Slot::Unread { size: ChildSize::Sampling, .. } => {}
-                Slot::WithoutData(_, bytes) | Slot::Unread { size: ChildSize::Bytes(bytes), .. }
+                Slot::InFlight { .. }
+                | Slot::Rereading(_)
+                | Slot::Unread { size: ChildSize::Sampling, .. } => {}
+                Slot::WithoutData(_, bytes)
+                | Slot::Unread { size: ChildSize::Bytes(bytes), .. }
                     if *bytes > free_bytes && !reads.is_empty() =>
                 {
                     break;
@@ -196,7 +219,10 @@ impl Frontier {
                 }
                 Slot::UnlistedRange(..) if index > 0 => break,
                 Slot::UnlistedRange(path, range) => {
-                    let listing = Round { request: Request::Names(path.clone(), mem::take(range)), number: round };
+                    let listing = Round {
+                        request: Request::Names(path.clone(), mem::take(range)),
+                        number: round,
+                    };
                     *slot = Slot::InFlight { round, reads: 1 };
                     return listing;
                 }
@@ -209,7 +235,9 @@ impl Frontier {
                 Slot::Unread { parent, names, next, size } => {
                     let unread = names.len() - *next;
                     let count = if let ChildSize::Bytes(bytes) = *size {
-                        let taken = remaining.min(unread).min(free_bytes.checked_div(bytes).unwrap_or(remaining).max(1));
+                        let taken = remaining
+                            .min(unread)
+                            .min(free_bytes.checked_div(bytes).unwrap_or(remaining).max(1));
                         expected_bytes += taken * bytes;
                         taken
                     } else {
@@ -228,7 +256,11 @@ impl Frontier {
                     remaining -= taken;
                     *next += taken;
                     let in_flight = Slot::InFlight { round, reads: taken };
-                    if taken < unread { self.slots.insert(index, in_flight) } else { *slot = in_flight }
+                    if taken < unread {
+                        self.slots.insert(index, in_flight)
+                    } else {
+                        *slot = in_flight
+                    }
                 }
             }
             index += 1;
@@ -242,7 +274,12 @@ impl Frontier {
             Request::Reads(reads) => reads,
             Request::Names(parent, _) => vec![Read::Children(parent)],
         };
-        let is_finished = |slot: &Slot| matches!(slot, Slot::InFlight { round, .. } | Slot::Rereading(round) if *round == finished.number);
+        let is_finished = |slot: &Slot| {
+            matches!(
+                slot,
+                Slot::InFlight { round, .. } | Slot::Rereading(round) if *round == finished.number
+            )
+        };
         let last = self.slots.iter().rposition(is_finished);
         let touched: Vec<Slot> = self.slots.drain(..last.map_or(0, |last| last + 1)).collect();
         let mut results = reads.into_iter().zip(replies).rev();
@@ -250,8 +287,15 @@ impl Frontier {
             match slot {
                 Slot::InFlight { reads, .. } if is_finished(&slot) => {
                     let run: Vec<(Read, Reply)> = results.by_ref().take(reads).collect();
-                    if let Some(Slot::Unread { size: size @ ChildSize::Sampling, .. }) = self.slots.front_mut() {
-                        *size = ChildSize::Bytes(run.iter().filter_map(|(_, reply)| reply.data_bytes()).max().unwrap_or(0));
+                    if let Some(Slot::Unread { size: size @ ChildSize::Sampling, .. }) =
+                        self.slots.front_mut()
+                    {
+                        *size = ChildSize::Bytes(
+                            run.iter()
+                                .filter_map(|(_, reply)| reply.data_bytes())
+                                .max()
+                                .unwrap_or(0),
+                        );
                     }
                     for (Read::Data(path) | Read::Children(path), reply) in run {
                         self.queue_children(&path, &reply);
@@ -281,13 +325,19 @@ impl Frontier {
 
     fn apply_reply(&mut self, path: ZnodePath, reply: Reply) {
         match reply {
-            Reply::Omitted(stat) => self.slots.push_front(Slot::WithoutData(path, stat.data_length.unsigned_abs() as usize)),
-            Reply::OmittedNames => self.slots.push_front(Slot::UnlistedRange(path, NameRange::default())),
+            Reply::Omitted(stat) => self
+                .slots
+                .push_front(Slot::WithoutData(path, stat.data_length.unsigned_abs() as usize)),
+            Reply::OmittedNames => {
+                self.slots.push_front(Slot::UnlistedRange(path, NameRange::default()))
+            }
             Reply::Complete(ReadOutcome::Data(data, stat)) => {
                 self.slots.push_front(Slot::Ready(Step::Found(WalkEntry { path, stat, data })))
             }
             Reply::Complete(ReadOutcome::Children(names)) => self.push_front(path, names),
-            Reply::Complete(ReadOutcome::Denied) => self.slots.push_front(Slot::Ready(Step::Denied(path))),
+            Reply::Complete(ReadOutcome::Denied) => {
+                self.slots.push_front(Slot::Ready(Step::Denied(path)))
+            }
             Reply::Complete(ReadOutcome::NotFound) => {}
         }
     }

@@ -5,8 +5,8 @@ use tokio::time::timeout;
 use zookeeper_client::{Error, Stat};
 
 use super::{
-    MAX_TRANSACTION_BYTES, MAX_TRANSACTION_WRITES, PER_TRANSACTION_BYTES, PER_WRITE_BYTES, ReadError, WRITE_TIMEOUT, Write, WriteError,
-    convert, map_error, write_transaction,
+    MAX_TRANSACTION_BYTES, MAX_TRANSACTION_WRITES, PER_TRANSACTION_BYTES, PER_WRITE_BYTES,
+    ReadError, WRITE_TIMEOUT, Write, WriteError, convert, map_error, write_transaction,
 };
 use crate::session::Session;
 
@@ -15,7 +15,8 @@ use crate::session::Session;
 pub struct SkippedDelete {
     /// The index in the list of deletes.
     pub index: usize,
-    /// Whether another client deleted the znode. Otherwise its branch has changed, and is left in place.
+    /// Whether another client deleted the znode. Otherwise its branch has changed, and is left in
+    /// place.
     pub is_gone: bool,
 }
 
@@ -32,28 +33,45 @@ impl Branch<'_> {
     }
 
     fn skipped(self, is_gone: bool) -> impl Iterator<Item = SkippedDelete> {
-        (self.first_index..self.first_index + self.deletes.len()).map(move |index| SkippedDelete { index, is_gone })
+        (self.first_index..self.first_index + self.deletes.len())
+            .map(move |index| SkippedDelete { index, is_gone })
     }
 }
 
 impl Session {
-    /// Deletes children of one parent, each after its descendants. A branch that has changed since it was read is left intact, and added to
-    /// `skipped`. Gives way to the ensemble's own clients between transactions.
-    pub async fn delete_unchanged(&self, deletes: &[Write], skipped: &mut Vec<SkippedDelete>) -> Result<(), WriteError> {
-        let max_bytes = self.request_limit.accepted_bytes().min(MAX_TRANSACTION_BYTES) - PER_TRANSACTION_BYTES;
-        let fits = |writes: usize, bytes: usize| writes <= MAX_TRANSACTION_WRITES && bytes <= max_bytes;
+    /// Deletes children of one parent, each after its descendants. A branch that has changed since
+    /// it was read is left intact, and added to `skipped`. Gives way to the ensemble's own clients
+    /// between transactions.
+    pub async fn delete_unchanged(
+        &self,
+        deletes: &[Write],
+        skipped: &mut Vec<SkippedDelete>,
+    ) -> Result<(), WriteError> {
+        let max_bytes =
+            self.request_limit.accepted_bytes().min(MAX_TRANSACTION_BYTES) - PER_TRANSACTION_BYTES;
+        let fits =
+            |writes: usize, bytes: usize| writes <= MAX_TRANSACTION_WRITES && bytes <= max_bytes;
         for group in group_branches(deletes, fits) {
             let Branch { first_index: done, deletes: first } = group[0];
-            let to_error = |sent: usize, cause: Error| WriteError { path: first[0].path().clone(), done, sent, cause };
+            let to_error = |sent: usize, cause: Error| WriteError {
+                path: first[0].path().clone(),
+                done,
+                sent,
+                cause,
+            };
             if done > 0 {
                 self.pause_if_busy().await.map_err(|_| to_error(0, Error::ConnectionLoss))?;
             }
             let mut unchanged = Vec::new();
-            let states = timeout(WRITE_TIMEOUT, self.compare_branches(&group)).await.unwrap_or(Err(Error::Timeout));
+            let states = timeout(WRITE_TIMEOUT, self.compare_branches(&group))
+                .await
+                .unwrap_or(Err(Error::Timeout));
             for (branch, state) in group.iter().zip(states.map_err(|cause| to_error(0, cause))?) {
                 match state {
                     BranchState::Unchanged => unchanged.push(*branch),
-                    BranchState::Changed | BranchState::Gone => skipped.extend(branch.skipped(state == BranchState::Gone)),
+                    BranchState::Changed | BranchState::Gone => {
+                        skipped.extend(branch.skipped(state == BranchState::Gone))
+                    }
                 }
             }
             match unchanged[..] {
@@ -63,8 +81,12 @@ impl Session {
                     result.map_err(|error| WriteError { done: done + error.done, ..error })?;
                 }
                 _ => {
-                    let deleted = timeout(WRITE_TIMEOUT, self.delete_branches(&unchanged, skipped)).await.unwrap_or(Err(Error::Timeout));
-                    deleted.map_err(|cause| to_error(group.iter().map(|branch| branch.deletes.len()).sum(), cause))?;
+                    let deleted = timeout(WRITE_TIMEOUT, self.delete_branches(&unchanged, skipped))
+                        .await
+                        .unwrap_or(Err(Error::Timeout));
+                    deleted.map_err(|cause| {
+                        to_error(group.iter().map(|branch| branch.deletes.len()).sum(), cause)
+                    })?;
                 }
             }
         }
@@ -74,7 +96,9 @@ impl Session {
     /// Returns whether a child and everything below it are as these deletes expect them.
     pub async fn is_branch_unchanged(&self, deletes: &[Write]) -> Result<bool, ReadError> {
         let branches = [Branch { first_index: 0, deletes }];
-        let states = timeout(WRITE_TIMEOUT, self.compare_branches(&branches)).await.unwrap_or(Err(Error::Timeout));
+        let states = timeout(WRITE_TIMEOUT, self.compare_branches(&branches))
+            .await
+            .unwrap_or(Err(Error::Timeout));
         Ok(states.map_err(map_error)? == [BranchState::Unchanged])
     }
 
@@ -83,7 +107,10 @@ impl Session {
         let deletes: Vec<&Write> = branches.iter().flat_map(|branch| branch.deletes).collect();
         let mut stats = Vec::with_capacity(deletes.len());
         for deletes in deletes.chunks(MAX_TRANSACTION_WRITES) {
-            let requests: Vec<_> = deletes.iter().map(|delete| self.client.check_stat(delete.path().as_str())).collect();
+            let requests: Vec<_> = deletes
+                .iter()
+                .map(|delete| self.client.check_stat(delete.path().as_str()))
+                .collect();
             stats.extend(try_join_all(requests).await?);
         }
         let mut rest = stats.as_slice();
@@ -96,20 +123,30 @@ impl Session {
         Ok(states)
     }
 
-    /// Tries one transaction for all branches, then one per branch. The former is cheapest, but would never succeed against a busy
-    /// consumer.
-    async fn delete_branches(&self, branches: &[Branch<'_>], skipped: &mut Vec<SkippedDelete>) -> Result<(), Error> {
-        let all_deletes: Vec<Write> = branches.iter().flat_map(|branch| branch.deletes).cloned().collect();
+    /// Tries one transaction for all branches, then one per branch. The former is cheapest, but
+    /// would never succeed against a busy consumer.
+    async fn delete_branches(
+        &self,
+        branches: &[Branch<'_>],
+        skipped: &mut Vec<SkippedDelete>,
+    ) -> Result<(), Error> {
+        let all_deletes: Vec<Write> =
+            branches.iter().flat_map(|branch| branch.deletes).cloned().collect();
         match write_transaction(&self.client, &all_deletes).await {
             Err((_, Error::NoNode | Error::BadVersion | Error::NotEmpty)) => {}
             result => return result.map(drop).map_err(|(_, cause)| cause),
         }
-        let requests: Vec<_> = branches.iter().map(|branch| write_transaction(&self.client, branch.deletes)).collect();
+        let requests: Vec<_> =
+            branches.iter().map(|branch| write_transaction(&self.client, branch.deletes)).collect();
         for (branch, result) in branches.iter().zip(join_all(requests).await) {
             match result {
                 Ok(_) => {}
-                Err((_, Error::NoNode)) => skipped.extend(branch.skipped(branch.deletes.len() == 1)),
-                Err((_, Error::BadVersion | Error::NotEmpty | Error::NoAuth)) => skipped.extend(branch.skipped(false)),
+                Err((_, Error::NoNode)) => {
+                    skipped.extend(branch.skipped(branch.deletes.len() == 1))
+                }
+                Err((_, Error::BadVersion | Error::NotEmpty | Error::NoAuth)) => {
+                    skipped.extend(branch.skipped(false))
+                }
                 Err((_, cause)) => return Err(cause),
             }
         }
@@ -126,10 +163,13 @@ enum BranchState {
 
 fn branch_state(deletes: &[Write], stats: &[Option<Stat>]) -> BranchState {
     let is_same = |(delete, stat): (&Write, &Option<Stat>)| match (delete, stat) {
-        (Write::Delete { version, czxid, .. }, Some(stat)) => stat.version == *version && *czxid == Some(convert::stat(stat).czxid),
+        (Write::Delete { version, czxid, .. }, Some(stat)) => {
+            stat.version == *version && *czxid == Some(convert::stat(stat).czxid)
+        }
         _ => false,
     };
-    let descendants: usize = stats.iter().flatten().map(|stat| stat.num_children.unsigned_abs() as usize).sum();
+    let descendants: usize =
+        stats.iter().flatten().map(|stat| stat.num_children.unsigned_abs() as usize).sum();
     if matches!(stats.last(), Some(None)) {
         BranchState::Gone
     } else if descendants + 1 == deletes.len() && deletes.iter().zip(stats).all(is_same) {
@@ -139,7 +179,8 @@ fn branch_state(deletes: &[Write], stats: &[Option<Stat>]) -> BranchState {
     }
 }
 
-/// Groups branches into transactions. A branch that is too large for one transaction gets its own group.
+/// Groups branches into transactions. A branch that is too large for one transaction gets its own
+/// group.
 fn group_branches(deletes: &[Write], fits: impl Fn(usize, usize) -> bool) -> Vec<Vec<Branch<'_>>> {
     let child_depth = deletes.last().map(|child| child.path().depth());
     let mut groups: Vec<Vec<Branch<'_>>> = Vec::new();

@@ -18,7 +18,13 @@ fn batches_are_filled_to_the_write_limit() {
 
 #[test]
 fn large_data_and_acls_split_batches() {
-    let set = |n| Write::Set { path: path(n), data: Some(vec![0; 400_000]), version: 0, czxid: None, final_version: None };
+    let set = |n| Write::Set {
+        path: path(n),
+        data: Some(vec![0; 400_000]),
+        version: 0,
+        czxid: None,
+        final_version: None,
+    };
     let acl = |n| Write::Acl { path: path(n), acl: [].into(), version: 0, czxid: None };
     assert_eq!(batch_sizes(&[set(1), set(2), set(3), set(4), set(5)]), [2, 2, 1]);
     assert_eq!(batch_sizes(&[set(1), acl(2), acl(3), set(4), set(5)]), [1, 1, 1, 2]);
@@ -35,5 +41,8 @@ fn write_round_trips_through_json() {
         sequence: None,
         final_version: None,
     };
-    assert_eq!(serde_json::from_str::<Write>(&serde_json::to_string(&write).unwrap()).unwrap(), write);
+    assert_eq!(
+        serde_json::from_str::<Write>(&serde_json::to_string(&write).unwrap()).unwrap(),
+        write
+    );
 }

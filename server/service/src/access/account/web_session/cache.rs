@@ -1,5 +1,5 @@
-//! This replica's session cache, which also tracks whether Postgres is available. It is bounded: an eviction costs a query, never a
-//! sign-out.
+//! This replica's session cache, which also tracks whether Postgres is available. It is bounded: an
+//! eviction costs a query, never a sign-out.
 
 use std::{
     collections::HashSet,
@@ -57,7 +57,12 @@ impl SessionCache {
     pub(super) fn new(max_age_ms: i64) -> Self {
         let max_age = Duration::from_millis(max_age_ms.unsigned_abs());
         let entries = Cache::builder().max_capacity(CAPACITY).time_to_live(max_age).build();
-        Self { entries, pending_deletes: Arc::default(), backoff_until_ms: Arc::default(), stale_until_ms: Arc::default() }
+        Self {
+            entries,
+            pending_deletes: Arc::default(),
+            backoff_until_ms: Arc::default(),
+            stale_until_ms: Arc::default(),
+        }
     }
 
     pub(super) async fn find(&self, key: &Key, now: Timestamp) -> Lookup {
@@ -66,8 +71,12 @@ impl SessionCache {
             Some(Entry::SignedOut) => Lookup::SignedOut,
             // Another replica may have extended it, so Postgres must decide.
             Some(Entry::Loaded { row, .. }) if row.expires_at <= now => Lookup::Miss,
-            Some(Entry::Loaded { row, at }) if self.is_fresh(at, now) => Lookup::Fresh((*row).clone()),
-            Some(Entry::Loaded { row, .. }) if self.is_backing_off(now) => Lookup::Fresh((*row).clone()),
+            Some(Entry::Loaded { row, at }) if self.is_fresh(at, now) => {
+                Lookup::Fresh((*row).clone())
+            }
+            Some(Entry::Loaded { row, .. }) if self.is_backing_off(now) => {
+                Lookup::Fresh((*row).clone())
+            }
             Some(Entry::Loaded { row, .. }) => Lookup::Stale((*row).clone()),
         }
     }
@@ -84,7 +93,10 @@ impl SessionCache {
     pub(super) async fn insert(&self, row: SessionRow, now: Timestamp) {
         let entry = Entry::Loaded { row: Arc::new(row.clone()), at: now };
         // A sign-out during the read takes precedence.
-        self.entries.entry(row.key).and_upsert_with(async |old| preserve_sign_out(old.map(|e| e.into_value()), entry)).await;
+        self.entries
+            .entry(row.key)
+            .and_upsert_with(async |old| preserve_sign_out(old.map(|e| e.into_value()), entry))
+            .await;
     }
 
     pub(super) async fn invalidate(&self, key: &Key) {
@@ -105,11 +117,17 @@ impl SessionCache {
     }
 
     /// Runs the query with a timeout, unless Postgres was unavailable a moment ago.
-    pub(super) async fn query_with_backoff<T>(&self, now: Timestamp, query: impl Future<Output = Result<T>>) -> Result<T> {
+    pub(super) async fn query_with_backoff<T>(
+        &self,
+        now: Timestamp,
+        query: impl Future<Output = Result<T>>,
+    ) -> Result<T> {
         if self.is_backing_off(now) {
             return Err(Error::unavailable("read a session"));
         }
-        let result = tokio::time::timeout(QUERY_TIMEOUT, query).await.unwrap_or_else(|_| Err(Error::unavailable("read a session in time")));
+        let result = tokio::time::timeout(QUERY_TIMEOUT, query)
+            .await
+            .unwrap_or_else(|_| Err(Error::unavailable("read a session in time")));
         if result.as_ref().is_err_and(Error::is_unavailable) {
             self.backoff_until_ms.store(now.ms() + BACKOFF_MS, Ordering::Relaxed);
         }

@@ -24,11 +24,15 @@ impl SessionStore for WebSessions {
         }
     }
 
-    /// Skips the write if the data is unchanged, because the session layer saves again after a handler has saved.
+    /// Skips the write if the data is unchanged, because the session layer saves again after a
+    /// handler has saved.
     async fn save(&self, record: &Record) -> SessionResult<()> {
         let key = storage_key(&record.id);
         let data = encode(record)?;
-        if matches!(self.cache.find(&key, self.clock.now()).await, Lookup::Fresh(row) if row.data == data) {
+        if matches!(
+            self.cache.find(&key, self.clock.now()).await,
+            Lookup::Fresh(row) if row.data == data
+        ) {
             return Ok(());
         }
         self.store.save_session(&key, &data).await.map_err(backend_error)?;
@@ -48,7 +52,8 @@ impl SessionStore for WebSessions {
         Ok(Some(Record { id: *id, data, expiry_date: row.expires_at.to_datetime() }))
     }
 
-    /// Ends a session on this replica immediately. If Postgres is unavailable, the row is deleted once it is back.
+    /// Ends a session on this replica immediately. If Postgres is unavailable, the row is deleted
+    /// once it is back.
     async fn delete(&self, id: &Id) -> SessionResult<()> {
         let key = storage_key(id);
         self.cache.mark_signed_out(key).await;

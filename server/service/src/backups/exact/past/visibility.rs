@@ -1,7 +1,8 @@
 //! Decides what a reader who is no administrator sees of a znode's history.
 //!
-//! An ACL may have been added because the earlier data shouldn't have been open, so that data counts as open only while its znode is.
-//! A deleted znode may have been closed, or moved with its data, after the time that is read.
+//! An ACL may have been added because the earlier data shouldn't have been open, so that data
+//! counts as open only while its znode is. A deleted znode may have been closed, or moved with its
+//! data, after the time that is read.
 
 use menagerie_backup::{PastWrite, Version};
 
@@ -14,12 +15,23 @@ pub struct Visibility {
 }
 
 impl Visibility {
-    /// `writes` is oldest first. `is_live` tells whether the same znode still exists, and can be read.
+    /// `writes` is oldest first. `is_live` tells whether the same znode still exists, and can be
+    /// read.
     pub fn new(version: Option<&Version>, writes: &[PastWrite], is_live: bool) -> Self {
-        let earlier_writes = writes.iter().rposition(|write| write.after.is_none()).map_or(0, |deletion| deletion + 1);
-        let mut versions = writes[earlier_writes..].iter().flat_map(|write| write.before.iter().chain(&write.after)).chain(version);
+        let earlier_writes = writes
+            .iter()
+            .rposition(|write| write.after.is_none())
+            .map_or(0, |deletion| deletion + 1);
+        let mut versions = writes[earlier_writes..]
+            .iter()
+            .flat_map(|write| write.before.iter().chain(&write.after))
+            .chain(version);
         let is_open = is_live && versions.all(is_readable_by_anyone);
-        Self { is_open, hides_anything: earlier_writes > 0 || (version.is_some() && !is_open), earlier_writes }
+        Self {
+            is_open,
+            hides_anything: earlier_writes > 0 || (version.is_some() && !is_open),
+            earlier_writes,
+        }
     }
 
     pub const fn shows_write(&self, index: usize) -> bool {
@@ -45,7 +57,10 @@ mod tests {
     #[test]
     fn writes_are_shown_since_the_creation_of_a_live_znode_that_was_always_open() {
         let version = |acl: Option<&str>| {
-            acl.map(|acl| Version { data: Excerpt { start: Vec::new(), bytes: None }, acl: StoredAcl::from_iter([acl.parse().unwrap()]) })
+            acl.map(|acl| Version {
+                data: Excerpt { start: Vec::new(), bytes: None },
+                acl: StoredAcl::from_iter([acl.parse().unwrap()]),
+            })
         };
         let write = |acls: &[Option<&str>]| PastWrite {
             zxid: Zxid(1),

@@ -1,6 +1,8 @@
-//! Moves a rehearsal on: starts its creation, its restore and its deletion, each once the one before has ended.
+//! Moves a rehearsal on: starts its creation, its restore and its deletion, each once the one
+//! before has ended.
 //!
-//! The operations themselves show which have been started, so a replica that dies before it saves its progress repeats none.
+//! The operations themselves show which have been started, so a replica that dies before it saves
+//! its progress repeats none.
 
 use std::time::Duration;
 
@@ -47,45 +49,80 @@ impl BackupService {
         let now = self.clock.now();
         let claimed_until = now.plus_ms(CLAIM_MS);
         // A replica that hasn't listed a cluster yet would take its ensembles for deleted.
-        let clusters: Vec<String> =
-            self.clusters.iter().map(|cluster| cluster.name().to_owned()).filter(|name| self.state.is_listed(name)).collect();
-        let Some(stored) = self.store.claim_rehearsal(now, claimed_until, &clusters).await? else { return Ok(false) };
+        let clusters: Vec<String> = self
+            .clusters
+            .iter()
+            .map(|cluster| cluster.name().to_owned())
+            .filter(|name| self.state.is_listed(name))
+            .collect();
+        let Some(stored) = self.store.claim_rehearsal(now, claimed_until, &clusters).await? else {
+            return Ok(false);
+        };
         let span = span::rehearsal(&stored.owner.ensemble);
         self.advance_claimed_rehearsal(stored, now, claimed_until).instrument(span).await?;
         Ok(true)
     }
 
-    async fn advance_claimed_rehearsal(&self, mut stored: StoredRehearsal, now: Timestamp, claimed_until: Timestamp) -> Result<()> {
+    async fn advance_claimed_rehearsal(
+        &self,
+        mut stored: StoredRehearsal,
+        now: Timestamp,
+        claimed_until: Timestamp,
+    ) -> Result<()> {
         let last = match self.store.last_rehearsal_operation(&stored).await? {
             Some(id) => self.store.find_operation(&id).await?,
             None => None,
         };
         last.iter().for_each(|operation| follow(&mut stored.rehearsal, operation));
         stored.rehearsal.delay = None;
-        if let Some(paused) = last.as_ref().filter(|operation| operation.row.state == OperationState::Paused) {
-            stored.rehearsal.delay = Some(AppError::Busy { operation: paused.row.id.clone() }.into());
+        if let Some(paused) =
+            last.as_ref().filter(|operation| operation.row.state == OperationState::Paused)
+        {
+            stored.rehearsal.delay =
+                Some(AppError::Busy { operation: paused.row.id.clone() }.into());
             if now.ms() - paused.row.requested_at.ms() >= MAX_WAIT_MS
                 && let Ok(cx) = self.rehearsal_context(&stored).await
             {
-                self.operations().control_operation(&cx, &paused.row.id, ControlRequest::Abort).await?;
+                self.operations()
+                    .control_operation(&cx, &paused.row.id, ControlRequest::Abort)
+                    .await?;
             }
         } else if last.as_ref().is_none_or(|operation| operation.row.ended_at.is_some()) {
-            let started = timeout(ADVANCE_TIMEOUT, Box::pin(self.start_next_operation(&mut stored, last.as_ref()))).await;
-            let started = started.map_err(|_| Error::internal("could not continue a rehearsal in time"))?;
-            let waits_since = last.and_then(|operation| operation.row.ended_at).unwrap_or(stored.rehearsal.began_at);
-            started.unwrap_or_else(|cause| wait_or_fail(&mut stored.rehearsal, cause, now.ms() - waits_since.ms()));
+            let started = timeout(
+                ADVANCE_TIMEOUT,
+                Box::pin(self.start_next_operation(&mut stored, last.as_ref())),
+            )
+            .await;
+            let started =
+                started.map_err(|_| Error::internal("could not continue a rehearsal in time"))?;
+            let waits_since = last
+                .and_then(|operation| operation.row.ended_at)
+                .unwrap_or(stored.rehearsal.began_at);
+            started.unwrap_or_else(|cause| {
+                wait_or_fail(&mut stored.rehearsal, cause, now.ms() - waits_since.ms())
+            });
         }
         let pause_ms = if stored.rehearsal.is_progressing() { POLL_MS } else { RETRY_MS };
-        self.store.save_rehearsal(&stored, claimed_until, self.clock.now().plus_ms(pause_ms)).await?;
+        self.store
+            .save_rehearsal(&stored, claimed_until, self.clock.now().plus_ms(pause_ms))
+            .await?;
         match (stored.rehearsal.stage, stored.rehearsal.proof) {
-            (RehearsalStage::Ended, Some(proof)) => info!(ensemble = %stored.owner.ensemble, proof.duration_ms, "proved a restore"),
-            (RehearsalStage::Ended, None) => warn!(ensemble = %stored.owner.ensemble, "could not prove a restore in a rehearsal"),
+            (RehearsalStage::Ended, Some(proof)) => {
+                info!(ensemble = %stored.owner.ensemble, proof.duration_ms, "proved a restore")
+            }
+            (RehearsalStage::Ended, None) => {
+                warn!(ensemble = %stored.owner.ensemble, "could not prove a restore in a rehearsal")
+            }
             _ => {}
         }
         Ok(())
     }
 
-    async fn start_next_operation(&self, stored: &mut StoredRehearsal, last: Option<&Operation>) -> Result<(), Cause> {
+    async fn start_next_operation(
+        &self,
+        stored: &mut StoredRehearsal,
+        last: Option<&Operation>,
+    ) -> Result<(), Cause> {
         let source = &stored.owner.ensemble;
         let target = &stored.rehearsal.target;
         if self.cluster(&target.cluster).map_err(to_cause)?.unreachable_since().is_some() {
@@ -101,7 +138,8 @@ impl BackupService {
         }
         let cx = self.rehearsal_context(stored).await?;
         if stored.rehearsal.stage == RehearsalStage::Create {
-            let plan = Box::pin(self.plan_temporary(&cx, source, target)).await.map_err(to_cause)?;
+            let plan =
+                Box::pin(self.plan_temporary(&cx, source, target)).await.map_err(to_cause)?;
             self.check_start(&cx, &plan)?;
             let begun = Box::pin(self.operations().begin_operation(&cx, plan, &reason, None)).await;
             return self
@@ -113,21 +151,37 @@ impl BackupService {
         }
         let backups = self.current_exact_backups(source).await.map_err(to_cause)?;
         let at = self.latest_time(source, &backups).await.map_err(to_cause)?;
-        self.start_operation(&cx, target, Intent::Restore { source: source.clone(), at, zxid: None }, &reason).await
+        self.start_operation(
+            &cx,
+            target,
+            Intent::Restore { source: source.clone(), at, zxid: None },
+            &reason,
+        )
+        .await
     }
 
-    async fn remove_temporary(&self, stored: &mut StoredRehearsal, last: Option<&Operation>, reason: &str) -> Result<(), Cause> {
+    async fn remove_temporary(
+        &self,
+        stored: &mut StoredRehearsal,
+        last: Option<&Operation>,
+        reason: &str,
+    ) -> Result<(), Cause> {
         let target = stored.rehearsal.target.clone();
         let Some(last) = last.map(|operation| &operation.row) else {
             stored.rehearsal.stage = RehearsalStage::Ended;
             return Ok(());
         };
         let age_ms = last.ended_at.map_or(0, |ended_at| self.clock.now().ms() - ended_at.ms());
-        let is_deleted = (last.action, last.state) == (ActionKind::Delete, OperationState::Succeeded);
+        let is_deleted =
+            (last.action, last.state) == (ActionKind::Delete, OperationState::Succeeded);
         if is_deleted || self.status_of(&target).is_err() {
             // Without its ensemble, only a person can delete the volume.
-            stored.rehearsal.has_leftovers =
-                !is_deleted && self.cluster(&target.cluster).map_err(to_cause)?.retained_volumes_for(&target).is_some();
+            stored.rehearsal.has_leftovers = !is_deleted
+                && self
+                    .cluster(&target.cluster)
+                    .map_err(to_cause)?
+                    .retained_volumes_for(&target)
+                    .is_some();
             if is_deleted || age_ms >= WATCH_LAG_MS && !stored.rehearsal.has_leftovers {
                 self.remove_saved_data(&target).await.map_err(to_cause)?;
                 stored.rehearsal.stage = RehearsalStage::Ended;
@@ -150,17 +204,33 @@ impl BackupService {
     }
 
     async fn rehearsal_context(&self, stored: &StoredRehearsal) -> Result<RequestContext, Cause> {
-        let cx = self.access().context_for(stored.owner.account, stored.owner.token).await.map_err(to_cause)?;
-        let cx = cx.filter(|cx| cx.rights().may(Verb::Admin, &stored.rehearsal.target)).ok_or(Cause::RequesterLostRights)?;
+        let cx = self
+            .access()
+            .context_for(stored.owner.account, stored.owner.token)
+            .await
+            .map_err(to_cause)?;
+        let cx = cx
+            .filter(|cx| cx.rights().may(Verb::Admin, &stored.rehearsal.target))
+            .ok_or(Cause::RequesterLostRights)?;
         Ok(RequestContext { request_id: stored.id.to_string(), ..cx })
     }
 
-    async fn start_operation(&self, cx: &RequestContext, target: &EnsembleName, intent: Intent, reason: &str) -> Result<(), Cause> {
+    async fn start_operation(
+        &self,
+        cx: &RequestContext,
+        target: &EnsembleName,
+        intent: Intent,
+        reason: &str,
+    ) -> Result<(), Cause> {
         let plan = Box::pin(self.actions().plan(cx, target, &intent)).await.map_err(to_cause)?;
         self.check_start(cx, &plan)?;
-        // A restore or a deletion loses only the temporary copy, so the rehearsal confirms it itself.
+        // A restore or a deletion loses only the temporary copy, so the rehearsal confirms it
+        // itself.
         let fingerprint = plan.losses().next().map(|_| plan.fingerprint.as_str());
-        Box::pin(self.operations().request(cx, target, intent, reason, fingerprint)).await.map(drop).map_err(to_cause)
+        Box::pin(self.operations().request(cx, target, intent, reason, fingerprint))
+            .await
+            .map(drop)
+            .map_err(to_cause)
     }
 
     /// Keeps a wait from adding a refusal to the audit at every attempt.
@@ -188,8 +258,12 @@ fn follow(rehearsal: &mut Rehearsal, operation: &Operation) {
     let has_succeeded = row.state == OperationState::Succeeded;
     let reached = match (&operation.plan.intent, row.ended_at) {
         (Intent::Restore { at, .. }, Some(ended_at)) => {
-            let duration_ms = |started_at: Timestamp| (ended_at.ms() - started_at.ms()).max(0).unsigned_abs();
-            let proof = Proof { point: *at, duration_ms: duration_ms(operation.started_at.unwrap_or(row.requested_at)) };
+            let duration_ms =
+                |started_at: Timestamp| (ended_at.ms() - started_at.ms()).max(0).unsigned_abs();
+            let proof = Proof {
+                point: *at,
+                duration_ms: duration_ms(operation.started_at.unwrap_or(row.requested_at)),
+            };
             rehearsal.proof = has_succeeded.then_some(proof);
             RehearsalStage::Remove
         }
@@ -204,9 +278,12 @@ fn follow(rehearsal: &mut Rehearsal, operation: &Operation) {
 
 /// A removal is never given up, because its ensemble holds a copy of the data.
 fn wait_or_fail(rehearsal: &mut Rehearsal, cause: Cause, waited_ms: i64) {
-    let max_wait_ms = if matches!(cause, Cause::OutsideWindow { .. }) { MAX_WINDOW_WAIT_MS } else { MAX_WAIT_MS };
-    if rehearsal.stage == RehearsalStage::Remove || cause.is_temporary() && waited_ms < max_wait_ms {
-        rehearsal.delay = Some(cause).filter(|cause| !cause.is_temporary() || waited_ms >= SILENT_WAIT_MS);
+    let max_wait_ms =
+        if matches!(cause, Cause::OutsideWindow { .. }) { MAX_WINDOW_WAIT_MS } else { MAX_WAIT_MS };
+    if rehearsal.stage == RehearsalStage::Remove || cause.is_temporary() && waited_ms < max_wait_ms
+    {
+        rehearsal.delay =
+            Some(cause).filter(|cause| !cause.is_temporary() || waited_ms >= SILENT_WAIT_MS);
     } else {
         rehearsal.failure = Some(cause);
         rehearsal.stage = RehearsalStage::Remove;

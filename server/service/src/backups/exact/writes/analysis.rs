@@ -1,4 +1,5 @@
-//! Keeps the analyses that are running or were asked for lately. Their number bounds the memory and the load on members.
+//! Keeps the analyses that are running or were asked for lately. Their number bounds the memory and
+//! the load on members.
 
 use std::{ops::Range, sync::Arc, time::Duration};
 
@@ -24,7 +25,8 @@ use crate::backups::BackupService;
 const MAX_RUNNING: usize = 2;
 const MAX_KEPT: usize = 3;
 const RETRY_AFTER_S: u32 = 20;
-/// An analysis is dropped if nobody has asked for it for this long: while it runs, and once it has finished.
+/// An analysis is dropped if nobody has asked for it for this long: while it runs, and once it has
+/// finished.
 const MAX_UNWATCHED: Duration = Duration::from_secs(60);
 const MAX_IDLE: Duration = Duration::from_secs(600);
 /// A running one that wasn't asked for within this time makes way for a new one.
@@ -105,14 +107,18 @@ impl Analysis {
         let unasked = self.asked_at.lock().elapsed();
         let progress = self.progress.lock();
         let Some(finished_at) = progress.finished_at else { return unasked > MAX_UNWATCHED };
-        let has_failed = progress.gaps.iter().any(|gap| matches!(gap.cause, GapCause::NoMember | GapCause::Unreadable));
+        let has_failed = progress
+            .gaps
+            .iter()
+            .any(|gap| matches!(gap.cause, GapCause::NoMember | GapCause::Unreadable));
         unasked > MAX_IDLE || has_failed && finished_at.elapsed().min(unasked) > MAX_FAILED_AGE
     }
 }
 
 impl Analyses {
     fn remove(all: &mut Vec<Arc<Analysis>>, is_dropped: impl Fn(&Analysis) -> bool) {
-        all.extract_if(.., |analysis| is_dropped(analysis)).for_each(|analysis| analysis.cancel.cancel());
+        all.extract_if(.., |analysis| is_dropped(analysis))
+            .for_each(|analysis| analysis.cancel.cancel());
     }
 }
 
@@ -124,18 +130,41 @@ impl BackupService {
             *analysis.asked_at.lock() = Instant::now();
             return Ok(analysis.clone());
         }
-        Analyses::remove(&mut all, |other| other.is_running() && other.asked_at.lock().elapsed() > MAX_POLL_INTERVAL);
+        Analyses::remove(&mut all, |other| {
+            other.is_running() && other.asked_at.lock().elapsed() > MAX_POLL_INTERVAL
+        });
         if all.iter().filter(|other| other.is_running()).count() >= MAX_RUNNING {
-            return Err(Error::new(AppError::RateLimited { wait_s: RETRY_AFTER_S }, "could not read logs while others are being read"));
+            return Err(Error::new(
+                AppError::RateLimited { wait_s: RETRY_AFTER_S },
+                "could not read logs while others are being read",
+            ));
         }
         if all.len() >= MAX_KEPT {
-            let oldest = all.iter().filter(|other| !other.is_running()).min_by_key(|other| *other.asked_at.lock()).cloned();
-            Analyses::remove(&mut all, |other| oldest.as_ref().is_some_and(|oldest| oldest.subject == other.subject));
+            let oldest = all
+                .iter()
+                .filter(|other| !other.is_running())
+                .min_by_key(|other| *other.asked_at.lock())
+                .cloned();
+            Analyses::remove(&mut all, |other| {
+                oldest.as_ref().is_some_and(|oldest| oldest.subject == other.subject)
+            });
         }
         let tree = WriteTree::new(subject.scope.clone());
-        let progress = Mutex::new(Progress { tree, gaps: Vec::new(), zxid: Zxid(0), reached: subject.period.start, finished_at: None });
+        let progress = Mutex::new(Progress {
+            tree,
+            gaps: Vec::new(),
+            zxid: Zxid(0),
+            reached: subject.period.start,
+            finished_at: None,
+        });
         let asked_at = Mutex::new(Instant::now());
-        let analysis = Arc::new(Analysis { subject, progress, asked_at, finished: Notify::new(), cancel: CancellationToken::new() });
+        let analysis = Arc::new(Analysis {
+            subject,
+            progress,
+            asked_at,
+            finished: Notify::new(),
+            cancel: CancellationToken::new(),
+        });
         all.push(analysis.clone());
         tokio::spawn(self.clone().run_analysis(analysis.clone()).in_current_span());
         Ok(analysis)
@@ -150,7 +179,10 @@ impl BackupService {
         let expire = async {
             loop {
                 sleep(CHECK_INTERVAL).await;
-                Analyses::remove(&mut self.backups.cache.exact.analyses.0.lock(), Analysis::has_expired);
+                Analyses::remove(
+                    &mut self.backups.cache.exact.analyses.0.lock(),
+                    Analysis::has_expired,
+                );
             }
         };
         analysis.cancel.run_until_cancelled(futures::future::join(read, expire)).await;

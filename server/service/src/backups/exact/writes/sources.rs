@@ -1,11 +1,14 @@
-//! Reads a period from the shipped logs as far as they cover it, which spares the members, and the rest from a member.
+//! Reads a period from the shipped logs as far as they cover it, which spares the members, and the
+//! rest from a member.
 
 use std::{collections::HashMap, ops::Range, sync::Arc};
 
 use menagerie_backup::{LogSpan, read_transactions};
 use menagerie_core::error::{LogError, Result};
 use menagerie_datadir::{Change, Transaction};
-use menagerie_model::{EnsembleName, Timestamp, Uid, ensemble::writes::GapCause, timestamp::MINUTE};
+use menagerie_model::{
+    EnsembleName, Timestamp, Uid, ensemble::writes::GapCause, timestamp::MINUTE,
+};
 use menagerie_store::LogChain;
 use tracing::debug;
 
@@ -20,7 +23,8 @@ use super::{
 };
 use crate::backups::BackupService;
 
-/// A chain ends by Menagerie's clock, and transactions have the leader's. So a member is read from this much earlier.
+/// A chain ends by Menagerie's clock, and transactions have the leader's. So a member is read from
+/// this much earlier.
 const CLOCK_SLACK_MS: i64 = 10_000;
 /// Shipped logs tell nothing about the present if they end earlier than this.
 const MAX_RECENT_AGE_MS: i64 = 3 * MINUTE;
@@ -36,7 +40,10 @@ struct Shipped {
 impl BackupService {
     pub(super) async fn read_period(&self, analysis: &Arc<Analysis>) {
         let subject = &analysis.subject;
-        let shipped = self.shipped_periods(&subject.name, &subject.uid).await.ok_or_warn("could not list the shipped logs");
+        let shipped = self
+            .shipped_periods(&subject.name, &subject.uid)
+            .await
+            .ok_or_warn("could not list the shipped logs");
         let mut from = subject.period.start;
         for Shipped { chain, period } in shipped.unwrap_or_default() {
             let part = period.start.max(from)..period.end.min(subject.period.end);
@@ -45,7 +52,11 @@ impl BackupService {
             }
             self.read_members(analysis, from..part.start).await;
             let counter = analysis.clone();
-            let read = self.read_shipped(&chain, part.clone(), (), move |(), transaction| counter.add(transaction)).await;
+            let read = self
+                .read_shipped(&chain, part.clone(), (), move |(), transaction| {
+                    counter.add(transaction)
+                })
+                .await;
             // Otherwise a member may have the rest.
             from = if read.ok_or_warn("could not read shipped logs").is_some() {
                 part.end
@@ -56,11 +67,20 @@ impl BackupService {
         self.read_members(analysis, from..subject.period.end).await;
     }
 
-    /// Returns each session's writes per second in the last minute that is shipped, unless that is long ago.
-    pub(crate) async fn recent_write_rates(&self, name: &EnsembleName) -> Result<Option<HashMap<i64, f64>>> {
+    /// Returns each session's writes per second in the last minute that is shipped, unless that is
+    /// long ago.
+    pub(crate) async fn recent_write_rates(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Option<HashMap<i64, f64>>> {
         let uid = self.status_of(name)?.uid.clone();
-        let shipped = if self.ships_logs(name) { self.shipped_periods(name, &uid).await?.pop() } else { None };
-        let Some(Shipped { chain, period }) = shipped.filter(|shipped| shipped.period.end.plus_ms(MAX_RECENT_AGE_MS) > self.clock.now())
+        let shipped = if self.ships_logs(name) {
+            self.shipped_periods(name, &uid).await?.pop()
+        } else {
+            None
+        };
+        let Some(Shipped { chain, period }) = shipped
+            .filter(|shipped| shipped.period.end.plus_ms(MAX_RECENT_AGE_MS) > self.clock.now())
         else {
             return Ok(None);
         };
@@ -68,9 +88,17 @@ impl BackupService {
         let per_write = 1_000.0 / (minute.end.ms() - minute.start.ms()) as f64;
         let counted = minute.clone();
         let count = move |rates: &mut HashMap<i64, f64>, transaction: &Transaction| {
-            let is_write =
-                |change: &&Change| !matches!(change, Change::Check { .. } | Change::CreateSession { .. } | Change::CloseSession { .. });
-            if counted.contains(&Timestamp::from_ms(transaction.time_ms)) && rates.len() < MAX_RECENT_SESSIONS {
+            let is_write = |change: &&Change| {
+                !matches!(
+                    change,
+                    Change::Check { .. }
+                        | Change::CreateSession { .. }
+                        | Change::CloseSession { .. }
+                )
+            };
+            if counted.contains(&Timestamp::from_ms(transaction.time_ms))
+                && rates.len() < MAX_RECENT_SESSIONS
+            {
                 *rates.entry(transaction.session.0.cast_signed()).or_default() +=
                     per_write * transaction.changes.iter().filter(is_write).count() as f64;
             }
@@ -86,7 +114,8 @@ impl BackupService {
             let period = start_of(&chain, &backups)?..chain.covered_until;
             (chain.ensemble_uid == *uid && !period.is_empty()).then_some(Shipped { chain, period })
         };
-        let mut shipped: Vec<Shipped> = self.store.log_chains(name).await?.into_iter().filter_map(to_shipped).collect();
+        let mut shipped: Vec<Shipped> =
+            self.store.log_chains(name).await?.into_iter().filter_map(to_shipped).collect();
         shipped.sort_by_key(|shipped| shipped.period.start);
         Ok(shipped)
     }
@@ -100,7 +129,10 @@ impl BackupService {
         visit: impl Fn(&mut S, &Transaction) + Send + 'static,
     ) -> Result<S> {
         let segments = self.store.log_segments_during(chain.id, period).await?;
-        let files = segments.iter().map(|segment| segment_key(&chain.ensemble, segment.shipped_at, segment.is_encrypted)).collect();
+        let files = segments
+            .iter()
+            .map(|segment| segment_key(&chain.ensemble, segment.shipped_at, segment.is_encrypted))
+            .collect();
         let (archive, keys) = self.exact_store().await?;
         let read = blocking::run(move |runtime| {
             for open in runtime.open_series(&archive, files) {
@@ -111,7 +143,8 @@ impl BackupService {
         read.await.map_err(read_error)
     }
 
-    /// Reads from the member whose logs reach back furthest, and from the next if that fails. Followers go first.
+    /// Reads from the member whose logs reach back furthest, and from the next if that fails.
+    /// Followers go first.
     async fn read_members(&self, analysis: &Arc<Analysis>, mut period: Range<Timestamp>) {
         let name = &analysis.subject.name;
         if period.is_empty() {
@@ -128,14 +161,21 @@ impl BackupService {
             }
         };
         let mut cause = GapCause::NoLog;
-        while let Some((member, span)) = take_longest(&mut members, period.start.plus_ms(-CLOCK_SLACK_MS), &mut cause).await {
+        while let Some((member, span)) =
+            take_longest(&mut members, period.start.plus_ms(-CLOCK_SLACK_MS), &mut cause).await
+        {
             let begins_at = span.from.clamp(period.start, period.end);
             analysis.add_gap(period.start..begins_at, cause);
             let (counter, to) = (analysis.clone(), period.end);
-            let read =
-                blocking::run(move |runtime| span.read(&mut member.into_volume(runtime), to, |transaction| counter.add(transaction)));
+            let read = blocking::run(move |runtime| {
+                span.read(&mut member.into_volume(runtime), to, |transaction| {
+                    counter.add(transaction)
+                })
+            });
             if let Some(skipped) = read.await.ok_or_warn("could not read a member's logs") {
-                return skipped.into_iter().for_each(|gap| analysis.add_gap(gap.start.max(begins_at)..gap.end, GapCause::NoLog));
+                return skipped.into_iter().for_each(|gap| {
+                    analysis.add_gap(gap.start.max(begins_at)..gap.end, GapCause::NoLog)
+                });
             }
             period.start = analysis.progress.lock().reached.clamp(begins_at, period.end);
             cause = GapCause::Unreadable;
@@ -144,14 +184,25 @@ impl BackupService {
     }
 }
 
-/// Removes the first member whose logs reach back to `from`, or else the one that comes closest. Sets `cause` if one can't be asked.
-async fn take_longest(members: &mut Vec<MemberFiles>, from: Timestamp, cause: &mut GapCause) -> Option<(MemberFiles, LogSpan)> {
+/// Removes the first member whose logs reach back to `from`, or else the one that comes closest.
+/// Sets `cause` if one can't be asked.
+async fn take_longest(
+    members: &mut Vec<MemberFiles>,
+    from: Timestamp,
+    cause: &mut GapCause,
+) -> Option<(MemberFiles, LogSpan)> {
     let mut longest: Option<(usize, LogSpan)> = None;
     for (index, member) in members.clone().into_iter().enumerate() {
-        let found = blocking::run(move |runtime| LogSpan::find(&mut member.into_volume(runtime), from)).await;
+        let found =
+            blocking::run(move |runtime| LogSpan::find(&mut member.into_volume(runtime), from))
+                .await;
         match found.ok_or_warn("could not list a member's logs") {
             Some(Some(span)) if span.from <= from => return Some((members.remove(index), span)),
-            Some(Some(span)) if longest.as_ref().is_none_or(|(_, other)| span.from < other.from) => longest = Some((index, span)),
+            Some(Some(span))
+                if longest.as_ref().is_none_or(|(_, other)| span.from < other.from) =>
+            {
+                longest = Some((index, span))
+            }
             Some(_) => {}
             None => *cause = GapCause::Unreadable,
         }

@@ -1,6 +1,7 @@
 //! Finds the session with the most ephemeral paths.
 //!
-//! From 3.6 on, the transaction that closes a session lists them all. No member can read one that is too large (ZOOKEEPER-4306).
+//! From 3.6 on, the transaction that closes a session lists them all. No member can read one that
+//! is too large (ZOOKEEPER-4306).
 
 use menagerie_model::{
     Timestamp,
@@ -41,10 +42,15 @@ impl EphemeralCheck {
     pub fn is_due(&self, scene: &Scene<'_>) -> bool {
         let count = relevant_count(scene);
         if self.failures > 0 && count > 0 {
-            return scene.has_waited(self.at, if self.failures < MAX_QUICK_RETRIES { MIN_INTERVAL_MS } else { scene.interval_ms });
+            return scene.has_waited(
+                self.at,
+                if self.failures < MAX_QUICK_RETRIES { MIN_INTERVAL_MS } else { scene.interval_ms },
+            );
         }
-        let is_reported = self.report.as_ref().is_some_and(|report| is_client_finding(report.problem));
-        let has_moved = count.abs_diff(self.count) > self.count / if is_reported { 100 } else { 10 };
+        let is_reported =
+            self.report.as_ref().is_some_and(|report| is_client_finding(report.problem));
+        let has_moved =
+            count.abs_diff(self.count) > self.count / if is_reported { 100 } else { 10 };
         scene.has_waited(self.at, if has_moved { MIN_INTERVAL_MS } else { scene.interval_ms })
             && (has_moved || count != self.count || is_reported)
     }
@@ -64,8 +70,10 @@ impl EphemeralCheck {
                 break;
             }
         }
-        // The default is assumed only once the members have had several chances to report another limit.
-        let max_buffer = self.max_buffer.or((self.failures >= MAX_QUICK_RETRIES - 1).then_some(PACKET_LIMIT));
+        // The default is assumed only once the members have had several chances to report another
+        // limit.
+        let max_buffer =
+            self.max_buffer.or((self.failures >= MAX_QUICK_RETRIES - 1).then_some(PACKET_LIMIT));
         match (Option::as_ref(&all), max_buffer) {
             (Some(all), Some(max_buffer)) => {
                 self.report = find_largest(scene, all, max_buffer).await;
@@ -79,18 +87,39 @@ impl EphemeralCheck {
 
 /// Returns the number of ephemeral znodes, or 0 if they can't matter.
 fn relevant_count(scene: &Scene<'_>) -> u64 {
-    let logs_paths = scene.status.version.as_deref().and_then(parse_version).is_some_and(|version| version >= (3, 6, 0));
-    scene.leader_mntr().and_then(|mntr| mntr.ephemerals).filter(|count| logs_paths && *count >= MIN_EPHEMERALS).unwrap_or_default()
+    let logs_paths = scene
+        .status
+        .version
+        .as_deref()
+        .and_then(parse_version)
+        .is_some_and(|version| version >= (3, 6, 0));
+    scene
+        .leader_mntr()
+        .and_then(|mntr| mntr.ephemerals)
+        .filter(|count| logs_paths && *count >= MIN_EPHEMERALS)
+        .unwrap_or_default()
 }
 
-async fn find_largest(scene: &Scene<'_>, all: &PathsBySession, max_buffer: u64) -> Option<ClientReport> {
-    let sizes = all.iter().map(|(session, paths)| (paths.bytes + PREFIX_BYTES * paths.count, session, paths));
+async fn find_largest(
+    scene: &Scene<'_>,
+    all: &PathsBySession,
+    max_buffer: u64,
+) -> Option<ClientReport> {
+    let sizes = all
+        .iter()
+        .map(|(session, paths)| (paths.bytes + PREFIX_BYTES * paths.count, session, paths));
     let (bytes, session, paths) = sizes.max_by_key(|(bytes, session, _)| (*bytes, *session))?;
     let problem = ClientProblem::EphemeralPaths { znodes: paths.count, bytes, max_buffer };
     let mut clues = Vec::new();
     if is_client_finding(problem) {
         clues.push(scene.session_clue(session).await);
-        clues.extend(paths.paths.first().and_then(|path| ZnodePath::parse(path).ok()?.parent()).map(|parent| scene.znode_clue(&parent)));
+        clues.extend(
+            paths
+                .paths
+                .first()
+                .and_then(|path| ZnodePath::parse(path).ok()?.parent())
+                .map(|parent| scene.znode_clue(&parent)),
+        );
     }
     Some(ClientReport { problem, clues })
 }

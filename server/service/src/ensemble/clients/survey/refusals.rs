@@ -1,4 +1,5 @@
-//! Finds clients that keep being refused. Only the members' logs tell, so they are read after several attempts to connect.
+//! Finds clients that keep being refused. Only the members' logs tell, so they are read after
+//! several attempts to connect.
 
 use std::{
     cmp::Reverse,
@@ -21,13 +22,16 @@ use super::{MAX_CLUES, Scene};
 
 /// The time through which attempts are counted.
 const WINDOW_MS: i64 = 5 * MINUTE;
-/// The time between two reads. It doubles while they find no refusal, because clients that are served connect too.
+/// The time between two reads. It doubles while they find no refusal, because clients that are
+/// served connect too.
 const READ_INTERVAL_MS: i64 = 30_000;
 const MAX_DOUBLINGS: u8 = 3;
-/// A client that meets a lagging member, or starts before its password is valid, is refused only briefly.
+/// A client that meets a lagging member, or starts before its password is valid, is refused only
+/// briefly.
 const MIN_ATTEMPTS: u32 = 5;
 const MIN_DURATION_MS: i64 = 10_000;
-/// The canaries of other replicas connect too, so this many attempts a minute are no reason to read.
+/// The canaries of other replicas connect too, so this many attempts a minute are no reason to
+/// read.
 const USUAL_ATTEMPTS: u64 = 2;
 
 #[derive(Default)]
@@ -44,7 +48,10 @@ pub struct RefusalCheck {
 
 impl RefusalCheck {
     pub fn reports(&self, now: Timestamp) -> impl Iterator<Item = ClientReport> {
-        self.reports.iter().filter(move |(last_at, _)| last_at.plus_ms(WINDOW_MS) > now).map(|(_, report)| report.clone())
+        self.reports
+            .iter()
+            .filter(move |(last_at, _)| last_at.plus_ms(WINDOW_MS) > now)
+            .map(|(_, report)| report.clone())
     }
 
     pub fn update(&mut self, scene: &Scene<'_>) {
@@ -73,7 +80,8 @@ impl RefusalCheck {
         self.at = Some(scene.now);
         let mut tally = Tally::default();
         scene.read_logs(scene.now.plus_ms(-WINDOW_MS), |entry| tally.add(entry)).await;
-        self.empty_reads = if tally.0.is_empty() { MAX_DOUBLINGS.min(self.empty_reads + 1) } else { 0 };
+        self.empty_reads =
+            if tally.0.is_empty() { MAX_DOUBLINGS.min(self.empty_reads + 1) } else { 0 };
         self.reports.clear();
         for (reason, clients) in tally.into_lasting() {
             self.reports.extend(to_report(scene, reason, clients).await);
@@ -108,7 +116,14 @@ impl Tally {
     fn add(&mut self, entry: &LogEntry) {
         let Some(refused) = find_refusal(&entry.text) else { return };
         let at = Timestamp::from_ms(entry.at_ns / 1_000_000);
-        let first = || Attempts { host: refused.host, count: 0, first_at: at, last_at: at, myid: entry.myid, line: String::new() };
+        let first = || Attempts {
+            host: refused.host,
+            count: 0,
+            first_at: at,
+            last_at: at,
+            myid: entry.myid,
+            line: String::new(),
+        };
         let attempts = self.0.entry((refused.reason, refused.host)).or_insert_with(first);
         attempts.count = attempts.count.saturating_add(refused.attempts);
         attempts.first_at = attempts.first_at.min(at);
@@ -123,25 +138,45 @@ impl Tally {
     fn into_lasting(self) -> BTreeMap<Refusal, Vec<Attempts>> {
         let mut lasting: BTreeMap<Refusal, Vec<Attempts>> = BTreeMap::new();
         for ((reason, _), attempts) in self.0 {
-            if attempts.count >= MIN_ATTEMPTS && attempts.first_at.plus_ms(MIN_DURATION_MS) <= attempts.last_at {
+            if attempts.count >= MIN_ATTEMPTS
+                && attempts.first_at.plus_ms(MIN_DURATION_MS) <= attempts.last_at
+            {
                 lasting.entry(reason).or_default().push(attempts);
             }
         }
-        lasting.values_mut().for_each(|clients| clients.sort_by_key(|attempts| (Reverse(attempts.count), attempts.host)));
+        lasting.values_mut().for_each(|clients| {
+            clients.sort_by_key(|attempts| (Reverse(attempts.count), attempts.host))
+        });
         lasting
     }
 }
 
-async fn to_report(scene: &Scene<'_>, reason: Refusal, clients: Vec<Attempts>) -> Option<(Timestamp, ClientReport)> {
+async fn to_report(
+    scene: &Scene<'_>,
+    reason: Refusal,
+    clients: Vec<Attempts>,
+) -> Option<(Timestamp, ClientReport)> {
     let worst = clients.first()?;
-    let clue = |attempts: &Attempts, source: ClueSource, text: String| Clue { myid: attempts.myid, at: attempts.last_at, source, text };
+    let clue = |attempts: &Attempts, source: ClueSource, text: String| Clue {
+        myid: attempts.myid,
+        at: attempts.last_at,
+        source,
+        text,
+    };
     let mut clues = Vec::new();
     for attempts in clients.iter().take(MAX_CLUES) {
-        clues.push(clue(attempts, ClueSource::Client, scene.describe_host(&attempts.host.to_string()).await));
+        clues.push(clue(
+            attempts,
+            ClueSource::Client,
+            scene.describe_host(&attempts.host.to_string()).await,
+        ));
     }
     clues.push(clue(worst, ClueSource::Log, worst.line.clone()));
     let last_at = clients.iter().map(|attempts| attempts.last_at).max()?;
-    Some((last_at, ClientReport { problem: ClientProblem::Refused { reason, attempts: worst.count }, clues }))
+    Some((
+        last_at,
+        ClientReport { problem: ClientProblem::Refused { reason, attempts: worst.count }, clues },
+    ))
 }
 
 #[cfg(test)]
@@ -154,14 +189,24 @@ mod tests {
     fn only_a_client_that_is_refused_often_and_for_a_while_counts() {
         let mut tally = Tally::default();
         let mut parser = EntryParser::new(1, "zk-0", false);
-        for (host, seconds) in [("10.0.0.1", &[0, 3, 6, 9, 12][..]), ("10.0.0.2", &[0, 1, 1, 2, 2, 3]), ("10.0.0.3", &[0, 20, 40])] {
+        for (host, seconds) in [
+            ("10.0.0.1", &[0, 3, 6, 9, 12][..]),
+            ("10.0.0.2", &[0, 1, 1, 2, 2, 3]),
+            ("10.0.0.3", &[0, 20, 40]),
+        ] {
             for second in seconds {
-                parser.push(&format!("2026-12-21T14:02:{second:02}Z WARN Client /{host}:4000 failed to SASL authenticate: {{}}"));
+                parser.push(&format!(
+                    "2026-12-21T14:02:{second:02}Z WARN Client /{host}:4000 \
+                     failed to SASL authenticate: {{}}"
+                ));
                 tally.add(&parser.flush().unwrap());
             }
         }
         let lasting = tally.into_lasting();
-        let found: Vec<_> = lasting[&Refusal::Login].iter().map(|attempts| (attempts.host.to_string(), attempts.count)).collect();
+        let found: Vec<_> = lasting[&Refusal::Login]
+            .iter()
+            .map(|attempts| (attempts.host.to_string(), attempts.count))
+            .collect();
         assert_eq!(found, [("10.0.0.1".to_owned(), 5)]);
     }
 }

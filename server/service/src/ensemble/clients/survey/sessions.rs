@@ -1,6 +1,7 @@
 //! Records the client behind each new session, because transactions name only the session.
 //!
-//! The members' lists have the sessions that are still connected. Their logs may have those that have ended, and the users.
+//! The members' lists have the sessions that are still connected. Their logs may have those that
+//! have ended, and the users.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -18,12 +19,15 @@ use super::{super::MAX_AGE, MIN_INTERVAL_MS, Scene};
 const PAUSE_MS_PER_SESSION: i64 = 10;
 /// The addresses whose pods one run looks up. The sessions of the others wait for the next.
 const MAX_LOOKUPS: usize = 50;
-/// A pod can connect before Kubernetes lists its address, and a lookup can fail. So it is repeated for connections up to this old.
+/// A pod can connect before Kubernetes lists its address, and a lookup can fail. So it is repeated
+/// for connections up to this old.
 const POD_WAIT_MS: i64 = 90_000;
-/// How often the sessions that are still connected are marked as seen, at the latest after this many new ones.
+/// How often the sessions that are still connected are marked as seen, at the latest after this
+/// many new ones.
 const REFRESH_INTERVAL_MS: i64 = 12 * HOUR;
 const REFRESH_AFTER_SESSIONS: usize = 1_000;
-/// The time between two reads of the logs. It doubles while they name no session, until a client connects whose user they may name.
+/// The time between two reads of the logs. It doubles while they name no session, until a client
+/// connects whose user they may name.
 const LOG_INTERVAL_MS: i64 = 30_000;
 const MAX_DOUBLINGS: u8 = 3;
 const MAX_LOG_AGE_MS: i64 = 10 * MINUTE;
@@ -39,7 +43,8 @@ pub struct SessionCheck {
     has_failed: bool,
     refreshed_at: Option<Timestamp>,
     saved_since_refresh: usize,
-    /// The sum of the members' counts of writes at the last run. The member of a new session may be polled first.
+    /// The sum of the members' counts of writes at the last run. The member of a new session may be
+    /// polled first.
     writes: Option<u64>,
     is_log_wanted: bool,
     log_read_at: Option<Timestamp>,
@@ -54,34 +59,50 @@ impl SessionCheck {
     }
 
     fn is_list_due(&self, scene: &Scene<'_>) -> bool {
-        let pause_ms = if self.has_failed { scene.interval_ms } else { MIN_INTERVAL_MS.max(PAUSE_MS_PER_SESSION * self.listed as i64) };
-        let has_changed = self.polled.as_ref().is_none_or(|polled| !polled.iter().copied().eq(polls(scene)));
+        let pause_ms = if self.has_failed {
+            scene.interval_ms
+        } else {
+            MIN_INTERVAL_MS.max(PAUSE_MS_PER_SESSION * self.listed as i64)
+        };
+        let has_changed =
+            self.polled.as_ref().is_none_or(|polled| !polled.iter().copied().eq(polls(scene)));
         (has_changed || self.is_refresh_due(scene)) && scene.has_waited(self.listed_at, pause_ms)
     }
 
     fn is_refresh_due(&self, scene: &Scene<'_>) -> bool {
-        self.saved_since_refresh >= REFRESH_AFTER_SESSIONS || self.refreshed_at.is_none_or(|at| at.plus_ms(REFRESH_INTERVAL_MS) < scene.now)
+        self.saved_since_refresh >= REFRESH_AFTER_SESSIONS
+            || self.refreshed_at.is_none_or(|at| at.plus_ms(REFRESH_INTERVAL_MS) < scene.now)
     }
 
     fn is_log_due(&self, scene: &Scene<'_>) -> bool {
-        self.is_log_wanted && !self.has_failed && scene.has_waited(self.log_read_at, LOG_INTERVAL_MS << self.empty_log_reads)
+        self.is_log_wanted
+            && !self.has_failed
+            && scene.has_waited(self.log_read_at, LOG_INTERVAL_MS << self.empty_log_reads)
     }
 
     pub async fn run(&mut self, scene: &Scene<'_>) {
         if self.is_list_due(scene) {
             self.listed_at = Some(scene.now);
-            let is_complete = self.save_listed(scene).await.ok_or_debug("could not save the clients' sessions");
+            let is_complete =
+                self.save_listed(scene).await.ok_or_debug("could not save the clients' sessions");
             self.has_failed = is_complete.is_none();
             self.polled = (is_complete == Some(true)).then(|| polls(scene).collect());
             // A session that has ended matters only if it has written.
-            let counts = scene.status.members.iter().filter_map(|member| Some(member.mntr.as_ref()?.value.load.activity?.writes));
+            let counts = scene
+                .status
+                .members
+                .iter()
+                .filter_map(|member| Some(member.mntr.as_ref()?.value.load.activity?.writes));
             let writes = counts.reduce(u64::saturating_add);
-            self.is_log_wanted |= writes.is_none() || self.writes.is_some_and(|before| Some(before) != writes);
+            self.is_log_wanted |=
+                writes.is_none() || self.writes.is_some_and(|before| Some(before) != writes);
             self.writes = writes;
         }
         if self.is_log_due(scene) {
             self.is_log_wanted = false;
-            self.save_logged(scene).await.ok_or_debug("could not save the sessions in the members' logs");
+            self.save_logged(scene)
+                .await
+                .ok_or_debug("could not save the sessions in the members' logs");
         }
     }
 
@@ -92,12 +113,15 @@ impl SessionCheck {
         self.listed = reading.sessions.len();
         let own = services.znodes().own_sessions(name);
         let is_refresh = self.is_refresh_due(scene);
-        self.saved.retain(|id| !is_refresh && (reading.sessions.contains_key(id) || own.contains(id)));
+        self.saved
+            .retain(|id| !is_refresh && (reading.sessions.contains_key(id) || own.contains(id)));
 
         let unsaved_own = own.iter().filter(|id| !self.saved.contains(id));
-        let mut new: HashMap<i64, KnownClient> =
-            unsaved_own.map(|id| (*id, KnownClient { is_own: true, ..KnownClient::default() })).collect();
-        let is_client = |id: &i64| !self.saved.contains(id) && !services.znodes().is_own_session(name, *id);
+        let mut new: HashMap<i64, KnownClient> = unsaved_own
+            .map(|id| (*id, KnownClient { is_own: true, ..KnownClient::default() }))
+            .collect();
+        let is_client =
+            |id: &i64| !self.saved.contains(id) && !services.znodes().is_own_session(name, *id);
         let mut unsaved: Vec<i64> = reading.sessions.keys().copied().filter(is_client).collect();
         self.saved.extend(services.store.touch_client_sessions(uid, &unsaved, scene.now).await?);
         unsaved.retain(|id| !self.saved.contains(id));
@@ -106,7 +130,14 @@ impl SessionCheck {
         let pods = find_pods(scene, unsaved.iter().map(host).collect()).await;
         for id in &unsaved {
             if let Some(pod) = pods.get(host(id)) {
-                new.insert(*id, KnownClient { address: Some(host(id).to_owned()), pod: pod.clone(), ..KnownClient::default() });
+                new.insert(
+                    *id,
+                    KnownClient {
+                        address: Some(host(id).to_owned()),
+                        pod: pod.clone(),
+                        ..KnownClient::default()
+                    },
+                );
                 self.is_log_wanted = true;
                 if self.has_logged_users {
                     self.empty_log_reads = 0;
@@ -115,7 +146,10 @@ impl SessionCheck {
         }
         self.save(scene, &new).await?;
         let connected_at = |id: &i64| reading.sessions.get(id)?.since;
-        let is_young = |id: &i64| connected_at(id).is_some_and(|since| (0..POD_WAIT_MS).contains(&(scene.now.ms() - since.ms())));
+        let is_young = |id: &i64| {
+            connected_at(id)
+                .is_some_and(|since| (0..POD_WAIT_MS).contains(&(scene.now.ms() - since.ms())))
+        };
         new.retain(|id, client| client.is_own || client.pod.is_some() || !is_young(id));
         self.saved.extend(new.into_keys());
         if is_refresh {
@@ -132,44 +166,74 @@ impl SessionCheck {
         let mut logged: HashMap<i64, (Timestamp, KnownClient)> = HashMap::new();
         let read = scene.read_logs(since, |entry| {
             let Some(session) = find_session(&entry.text) else { return };
-            let (_, client) = logged.entry(session.id).or_insert((Timestamp::from_ms(entry.at_ns / 1_000_000), KnownClient::default()));
+            let (_, client) = logged
+                .entry(session.id)
+                .or_insert((Timestamp::from_ms(entry.at_ns / 1_000_000), KnownClient::default()));
             client.address = client.address.take().or(session.host.map(|host| host.to_string()));
             client.user = session.user.or(client.user.take());
         });
         read.await;
         self.has_logged_users |= logged.values().any(|(_, client)| client.user.is_some());
         logged.retain(|id, _| !scene.services.znodes().is_own_session(scene.name(), *id));
-        self.empty_log_reads = if logged.is_empty() { MAX_DOUBLINGS.min(self.empty_log_reads + 1) } else { 0 };
+        self.empty_log_reads =
+            if logged.is_empty() { MAX_DOUBLINGS.min(self.empty_log_reads + 1) } else { 0 };
 
         let unlisted = logged.iter().filter(|(id, _)| !self.saved.contains(id));
-        let pods = find_pods(scene, unlisted.filter_map(|(_, (_, client))| client.address.as_deref()).collect()).await;
+        let pods = find_pods(
+            scene,
+            unlisted.filter_map(|(_, (_, client))| client.address.as_deref()).collect(),
+        )
+        .await;
         let with_pod = |(id, (at, client)): (i64, (Timestamp, KnownClient))| {
-            let pod = client.address.as_ref().and_then(|address| pods.get(address)).cloned().flatten();
-            (id, KnownClient { pod: pod.filter(|pod| pod.created_at.is_some_and(|created_at| created_at <= at)), ..client })
+            let pod =
+                client.address.as_ref().and_then(|address| pods.get(address)).cloned().flatten();
+            (
+                id,
+                KnownClient {
+                    pod: pod
+                        .filter(|pod| pod.created_at.is_some_and(|created_at| created_at <= at)),
+                    ..client
+                },
+            )
         };
         self.save(scene, &logged.into_iter().map(with_pod).collect()).await
     }
 
-    async fn save(&mut self, scene: &Scene<'_>, sessions: &HashMap<i64, KnownClient>) -> Result<()> {
+    async fn save(
+        &mut self,
+        scene: &Scene<'_>,
+        sessions: &HashMap<i64, KnownClient>,
+    ) -> Result<()> {
         scene.services.store.save_client_sessions(&scene.status.uid, sessions, scene.now).await?;
         self.saved_since_refresh += sessions.keys().filter(|id| !self.saved.contains(id)).count();
         Ok(())
     }
 }
 
-/// Returns a number for each serving member that changes when a client connects: its count of those, or else of its connections.
+/// Returns a number for each serving member that changes when a client connects: its count of
+/// those, or else of its connections.
 fn polls<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (MyId, u64)> + use<'a> {
     let count = |member: &Member| {
-        let connects = member.mntr.as_ref().and_then(|mntr| mntr.value.load.activity).map(|activity| activity.connects);
+        let connects = member
+            .mntr
+            .as_ref()
+            .and_then(|mntr| mntr.value.load.activity)
+            .map(|activity| activity.connects);
         Some((member.myid, connects.or(member.clients().map(u64::from))?))
     };
     scene.status.members.iter().filter(|member| member.state.is_serving()).filter_map(count)
 }
 
 /// Looks up the first of these addresses.
-async fn find_pods(scene: &Scene<'_>, addresses: BTreeSet<&str>) -> HashMap<String, Option<ClientPod>> {
-    let addresses: Vec<String> = addresses.into_iter().take(MAX_LOOKUPS).map(str::to_owned).collect();
-    let Some(cluster) = scene.services.clusters.find(&scene.name().cluster) else { return HashMap::new() };
+async fn find_pods(
+    scene: &Scene<'_>,
+    addresses: BTreeSet<&str>,
+) -> HashMap<String, Option<ClientPod>> {
+    let addresses: Vec<String> =
+        addresses.into_iter().take(MAX_LOOKUPS).map(str::to_owned).collect();
+    let Some(cluster) = scene.services.clusters.find(&scene.name().cluster) else {
+        return HashMap::new();
+    };
     let pods = cluster.pods_at(addresses.clone()).await;
     addresses.into_iter().zip(pods).collect()
 }

@@ -1,4 +1,5 @@
-//! Checks the quotas, and the znodes that a measurement has found near a limit. Measures the tree when it has changed enough.
+//! Checks the quotas, and the znodes that a measurement has found near a limit. Measures the tree
+//! when it has changed enough.
 
 use std::{cmp::Reverse, collections::HashMap};
 
@@ -31,7 +32,8 @@ const RECHECK_INTERVAL_MS: i64 = MINUTE;
 /// For how long after a rejection a quota counts as rejecting.
 const REJECTION_MS: i64 = 5 * MINUTE;
 const MAX_SUSPECTS: usize = 5;
-/// A tree of up to this many znodes is measured at first sight and after each election. Larger ones wait for the daily measurement.
+/// A tree of up to this many znodes is measured at first sight and after each election. Larger ones
+/// wait for the daily measurement.
 const MAX_SMALL_TREE: u64 = 20_000;
 /// The new znodes, and the transactions, after which any tree is measured.
 const MIN_NEW_ZNODES: u64 = 5_000;
@@ -60,10 +62,16 @@ impl Suspects {
         self.wide.is_empty() && self.counters.is_empty()
     }
 
-    /// Reads their stats. The length of a list is scaled by the number of children, because listing them is what costs so much.
+    /// Reads their stats. The length of a list is scaled by the number of children, because listing
+    /// them is what costs so much.
     async fn reread(&self, session: &Session) -> Result<Self, ReadError> {
-        let paths: Vec<ZnodePath> =
-            self.wide.iter().map(|wide| &wide.path).chain(self.counters.iter().map(|high| &high.path)).cloned().collect();
+        let paths: Vec<ZnodePath> = self
+            .wide
+            .iter()
+            .map(|wide| &wide.path)
+            .chain(self.counters.iter().map(|high| &high.path))
+            .cloned()
+            .collect();
         let mut stats = session.stats(&paths).await?.into_iter().map(StatResult::ok);
         let scale = |old: &WideParent, children: u64| WideParent {
             path: old.path.clone(),
@@ -71,20 +79,39 @@ impl Suspects {
             list_bytes: old.list_bytes * children / old.children.max(1),
         };
         let wide =
-            self.wide.iter().zip(stats.by_ref()).filter_map(|(old, stat)| Some(scale(old, stat?.num_children.unsigned_abs().into())));
-        let wide: Vec<WideParent> = wide.filter(|wide| wide.list_bytes > PACKET_LIMIT / 4).collect();
-        let counters: Vec<HighCounter> =
-            self.counters.iter().zip(stats).filter_map(|(old, stat)| HighCounter::new(&old.path, &stat?)).collect();
+            self.wide.iter().zip(stats.by_ref()).filter_map(|(old, stat)| {
+                Some(scale(old, stat?.num_children.unsigned_abs().into()))
+            });
+        let wide: Vec<WideParent> =
+            wide.filter(|wide| wide.list_bytes > PACKET_LIMIT / 4).collect();
+        let counters: Vec<HighCounter> = self
+            .counters
+            .iter()
+            .zip(stats)
+            .filter_map(|(old, stat)| HighCounter::new(&old.path, &stat?))
+            .collect();
         let mut current = Self::default();
         current.add(&wide, &counters);
         Ok(current)
     }
 
     fn problems(&self) -> impl Iterator<Item = (ClientProblem, &ZnodePath)> {
-        let wide = self.wide.iter().map(|wide| (ClientProblem::ChildList { children: wide.children, bytes: wide.list_bytes }, &wide.path));
+        let wide = self.wide.iter().map(|wide| {
+            (
+                ClientProblem::ChildList { children: wide.children, bytes: wide.list_bytes },
+                &wide.path,
+            )
+        });
         let counters = self.counters.iter().map(|high| {
             let value = high.highest();
-            (if value == high.sequence { ClientProblem::SequenceEnds { value } } else { ClientProblem::VersionEnds { value } }, &high.path)
+            (
+                if value == high.sequence {
+                    ClientProblem::SequenceEnds { value }
+                } else {
+                    ClientProblem::VersionEnds { value }
+                },
+                &high.path,
+            )
         });
         wide.chain(counters)
     }
@@ -104,7 +131,12 @@ impl Progress {
     fn read(scene: &Scene<'_>) -> Option<Self> {
         let srvr = &scene.leader.current_srvr()?.value;
         let load = scene.leader_mntr().map(|mntr| mntr.load).unwrap_or_default();
-        Some(Self { signals: load.signals, writes: load.activity.map(|activity| activity.writes), zxid: srvr.zxid, znodes: srvr.znodes })
+        Some(Self {
+            signals: load.signals,
+            writes: load.activity.map(|activity| activity.writes),
+            zxid: srvr.zxid,
+            znodes: srvr.znodes,
+        })
     }
 }
 
@@ -162,7 +194,9 @@ impl TreeCheck {
             || self.should_measure(scene, current, is_growing);
         match current.writes {
             _ if has_news => has_waited(MIN_INTERVAL_MS),
-            Some(_) => is_watching && current.writes != last.writes && has_waited(RECHECK_INTERVAL_MS),
+            Some(_) => {
+                is_watching && current.writes != last.writes && has_waited(RECHECK_INTERVAL_MS)
+            }
             None => current.znodes != last.znodes && has_waited(scene.interval_ms),
         }
     }
@@ -174,22 +208,34 @@ impl TreeCheck {
         let is_small = current.znodes <= MAX_SMALL_TREE;
         let Some((at, last)) = self.measured else { return is_small };
         let is_same_epoch = current.zxid.epoch() == last.zxid.epoch();
-        let transactions = current.zxid.counter().saturating_sub(if is_same_epoch { last.zxid.counter() } else { 0 });
+        let transactions = current.zxid.counter().saturating_sub(if is_same_epoch {
+            last.zxid.counter()
+        } else {
+            0
+        });
         let has_grown = current.znodes >= last.znodes + MIN_NEW_ZNODES.max(last.znodes / 10);
         let has_reason = has_grown || is_growing || transactions >= MIN_NEW_TRANSACTIONS;
         (is_small && !is_same_epoch)
-            || (has_reason && scene.has_waited(Some(at), if is_small && has_grown { MINUTE } else { scene.interval_ms }))
+            || (has_reason
+                && scene.has_waited(
+                    Some(at),
+                    if is_small && has_grown { MINUTE } else { scene.interval_ms },
+                ))
     }
 
     pub async fn run(&mut self, scene: &Scene<'_>, is_growing: bool) {
         let Some(current) = Progress::read(scene) else { return };
         let should_measure = self.should_measure(scene, current, is_growing);
         // Another leader has counts of its own.
-        let last = self.checked.map(|(_, last)| last).filter(|last| last.zxid.epoch() == current.zxid.epoch());
+        let last = self
+            .checked
+            .map(|(_, last)| last)
+            .filter(|last| last.zxid.epoch() == current.zxid.epoch());
         if last.is_none() {
             self.rejections.clear();
         }
-        let has_rejected = last.is_some_and(|last| current.signals.quota_rejections > last.signals.quota_rejections);
+        let has_rejected = last
+            .is_some_and(|last| current.signals.quota_rejections > last.signals.quota_rejections);
         self.checked = Some((scene.now, current));
         if should_measure || self.measured.is_none() {
             self.measured = self.checked;
@@ -199,11 +245,22 @@ impl TreeCheck {
             self.read_rejections(scene, has_rejected).await;
         }
         // A follower spares the leader.
-        let member =
-            scene.status.members.iter().filter(|member| member.state.is_serving()).min_by_key(|member| member.myid == scene.leader.myid);
-        let session = scene.services.znodes().member_session(scene.name(), &member.unwrap_or(scene.leader).pod).await;
+        let member = scene
+            .status
+            .members
+            .iter()
+            .filter(|member| member.state.is_serving())
+            .min_by_key(|member| member.myid == scene.leader.myid);
+        let session = scene
+            .services
+            .znodes()
+            .member_session(scene.name(), &member.unwrap_or(scene.leader).pod)
+            .await;
         let result = match session.ok_or_debug("could not open a session to check the tree") {
-            Some(session) => self.read(scene, &session, should_measure, is_growing).await.ok_or_debug("could not check the tree"),
+            Some(session) => self
+                .read(scene, &session, should_measure, is_growing)
+                .await
+                .ok_or_debug("could not check the tree"),
             None => None,
         };
         if result.is_none() && self.has_failed {
@@ -212,48 +269,85 @@ impl TreeCheck {
         self.has_failed = result.is_none();
     }
 
-    async fn read(&mut self, scene: &Scene<'_>, session: &Session, should_measure: bool, is_growing: bool) -> Result<(), ReadError> {
+    async fn read(
+        &mut self,
+        scene: &Scene<'_>,
+        session: &Session,
+        should_measure: bool,
+        is_growing: bool,
+    ) -> Result<(), ReadError> {
         session.sync().await?;
         if should_measure {
             let (usage, detail) = session.usage(&ZnodePath::root(), scene.now).await?;
             self.suspects.add(&usage.wide, &usage.counters);
-            let branches = if is_growing { heap_by_branch(usage.branches.iter().chain(&detail.nested)) } else { Vec::new() };
-            self.growing_branch = fastest_growing(&self.branches, &branches).map(|path| scene.znode_clue(path));
+            let branches = if is_growing {
+                heap_by_branch(usage.branches.iter().chain(&detail.nested))
+            } else {
+                Vec::new()
+            };
+            self.growing_branch =
+                fastest_growing(&self.branches, &branches).map(|path| scene.znode_clue(path));
             self.branches = branches;
         }
         self.suspects = self.suspects.reread(session).await?;
         let quotas = session.quotas().await?;
         self.has_quotas = !quotas.is_empty();
         let last_rejection = self.rejections.values().filter_map(|(_, at)| *at).max();
-        self.rejecting_until = last_rejection.map(|at| at.plus_ms(REJECTION_MS)).filter(|until| *until > scene.now);
-        let is_rejecting =
-            |top: &str| self.rejections.get(top).and_then(|(_, at)| *at).is_some_and(|at| at.plus_ms(REJECTION_MS) > scene.now);
-        self.reports = to_reports(scene, quota_problems(&quotas, is_rejecting).into_iter().chain(self.suspects.problems()).collect());
+        self.rejecting_until =
+            last_rejection.map(|at| at.plus_ms(REJECTION_MS)).filter(|until| *until > scene.now);
+        let is_rejecting = |top: &str| {
+            self.rejections
+                .get(top)
+                .and_then(|(_, at)| *at)
+                .is_some_and(|at| at.plus_ms(REJECTION_MS) > scene.now)
+        };
+        self.reports = to_reports(
+            scene,
+            quota_problems(&quotas, is_rejecting)
+                .into_iter()
+                .chain(self.suspects.problems())
+                .collect(),
+        );
         Ok(())
     }
 
-    /// Notes the top-level znodes whose count has risen. Without `has_rejected`, the counts are from before the survey began.
+    /// Notes the top-level znodes whose count has risen. Without `has_rejected`, the counts are
+    /// from before the survey began.
     async fn read_rejections(&mut self, scene: &Scene<'_>, has_rejected: bool) {
         let sources = scene.services.client_sources(scene.name());
-        let Some(leader) = sources.iter().find(|source| source.pod() == scene.leader.pod) else { return };
+        let Some(leader) = sources.iter().find(|source| source.pod() == scene.leader.pod) else {
+            return;
+        };
         let Some(mntr) = leader.counters().await else { return };
         let previous = std::mem::take(&mut self.rejections);
         for path in mntr.paths.into_iter().filter(|path| path.quota_rejections > 0) {
             let (count, at) = previous.get(&path.name).copied().unwrap_or_default();
             let has_risen = path.quota_rejections > count && (has_rejected || count > 0);
-            self.rejections.insert(path.name, (path.quota_rejections, if has_risen { Some(scene.now) } else { at }));
+            self.rejections.insert(
+                path.name,
+                (path.quota_rejections, if has_risen { Some(scene.now) } else { at }),
+            );
         }
     }
 }
 
-/// Returns each limit of each quota. Rejections are counted by top-level znode, so one is laid on a limit only if there is no other.
-fn quota_problems(quotas: &[Quota], is_rejecting: impl Fn(&str) -> bool) -> Vec<(ClientProblem, &ZnodePath)> {
-    let is_hard = |kind: &QuotaLimit| matches!(kind, QuotaLimit::HardBytes | QuotaLimit::HardZnodes);
-    let top = |quota: &'_ Quota| quota.path.as_str().split('/').nth(1).unwrap_or_default().to_owned();
-    let used = |quota: &Quota, kind: QuotaLimit| if kind.is_bytes() { quota.bytes } else { quota.znodes };
+/// Returns each limit of each quota. Rejections are counted by top-level znode, so one is laid on a
+/// limit only if there is no other.
+fn quota_problems(
+    quotas: &[Quota],
+    is_rejecting: impl Fn(&str) -> bool,
+) -> Vec<(ClientProblem, &ZnodePath)> {
+    let is_hard =
+        |kind: &QuotaLimit| matches!(kind, QuotaLimit::HardBytes | QuotaLimit::HardZnodes);
+    let top =
+        |quota: &'_ Quota| quota.path.as_str().split('/').nth(1).unwrap_or_default().to_owned();
+    let used =
+        |quota: &Quota, kind: QuotaLimit| if kind.is_bytes() { quota.bytes } else { quota.znodes };
     let mut candidates: HashMap<String, usize> = HashMap::new();
     // A count rejects nothing before it is reached.
-    let can_reject = |quota: &Quota, kind: QuotaLimit, limit: u64| is_hard(&kind) && (kind.is_bytes() || used(quota, kind) >= Some(limit));
+    let can_reject = |quota: &Quota, kind: QuotaLimit, limit: u64| {
+        is_hard(&kind) && (kind.is_bytes() || used(quota, kind) >= Some(limit))
+    };
     for quota in quotas {
         *candidates.entry(top(quota)).or_default() +=
             quota.limits.iter().filter(|(kind, limit)| can_reject(quota, **kind, **limit)).count();
@@ -262,15 +356,22 @@ fn quota_problems(quotas: &[Quota], is_rejecting: impl Fn(&str) -> bool) -> Vec<
     for quota in quotas {
         let top = top(quota);
         for (&kind, &limit) in &quota.limits {
-            let is_rejecting = can_reject(quota, kind, limit) && candidates[&top] == 1 && is_rejecting(&top);
-            problems.extend(used(quota, kind).map(|used| (ClientProblem::Quota { kind, used, limit, is_rejecting }, &quota.path)));
+            let is_rejecting =
+                can_reject(quota, kind, limit) && candidates[&top] == 1 && is_rejecting(&top);
+            problems.extend(used(quota, kind).map(|used| {
+                (ClientProblem::Quota { kind, used, limit, is_rejecting }, &quota.path)
+            }));
         }
     }
     problems
 }
 
-/// Makes one report of each kind, with the figures of the worst znode. Its clues name that first, and then others that are as bad.
-fn to_reports(scene: &Scene<'_>, mut problems: Vec<(ClientProblem, &ZnodePath)>) -> Vec<ClientReport> {
+/// Makes one report of each kind, with the figures of the worst znode. Its clues name that first,
+/// and then others that are as bad.
+fn to_reports(
+    scene: &Scene<'_>,
+    mut problems: Vec<(ClientProblem, &ZnodePath)>,
+) -> Vec<ClientReport> {
     let severity = |problem: &ClientProblem| {
         (
             matches!(problem, ClientProblem::Quota { is_rejecting: true, .. }),
@@ -283,7 +384,11 @@ fn to_reports(scene: &Scene<'_>, mut problems: Vec<(ClientProblem, &ZnodePath)>)
         let clue = scene.znode_clue(path);
         match reports.iter_mut().find(|report| report.problem.kind() == problem.kind()) {
             None => reports.push(ClientReport { problem, clues: vec![clue] }),
-            Some(report) if is_client_finding(problem) && report.clues.len() < MAX_CLUES && !report.clues.contains(&clue) => {
+            Some(report)
+                if is_client_finding(problem)
+                    && report.clues.len() < MAX_CLUES
+                    && !report.clues.contains(&clue) =>
+            {
                 report.clues.push(clue)
             }
             Some(_) => {}
@@ -293,15 +398,27 @@ fn to_reports(scene: &Scene<'_>, mut problems: Vec<(ClientProblem, &ZnodePath)>)
 }
 
 fn heap_by_branch<'a>(branches: impl Iterator<Item = &'a Branch>) -> Vec<(ZnodePath, u64)> {
-    branches.map(|branch| (branch.path.clone(), heap::tree_size(branch.bytes, branch.znodes))).collect()
+    branches
+        .map(|branch| (branch.path.clone(), heap::tree_size(branch.bytes, branch.znodes)))
+        .collect()
 }
 
 /// Returns the deepest branch that has most of the growth between two measurements.
-fn fastest_growing<'a>(before: &[(ZnodePath, u64)], after: &'a [(ZnodePath, u64)]) -> Option<&'a ZnodePath> {
-    let growth = |(path, size): &'a (ZnodePath, u64)| Some((path, size.checked_sub(before.iter().find(|(other, _)| other == path)?.1)?));
+fn fastest_growing<'a>(
+    before: &[(ZnodePath, u64)],
+    after: &'a [(ZnodePath, u64)],
+) -> Option<&'a ZnodePath> {
+    let growth = |(path, size): &'a (ZnodePath, u64)| {
+        Some((path, size.checked_sub(before.iter().find(|(other, _)| other == path)?.1)?))
+    };
     let grown: Vec<(&ZnodePath, u64)> = after.iter().filter_map(growth).collect();
-    let total: u64 = grown.iter().filter(|(path, _)| path.depth() == 1).map(|(_, growth)| growth).sum();
-    grown.into_iter().filter(|(_, growth)| growth * 2 > total && total > 0).max_by_key(|(path, _)| path.depth()).map(|(path, _)| path)
+    let total: u64 =
+        grown.iter().filter(|(path, _)| path.depth() == 1).map(|(_, growth)| growth).sum();
+    grown
+        .into_iter()
+        .filter(|(_, growth)| growth * 2 > total && total > 0)
+        .max_by_key(|(path, _)| path.depth())
+        .map(|(path, _)| path)
 }
 
 #[cfg(test)]
@@ -314,8 +431,13 @@ mod tests {
 
     #[test]
     fn rejection_is_laid_only_on_the_one_limit_that_can_have_caused_it() {
-        let quota =
-            |at: &str, kind, used| Quota { path: path(at), limits: [(kind, 20)].into(), version: 0, znodes: Some(used), bytes: Some(used) };
+        let quota = |at: &str, kind, used| Quota {
+            path: path(at),
+            limits: [(kind, 20)].into(),
+            version: 0,
+            znodes: Some(used),
+            bytes: Some(used),
+        };
         let full = || quota("/team/a", QuotaLimit::HardZnodes, 20);
         for (other, expected) in [
             (quota("/team/b", QuotaLimit::HardZnodes, 19), [true, false]),
@@ -325,18 +447,26 @@ mod tests {
         ] {
             let quotas = [full(), other];
             let problems = quota_problems(&quotas, |top| top == "team");
-            let rejecting: Vec<bool> =
-                problems.iter().map(|(problem, _)| matches!(problem, ClientProblem::Quota { is_rejecting: true, .. })).collect();
+            let rejecting: Vec<bool> = problems
+                .iter()
+                .map(|(problem, _)| {
+                    matches!(problem, ClientProblem::Quota { is_rejecting: true, .. })
+                })
+                .collect();
             assert_eq!(rejecting, expected, "{:?}", quotas[1]);
         }
     }
 
     #[test]
     fn deepest_branch_with_most_of_the_growth_is_named() {
-        let sizes =
-            |sizes: [u64; 4]| -> Vec<_> { ["/big", "/app", "/app/queue", "/app/config"].map(path).into_iter().zip(sizes).collect() };
+        let sizes = |sizes: [u64; 4]| -> Vec<_> {
+            ["/big", "/app", "/app/queue", "/app/config"].map(path).into_iter().zip(sizes).collect()
+        };
         let before = sizes([9_000, 100, 50, 40]);
-        assert_eq!(fastest_growing(&before, &sizes([9_010, 200, 145, 45])), Some(&path("/app/queue")));
+        assert_eq!(
+            fastest_growing(&before, &sizes([9_010, 200, 145, 45])),
+            Some(&path("/app/queue"))
+        );
         assert_eq!(fastest_growing(&before, &sizes([9_100, 200, 100, 90])), None);
         assert_eq!(fastest_growing(&[], &before), None);
     }

@@ -1,4 +1,5 @@
-//! Reports a jump of the load, and growth that will fill a heap. Looks for the clients and the path behind them.
+//! Reports a jump of the load, and growth that will fill a heap. Looks for the clients and the path
+//! behind them.
 
 use std::collections::HashMap;
 
@@ -41,10 +42,14 @@ impl Trend {
     fn update(&mut self, current: Option<ClientProblem>) {
         match (self.problem, current) {
             // Its figures stay those of the time of its clues.
-            (Some(ClientProblem::Jump { of: before, .. }), Some(ClientProblem::Jump { of, .. })) if of == before => {}
-            (Some(ClientProblem::Growth { of: before, .. }), Some(ClientProblem::Growth { of, .. })) if of == before => {
-                self.problem = current
-            }
+            (
+                Some(ClientProblem::Jump { of: before, .. }),
+                Some(ClientProblem::Jump { of, .. }),
+            ) if of == before => {}
+            (
+                Some(ClientProblem::Growth { of: before, .. }),
+                Some(ClientProblem::Growth { of, .. }),
+            ) if of == before => self.problem = current,
             _ => *self = Self { problem: current, clues: None },
         }
     }
@@ -65,7 +70,8 @@ impl TrendCheck {
             return self.pause();
         }
         self.trends.record(scene.status, scene.interval_ms, scene.now);
-        let is_settled = scene.status.members.iter().all(|member| scene.has_waited(member.since, SETTLING_MS));
+        let is_settled =
+            scene.status.members.iter().all(|member| scene.has_waited(member.since, SETTLING_MS));
         self.jump.update(if is_settled { self.trends.jump(scene.status) } else { None });
         self.growth.update(self.trends.growth(scene.status, scene.interval_ms));
     }
@@ -84,7 +90,10 @@ impl TrendCheck {
         matches!(self.growth.problem, Some(ClientProblem::Growth { of: Growing::Tree, .. }))
     }
 
-    pub fn reports(&self, growing_branch: Option<&Clue>) -> impl Iterator<Item = ClientReport> + use<> {
+    pub fn reports(
+        &self,
+        growing_branch: Option<&Clue>,
+    ) -> impl Iterator<Item = ClientReport> + use<> {
         let mut growth = self.growth.report();
         if let Some(growth) = &mut growth
             && self.is_tree_growing()
@@ -111,20 +120,41 @@ async fn find_clues(scene: &Scene<'_>, problem: ClientProblem) -> Vec<Clue> {
     let sessions = reading.sessions.iter();
     let mut path = None;
     let shares: Vec<(i64, f64)> = match problem {
-        ClientProblem::Jump { of: of @ (LoadKind::Writes | LoadKind::WrittenBytes | LoadKind::Reads), .. } => {
-            path = services.read_counters(name).await.paths.as_deref().and_then(|paths| busiest_path(scene, paths, of));
-            sessions.filter_map(|(id, session)| Some((*id, session.rate.filter(|rate| *rate > MAX_PING_RATE)?))).collect()
+        ClientProblem::Jump {
+            of: of @ (LoadKind::Writes | LoadKind::WrittenBytes | LoadKind::Reads),
+            ..
+        } => {
+            path = services
+                .read_counters(name)
+                .await
+                .paths
+                .as_deref()
+                .and_then(|paths| busiest_path(scene, paths, of));
+            sessions
+                .filter_map(|(id, session)| {
+                    Some((*id, session.rate.filter(|rate| *rate > MAX_PING_RATE)?))
+                })
+                .collect()
         }
         ClientProblem::Jump { of: LoadKind::NewSessions, .. } => {
             let is_new = |since| scene.now.plus_ms(-NEW_SESSION_MS) <= since;
-            sessions.filter(|(_, session)| session.since.is_some_and(is_new)).map(|(id, _)| (*id, 1.0)).collect()
+            sessions
+                .filter(|(_, session)| session.since.is_some_and(is_new))
+                .map(|(id, _)| (*id, 1.0))
+                .collect()
         }
         ClientProblem::Jump { of: LoadKind::Ephemerals, .. } => {
             let all = services.read_ephemerals(name, MAX_AGE).await;
-            all.iter().flat_map(|all| all.iter()).map(|(id, paths)| (id, paths.count as f64)).collect()
+            all.iter()
+                .flat_map(|all| all.iter())
+                .map(|(id, paths)| (id, paths.count as f64))
+                .collect()
         }
-        ClientProblem::Jump { of: LoadKind::Watches, .. } | ClientProblem::Growth { of: Growing::Watches, .. } => watch_counts(scene).await,
-        ClientProblem::Growth { of: Growing::Sessions, .. } => sessions.map(|(id, _)| (*id, 1.0)).collect(),
+        ClientProblem::Jump { of: LoadKind::Watches, .. }
+        | ClientProblem::Growth { of: Growing::Watches, .. } => watch_counts(scene).await,
+        ClientProblem::Growth { of: Growing::Sessions, .. } => {
+            sessions.map(|(id, _)| (*id, 1.0)).collect()
+        }
         _ => Vec::new(),
     };
     main_client(scene, &reading, &shares).await.into_iter().chain(path).collect()
@@ -149,29 +179,39 @@ fn busiest_path(scene: &Scene<'_>, paths: &[PathLoad], kind: LoadKind) -> Option
     majority(paths.iter().map(|load| (&load.path, share(load)))).map(|path| scene.znode_clue(path))
 }
 
-/// Names the workload, or else the address, that has more than half of the shares, by its busiest pod.
+/// Names the workload, or else the address, that has more than half of the shares, by its busiest
+/// pod.
 async fn main_client(scene: &Scene<'_>, reading: &Reading, shares: &[(i64, f64)]) -> Option<Clue> {
     let is_own = |id: i64| scene.services.znodes().is_own_session(scene.name(), id);
-    if majority(
-        [true, false].into_iter().map(|own| (own, shares.iter().filter(|(id, _)| is_own(*id) == own).map(|(_, share)| share).sum())),
-    )? {
+    if majority([true, false].into_iter().map(|own| {
+        (own, shares.iter().filter(|(id, _)| is_own(*id) == own).map(|(_, share)| share).sum())
+    }))? {
         return Some(scene.clue(ClueSource::Client, "Menagerie".to_owned()));
     }
     let mut hosts: HashMap<&str, f64> = HashMap::new();
     for (id, share) in shares {
-        *hosts.entry(reading.sessions.get(id).map_or("", |session| session.host())).or_default() += share;
+        *hosts.entry(reading.sessions.get(id).map_or("", |session| session.host())).or_default() +=
+            share;
     }
     let mut hosts: Vec<(&str, f64)> = hosts.into_iter().collect();
     hosts.sort_by(|(_, a), (_, b)| b.total_cmp(a));
     let total: f64 = hosts.iter().map(|(_, share)| share).sum();
     hosts.retain(|(host, _)| !host.is_empty());
     hosts.truncate(MAX_HOSTS);
-    let pods =
-        scene.services.clusters.find(&scene.name().cluster)?.pods_at(hosts.iter().map(|(host, _)| (*host).to_owned()).collect()).await;
-    let owner = |index: usize| pods[index].as_ref().and_then(|pod| Some((&pod.namespace, pod.workload.as_ref()?)));
+    let pods = scene
+        .services
+        .clusters
+        .find(&scene.name().cluster)?
+        .pods_at(hosts.iter().map(|(host, _)| (*host).to_owned()).collect())
+        .await;
+    let owner = |index: usize| {
+        pods[index].as_ref().and_then(|pod| Some((&pod.namespace, pod.workload.as_ref()?)))
+    };
     let share_of_owner = |index: usize| -> f64 {
         (0..hosts.len())
-            .filter(|other| *other == index || (owner(index).is_some() && owner(*other) == owner(index)))
+            .filter(|other| {
+                *other == index || (owner(index).is_some() && owner(*other) == owner(index))
+            })
             .map(|other| hosts[other].1)
             .sum()
     };

@@ -1,4 +1,5 @@
-//! Finds pages and actions by their titles in any language. In `restart orders`, the terms that aren't in the title select ensembles.
+//! Finds pages and actions by their titles in any language. In `restart orders`, the terms that
+//! aren't in the title select ensembles.
 
 use menagerie_i18n::Messages;
 use menagerie_model::{EnsembleName, Language, actions::ActionKind, znodes::ZnodePath};
@@ -21,7 +22,9 @@ const ANY_ENSEMBLE: u16 = 20;
 
 pub fn suggestions(context: &SearchContext) -> impl Iterator<Item = SearchHit> + use<> {
     let ensemble = context.ensemble.cloned();
-    Subpage::ALL.iter().filter_map(move |&page| Some(SearchHit::Subpage { ensemble: ensemble.clone()?, page }))
+    Subpage::ALL
+        .iter()
+        .filter_map(move |&page| Some(SearchHit::Subpage { ensemble: ensemble.clone()?, page }))
 }
 
 /// Returns the open ensemble's znode if the query is a path. Doesn't check that it exists.
@@ -37,15 +40,25 @@ pub fn find(context: &SearchContext, terms: &[String], scorer: Scorer) -> Vec<(u
     let mut hits = global_pages(context, terms);
     hits.extend(znode_actions(context, terms));
     for &page in Subpage::ALL {
-        let Some(names) = remaining_terms(terms, |text| (text.destinations.subpage)(page)) else { continue };
-        hits.extend(ensembles(context, &names, scorer).into_iter().map(|(score, ensemble)| (score, SearchHit::Subpage { ensemble, page })));
-    }
-    for action in ActionKind::MENU {
-        let Some(names) = remaining_terms(terms, |text| [(text.plan.action_title)(action), (text.destinations.action)(action)]) else {
+        let Some(names) = remaining_terms(terms, |text| (text.destinations.subpage)(page)) else {
             continue;
         };
         hits.extend(
-            ensembles(context, &names, scorer).into_iter().map(|(score, ensemble)| (score, SearchHit::Action { ensemble, action })),
+            ensembles(context, &names, scorer)
+                .into_iter()
+                .map(|(score, ensemble)| (score, SearchHit::Subpage { ensemble, page })),
+        );
+    }
+    for action in ActionKind::MENU {
+        let Some(names) = remaining_terms(terms, |text| {
+            [(text.plan.action_title)(action), (text.destinations.action)(action)]
+        }) else {
+            continue;
+        };
+        hits.extend(
+            ensembles(context, &names, scorer)
+                .into_iter()
+                .map(|(score, ensemble)| (score, SearchHit::Action { ensemble, action })),
         );
     }
     hits
@@ -54,10 +67,15 @@ pub fn find(context: &SearchContext, terms: &[String], scorer: Scorer) -> Vec<(u
 fn global_pages(context: &SearchContext, terms: &[String]) -> Vec<(u16, SearchHit)> {
     let mut hits = Vec::new();
     for &page in GlobalPage::ALL {
-        let Some(names) = remaining_terms(terms, |text| (text.destinations.global)(page)) else { continue };
-        let mut clusters = if page.is_per_cluster() { context.clusters.clone() } else { vec![String::new()] };
+        let Some(names) = remaining_terms(terms, |text| (text.destinations.global)(page)) else {
+            continue;
+        };
+        let mut clusters =
+            if page.is_per_cluster() { context.clusters.clone() } else { vec![String::new()] };
         clusters.retain(|cluster| names.iter().all(|name| cluster.contains(name.as_str())));
-        hits.extend(clusters.into_iter().map(|cluster| (GLOBAL_PAGE, SearchHit::Page { page, cluster })));
+        hits.extend(
+            clusters.into_iter().map(|cluster| (GLOBAL_PAGE, SearchHit::Page { page, cluster })),
+        );
     }
     hits
 }
@@ -65,16 +83,30 @@ fn global_pages(context: &SearchContext, terms: &[String]) -> Vec<(u16, SearchHi
 fn znode_actions(context: &SearchContext, terms: &[String]) -> Vec<(u16, SearchHit)> {
     let (Some(ensemble), Some(path)) = (context.ensemble, &context.path) else { return Vec::new() };
     let to_hit = |action: ZnodeAction| {
-        let is_match = remaining_terms(terms, |text| [(text.znode_change.open)(action), "znode"])?.is_empty();
+        let is_match =
+            remaining_terms(terms, |text| [(text.znode_change.open)(action), "znode"])?.is_empty();
         // "Delete" comes before "Delete children".
         let score = SELECTED_ZNODE + u16::from(action != ZnodeAction::Clear);
-        is_match.then(|| (score, SearchHit::Znode { ensemble: ensemble.clone(), path: path.clone(), action: Some(action) }))
+        is_match.then(|| {
+            (
+                score,
+                SearchHit::Znode {
+                    ensemble: ensemble.clone(),
+                    path: path.clone(),
+                    action: Some(action),
+                },
+            )
+        })
     };
     ZnodeAction::ALL.into_iter().filter_map(to_hit).collect()
 }
 
 /// Returns the ensembles that match `names`, or all if there are none.
-fn ensembles(context: &SearchContext, names: &[String], scorer: Scorer) -> Vec<(u16, EnsembleName)> {
+fn ensembles(
+    context: &SearchContext,
+    names: &[String],
+    scorer: Scorer,
+) -> Vec<(u16, EnsembleName)> {
     let scored = context.statuses.iter().filter_map(|status| {
         let is_open = context.ensemble == Some(&status.name);
         let score = match names {
@@ -87,12 +119,25 @@ fn ensembles(context: &SearchContext, names: &[String], scorer: Scorer) -> Vec<(
     scored.collect()
 }
 
-/// Returns the terms that aren't part of a title or its keywords, or `None` if the query doesn't mention either.
-fn remaining_terms(terms: &[String], title: impl Fn(&Messages) -> [&'static str; 2]) -> Option<Vec<String>> {
-    let words = Language::ALL.map(|language| title(Messages::for_language(language)).join(" ")).join(" ").to_lowercase();
+/// Returns the terms that aren't part of a title or its keywords, or `None` if the query doesn't
+/// mention either.
+fn remaining_terms(
+    terms: &[String],
+    title: impl Fn(&Messages) -> [&'static str; 2],
+) -> Option<Vec<String>> {
+    let words = Language::ALL
+        .map(|language| title(Messages::for_language(language)).join(" "))
+        .join(" ")
+        .to_lowercase();
     // Chinese has no spaces between its words.
-    let is_mentioned =
-        |term: &str| if term.is_ascii() { words.split(' ').any(|word| word.starts_with(term)) } else { words.contains(term) };
-    let (mentioned, remaining): (Vec<String>, Vec<String>) = terms.iter().cloned().partition(|term| is_mentioned(term));
+    let is_mentioned = |term: &str| {
+        if term.is_ascii() {
+            words.split(' ').any(|word| word.starts_with(term))
+        } else {
+            words.contains(term)
+        }
+    };
+    let (mentioned, remaining): (Vec<String>, Vec<String>) =
+        terms.iter().cloned().partition(|term| is_mentioned(term));
     mentioned.iter().any(|term| term.len() >= MIN_TERM_BYTES).then_some(remaining)
 }

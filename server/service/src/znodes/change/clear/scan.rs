@@ -16,9 +16,11 @@ use regex::Regex;
 
 use super::super::{MAX_CHANGED_ZNODES, inverse, prepare::MAX_PATH_BYTES};
 
-/// The number of stats after which the search for the newest children gives way to the ensemble's own clients.
+/// The number of stats after which the search for the newest children gives way to the ensemble's
+/// own clients.
 const STATS_PER_ROUND: usize = 2_048;
-/// After this many descendants of a child that stays, listing the parent again is likely to cost less than reading on.
+/// After this many descendants of a child that stays, listing the parent again is likely to cost
+/// less than reading on.
 const MAX_IGNORED_ZNODES: usize = 10_000;
 
 /// A filter, resolved against the children and the time of one moment.
@@ -45,20 +47,27 @@ impl<'a> Selector<'a> {
             names: NamePattern::new(filter),
             kept: Kept::find(session, parent, filter, newest).await?,
             newest,
-            written_before: filter.older_than_s.map(|seconds| now.plus_ms(-1_000 * i64::from(seconds))),
+            written_before: filter
+                .older_than_s
+                .map(|seconds| now.plus_ms(-1_000 * i64::from(seconds))),
         })
     }
 
     fn selects_child(&self, child: &WalkEntry) -> bool {
         let is_new = self.newest.is_some_and(|newest| child.stat.czxid > newest);
         let has_forbidden_children = self.filter.no_children && child.stat.num_children > 0;
-        !is_new && !has_forbidden_children && self.names.matches(child.path.name()) && !self.kept.contains(child.stat.czxid, &child.path)
+        !is_new
+            && !has_forbidden_children
+            && self.names.matches(child.path.name())
+            && !self.kept.contains(child.stat.czxid, &child.path)
     }
 
     /// Returns whether this znode lets the child that contains it be deleted.
     fn allows(&self, stat: &Stat) -> bool {
         let has_forbidden_data = self.filter.no_data && stat.data_length > 0;
-        !stat.is_ephemeral() && !has_forbidden_data && self.written_before.is_none_or(|time| stat.mtime < time)
+        !stat.is_ephemeral()
+            && !has_forbidden_data
+            && self.written_before.is_none_or(|time| stat.mtime < time)
     }
 }
 
@@ -85,7 +94,8 @@ impl NamePattern {
     }
 }
 
-/// The children that stay because they are the newest. Those of one transaction are ordered by name.
+/// The children that stay because they are the newest. Those of one transaction are ordered by
+/// name.
 pub enum Kept {
     Nothing,
     /// This child, and all that were created after it.
@@ -98,8 +108,14 @@ pub enum Kept {
 }
 
 impl Kept {
-    /// Ephemeral and unreadable children don't count towards the number to keep, nor do those created after `created_until`.
-    pub async fn find(session: &Session, parent: &ZnodePath, filter: &ClearFilter, created_until: Option<Zxid>) -> Result<Self, ReadError> {
+    /// Ephemeral and unreadable children don't count towards the number to keep, nor do those
+    /// created after `created_until`.
+    pub async fn find(
+        session: &Session,
+        parent: &ZnodePath,
+        filter: &ClearFilter,
+        created_until: Option<Zxid>,
+    ) -> Result<Self, ReadError> {
         let count = usize::from(filter.keep_newest);
         if count == 0 {
             return Ok(Self::Nothing);
@@ -110,13 +126,15 @@ impl Kept {
         while let Some(next) = range {
             let names = session.names(parent, next).await?;
             for start in (0..names.len()).step_by(STATS_PER_ROUND) {
-                let matching = names.range(start..start + STATS_PER_ROUND).filter(|name| pattern.matches(name));
+                let matching = names
+                    .range(start..start + STATS_PER_ROUND)
+                    .filter(|name| pattern.matches(name));
                 let paths: Vec<ZnodePath> = matching.map(|name| parent.child(name)).collect();
                 session.pause_if_busy().await?;
                 for (path, result) in paths.iter().zip(session.stats_in_bulk(&paths).await?) {
-                    if let Some(stat) =
-                        result.ok().filter(|stat| !stat.is_ephemeral() && created_until.is_none_or(|last| stat.czxid <= last))
-                    {
+                    if let Some(stat) = result.ok().filter(|stat| {
+                        !stat.is_ephemeral() && created_until.is_none_or(|last| stat.czxid <= last)
+                    }) {
                         newest.push(Reverse((stat.czxid, path.name().to_owned())));
                     }
                     if newest.len() > count {
@@ -157,13 +175,20 @@ impl Branch {
     /// Returns `None` if the step keeps the branch from being deleted.
     fn with(mut self, step: Step, selector: &Selector<'_>) -> Option<Self> {
         let Step::Found(znode) = step else { return None };
-        if !selector.allows(&znode.stat) || self.deletes.len() >= MAX_CHANGED_ZNODES || self.path_bytes >= MAX_PATH_BYTES {
+        if !selector.allows(&znode.stat)
+            || self.deletes.len() >= MAX_CHANGED_ZNODES
+            || self.path_bytes >= MAX_PATH_BYTES
+        {
             return None;
         }
         self.path_bytes += znode.path.as_str().len();
         self.data_bytes += znode.bytes().len();
         self.is_too_large_to_undo |= inverse::is_too_large(&znode.stat);
-        self.deletes.push(Write::Delete { path: znode.path, version: znode.stat.version, czxid: Some(znode.stat.czxid) });
+        self.deletes.push(Write::Delete {
+            path: znode.path,
+            version: znode.stat.version,
+            czxid: Some(znode.stat.czxid),
+        });
         Some(self)
     }
 }
@@ -184,7 +209,12 @@ pub struct Scan<'a> {
 
 impl<'a> Scan<'a> {
     /// Begins after the child of this name, or with the first if it is empty.
-    pub async fn start(session: &'a Session, parent: &'a ZnodePath, selector: Selector<'a>, after: &str) -> Result<Self, ReadError> {
+    pub async fn start(
+        session: &'a Session,
+        parent: &'a ZnodePath,
+        selector: Selector<'a>,
+        after: &str,
+    ) -> Result<Self, ReadError> {
         let mut walk = Walk::children_after(session, parent, after).await?;
         let next_child = walk.next(session).await?;
         Ok(Self { session, parent, selector, walk, next_child })
@@ -193,8 +223,10 @@ impl<'a> Scan<'a> {
     pub async fn next(&mut self) -> Result<Option<Child>, ReadError> {
         let Some(child) = self.next_child.take() else { return Ok(None) };
         let path = child.path().clone();
-        let is_selected = matches!(&child, Step::Found(znode) if self.selector.selects_child(znode));
-        let mut branch = if is_selected { Branch::default().with(child, &self.selector) } else { None };
+        let is_selected =
+            matches!(&child, Step::Found(znode) if self.selector.selects_child(znode));
+        let mut branch =
+            if is_selected { Branch::default().with(child, &self.selector) } else { None };
         let mut ignored = 0;
         while let Some(step) = self.walk.next(self.session).await? {
             if step.path().depth() == path.depth() {
@@ -202,7 +234,11 @@ impl<'a> Scan<'a> {
                 break;
             }
             // A child may have got children of its own since its stat was read.
-            branch = if self.selector.filter.no_children { None } else { branch.and_then(|branch| branch.with(step, &self.selector)) };
+            branch = if self.selector.filter.no_children {
+                None
+            } else {
+                branch.and_then(|branch| branch.with(step, &self.selector))
+            };
             ignored += usize::from(branch.is_none());
             if ignored == MAX_IGNORED_ZNODES {
                 self.walk = Walk::children_after(self.session, self.parent, path.name()).await?;
@@ -229,7 +265,8 @@ mod tests {
             (r"a\*", "a.", false),
             ("Run", "run", false),
         ] {
-            let filter = ClearFilter { name_pattern: Some(pattern.into()), ..ClearFilter::default() };
+            let filter =
+                ClearFilter { name_pattern: Some(pattern.into()), ..ClearFilter::default() };
             assert_eq!(NamePattern::new(&filter).matches(name), matches, "{pattern} {name}");
         }
     }

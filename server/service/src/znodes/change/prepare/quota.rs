@@ -23,8 +23,13 @@ pub(crate) async fn writes(
 ) -> Result<Vec<Write>, ZnodeAccessError> {
     let [limits_path, usage_path] = quota::record_paths(path);
     let stats = session.stats(&[limits_path.clone(), usage_path.clone()]).await?;
-    let versions = stats.into_iter().map(|result| if let StatResult::Stat(stat) = result { stat.version } else { -1 }).collect::<Vec<_>>();
-    let [limits_version, usage_version] = versions[..] else { return Err(ReadError::NoResponse(None).into()) };
+    let versions = stats
+        .into_iter()
+        .map(|result| if let StatResult::Stat(stat) = result { stat.version } else { -1 })
+        .collect::<Vec<_>>();
+    let [limits_version, usage_version] = versions[..] else {
+        return Err(ReadError::NoResponse(None).into());
+    };
     check_version(path, version.unwrap_or(limits_version), limits_version)?;
     if limits.is_empty() {
         let records = [(usage_path, usage_version), (limits_path, limits_version)];
@@ -33,18 +38,29 @@ pub(crate) async fn writes(
             .filter(|(_, version)| *version >= 0)
             .map(|(path, version)| Write::Delete { path, version, czxid: None })
             .collect();
-        return if deletes.is_empty() { Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NoQuota)) } else { Ok(deletes) };
+        return if deletes.is_empty() {
+            Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NoQuota))
+        } else {
+            Ok(deletes)
+        };
     }
     let data = quota::encode(limits);
     if limits_version >= 0 {
-        return Ok(vec![Write::Set { path: limits_path, data: Some(data), version: limits_version, czxid: None, final_version: None }]);
+        return Ok(vec![Write::Set {
+            path: limits_path,
+            data: Some(data),
+            version: limits_version,
+            czxid: None,
+            final_version: None,
+        }]);
     }
     if let Some(other) = find_overlapping_quota(session, path).await? {
         return Err(ZnodeAccessError::blocked(&other, ZnodeBlocker::HasQuota));
     }
     let ancestors = quota::storage_path(path).ancestry();
     let result = session.stats(&ancestors).await?;
-    let missing = ancestors.into_iter().zip(result).filter(|(_, result)| *result == StatResult::NotFound);
+    let missing =
+        ancestors.into_iter().zip(result).filter(|(_, result)| *result == StatResult::NotFound);
     let mut creates: Vec<Write> = missing.map(|(path, _)| create(path, Vec::new())).collect();
     creates.push(create(limits_path, data));
     if usage_version < 0 {
@@ -55,17 +71,31 @@ pub(crate) async fn writes(
 }
 
 /// Finds a quota on an ancestor or descendant. ZooKeeper applies only one quota along a path.
-async fn find_overlapping_quota(session: &Session, path: &ZnodePath) -> Result<Option<ZnodePath>, ZnodeAccessError> {
+async fn find_overlapping_quota(
+    session: &Session,
+    path: &ZnodePath,
+) -> Result<Option<ZnodePath>, ZnodeAccessError> {
     if let Some(quota) = session.quota(&path.ancestry()).await? {
         return Ok(Some(quota.path));
     }
     match read_tree(session, &quota::storage_path(path), MAX_SEARCHED_ZNODES).await {
         Err(ZnodeAccessError::Read(ReadError::NoNode)) => Ok(None),
-        below => Ok(below?.iter().find(|znode| quota::is_limits_record(&znode.path)).and_then(|znode| quota::target_path(&znode.path))),
+        below => Ok(below?
+            .iter()
+            .find(|znode| quota::is_limits_record(&znode.path))
+            .and_then(|znode| quota::target_path(&znode.path))),
     }
 }
 
 fn create(path: ZnodePath, data: Vec<u8>) -> Write {
-    let anyone = Acl { scheme: "world".into(), id: "anyone".into(), read: true, write: true, create: true, delete: true, admin: true };
+    let anyone = Acl {
+        scheme: "world".into(),
+        id: "anyone".into(),
+        read: true,
+        write: true,
+        create: true,
+        delete: true,
+        admin: true,
+    };
     Write::create(path, Some(data), vec![anyone])
 }

@@ -22,11 +22,16 @@ const MAX_ACL_BYTES: usize = 8 << 20;
 pub const MAX_PATH_BYTES: usize = 16 << 20;
 
 /// Reads a znode and its descendants, parents first, without data.
-pub(crate) async fn read_tree(session: &Session, path: &ZnodePath, max_znodes: usize) -> Result<Vec<WalkEntry>, ZnodeAccessError> {
+pub(crate) async fn read_tree(
+    session: &Session,
+    path: &ZnodePath,
+    max_znodes: usize,
+) -> Result<Vec<WalkEntry>, ZnodeAccessError> {
     read(session, path, max_znodes, false, |znode| znode.path.as_str().len()).await
 }
 
-/// Reads a subtree with its data. If `is_move`, the paths of the deletes also count towards the size limit.
+/// Reads a subtree with its data. If `is_move`, the paths of the deletes also count towards the
+/// size limit.
 pub(crate) async fn read_for_copy(
     session: &Session,
     from: &ZnodePath,
@@ -64,17 +69,24 @@ async fn read(
         };
         bytes += memory_size(&znode);
         if znodes.len() + 1 + znode.stat.num_children.unsigned_abs() as usize > max_znodes {
-            return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::TooMany { max: max_znodes as u64 }));
+            return Err(ZnodeAccessError::blocked(
+                path,
+                ZnodeBlocker::TooMany { max: max_znodes as u64 },
+            ));
         }
         if bytes > max_bytes {
-            return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::TooManyBytes { max: max_bytes as u64 }));
+            return Err(ZnodeAccessError::blocked(
+                path,
+                ZnodeBlocker::TooManyBytes { max: max_bytes as u64 },
+            ));
         }
         znodes.push(znode);
     }
     if znodes.is_empty() { Err(ReadError::NoNode.into()) } else { Ok(znodes) }
 }
 
-/// Returns the writes that recreate the znodes under `to`, with their ACLs. Skips ephemeral znodes, because a copy has no owning session.
+/// Returns the writes that recreate the znodes under `to`, with their ACLs. Skips ephemeral znodes,
+/// because a copy has no owning session.
 ///
 /// The data is moved out of `znodes`.
 pub(crate) async fn copy_writes(
@@ -83,11 +95,18 @@ pub(crate) async fn copy_writes(
     to: &ZnodePath,
     znodes: &mut [WalkEntry],
 ) -> Result<Vec<Write>, ZnodeAccessError> {
-    let requests: Vec<_> = znodes.iter().filter(|znode| !is_ephemeral(znode)).map(|znode| acl_and_sequence(session, &znode.path)).collect();
+    let requests: Vec<_> = znodes
+        .iter()
+        .filter(|znode| !is_ephemeral(znode))
+        .map(|znode| acl_and_sequence(session, &znode.path))
+        .collect();
     let count = requests.len();
     let acls = join_within_bytes(requests, MAX_ACL_BYTES, |(acl, _)| acl_bytes(acl)).await?;
     if acls.len() < count {
-        return Err(ZnodeAccessError::blocked(from, ZnodeBlocker::TooManyBytes { max: MAX_ACL_BYTES as u64 }));
+        return Err(ZnodeAccessError::blocked(
+            from,
+            ZnodeBlocker::TooManyBytes { max: MAX_ACL_BYTES as u64 },
+        ));
     }
     let create = |(znode, (acl, sequence)): (&mut WalkEntry, (Vec<Acl>, u32))| {
         let path = znode.path.rebase(from, to)?;
@@ -102,11 +121,20 @@ pub(crate) async fn copy_writes(
             final_version,
         })
     };
-    Ok(znodes.iter_mut().filter(|znode| !is_ephemeral(znode)).zip(acls).filter_map(create).collect())
+    Ok(znodes
+        .iter_mut()
+        .filter(|znode| !is_ephemeral(znode))
+        .zip(acls)
+        .filter_map(create)
+        .collect())
 }
 
-/// Reads a znode's ACL and sequence counter. Call this after listing its children, so that the counter exceeds all their numbers.
-async fn acl_and_sequence(session: &Session, path: &ZnodePath) -> Result<(Vec<Acl>, u32), ZnodeAccessError> {
+/// Reads a znode's ACL and sequence counter. Call this after listing its children, so that the
+/// counter exceeds all their numbers.
+async fn acl_and_sequence(
+    session: &Session,
+    path: &ZnodePath,
+) -> Result<(Vec<Acl>, u32), ZnodeAccessError> {
     let (acl, stat) = session.acl_and_stat(path).await?;
     Ok((require_unmasked(path, acl)?, stat.next_sequence()))
 }

@@ -31,14 +31,16 @@ impl ActivePoll<'_> {
         }
     }
 
-    /// Queries the voting view. If a network policy drops packets, each attempt costs the full timeout, so a calm ensemble isn't retried
-    /// for a while.
+    /// Queries the voting view. If a network policy drops packets, each attempt costs the full
+    /// timeout, so a calm ensemble isn't retried for a while.
     async fn query_view(&mut self) -> Option<Vec<MyId>> {
         if self.is_routine && self.is_admin_unreachable() {
             return None;
         }
         let started_at = Instant::now();
-        let view = self.query_admin(|stream, limit| Box::pin(admin_server::voting_view(stream, limit))).await;
+        let view = self
+            .query_admin(|stream, limit| Box::pin(admin_server::voting_view(stream, limit)))
+            .await;
         if view.is_none() && started_at.elapsed() >= self.request_timeout {
             self.mark_admin_unreachable();
         }
@@ -46,7 +48,13 @@ impl ActivePoll<'_> {
     }
 
     fn should_query_view(&self) -> bool {
-        self.poll.is_leader || self.prober.state.statuses.find(&self.poll.name).is_some_and(|row| row.status.leader.is_none())
+        self.poll.is_leader
+            || self
+                .prober
+                .state
+                .statuses
+                .find(&self.poll.name)
+                .is_some_and(|row| row.status.leader.is_none())
     }
 
     async fn query_mntr(&mut self) -> Option<(Mntr, Source)> {
@@ -64,7 +72,9 @@ impl ActivePoll<'_> {
     }
 
     async fn query_monitor(&mut self) -> Option<(Mntr, Source)> {
-        let response = self.query_admin(|stream, limit| Box::pin(admin_server::monitor(stream, limit))).await?;
+        let response = self
+            .query_admin(|stream, limit| Box::pin(admin_server::monitor(stream, limit)))
+            .await?;
         response.map(|mntr| (mntr, Source::AdminServer))
     }
 }

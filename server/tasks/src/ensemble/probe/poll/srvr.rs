@@ -16,14 +16,16 @@ use crate::ensemble::probe::open;
 const VALID_INTERVALS: i64 = 4;
 
 impl ActivePoll<'_> {
-    /// Polls `srvr` and records the response. A calm ensemble's status is recomputed once per interval, when its leader responds. Any
-    /// change recomputes it immediately.
+    /// Polls `srvr` and records the response. A calm ensemble's status is recomputed once per
+    /// interval, when its leader responds. Any change recomputes it immediately.
     pub(super) async fn poll_srvr(&mut self) -> Option<Mode> {
         let prober = self.prober;
         let started_at = Instant::now();
         let (mut response, mut source) = self.query_srvr().await;
         // A mesh's sidecar doesn't refuse a connection, but ends it.
-        if matches!(response, ProbeOutcome::Refused | ProbeOutcome::TimedOut) && Box::pin(self.find_tls_port()).await {
+        if matches!(response, ProbeOutcome::Refused | ProbeOutcome::TimedOut)
+            && Box::pin(self.find_tls_port()).await
+        {
             (response, source) = Box::pin(self.query_srvr()).await;
         }
         prober.metrics.record_probe(
@@ -31,8 +33,10 @@ impl ActivePoll<'_> {
             matches!(response, ProbeOutcome::Serving { .. } | ProbeOutcome::NotServing),
             started_at.elapsed(),
         );
-        let mode = if let ProbeOutcome::Serving { mode, .. } = &response { Some(*mode) } else { None };
-        let valid_for_ms = VALID_INTERVALS * i64::try_from(prober.config.srvr_interval_ms).unwrap_or(i64::MAX / VALID_INTERVALS);
+        let mode =
+            if let ProbeOutcome::Serving { mode, .. } = &response { Some(*mode) } else { None };
+        let valid_for_ms = VALID_INTERVALS
+            * i64::try_from(prober.config.srvr_interval_ms).unwrap_or(i64::MAX / VALID_INTERVALS);
         let Poll { name, target, uid, is_leader, .. } = &self.poll;
         let now = prober.clock.now();
         let is_unchanged = prober.state.update_probe_of(name, &target.pod, uid, |probe| {
@@ -67,17 +71,21 @@ impl ActivePoll<'_> {
             Ok(stream) => four_letter::srvr(stream, self.request_timeout).await,
             Err(error) => return (open::map_error(error), Source::Srvr),
         };
-        // A leader that accepts no clients (`leaderServes=no`) reports that it isn't serving, but its AdminServer reports the real state.
-        let needs_fallback =
-            matches!(result, Ok(ProbeOutcome::NotServing) | Err(CommandError::NotWhitelisted | CommandError::InvalidResponse(_)));
+        // A leader that accepts no clients (`leaderServes=no`) reports that it isn't serving, but
+        // its AdminServer reports the real state.
+        let needs_fallback = matches!(
+            result,
+            Ok(ProbeOutcome::NotServing)
+                | Err(CommandError::NotWhitelisted | CommandError::InvalidResponse(_))
+        );
         if needs_fallback && let Some(response) = self.query_stats().await {
             return (response, Source::AdminServer);
         }
         (result.unwrap_or_else(|error| error.to_outcome()), Source::Srvr)
     }
 
-    /// Queries a TLS-only member. Prefers the AdminServer, which reports the same without a handshake. A TLS failure says nothing about the
-    /// member's health.
+    /// Queries a TLS-only member. Prefers the AdminServer, which reports the same without a
+    /// handshake. A TLS failure says nothing about the member's health.
     async fn query_tls_member(&mut self) -> (ProbeOutcome, Source) {
         if !self.is_admin_unreachable() {
             match self.query_stats().await {
@@ -86,18 +94,23 @@ impl ActivePoll<'_> {
             }
         }
         let response = match self.open_client_port().await {
-            Ok(stream) => four_letter::srvr(stream, self.request_timeout)
-                .await
-                .unwrap_or_else(|error| ProbeOutcome::NoRoute(format!("its client port speaks only TLS: {error}"))),
+            Ok(stream) => {
+                four_letter::srvr(stream, self.request_timeout).await.unwrap_or_else(|error| {
+                    ProbeOutcome::NoRoute(format!("its client port speaks only TLS: {error}"))
+                })
+            }
             Err(error) => open::map_error(error),
         };
         if let ProbeOutcome::NoRoute(cause) = &response
             && self.recent_tls_failure().is_none()
         {
             let failure = (self.prober.clock.now(), cause.clone());
-            self.prober
-                .state
-                .update_probe_of(&self.poll.name, &self.poll.target.pod, &self.poll.uid, |probe| probe.tls_failure = Some(failure));
+            self.prober.state.update_probe_of(
+                &self.poll.name,
+                &self.poll.target.pod,
+                &self.poll.uid,
+                |probe| probe.tls_failure = Some(failure),
+            );
         }
         if matches!(response, ProbeOutcome::NoRoute(_)) && self.poll.admin_port.is_some() {
             // The AdminServer may only have been starting, and it is the last option.
@@ -108,7 +121,8 @@ impl ActivePoll<'_> {
         (response, Source::Srvr)
     }
 
-    /// Looks for a TLS port if the client port refuses connections and has never responded. Returns whether it found one.
+    /// Looks for a TLS port if the client port refuses connections and has never responded. Returns
+    /// whether it found one.
     async fn find_tls_port(&mut self) -> bool {
         let state = &self.prober.state;
         let Some(observed) = state.observed(&self.poll.name) else { return false };
@@ -118,11 +132,18 @@ impl ActivePoll<'_> {
         for &port in &observed.startup.tls_candidates {
             let Ok(stream) = self.open(port).await else { continue };
             // A server that was starting may have opened both ports by now.
-            if tls::detect(self.meter.track_new(stream), self.request_timeout).await == Some(true) && self.is_client_port_closed().await {
-                state.update_probe_of(&self.poll.name, &self.poll.target.pod, &self.poll.uid, |probe| {
-                    probe.tls_only = Some(true);
-                    probe.tls_port = Some(port);
-                });
+            if tls::detect(self.meter.track_new(stream), self.request_timeout).await == Some(true)
+                && self.is_client_port_closed().await
+            {
+                state.update_probe_of(
+                    &self.poll.name,
+                    &self.poll.target.pod,
+                    &self.poll.uid,
+                    |probe| {
+                        probe.tls_only = Some(true);
+                        probe.tls_port = Some(port);
+                    },
+                );
                 return true;
             }
         }
@@ -131,10 +152,14 @@ impl ActivePoll<'_> {
 
     async fn is_client_port_closed(&mut self) -> bool {
         let Ok(stream) = self.open(self.poll.target.port).await else { return true };
-        matches!(four_letter::srvr(stream, self.request_timeout).await, Err(CommandError::UnexpectedEof(0) | CommandError::Io(_)))
+        matches!(
+            four_letter::srvr(stream, self.request_timeout).await,
+            Err(CommandError::UnexpectedEof(0) | CommandError::Io(_))
+        )
     }
 
-    /// Queries the AdminServer if it is preferred. Accepts only a serving response; any other state must come from the client port.
+    /// Queries the AdminServer if it is preferred. Accepts only a serving response; any other state
+    /// must come from the client port.
     async fn try_admin_server(&mut self) -> Option<ProbeOutcome> {
         if !self.prefers_admin_server() {
             return None;
@@ -154,7 +179,12 @@ impl ActivePoll<'_> {
     async fn detect_tls(&mut self) {
         let state = &self.prober.state;
         let clock = self.prober.clock;
-        if !state.should_try_tls(&self.poll.name, &self.poll.target.pod, &self.poll.uid, clock.now()) {
+        if !state.should_try_tls(
+            &self.poll.name,
+            &self.poll.target.pod,
+            &self.poll.uid,
+            clock.now(),
+        ) {
             return;
         }
         let Ok(stream) = self.open_client_port().await else { return };

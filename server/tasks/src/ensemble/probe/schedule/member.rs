@@ -62,8 +62,16 @@ impl MemberSchedule {
         }
     }
 
-    /// Updates the schedule from the observed ensemble. A changed pod is polled immediately, or right after a poll that is in progress.
-    pub fn update(&mut self, observed: &Arc<ObservedEnsemble>, index: usize, facts: &PodFacts, poll_now: bool, now: Instant) {
+    /// Updates the schedule from the observed ensemble. A changed pod is polled immediately, or
+    /// right after a poll that is in progress.
+    pub fn update(
+        &mut self,
+        observed: &Arc<ObservedEnsemble>,
+        index: usize,
+        facts: &PodFacts,
+        poll_now: bool,
+        now: Instant,
+    ) {
         if !self.is_same_container(&facts.uid, facts.restarts) {
             self.connection = None;
             self.conf_attempts_left = MAX_CONF_ATTEMPTS;
@@ -100,14 +108,27 @@ impl MemberSchedule {
     }
 
     /// Records a finished poll, and schedules the next commands after the given delays.
-    pub fn finish(&mut self, report: Report, srvr_after: Duration, mntr_after: Duration, slack: Slack, now: Instant) {
+    pub fn finish(
+        &mut self,
+        report: Report,
+        srvr_after: Duration,
+        mntr_after: Duration,
+        slack: Slack,
+        now: Instant,
+    ) {
         self.busy_since = None;
         // Only a ready pod's response stays valid for more than four intervals.
-        let allows_slack = report.was_routine && self.facts().is_some_and(|facts| facts.ready) && !self.needs_repoll;
+        let allows_slack = report.was_routine
+            && self.facts().is_some_and(|facts| facts.ready)
+            && !self.needs_repoll;
         let poll = report.poll;
         if self.is_same_container(&poll.uid, poll.restarts) {
             self.connection = poll.connection;
-            self.conf_attempts_left = if report.has_conf { 0 } else { self.conf_attempts_left.saturating_sub(poll.conf.into()) };
+            self.conf_attempts_left = if report.has_conf {
+                0
+            } else {
+                self.conf_attempts_left.saturating_sub(poll.conf.into())
+            };
         }
         if poll.srvr {
             // It takes a second poll to tell a member that is down from one that was busy.
@@ -116,7 +137,8 @@ impl MemberSchedule {
             if report.mode.is_some() && report.mode != self.mode {
                 self.mntr_at = now;
             }
-            // Outside Kubernetes, nothing else shows that the server may have restarted with other settings.
+            // Outside Kubernetes, nothing else shows that the server may have restarted with other
+            // settings.
             if has_just_stopped && self.observed.addresses.is_some() {
                 self.conf_attempts_left = MAX_CONF_ATTEMPTS;
             }
@@ -132,9 +154,12 @@ impl MemberSchedule {
         }
     }
 
-    /// Returns the due poll, if any. None is due while another is running, or while the budget is used beyond `burst_limit`.
+    /// Returns the due poll, if any. None is due while another is running, or while the budget is
+    /// used beyond `burst_limit`.
     pub fn take_due(&mut self, now: Instant, burst_limit: Instant) -> Option<Poll> {
-        if self.budget_used_until > burst_limit || self.busy_since.is_some_and(|since| since + POLL_LOST_AFTER > now) {
+        if self.budget_used_until > burst_limit
+            || self.busy_since.is_some_and(|since| since + POLL_LOST_AFTER > now)
+        {
             return None;
         }
         let srvr_at = self.srvr_at + self.slack.srvr;

@@ -22,7 +22,12 @@ fn ensemble(name: &str, uids: &[&str]) -> Arc<ObservedEnsemble> {
         pod: format!("{name}-{ordinal}"),
         is_desired: true,
         peer_type: PeerType::Participant,
-        facts: Some(Arc::new(PodFacts { uid: (*uid).into(), phase: "Running".into(), ready: true, ..PodFacts::default() })),
+        facts: Some(Arc::new(PodFacts {
+            uid: (*uid).into(),
+            phase: "Running".into(),
+            ready: true,
+            ..PodFacts::default()
+        })),
         volume: None,
         mounts: Default::default(),
         names: Default::default(),
@@ -79,7 +84,11 @@ fn new_schedule() -> PollSchedule {
     PollSchedule::new(&ProbeConfig::default())
 }
 
-fn due_polls(schedule: &mut PollSchedule, ensembles: &[Arc<ObservedEnsemble>], now: Instant) -> Vec<Poll> {
+fn due_polls(
+    schedule: &mut PollSchedule,
+    ensembles: &[Arc<ObservedEnsemble>],
+    now: Instant,
+) -> Vec<Poll> {
     schedule.update(ensembles, &HashSet::new(), now);
     schedule.due(now)
 }
@@ -186,8 +195,15 @@ fn poll_requests_respect_budget_without_starving() {
             schedule.finish(report(poll, Some(Mode::Leader)), INTERVAL, now);
         }
     }
-    assert!(3 * polls.len() as u32 <= ProbeConfig::default().budget(1).max, "{} polls", polls.len());
-    assert!(polls.len() >= 100 && polls.windows(2).all(|pair| pair[1] - pair[0] < Duration::from_secs(1)));
+    assert!(
+        3 * polls.len() as u32 <= ProbeConfig::default().budget(1).max,
+        "{} polls",
+        polls.len()
+    );
+    assert!(
+        polls.len() >= 100
+            && polls.windows(2).all(|pair| pair[1] - pair[0] < Duration::from_secs(1))
+    );
 }
 
 #[test]
@@ -204,21 +220,32 @@ fn conf_is_requested_once_per_server_start() {
             schedule.finish(report(poll, Some(Mode::Follower)), INTERVAL, now);
         }
         assert_eq!(conf_requests, 1);
-        Arc::make_mut(&mut orders[0]).members[0].facts.as_mut().map(Arc::make_mut).unwrap().restarts += 1;
+        Arc::make_mut(&mut orders[0]).members[0]
+            .facts
+            .as_mut()
+            .map(Arc::make_mut)
+            .unwrap()
+            .restarts += 1;
     }
 }
 
-/// Sets up two members in a fleet of 4,000. Their last polls were routine and ended at the returned time.
+/// Sets up two members in a fleet of 4,000. Their last polls were routine and ended at the returned
+/// time.
 fn calm_in_a_large_fleet() -> (PollSchedule, [Arc<ObservedEnsemble>; 2], Instant) {
     let mut others = ensemble("others", &["x"]);
-    Arc::make_mut(&mut others).members = vec![ObservedMember { facts: None, ..others.members[0].clone() }; 3_998];
+    Arc::make_mut(&mut others).members =
+        vec![ObservedMember { facts: None, ..others.members[0].clone() }; 3_998];
     let mut schedule = new_schedule();
     let fleet = [ensemble("orders", &["a", "b"]), others];
     let mut now = Instant::now();
     for was_routine in [false, false, true] {
         now += INTERVAL * 2;
         for poll in due_polls(&mut schedule, &fleet, now) {
-            schedule.finish(Report { was_routine, ..report(poll, Some(Mode::Follower)) }, INTERVAL, now);
+            schedule.finish(
+                Report { was_routine, ..report(poll, Some(Mode::Follower)) },
+                INTERVAL,
+                now,
+            );
         }
     }
     (schedule, fleet, now)
@@ -237,19 +264,36 @@ fn page_view_or_member_change_clears_slack() {
     let later = now + INTERVAL * 3;
     schedule.mark_viewed(&fleet[0].name, later);
     let polls = due_polls(&mut schedule, &fleet, later);
-    assert_eq!(polls.iter().map(|poll| poll.due_at).collect::<Vec<_>>(), [later; 2], "they are due, and not late");
+    assert_eq!(
+        polls.iter().map(|poll| poll.due_at).collect::<Vec<_>>(),
+        [later; 2],
+        "they are due, and not late"
+    );
 
     let (mut schedule, [_, others], now) = calm_in_a_large_fleet();
     assert!(
-        due_polls(&mut schedule, &[ensemble("orders", &["a", "b"]), others.clone()], now + INTERVAL * 2).is_empty(),
+        due_polls(
+            &mut schedule,
+            &[ensemble("orders", &["a", "b"]), others.clone()],
+            now + INTERVAL * 2
+        )
+        .is_empty(),
         "they were only read again"
     );
-    assert_eq!(due_polls(&mut schedule, &[ensemble("orders", &["a", "c"]), others], now + INTERVAL * 2).len(), 2);
+    assert_eq!(
+        due_polls(&mut schedule, &[ensemble("orders", &["a", "c"]), others], now + INTERVAL * 2)
+            .len(),
+        2
+    );
 
     let (mut schedule, fleet, now) = calm_in_a_large_fleet();
     let now = now + INTERVAL * 5;
     let mut polls = due_polls(&mut schedule, &fleet, now);
-    schedule.finish(Report { was_routine: true, ..report(polls.remove(0), Some(Mode::Follower)) }, INTERVAL, now);
+    schedule.finish(
+        Report { was_routine: true, ..report(polls.remove(0), Some(Mode::Follower)) },
+        INTERVAL,
+        now,
+    );
     schedule.finish(report(polls.remove(0), None), INTERVAL, now);
     assert_eq!(due_polls(&mut schedule, &fleet, now + INTERVAL * 2).len(), 2);
 }

@@ -16,8 +16,8 @@ pub enum Stage {
     Stopped,
     /// Its member can't start from a new template.
     Broken,
-    /// The change needs three members, OpenSaola, expandable volumes or a real start script. Its plan shows the policy, but submitting it
-    /// ends with this problem.
+    /// The change needs three members, OpenSaola, expandable volumes or a real start script. Its
+    /// plan shows the policy, but submitting it ends with this problem.
     Blocked(&'static str),
 }
 
@@ -54,9 +54,15 @@ pub const CHANGES: &[Change] = &[
         action: Action::ZnodeWrite,
         verb: Verb::ZnodeWrite,
         stage: WithZnodes,
-        plans: &["/ensembles/{e}/znodes/write?path=/t/a", "/ui/get_znode_change?{n}&deed=write&form[path]=/t/a"],
+        plans: &[
+            "/ensembles/{e}/znodes/write?path=/t/a",
+            "/ui/get_znode_change?{n}&deed=write&form[path]=/t/a",
+        ],
         form: ("/ensembles/{e}/znodes/write", "path=/t/a&data=new&version=0"),
-        rest: Some(("/api/v1/ensembles/{e}/znode/write", r#"{"path":"/t/a","text":"new","version":0,"reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/ensembles/{e}/znode/write",
+            r#"{"path":"/t/a","text":"new","version":0,"reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::ZnodeWrite,
@@ -64,7 +70,10 @@ pub const CHANGES: &[Change] = &[
         stage: WithZnodes,
         plans: &[],
         form: ("/ensembles/{e}/znodes/acl", "path=/t/a&acl=world:anyone:ra&version=0&lockout=yes"),
-        rest: Some(("/api/v1/ensembles/{e}/znode/acl", r#"{"path":"/t/a","acl":["world:anyone:ra"],"version":0,"reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/ensembles/{e}/znode/acl",
+            r#"{"path":"/t/a","acl":["world:anyone:ra"],"version":0,"reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::ZnodeWrite,
@@ -72,7 +81,10 @@ pub const CHANGES: &[Change] = &[
         stage: WithZnodes,
         plans: &[],
         form: ("/ensembles/{e}/znodes/quota", "path=/t/a&znodes=5"),
-        rest: Some(("/api/v1/ensembles/{e}/znode/quota", r#"{"path":"/t/a","znodes":5,"reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/ensembles/{e}/znode/quota",
+            r#"{"path":"/t/a","znodes":5,"reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::ZnodeWrite,
@@ -80,7 +92,10 @@ pub const CHANGES: &[Change] = &[
         stage: WithZnodes,
         plans: &[],
         form: ("/ensembles/{e}/znodes/copy", "path=/t/a&to=/t/b"),
-        rest: Some(("/api/v1/ensembles/{e}/znode/copy", r#"{"path":"/t/a","to":"/t/b","reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/ensembles/{e}/znode/copy",
+            r#"{"path":"/t/a","to":"/t/b","reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::ZnodeWrite,
@@ -88,13 +103,19 @@ pub const CHANGES: &[Change] = &[
         stage: WithZnodes,
         plans: &[],
         form: ("/ensembles/{e}/znodes/import", r#"lines={"path":"/t/b","text":"new"}"#),
-        rest: Some(("/api/v1/ensembles/{e}/znode/import", r#"{"znodes":[{"path":"/t/b","text":"new"}],"reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/ensembles/{e}/znode/import",
+            r#"{"znodes":[{"path":"/t/b","text":"new"}],"reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::ZnodeWrite,
         verb: Verb::ZnodeWrite,
         stage: WithZnodes,
-        plans: &["/ensembles/{e}/znodes/compare?path=/t/a&other=/t/c", "/ui/compare_znodes?{n}&query[path]=/t/a&query[other]=/t/c"],
+        plans: &[
+            "/ensembles/{e}/znodes/compare?path=/t/a&other=/t/c",
+            "/ui/compare_znodes?{n}&query[path]=/t/a&query[other]=/t/c",
+        ],
         form: ("/ensembles/{e}/znodes/carry", "path=/t/a&other=/t/c&on="),
         rest: None,
     },
@@ -104,13 +125,19 @@ pub const CHANGES: &[Change] = &[
         stage: WithZnodes,
         plans: &[],
         form: ("/ensembles/{e}/znodes/move", "path=/t/a&to=/t/b"),
-        rest: Some(("/api/v1/ensembles/{e}/znode/move", r#"{"path":"/t/a","to":"/t/b","reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/ensembles/{e}/znode/move",
+            r#"{"path":"/t/a","to":"/t/b","reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::ZnodeDelete,
         verb: Verb::ZnodeDelete,
         stage: WithZnodes,
-        plans: &["/ensembles/{e}/znodes/delete?path=/t/a", "/ui/get_znode_change?{n}&deed=delete&form[path]=/t/a"],
+        plans: &[
+            "/ensembles/{e}/znodes/delete?path=/t/a",
+            "/ui/get_znode_change?{n}&deed=delete&form[path]=/t/a",
+        ],
         form: ("/ensembles/{e}/znodes/delete", "path=/t/a&version=0"),
         rest: Some(("/api/v1/ensembles/{e}/znode/delete", r#"{"path":"/t/a","reason":"x"}"#)),
     },
@@ -120,7 +147,10 @@ pub const CHANGES: &[Change] = &[
         stage: WithZnodes,
         plans: &[],
         form: ("/ensembles/{e}/znodes/clear", "path=/t&batch=10&typed=t"),
-        rest: Some(("/api/v1/ensembles/{e}/znode/clear", r#"{"path":"/t","confirm":"t","reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/ensembles/{e}/znode/clear",
+            r#"{"path":"/t","confirm":"t","reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::ZnodeDelete,
@@ -134,7 +164,10 @@ pub const CHANGES: &[Change] = &[
         action: Action::Delete,
         verb: Verb::Configure,
         stage: Running,
-        plans: &["/objects/{e}/hide", "/ui/plan_object?query[cluster]=test&query[namespace]={ns}&query[name]=zk&query[deed]=hide"],
+        plans: &[
+            "/objects/{e}/hide",
+            "/ui/plan_object?query[cluster]=test&query[namespace]={ns}&query[name]=zk&query[deed]=hide",
+        ],
         form: ("/objects/{e}/hide", "typed=zk"),
         rest: Some(("/api/v1/objects/{e}/hide", r#"{"reason":"x"}"#)),
     },
@@ -146,7 +179,10 @@ pub const CHANGES: &[Change] = &[
             "/create?cluster=test&namespace={ns}&name=new&members=1&version=3.9.7&review=yes",
             "/ui/get_create?form[cluster]=test&form[namespace]={ns}&form[name]=new&form[members]=1&form[version]=3.9.7&form[review]=yes",
         ],
-        form: ("/create", "cluster=test&namespace={ns}&name=new&members=1&version=3.9.7&review=yes"),
+        form: (
+            "/create",
+            "cluster=test&namespace={ns}&name=new&members=1&version=3.9.7&review=yes",
+        ),
         rest: Some((
             "/api/v1/ensembles",
             r#"{"cluster":"test","namespace":"{ns}","name":"new","members":1,"version":"3.9.7","reason":"x"}"#,
@@ -156,9 +192,15 @@ pub const CHANGES: &[Change] = &[
         action: Action::Restart,
         verb: Verb::Restart,
         stage: Running,
-        plans: &["/bulk?e={e}&action=restart&review=yes", "/ui/get_bulk?query=e%3D{e}%26action%3Drestart%26review%3Dyes"],
+        plans: &[
+            "/bulk?e={e}&action=restart&review=yes",
+            "/ui/get_bulk?query=e%3D{e}%26action%3Drestart%26review%3Dyes",
+        ],
         form: ("/bulk", "e={e}&action=restart"),
-        rest: Some(("/api/v1/bulk-changes", r#"{"ensembles":["{e}"],"action":"restart","reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/bulk-changes",
+            r#"{"ensembles":["{e}"],"action":"restart","reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::Restart,
@@ -188,7 +230,10 @@ pub const CHANGES: &[Change] = &[
         action: Action::Scale,
         verb: Verb::Scale,
         stage: Blocked("blocked"),
-        plans: &["/ensembles/{e}/expand-volumes?storage=1Gi&review=yes", "/ui/get_expand_volumes?{n}&form[storage]=1Gi&form[review]=yes"],
+        plans: &[
+            "/ensembles/{e}/expand-volumes?storage=1Gi&review=yes",
+            "/ui/get_expand_volumes?{n}&form[storage]=1Gi&form[review]=yes",
+        ],
         form: ("/ensembles/{e}/expand-volumes", "storage=1Gi"),
         rest: Some(("/api/v1/ensembles/{e}/expand-volumes", r#"{"storage":"1Gi","reason":"x"}"#)),
     },
@@ -196,7 +241,10 @@ pub const CHANGES: &[Change] = &[
         action: Action::Configure,
         verb: Verb::Admin,
         stage: Blocked("blocked"),
-        plans: &["/ensembles/{e}/security?tls=menagerie&review=yes", "/ui/get_security?{n}&form[tls]=menagerie&form[review]=yes"],
+        plans: &[
+            "/ensembles/{e}/security?tls=menagerie&review=yes",
+            "/ui/get_security?{n}&form[tls]=menagerie&form[review]=yes",
+        ],
         form: ("/ensembles/{e}/security", "tls=menagerie&typed=zk"),
         rest: Some(("/api/v1/ensembles/{e}/security", r#"{"tls":"menagerie","reason":"x"}"#)),
     },
@@ -220,7 +268,10 @@ pub const CHANGES: &[Change] = &[
         action: Action::Restore,
         verb: Verb::Admin,
         stage: Blocked("blocked"),
-        plans: &["/ensembles/{e}/restore?time=2027-01-01&review=yes", "/ui/get_restore?{n}&form[time]=2027-01-01&form[review]=yes"],
+        plans: &[
+            "/ensembles/{e}/restore?time=2027-01-01&review=yes",
+            "/ui/get_restore?{n}&form[time]=2027-01-01&form[review]=yes",
+        ],
         form: ("/ensembles/{e}/restore", "time=2027-01-01&typed=zk"),
         rest: Some(("/api/v1/ensembles/{e}/restore", r#"{"time":"2027-01-01","reason":"x"}"#)),
     },
@@ -273,7 +324,10 @@ pub const CHANGES: &[Change] = &[
             "/ui/get_configure?{n}&form[typed][0][key]=syncLimit&form[typed][0][value]=7&form[review]=yes",
         ],
         form: ("/ensembles/{e}/configure", "syncLimit=7"),
-        rest: Some(("/api/v1/ensembles/{e}/configure", r#"{"settings":{"syncLimit":7},"reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/ensembles/{e}/configure",
+            r#"{"settings":{"syncLimit":7},"reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::PodTemplate,
@@ -284,7 +338,10 @@ pub const CHANGES: &[Change] = &[
             "/ui/get_pod_template?{n}&form[typed][0][key]=cpu&form[typed][0][value]=30m&form[review]=yes",
         ],
         form: ("/ensembles/{e}/pod-template", "cpu=30m"),
-        rest: Some(("/api/v1/ensembles/{e}/pod-template", r#"{"fields":{"cpu":"30m"},"reason":"x"}"#)),
+        rest: Some((
+            "/api/v1/ensembles/{e}/pod-template",
+            r#"{"fields":{"cpu":"30m"},"reason":"x"}"#,
+        )),
     },
     Change {
         action: Action::Stop,
