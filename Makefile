@@ -87,10 +87,10 @@ incidents: ## provoke real faults, check the named cause and follow the advice; 
 	@$(TIERS)/cluster.sh incidents $(NAMES)
 
 harm: ## run random operations under random faults, verified by querying the members directly; SEED=n replays a run; OPERATIONS=n (default 500)
-	@$(LOCAL)/harm.sh run
+	@$(LOCAL)/chaos.sh run
 
 harm-down: ## clean up after an interrupted `make harm`
-	@$(LOCAL)/harm.sh down
+	@$(LOCAL)/chaos.sh down
 
 bench: ## benchmark a release build with 1,000 ensembles; reports ratios to baselines, and is not a timed test
 	@$(LOCAL)/bench.sh run

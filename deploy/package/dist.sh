@@ -95,7 +95,7 @@ if [ "$profile" != dev ]; then need brotli "Install it: apt-get install brotli";
 ready_for_page
 rm -rf "$out"
 mkdir -p "$out"
-step "Program and page" "$LOCAL/build.sh" "$profile"
+step "Program and page" "$REPO/scripts/build.sh" "$profile"
 step "Image" "$REPO/deploy/package/image.sh" "$program" "$out/menagerie-$version-image-$machine.tar" "docker.io/library/menagerie:$version"
 if [ "${2:-}" = image ]; then ls -l "$out"; exit; fi
 step "cargo-cyclonedx" "$LOCAL/tools.sh" cargo-cyclonedx

@@ -7,7 +7,7 @@ program=$1 archive=$2
 shift 2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-. "$LOCAL/images/oci.sh"
+. "$REPO/deploy/package/oci.sh"
 
 root=$work/root
 mkdir -p "$root/etc/ssl/certs"

@@ -10,7 +10,7 @@ need busybox "Run end2end/local/packages.sh"
 mkdir -p "$MENAGERIE_CACHE"
 work=$(mktemp -d "$MENAGERIE_CACHE/.images-XXXXXX")
 trap 'rm -rf "$work"' EXIT
-. "$LOCAL/images/oci.sh"
+. "$REPO/deploy/package/oci.sh"
 . "$LOCAL/images/base.sh"
 . "$LOCAL/images/classes.sh"
 . "$LOCAL/images/jars.sh"

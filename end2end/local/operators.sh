@@ -23,7 +23,7 @@ mkdir -p operator/bin
 go build -trimpath -gcflags='all=-dwarf=false -l' -ldflags='-s -w' -o operator/bin/zookeeper-operator "$module"
 cat "$folder/config/crd/bases/zookeeper.pravega.io_zookeeperclusters.yaml" >"$OPERATORS/zookeeperclusters.yaml"
 
-. "$LOCAL/images/oci.sh"
+. "$REPO/deploy/package/oci.sh"
 # The second name is the one that the platform's package makes of a registry and a project.
 for name in "docker.io/local/zookeeper-operator:$PRAVEGA_OPERATOR_VERSION" saola.local/middleware/zookeeper-operator:v1.3.0; do
   image "$name" '' '"zookeeper-operator"' / "PATH=/bin" "$work/operator"

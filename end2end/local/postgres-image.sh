@@ -6,7 +6,7 @@ set -euo pipefail
 archive=$1 name=$2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-. "$LOCAL/images/oci.sh"
+. "$REPO/deploy/package/oci.sh"
 
 version=$(find /usr/lib/postgresql -mindepth 1 -maxdepth 1 -printf '%f\n' | sort -n | tail -n 1)
 programs=/usr/lib/postgresql/$version

@@ -27,7 +27,7 @@ packages() {
 # harm: the short form of `make harm`, with the same operations and faults each time. What has begun after two minutes still comes to its end.
 harm() {
   export MENAGERIE_HARM_INDEX=$((FIRST_NODE_INDEX + 4))
-  SEED=${SEED:-1} OPERATIONS=20 KILLS=8 MINUTES=2 "$LOCAL/harm.sh" run --ensembles own,others --each 2
+  SEED=${SEED:-1} OPERATIONS=20 KILLS=8 MINUTES=2 "$LOCAL/chaos.sh" run --ensembles own,others --each 2
 }
 
 # crates: each library alone. In a build of the workspace, a crate also gets the features that only other crates ask for.

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # build.sh dev|release|dist: the panel, its page, the demo's clients and the stand-in for OpenSaola's operator, into cargo's target folder.
 set -euo pipefail
-. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/../end2end/local/lib.sh"
 profile=${1:?dev, release or dist}
 cd "$REPO"
 if [ "$profile" != dev ]; then
