@@ -2,15 +2,16 @@
 # build.sh dev|release: the page as the server hands it out, into $SITE: pkg/menagerie.{js,wasm,css} and the assets.
 # The steps: cargo, bindgen with splitting, the style sheets as one, and wasm-opt for a release.
 set -euo pipefail
-. "$(dirname "$0")/../end2end/local/lib.sh"
+. "$(dirname "$0")/../scripts/lib.sh"
 profile=${1:?dev or release}
 part=$SITE.part
-export PATH=$REPO/end2end/node_modules/.bin:$PATH # its wasm-opt before Debian's, which is too old and breaks the page
+export PATH=$REPO/frontend/node_modules/.bin:$PATH # its wasm-opt before Debian's, which is too old and breaks the page
 
 # menagerie-bindgen parts the program by what its functions refer to. The erasure must match .cargo/config.toml, or hydration fails.
 rustflags='-C link-arg=--emit-relocs --cfg erase_components'
 if [ "$profile" = release ]; then
   folder=wasm-release flags=(--profile wasm-release) bindgen_flags=(--optimize)
+  npm_install "$REPO/frontend"
 else
   folder=debug flags=() bindgen_flags=()
 fi

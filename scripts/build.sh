@@ -1,14 +1,16 @@
 #!/usr/bin/env bash
-# build.sh dev|release|dist: the panel, its page, the demo's clients and the stand-in for OpenSaola's operator, into cargo's target folder.
+# build.sh dev|release|dist [PACKAGE...]: builds Menagerie, its page and these other packages into Cargo's target folder.
 set -euo pipefail
-. "$(dirname "$0")/../end2end/local/lib.sh"
+# shellcheck source=scripts/lib.sh
+. "$(dirname "$0")/lib.sh"
 profile=${1:?dev, release or dist}
+packages=(menagerie "${@:2}")
 cd "$REPO"
-if [ "$profile" != dev ]; then
-  "$REPO/frontend/build.sh" release
-  MENAGERIE_PAGE=$SITE/pkg cargo build --profile "$profile" -p menagerie -p menagerie-clients -p fake-opensaola
-else
-  # All that the tests build, too: chosen together, cargo unites the same features of dependencies, and builds them once for both.
+if [ "$profile" = dev ]; then
+  # The same selection as the tests, which has every package. Another would compile the dependencies again.
   cargo build "${NATIVE_CRATES[@]}"
-  "$REPO/frontend/build.sh" dev
+  frontend/build.sh dev
+else
+  frontend/build.sh release
+  MENAGERIE_PAGE=$SITE/pkg cargo build --profile "$profile" "${packages[@]/#/--package=}"
 fi

@@ -40,7 +40,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 26
-      - run: end2end/local/packages.sh
+      - run: apt-get update && apt-get install -y --no-install-recommends brotli
       - name: Point the chart at the image that is published
         shell: bash
         run: |

@@ -2,8 +2,8 @@
 # dist.sh dist|release|dev [image]: the release of this version for the machine it is made on, into dist/: an archive, a .deb, the image and the chart, with
 # checksums; or the image alone.
 set -euo pipefail
-. "$(dirname "$0")/../../end2end/local/lib.sh"
-. "$LOCAL/step.sh"
+. "$(dirname "$0")/../../scripts/lib.sh"
+CARGO_CYCLONEDX_VERSION=0.5.10
 profile=${1:?dist, release or dev}
 version=$(sed -n 's/^version = "\(.*\)"/\1/p' "$REPO/Cargo.toml" | head -n 1)
 machine=$(dpkg --print-architecture)
@@ -90,15 +90,17 @@ CONTROL
 chart() { tar -C "$REPO/deploy" --owner=0 --group=0 --exclude=kustomization.yaml --transform 's/^chart/menagerie/' -czf "$out/menagerie-$version.tgz" chart; }
 checksums() { (cd "$out" && sha256sum -- * >SHA256SUMS); }
 
-toolchains
+# step TITLE COMMAND...
+step() { printf '\n== %s\n' "$1"; "${@:2}"; }
+
+need "${BUILD_TOOLCHAINS[@]}"
 if [ "$profile" != dev ]; then need brotli "Install it: apt-get install brotli"; fi
-ready_for_page
 rm -rf "$out"
 mkdir -p "$out"
 step "Program and page" "$REPO/scripts/build.sh" "$profile"
 step "Image" "$REPO/deploy/package/image.sh" "$program" "$out/menagerie-$version-image-$machine.tar" "docker.io/library/menagerie:$version"
 if [ "${2:-}" = image ]; then ls -l "$out"; exit; fi
-step "cargo-cyclonedx" "$LOCAL/tools.sh" cargo-cyclonedx
+step "cargo-cyclonedx" cargo_install cargo-cyclonedx "$CARGO_CYCLONEDX_VERSION"
 step "Manual, completion, licences, SBOM" contents "$work/contents"
 step "Archive" archive
 step "Debian package" deb

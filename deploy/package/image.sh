@@ -2,7 +2,7 @@
 # image.sh PROGRAM ARCHIVE NAME...: the panel's image as an OCI archive, under each name: the program, the C library, and the certificates by which public databases
 # and clusters are known. No shell, not root. Needs no Docker; `docker load`, `podman load`, `skopeo copy oci-archive:` and `ctr images import` read it.
 set -euo pipefail
-. "$(dirname "$0")/../../end2end/local/lib.sh"
+. "$(dirname "$0")/../../scripts/lib.sh"
 program=$1 archive=$2
 shift 2
 work=$(mktemp -d)

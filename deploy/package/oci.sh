@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# oci.sh, sourced by images.sh: writes an OCI image layout (image-spec 1.0) with tar and sha256sum. Layers that images share are stored once.
+# oci.sh, sourced by the scripts that make images: writes an OCI image layout (image-spec 1.0) with tar and sha256sum. Layers that images share are stored once.
 # Expects $work, a folder to build in, and $user where an image says as whom it runs.
 
 architecture=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')

@@ -32,7 +32,7 @@ up_for_trees() {
 
 up() {
   up_for_trees
-  ready_for_page
+  step "npm packages" "$LOCAL/tools.sh" npm
   step "Chromium" "$LOCAL/packages.sh" tests
   step "Page ($MENAGERIE_PROFILE)" "$REPO/frontend/build.sh" "$MENAGERIE_PROFILE"
   step "wrk" wrk

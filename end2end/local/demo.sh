@@ -52,8 +52,7 @@ up() {
 
 build_programs() {
   if scripts || [ "$DEMO" = e2e ] || [ "${MENAGERIE_PROFILE:-dev}" = release ]; then
-    ready_for_page
-    step "Panel, page and clients (cargo build)" "$REPO/scripts/build.sh" "${MENAGERIE_PROFILE:-dev}"
+    step "Panel, page and clients (cargo build)" "$REPO/scripts/build.sh" "${MENAGERIE_PROFILE:-dev}" menagerie-clients fake-opensaola
   else
     step "Panel and clients (cargo build)" cargo build --manifest-path "$REPO/Cargo.toml" "${NATIVE_CRATES[@]}" --bin menagerie --bin menagerie-clients
     # The steps that follow mostly wait.

@@ -1,42 +1,20 @@
 # shellcheck shell=bash
 # lib.sh, sourced by every script here: where things are kept, which versions, what must be there. It does nothing by itself.
 LOCAL=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-REPO=$(cd "$LOCAL/../.." && pwd)
+# shellcheck source=scripts/lib.sh
+. "$LOCAL/../../scripts/lib.sh"
 . "$LOCAL/versions.env"
 
 # What is slow to make and the same for every checkout lives outside the tree, in folders that carry the version (or a digest of what they are made from).
-MENAGERIE_CACHE=${MENAGERIE_CACHE:-$HOME/.cache/menagerie}
 NODE_BIN=$MENAGERIE_CACHE/node-k$KUBERNETES_VERSION-e$ETCD_VERSION-d$COREDNS_VERSION
 OPERATORS=$MENAGERIE_CACHE/operators-p$PRAVEGA_OPERATOR_VERSION
 IMAGES=$MENAGERIE_CACHE/images-$({ echo "$ZOOKEEPER_VERSIONS $PACKAGE_TAGS"; find "$LOCAL/images.sh" "$LOCAL/images" "$REPO/deploy/package/oci.sh" -type f | sort | xargs cat; } | sha256sum | cut -c1-12).tar
-TOOLS=$MENAGERIE_CACHE/tools
 ALERTMANAGER=$TOOLS/alertmanager
 PYTHON_TOOLS=$TOOLS/python-$(sha256sum <"$REPO/end2end/clients/requirements.txt" | cut -c1-12)
-
-# The same folder as plain `cargo` and editors use. `cargo leptos` empties target/site at every start, so the page has another.
-export CARGO_TARGET_DIR=${CARGO_TARGET_DIR:-$REPO/target}
-SITE=$CARGO_TARGET_DIR/page
-# Lets the allocator of rustc use huge pages, which saves it page faults.
-export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always}
-# The server with the tools for tests. They add no feature to its dependencies, so this selection and plain `cargo` share every build.
-# Tests turn on `fixtures`. A build without it would compile the server's largest crates a second time.
-NATIVE_CRATES=(--workspace --exclude frontend --exclude menagerie-bindgen --features menagerie-state/fixtures)
 
 # What runs keeps its state in the checkout: one folder a name.
 STATE=$REPO/.local
 BIN=$STATE/bin # links made by end2end/services/programs.sh
-
-# need PROGRAM HOW [PROGRAM HOW...]: stops if any of the programs is missing, with a sentence for each on how to get it.
-need() {
-  local missing=''
-  while (($#)); do
-    command -v "$1" >/dev/null || missing+="$1 is missing. $2"$'\n'
-    shift 2
-  done
-  [ -n "$missing" ] || return 0
-  printf %s "$missing" >&2
-  exit 1
-}
 
 # attempt COMMAND...: runs it in a subshell up to its first failure, and sets `status`. Never call it as a condition, where `set -e` has no effect.
 attempt() {

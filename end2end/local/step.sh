@@ -41,18 +41,13 @@ failed() {
 
 seconds_since() { awk -v from="$1" -v to="$EPOCHREALTIME" 'BEGIN { print to - from }'; }
 
-# What building the panel expects to find, and what a local node is compiled with, each with a sentence on how to get it.
-PANEL_TOOLCHAINS=(
-  cargo "Install Rust 1.100 or newer with rustup: https://rustup.rs"
-  node "Install Node 26 or newer: https://nodejs.org"
-  npm "Install npm, which comes with Node: https://nodejs.org"
-)
+# What a local node is compiled with, each with a sentence on how to get it.
 NODE_TOOLCHAINS=(
   go "Install Go 1.27 or newer: https://go.dev/dl"
   jlink "Install a JDK 25: https://adoptium.net"
   mvn "Install Maven 3.10: https://maven.apache.org"
 )
-toolchains() { need "${PANEL_TOOLCHAINS[@]}"; }
+toolchains() { need "${BUILD_TOOLCHAINS[@]}"; }
 toolchains_of_node() { need "${NODE_TOOLCHAINS[@]}"; }
 
 # meanwhile NAME COMMAND...: begins what reports steps of its own beside the steps that follow, in a process group of its own, so that an
@@ -109,7 +104,7 @@ end_asides() {
 
 # ready_for_node: begins everything that a local node is made of; a compiler of Go and one of Rust leave each other the cores that they cannot fill.
 ready_for_node() {
-  need "${PANEL_TOOLCHAINS[@]}" "${NODE_TOOLCHAINS[@]}"
+  need "${BUILD_TOOLCHAINS[@]}" "${NODE_TOOLCHAINS[@]}"
   step "Debian packages" "$LOCAL/packages.sh" node
   meanwhile node node_parts
 }
@@ -123,9 +118,4 @@ node_parts() {
 ready_for_panel() {
   toolchains
   step "Debian packages" "$LOCAL/packages.sh"
-}
-
-# ready_for_page: what building the page needs beside cargo.
-ready_for_page() {
-  step "npm packages" "$LOCAL/tools.sh" npm
 }

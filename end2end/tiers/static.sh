@@ -20,9 +20,18 @@ check() {
   if ((${#files[@]})); then timed "$1 (${#files[@]} files)" "${@:3}" "${files[@]}"; else echo "$1: no files to check"; fi
 }
 
+# check_builds_stand_alone: fails if building the page or packaging a release names anything in this folder.
+check_builds_stand_alone() {
+  if git --no-pager grep --untracked -n end2end -- scripts frontend deploy/package Dockerfile .github/workflows/release.yml; then
+    echo "Building and packaging must not use end2end/. Move what they share with it to scripts/." >&2
+    return 1
+  fi
+}
+
 scripts() {
   # Without git there would be no files, and every check would pass.
   git rev-parse --git-dir >/dev/null
+  timed "Builds don't use end2end/" check_builds_stand_alone
   timed "Linters" "$SERVICES/programs.sh" shellcheck ruff mypy actionlint
   timed "npm packages" "$LOCAL/tools.sh" npm
   timed "Editor packages" npm --prefix frontend/editor ci --ignore-scripts --no-audit --no-fund
