@@ -2,7 +2,7 @@
 .DEFAULT_GOAL := help
 LOCAL := end2end/local
 TIERS := end2end/tiers
-.PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz fuzz-parsers check fmt lint lint-scripts manual image dist deny sqlx sqlx-check reference page dev-up dev-down incidents harm harm-down bench bench-down
+.PHONY: help demo demo-down test test-external test-cluster test-all test-down e2e clients fuzz fuzz-parsers check fmt lint lint-scripts manual image dist deny sqlx sqlx-check reference page dev-up dev-down incidents chaos chaos-down bench bench-down
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -25,7 +25,7 @@ test-cluster: ## test operations on real pods; accepts FILTER; needs root, and l
 e2e: ## run the browser tests against the running demo, or start one and leave it running; FILTER="Playwright arguments"
 	@$(TIERS)/browser.sh test $(FILTER)
 
-test-all: ## run all tests, in parts; resumes after a failure; PARTS="harm bench" runs only those parts
+test-all: ## run all tests, in parts; resumes after a failure; PARTS="chaos bench" runs only those parts
 	@$(TIERS)/all.sh $(PARTS)
 
 test-down: ## remove everything that the tests left running
@@ -86,10 +86,10 @@ dev-down: ## NAME=x: remove the node and Postgres that dev-up started
 incidents: ## provoke real faults, check the named cause and follow the advice; NAMES="disk-full epoch-ahead" runs only those; needs root
 	@$(TIERS)/cluster.sh incidents $(NAMES)
 
-harm: ## run random operations under random faults, verified by querying the members directly; SEED=n replays a run; OPERATIONS=n (default 500)
+chaos: ## run random operations under random faults, verified by querying the members directly; SEED=n replays a run; OPERATIONS=n (default 500)
 	@$(LOCAL)/chaos.sh run
 
-harm-down: ## clean up after an interrupted `make harm`
+chaos-down: ## clean up after an interrupted `make chaos`
 	@$(LOCAL)/chaos.sh down
 
 bench: ## benchmark a release build with 1,000 ensembles; reports ratios to baselines, and is not a timed test

@@ -29,7 +29,7 @@ person() {
   local answer password
   answer=$(send "$1" access --data-urlencode "name=$2" -d kind=person -d "role=$3" --data-urlencode "scope=$4")
   password=$(sed -n 's/.*class="secret"[^>]*>\([A-Za-z0-9_-]\{24\}\)<.*/\1/p' <<<"$answer" | head -n 1)
-  [ -n "$password" ] || { echo "the panel made no password for $2" >&2; return 1; }
+  [ -n "$password" ] || { echo "Menagerie returned no password for $2" >&2; return 1; }
   printf '%s\t%s\t%s\t%s\n' "$2" "$3" "$4" "$password"
 }
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,first-load,znodes,trees,logs,history,self-service,backups,restores,clients,writes,addresses,moves,tenants] | down: a panel (release build) with 1,000 ensembles and 5,000 pods, measured
-# beside what it is compared with. The fleet's pods are played by KWOK and its members by a farm on loopback; one ensemble is real. `run` takes all of
+# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,first-load,znodes,trees,logs,history,self-service,backups,restores,clients,writes,addresses,moves,tenants] | down
+# A release build of Menagerie with 1,000 ensembles and 5,000 pods, measured beside what it is compared with. The fleet's pods are played by KWOK and its members by a farm on loopback; one ensemble is real. `run` takes all of
 # it away again; `up`, `measure` (as often as wanted) and `down` are its parts. `smoke` is a small run with a development build, which only shows that every measurement works.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
@@ -23,8 +23,8 @@ up_for_trees() {
   . "$LOCAL/step.sh"
   ready_for_node
   step "Clients in Python and Java" clients
-  step "Panel and bench (cargo build, $MENAGERIE_PROFILE)" build
-  joined node
+  step "Build Menagerie and the benchmarks ($MENAGERIE_PROFILE)" build
+  wait_for_job node
   step "Kubernetes node" node
   step "A real ensemble and its znodes" znodes
   step "Postgres" "$LOCAL/postgres.sh" up bench
@@ -37,7 +37,7 @@ up() {
   step "Page ($MENAGERIE_PROFILE)" "$REPO/frontend/build.sh" "$MENAGERIE_PROFILE"
   step "wrk" wrk
   step "KWOK $KWOK_VERSION from source" kwok
-  step "KWOK and the farm of members" players
+  step "KWOK and the simulated members" players
   step "Fleet" bench fleet --kubeconfig "$("$LOCAL/node.sh" kubeconfig bench)"
 }
 

@@ -119,7 +119,7 @@ download_coredns() {
 fetch() {
   local name=${1##*/} sums=$1$2
   curl -fsSL --retry 3 -o "$name" "$1"
-  curl -fsSL --retry 3 "$sums" | grep -qF "$(sha256sum "$name" | cut -d ' ' -f 1)" || { echo "$1 is not what its checksum says" >&2; return 1; }
+  curl -fsSL --retry 3 "$sums" | grep -qF "$(sha256sum "$name" | cut -d ' ' -f 1)" || { echo "$1 does not match its checksum" >&2; return 1; }
 }
 keep() {
   install -m 755 "$1" "$NODE_BIN/.$1"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# demo.sh up|settled|down: two local clusters with living ensembles, and the panel that shows them. With KUBECONFIG set: those clusters, and no node.
+# demo.sh up|settled|down: two local clusters with running ensembles, and Menagerie. With KUBECONFIG set, it shows those clusters and starts no node.
 # `up` ends when people can sign in. The page's scripts, at a first run, and the operators with their ensembles follow; `settled` waits for them.
 # MENAGERIE_PROFILE=release builds as for a release. MENAGERIE_DEMO names another run beside the first (the browser tests do so), which then
 # needs a MENAGERIE_LISTEN and a MENAGERIE_INDEX (of the first of its two nodes) of its own.
@@ -21,40 +21,40 @@ up() {
   mkdir -p "$RUN"
   LOGS=$RUN/log PROGRESS_S=30
   . "$LOCAL/step.sh"
-  trap 'echo; echo "Interrupted. make demo goes on where this stopped; make demo-down takes away what is there."; exit 130' INT TERM
+  trap 'echo; echo "Interrupted. Run make demo to resume, or make demo-down to clean up."; exit 130' INT TERM
   local began=$EPOCHREALTIME
   # An earlier run may still be working in the background, and would restart the server.
   stop rest
   # Not stopped, because it may be installing packages.
-  if runs page; then step "The page, which an earlier run began" wait_for_page; fi
+  if runs page; then step "Wait for an earlier run's build of the page" wait_for_page; fi
   if [ -z "${KUBECONFIG:-}" ]; then ready_for_node; else ready_for_panel; fi
   if [ -z "${KUBECONFIG:-}" ]; then
     # The last crates keep only one core busy, so the clusters start beside them.
     echo "Building in the background; the logs are in .local/$DEMO/log"
-    meanwhile build build_programs
-    joined node
+    in_background build build_programs
+    wait_for_job node
     step "Kubernetes: clusters alpha and beta" clusters
     step "Ensembles: five, with 15 members" serving
-    joined build
-    meanwhile panel-and-people panel_parts
+    wait_for_job build
+    in_background panel-and-people panel_parts
     step "Clients: trees and sessions" clients
     step "One volume filled, on purpose" fill_volume
-    joined panel-and-people
+    wait_for_job panel-and-people
   else
-    meanwhile build build_programs
-    joined build
+    in_background build build_programs
+    wait_for_job build
     panel_parts
   fi
   whole || start rest "$LOCAL/demo.sh" rest
-  printf '%-58s %7.1f s\n' "Everything" "$(seconds_since "$began")"
-  farewell
+  printf '%-58s %7.1f s\n' "Total" "$(seconds_since "$began")"
+  print_summary
 }
 
 build_programs() {
   if scripts || [ "$DEMO" = e2e ] || [ "${MENAGERIE_PROFILE:-dev}" = release ]; then
-    step "Panel, page and clients (cargo build)" "$REPO/scripts/build.sh" "${MENAGERIE_PROFILE:-dev}" menagerie-clients fake-opensaola
+    step "Build Menagerie, its page and the clients" "$REPO/scripts/build.sh" "${MENAGERIE_PROFILE:-dev}" menagerie-clients fake-opensaola
   else
-    step "Panel and clients (cargo build)" cargo build --manifest-path "$REPO/Cargo.toml" "${NATIVE_CRATES[@]}" --bin menagerie --bin menagerie-clients
+    step "Build Menagerie and the clients" cargo build --manifest-path "$REPO/Cargo.toml" "${NATIVE_CRATES[@]}" --bin menagerie --bin menagerie-clients
     # The steps that follow mostly wait.
     start page nice "$LOCAL/demo.sh" page
   fi
@@ -74,8 +74,8 @@ clusters() {
 
 panel_parts() {
   step "Postgres" database
-  step "Panel" panel
-  step "People: three, with different roles" people
+  step "Menagerie" panel
+  step "Users: three, with different roles" people
   if [ -z "${KUBECONFIG:-}" ]; then
     step "An ensemble that Menagerie creates" own_ensemble
     step "A team with a policy and an open request" team
@@ -158,7 +158,7 @@ local_versions() {
 contexts() { sed -n '/^contexts:/,/^[a-z]/s/^.*[ {]name: *\([^,} ]*\).*$/\1/p' "$1" | tr -d '"'; }
 label() { tr -cs 'a-z0-9\n' - <<<"${1,,}" | sed 's/^-*//; s/-*$//'; }
 
-farewell() {
+print_summary() {
   printf '\n  http://%s\n\n  Sign in as admin with the password %s   (also in .local/%s/password)\n' "$LISTEN" "$(cat "$RUN/password")" "$DEMO"
   printf '  or as one of these (also in .local/%s/people):\n' "$DEMO"
   while IFS=$'\t' read -r name role scope password; do printf '    %-4s %-9s on %-13s password %s\n' "$name" "$role" "$scope" "$password"; done <"$RUN/people"
@@ -167,14 +167,14 @@ farewell() {
   cat <<T
 
   Four things to try:
-  1. Open inventory / zk-inventory in cluster beta: one of its volumes is full, and the panel says what that means.
+  1. Open inventory / zk-inventory in cluster beta: one of its volumes is full, and Menagerie says what that means.
   2. Look at orders / zk-orders while you run   end2end/local/node.sh kubectl $(node_of alpha) delete pod -n orders zk-orders-0
   3. Open shop / zk-shop, which Menagerie created. Scale it from 3 to 5, or upgrade it to 3.9.7: each begins with a plan.
   4. Open Requests and approve mei's restart of orders / zk-orders: the policy of the Orders team asks for a second person.
 
   Operators will add three more ensembles: events / zk-events, metrics / zk-metrics and ledger / zk-ledger.
 
-  make demo-down takes everything away again.
+  make demo-down removes the demo.
 T
 }
 

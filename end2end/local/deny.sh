@@ -7,7 +7,7 @@ set -euo pipefail
 cd "$REPO"
 asked=$({ echo "$CARGO_DENY_VERSION"; cat deny.toml Cargo.lock Cargo.toml ./*/Cargo.toml ./*/*/Cargo.toml end2end/demo/clients/Cargo.toml; } | sha256sum | cut -c1-64)
 if [ "$(cat "$LOCAL/deny.checked")" = "$asked" ]; then
-  echo "passed before, and nothing it follows from has changed since"
+  echo "skipped: the manifests, Cargo.lock and deny.toml are unchanged since the last pass"
   exit
 fi
 "$LOCAL/tools.sh" cargo-deny

@@ -4,7 +4,7 @@ set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 DEMO=${MENAGERIE_DEMO:-demo}
 RUN=$STATE/$DEMO
-[ -f "$RUN/menagerie.toml" ] || { echo "no demo called $DEMO runs here: make demo" >&2; exit 1; }
+[ -f "$RUN/menagerie.toml" ] || { echo "the demo called $DEMO is not running: run make demo" >&2; exit 1; }
 node_of() { if [ "$DEMO" = demo ]; then echo "$1"; else echo "$DEMO-$1"; fi; }
 
 # What the tests may know: where the panel is, how to sign in, and how to do things behind its back.

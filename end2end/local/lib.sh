@@ -33,7 +33,7 @@ until_ok() {
     said=$("$@" 2>&1) && return
     sleep .2
   done
-  printf 'gave up waiting for: %s\n%s\n' "$*" "$said" >&2
+  printf 'timed out waiting for: %s\n%s\n' "$*" "$said" >&2
   return 1
 }
 

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# rest.sh clients | released | fuzz [CASES]: the REST interface of a demo that runs (MENAGERIE_DEMO names it; `demo` is the usual one), by programs that other
-# people wrote. clients: a Python and a TypeScript client are generated from the committed document, compiled, and each runs one story. released: a program of
+# rest.sh clients | released | fuzz [CASES]: tests the REST API of a running demo (MENAGERIE_DEMO names it; the default is `demo`).
+# It uses programs that other people wrote. clients: a Python and a TypeScript client are generated from the committed document, compiled, and each runs one story. released: a program of
 # the first release, which also finds everything of its document in today's. fuzz: schemathesis walks the whole document with at least so many cases; a server
 # error or an answer that the document does not promise fails.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 DEMO=${MENAGERIE_DEMO:-demo}
 RUN=$STATE/$DEMO
-[ -f "$RUN/menagerie.toml" ] || { echo "no demo called $DEMO runs here: make demo" >&2; exit 1; }
+[ -f "$RUN/menagerie.toml" ] || { echo "the demo called $DEMO is not running: run make demo" >&2; exit 1; }
 MENAGERIE_URL=http://$(sed -n 's/^listen = "\(.*\)"/\1/p' "$RUN/menagerie.toml")
 CLIENTS=$REPO/end2end/clients
 MADE=$CLIENTS/generated

@@ -29,13 +29,13 @@ counted() {
   return "$status"
 }
 # took BEGAN FILE: what waits may run beside other things, what computes had better not.
-took() { printf '%7.1f s, %6.1f s of a processor' "$(seconds_since "$1")" "$(cat "$2")"; }
+took() { printf '%7.1f s, %6.1f s of CPU time' "$(seconds_since "$1")" "$(cat "$2")"; }
 
 failed() {
   printf 'FAILED after %.1f s\n\n' "$(seconds_since "$3")"
   printf 'The step "%s" failed. The end of its log (%s):\n\n' "$1" "$2" >&2
   tail -n 40 "$2" >&2
-  printf '\nRun the same command again when the cause is gone: what is done is not done twice.\n' >&2
+  printf '\nFix the cause and run the same command again. It skips the work that is already done.\n' >&2
   exit 1
 }
 
@@ -50,11 +50,11 @@ NODE_TOOLCHAINS=(
 toolchains() { need "${BUILD_TOOLCHAINS[@]}"; }
 toolchains_of_node() { need "${NODE_TOOLCHAINS[@]}"; }
 
-# meanwhile NAME COMMAND...: begins what reports steps of its own beside the steps that follow, in a process group of its own, so that an
-# interruption or a failure of the others ends it. joined NAME waits for it and shows what it reported; with the last one the script gets its own end
+# in_background NAME COMMAND...: begins what reports steps of its own beside the steps that follow, in a process group of its own, so that an
+# interruption or a failure of the others ends it. wait_for_job NAME waits for it and shows what it reported; with the last one the script gets its own end
 # back, which it must not change before.
 declare -A aside=()
-meanwhile() {
+in_background() {
   local name=$1
   shift
   if ((${#aside[@]} == 0)); then
@@ -66,7 +66,7 @@ meanwhile() {
   aside[$name]=$!
   set +m
 }
-joined() {
+wait_for_job() {
   local failed=0
   if [ -n "${PROGRESS_S:-}" ]; then show_progress_of "${aside[$1]}"; fi
   wait "${aside[$1]}" || failed=1
@@ -106,7 +106,7 @@ end_asides() {
 ready_for_node() {
   need "${BUILD_TOOLCHAINS[@]}" "${NODE_TOOLCHAINS[@]}"
   step "Debian packages" "$LOCAL/packages.sh" node
-  meanwhile node node_parts
+  in_background node node_parts
 }
 # At a low priority, so that Cargo soon reaches the server's last crates, which leave a core to these.
 node_parts() {

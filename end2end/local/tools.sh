@@ -24,6 +24,6 @@ for program in "$@"; do
     cargo-deny) ready_made cargo-deny "$CARGO_DENY_VERSION" || cargo_install cargo-deny "$CARGO_DENY_VERSION" ;;
     npm) PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD=1 npm_install "$REPO/end2end" ;; # The browser is Debian's.
     python) python ;;
-    *) echo "no such tool here: $program" >&2; exit 2 ;;
+    *) echo "unknown tool: $program" >&2; exit 2 ;;
   esac
 done

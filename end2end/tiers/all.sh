@@ -7,7 +7,7 @@ set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
 PASSED=$STATE/test-all
-PARTS=(fast static crates external keycloak released cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages chart lone incidents harm bench exhaustive)
+PARTS=(fast static crates external keycloak released cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages chart lone incidents chaos bench exhaustive)
 export MENAGERIE_DEMO=e2e
 
 # packages: opens everything that people download, and runs the programs in it.
@@ -24,9 +24,9 @@ packages() {
   rm -r "$folder"
 }
 
-# harm: the short form of `make harm`, with the same operations and faults each time. What has begun after two minutes still comes to its end.
-harm() {
-  export MENAGERIE_HARM_INDEX=$((FIRST_NODE_INDEX + 4))
+# chaos: the short form of `make chaos`, with the same operations and faults each time. What has begun after two minutes still comes to its end.
+chaos() {
+  export MENAGERIE_CHAOS_INDEX=$((FIRST_NODE_INDEX + 4))
   SEED=${SEED:-1} OPERATIONS=20 KILLS=8 MINUTES=2 "$LOCAL/chaos.sh" run --ensembles own,others --each 2
 }
 
@@ -51,7 +51,7 @@ run_part() {
     browser) "$TIERS/browser.sh" test ;;
     clients) "$TIERS/browser.sh" clients ;;
     bench) "$LOCAL/bench.sh" smoke ;;
-    crates | packages | harm | exhaustive) "$1" ;;
+    crates | packages | chaos | exhaustive) "$1" ;;
   esac
 }
 

@@ -27,7 +27,7 @@ case ${1:-} in
     ;;
   main)
     use_demo
-    timed "Main browser stories" "$LOCAL/e2e.sh" tests/{sign-in,fleet,create,restart,znodes,znode-edit.hydrate,live.hydrate,parts.hydrate}.spec.ts
+    timed "Main browser tests" "$LOCAL/e2e.sh" tests/{sign-in,fleet,create,restart,znodes,znode-edit.hydrate,live.hydrate,parts.hydrate}.spec.ts
     ;;
   clients)
     use_demo

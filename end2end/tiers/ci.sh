@@ -21,9 +21,9 @@ make test
 # First and alone, because two runs of apt would fail on its lock.
 timed "Debian packages" "$LOCAL/packages.sh" node
 # The tests on pods mostly wait.
-meanwhile without-node checks_without_node
+in_background without-node checks_without_node
 "$TIERS/cluster.sh" smoke
 "$TIERS/cluster.sh" down
-joined without-node
+wait_for_job without-node
 "$TIERS/cluster.sh" audit requests_use_only_granted_permissions
 MENAGERIE_DEMO=e2e "$TIERS/browser.sh" main

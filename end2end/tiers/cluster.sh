@@ -33,9 +33,9 @@ use_node() {
 }
 
 other_operators() {
-  timed "Stackable's kind" "$LOCAL/operators/stackable.sh" kind test
+  timed "Stackable's CRD" "$LOCAL/operators/stackable.sh" kind test
   "$STAND_IN" down test
-  timed "Stand-in for OpenSaola" "$STAND_IN" up test
+  timed "Fake OpenSaola operator" "$STAND_IN" up test
   # It watches only its own namespace: pravega's operator runs every ensemble here.
   timed "Its MiddlewareOperator" "$STAND_IN" operator test middleware-operator zk-operator middleware-operator
 }

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# stackable.sh kind NODE: only the kind. stackable.sh up NODE NAMESPACE NAME: an ensemble that looks as if Stackable's operator had made it, beneath a ZookeeperCluster of its group. That
+# stackable.sh kind NODE | up NODE NAMESPACE NAME
+# `kind` installs only the CRD. `up` adds an ensemble that looks as if Stackable's operator had made it, beneath a ZookeeperCluster of its group. That
 # operator cannot be had here, so nobody acts on the object afterwards: its objects and its conditions are written by this script.
 set -euo pipefail
 . "$(dirname "$0")/../lib.sh"

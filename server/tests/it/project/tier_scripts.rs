@@ -28,10 +28,10 @@ fn failed_step_fails_the_script_and_cleans_up() {
         ("timed Step false", 1),
         ("two() { (exit 3); true; }; timed Step two", 3),
         ("two() { false; true; }; step Step two", 1),
-        ("meanwhile beside sleep 60; timed Step bash -c 'exit 4'; joined beside", 4),
-        ("meanwhile beside timed Step false; timed Other true; joined beside", 1),
-        ("two() { timed Step false; true; }; meanwhile beside two; joined beside", 1),
-        ("meanwhile beside true; joined beside; timed Step false", 1),
+        ("in_background beside sleep 60; timed Step bash -c 'exit 4'; wait_for_job beside", 4),
+        ("in_background beside timed Step false; timed Other true; wait_for_job beside", 1),
+        ("two() { timed Step false; true; }; in_background beside two; wait_for_job beside", 1),
+        ("in_background beside true; wait_for_job beside; timed Step false", 1),
     ];
     for (lines, status) in cases {
         let output = run(lines);
@@ -58,7 +58,8 @@ fn terminated_step_ends_before_the_clean_up() {
 
 #[test]
 fn summary_lists_the_steps_that_passed() {
-    let output = run("meanwhile beside timed Second true; timed First true; joined beside");
+    let output =
+        run("in_background beside timed Second true; timed First true; wait_for_job beside");
     let stdout = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{output:?}");
     let (_, summary) = stdout.split_once("cleaned up").unwrap();
@@ -79,7 +80,7 @@ fn all_missing_programs_are_named_at_once() {
 fn step_in_the_background_shows_its_last_line_while_it_runs() {
     let until_shown = r#"build() { echo first; echo '  Compiling x'; until grep -q 'Compiling x' "$LOGS/shown"; do sleep .1; done; }"#;
     let output = run(&format!(
-        r#"PROGRESS_S=1; {until_shown}; meanwhile beside step Build build; joined beside >"$LOGS/shown"; cat "$LOGS/shown""#
+        r#"PROGRESS_S=1; {until_shown}; in_background beside step Build build; wait_for_job beside >"$LOGS/shown"; cat "$LOGS/shown""#
     ));
     let stdout = String::from_utf8_lossy(&output.stdout);
     assert!(
