@@ -270,7 +270,7 @@ fn alert_rules_reference_is_current() {
             code(rule.key()),
             runbook,
             condition,
-            rule.severity().key().to_owned(),
+            rule.severity().into_str().to_owned(),
             code(&rule.alert_name()),
         ]
     });

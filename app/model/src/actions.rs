@@ -25,7 +25,7 @@ pub mod stop;
 pub mod upgrade;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::{Verb, actions::intent::Intent, audit::AuditAction, variants::variants};
 
@@ -41,6 +41,7 @@ use crate::{Verb, actions::intent::Intent, audit::AuditAction, variants::variant
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -199,15 +200,6 @@ impl ActionKind {
         self.is_adoption() || matches!(self, Self::Security)
     }
 
-    /// Returns the key used in query strings, responses and the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
-
     pub fn without_parameters() -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().filter(|action| action.descriptor().intent.is_some())
     }
@@ -268,8 +260,8 @@ mod tests {
     fn descriptor_names_its_own_action() {
         for action in ActionKind::ALL {
             let descriptor = action.descriptor();
-            assert_eq!(descriptor.segment, action.key().replace('_', "-"));
-            assert_eq!(descriptor.audit_action.key(), action.key());
+            assert_eq!(descriptor.segment, action.into_str().replace('_', "-"));
+            assert_eq!(descriptor.audit_action.into_str(), action.into_str());
             assert!(descriptor.intent.is_none_or(|intent| intent.action() == action), "{action:?}");
         }
     }

@@ -5,7 +5,7 @@ mod target;
 pub mod znode_change;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 pub use target::AuditTarget;
 
 use crate::{EnsembleName, OperationId, Timestamp, variants::variants};
@@ -208,13 +208,8 @@ impl AuditAction {
         variants()
     };
 
-    /// Returns the key used in URLs and in the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|a| a.key() == key)
+        Self::ALL.into_iter().find(|a| a.into_str() == key)
     }
 }
 
@@ -230,6 +225,7 @@ impl AuditAction {
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -246,15 +242,6 @@ pub enum AuditResult {
 
 impl AuditResult {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in URLs and in the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 }
 
 /// An audit event. An action and its outcome are stored as two rows but shown as one event.

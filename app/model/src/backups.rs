@@ -102,11 +102,6 @@ impl BackupState {
     pub fn failure_reason(&self) -> Option<&str> {
         if let BackupState::Failed { reason } = self { Some(reason) } else { None }
     }
-
-    /// Returns the key used in API responses.
-    pub const fn key(&self) -> &'static str {
-        self.into_str()
-    }
 }
 
 /// A restore of a backup into an empty ensemble, which is then verified against the backup.

@@ -441,11 +441,6 @@ impl AppError {
             | AppError::Unreachable => 503,
         }
     }
-
-    /// Returns the stable key used in URLs, audit rows and logs.
-    pub const fn key(&self) -> &'static str {
-        self.into_str()
-    }
 }
 
 impl PolicyDecision {

@@ -2,7 +2,7 @@
 //!
 //! A page has one language from its first byte, so switching reloads it.
 
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 use crate::variants::variants;
 
@@ -10,7 +10,9 @@ use crate::variants::variants;
 pub const COOKIE: &str = "language";
 
 /// A language of the catalogue.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, EnumIter, VariantArray,
+)]
 pub enum Language {
     #[default]
     English,

@@ -37,6 +37,9 @@ pub mod variants;
 pub mod znodes;
 pub mod zxid;
 
+/// The traits behind `Role::iter()` and `Role::VARIANTS`.
+pub use strum::{IntoEnumIterator, VariantArray};
+
 pub use self::{
     access::{Role, Verb},
     ensemble::{

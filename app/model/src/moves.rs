@@ -88,11 +88,6 @@ pub enum MoveStage {
 }
 
 impl MoveStage {
-    /// Returns the key used in responses and the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
     /// Returns whether a replica is copying, or will.
     pub const fn is_working(self) -> bool {
         matches!(self, Self::Rehearsing | Self::Copying)
@@ -112,13 +107,6 @@ pub enum MoveControl {
     Copy,
     Finish,
     Cancel,
-}
-
-impl MoveControl {
-    /// Returns the key used in URLs and the audit.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 }
 
 impl Move {

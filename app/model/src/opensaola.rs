@@ -87,10 +87,3 @@ pub enum PackageState {
     /// deleted once the platform restarts.
     Gone,
 }
-
-impl PackageState {
-    /// Returns the key used in the REST API.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-}

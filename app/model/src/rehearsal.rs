@@ -66,13 +66,6 @@ pub enum RehearsalStage {
     Ended,
 }
 
-impl RehearsalStage {
-    /// Returns the key used in responses and the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-}
-
 /// A restore whose result was equal to the backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof {

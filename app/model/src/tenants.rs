@@ -173,12 +173,6 @@ pub enum TenantStage {
     Deleting,
 }
 
-impl TenantStage {
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-}
-
 /// The step at which a change of a tenant has failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
@@ -189,12 +183,6 @@ pub enum TenantFailure {
     PathTaken,
     Secret,
     Backup,
-}
-
-impl TenantFailure {
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 }
 
 /// A change that policies decide on.
@@ -294,12 +282,6 @@ pub enum TenantField {
     MaxZnodes,
     MaxBytes,
     SpareLogins,
-}
-
-impl TenantField {
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 }
 
 /// A finding about a tenant, which tells nothing about its neighbours, or about a shared ensemble.

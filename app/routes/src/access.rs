@@ -143,6 +143,6 @@ pub fn end_session(account: &AccountId, key: &str) -> Href {
 pub fn explain_access(verb: Verb, scope: &str) -> Href {
     Href(format!(
         "/access/why{}",
-        query::suffix(&AccessQuery { verb: verb.key().into(), on: scope.into() })
+        query::suffix(&AccessQuery { verb: verb.into_str().into(), on: scope.into() })
     ))
 }

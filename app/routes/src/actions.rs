@@ -53,7 +53,8 @@ pub fn restart(name: &EnsembleName) -> Href {
 
 /// Links to the restart plan for the given method.
 pub fn restart_by(name: &EnsembleName, by: RestartBy) -> Href {
-    let by = if by == RestartBy::Menagerie { String::new() } else { format!("?by={}", by.key()) };
+    let by =
+        if by == RestartBy::Menagerie { String::new() } else { format!("?by={}", by.into_str()) };
     Href(format!("{}{by}", action_path(name, ActionKind::Restart)))
 }
 

@@ -118,7 +118,8 @@ impl Href {
 
     /// Returns this URL with a form error and the reason that the user entered.
     pub fn with_problem(&self, problem: &AppError, reason: &str) -> String {
-        let mut pairs = vec![("problem", problem.key().to_owned()), ("reason", reason.to_owned())];
+        let mut pairs =
+            vec![("problem", problem.into_str().to_owned()), ("reason", reason.to_owned())];
         match problem {
             AppError::Busy { operation } => pairs.push(("operation", operation.to_string())),
             AppError::SignInRefused { tries_left } => pairs.push(("tries", tries_left.to_string())),
@@ -251,7 +252,7 @@ pub fn objects() -> Href {
 /// Links to the page for an action on one of those objects.
 pub fn object(name: &EnsembleName, action: ObjectAction) -> Href {
     let path = ensemble_path(name, "").replacen("/ensembles", "/objects", 1);
-    Href(format!("{path}/{}", action.key()))
+    Href(format!("{path}/{}", action.into_str()))
 }
 
 pub fn operations(query: &OperationQuery) -> Href {
@@ -264,7 +265,7 @@ pub fn operation(id: &OperationId) -> Href {
 
 /// Returns the form target for a control request to a running operation.
 pub fn control_operation(id: &OperationId, request: ControlRequest) -> Href {
-    Href(format!("{}/{}", operation(id).0, request.key()))
+    Href(format!("{}/{}", operation(id).0, request.into_str()))
 }
 
 pub fn audit(query: &AuditQuery) -> Href {

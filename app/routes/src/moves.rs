@@ -11,5 +11,5 @@ pub fn page(source: &EnsembleName, form: &MoveForm) -> Href {
 }
 
 pub fn control(source: &EnsembleName, control: MoveControl) -> Href {
-    Href(ensemble_path(source, &format!("/move/{}", control.key())))
+    Href(ensemble_path(source, &format!("/move/{}", control.into_str())))
 }

@@ -34,7 +34,7 @@ pub fn package(cluster: &str, package: &str, action: PackageAction) -> Href {
         "/packages/{}/{}/{}",
         encode_segment(cluster),
         encode_segment(package),
-        action.key()
+        action.into_str()
     ))
 }
 
@@ -63,7 +63,7 @@ pub fn operator(cluster: &str, namespace: &str, name: &str, action: OperatorActi
         encode_segment(cluster),
         encode_segment(namespace),
         encode_segment(name),
-        action.key()
+        action.into_str()
     ))
 }
 
@@ -73,6 +73,9 @@ pub fn operators_after(action: OperatorAction, operator: &str, is_done: bool) ->
     let key = if is_done { "done" } else { "waiting" };
     Href(format!(
         "/packages?{}",
-        query::encode_pairs(&[(key, action.key().to_owned()), ("operator", operator.to_owned())])
+        query::encode_pairs(&[
+            (key, action.into_str().to_owned()),
+            ("operator", operator.to_owned())
+        ])
     ))
 }

@@ -29,7 +29,7 @@ pub fn request(id: &RequestId) -> Href {
 
 /// Returns the form target that approves, declines, withdraws or overrides a request.
 pub fn decide_request(id: &RequestId, action: RequestAction) -> Href {
-    Href(format!("{}/{}", request(id).0, action.key()))
+    Href(format!("{}/{}", request(id).0, action.into_str()))
 }
 
 /// Links to the form of a bulk change, or to its plan.
@@ -45,7 +45,7 @@ pub fn bulk_of(ensembles: &[String]) -> Href {
 
 /// Returns the form target that pauses, continues or aborts a bulk change.
 pub fn control_bulk(id: &RequestId, control: ControlRequest) -> Href {
-    Href(format!("{}/{}", request(id).0, control.key()))
+    Href(format!("{}/{}", request(id).0, control.into_str()))
 }
 
 /// The fields of a confirmation form that say when the change starts. Left empty, it starts as soon

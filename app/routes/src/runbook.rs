@@ -5,12 +5,12 @@ use menagerie_model::{
     alerts::{Alert, Evidence, Rule},
     ensemble::{client_problem::ClientProblem, finding::Finding, server_fault::Cure},
 };
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 use crate::{Href, help_page};
 
 /// A page or section of the manual that says what to do about a problem.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, VariantArray)]
 pub enum Runbook {
     /// The list of all runbooks.
     Index,

@@ -26,7 +26,7 @@ pub fn znode_change(name: &EnsembleName, action: ZnodeAction, path: &str) -> Hre
     let form = ZnodeForm { path: path.to_owned(), ..ZnodeForm::default() };
     Href(format!(
         "{}{}",
-        ensemble_path(name, &format!("/znodes/{}", action.key())),
+        ensemble_path(name, &format!("/znodes/{}", action.into_str())),
         query::suffix(&form)
     ))
 }

@@ -22,7 +22,7 @@ pub fn changes_header(ensemble: Option<&EnsembleName>, current: ChangeKind) -> A
     let (requests, operations) = match ensemble {
         Some(name) => {
             let requests = RequestQuery {
-                view: RequestView::All.key().into(),
+                view: RequestView::All.into_str().into(),
                 scope: name.to_string(),
                 ..RequestQuery::default()
             };

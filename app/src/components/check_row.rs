@@ -31,7 +31,7 @@ pub fn check_row(
     });
     erased(view! {
         <li>
-            <span data-s=shape.key()>
+            <span data-s=shape.into_str()>
                 <Mark shape />
             </span>
             <p>

@@ -28,7 +28,7 @@ pub fn checklist(steps: Checklist) -> Option<AnyView> {
             })
         };
         view! {
-            <li data-s=shape.key()>
+            <li data-s=shape.into_str()>
                 <Mark shape />
                 <p>{content}</p>
             </li>

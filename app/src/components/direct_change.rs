@@ -156,7 +156,8 @@ fn write_entry(write: WritePreview) -> impl IntoView {
         }
     });
     let acl = (!write.acl.is_empty()).then(|| diff("ACL", &path, write.acl));
-    let mode = (write.mode != ZnodeMode::Persistent).then(|| format!(" · {}", write.mode.key()));
+    let mode =
+        (write.mode != ZnodeMode::Persistent).then(|| format!(" · {}", write.mode.into_str()));
     let ttl = write.ttl_s.map(|seconds| format!(" · TTL {seconds} s"));
     view! {
         <p>

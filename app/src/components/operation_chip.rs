@@ -14,7 +14,7 @@ pub fn OperationChip(operation: OperationRow) -> impl IntoView {
     let text = &messages().fleet;
     let shape = if operation.state == OperationState::Paused { Shape::Warn } else { Shape::Busy };
     view! {
-        <a class="tag" data-s=shape.key() href=routes::operation(&operation.id).to_string()>
+        <a class="tag" data-s=shape.into_str() href=routes::operation(&operation.id).to_string()>
             <Mark shape />
             {(text.running)(&operation)}
             <span>{(text.progress)(&operation)}</span>

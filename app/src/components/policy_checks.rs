@@ -29,7 +29,7 @@ fn check_row(check: PolicyCheck) -> impl IntoView {
     };
     view! {
         <li>
-            <span data-s=shape.key()>
+            <span data-s=shape.into_str()>
                 <Mark shape />
             </span>
             <p>

@@ -17,7 +17,7 @@ pub fn VerdictPanel(
     #[prop(optional, into)] footer: ViewFn,
 ) -> impl IntoView {
     view! {
-        <section class="verdict panel" data-s=shape.key() aria-labelledby="verdict">
+        <section class="verdict panel" data-s=shape.into_str() aria-labelledby="verdict">
             <div class="say">
                 <h2 id="verdict">
                     <Mark shape spin />

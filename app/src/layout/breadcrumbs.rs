@@ -93,7 +93,7 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         ["views"] => vec![fleet(), last(messages().fleet.views.title)],
         ["objects"] => vec![fleet(), last(messages().objects.title)],
         ["objects", _, _, name, action] => {
-            let title = ObjectAction::from_key(action).map_or_else(
+            let title = action.parse::<ObjectAction>().ok().map_or_else(
                 || text.not_found.into(),
                 |action| (messages().objects.action_title)(action, name),
             );
@@ -152,7 +152,8 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
                         text.znodes.into(),
                         Some(routes::znodes(&name, &ZnodeQuery::default()).to_string()),
                     ));
-                    let change = ZnodeAction::from_key(action).map(messages().znode_change.open);
+                    let change =
+                        action.parse::<ZnodeAction>().ok().map(messages().znode_change.open);
                     crumbs.push(last(change.unwrap_or(match *action {
                         "find" => messages().znode_search.open,
                         "usage" => messages().znode_usage.open,
@@ -185,7 +186,9 @@ fn package_page_name(cluster: &str, rest: &[&str]) -> String {
         ["operator"] => Some((messages().operator.title)(cluster)),
         ["operators", _, name, action] => OperatorAction::from_key(action)
             .map(|action| (messages().operator.action_title)(action, name)),
-        [package, action] => PackageAction::from_key(action)
+        [package, action] => action
+            .parse::<PackageAction>()
+            .ok()
             .map(|action| (messages().publish.action.title)(action, package)),
         _ => Some(messages().publish.publish.to_owned()),
     };

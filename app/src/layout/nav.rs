@@ -264,7 +264,7 @@ fn Cluster(cluster: ClusterState) -> impl IntoView {
         let title = status.clone();
         view! {
             <a href=href.clone() title=title>
-                <span data-s=shape.key()>
+                <span data-s=shape.into_str()>
                     <Mark shape />
                 </span>
                 <span>{state.name}<span class="vh">" " {status}</span></span>

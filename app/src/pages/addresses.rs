@@ -88,7 +88,7 @@ fn render_row(row: &AddressRow) -> AnyView {
     };
     let scheme = if row.uses_tls { Scheme::Tls } else { Scheme::Digest };
     let credential = CredentialForm {
-        kind: scheme.key().into(),
+        kind: scheme.into_str().into(),
         scope: row.name.to_string(),
         ..CredentialForm::default()
     };

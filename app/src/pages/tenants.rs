@@ -35,7 +35,7 @@ impl Rejected {
         let error = self.message(FieldName::Tenant(field));
         erased(view! {
             <Field
-                name=field.key()
+                name=field.into_str()
                 label=(messages().tenants.field)(field)
                 value=value.to_owned()
                 hint=hint.into()

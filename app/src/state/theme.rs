@@ -3,13 +3,13 @@
 
 use leptos::prelude::*;
 use menagerie_model::variants::variants;
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 /// The name of the cookie.
 #[cfg(any(feature = "ssr", feature = "hydrate"))]
 const COOKIE: &str = "theme";
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, VariantArray)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, VariantArray)]
 pub enum Theme {
     #[default]
     System,

@@ -10,7 +10,7 @@ pub fn Badge(shape: Shape, #[prop(into)] label: String) -> impl IntoView {
     let is_quiet = matches!(shape, Shape::Ok | Shape::Unknown | Shape::Stopped | Shape::Wait);
     let class = if is_quiet { "state quiet" } else { "state" };
     view! {
-        <span class=class data-s=shape.key()>
+        <span class=class data-s=shape.into_str()>
             <Mark shape />
             {label}
         </span>

@@ -20,11 +20,6 @@ pub enum Shape {
 }
 
 impl Shape {
-    /// Returns the value of `data-s`.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
     const fn href(self) -> &'static str {
         match self {
             Shape::Ok => "#m-ok",

@@ -16,7 +16,7 @@ pub fn Note(
     // A full-width stop has its own space.
     let space = (!title.ends_with('。')).then_some(" ");
     view! {
-        <div class="note" data-s=shape.key() role=role>
+        <div class="note" data-s=shape.into_str() role=role>
             <Mark shape />
             <div>
                 <strong>{title}</strong>

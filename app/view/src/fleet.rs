@@ -13,7 +13,7 @@ use menagerie_model::{
     ensemble::driver::DriverKind, operations::OperationRow, variants::variants,
 };
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 /// Rows on one page.
 pub const PAGE_ROWS: u32 = 100;
@@ -59,6 +59,7 @@ pub struct FleetQuery {
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -86,11 +87,6 @@ pub enum Sort {
 impl Sort {
     /// All columns, in the order of the table.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in URLs.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 
     /// Returns the column with this key, or `Health` for an unknown key.
     pub fn from_key(key: &str) -> Self {

@@ -15,14 +15,24 @@ use menagerie_model::{
     znodes::{Child, DataFormat, ZnodePath},
 };
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr, VariantArray};
 
 /// The number of children on one page of the tree.
 pub const CHILDREN_PAGE_SIZE: u32 = 200;
 
 /// A representation of znode data for display.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    EnumIter,
+    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -41,11 +51,6 @@ pub enum DisplayMode {
 
 impl DisplayMode {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the value used in URLs and API responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 }
 
 /// The compression format of znode data.

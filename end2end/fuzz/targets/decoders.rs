@@ -20,10 +20,10 @@ libfuzzer_sys::fuzz_target!(|input: &[u8]| {
     let path = ZnodePath::parse(&path).unwrap_or_else(|_| ZnodePath::root());
     let data = parts.next().unwrap_or_default();
 
-    let view = display::render(path.as_str(), data, DisplayMode::Decoded.key());
+    let view = display::render(path.as_str(), data, DisplayMode::Decoded.into_str());
     check_view(&view, data);
     if view.form == DisplayMode::Decoded && view.forms.contains(&DisplayMode::Json) {
-        check_view(&display::render(path.as_str(), data, DisplayMode::Json.key()), data);
+        check_view(&display::render(path.as_str(), data, DisplayMode::Json.into_str()), data);
     }
 });
 

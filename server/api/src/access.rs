@@ -45,7 +45,7 @@ pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
         verbs: Verb::ALL
             .into_iter()
             .filter(|verb| rights.may_somewhere(*verb))
-            .map(|verb| verb.key().to_owned())
+            .map(|verb| verb.into_str().to_owned())
             .collect(),
     })
 }

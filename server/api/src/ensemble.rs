@@ -69,8 +69,8 @@ pub struct Filters {
 impl Filters {
     fn to_query(&self) -> Result<FleetQuery> {
         let text = |value: &Option<String>| value.clone().unwrap_or_default();
-        check_allowed("health", &self.health, |key| Health::from_key(key).is_some())?;
-        check_allowed("driver", &self.driver, |key| DriverKind::from_key(key).is_some())?;
+        check_allowed("health", &self.health, |key| key.parse::<Health>().is_ok())?;
+        check_allowed("driver", &self.driver, |key| key.parse::<DriverKind>().is_ok())?;
         Ok(FleetQuery {
             q: text(&self.q),
             health: text(&self.health),

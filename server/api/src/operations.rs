@@ -59,7 +59,7 @@ pub(super) async fn list(
     ApiQuery(filters): ApiQuery<Filters>,
 ) -> Result<Json<Page<OperationRow>>, ApiError> {
     let limit = page_size(filters.limit, 50, 200)?;
-    check_allowed("state", &filters.state, |key| OperationState::from_key(key).is_some())?;
+    check_allowed("state", &filters.state, |key| key.parse::<OperationState>().is_ok())?;
     let before: Option<OperationId> =
         cursor::decode(CURSOR_KIND, &filters, filters.cursor.as_deref())?;
     let text = |value: &Option<String>| value.clone().unwrap_or_default();

@@ -75,7 +75,7 @@ pub fn log(error: Error, request_id: &str) -> AppError {
             if error.source.is_some() {
                 warn!(
                     target: LOG_TARGET,
-                    { request.id = request_id, kind = kind.key() },
+                    { request.id = request_id, kind = kind.into_str() },
                     "{chain}"
                 );
             }

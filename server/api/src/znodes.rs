@@ -54,9 +54,9 @@ pub(super) async fn get(
     ApiQuery(params): ApiQuery<ZnodeParams>,
 ) -> Result<Json<Znode>, ApiError> {
     check_allowed("form", &params.form, |form| {
-        DisplayMode::ALL.iter().any(|candidate| candidate.key() == form)
+        DisplayMode::ALL.iter().any(|candidate| candidate.into_str() == form)
     })?;
-    let form = params.form.unwrap_or_else(|| DisplayMode::Json.key().to_owned());
+    let form = params.form.unwrap_or_else(|| DisplayMode::Json.into_str().to_owned());
     let query = ZnodeQuery { path: params.path, form, ..ZnodeQuery::default() };
     Ok(Json(services.znodes().get_znode(&cx, &name, &query).await?.into()))
 }

@@ -84,7 +84,7 @@ impl ObjectArgs {
         should_wait: bool,
     ) -> Result<(), Failure> {
         let [cluster, namespace, name] = split_name(&self.name, "cluster/namespace/name")?;
-        let path = ["objects", cluster, namespace, name, action.key()];
+        let path = ["objects", cluster, namespace, name, action.into_str()];
         let body = json!({ "reason": self.reason });
         if !self.dry_run {
             let done =

@@ -93,7 +93,11 @@ impl Moves {
             Self::Cancel(source) => (source, MoveControl::Cancel),
         };
         let changed: Reply<Move> = client
-            .post(&ensemble_path(&source.ensemble, &["moves", control.key()])?, &[], &json!({}))
+            .post(
+                &ensemble_path(&source.ensemble, &["moves", control.into_str()])?,
+                &[],
+                &json!({}),
+            )
             .await?;
         if is_working(&changed.body) {
             wait(client, output, &source.ensemble).await
@@ -128,7 +132,7 @@ async fn wait(client: &ApiClient, output: Output, source: &str) -> Result<(), Fa
     show(output, &current, describe)?;
     match current.body.failure {
         Some(failure) => Err(Failure::Failed(failure.message)),
-        None if current.body.stage == MoveStage::Cancelled.key() => {
+        None if current.body.stage == MoveStage::Cancelled.into_str() => {
             Err(Failure::Failed("the move was cancelled".into()))
         }
         None => Ok(()),
@@ -143,7 +147,9 @@ async fn fetch(client: &ApiClient, source: &str) -> Result<Reply<Move>, Failure>
 }
 
 fn is_working(current: &Move) -> bool {
-    [MoveStage::Rehearsing, MoveStage::Copying].iter().any(|stage| stage.key() == current.stage)
+    [MoveStage::Rehearsing, MoveStage::Copying]
+        .iter()
+        .any(|stage| stage.into_str() == current.stage)
 }
 
 pub(crate) fn describe_plan(plan: &MovePlan) -> Vec<String> {

@@ -127,7 +127,7 @@ pub(crate) async fn run(
                 View::Open
             }));
             let filters = [
-                ("view", Some(view.key())),
+                ("view", Some(view.into_str())),
                 ("state", state.as_deref()),
                 ("scope", scope.as_deref()),
             ];
@@ -146,7 +146,7 @@ pub(crate) async fn run(
     };
     let decided = client
         .post(
-            &["requests", id, action.key()],
+            &["requests", id, action.into_str()],
             &[],
             &RequestDecision { reason: reason.clone(), fingerprint },
         )

@@ -106,7 +106,7 @@ fn finding(
     let evidence = diagnosis.evidence.iter().map(|clue| {
         let source = [ClueSource::Znode, ClueSource::Client]
             .into_iter()
-            .find(|source| source.key() == clue.source);
+            .find(|source| source.into_str() == clue.source);
         let quote = clue.text.as_deref().map_or_else(
             || (text.hidden)(source.unwrap_or(ClueSource::Log)).to_owned(),
             escape_invisible,

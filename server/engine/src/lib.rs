@@ -152,7 +152,7 @@ async fn execute(
         operation.id = %id,
         ensemble.name = %name,
         "running {} on `{name}`",
-        operation.row.action.key()
+        operation.row.action.into_str()
     );
     let mut run = Run::new(&engine, &holder, operation, &stop);
     let halt = tokio::select! {

@@ -136,7 +136,7 @@ fn format_evidence(changes: &[PodChange], values: &PodValues) -> String {
         let value = values
             .get(&change.key)
             .map_or_else(|| "–".to_owned(), |value| value.replace('\n', " "));
-        format!("{}: {value}", change.key.key())
+        format!("{}: {value}", change.key.into_str())
     };
     changes.iter().map(format_field).collect::<Vec<_>>().join(", ")
 }

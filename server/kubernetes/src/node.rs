@@ -103,7 +103,7 @@ fn taint(taint: &Taint) -> Option<node::Taint> {
     Some(node::Taint {
         key: taint.key.clone(),
         value,
-        effect: TolerationEffect::from_key(&taint.effect)?,
+        effect: taint.effect.parse::<TolerationEffect>().ok()?,
     })
 }
 

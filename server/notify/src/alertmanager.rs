@@ -55,8 +55,7 @@ async fn send_to(
 }
 
 fn to_json(message: &Message<'_>, alert: &Alert) -> Value {
-    let mut labels =
-        json!({ "alertname": alert.rule.alert_name(), "severity": alert.rule.severity().key() });
+    let mut labels = json!({ "alertname": alert.rule.alert_name(), "severity": alert.rule.severity().into_str() });
     for (label, value) in ["cluster", "namespace", "ensemble"]
         .into_iter()
         .zip(alert.scope.parts().into_iter().flatten())

@@ -66,7 +66,7 @@ pub(super) fn summarize(message: &Message<'_>, event: &Event) -> Summary {
             )
         }
         Event::Operation(record) | Event::Audit(record) => summary(
-            (text.operation)(AuditResult::from_key(&record.result).unwrap_or(AuditResult::Failed)),
+            (text.operation)(record.result.parse::<AuditResult>().unwrap_or(AuditResult::Failed)),
             &record.ensemble.clone().map_or(Scope::Everything, Scope::Ensemble),
             AuditAction::from_key(&record.action).unwrap_or(AuditAction::Unreadable),
             (text.started_by)(&record.actor),

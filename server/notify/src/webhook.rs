@@ -22,7 +22,7 @@ pub(super) async fn send(
         json!({
             "id": alert.id,
             "rule": alert.rule.key(),
-            "severity": alert.rule.severity().key(),
+            "severity": alert.rule.severity().into_str(),
             "state": if alert.resolved_at.is_some() { "resolved" } else { "firing" },
             "cluster": cluster,
             "namespace": namespace,

@@ -100,8 +100,8 @@ impl AccessService {
             ChangeOutcome::AlreadyExists => duplicate_error(change),
             ChangeOutcome::LastAdmin => AppError::LastAdmin,
         };
-        self.store.record_refused(&intent, error.key()).await?;
-        Err(Error::new(error, format!("could not {}", action.key().replace('_', " "))))
+        self.store.record_refused(&intent, error.into_str()).await?;
+        Err(Error::new(error, format!("could not {}", action.into_str().replace('_', " "))))
     }
 
     fn authorize_global_admin(&self, cx: &RequestContext) -> Result<()> {
@@ -125,7 +125,7 @@ fn duplicate_error(change: &AccessChange) -> AppError {
         AccessChange::AddAccount { name, .. } => (Field::Name, name.clone()),
         AccessChange::CreateToken(new) => (Field::Name, new.name.clone()),
         AccessChange::Bind { binding, .. } | AccessChange::AddRule { binding, .. } => {
-            (Field::Role, format!("{} {}", binding.role.key(), binding.scope))
+            (Field::Role, format!("{} {}", binding.role.into_str(), binding.scope))
         }
         _ => (Field::Account, String::new()),
     };

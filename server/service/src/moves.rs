@@ -207,7 +207,7 @@ impl MoveService {
             cx,
             AuditAction::ControlMove,
             state,
-            json!({ "step": control.key() }),
+            json!({ "step": control.into_str() }),
         );
         let stored = StoredMove {
             account: cx.account(),

@@ -155,8 +155,8 @@ impl OperationService {
             ControlOutcome::NotFound => AppError::NoOperation { id: id.0.clone() },
             ControlOutcome::InvalidState => AppError::InvalidState,
         };
-        self.store.record_refused(&intent, error.key()).await?;
-        Err(Error::new(error, format!("could not ask operation {id} to {}", control.key())))
+        self.store.record_refused(&intent, error.into_str()).await?;
+        Err(Error::new(error, format!("could not ask operation {id} to {}", control.into_str())))
     }
 
     /// Returns an operation with its ensemble's current status.

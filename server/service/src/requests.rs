@@ -147,13 +147,10 @@ impl RequestService {
             parse_parameter("scope", &query.scope, "a scope like `alpha/orders`", |text| {
                 text.parse().ok()
             })?;
-        let states = RequestState::ALL.map(RequestState::key).join(", ");
-        let state = parse_parameter(
-            "state",
-            &query.state,
-            &format!("one of {states}"),
-            RequestState::from_key,
-        )?;
+        let states = RequestState::ALL.map(<&str>::from).join(", ");
+        let state = parse_parameter("state", &query.state, &format!("one of {states}"), |key| {
+            key.parse::<RequestState>().ok()
+        })?;
         let before =
             parse_parameter("before", &query.before, "a request's ID", |text| text.parse().ok())?;
         let mut filter = view_filter(cx, view, &scope.unwrap_or(Scope::Everything));
@@ -280,7 +277,9 @@ fn narrow(
 }
 
 fn parse_view(query: &RequestQuery) -> Result<Option<RequestView>> {
-    parse_parameter("view", &query.view, "`inbox`, `open`, `mine` or `all`", RequestView::from_key)
+    parse_parameter("view", &query.view, "`inbox`, `open`, `mine` or `all`", |key| {
+        key.parse::<RequestView>().ok()
+    })
 }
 
 /// Parses a URL parameter. An empty one is `None`.

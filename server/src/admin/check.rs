@@ -213,7 +213,7 @@ fn describe_allowed_actions(missing: &[Permission]) -> String {
     let (allowed, denied): (Vec<ActionKind>, Vec<ActionKind>) =
         ActionKind::ALL.into_iter().partition(allowed);
     let names = |actions: &[ActionKind]| {
-        actions.iter().map(|action| action.key()).collect::<Vec<_>>().join(", ")
+        actions.iter().map(|action| action.into_str()).collect::<Vec<_>>().join(", ")
     };
     match (allowed.as_slice(), denied.as_slice()) {
         (_, []) => "all are allowed".into(),

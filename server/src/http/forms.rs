@@ -167,7 +167,7 @@ pub(crate) async fn control_operation(
     Caller(services, cx): Caller,
     Path((id, control)): Path<(String, String)>,
 ) -> Response {
-    let Some(control) = ControlRequest::from_key(&control) else {
+    let Ok(control) = control.parse::<ControlRequest>() else {
         return problem(&AppError::NoPage);
     };
     let id = OperationId(id);
@@ -181,7 +181,8 @@ pub(crate) async fn decide_request(
     Path((id, action)): Path<(RequestId, String)>,
     Form(form): Form<ConfirmForm>,
 ) -> Response {
-    let result = match (RequestAction::from_key(&action), ControlRequest::from_key(&action)) {
+    let result = match (action.parse::<RequestAction>().ok(), action.parse::<ControlRequest>().ok())
+    {
         (Some(action), _) => {
             services
                 .requests()

@@ -110,7 +110,7 @@ pub(crate) async fn change(
     Path((cluster, package, action)): Path<(String, String, String)>,
     Form(form): Form<ConfirmForm>,
 ) -> Response {
-    let Some(action) = PackageAction::from_key(&action) else { return problem(&AppError::NoPage) };
+    let Ok(action) = action.parse::<PackageAction>() else { return problem(&AppError::NoPage) };
     let request = PackageRequest { cluster: &cluster, package: &package, action };
     let confirmation = Confirmation {
         reason: &form.reason,
@@ -118,7 +118,7 @@ pub(crate) async fn change(
         typed_name: Some(&form.typed),
     };
     match services.opensaola().change_package(&cx, request, confirmation).await {
-        Ok(outcome) => redirect_to_packages(action.key(), &package, outcome),
+        Ok(outcome) => redirect_to_packages(action.into_str(), &package, outcome),
         Err(error)
             if matches!(
                 error.kind,

@@ -67,7 +67,7 @@ pub(crate) async fn change_znode(
     EnsemblePathWith(name, action): EnsemblePathWith<String>,
     request: Request,
 ) -> Response {
-    let Some(action) = ZnodeAction::from_key(&action) else { return problem(&AppError::NoPage) };
+    let Ok(action) = action.parse::<ZnodeAction>() else { return problem(&AppError::NoPage) };
     let (mut parts, body) = request.into_parts();
     let PostedForm { mut form, original, login, file } =
         match read_form(Request::from_parts(parts.clone(), body)).await {

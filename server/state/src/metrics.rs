@@ -92,7 +92,7 @@ impl Metrics {
             "Time until a probe completes or fails.",
             self.probe_seconds.clone(),
         );
-        let actions = ActionKind::ALL.map(|action| format!("`{}`", action.key())).join(", ");
+        let actions = ActionKind::ALL.map(|action| format!("`{}`", action.into_str())).join(", ");
         let help = format!("Operations requested on this replica; `action` is one of {actions}.");
         registry.register("operations_begun", help, self.operations_started.clone());
         let help =
@@ -121,14 +121,14 @@ impl Metrics {
 
     /// Counts a newly stored operation.
     pub fn record_operation_start(&self, action: ActionKind) {
-        self.operations_started.get_or_create(&[("action", action.key().to_owned())]).inc();
+        self.operations_started.get_or_create(&[("action", action.into_str().to_owned())]).inc();
     }
 
     pub fn record_operation_end(&self, action: ActionKind, state: OperationState) {
         self.operations_ended
             .get_or_create(&[
-                ("action", action.key().to_owned()),
-                ("state", state.key().to_owned()),
+                ("action", action.into_str().to_owned()),
+                ("state", state.into_str().to_owned()),
             ])
             .inc();
     }

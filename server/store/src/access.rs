@@ -136,8 +136,9 @@ pub enum ChangeOutcome {
 impl Store {
     /// Parses an account's kind, and records the row if that fails.
     fn account_kind(&self, id: Uuid, key: &str) -> Result<AccountKind> {
-        let kind = AccountKind::from_key(key)
-            .ok_or_else(|| Error::Unreadable { what: "an account kind", value: key.to_owned() });
+        let kind = key
+            .parse::<AccountKind>()
+            .map_err(|_| Error::Unreadable { what: "an account kind", value: key.to_owned() });
         self.unreadable.check("account", id, kind)
     }
 }
@@ -156,7 +157,7 @@ fn parse_binding(
     let scope = Scope::from_parts(cluster, namespace, ensemble)
         .map_err(|_| unreadable("a scope", &role))?;
     Ok(Binding {
-        role: Role::from_key(&role).ok_or_else(|| unreadable("a role", &role))?,
+        role: role.parse::<Role>().map_err(|_| unreadable("a role", &role))?,
         scope: scope.with_path(path),
     })
 }

@@ -86,7 +86,7 @@ impl Store {
             claim.slot_ms,
             claim.at.to_datetime(),
             now.to_datetime(),
-            backup.state.key(),
+            backup.state.into_str(),
             backup.znodes.cast_signed(),
             backup.bytes.cast_signed(),
             backup.denied.cast_signed(),

@@ -77,7 +77,7 @@ impl Store {
                 new.state.target.cluster,
                 new.account,
                 new.token,
-                new.state.stage.key(),
+                new.state.stage.into_str(),
                 json!(new.state),
                 new.target_mark.map(|mark| mark.newest_write.0.cast_signed()),
                 new.target_mark.map(|mark| mark.digest.cast_signed()),
@@ -168,7 +168,7 @@ impl Store {
             "update ensemble_move set stage = $2, state = $3, target_zxid = $4, target_digest = $5
              where revision = $1",
             stored.revision,
-            stored.state.stage.key(),
+            stored.state.stage.into_str(),
             json!(stored.state),
             stored.target_mark.map(|mark| mark.newest_write.0.cast_signed()),
             stored.target_mark.map(|mark| mark.digest.cast_signed()),
@@ -187,7 +187,7 @@ impl Store {
                    claimed_until = null, progress = 0
                  where revision = $1",
                 stored.revision,
-                stored.state.stage.key(),
+                stored.state.stage.into_str(),
                 json!(stored.state),
                 stored.account,
                 stored.token,

@@ -304,7 +304,7 @@ impl Store {
              where claim = $1",
             claim,
             change,
-            failure.map(TenantFailure::key),
+            failure.map(<&str>::from),
             retry_at.to_datetime(),
         );
         run_query("release a tenant", query.execute(&self.pool)).await?;

@@ -78,7 +78,7 @@ fn audit_intent(new: &NewOperation) -> AuditIntent {
     AuditIntent {
         at: new.requested_at,
         actor: new.requested_by.clone(),
-        action: AuditAction::from_key(new.plan.intent.action().key()).unwrap(),
+        action: AuditAction::from_key(new.plan.intent.action().into_str()).unwrap(),
         ensemble: Some(new.ensemble.clone()),
         reason: Some(new.reason.clone()),
         origin: "10.8.3.41".into(),
@@ -348,7 +348,7 @@ async fn control_requests_reach_engine_between_steps() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     let request = async |request, seconds| {
-        let action = AuditAction::from_key(ControlRequest::key(request)).unwrap();
+        let action = AuditAction::from_key(request.into_str()).unwrap();
         let intent = AuditIntent {
             action,
             at: at(seconds),

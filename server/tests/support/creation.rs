@@ -43,7 +43,7 @@ pub async fn create_from_form(services: &Services, form: &CreateForm, kind: &str
         let offer =
             services.actions().get_create(&admin(), CreateForm::default()).await.unwrap().offer;
         let has_driver = |cluster: &ClusterOffer| {
-            cluster.drivers.iter().any(|driver| driver.key() == form.driver)
+            cluster.drivers.iter().any(|driver| driver.into_str() == form.driver)
         };
         offer
             .clusters

@@ -41,7 +41,7 @@ impl From<&access::Binding> for Binding {
         Self {
             id: None,
             group: None,
-            role: binding.role.key().into(),
+            role: binding.role.into_str().into(),
             scope: binding.scope.to_string(),
             expires_at: None,
         }

@@ -75,7 +75,7 @@ impl Alert {
             id: alert.id,
             scope: alert.scope.to_string(),
             rule: alert.rule.key(),
-            severity: alert.rule.severity().key(),
+            severity: alert.rule.severity().into_str(),
             since: alert.since.rfc3339(),
             resolved_at: alert.resolved_at.map(Timestamp::rfc3339),
             fact,
@@ -191,7 +191,7 @@ impl From<RuleRow> for AlertRule {
         });
         Self {
             rule: rule.key(),
-            severity: rule.severity().key(),
+            severity: rule.severity().into_str(),
             unit,
             limit: effective.limit,
             seconds: effective.for_s,

@@ -59,7 +59,7 @@ impl From<backups::Backup> for Backup {
         } = backup;
         Self {
             at: at.rfc3339(),
-            state: state.key().into(),
+            state: state.into_str().into(),
             complete: Some(complete),
             znodes,
             bytes,
@@ -204,7 +204,7 @@ impl From<backups::Restore> for Restore {
             into,
             actor,
             at,
-            state: state.key().into(),
+            state: state.into_str().into(),
             written,
             same,
             different,

@@ -3,10 +3,7 @@
 pub(crate) mod connection;
 
 use menagerie_model::{
-    actions::create::{ClusterOffer, platform::MissingPrerequisite},
-    clusters::ClusterState,
-    ensemble::driver::DriverKind,
-    kubernetes::no_access::NoAccess,
+    actions::create::ClusterOffer, clusters::ClusterState, kubernetes::no_access::NoAccess,
 };
 use menagerie_view::actions::create::CreateOffer;
 use serde::Serialize;
@@ -112,8 +109,8 @@ impl From<CreateOffer> for Offer {
 impl From<ClusterOffer> for OfferedCluster {
     fn from(offer: ClusterOffer) -> Self {
         let storage_classes = offer.storage_classes.into_iter().map(|class| class.name).collect();
-        let drivers = offer.drivers.into_iter().map(DriverKind::key).collect();
-        let missing = offer.package.err().map(MissingPrerequisite::key);
+        let drivers = offer.drivers.into_iter().map(<&str>::from).collect();
+        let missing = offer.package.err().map(<&str>::from);
         Self {
             name: offer.name,
             namespaces: offer.namespaces,

@@ -8,7 +8,7 @@ pub(crate) mod manifest;
 pub(crate) mod member;
 pub(crate) mod writes;
 
-use menagerie_model::{EnsembleName, Maintenance, Timestamp, actions::remedy};
+use menagerie_model::{EnsembleName, Timestamp, actions::remedy};
 use menagerie_routes::Runbook;
 use menagerie_view::{
     ensemble::page::{self, EnsembleSummary},
@@ -85,13 +85,13 @@ impl From<FleetRow> for EnsembleRow {
             cluster,
             namespace,
             name,
-            health: row.health.key().into(),
+            health: row.health.into_str().into(),
             since: row.since.rfc3339(),
-            underway: row.maintenance.map(Maintenance::key).map(String::from),
+            underway: row.maintenance.map(<&str>::from).map(String::from),
             voters: row.quorum_bar.voters.len() as u16,
             needed: row.quorum_bar.needed,
             survives: row.survives,
-            driver: row.driver.key().into(),
+            driver: row.driver.into_str().into(),
             version: row.version,
             znodes: row.znodes,
             clients: row.clients,
@@ -198,15 +198,15 @@ impl From<EnsembleSummary> for Ensemble {
             cluster: status.name.cluster,
             namespace: status.name.namespace,
             name: status.name.name,
-            health: status.health.key().into(),
+            health: status.health.into_str().into(),
             since: status.since.rfc3339(),
-            underway: status.maintenance.map(Maintenance::key).map(String::from),
+            underway: status.maintenance.map(<&str>::from).map(String::from),
             voters: status.quorum.voters,
             serving: status.quorum.serving,
             needed: status.quorum.needed(),
             survives,
             leader,
-            driver: status.driver.key().into(),
+            driver: status.driver.into_str().into(),
             version: status.version,
             image: status.image,
             client_endpoint: status.client_endpoint,
@@ -293,7 +293,7 @@ pub struct Deployer {
 impl From<&menagerie_model::ensemble::deployer::Deployer> for Deployer {
     fn from(deployer: &menagerie_model::ensemble::deployer::Deployer) -> Self {
         Self {
-            kind: deployer.kind.key().into(),
+            kind: deployer.kind.into_str().into(),
             namespace: deployer.namespace.clone(),
             name: deployer.name.clone(),
         }
@@ -339,7 +339,7 @@ impl Finding {
             advice: text.advice_text(finding, &diagnosis.remedies),
             runbook: Runbook::for_finding(finding).href().to_string(),
             diagnosis: Diagnosis::new(finding, diagnosis, now),
-            severity: finding.severity().key().into(),
+            severity: finding.severity().into_str().into(),
         }
     }
 }
@@ -358,7 +358,7 @@ pub struct Ability {
 impl From<page::ActionAvailability> for Ability {
     fn from(availability: page::ActionAvailability) -> Self {
         Self {
-            action: availability.action.key().into(),
+            action: availability.action.into_str().into(),
             blocked_by: availability.blocked_by.map(|fact| (messages().plan.guard)(&fact)),
         }
     }

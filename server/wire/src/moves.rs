@@ -172,7 +172,7 @@ impl From<view::MoveStatus> for Move {
             began_at: state.began_at.rfc3339(),
             requested_by: state.requested_by,
             method: state.method.key().into(),
-            stage: state.stage.key().into(),
+            stage: state.stage.into_str().into(),
             progress,
             rehearsal: state.rehearsal.map(Into::into),
             copy: state.copy.map(Into::into),

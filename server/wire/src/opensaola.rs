@@ -82,12 +82,12 @@ impl Package {
             cluster: cluster.to_owned(),
             name: row.name,
             version: row.version,
-            state: row.state.key().into(),
+            state: row.state.into_str().into(),
             threatens: row.would_replace,
             errors: row.errors,
             users: row.users.into_iter().map(user).collect(),
             operators: row.operators.iter().filter_map(operator).collect(),
-            deeds: row.actions.iter().map(|action| action.key().into()).collect(),
+            deeds: row.actions.iter().map(|action| action.into_str().into()).collect(),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Operations and the progress of their steps.
 
-use menagerie_model::operations::{Check, FailureReason, StepRecord};
+use menagerie_model::operations::{Check, StepRecord};
 use menagerie_view::operations::OperationPage;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -55,8 +55,8 @@ impl From<menagerie_model::operations::OperationRow> for OperationRow {
             cluster: row.ensemble.cluster,
             namespace: row.ensemble.namespace,
             ensemble: row.ensemble.name,
-            action: row.action.key().into(),
-            state: row.state.key().into(),
+            action: row.action.into_str().into(),
+            state: row.state.into_str().into(),
             steps_done: row.done,
             steps: row.steps,
             asked_by: row.requested_by,
@@ -158,8 +158,8 @@ impl From<OperationPage> for Operation {
             reason: operation.reason,
             request_id: operation.request_id,
             plan: operation.plan.into(),
-            wish: operation.control_request.map(|request| request.key().into()),
-            trouble: operation.failure.as_ref().map(FailureReason::key).map(String::from),
+            wish: operation.control_request.map(|request| request.into_str().into()),
+            trouble: operation.failure.as_ref().map(<&str>::from).map(String::from),
             why: operation.failure.as_ref().map(messages().operation.failure),
             started_at: operation.started_at.map(|at| at.rfc3339()),
             longest_leaderless_ms: operation.longest_leaderless_ms,

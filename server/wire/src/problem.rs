@@ -72,7 +72,7 @@ impl Problem {
                 (Some(crate::Policy::path_of(*field).to_owned()), None, None)
             }
             AppError::Invalid { field: Field::Grantees(role), .. } => {
-                (Some(format!("roles.{}", role.key())), None, None)
+                (Some(format!("roles.{}", role.into_str())), None, None)
             }
             AppError::Invalid { field, .. } => (Some(field.key().to_owned()), None, None),
             AppError::BadParameter { name, .. } => (Some(name.clone()), None, None),
@@ -88,7 +88,7 @@ impl Problem {
             } => Some(*skipped),
             _ => None,
         };
-        let key = kind.key();
+        let key = kind.into_str();
         Self {
             r#type: format!("urn:menagerie:{key}"),
             title: message.message,

@@ -85,7 +85,7 @@ impl From<model::ChangeRequest> for ChangeRequest {
             id: request.id.0,
             state: request.state.into(),
             scope: request.scope.to_string(),
-            action: request.subject.audit_action().key().into(),
+            action: request.subject.audit_action().into_str().into(),
             title: (messages().request.subject)(&request.subject),
             reason: request.reason,
             requested_by: request.requested_by,
@@ -218,7 +218,12 @@ impl From<RequestPage> for RequestPreview {
                 .map(|fact| Guard::warns(fact).into())
                 .collect(),
             fingerprint: page.fingerprint,
-            actions: page.abilities.actions.into_iter().map(|action| action.key().into()).collect(),
+            actions: page
+                .abilities
+                .actions
+                .into_iter()
+                .map(|action| action.into_str().into())
+                .collect(),
         };
         match page.preview {
             Some(Preview::Plan(plan)) => preview.plan = Some((*plan).into()),

@@ -101,7 +101,7 @@ impl From<Entry> for TimelineEntry {
         let text = (messages().timeline.event)(messages(), &event, at);
         let (kind, subject) = match event {
             Event::Recording { .. } => ("recording", None),
-            Event::Health { health, .. } => ("health", Some(health.key().into())),
+            Event::Health { health, .. } => ("health", Some(health.into_str().into())),
             Event::Member { pod, .. } => ("member", Some(pod)),
             Event::Spike { .. } => ("member", None),
             Event::Size { .. } | Event::Template { .. } | Event::Settings => ("spec", None),

@@ -180,7 +180,7 @@ impl From<ZnodePage> for Znode {
             bytes: data.bytes,
             null: data.is_null,
             packing: data.compression.map(|(compression, _)| compression.name().into()),
-            form: data.form.key().to_owned(),
+            form: data.form.into_str().to_owned(),
             text: data.text,
             shown_bytes: data.shown_bytes,
         });

@@ -27,7 +27,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
         message!(
             "This token is limited to the role {}. Use a token with another role of its account.",
             "此令牌仅限于角色 {}。请使用具有该账号其他角色的令牌。",
-            role.key()
+            role.into_str()
         )
     },
     field_error,

@@ -1,7 +1,7 @@
 //! Accounts and web sessions, as shown on the access pages.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::Binding;
 use crate::{Timestamp, variants::variants};
@@ -26,6 +26,7 @@ pub struct BindingId(pub String);
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -41,15 +42,6 @@ pub enum AccountKind {
 
 impl AccountKind {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in the database, forms and responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 }
 
 /// An account in the list of users.

@@ -1,7 +1,7 @@
 //! Credentials for ensembles that require clients to authenticate.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::{Rights, Scope, Verb};
 use crate::{EnsembleName, variants::variants, znodes::ZnodePath};
@@ -22,6 +22,7 @@ pub struct CredentialId(pub String);
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -39,15 +40,6 @@ pub enum Scheme {
 
 impl Scheme {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in the database, forms and responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     /// Returns whether the user must enter a name and a secret for this scheme.
     pub const fn needs_secret(self) -> bool {
@@ -155,6 +147,10 @@ mod tests {
 
     #[test]
     fn scheme_keys_round_trip() {
-        assert!(Scheme::ALL.iter().all(|scheme| Scheme::from_key(scheme.key()) == Some(*scheme)));
+        assert!(
+            Scheme::ALL
+                .iter()
+                .all(|scheme| scheme.into_str().parse::<Scheme>().ok() == Some(*scheme))
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! Roles, verbs, and the table of which role grants which verb.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::variants::variants;
 
@@ -17,6 +17,7 @@ use crate::variants::variants;
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -62,18 +63,9 @@ impl Verb {
     /// All verbs, in the order of the role table's columns.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
-    /// Returns the key used in URLs, responses and the audit log.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
     /// Returns whether the verb applies to znodes, and so can be limited to a path.
     pub const fn is_znode_verb(self) -> bool {
         matches!(self, Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete)
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
     }
 }
 
@@ -143,15 +135,6 @@ impl Role {
             Role::Admin => !matches!(verb, Verb::ZnodeWrite | Verb::ZnodeDelete),
         }
     }
-
-    /// Returns the key used in the database, forms and responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 }
 
 /// Returns every role with the verbs that it grants, for display and selection.
@@ -169,8 +152,8 @@ mod tests {
             .iter()
             .map(|role| {
                 let granted =
-                    Verb::ALL.iter().filter(|verb| role.may(**verb)).map(|verb| verb.key());
-                format!("{}: {}", role.key(), granted.collect::<Vec<_>>().join(" "))
+                    Verb::ALL.iter().filter(|verb| role.may(**verb)).map(|verb| verb.into_str());
+                format!("{}: {}", role.into_str(), granted.collect::<Vec<_>>().join(" "))
             })
             .collect();
         assert_eq!(
@@ -190,8 +173,8 @@ mod tests {
 
     #[test]
     fn role_and_verb_keys_round_trip() {
-        assert!(Role::ALL.iter().all(|role| Role::from_key(role.key()) == Some(*role)));
-        assert!(Verb::ALL.iter().all(|verb| Verb::from_key(verb.key()) == Some(*verb)));
-        assert_eq!(Role::from_key("root"), None);
+        assert!(Role::ALL.iter().all(|role| role.into_str().parse::<Role>().ok() == Some(*role)));
+        assert!(Verb::ALL.iter().all(|verb| verb.into_str().parse::<Verb>().ok() == Some(*verb)));
+        assert_eq!("root".parse::<Role>().ok(), None);
     }
 }

@@ -17,13 +17,6 @@ pub enum BulkField {
     Concurrency,
 }
 
-impl BulkField {
-    /// Returns the field's name in forms.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-}
-
 /// The reason that a selection of ensembles can't be changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -1,7 +1,7 @@
 //! The form that expands an ensemble's volumes, and the claims that it shows.
 
 use serde::{Deserialize, Serialize};
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 use crate::{Uid, kubernetes::quantity::Quantity, variants::variants};
 
@@ -9,7 +9,9 @@ use crate::{Uid, kubernetes::quantity::Quantity, variants::variants};
 pub const DATA_TEMPLATE: &str = "data";
 
 /// One of a member's volumes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumIter, VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum VolumePurpose {
     #[default]

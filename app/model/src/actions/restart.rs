@@ -2,7 +2,7 @@
 //! effect.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::{
     Uid,
@@ -22,6 +22,7 @@ use crate::{
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -41,11 +42,6 @@ pub enum RestartBy {
 impl RestartBy {
     /// All variants, the safest first.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the value used in URLs.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 
     /// Parses a key. An empty key selects the default.
     pub fn from_key(key: &str) -> Option<Self> {

@@ -272,12 +272,6 @@ pub enum SecurityField {
     Retire,
 }
 
-impl SecurityField {
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-}
-
 impl TlsChoice {
     /// Returns the value of the field `tls`.
     pub fn key(&self) -> String {

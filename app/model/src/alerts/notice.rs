@@ -78,13 +78,6 @@ pub enum NoticeKind {
     SharedEnsembleChanges,
 }
 
-impl NoticeKind {
-    /// Returns the key used in webhooks.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-}
-
 /// Accepts the actions of newer versions, so that their notices are still delivered during an
 /// upgrade.
 fn lenient_action<'de, D: Deserializer<'de>>(deserializer: D) -> Result<AuditAction, D::Error> {

@@ -7,7 +7,7 @@ mod host;
 pub use event::{AuditRecord, Event};
 pub use host::{AllowedHost, HostPattern, HostPatternError, Network};
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::{access::Scope, alerts::Severity, kubernetes::selector::Selector, variants::variants};
 
@@ -85,6 +85,7 @@ impl ReceiverKind {
     Serialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -101,11 +102,6 @@ pub enum Topic {
 
 impl Topic {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in the configuration, REST and the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 }
 
 /// A console receiver, without its URL and secret. Stored as JSON: new fields need a default, and

@@ -2,7 +2,7 @@
 //! durations.
 
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr, VariantArray};
 
 use crate::{
     ensemble::{client_problem::ClientProblem, gauge::Gauge},
@@ -13,7 +13,18 @@ use crate::{
 ///
 /// The variant names are public, because [`Rule::alert_name`] is derived from them.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, VariantArray,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumIter,
+    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Rule {
@@ -70,13 +81,6 @@ pub enum Severity {
     /// Can wait until the morning.
     #[default]
     Warning,
-}
-
-impl Severity {
-    /// Returns the machine-readable key.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 }
 
 impl Rule {

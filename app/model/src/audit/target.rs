@@ -73,7 +73,7 @@ mod tests {
             target
                 .binding
                 .as_ref()
-                .map(|binding| format!("{} {}", binding.role.key(), binding.scope))
+                .map(|binding| format!("{} {}", binding.role.into_str(), binding.scope))
         };
         event.target().map(|target| (target.subject.clone(), binding(&target)))
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::BackupState;
 use crate::{Timestamp, Uid, Zxid, variants::variants};
@@ -56,13 +56,6 @@ pub enum Ownership {
     /// It has other data, and was given to this ensemble or uploaded for it. Neither a recovery nor
     /// retention touches it.
     Assigned,
-}
-
-impl Ownership {
-    /// Returns the key used in responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 }
 
 impl ExactBackup {
@@ -120,6 +113,7 @@ pub fn file_name(at: Timestamp, is_encrypted: bool) -> String {
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -147,11 +141,6 @@ impl BackupCause {
     /// committed.
     pub const fn is_of_stopped_server(self) -> bool {
         matches!(self, Self::Restore | Self::Upload)
-    }
-
-    /// Returns the key used in responses and the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
     }
 }
 
@@ -210,11 +199,6 @@ impl Application {
             "hbaseid" => Some(Self::HBase),
             _ => None,
         }
-    }
-
-    /// Returns the key used in responses and the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
     }
 }
 

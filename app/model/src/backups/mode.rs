@@ -4,7 +4,7 @@
 //! None of the three can turn off what another has turned on.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::{access::Scope, variants::variants};
 
@@ -21,6 +21,7 @@ use crate::{access::Scope, variants::variants};
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -35,11 +36,6 @@ impl BackupMode {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
     /// Stands for an ensemble that has no mode of its own.
     pub const INHERITED: &str = "inherited";
-
-    /// Returns the key used in forms, REST and the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 
     /// Parses an ensemble's own mode. [`Self::INHERITED`] gives `None`.
     pub fn parse_own(key: &str) -> Result<Option<Self>, strum::ParseError> {

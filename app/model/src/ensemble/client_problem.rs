@@ -5,7 +5,7 @@
 //! named only in their clues.
 
 use serde::{Deserialize, Serialize};
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 use crate::{
     MyId,
@@ -89,7 +89,7 @@ pub enum Growing {
 }
 
 /// A figure of the clients' load. All but the watches and the ephemeral znodes are per second.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter, VariantArray)]
 #[serde(rename_all = "snake_case")]
 pub enum LoadKind {
     Writes,

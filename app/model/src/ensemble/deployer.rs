@@ -23,11 +23,6 @@ pub enum DeployerKind {
 }
 
 impl DeployerKind {
-    /// Returns the key used in the REST API.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
     /// Returns the tool's own term, which is the same in every language.
     pub const fn title(self) -> &'static str {
         match self {

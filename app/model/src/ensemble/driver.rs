@@ -2,7 +2,7 @@
 //! `operator_problem` for the states that operators get stuck in.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::{Timestamp, variants::variants};
 
@@ -21,6 +21,7 @@ use crate::{Timestamp, variants::variants};
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -57,11 +58,6 @@ impl DriverKind {
     /// driver keeps the unqualified name.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
-    /// Returns the key used in URLs.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
     /// Returns whether a member opens a session to make itself a voter before its pod is Ready, as
     /// the start script of the pravega images does.
     pub const fn members_promote_themselves(self) -> bool {
@@ -71,17 +67,13 @@ impl DriverKind {
     /// Returns the ensemble name for an object that shares its name with one of an earlier driver.
     /// Kubernetes names can't contain `~`.
     pub fn qualified_name(self, name: &str) -> String {
-        format!("{name}~{}", self.key())
+        format!("{name}~{}", self.into_str())
     }
 
     /// Returns every ensemble name that an object called `name` could have.
     pub fn candidate_names(name: &str) -> impl Iterator<Item = String> {
         std::iter::once(name.to_owned())
             .chain(Self::ALL.into_iter().map(move |kind| kind.qualified_name(name)))
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
     }
 }
 

@@ -59,13 +59,6 @@ pub enum ClueSource {
     Client,
 }
 
-impl ClueSource {
-    /// Returns the key used in API responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-}
-
 /// A kind of cause that evidence speaks against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RuledOut {

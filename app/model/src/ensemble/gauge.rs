@@ -1,12 +1,12 @@
 //! The member metrics that users alert on. This is their single source for alerts, forecasts and
 //! `/metrics`.
 
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 use crate::{Member, MemberState, Timestamp, ensemble::heap, timestamp::DAY, variants::variants};
 
 /// A member metric.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, VariantArray)]
 pub enum Gauge {
     Serving,
     ResponseAge,

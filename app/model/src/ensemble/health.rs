@@ -2,7 +2,7 @@
 //! health.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::variants::variants;
 
@@ -20,6 +20,7 @@ use crate::variants::variants;
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -44,15 +45,6 @@ pub enum Health {
 impl Health {
     /// All levels, worst first.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in URLs and in the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     pub const fn needs_attention(self) -> bool {
         matches!(self, Health::NoQuorum | Health::AtRisk | Health::Degraded | Health::Unknown)

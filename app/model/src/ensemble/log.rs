@@ -1,7 +1,7 @@
 //! Entries of the members' logs.
 
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr, VariantArray};
 
 use crate::{MyId, ServerFault, Timestamp, variants::variants};
 
@@ -17,6 +17,7 @@ use crate::{MyId, ServerFault, Timestamp, variants::variants};
     Serialize,
     Deserialize,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -35,11 +36,6 @@ pub enum LogLevel {
 impl LogLevel {
     /// All levels, least severe first.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in URLs and API responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 }
 
 /// A recognised ZooKeeper log message.

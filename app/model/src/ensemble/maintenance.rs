@@ -26,11 +26,6 @@ pub enum Maintenance {
 }
 
 impl Maintenance {
-    /// Returns the key used in the REST API.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
     /// Returns whether all members are down at once.
     pub const fn affects_all_members(self) -> bool {
         matches!(

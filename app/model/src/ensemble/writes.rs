@@ -6,7 +6,7 @@ use std::{
 };
 
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr, VariantArray};
 
 use crate::{Timestamp, variants::variants};
 
@@ -50,7 +50,7 @@ impl Sum for WriteCount {
 }
 
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, VariantArray, IntoStaticStr,
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter, VariantArray, IntoStaticStr,
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum WriteKind {

@@ -61,7 +61,7 @@ pub struct Taint {
 impl fmt::Display for Taint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let value = self.value.as_ref().map(|value| format!("={value}")).unwrap_or_default();
-        write!(f, "{}{value}:{}", self.key, self.effect.key())
+        write!(f, "{}{value}:{}", self.key, self.effect.into_str())
     }
 }
 

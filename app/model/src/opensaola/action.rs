@@ -8,7 +8,7 @@
 //!   retry would remove that one.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::{ClusterPackages, PackageRow, PackageState};
 use crate::variants::variants;
@@ -24,6 +24,7 @@ use crate::variants::variants;
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -41,15 +42,6 @@ pub enum PackageAction {
 
 impl PackageAction {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in URLs and in the REST API.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     /// Returns whether the action makes sense for a package in `state`.
     pub const fn applies_to(self, state: PackageState) -> bool {

@@ -94,13 +94,6 @@ pub enum PackageErrorKind {
     Exists { name: String },
 }
 
-impl PackageErrorKind {
-    /// Returns the value used in the REST API.
-    pub const fn key(&self) -> &'static str {
-        self.into_str()
-    }
-}
-
 /// A syntax error in a Go template.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]

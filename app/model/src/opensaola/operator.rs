@@ -92,14 +92,9 @@ impl OperatorAction {
     pub const FOR_EXISTING: [OperatorAction; 3] =
         [OperatorAction::Restore, OperatorAction::Upgrade, OperatorAction::Remove];
 
-    /// Returns the value used in URLs and the REST API.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
     /// Parses the key of an action for an existing operator.
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::FOR_EXISTING.into_iter().find(|action| action.key() == key)
+        Self::FOR_EXISTING.into_iter().find(|action| action.into_str() == key)
     }
 
     /// Returns whether the action applies to the operator, given the name of the enabled package.

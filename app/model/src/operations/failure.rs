@@ -89,10 +89,3 @@ pub enum FailureReason {
         has_switched: bool,
     },
 }
-
-impl FailureReason {
-    /// Returns the released name of the reason in the audit and in REST responses.
-    pub const fn key(&self) -> &'static str {
-        self.into_str()
-    }
-}

@@ -1,7 +1,7 @@
 //! The states of an operation, and the requests by which users control it.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::variants::variants;
 
@@ -17,6 +17,7 @@ use crate::variants::variants;
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -39,15 +40,6 @@ pub enum OperationState {
 impl OperationState {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
-    /// Returns the key used in URLs and in the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
-
     /// Returns whether the operation still locks its ensemble against other operations.
     pub const fn is_open(self) -> bool {
         matches!(self, OperationState::Queued | OperationState::Running | OperationState::Paused)
@@ -65,6 +57,7 @@ impl OperationState {
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -80,13 +73,4 @@ pub enum ControlRequest {
 
 impl ControlRequest {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in URLs and in the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 }

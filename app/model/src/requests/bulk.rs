@@ -79,11 +79,6 @@ pub enum ItemState {
 }
 
 impl ItemState {
-    /// Returns the key used in responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
     /// Returns whether its operation is open.
     pub const fn is_active(self) -> bool {
         matches!(self, Self::Running | Self::Paused)

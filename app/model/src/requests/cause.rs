@@ -70,7 +70,7 @@ impl Cause {
 
     /// Returns the stable key used in responses and audit rows.
     pub fn key(&self) -> &'static str {
-        if let Self::Refused { error } = self { error.key() } else { self.into() }
+        if let Self::Refused { error } = self { error.into_str() } else { self.into() }
     }
 
     /// Returns whether the cause may pass, so that the request should wait instead of ending.

@@ -13,7 +13,7 @@ mod tests;
 use std::{iter::Sum, ops::Add};
 
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr, VariantArray};
 
 use crate::{kubernetes::quantity::Quantity, variants::variants};
 
@@ -24,7 +24,17 @@ pub use claim::{
 
 /// Something that a ceiling limits. Amounts are counts, millicores or bytes.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    EnumIter,
+    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -38,11 +48,6 @@ pub enum Resource {
 
 impl Resource {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in forms and in the REST API.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 
     /// Formats an amount exactly, in the shortest form that [`Resource::parse`] reads back.
     pub fn format(self, amount: u64) -> String {

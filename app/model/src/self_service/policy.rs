@@ -158,11 +158,6 @@ pub enum ReasonRule {
 
 impl ReasonRule {
     pub const ALL: [Self; 2] = [Self::Optional, Self::Required];
-
-    /// Returns the key used in forms and REST.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 }
 
 /// Returns whether one of the policies that cover an ensemble makes the reason for a change to

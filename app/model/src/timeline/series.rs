@@ -6,13 +6,23 @@
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 use crate::{MyId, Timestamp, VoterState, variants::variants};
 
 /// A recorded metric. The discriminants are stored and must not change.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, VariantArray,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumIter,
+    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Metric {

@@ -2,7 +2,7 @@
 //! default.
 
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr, VariantArray};
 
 use super::{Stat, ZnodePath};
 use crate::{Timestamp, variants::variants};
@@ -91,7 +91,7 @@ impl HighCounter {
 }
 
 /// A measure of a branch's size.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, EnumIter, VariantArray)]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Measure {
     /// The total size of paths and data.
@@ -104,11 +104,6 @@ pub enum Measure {
 
 impl Measure {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the value used in URLs.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 
     /// Returns the branch's size by this measure.
     pub const fn value(self, branch: &Branch) -> u64 {

@@ -63,7 +63,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
     let query = if must_wait { "?request=true" } else { "" };
     let mut body = match &plan.intent {
         Intent::Restart { by } if *by != RestartBy::Menagerie => {
-            into_object(json!({ "by": by.key() }))
+            into_object(json!({ "by": by.into_str() }))
         }
         Intent::Replace { myid } | Intent::RestartMember { myid } => {
             into_object(json!({ "member": myid }))
@@ -96,7 +96,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
         Intent::PodTemplate { changes } => {
             let fields: Map<String, Value> = changes
                 .iter()
-                .map(|change| (change.key.key().to_owned(), json!(change.after)))
+                .map(|change| (change.key.into_str().to_owned(), json!(change.after)))
                 .collect();
             into_object(json!({ "fields": fields }))
         }
@@ -117,7 +117,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
         Intent::Create(spec) => {
             let name = &plan.ensemble;
             let mut body = into_object(json!({
-                "driver": spec.driver.key(),
+                "driver": spec.driver.into_str(),
                 "cluster": name.cluster,
                 "namespace": name.namespace,
                 "name": name.name,
@@ -128,7 +128,7 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
                 "heapMb": spec.heap_mb,
                 "storage": spec.storage,
                 "storageClass": spec.storage_class,
-                "volumes": spec.volumes.key(),
+                "volumes": spec.volumes.into_str(),
             }));
             if spec.driver == DriverKind::StatefulSet || spec.network_policy {
                 body.insert("networkPolicy".into(), spec.network_policy.into());
@@ -141,7 +141,9 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
             }
             body.extend(feature_fields(spec));
             body.extend(
-                spec.pods.iter().map(|change| (change.key.key().to_owned(), json!(change.after))),
+                spec.pods
+                    .iter()
+                    .map(|change| (change.key.into_str().to_owned(), json!(change.after))),
             );
             body
         }

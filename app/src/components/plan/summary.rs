@@ -57,7 +57,7 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
     view! {
         <section
             class="panel sum"
-            data-s=move || shape().key()
+            data-s=move || shape().into_str()
             aria-labelledby="sum"
             aria-live="polite"
         >

@@ -165,12 +165,12 @@ fn AddCredential(scopes: Vec<String>) -> impl IntoView {
     let page_text = &text.credential_page;
     let query = use_query::<CredentialForm>();
     let verbs = Credential::VERBS.map(|verb: Verb| Choice {
-        value: verb.key().into(),
+        value: verb.into_str().into(),
         label: (page_text.users)(verb).into(),
     });
     reactive(move || {
         let CredentialForm { kind, name, scope, used_for } = query.get();
-        let selected = Scheme::from_key(&kind).unwrap_or(Scheme::Digest);
+        let selected = kind.parse::<Scheme>().unwrap_or(Scheme::Digest);
         let cards = Scheme::ALL
             .into_iter()
             .map(|scheme| scheme_card(scheme, scheme == selected))
@@ -240,7 +240,7 @@ fn scheme_card(scheme: Scheme, is_selected: bool) -> impl IntoView {
     view! {
         <label>
             <b>
-                <input type="radio" name="kind" value=scheme.key() checked=is_selected />
+                <input type="radio" name="kind" value=scheme.into_str() checked=is_selected />
                 {(text.scheme)(scheme)}
             </b>
             <span class="soft small">{(text.scheme_hint)(scheme)}</span>

@@ -112,7 +112,7 @@ fn CreateToken(
     let form = use_query::<TokenForm>().get_untracked();
     let first = bindings.first();
     // Default to the least privileged role that is useful.
-    let role = value_or(form.role, minimal_role(&bindings).key());
+    let role = value_or(form.role, minimal_role(&bindings).into_str());
     let scope =
         value_or(form.scope, &first.map_or_else(String::new, |binding| binding.scope.to_string()));
     let account = (!services.is_empty()).then(|| {

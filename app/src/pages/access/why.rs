@@ -45,7 +45,7 @@ fn Body(explanation: AccessExplanation) -> impl IntoView {
             <li>
                 <div>
                     <div class="row">
-                        <span data-s=shape.key()>
+                        <span data-s=shape.into_str()>
                             <Mark shape />
                         </span>
                         <strong>{role}</strong>

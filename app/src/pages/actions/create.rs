@@ -212,9 +212,9 @@ fn size_totals(key: &'static str, form: &CreateForm) -> AnyView {
 fn CreateSummary(form: CreateForm) -> impl IntoView {
     let text = &messages().create;
     let presets = Preset::ALL
-        .map(|preset| size_totals(preset.key(), &CreateForm::default().with_preset(preset)));
+        .map(|preset| size_totals(preset.into_str(), &CreateForm::default().with_preset(preset)));
     let totals = presets.into_iter().chain([size_totals(CUSTOM_SIZE, &form)]).collect_view();
-    let driver = DriverKind::from_key(form.driver.trim()).unwrap_or_default();
+    let driver = form.driver.trim().parse::<DriverKind>().unwrap_or_default();
     let objects =
         (text.object_list)(driver).iter().map(|object| view! { <li>{*object}</li> }).collect_view();
     view! {

@@ -50,18 +50,17 @@ fn RestartPlan(by: RestartBy, member: Option<MyId>) -> impl IntoView {
     );
     let confirming = use_confirming(page);
     let body = move |RestartPage { driver, plan, methods }: RestartPage| {
-        let plan_form =
-            PlanForm::new(
-                &plan,
-                member.map_or_else(
-                    || routes::restart_by(&plan.ensemble, by),
-                    |myid| routes::restart_member(&plan.ensemble, myid),
-                ),
-                vec![member.map_or_else(
-                    || ("by", by.key().to_owned()),
-                    |myid| ("member", myid.to_string()),
-                )],
-            );
+        let plan_form = PlanForm::new(
+            &plan,
+            member.map_or_else(
+                || routes::restart_by(&plan.ensemble, by),
+                |myid| routes::restart_member(&plan.ensemble, myid),
+            ),
+            vec![member.map_or_else(
+                || ("by", by.into_str().to_owned()),
+                |myid| ("member", myid.to_string()),
+            )],
+        );
         let methods =
             if plan.blocker().is_some_and(GuardFact::is_permanent) { Vec::new() } else { methods };
         let choice = view! { <MethodChoice name=plan.ensemble.clone() driver by methods /> };
@@ -137,7 +136,7 @@ fn MethodOption(method: RestartMethod, driver: DriverKind, selected: RestartBy) 
                 <input
                     type="radio"
                     name="by"
-                    value=method.by.key()
+                    value=method.by.into_str()
                     disabled=method.blocker.is_some()
                     checked=method.by == selected
                 />

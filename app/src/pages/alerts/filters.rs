@@ -40,7 +40,7 @@ pub(super) fn filters(state: &ListState, rules: &[(Rule, usize)]) -> AnyView {
         }
     });
     let severities = [Severity::Critical, Severity::Warning]
-        .map(|severity| (severity.key(), (text.severity)(severity), None));
+        .map(|severity| (severity.into_str(), (text.severity)(severity), None));
     let states: Vec<FacetChoice> =
         STATES.into_iter().zip(text.states).map(|(key, label)| (key, label, None)).collect();
     let rules: Vec<FacetChoice> =

@@ -49,7 +49,7 @@ pub fn finding_group(group: FindingGroup, now: Timestamp) -> Option<AnyView> {
     Some(erased(view! {
         <div class="alert-group finding-group">
             <h3 class="row">
-                <span data-s=shape.key()>
+                <span data-s=shape.into_str()>
                     <Mark shape />
                 </span>
                 <strong id=kind>{(text.fleet.kind)(kind)}</strong>

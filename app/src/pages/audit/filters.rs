@@ -17,8 +17,10 @@ use crate::{
 #[component]
 pub fn Filters(query: AuditQuery) -> impl IntoView {
     let text = &messages().audit.filter;
-    let actions = AuditAction::ALL.map(|action| (action.key(), (messages().audit.action)(action)));
-    let results = AuditResult::ALL.map(|result| (result.key(), (messages().audit.result)(result)));
+    let actions =
+        AuditAction::ALL.map(|action| (action.into_str(), (messages().audit.action)(action)));
+    let results =
+        AuditResult::ALL.map(|result| (result.into_str(), (messages().audit.result)(result)));
     let is_framed = use_frame().is_some();
     let clear_url = list_url(&AuditQuery::default()).to_string();
     view! {

@@ -46,7 +46,7 @@ fn protection(page: &BackupsPage) -> AnyView {
     let why = page.coverage.as_ref().map(text.coverage).unwrap_or_default();
     let detail = punctuation().join(&[detail, &why]);
     erased(view! {
-        <p class="answer" data-s=shape.key()>
+        <p class="answer" data-s=shape.into_str()>
             <Mark shape />
             {answer}
         </p>
@@ -95,7 +95,7 @@ fn next_step(page: &BackupsPage) -> Option<AnyView> {
             let action = routes::backup_mode(&page.ensemble).to_string();
             erased(view! {
                 <form method="post" action=action>
-                    <button class="btn primary" name="mode" value=mode.key()>
+                    <button class="btn primary" name="mode" value=mode.into_str()>
                         {text.turn_on}
                     </button>
                 </form>

@@ -18,7 +18,7 @@ use crate::{
 pub fn render_mode_form(name: &EnsembleName, coverage: &Coverage) -> AnyView {
     let text = &messages().protection;
     let choice = |mode: Option<BackupMode>| {
-        let key = mode.map_or(BackupMode::INHERITED, BackupMode::key);
+        let key = mode.map_or(BackupMode::INHERITED, <&str>::from);
         let is_chosen = mode == coverage.own;
         view! {
             <label class="check">
@@ -41,7 +41,7 @@ pub fn render_mode_form(name: &EnsembleName, coverage: &Coverage) -> AnyView {
         .map(choice)
         .collect_view();
     let original =
-        Original::new([("mode", coverage.own.map_or(BackupMode::INHERITED, BackupMode::key))]);
+        Original::new([("mode", coverage.own.map_or(BackupMode::INHERITED, <&str>::from))]);
     let action = routes::backup_mode(name).to_string();
     let policy =
         routes::policy(&Scope::Namespace(name.cluster.clone(), name.namespace.clone())).to_string();

@@ -215,7 +215,7 @@ fn Filters(
     let levels = LogLevel::ALL
         .iter()
         .zip(text.levels)
-        .map(|(level, label)| option(level.key(), label, &query.level))
+        .map(|(level, label)| option(level.into_str(), label, &query.level))
         .collect_view();
     let download_url = routes::logs_file(&name, &query.within(&window)).to_string();
     let (action, hidden) = form_target(&routes::logs_in(&name, &window.query));

@@ -50,7 +50,7 @@ fn status_card(page: StatusPage) -> impl IntoView {
         .collect();
     let days = page.days.iter().map(|day| {
         view! {
-            <li data-s=shape(day.worst).key() title=describe_day(day)>
+            <li data-s=shape(day.worst).into_str() title=describe_day(day)>
                 <span class="vh">{describe_day(day)}</span>
             </li>
         }
@@ -61,7 +61,7 @@ fn status_card(page: StatusPage) -> impl IntoView {
             <h1>
                 <EnsembleTitle name=page.ensemble.clone() />
             </h1>
-            <p class="now" data-s=shape(page.state).key()>
+            <p class="now" data-s=shape(page.state).into_str()>
                 <Mark shape=shape(page.state) />
                 {(text.state)(page.state)}
             </p>

@@ -43,7 +43,7 @@ pub fn Object() -> impl IntoView {
 }
 
 fn title(query: &ObjectQuery) -> String {
-    let action = ObjectAction::from_key(&query.action);
+    let action = query.action.parse::<ObjectAction>().ok();
     action.map_or_else(
         || messages().shell.not_found.to_owned(),
         |action| (messages().objects.action_title)(action, &query.name),

@@ -91,9 +91,9 @@ fn retained_row(row: RetainedRow, now: Timestamp) -> impl IntoView {
     let RetainedRow { retained, last_run, can_reuse, can_remove } = row;
     let mut form = CreateForm {
         driver: if retained.by_operator {
-            DriverKind::Pravega.key().into()
+            DriverKind::Pravega.into_str().into()
         } else {
-            DriverKind::StatefulSet.key().into()
+            DriverKind::StatefulSet.into_str().into()
         },
         cluster: retained.ensemble.cluster.clone(),
         namespace: retained.ensemble.namespace.clone(),

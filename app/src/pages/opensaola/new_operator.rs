@@ -93,8 +93,9 @@ fn FormFields(page: OperatorPage) -> impl IntoView {
     let [namespace_error, name_error, watch_error, topology_error, repository_error, project_error] =
         fields.map(|name| field_error(&errors, name));
     let selected = form.topology.trim().to_owned();
-    let options = Topology::ALL
-        .map(|topology| view! { <TopologyOption topology checked=selected == topology.key() /> });
+    let options = Topology::ALL.map(
+        |topology| view! { <TopologyOption topology checked=selected == topology.into_str() /> },
+    );
     let topology_error = topology_error.map(|message| {
         view! {
             <p class="err" id="topology-err">
@@ -166,7 +167,7 @@ fn TopologyOption(topology: Topology, checked: bool) -> impl IntoView {
     view! {
         <label>
             <b>
-                <input type="radio" name="topology" value=topology.key() checked=checked />
+                <input type="radio" name="topology" value=topology.into_str() checked=checked />
                 {(text.topology)(topology)}
             </b>
             <span class="soft small">{(text.topology_hint)(topology)}</span>
@@ -217,7 +218,7 @@ fn Review(form: OperatorForm, plan: OperatorPlan) -> impl IntoView {
 #[component]
 fn FormSummary(form: OperatorForm) -> impl IntoView {
     let text = messages();
-    let topology = Topology::from_key(form.topology.trim()).map(text.operator.topology);
+    let topology = form.topology.trim().parse::<Topology>().ok().map(text.operator.topology);
     let watched = parse_watch_namespaces(&form.watch);
     let image = format!("{}/{}/zookeeper-operator", form.repository.trim(), form.project.trim());
     view! {

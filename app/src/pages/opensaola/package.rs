@@ -40,7 +40,7 @@ pub fn Package() -> impl IntoView {
 }
 
 fn title(query: &PackageQuery) -> String {
-    let action = PackageAction::from_key(&query.action);
+    let action = query.action.parse::<PackageAction>().ok();
     action.map_or_else(
         || messages().shell.not_found.to_owned(),
         |action| (messages().publish.action.title)(action, &query.package),

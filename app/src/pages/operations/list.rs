@@ -175,7 +175,7 @@ fn StateFilter(query: OperationQuery) -> impl IntoView {
             </a>
         }
     };
-    let states = OperationState::ALL.map(|state| chip((text.state)(state), state.key()));
+    let states = OperationState::ALL.map(|state| chip((text.state)(state), state.into_str()));
     view! {
         <nav class="filters" aria-label=text.filter>
             {chip(text.all, "")}

@@ -96,7 +96,7 @@ fn summary(plan: &BulkPlan, query: &BulkQuery) -> AnyView {
     let shape = Shape::from(verdict);
     let leave_out = without_blocked(plan, query).map(|query| routes::bulk(&query).to_string());
     erased(view! {
-        <section class="panel sum" data-s=shape.key() aria-labelledby="sum">
+        <section class="panel sum" data-s=shape.into_str() aria-labelledby="sum">
             <div>
                 <h2 id="sum">
                     <Mark shape />

@@ -164,7 +164,7 @@ fn status(request: &ChangeRequest) -> AnyView {
     let cause = request.cause.as_ref().map(|cause| view! { <p>{(text.cause)(cause)}</p> });
     let operation = request.operation.as_ref().map(|id| routes::operation(id).to_string());
     erased(view! {
-        <section class="panel sum" data-s=shape.key() aria-labelledby="state">
+        <section class="panel sum" data-s=shape.into_str() aria-labelledby="state">
             <div>
                 <h2 id="state">
                     <Mark shape />

@@ -47,7 +47,7 @@ pub fn Requests() -> impl IntoView {
 fn body(page: RequestsPage, query: RequestQuery) -> impl IntoView {
     let text = &messages().request;
     // Links name the view, because the default one depends on the inbox.
-    let query = RequestQuery { view: page.view.key().to_owned(), ..query };
+    let query = RequestQuery { view: page.view.into_str().to_owned(), ..query };
     let filters = filters(&page, &query);
     let page_url =
         |before: String| routes::requests(&RequestQuery { before, ..query.clone() }).to_string();
@@ -81,7 +81,7 @@ fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
     let text = &messages().request;
     let url = |view: RequestView, state: &str, scope: &str| {
         routes::requests(&RequestQuery {
-            view: view.key().into(),
+            view: view.into_str().into(),
             state: state.into(),
             scope: scope.into(),
             before: String::new(),
@@ -116,8 +116,9 @@ fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
     });
     let states = matches!(page.view, RequestView::Mine | RequestView::All).then(|| {
         let chips = RequestState::ALL.into_iter().map(|state| {
-            let is_selected = query.state == state.key();
-            let href = url(page.view, if is_selected { "" } else { state.key() }, &query.scope);
+            let is_selected = query.state == state.into_str();
+            let href =
+                url(page.view, if is_selected { "" } else { state.into_str() }, &query.scope);
             view! {
                 <a class="chip" href=href aria-current=is_selected.then_some("true")>
                     {(text.state)(state)}

@@ -116,7 +116,7 @@ fn render_form(page: &NewTenantPage, form: &NewTenantForm, offer: &Offer) -> Any
             <div class="body stack tight">
                 <input type="hidden" name="review" value="yes" />
                 <Field
-                    name=host.key()
+                    name=host.into_str()
                     label=(text.field)(host)
                     value=offer.host.to_string()
                     choices=hosts

@@ -96,7 +96,7 @@ fn incident_row(
                 on:toggle=move |event| remember(event_target(&event))
             >
                 <summary data-s=shape
-                    .key()>
+                    .into_str()>
                     {zoned_time(&page.window, from)} <Mark shape /> <span class="row">
                         <strong>{text.health.status_label(health, maintenance)}</strong>
                         {headline.map(|entry| sentence(page, entry))}
@@ -171,7 +171,7 @@ fn row(timeline: &PageState, entry: &Entry) -> AnyView {
     };
     let time = zoned_time(&timeline.page.window, at);
     erased(view! {
-        <li data-s=shape.map(Shape::key)>
+        <li data-s=shape.map(<&str>::from)>
             <a href=timeline.url_at(at)>{time}</a>
             {mark}
             <p>{text}</p>

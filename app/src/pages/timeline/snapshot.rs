@@ -88,7 +88,7 @@ fn State(state: PastState, series: Series, at: Timestamp) -> impl IntoView {
     let column = &text.ensemble.column;
     view! {
         <p class="row was">
-            <span class="state" data-s=shape.key()>
+            <span class="state" data-s=shape.into_str()>
                 <Mark shape />
                 {text.health.status_label(state.health, state.maintenance)}
             </span>

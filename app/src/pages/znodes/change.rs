@@ -51,7 +51,7 @@ pub fn ZnodeChange() -> impl IntoView {
         },
     );
     let title = move || {
-        let action = action.with(|action| ZnodeAction::from_key(action));
+        let action = action.with(|action| action.parse::<ZnodeAction>().ok());
         let title_for = |action| {
             form.with(|form| {
                 (messages().znode_change.title)(
@@ -235,7 +235,7 @@ fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
         let hidden = [
             ("path", form.path.clone()),
             ("data", merged),
-            ("written", format.key().into()),
+            ("written", format.into_str().into()),
             ("lines", form.line_endings.clone()),
             ("version", form.version.clone()),
             ("czxid", form.czxid.clone()),

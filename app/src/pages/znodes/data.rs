@@ -131,7 +131,7 @@ fn toolbar(page: &ZnodePage, data: &DataView, query: &ZnodeQuery) -> AnyView {
     let modes = data.forms.iter().map(|mode| {
         let href = routes::znodes(
             &page.ensemble,
-            &ZnodeQuery { form: mode.key().into(), ..query.clone() },
+            &ZnodeQuery { form: mode.into_str().into(), ..query.clone() },
         )
         .to_string();
         let name = match data.format {

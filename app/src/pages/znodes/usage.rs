@@ -155,7 +155,7 @@ fn wide_znode_note(name: &EnsembleName, znode: &WideParent) -> AnyView {
 }
 
 fn usage_url(name: &EnsembleName, path: &ZnodePath, by: Measure) -> String {
-    routes::znode_usage(name, &UsageQuery { path: path.to_string(), by: by.key().into() })
+    routes::znode_usage(name, &UsageQuery { path: path.to_string(), by: by.into_str().into() })
         .to_string()
 }
 

@@ -36,6 +36,10 @@ impl AccessExplanation {
     pub fn role_request(&self) -> RoleForm {
         let role =
             self.roles.iter().copied().find(|role| *role != Role::Admin).unwrap_or(Role::Admin);
-        RoleForm { role: role.key().into(), scope: self.scope.to_string(), ..RoleForm::default() }
+        RoleForm {
+            role: role.into_str().into(),
+            scope: self.scope.to_string(),
+            ..RoleForm::default()
+        }
     }
 }

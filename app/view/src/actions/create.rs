@@ -120,7 +120,7 @@ impl Default for CreateForm {
     fn default() -> Self {
         let text = String::from;
         Self {
-            driver: text(DriverKind::StatefulSet.key()),
+            driver: text(DriverKind::StatefulSet.into_str()),
             cluster: text(""),
             namespace: text(""),
             name: text(""),
@@ -131,7 +131,7 @@ impl Default for CreateForm {
             heap_mb: text("256"),
             storage: text("1Gi"),
             storage_class: text(""),
-            volumes: text(VolumePolicy::default().key()),
+            volumes: text(VolumePolicy::default().into_str()),
             network_policy: text("yes"),
             node_selector: text(""),
             tolerations: text(""),

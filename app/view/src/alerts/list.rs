@@ -80,7 +80,8 @@ impl AlertQuery {
     }
 
     fn matches_values(&self, name: &str, severity: Severity, state: &str, rule: &str) -> bool {
-        let filters = [(&self.severity, severity.key()), (&self.state, state), (&self.kind, rule)];
+        let filters =
+            [(&self.severity, severity.into_str()), (&self.state, state), (&self.kind, rule)];
         filters.into_iter().all(|(wanted, value)| wanted.is_empty() || wanted == value)
             && name.to_lowercase().contains(&self.q.trim().to_lowercase())
     }

@@ -95,7 +95,7 @@ pub fn create_form(
         heap_mb: heap_mib.to_string(),
         storage: format!("{}Mi", volume_mib.max(MIN_STORAGE_MIB + 3 * tree_mib)),
         storage_class: if has_default_class { String::new() } else { class.unwrap_or_default() },
-        volumes: VolumePolicy::Delete.key().into(),
+        volumes: VolumePolicy::Delete.into_str().into(),
         // The logs may need these even if the backup doesn't.
         settings: "extendedTypesEnabled=true\njute.maxbuffer=16777216".into(),
         add_users: "rehearsal".into(),

@@ -2,7 +2,7 @@
 
 use menagerie_model::variants::variants;
 use serde::{Deserialize, Serialize};
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 /// The local address of the port-forward command.
 pub const FORWARDED_ADDRESS: &str = "localhost:2181";
@@ -92,6 +92,7 @@ pub fn member_connect_string(hosts: &[String], namespace: &str, port: u16) -> Op
     Ord,
     Serialize,
     Deserialize,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]

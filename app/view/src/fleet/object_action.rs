@@ -3,7 +3,7 @@
 
 use menagerie_model::variants::variants;
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 /// An action on leftover volumes or on a StatefulSet.
 #[derive(
@@ -17,6 +17,7 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -32,13 +33,4 @@ pub enum ObjectAction {
 
 impl ObjectAction {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in URLs.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 }

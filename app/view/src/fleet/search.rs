@@ -8,7 +8,7 @@ use menagerie_model::{
     znodes::ZnodePath,
 };
 use serde::{Deserialize, Serialize};
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 use crate::znodes::change::action::ZnodeAction;
 
@@ -127,7 +127,7 @@ impl SearchHit {
 }
 
 /// A page outside of any ensemble.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter, VariantArray)]
 pub enum GlobalPage {
     Fleet,
     Problems,
@@ -188,7 +188,7 @@ impl GlobalPage {
 }
 
 /// A page of an ensemble, other than its overview and its plans.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter, VariantArray)]
 pub enum Subpage {
     Connect,
     Znodes,

@@ -7,7 +7,7 @@ use menagerie_model::{
     variants::variants,
 };
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::permissions::RequestAbilities;
 use crate::requests::direct_change::DirectPreview;
@@ -38,6 +38,7 @@ pub struct RequestQuery {
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -53,15 +54,6 @@ pub enum RequestView {
 
 impl RequestView {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in URLs.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 }
 
 /// One page of requests, newest first.

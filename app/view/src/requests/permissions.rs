@@ -9,7 +9,7 @@ use menagerie_model::{
     variants::variants,
 };
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 /// An account's permissions and its relation to a request.
 #[derive(Clone, Debug)]
@@ -146,6 +146,7 @@ fn is_within_limit(rights: &Rights, scope: &Scope) -> bool {
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -161,15 +162,6 @@ pub enum RequestAction {
 
 impl RequestAction {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in URLs.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     pub const fn applies_to(self, state: RequestState) -> bool {
         match self {

@@ -138,7 +138,8 @@ impl PolicyForm {
     /// Reads the team. Each role has a field with one grantee on each line.
     pub fn team(&self, policy: Policy) -> NewTeam {
         let grants = |role: Role| {
-            self.lines(role.key()).map(move |line| Grant { grantee: Grantee::parse(line), role })
+            self.lines(role.into_str())
+                .map(move |line| Grant { grantee: Grantee::parse(line), role })
         };
         NewTeam {
             policy,
@@ -196,7 +197,7 @@ mod tests {
     fn team(role: Role, grantees: &str) -> NewTeam {
         let mut form = PolicyForm::for_new_team("");
         form.set("team", "Checkout");
-        form.set(role.key(), grantees);
+        form.set(role.into_str(), grantees);
         form.team(form.parse(Scope::Everything).0)
     }
 

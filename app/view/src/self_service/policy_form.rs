@@ -56,16 +56,18 @@ impl PolicyForm {
         for field in PolicyField::ALL {
             match (field, policy.entries(field)) {
                 (PolicyField::Presets | PolicyField::Rules, _) | (_, None) => {}
-                (_, Some(entries)) if entries.is_empty() => form.set(field.key(), NOTHING),
-                (PolicyField::Versions, Some(entries)) => form.set(field.key(), entries.join(", ")),
-                (_, Some(entries)) => form.set(field.key(), entries.join("\n")),
+                (_, Some(entries)) if entries.is_empty() => form.set(field.into_str(), NOTHING),
+                (PolicyField::Versions, Some(entries)) => {
+                    form.set(field.into_str(), entries.join(", "))
+                }
+                (_, Some(entries)) => form.set(field.into_str(), entries.join("\n")),
             }
         }
         for preset in &policy.presets {
-            form.set(preset.key(), "yes");
+            form.set(preset.into_str(), "yes");
         }
         for (action, rule) in &policy.rules {
-            form.set(action.key(), rule.key());
+            form.set(action.into_str(), rule.into_str());
         }
         form
     }
@@ -78,8 +80,8 @@ impl PolicyForm {
         // A choice is never sent empty.
         for action in PolicyAction::ALL {
             form.0
-                .entry(action.key().to_owned())
-                .or_insert_with(|| Rule::default().key().to_owned());
+                .entry(action.into_str().to_owned())
+                .or_insert_with(|| Rule::default().into_str().to_owned());
         }
         let original = Original::of(&form);
         form.set(Original::FIELD, original.as_str());
@@ -105,7 +107,7 @@ impl PolicyForm {
             (PolicyField::Windows, ListFormat::Lines),
             (PolicyField::Freezes, ListFormat::Lines),
         ];
-        let lists = lists.map(|(field, format)| (field.key(), format));
+        let lists = lists.map(|(field, format)| (field.into_str(), format));
         let revision = self.revision();
         *self = original.rebase(self, current, &lists);
         self.set_revision(revision);
@@ -170,8 +172,8 @@ impl PolicyForm {
     /// Reads the policy of `scope`. Malformed fields are left unset and reported, so that the
     /// others can still be validated.
     pub fn parse(&self, scope: Scope) -> (Policy, Vec<InvalidField>) {
-        let text = |field: PolicyField| self.get(field.key());
-        let lines = |field: PolicyField| self.lines(field.key());
+        let text = |field: PolicyField| self.get(field.into_str());
+        let lines = |field: PolicyField| self.lines(field.into_str());
         let versions = text(PolicyField::Versions)
             .split(|c: char| c.is_whitespace() || [',', '，'].contains(&c));
         let mut errors = Vec::new();
@@ -180,7 +182,7 @@ impl PolicyForm {
             contact: text(PolicyField::Contact).to_owned(),
             presets: Preset::ALL
                 .into_iter()
-                .filter(|preset| self.is_checked(preset.key()))
+                .filter(|preset| self.is_checked(preset.into_str()))
                 .collect(),
             versions: versions.filter(|version| !version.is_empty()).map(str::to_owned).collect(),
             pods: PodAllowLists {
@@ -220,16 +222,17 @@ impl PolicyForm {
     }
 
     fn allow_list(&self, field: PolicyField) -> Option<Vec<String>> {
-        match self.get(field.key()) {
+        match self.get(field.into_str()) {
             "" => None,
             NOTHING => Some(Vec::new()),
-            _ => Some(self.lines(field.key()).map(str::to_owned).collect()),
+            _ => Some(self.lines(field.into_str()).map(str::to_owned).collect()),
         }
     }
 
     fn rules(&self) -> Result<BTreeMap<PolicyAction, Rule>, InvalidField> {
-        let choices =
-            PolicyAction::ALL.into_iter().map(|action| (action.key(), self.get(action.key())));
+        let choices = PolicyAction::ALL
+            .into_iter()
+            .map(|action| (action.into_str(), self.get(action.into_str())));
         choices
             .filter(|(_, rule)| !rule.is_empty())
             .map(|(action, rule)| parse_rule(action, rule))
@@ -295,8 +298,8 @@ pub fn parse_rule(action: &str, rule: &str) -> Result<(PolicyAction, Rule), Inva
         PolicyField::Rules.invalid(FieldError::NotOffered { value: value.to_owned() })
     };
     Ok((
-        PolicyAction::from_key(action).ok_or_else(|| not_offered(action))?,
-        Rule::from_key(rule).ok_or_else(|| not_offered(rule))?,
+        action.parse::<PolicyAction>().map_err(|_| not_offered(action))?,
+        rule.parse::<Rule>().map_err(|_| not_offered(rule))?,
     ))
 }
 

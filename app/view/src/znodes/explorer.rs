@@ -7,7 +7,7 @@ use menagerie_model::{
     znodes::{Stat, ZnodePath},
 };
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::{ChildrenPage, ZnodeQuery, page::ZnodePage};
 
@@ -107,7 +107,9 @@ pub struct ChildRow {
     pub stat: Option<Stat>,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumString, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, EnumString, IntoStaticStr, EnumIter, VariantArray,
+)]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ChildColumn {
     #[default]

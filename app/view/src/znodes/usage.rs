@@ -19,7 +19,10 @@ pub struct UsageQuery {
 impl UsageQuery {
     /// Returns the selected measure, which defaults to bytes.
     pub fn measure(&self) -> Measure {
-        Measure::ALL.into_iter().find(|measure| measure.key() == self.by).unwrap_or(Measure::Bytes)
+        Measure::ALL
+            .into_iter()
+            .find(|measure| measure.into_str() == self.by)
+            .unwrap_or(Measure::Bytes)
     }
 }
 

@@ -24,7 +24,8 @@ pub(super) fn to_form(body: &ChangePodTemplate) -> Result<PodForm> {
                 .join("\n"),
             FieldValue::Nothing => String::new(),
         };
-        PodKey::from_key(name)
+        name.parse::<PodKey>()
+            .ok()
             .map(|key| PodFieldInput { key, value })
             .ok_or_else(|| unknown_field(name))
     };

@@ -379,7 +379,7 @@ impl ErrorResponse {
     pub fn to_openapi(&self) -> Response {
         let example = |kind: &AppError| -> (String, Example) {
             let value = serde_json::to_value(Problem::new(kind)).unwrap_or_default();
-            (kind.key().to_owned(), ExampleBuilder::new().value(Some(value)).build())
+            (kind.into_str().to_owned(), ExampleBuilder::new().value(Some(value)).build())
         };
         let content: Content = ContentBuilder::new()
             .schema(Some(Ref::from_schema_name(Problem::name())))

@@ -99,7 +99,7 @@ pub(crate) async fn change(
     let cx = params.apply(cx)?;
     let unknown_action =
         || Error::new(AppError::NoPage, format!("unknown object action `{}`", path.deed));
-    let action = ObjectAction::from_key(&path.deed).ok_or_else(unknown_action)?;
+    let action = path.deed.parse::<ObjectAction>().map_err(|_| unknown_action())?;
     let name = EnsembleName::new(path.cluster, path.namespace, path.name);
     if params.dry_run {
         return Ok(Json(ObjectChange::from_plan(

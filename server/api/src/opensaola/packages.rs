@@ -159,7 +159,7 @@ pub(crate) async fn change(
 ) -> Result<Response, ApiError> {
     let unknown_action =
         || Error::new(AppError::NoPage, format!("unknown package action `{}`", path.deed));
-    let action = PackageAction::from_key(&path.deed).ok_or_else(unknown_action)?;
+    let action = path.deed.parse::<PackageAction>().map_err(|_| unknown_action())?;
     let request =
         opensaola::PackageRequest { cluster: &path.cluster, package: &path.package, action };
     if params.dry_run {
@@ -177,7 +177,7 @@ pub(crate) async fn change(
     let response = PackageChange::new(
         &path.cluster,
         &path.package,
-        action.key(),
+        action.into_str(),
         outcome == ChangeOutcome::Done,
     );
     Ok((status_code(outcome, StatusCode::OK), Json(response)).into_response())

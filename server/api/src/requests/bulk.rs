@@ -125,8 +125,8 @@ fn to_form(body: &NewBulkChange) -> Result<BulkForm> {
         ("settings", !body.settings.is_empty(), ActionKind::Configure),
     ];
     for (name, is_given, action) in parameters {
-        if is_given && body.action != action.key() {
-            let reason = format!("Only the action `{}` takes it.", action.key());
+        if is_given && body.action != action.into_str() {
+            let reason = format!("Only the action `{}` takes it.", action.into_str());
             return Err(Error::new(
                 AppError::BadParameter { name: name.into(), reason },
                 "could not accept a bulk change",

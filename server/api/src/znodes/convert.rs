@@ -206,7 +206,7 @@ pub fn describe_change(change: AppliedChange) -> ZnodeChangeResult {
         path: change.path.to_string(),
         below: None,
         below_refused: None,
-        no_undo: change.no_undo.map(|reason| reason.key().to_owned()),
+        no_undo: change.no_undo.map(|reason| reason.into_str().to_owned()),
         locks_out: false,
         policy: None,
         counters_behind: change.counters_behind.into_iter().map(String::from).collect(),
@@ -244,7 +244,7 @@ fn parse_with_data(
 ) -> Result<ZnodeChange> {
     if is_null && bytes.is_empty() {
         return parse_form(
-            &ZnodeForm { format: InputFormat::Null.key().into(), ..form },
+            &ZnodeForm { format: InputFormat::Null.into_str().into(), ..form },
             action,
             None,
         );

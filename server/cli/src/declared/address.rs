@@ -90,12 +90,12 @@ async fn missing_credentials<'a>(
         let error = |field: &str, message: String| {
             EntryError::new(format!("credentials[{index}].{field}"), message)
         };
-        let secret_key = match Scheme::from_key(kind) {
+        let secret_key = match kind.parse::<Scheme>().ok() {
             Some(Scheme::Tls) => "certificates",
             Some(Scheme::Digest | Scheme::Sasl) => "password",
             _ => return Err(error("kind", format!("`{kind}` is not digest, sasl or tls"))),
         };
-        if Verb::from_key(used_for).is_none() {
+        if used_for.parse::<Verb>().is_err() {
             return Err(error(
                 "usedFor",
                 format!("`{used_for}` is not a permission, such as znode_read"),

@@ -34,7 +34,7 @@ pub async fn plan(client: &ApiClient, binding: &Binding) -> Result<Vec<Differenc
             .scope
             .parse::<Scope>()
             .is_ok_and(|held| held.path().is_none() && held.contains(&scope));
-        covers && held.role == Role::Admin.key() && held.expires_at.is_none()
+        covers && held.role == Role::Admin.into_str() && held.expires_at.is_none()
     };
     if !(caller.bindings.iter().any(administers) && caller.limit.iter().all(administers)) {
         return Err(EntryError::new(
@@ -79,10 +79,10 @@ pub async fn apply(client: &ApiClient, binding: &Binding) -> Result<Outcome> {
 
 async fn find_missing(client: &ApiClient, binding: &Binding) -> Result<Option<Missing>> {
     let role = binding.role.as_str();
-    if Role::from_key(role).is_none() {
+    if role.parse::<Role>().is_err() {
         return Err(EntryError::new(
             "role",
-            format!("`{role}` is not one of {}", Role::ALL.map(Role::key).join(", ")),
+            format!("`{role}` is not one of {}", Role::ALL.map(<&str>::from).join(", ")),
         ));
     }
     let scope = parse_scope(binding)?.to_string();

@@ -109,7 +109,10 @@ pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
         let checked = if done.contains(&step.action) {
             Err(EntryError::new(
                 step.field,
-                format!("the ensemble still differs after the {} operation", step.action.key()),
+                format!(
+                    "the ensemble still differs after the {} operation",
+                    step.action.into_str()
+                ),
             ))
         } else {
             check(cx, declared, step).await
@@ -121,7 +124,7 @@ pub async fn apply(cx: &Context<'_>, declared: &Ensemble) -> Result<Outcome> {
         match start(cx, declared, step, checked?).await {
             // An earlier entry's operation can change the plan, as by creating the namespace.
             Err(Failure::Refused(problem))
-                if problem.kind == AppError::PlanOutdated.key() && replans < MAX_REPLANS =>
+                if problem.kind == AppError::PlanOutdated.into_str() && replans < MAX_REPLANS =>
             {
                 replans += 1;
                 continue;

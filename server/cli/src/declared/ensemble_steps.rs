@@ -90,7 +90,8 @@ pub fn matching_field(declared: &Ensemble, steps: &[Step], action: &str) -> Opti
         (ActionKind::Configure, "settings", !declared.settings.is_empty()),
         (ActionKind::Scale, "members", declared.members.is_some()),
     ];
-    let (kind, field, is_declared) = fields.into_iter().find(|(kind, ..)| kind.key() == action)?;
+    let (kind, field, is_declared) =
+        fields.into_iter().find(|(kind, ..)| kind.into_str() == action)?;
     (is_declared && steps.iter().all(|step| step.action != kind)).then_some(field)
 }
 
@@ -106,7 +107,7 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
     let driver = on_create
         .driver
         .as_deref()
-        .and_then(|key| DriverKind::from_key(key.trim()))
+        .and_then(|key| key.trim().parse::<DriverKind>().ok())
         .unwrap_or_default();
     check_new_pods(pods, driver)?;
     check_new_settings(declared, driver)?;
@@ -134,7 +135,7 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
     };
     let initial = PodKey::ALL.into_iter().filter(|key| pod_text(&later, *key).is_none());
     differences.extend(initial.filter_map(|key| {
-        Some(Difference::field(format!("pods.{}", key.key()), "", pod_text(pods, key)?))
+        Some(Difference::field(format!("pods.{}", key.into_str()), "", pod_text(pods, key)?))
     }));
     let body = json!(NewEnsemble {
         cluster: cluster.into(),
@@ -198,7 +199,7 @@ fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
         };
         if let Some(error) = error {
             let message = (messages().problem.field_error)(Field::Pod(key), &error);
-            return Err(EntryError::new(format!("pods.{}", key.key()), message));
+            return Err(EntryError::new(format!("pods.{}", key.into_str()), message));
         }
     }
     if pods.log_level.as_deref().is_some_and(|level| !LOG_LEVELS.contains(&level)) {
@@ -271,8 +272,8 @@ fn change_pods(declared: &Pods, current: &Pods) -> Option<Step> {
         if let Some(after) =
             pod_text(declared, key).filter(|after| !key.is_equivalent(after, &before))
         {
-            differences.push(Difference::field(format!("pods.{}", key.key()), before, &after));
-            fields.insert(key.key(), after);
+            differences.push(Difference::field(format!("pods.{}", key.into_str()), before, &after));
+            fields.insert(key.into_str(), after);
         }
     }
     (!fields.is_empty()).then(|| Step {
@@ -383,7 +384,10 @@ fn probe_text(declared: &BTreeMap<String, u32>) -> String {
 
 pub fn to_pods(fields: &[PodField]) -> Pods {
     let text = |key: PodKey| {
-        fields.iter().find(|field| field.key == key.key()).and_then(|field| field.value.clone())
+        fields
+            .iter()
+            .find(|field| field.key == key.into_str())
+            .and_then(|field| field.value.clone())
     };
     let lines = |key| text(key).map(|text| text.lines().map(str::to_owned).collect());
     let map = |key| {
@@ -439,7 +443,7 @@ impl Step {
             "preset" | "driver" | "storage" | "volumes" | "networkPolicy" => {
                 format!("onCreate.{name}")
             }
-            _ if PodKey::from_key(name).is_some() => format!("pods.{name}"),
+            _ if name.parse::<PodKey>().is_ok() => format!("pods.{name}"),
             _ if SettingKey::from_key(name).is_some() => format!("settings.{name}"),
             _ => self.field.into(),
         }

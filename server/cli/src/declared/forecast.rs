@@ -257,7 +257,7 @@ fn to_pod_change(difference: &Difference) -> Option<PodChange> {
     let Difference::Field { field, before, after } = difference else { return None };
     let value = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
     Some(PodChange {
-        key: PodKey::from_key(field.strip_prefix("pods.")?)?,
+        key: field.strip_prefix("pods.")?.parse::<PodKey>().ok()?,
         before: value(before),
         after: value(after),
     })
@@ -271,7 +271,7 @@ fn to_spec(new: &NewEnsemble, pods: Vec<PodChange>) -> CreateSpec {
         cpu: form.cpu.trim().into(),
         memory: form.memory.trim().into(),
         storage: form.storage.trim().into(),
-        volumes: if form.volumes.trim() == VolumePolicy::Ephemeral.key() {
+        volumes: if form.volumes.trim() == VolumePolicy::Ephemeral.into_str() {
             VolumePolicy::Ephemeral
         } else {
             VolumePolicy::default()

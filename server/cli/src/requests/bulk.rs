@@ -85,7 +85,7 @@ impl Selection {
     fn body(&self, action: ActionKind) -> NewBulkChange {
         NewBulkChange {
             ensembles: self.ensembles.clone(),
-            action: action.key().to_owned(),
+            action: action.into_str().to_owned(),
             version: None,
             settings: [].into(),
             canary: self.canary.clone(),

@@ -163,7 +163,7 @@ fn enter(form: &mut PolicyForm, path: &str, text: &str) -> Result<(), Failure> {
     if let Some(action) = path.strip_prefix("rules.") {
         let (action, rule) =
             parse_rule(action, if text.is_empty() { "free" } else { text }).map_err(usage_error)?;
-        form.set(action.key(), rule.key());
+        form.set(action.into_str(), rule.into_str());
         return Ok(());
     }
     match plain_fields().find(|field| Policy::path_of(*field) == path) {
@@ -171,7 +171,7 @@ fn enter(form: &mut PolicyForm, path: &str, text: &str) -> Result<(), Failure> {
             let keys: Vec<&str> =
                 text.split([',', '\n']).map(str::trim).filter(|key| !key.is_empty()).collect();
             if let Some(&unknown) =
-                keys.iter().find(|key| !Preset::ALL.iter().any(|preset| preset.key() == **key))
+                keys.iter().find(|key| !Preset::ALL.iter().any(|preset| preset.into_str() == **key))
             {
                 return Err(usage_error(
                     PolicyField::Presets
@@ -179,10 +179,13 @@ fn enter(form: &mut PolicyForm, path: &str, text: &str) -> Result<(), Failure> {
                 ));
             }
             for preset in Preset::ALL {
-                form.set(preset.key(), if keys.contains(&preset.key()) { "yes" } else { "" });
+                form.set(
+                    preset.into_str(),
+                    if keys.contains(&preset.into_str()) { "yes" } else { "" },
+                );
             }
         }
-        Some(field) => form.set(field.key(), text),
+        Some(field) => form.set(field.into_str(), text),
         None => {
             let known: Vec<&str> = plain_fields().map(Policy::path_of).collect();
             return Err(Failure::Usage(format!(

@@ -86,7 +86,7 @@ pub(super) fn interrupted(failure: Failure, progress: &str) -> Failure {
         Failure::Refused(mut problem) => {
             problem.title = format!("{prefix}: {}", problem.title);
             // Its detail says that nothing was changed, which is true only of the last batch.
-            if problem.kind == AppError::CannotRecord.key() {
+            if problem.kind == AppError::CannotRecord.into_str() {
                 problem.detail.clear();
             }
             Failure::Refused(problem)

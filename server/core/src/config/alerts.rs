@@ -145,7 +145,7 @@ impl AlertsConfig {
                     format!(
                         "`{}` can't take `{}`; use a webhook",
                         receiver.kind.as_str(),
-                        topic.key()
+                        topic.into_str()
                     ),
                 ));
             }

@@ -109,7 +109,7 @@ fn pod_drift(parent: &OwnerObject, child: &OwnerObject) -> Vec<DriftedField> {
         .filter(is_comparable)
         .filter(|key| !is_applied(*key, &declared, &actual));
     differing
-        .map(|key| edited_field(key.key(), display(&declared, key), display(&actual, key)))
+        .map(|key| edited_field(key.into_str(), display(&declared, key), display(&actual, key)))
         .collect()
 }
 

@@ -280,12 +280,19 @@ fn not_found() -> Error {
 }
 
 fn parse_form(form: &CredentialForm) -> Result<Credential> {
-    let scheme = Scheme::from_key(form.kind.trim())
-        .ok_or_else(|| validate::not_offered(Field::Kind, &form.kind))?;
-    let verb = Verb::from_key(form.used_for.trim()).filter(|verb| Credential::VERBS.contains(verb));
+    let scheme = form
+        .kind
+        .trim()
+        .parse::<Scheme>()
+        .map_err(|_| validate::not_offered(Field::Kind, &form.kind))?;
+    let verb =
+        form.used_for.trim().parse::<Verb>().ok().filter(|verb| Credential::VERBS.contains(verb));
     let verb = verb.ok_or_else(|| validate::not_offered(Field::UsedFor, &form.used_for))?;
-    let user =
-        if scheme.needs_secret() { validate::name(&form.name)? } else { scheme.key().to_owned() };
+    let user = if scheme.needs_secret() {
+        validate::name(&form.name)?
+    } else {
+        scheme.into_str().to_owned()
+    };
     // A colon separates the name from the password.
     if user.contains(':') {
         return Err(invalid(Field::Name, FieldError::NoColon));

@@ -13,7 +13,7 @@ impl AccessService {
     /// Explains the caller's own access, which needs no permission. An unknown verb defaults to
     /// `view`, and an invalid scope to the whole fleet.
     pub fn explain_access(&self, cx: &RequestContext, query: &AccessQuery) -> AccessExplanation {
-        let verb = Verb::from_key(&query.verb).unwrap_or(Verb::View);
+        let verb = query.verb.parse::<Verb>().unwrap_or(Verb::View);
         let scope: Scope = query.on.parse().unwrap_or(Scope::Everything);
         let rights = cx.rights();
         let bindings = rights

@@ -40,11 +40,11 @@ fn text(field: Field, limit: u16, input: &str) -> Result<String> {
 }
 
 pub(super) fn kind(input: &str) -> Result<AccountKind> {
-    AccountKind::from_key(input.trim()).ok_or_else(|| not_offered(Field::Kind, input))
+    input.trim().parse::<AccountKind>().map_err(|_| not_offered(Field::Kind, input))
 }
 
 pub fn binding(role: &str, scope: &str) -> Result<Binding> {
-    let role = Role::from_key(role.trim()).ok_or_else(|| not_offered(Field::Role, role))?;
+    let role = role.trim().parse::<Role>().map_err(|_| not_offered(Field::Role, role))?;
     Ok(Binding { role, scope: self::scope(scope)? })
 }
 

@@ -463,7 +463,7 @@ fn form_page(mut form: CreateForm, mut offer: CreateOffer, policies: &[Policy]) 
             .retain(|offered| is_allowed(&offered.version) || offered.version == form.version);
     }
     if form.version.is_empty() {
-        let newest = offer.versions.iter().find(|offered| offered.driver.key() == form.driver);
+        let newest = offer.versions.iter().find(|offered| offered.driver.into_str() == form.driver);
         form.version = newest.map(|offered| offered.version.clone()).unwrap_or_default();
     }
     CreatePage {

@@ -153,7 +153,7 @@ impl ActionService {
         let result = cluster.renew_certificate(&live).await.map_err(failed);
         let outcome = match &result {
             Ok(()) => AuditOutcome::done(self.clock.now()),
-            Err(error) => AuditOutcome::failed(self.clock.now(), error.kind.key()),
+            Err(error) => AuditOutcome::failed(self.clock.now(), error.kind.into_str()),
         };
         self.store.complete_audit(number, &outcome).await?;
         result.map(|()| true)

@@ -82,7 +82,7 @@ impl AuditService {
             .filter(|refusal| !matches!(refusal.kind, AppError::Forbidden { .. }));
         if let Some(refusal) = refusal
             && let Err(error) =
-                self.store.record_refused(&change.intent(cx, self), refusal.kind.key()).await
+                self.store.record_refused(&change.intent(cx, self), refusal.kind.into_str()).await
         {
             // Nothing was changed, so a missing record is harmless.
             error!(
@@ -140,7 +140,7 @@ impl AuditService {
             let now = services.clock.now();
             let outcome = match &result {
                 Ok(result) => to_outcome(result, now),
-                Err(error) => AuditOutcome::failed(now, error.kind.key()),
+                Err(error) => AuditOutcome::failed(now, error.kind.into_str()),
             };
             let complete = move |store: Store| {
                 let outcome = outcome.clone();

@@ -190,13 +190,13 @@ impl BackupService {
         let intent = AuditIntent::new(cx, AuditAction::DeleteBackups, self.clock.now())
             .with_ensemble(name)
             .with_reason(validate_reason(reason)?);
-        let number =
-            self.store
-                .begin_audit(&intent.with_change(
-                    Some(json!({ "backups": count, "ownership": ownership.key() })),
-                    None,
-                ))
-                .await?;
+        let number = self
+            .store
+            .begin_audit(&intent.with_change(
+                Some(json!({ "backups": count, "ownership": ownership.into_str() })),
+                None,
+            ))
+            .await?;
         let services = self.clone();
         let name = name.clone();
         self.audit()

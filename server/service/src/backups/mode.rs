@@ -68,7 +68,7 @@ impl BackupService {
         let before = self.backups.cache.modes.borrow().ensembles.get(name).copied();
         if before != planned.own {
             let audit_state = |mode: Option<BackupMode>| {
-                Some(json!({ "mode": mode.map_or(BackupMode::INHERITED, BackupMode::key) }))
+                Some(json!({ "mode": mode.map_or(BackupMode::INHERITED, <&str>::from) }))
             };
             let intent = AuditIntent::new(cx, AuditAction::SetBackupMode, self.clock.now())
                 .with_ensemble(name)

@@ -229,7 +229,7 @@ impl BackupService {
         if !self.store.begin_restore(name, &initial).await? {
             let refusal = blocked(BackupBlocker::Running);
             self.store
-                .complete_audit(number, &AuditOutcome::failed(at, refusal.kind.key()))
+                .complete_audit(number, &AuditOutcome::failed(at, refusal.kind.into_str()))
                 .await?;
             return Err(refusal);
         }

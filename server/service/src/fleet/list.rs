@@ -173,7 +173,7 @@ fn facets(statuses: &[Arc<EnsembleStatus>]) -> Facets {
     let all = || statuses.iter().map(AsRef::as_ref);
     Facets {
         namespaces: choices(all().map(|status| status.name.namespace.as_str()), str::to_owned),
-        drivers: choices(all().map(|status| status.driver.key()), str::to_owned),
+        drivers: choices(all().map(|status| status.driver.into_str()), str::to_owned),
         versions: choices(all().filter_map(|status| status.version.as_deref()), str::to_owned),
         sizes: choices(all().map(|status| status.quorum.voters), |voters| voters.to_string()),
     }

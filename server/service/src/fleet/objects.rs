@@ -144,7 +144,7 @@ impl FleetService {
         if objects.is_empty() {
             return Err(Error::new(
                 AppError::NoObject { object: name.name.clone() },
-                format!("could not {} the objects of `{name}`", action.key()),
+                format!("could not {} the objects of `{name}`", action.into_str()),
             ));
         }
         Ok(ObjectPlan { ensemble: name.clone(), action, objects, policy: None })
@@ -329,7 +329,7 @@ impl FleetService {
         match self.running_operation(name) {
             Some(operation) => Err(Error::new(
                 AppError::Busy { operation },
-                format!("could not {} `{name}`", action.key()),
+                format!("could not {} `{name}`", action.into_str()),
             )),
             None => Ok(plan),
         }

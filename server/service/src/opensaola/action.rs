@@ -85,7 +85,7 @@ impl OpenSaolaService {
         let cluster = self.package_cluster(cx, request.cluster)?;
         let (plan, live) = build_plan(&cluster, request).await?;
         let message =
-            || format!("could not {} package `{}`", request.action.key(), request.package);
+            || format!("could not {} package `{}`", request.action.into_str(), request.package);
         if let Some(blocker) = plan.blocker.clone() {
             return Err(Error::new(AppError::PackageBlocked { blocker }, message()));
         }

@@ -32,12 +32,12 @@ impl OperationService {
             let intent = self.operation_audit_intent(cx, action, name, reason, None);
             // Nothing was changed, so a missing record is harmless. The likeliest refusal is that
             // Postgres is unavailable.
-            if let Err(error) = self.store.record_refused(&intent, refusal.kind.key()).await {
+            if let Err(error) = self.store.record_refused(&intent, refusal.kind.into_str()).await {
                 error!(
                     request_id = cx.request_id,
                     error = %error,
                     "could not record that a request was refused ({})",
-                    refusal.kind.key()
+                    refusal.kind.into_str()
                 );
             }
         }

@@ -142,7 +142,7 @@ mod tests {
             ),
         ] {
             let actual = policies.map(|(needs_approval, timing)| {
-                choose(&options, needs_approval, timing).map_err(|error| error.key())
+                choose(&options, needs_approval, timing).map_err(|error| error.into_str())
             });
             assert_eq!(actual, expected, "{options:?}");
         }

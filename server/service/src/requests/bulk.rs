@@ -57,7 +57,7 @@ impl RequestService {
             let attempt = attempt
                 .with_reason(reason)
                 .with_change(None, Some(json!({"ensembles": ensembles})));
-            if let Err(error) = self.store.record_refused(&attempt, refusal.kind.key()).await {
+            if let Err(error) = self.store.record_refused(&attempt, refusal.kind.into_str()).await {
                 error!(
                     request_id = cx.request_id,
                     error = %error,
@@ -256,6 +256,6 @@ fn not_bulk() -> Error {
 }
 
 fn refused(kind: AppError) -> Error {
-    let message = format!("could not proceed with a bulk change: {}", kind.key());
+    let message = format!("could not proceed with a bulk change: {}", kind.into_str());
     Error::new(kind, message)
 }

@@ -43,13 +43,13 @@ impl RequestService {
                 .audit;
         let result = self.apply_decision(cx, stored, action, comment, fingerprint).await;
         if let Err(refusal) = &result
-            && let Err(error) = self.store.record_refused(&attempt, refusal.kind.key()).await
+            && let Err(error) = self.store.record_refused(&attempt, refusal.kind.into_str()).await
         {
             error!(
                 request_id = cx.request_id,
                 error = %error,
                 "could not record that a decision was refused ({})",
-                refusal.kind.key()
+                refusal.kind.into_str()
             );
         }
         result
@@ -209,6 +209,6 @@ const fn notice_kind(action: RequestAction) -> NoticeKind {
 }
 
 fn refused(kind: AppError) -> Error {
-    let message = format!("could not decide a request: {}", kind.key());
+    let message = format!("could not decide a request: {}", kind.into_str());
     Error::new(kind, message)
 }

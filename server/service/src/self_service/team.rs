@@ -79,7 +79,7 @@ impl PolicyService {
         let Some(scope) = query.scope.parse().ok().filter(is_visible) else { return Ok(None) };
         let Some(stored) = self.get_policy(cx, &scope).await? else { return Ok(None) };
         let open = RequestQuery {
-            view: RequestView::Open.key().into(),
+            view: RequestView::Open.into_str().into(),
             scope: scope.to_string(),
             ..RequestQuery::default()
         };

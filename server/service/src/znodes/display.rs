@@ -19,7 +19,7 @@ pub fn render(path: &str, bytes: &[u8], requested: &str) -> DataView {
         view.forms.insert(0, DisplayMode::Decoded);
         let is_editable =
             view.forms.contains(&DisplayMode::Json) || format == DataFormat::Properties;
-        if (requested.is_empty() && !is_editable) || requested == DisplayMode::Decoded.key() {
+        if (requested.is_empty() && !is_editable) || requested == DisplayMode::Decoded.into_str() {
             view.form = DisplayMode::Decoded;
             view.text = text;
             view.shown_bytes = data.len() as u64;

@@ -24,9 +24,9 @@ pub fn render(
     let Some((compression, data)) = decompressed else {
         return render_uncompressed(bytes, requested);
     };
-    let is_raw = requested == DisplayMode::Raw.key();
+    let is_raw = requested == DisplayMode::Raw.into_str();
     let mut view = if is_raw {
-        render_uncompressed(bytes, DisplayMode::Hex.key())
+        render_uncompressed(bytes, DisplayMode::Hex.into_str())
     } else {
         render_uncompressed(data, requested)
     };
@@ -53,7 +53,7 @@ fn render_uncompressed(bytes: &[u8], requested: &str) -> DataView {
     let form = forms
         .iter()
         .copied()
-        .find(|form| form.key() == requested)
+        .find(|form| form.into_str() == requested)
         .or_else(|| forms.first().copied())
         .unwrap_or(DisplayMode::Hex);
     let (rendered, shown_bytes) = match (form, text) {

@@ -21,7 +21,7 @@ pub(crate) async fn object(
     EnsemblePathWith(name, action): EnsemblePathWith<String>,
     WithSubmit(form, submit): WithSubmit<ConfirmForm>,
 ) -> Response {
-    let Some(action) = ObjectAction::from_key(&action) else { return problem(&AppError::NoPage) };
+    let Ok(action) = action.parse::<ObjectAction>() else { return problem(&AppError::NoPage) };
     let submitted = async {
         services
             .fleet()

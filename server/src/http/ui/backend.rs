@@ -334,7 +334,7 @@ impl Backend for UserBackend {
         action: String,
         form: ZnodeForm,
     ) -> Result<(ZnodeChangePage, Option<AppError>), AppError> {
-        let action = ZnodeAction::from_key(&action).ok_or(AppError::NoPage)?;
+        let action = action.parse::<ZnodeAction>().map_err(|_| AppError::NoPage)?;
         let (form, problem) = match &self.rejected_form {
             Some(attempt) => (attempt.form.clone(), Some(attempt.problem.clone())),
             None => (form, None),
@@ -440,7 +440,7 @@ impl Backend for UserBackend {
         Ok(self.services.fleet().get_objects_page(&self.cx).await)
     }
     async fn plan_object(&self, query: ObjectQuery) -> Result<ObjectPlan, AppError> {
-        let action = ObjectAction::from_key(&query.action).ok_or(AppError::NoPage)?;
+        let action = query.action.parse::<ObjectAction>().map_err(|_| AppError::NoPage)?;
         let name = EnsembleName::new(query.cluster, query.namespace, query.name);
         self.map_error(self.services.fleet().review_object(&self.cx, &name, action).await)
     }
@@ -620,7 +620,7 @@ impl Backend for UserBackend {
         Ok(PublishPage { upload: self.review.clone(), ..page })
     }
     async fn plan_package(&self, query: PackageQuery) -> Result<PackagePlan, AppError> {
-        let action = PackageAction::from_key(&query.action).ok_or(AppError::NoPage)?;
+        let action = query.action.parse::<PackageAction>().map_err(|_| AppError::NoPage)?;
         let request = PackageRequest { cluster: &query.cluster, package: &query.package, action };
         self.map_error(self.services.opensaola().plan_package(&self.cx, request).await)
     }

@@ -82,7 +82,7 @@ fn rules() -> String {
         });
         let name = rule.alert_name();
         let expression = expression(rule);
-        let severity = rule.severity().key();
+        let severity = rule.severity().into_str();
         format!(
             "      - alert: {name}\n        expr: '{expression}'\n        for: {}s\n        \
              labels: {{severity: {severity}}}\n        annotations: {annotations}\n",

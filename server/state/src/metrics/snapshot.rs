@@ -183,7 +183,7 @@ impl StateGauges {
             if maintenance.is_some() {
                 self.maintenance.get_or_create(&ensemble_labels(name)).set(1);
             }
-            let labels = [cluster, namespace, ensemble, ("health", health.key().to_owned())];
+            let labels = [cluster, namespace, ensemble, ("health", health.into_str().to_owned())];
             self.verdict.get_or_create(&labels).set(1);
         }
         for cluster in &snapshot.clusters {

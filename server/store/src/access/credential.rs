@@ -46,11 +46,15 @@ impl Store {
             let credential = Credential {
                 id: CredentialId(row.id.to_string()),
                 scope,
-                scheme: Scheme::from_key(&row.scheme)
-                    .ok_or_else(|| unreadable("a scheme", &row.scheme))?,
+                scheme: row
+                    .scheme
+                    .parse::<Scheme>()
+                    .map_err(|_| unreadable("a scheme", &row.scheme))?,
                 user: row.username,
-                verb: Verb::from_key(&row.used_for)
-                    .ok_or_else(|| unreadable("a verb", &row.used_for))?,
+                verb: row
+                    .used_for
+                    .parse::<Verb>()
+                    .map_err(|_| unreadable("a verb", &row.used_for))?,
             };
             Ok(EncryptedCredential {
                 credential,
@@ -88,9 +92,9 @@ impl Store {
                 cluster,
                 namespace,
                 ensemble,
-                new.credential.scheme.key(),
+                new.credential.scheme.into_str(),
                 sanitize_text(&new.credential.user, 200),
-                new.credential.verb.key(),
+                new.credential.verb.into_str(),
                 new.password,
                 intent.at.to_datetime(),
                 &new.confirmed_uids,

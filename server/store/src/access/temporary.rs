@@ -103,7 +103,7 @@ pub(super) async fn insert(
          select $1, id, $3, $4, $5, $6, $7, $8, $9 from account where id = $2",
         id,
         account,
-        new.binding.role.key(),
+        new.binding.role.into_str(),
         cluster,
         namespace,
         ensemble,

@@ -155,5 +155,5 @@ impl Store {
 /// Returns the key of a token's role. An approver's token is stored as a viewer's with a flag, so
 /// that older releases can read it.
 pub(super) fn token_role(stored: String, is_approver: bool) -> String {
-    if is_approver { Role::Approver.key().to_owned() } else { stored }
+    if is_approver { Role::Approver.into_str().to_owned() } else { stored }
 }

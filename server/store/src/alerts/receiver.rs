@@ -122,9 +122,10 @@ async fn update_subscriptions(
         ReceiverChange::Add(receiver) | ReceiverChange::Remove(receiver) => {
             (&receiver.settings, Vec::new())
         }
-        ReceiverChange::Replace { new, .. } => {
-            (&new.settings, new.settings.topics.iter().map(|topic| topic.key().into()).collect())
-        }
+        ReceiverChange::Replace { new, .. } => (
+            &new.settings,
+            new.settings.topics.iter().map(|topic| topic.into_str().into()).collect(),
+        ),
         ReceiverChange::AllowHost(_) | ReceiverChange::RemoveHost(_) => return Ok(()),
     };
     sqlx::query!(

@@ -64,7 +64,7 @@ pub(crate) async fn subscribe(
     let topics: Vec<String> = topics
         .iter()
         .filter(|topic| **topic != Topic::Alerts)
-        .map(|topic| topic.key().into())
+        .map(|topic| topic.into_str().into())
         .collect();
     let query = sqlx::query!(
         "insert into subscription (receiver, topic, delivered)
@@ -107,7 +107,7 @@ impl Store {
         let receivers: Vec<String> =
             known.iter().map(|subscription| subscription.receiver.into()).collect();
         let topics: Vec<String> =
-            known.iter().map(|subscription| subscription.topic.key().into()).collect();
+            known.iter().map(|subscription| subscription.topic.into_str().into()).collect();
         let revisions: Vec<Option<Uuid>> =
             known.iter().map(|subscription| subscription.revision).collect();
         let rows = sqlx::query!(

@@ -37,10 +37,10 @@ pub(super) fn parse(query: &AuditQuery) -> Filter {
         actor: search_text(&query.actor),
         ensemble: search_text(&query.ensemble),
         action: parse_field("action", &query.action, &mut invalid_field, |key| {
-            AuditAction::from_key(key).map(AuditAction::key)
+            AuditAction::from_key(key).map(<&str>::from)
         }),
         result: parse_field("result", &query.result, &mut invalid_field, |key| {
-            AuditResult::from_key(key).map(AuditResult::key)
+            key.parse::<AuditResult>().ok().map(<&str>::from)
         }),
         since: parse_field("since", &query.since, &mut invalid_field, |text| {
             parse_time(text).map(|(at, _)| at)

@@ -14,7 +14,8 @@ impl Store {
         actions: &[AuditAction],
         since: Timestamp,
     ) -> Result<Option<String>> {
-        let actions: Vec<String> = actions.iter().map(|action| action.key().to_owned()).collect();
+        let actions: Vec<String> =
+            actions.iter().map(|action| action.into_str().to_owned()).collect();
         let query = sqlx::query_scalar!(
             r#"select reason as "reason!" from audit_event
                where kind = 'intent' and at > $6 and actor = $1 and token is null

@@ -68,7 +68,7 @@ pub(crate) async fn append_intent(
     let entry = IntentEntry {
         at_ms: intent.at.ms(),
         actor: sanitize(&intent.actor),
-        action: intent.action.key().to_owned(),
+        action: intent.action.into_str().to_owned(),
         ensemble: intent.ensemble.as_ref().map(|EnsembleName { cluster, namespace, name }| {
             (sanitize(cluster), sanitize(namespace), sanitize(name))
         }),
@@ -112,7 +112,7 @@ pub(crate) async fn append_outcome(
     let entry = OutcomeEntry {
         at_ms: outcome.at.ms(),
         intent,
-        result: result.key().to_owned(),
+        result: result.into_str().to_owned(),
         refusal,
         after: outcome.after.as_deref().map(|json| sanitize_text(json, MAX_JSON_CHARS)),
     };

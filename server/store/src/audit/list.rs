@@ -235,8 +235,10 @@ impl Store {
         };
         let action = AuditAction::from_key(&row.action)
             .ok_or_else(|| unreadable("an audit action", &row.action));
-        let result = AuditResult::from_key(&row.result)
-            .ok_or_else(|| unreadable("an audit result", &row.result));
+        let result = row
+            .result
+            .parse::<AuditResult>()
+            .map_err(|_| unreadable("an audit result", &row.result));
         Ok(AuditEvent {
             number: row.number,
             at: row.at.into(),

@@ -77,7 +77,7 @@ impl Store {
             name.name,
             backup.at.to_datetime(),
             now.to_datetime(),
-            backup.state.key(),
+            backup.state.into_str(),
             backup.state.failure_reason().map(|reason| sanitize_text(reason, 600)),
             backup.member,
             backup.zxid.0.cast_signed(),
@@ -263,9 +263,11 @@ impl Store {
 /// Returns the columns `cause` and `origin`.
 const fn split_cause(cause: BackupCause) -> (&'static str, Option<&'static str>) {
     match cause {
-        BackupCause::Found | BackupCause::Upload => (BackupCause::Gap.key(), Some(cause.key())),
+        BackupCause::Found | BackupCause::Upload => {
+            (BackupCause::Gap.into_str(), Some(cause.into_str()))
+        }
         BackupCause::Schedule | BackupCause::Request | BackupCause::Gap | BackupCause::Restore => {
-            (cause.key(), None)
+            (cause.into_str(), None)
         }
     }
 }
@@ -273,6 +275,6 @@ const fn split_cause(cause: BackupCause) -> (&'static str, Option<&'static str>)
 /// Returns the columns `applications` and `acl_schemes`.
 fn to_arrays(contents: &Contents) -> (Vec<String>, Vec<String>) {
     let applications =
-        contents.applications.iter().map(|application| application.key().to_owned()).collect();
+        contents.applications.iter().map(|application| application.into_str().to_owned()).collect();
     (applications, contents.schemes.iter().map(|scheme| sanitize_text(scheme, 32)).collect())
 }

@@ -57,7 +57,7 @@ impl Store {
                     name.cluster,
                     name.namespace,
                     name.name,
-                    mode.key(),
+                    mode.into_str(),
                 ),
                 None => sqlx::query!(
                     "delete from backup_mode where cluster = $1 and namespace = $2

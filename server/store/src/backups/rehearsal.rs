@@ -150,7 +150,7 @@ impl Store {
              where id = $1 and due_at = $2",
             stored.id,
             claimed_until.to_datetime(),
-            rehearsal.stage.key(),
+            rehearsal.stage.into_str(),
             (rehearsal.stage != RehearsalStage::Ended).then(|| due_at.to_datetime()),
             rehearsal.operation.as_ref().map(|id| id.0.as_str()),
             rehearsal.proof.map(|proof| proof.point.to_datetime()),

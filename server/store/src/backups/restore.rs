@@ -57,7 +57,7 @@ impl Store {
              where number = $1",
             restore.number,
             restore.at.to_datetime(),
-            restore.state.key(),
+            restore.state.into_str(),
             restore.written.cast_signed(),
             restore.same.cast_signed(),
             restore.different.cast_signed(),

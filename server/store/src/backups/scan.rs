@@ -37,7 +37,7 @@ impl Store {
             scan.scope.to_string(),
             scan.began_at.to_datetime(),
             now.to_datetime(),
-            scan.state.key(),
+            scan.state.into_str(),
             scan.state.failure_reason().map(|reason| sanitize_text(reason, MAX_REASON_CHARS)),
             scan.backups.cast_signed(),
             scan.segments.cast_signed(),

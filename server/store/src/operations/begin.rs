@@ -151,7 +151,7 @@ async fn insert(tx: &mut PgConnection, id: Uuid, new: &NewOperation) -> sqlx::Re
         new.ensemble.cluster,
         new.ensemble.namespace,
         new.ensemble.name,
-        new.plan.intent.action().key(),
+        new.plan.intent.action().into_str(),
         from,
         to,
         Json(&new.plan) as _,

@@ -60,7 +60,7 @@ async fn write_request(
                  else state in ('queued', 'running', 'paused')
                end",
         id,
-        request.key(),
+        request.into_str(),
     );
     Ok(query.execute(tx).await?.rows_affected() == 1)
 }

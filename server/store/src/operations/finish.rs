@@ -40,7 +40,7 @@ fn audit_outcome(outcome: &OperationOutcome, now: Timestamp) -> AuditOutcome {
         OperationOutcome::Aborted => AuditOutcome::failed(now, "aborted"),
         OperationOutcome::Failed(failure) => AuditOutcome {
             after: serde_json::to_string(failure).ok(),
-            ..AuditOutcome::failed(now, failure.key())
+            ..AuditOutcome::failed(now, failure.into_str())
         },
     }
 }
@@ -66,7 +66,7 @@ async fn write_final_state(
          where id = $1 and lease_holder = $2 and state = 'running'",
         id,
         holder,
-        outcome.state().key(),
+        outcome.state().into_str(),
         now.to_datetime(),
         failure as _,
         Json(&progress.steps) as _,

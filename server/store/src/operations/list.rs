@@ -98,7 +98,7 @@ impl Store {
         query: &OperationQuery,
         scopes: &[Scope],
     ) -> Result<OperationList> {
-        let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
+        let state = query.state.trim().parse::<OperationState>().ok().map(<&str>::from);
         let ensemble = Some(query.ensemble.trim())
             .filter(|input| !input.is_empty())
             .map(|input| sanitize_text(&input.to_lowercase(), 300));
@@ -170,7 +170,7 @@ impl Store {
         before: Option<Uuid>,
         limit: usize,
     ) -> Result<Vec<ListedRow>> {
-        let state = OperationState::from_key(query.state.trim()).map(OperationState::key);
+        let state = query.state.trim().parse::<OperationState>().ok().map(<&str>::from);
         let ensemble = Some(query.ensemble.trim())
             .filter(|input| !input.is_empty())
             .map(|input| sanitize_text(&input.to_lowercase(), 300));
@@ -256,7 +256,7 @@ impl Store {
             sanitize_text(&ensemble.cluster, 300),
             sanitize_text(&ensemble.namespace, 300),
             sanitize_text(&ensemble.name, 300),
-            action.key(),
+            action.into_str(),
         );
         let row =
             run_query("read the last successful operation", row.fetch_optional(&self.pool)).await?;

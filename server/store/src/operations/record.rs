@@ -40,14 +40,18 @@ impl TryFrom<ListedRow> for OperationRow {
                 namespace: row.namespace,
                 name: row.ensemble,
             },
-            action: ActionKind::from_key(&row.action)
-                .ok_or_else(|| unreadable("an operation's action", &row.action))?,
+            action: row
+                .action
+                .parse::<ActionKind>()
+                .map_err(|_| unreadable("an operation's action", &row.action))?,
             sizes: row
                 .size_from
                 .zip(row.size_to)
                 .map(|(from, to)| (from.unsigned_abs(), to.unsigned_abs())),
-            state: OperationState::from_key(&row.state)
-                .ok_or_else(|| unreadable("an operation's state", &row.state))?,
+            state: row
+                .state
+                .parse::<OperationState>()
+                .map_err(|_| unreadable("an operation's state", &row.state))?,
             done: row.steps_done.unsigned_abs(),
             steps: row.steps_total.unsigned_abs(),
             requested_by: row.asked_by,
@@ -131,7 +135,7 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
 /// An unknown one is recorded and counts as a pause, because it may be meant to stop the operation.
 /// After an error, no engine could lease the operation to bring it to a safe step.
 pub(super) fn parse_control_request(store: &Store, id: Uuid, key: &str) -> ControlRequest {
-    ControlRequest::from_key(key).unwrap_or_else(|| {
+    key.parse::<ControlRequest>().unwrap_or_else(|_| {
         store.unreadable.record("operation", id, format_args!("unknown request {key:?}"));
         ControlRequest::Pause
     })

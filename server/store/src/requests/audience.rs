@@ -25,7 +25,7 @@ impl Audience {
     pub(super) fn key(self, scope: &Scope) -> String {
         let scope = scope.ensembles();
         match self {
-            Self::Verb(verb) => format!("{} {scope}", verb.key()),
+            Self::Verb(verb) => format!("{} {scope}", verb.into_str()),
             Self::Requester(account) => format!("by:{} {scope}", account.simple()),
             Self::Grantee(account) => format!("for:{} {scope}", account.simple()),
         }

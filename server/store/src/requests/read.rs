@@ -152,7 +152,8 @@ async fn select_ids(
         .iter()
         .map(|(audience, scope)| (audience.key(scope), path_prefix(scope)))
         .unzip();
-    let states: Vec<String> = filter.states.iter().map(|state| state.key().to_owned()).collect();
+    let states: Vec<String> =
+        filter.states.iter().map(|state| state.into_str().to_owned()).collect();
     let name_prefix =
         |scope: &Scope| scope.parts().into_iter().flatten().flat_map(|part| [part, "/"]).collect();
     let bulk_prefixes: Vec<String> = filter.bulk_scopes.iter().map(name_prefix).collect();

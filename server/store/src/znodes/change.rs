@@ -205,8 +205,10 @@ impl Store {
         let changes = rows.into_iter().map(|row| {
             let unreadable =
                 |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
-            let result = AuditResult::from_key(&row.result)
-                .ok_or_else(|| unreadable("a result", &row.result))?;
+            let result = row
+                .result
+                .parse::<AuditResult>()
+                .map_err(|_| unreadable("a result", &row.result))?;
             let action = AuditAction::from_key(&row.action)
                 .ok_or_else(|| unreadable("an action", &row.action));
             let is_uncertain_delete =
@@ -250,7 +252,7 @@ fn is_uncertain_delete(
     undone_by: Option<i64>,
     is_uncertain: bool,
 ) -> bool {
-    if action != AuditAction::DeleteZnode.key() {
+    if action != AuditAction::DeleteZnode.into_str() {
         return false;
     }
     match undone_by {

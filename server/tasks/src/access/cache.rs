@@ -94,7 +94,10 @@ fn audit_intent(denial: Denial, at: menagerie_model::Timestamp) -> AuditIntent {
             Verb::ZnodeDelete => AuditAction::DeleteZnode,
             // Actions can share a verb. The denial is recorded under the one that the verb is named
             // after.
-            verb => ActionKind::from_key(verb.key())
+            verb => verb
+                .into_str()
+                .parse::<ActionKind>()
+                .ok()
                 .map_or(AuditAction::AccessDenied, |action| action.descriptor().audit_action),
         },
         ensemble: denial.ensemble,
@@ -102,7 +105,7 @@ fn audit_intent(denial: Denial, at: menagerie_model::Timestamp) -> AuditIntent {
         origin: denial.origin,
         request_id: denial.request_id,
         operation: None,
-        before: Some(json!({ "verb": denial.verb.key() }).to_string()),
+        before: Some(json!({ "verb": denial.verb.into_str() }).to_string()),
         after: None,
         token: denial.token,
     }

@@ -117,8 +117,10 @@ async fn retained_volumes_can_be_taken_over_or_deleted() {
         ensemble.claims().list(&ListParams::default()).await.unwrap().items.is_empty()
     })
     .await;
-    let query =
-        AuditQuery { action: AuditAction::RemoveVolumes.key().into(), ..AuditQuery::default() };
+    let query = AuditQuery {
+        action: AuditAction::RemoveVolumes.into_str().into(),
+        ..AuditQuery::default()
+    };
     let audit = services.audit().list_audit(&admin(), &query).await.unwrap().events;
     assert_eq!(
         audit.iter().map(|event| event.result).collect::<Vec<_>>(),

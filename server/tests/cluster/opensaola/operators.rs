@@ -50,7 +50,7 @@ async fn wait_for_enabled_package(services: &Services) -> String {
             .remove(0)
             .packages
             .into_iter()
-            .find(|row| row.state.key() == "enabled")
+            .find(|row| row.state.into_str() == "enabled")
     };
     wait_until(
         "a package is enabled (end2end/fake-opensaola/saola.sh up, operator)",
@@ -79,9 +79,9 @@ async fn audit_entries(services: &Services) -> Vec<(String, AuditResult, Option<
         services.audit().list_audit(&admin(), &AuditQuery::default()).await.unwrap().events;
     events.reverse();
     let operator_events =
-        events.into_iter().filter(|event| event.action.key().ends_with("_operator"));
+        events.into_iter().filter(|event| event.action.into_str().ends_with("_operator"));
     operator_events
-        .map(|event| (event.action.key().to_owned(), event.result, event.refusal))
+        .map(|event| (event.action.into_str().to_owned(), event.result, event.refusal))
         .collect()
 }
 
@@ -210,7 +210,7 @@ async fn forms_create_operator_and_remove_it_once_unused() {
     let entries: Vec<_> = audit_entries(services)
         .await
         .into_iter()
-        .map(|(action, result, _)| format!("{action} {}", result.key()))
+        .map(|(action, result, _)| format!("{action} {}", result.into_str()))
         .collect();
     assert_eq!(
         entries,
@@ -525,7 +525,7 @@ mod exclusive {
         let entries: Vec<_> = audit_entries(services)
             .await
             .into_iter()
-            .map(|(action, result, _)| format!("{action} {}", result.key()))
+            .map(|(action, result, _)| format!("{action} {}", result.into_str()))
             .collect();
         assert_eq!(
             entries,

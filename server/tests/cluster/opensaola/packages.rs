@@ -110,9 +110,9 @@ async fn audit_entries(services: &Services) -> Vec<(String, AuditResult, Option<
     let events =
         services.audit().list_audit(&admin(), &AuditQuery::default()).await.unwrap().events;
     let package_events =
-        events.into_iter().filter(|event| event.action.key().ends_with("_package"));
+        events.into_iter().filter(|event| event.action.into_str().ends_with("_package"));
     package_events
-        .map(|event| (event.action.key().to_owned(), event.result, event.refusal))
+        .map(|event| (event.action.into_str().to_owned(), event.result, event.refusal))
         .collect()
 }
 
@@ -196,7 +196,7 @@ async fn package_can_be_published_disabled_and_removed() {
     let entries: Vec<_> = audit_entries(services)
         .await
         .into_iter()
-        .map(|(action, result, _)| format!("{action} {}", result.key()))
+        .map(|(action, result, _)| format!("{action} {}", result.into_str()))
         .collect();
     assert_eq!(
         entries,
@@ -399,7 +399,7 @@ async fn package_in_use_cannot_be_disabled_or_removed() {
             other => panic!("{action:?}: {other:?}"),
         }
         let page = server
-            .get(&format!("/packages/test/{original}/{}", action.key()))
+            .get(&format!("/packages/test/{original}/{}", action.into_str()))
             .await
             .text()
             .await

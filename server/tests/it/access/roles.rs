@@ -155,7 +155,7 @@ async fn last_admin_cannot_be_unbound_or_disabled() {
             .map(drop),
         server.app.services.access().set_disabled(&admin, &last_admin.id, true).await,
     ] {
-        assert_eq!(result.unwrap_err().kind.key(), "last_admin");
+        assert_eq!(result.unwrap_err().kind.into_str(), "last_admin");
     }
     let mei = signed_in_user(&server, "mei", "admin", "*").await;
     server.app.services.access().set_disabled(&admin, &last_admin.id, true).await.unwrap();
@@ -292,7 +292,7 @@ async fn invalid_access_form_names_field_and_keeps_input() {
             .await
             .unwrap_err()
             .kind
-            .key(),
+            .into_str(),
         "invalid"
     );
 }

@@ -196,7 +196,7 @@ async fn backup_claim_is_exclusive_until_abandoned() {
     for (minutes, state) in [(502, "running"), (504, "failed")] {
         store.sweep_backups(at(minutes)).await.unwrap();
         assert_eq!(
-            store.backups(&name).await.unwrap()[0].state.key(),
+            store.backups(&name).await.unwrap()[0].state.into_str(),
             state,
             "a stalled backup eventually fails"
         );

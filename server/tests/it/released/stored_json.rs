@@ -279,7 +279,7 @@ fn every_stored_field_has_a_sample() {
     );
 }
 
-/// The next test and the `from_key` functions see only the variants in these lists.
+/// The next test sees only the variants in these lists.
 #[test]
 fn stored_enum_lists_have_every_variant() {
     let missing = [
@@ -307,17 +307,17 @@ fn column_keys_match_released_values() {
     let mut add = |column: &str, keys: &[&str]| {
         current.extend(keys.iter().map(|key| format!("{column} {key}")))
     };
-    add("account.kind", &AccountKind::ALL.map(AccountKind::key));
-    add("audit_event.action", &AuditAction::ALL.map(AuditAction::key));
-    add("audit_event.result", &AuditResult::ALL.map(AuditResult::key));
-    add("backup.state", &BACKUP_STATES.map(|state| state.key()));
-    add("change_request.state", &RequestState::ALL.map(RequestState::key));
-    add("operation.action", &ActionKind::ALL.map(ActionKind::key));
-    add("operation.state", &OperationState::ALL.map(OperationState::key));
-    add("operation.wish", &ControlRequest::ALL.map(ControlRequest::key));
-    add("role_binding.role", &Role::ALL.map(Role::key));
-    add("zookeeper_credential.scheme", &Scheme::ALL.map(Scheme::key));
-    add("zookeeper_credential.used_for", &Verb::ALL.map(Verb::key));
+    add("account.kind", &AccountKind::ALL.map(<&str>::from));
+    add("audit_event.action", &AuditAction::ALL.map(<&str>::from));
+    add("audit_event.result", &AuditResult::ALL.map(<&str>::from));
+    add("backup.state", &BACKUP_STATES.map(|state| state.into_str()));
+    add("change_request.state", &RequestState::ALL.map(<&str>::from));
+    add("operation.action", &ActionKind::ALL.map(<&str>::from));
+    add("operation.state", &OperationState::ALL.map(<&str>::from));
+    add("operation.wish", &ControlRequest::ALL.map(<&str>::from));
+    add("role_binding.role", &Role::ALL.map(<&str>::from));
+    add("zookeeper_credential.scheme", &Scheme::ALL.map(<&str>::from));
+    add("zookeeper_credential.used_for", &Verb::ALL.map(<&str>::from));
     current.extend(
         Metric::ALL.map(|metric| format!("series.metric {} {}", metric as u8, json!(metric))),
     );

@@ -114,7 +114,7 @@ impl Team {
         let name = format!("t{:08x}", rand::random::<u32>());
         let form = TokenForm {
             name,
-            role: role.key().into(),
+            role: role.into_str().into(),
             scope: scope.into(),
             days: "1".into(),
             account: String::new(),

@@ -103,10 +103,10 @@ async fn temporary_admin_cannot_outlast_the_role() {
         services.access().add_group_rule(&cx, &rule).await.map(drop),
         services.access().set_group_rule_enabled(&cx, &rule_id, true).await,
     ] {
-        assert_eq!(result.unwrap_err().kind.key(), "temporary_admin");
+        assert_eq!(result.unwrap_err().kind.into_str(), "temporary_admin");
     }
     assert_eq!(
-        services.access().set_disabled(&cx, &first, true).await.unwrap_err().kind.key(),
+        services.access().set_disabled(&cx, &first, true).await.unwrap_err().kind.into_str(),
         "last_admin"
     );
 

@@ -107,9 +107,9 @@ async fn schema_rejects_invalid_states() {
 async fn action_columns_accept_only_well_formed_keys() {
     let db = TestDatabase::new().await;
     let keys = ActionKind::ALL
-        .map(ActionKind::key)
+        .map(<&str>::from)
         .into_iter()
-        .chain(AuditAction::ALL.map(AuditAction::key))
+        .chain(AuditAction::ALL.map(<&str>::from))
         .chain(["future_action"]);
     let cases: Vec<_> = keys
         .map(|key| (key, true))

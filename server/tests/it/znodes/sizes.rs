@@ -242,7 +242,7 @@ async fn assert_backup_within_memory_limit(
     let newest =
         async || database.store.backups(&ensemble.name()).await.unwrap().into_iter().next();
     let ended = wait_until("a backup ends", 300, async || {
-        newest().await.is_some_and(|backup| backup.state.key() != "running")
+        newest().await.is_some_and(|backup| backup.state.into_str() != "running")
     });
     process.with_memory_limit(MAX_ADDED_KB, "backup", ended).await;
     let backup = newest().await.unwrap();

@@ -42,10 +42,10 @@ impl From<CredentialRow> for Credential {
         let unconfirmed = row.unconfirmed.iter().map(ToString::to_string).collect();
         Self {
             id: id.0,
-            kind: scheme.key(),
+            kind: scheme.into_str(),
             name: user,
             scope: scope.to_string(),
-            used_for: verb.key(),
+            used_for: verb.into_str(),
             unconfirmed,
         }
     }

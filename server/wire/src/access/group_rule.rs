@@ -34,7 +34,7 @@ impl From<access::GroupRule> for GroupRule {
         Self {
             id: id.0,
             group,
-            role: binding.role.key().into(),
+            role: binding.role.into_str().into(),
             scope: binding.scope.to_string(),
             in_force,
         }

@@ -44,7 +44,7 @@ impl From<AccountRow> for Account {
         Self {
             id: row.id.0,
             name: row.name,
-            kind: row.kind.key().into(),
+            kind: row.kind.into_str().into(),
             bindings,
             disabled: row.disabled_at.is_some(),
             seen_at,

@@ -97,7 +97,7 @@ impl From<plan::LastRun> for LastRun {
 impl From<plan::Plan> for Plan {
     fn from(plan: plan::Plan) -> Self {
         Self {
-            action: plan.intent.action().key().into(),
+            action: plan.intent.action().into_str().into(),
             verdict: variant_name(&plan.verdict),
             values_to_deploy: plan.values_to_deploy(),
             restores_to: if let Intent::Restore { at, zxid: None, .. } = plan.intent {
@@ -219,7 +219,7 @@ impl From<policy::PolicyCheck> for PolicyCheck {
     fn from(check: policy::PolicyCheck) -> Self {
         Self {
             scope: check.scope.to_string(),
-            rule: check.fact.key().into(),
+            rule: check.fact.into_str().into(),
             result: variant_name(&check.result),
             fact: (messages().policy.check)(&check),
             note: (messages().policy.check_note)(&check).unwrap_or_default(),

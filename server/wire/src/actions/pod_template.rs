@@ -64,7 +64,7 @@ impl From<PodTemplatePage> for PodTemplate {
 impl From<CurrentPodField> for PodField {
     fn from(field: CurrentPodField) -> Self {
         Self {
-            key: field.key.key().into(),
+            key: field.key.into_str().into(),
             value: field.value,
             refused: field.read_only_reason.map(|reason| variant_name(&reason)),
         }

@@ -48,7 +48,8 @@ pub struct Receiver {
 
 impl From<page::Receiver> for Receiver {
     fn from(receiver: page::Receiver) -> Self {
-        let topics: Vec<String> = receiver.topics.iter().map(|topic| topic.key().into()).collect();
+        let topics: Vec<String> =
+            receiver.topics.iter().map(|topic| topic.into_str().into()).collect();
         let settings = receiver.host.is_some().then(|| {
             let ReceiverForm { scope, kind, severity, labels, language, .. } = receiver.to_form();
             ReceiverSettings {
@@ -68,7 +69,7 @@ impl From<page::Receiver> for Receiver {
             kind: receiver.kind.as_str().into(),
             ensembles: receiver.ensembles.into_iter().map(Into::into).collect(),
             labels: receiver.labels.into(),
-            severity: receiver.severity.key().into(),
+            severity: receiver.severity.into_str().into(),
             quiet: receiver.quiet,
             topics,
             host: receiver.host,
@@ -124,8 +125,8 @@ impl From<receiver::ReceiverSettings> for ReceiverSettings {
         Self {
             scope: settings.scope.into(),
             kind: settings.kind.as_str().into(),
-            topics: settings.topics.iter().map(|topic| topic.key().into()).collect(),
-            severity: settings.severity.key().into(),
+            topics: settings.topics.iter().map(|topic| topic.into_str().into()).collect(),
+            severity: settings.severity.into_str().into(),
             labels: settings.labels.into(),
             language: settings.language,
             to: settings.to,

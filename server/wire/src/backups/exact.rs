@@ -68,9 +68,9 @@ impl From<exact::ExactBackup> for ExactBackup {
     fn from(backup: exact::ExactBackup) -> Self {
         Self {
             at: backup.at.rfc3339(),
-            state: backup.state.key().into(),
-            cause: backup.cause.key().into(),
-            ownership: backup.ownership.key().into(),
+            state: backup.state.into_str().into(),
+            cause: backup.cause.into_str().into(),
+            ownership: backup.ownership.into_str().into(),
             member: backup.is_done().then(|| backup.member.clone()),
             zxid: backup.is_done().then(|| backup.zxid.to_string()),
             znodes: backup.znodes,
@@ -81,7 +81,7 @@ impl From<exact::ExactBackup> for ExactBackup {
                 .contents
                 .applications
                 .iter()
-                .map(|application| application.key().into())
+                .map(|application| application.into_str().into())
                 .collect(),
             precedes_drop: backup.precedes_drop,
             error: backup.state.failure_reason().map(str::to_owned),

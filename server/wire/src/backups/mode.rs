@@ -44,7 +44,7 @@ impl From<Coverage> for BackupMode {
     fn from(coverage: Coverage) -> Self {
         let BackupKinds { portable, exact, logs } = coverage.kinds();
         Self {
-            mode: coverage.own.map_or(mode::BackupMode::INHERITED, mode::BackupMode::key).into(),
+            mode: coverage.own.map_or(mode::BackupMode::INHERITED, <&str>::from).into(),
             status: Some(BackupModeStatus {
                 portable,
                 exact,

@@ -62,7 +62,7 @@ impl From<model::Rehearsal> for Rehearsal {
             requested_by: rehearsal.requested_by,
             into: rehearsal.target.to_string(),
             state: state.into(),
-            stage: rehearsal.stage.key().into(),
+            stage: rehearsal.stage.into_str().into(),
             operation: rehearsal.operation.map(|id| id.0),
             point: rehearsal.proof.map(|proof| proof.point.rfc3339()),
             duration_ms: rehearsal.proof.map(|proof| proof.duration_ms),

@@ -114,7 +114,7 @@ impl From<stored::StoreScan> for StoreScan {
         Self {
             scope: scope.to_string(),
             began_at: began_at.rfc3339(),
-            state: state.key().into(),
+            state: state.into_str().into(),
             backups,
             segments,
             skipped,

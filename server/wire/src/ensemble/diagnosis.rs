@@ -89,7 +89,12 @@ pub struct Clue {
 impl From<&explanation::Clue> for Clue {
     fn from(clue: &explanation::Clue) -> Self {
         let text = Some(clue.text.clone()).filter(|text| !text.is_empty());
-        Self { member: clue.myid, source: clue.source.key().into(), at: clue.at.rfc3339(), text }
+        Self {
+            member: clue.myid,
+            source: clue.source.into_str().into(),
+            at: clue.at.rfc3339(),
+            text,
+        }
     }
 }
 
@@ -118,7 +123,7 @@ impl From<&remedy::Remedy> for Remedy {
         use menagerie_model::actions::remedy::Remedy::{Command, ReplaceMember, RestartMember};
         Self {
             label: (messages().finding.remedy)(remedy),
-            action: remedy.action().map(|action| action.key().into()),
+            action: remedy.action().map(|action| action.into_str().into()),
             member: if let RestartMember(myid) | ReplaceMember(myid) = remedy {
                 Some(*myid)
             } else {
@@ -138,7 +143,7 @@ pub fn report_text(Report { summary, objects, logs }: Report) -> String {
         format!("Written by Menagerie {} at {}", env!("CARGO_PKG_VERSION"), now.rfc3339()),
         format!(
             "Driver: {}, image: {}",
-            status.driver.key(),
+            status.driver.into_str(),
             status.image.as_deref().unwrap_or("unknown")
         ),
         verdict.headline,

@@ -66,7 +66,7 @@ impl From<log::LogEntry> for LogEntry {
             at: entry.at().rfc3339(),
             pod: entry.pod,
             previous: entry.previous,
-            level: entry.level.key().into(),
+            level: entry.level.into_str().into(),
             text: entry.text,
             explanation,
         }

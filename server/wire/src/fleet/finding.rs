@@ -60,7 +60,7 @@ impl FindingKind {
         let kind = first.kind();
         let advice = text.advice_text(first, &row.remedies);
         let runbook = Runbook::for_finding(first).href().to_string();
-        let severity = first.severity().key();
+        let severity = first.severity().into_str();
         let found = group.rows.iter().map(|row| FoundIn {
             ensemble: row.ensemble.to_string(),
             fact: (text.fact)(&row.finding, now),

@@ -92,7 +92,7 @@ pub struct ObjectChange {
 impl ObjectChange {
     pub fn from_plan(plan: ObjectPlan, is_done: bool) -> Self {
         Self {
-            deed: plan.action.key().into(),
+            deed: plan.action.into_str().into(),
             state: if is_done { "done" } else { "planned" }.into(),
             objects: plan.objects,
             policy: plan.policy.map(PolicyDecision::from),

@@ -99,7 +99,7 @@ impl From<opensaola::PackagePlan> for PackageChange {
         Self {
             cluster: plan.cluster,
             package: plan.package,
-            deed: plan.action.key().into(),
+            deed: plan.action.into_str().into(),
             state: "planned".into(),
             writes: plan.writes.into_iter().map(write).collect(),
             replaces: plan.replaces,

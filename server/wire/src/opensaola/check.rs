@@ -101,7 +101,7 @@ impl From<opensaola::PackageCheck> for PackageCheck {
     fn from(check: opensaola::PackageCheck) -> Self {
         let error = |error: opensaola::PackageError| PackageError {
             detail: (messages().publish.describe_error)(&error.kind),
-            kind: error.kind.key().into(),
+            kind: error.kind.into_str().into(),
             file: error.file,
         };
         let user = |name: menagerie_model::EnsembleName| PackageUser {

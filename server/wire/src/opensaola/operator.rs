@@ -145,7 +145,7 @@ impl OperatorChange {
             cluster: cluster.to_owned(),
             namespace: namespace.to_owned(),
             name: name.to_owned(),
-            deed: action.key().into(),
+            deed: action.into_str().into(),
             state: if is_done { "done" } else { "waiting" }.into(),
             baseline: None,
             from: None,

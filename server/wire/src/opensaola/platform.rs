@@ -96,7 +96,7 @@ impl PlatformOperator {
             available: row.available,
             runtime: row.runtime,
             trouble: Some(row.failure).filter(|failure| !failure.is_empty()),
-            deeds: row.actions.iter().map(|action| action.key().into()).collect(),
+            deeds: row.actions.iter().map(|action| action.into_str().into()).collect(),
         }
     }
 }

@@ -87,7 +87,7 @@ pub struct BulkPlan {
 impl From<model::BulkPlan> for BulkPlan {
     fn from(plan: model::BulkPlan) -> Self {
         Self {
-            action: plan.action.key().into(),
+            action: plan.action.into_str().into(),
             concurrency: plan.concurrency,
             is_blocked: plan.blocker().is_some(),
             about_s: plan.estimate_s(),
@@ -182,7 +182,7 @@ impl From<model::BulkItem> for BulkItem {
     fn from(item: model::BulkItem) -> Self {
         Self {
             ensemble: item.ensemble.to_string(),
-            state: item.state.key().into(),
+            state: item.state.into_str().into(),
             cause: item.cause.map(Into::into),
             operation: item.operation.map(|id| id.0),
         }

@@ -46,7 +46,7 @@ pub struct DirectChange {
 
 impl From<direct_change::DirectChange> for DirectChange {
     fn from(change: direct_change::DirectChange) -> Self {
-        let base = Self { action: change.audit_action().key().into(), ..Self::default() };
+        let base = Self { action: change.audit_action().into_str().into(), ..Self::default() };
         match change.effect {
             Effect::Znodes(znodes) => Self { path: Some(znodes.path.into()), ..base },
             Effect::Restore { backup_at, .. } => {
@@ -121,7 +121,7 @@ impl From<view::DirectPreview> for DirectPreview {
             writes: preview.writes.into_iter().map(RequestedWrite::from).collect(),
             omitted: preview.omitted,
             counters: preview.counters,
-            no_undo: preview.no_undo.map(|reason| reason.key().into()),
+            no_undo: preview.no_undo.map(|reason| reason.into_str().into()),
             backup_znodes: preview.backup_znodes,
             substitute_acl: preview.substitute_acl,
         }
@@ -219,7 +219,7 @@ impl From<WritePreview> for RequestedWrite {
             bytes: None,
             sha256: None,
             acl: format_diff(write.acl),
-            mode: (write.mode != ZnodeMode::Persistent).then(|| write.mode.key().into()),
+            mode: (write.mode != ZnodeMode::Persistent).then(|| write.mode.into_str().into()),
             ttl_seconds: write.ttl_s,
         };
         match write.data {

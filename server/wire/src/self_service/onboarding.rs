@@ -42,7 +42,7 @@ impl NewTeam {
     pub fn parse(&self) -> Result<onboarding::NewTeam, InvalidField> {
         let mut grants = Vec::new();
         for (key, names) in &self.roles {
-            let role = Role::from_key(key).ok_or_else(|| InvalidField {
+            let role = key.parse::<Role>().map_err(|_| InvalidField {
                 field: Field::Role,
                 error: FieldError::NotOffered { value: key.clone() },
             })?;

@@ -162,7 +162,7 @@ impl From<policy::Policy> for Policy {
             scope: policy.scope.to_string(),
             team: policy.team,
             contact: policy.contact,
-            presets: policy.presets.iter().map(|preset| preset.key().to_owned()).collect(),
+            presets: policy.presets.iter().map(|preset| preset.into_str().to_owned()).collect(),
             versions: policy.versions,
             ceilings: PolicyCeilings {
                 ensembles: ceilings.ensembles,
@@ -188,16 +188,16 @@ impl From<policy::Policy> for Policy {
             rules: policy
                 .rules
                 .iter()
-                .map(|(action, rule)| (action.key().to_owned(), rule.key().to_owned()))
+                .map(|(action, rule)| (action.into_str().to_owned(), rule.into_str().to_owned()))
                 .collect(),
             time_zone: policy.time_zone,
             windows: policy.windows.iter().map(ToString::to_string).collect(),
             freezes: policy.freezes.iter().map(ToString::to_string).collect(),
             znode_reasons: policy
                 .znode_reasons
-                .map(|rule| rule.key().to_owned())
+                .map(|rule| rule.into_str().to_owned())
                 .unwrap_or_default(),
-            backups: policy.backups.map(|mode| mode.key().to_owned()).unwrap_or_default(),
+            backups: policy.backups.map(|mode| mode.into_str().to_owned()).unwrap_or_default(),
         }
     }
 }
@@ -269,13 +269,13 @@ impl Policy {
             PolicyField::PodDefaults => "podDefaults",
             PolicyField::TimeZone => "timeZone",
             PolicyField::ZnodeReasons => "znodeReasons",
-            _ => field.key(),
+            _ => field.into_str(),
         }
     }
 }
 
 fn parse_preset(key: String) -> Result<Preset, InvalidField> {
-    let preset = Preset::ALL.into_iter().find(|preset| preset.key() == key);
+    let preset = Preset::ALL.into_iter().find(|preset| preset.into_str() == key);
     preset.ok_or_else(|| PolicyField::Presets.invalid(FieldError::NotOffered { value: key }))
 }
 

@@ -1,6 +1,6 @@
 //! The results and history of znode changes.
 
-use menagerie_model::{audit::znode_change::ZnodeChangeRecord, znodes::change::NoUndo};
+use menagerie_model::audit::znode_change::ZnodeChangeRecord;
 use menagerie_view::znodes::{
     change::{
         clear::{ClearOutcome, ClearPreview},
@@ -173,7 +173,7 @@ impl ZnodeChangeResult {
             path: page.path.to_string(),
             below: page.subtree.map(Subtree::from),
             below_refused: page.subtree_refusal.as_deref().map(Problem::new),
-            no_undo: page.no_undo.map(NoUndo::key).map(String::from),
+            no_undo: page.no_undo.map(<&str>::from).map(String::from),
             locks_out: page.locks_out,
             counters_behind: page.counters_behind.into_iter().map(String::from).collect(),
             cleared: None,
@@ -223,9 +223,9 @@ impl From<ZnodeChangeRecord> for ZnodeChangeRow {
             number: change.number,
             at: change.at.rfc3339(),
             actor: change.actor,
-            action: change.action.key().into(),
+            action: change.action.into_str().into(),
             path: change.path.to_string(),
-            result: change.result.key().into(),
+            result: change.result.into_str().into(),
             undoable: change.undoable,
             undone: change.undone,
         }

@@ -163,7 +163,7 @@ mod tests {
     fn other_layouts_give_levels_and_keys_are_masked() {
         let log = "\x1b[38;5;6mzookeeper \x1b[38;5;3mWARN \x1b[0m ==> anonymous\n\
             {\"level\":\"ERROR\"}\n[2026-12-21 09:58:52,943] DEBUG no ERROR\nplain";
-        let levels: Vec<_> = parse_log(log).iter().map(|entry| entry.level.key()).collect();
+        let levels: Vec<_> = parse_log(log).iter().map(|entry| entry.level.into_str()).collect();
         assert_eq!(levels, ["warn", "error", "debug", "info"]);
         let key =
             parse_log("-----BEGIN PRIVATE KEY-----\nMIIEvQ\n-----END PRIVATE KEY-----\nafter");
@@ -182,7 +182,7 @@ mod tests {
         ];
         let entries = parse_log(&log.join("\n"));
         assert_eq!(
-            entries.iter().map(|entry| entry.level.key()).collect::<Vec<_>>(),
+            entries.iter().map(|entry| entry.level.into_str()).collect::<Vec<_>>(),
             ["error", "warn", "warn"]
         );
         assert_eq!(

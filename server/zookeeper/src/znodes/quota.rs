@@ -192,7 +192,7 @@ mod tests {
         let limits = |text: &str| {
             parse(text.as_bytes())
                 .into_iter()
-                .map(|(limit, value)| (limit.key(), value))
+                .map(|(limit, value)| (limit.into_str(), value))
                 .collect::<Vec<_>>()
         };
         assert_eq!(limits("count=5,bytes=-1"), [("znodes", 5)]);

@@ -128,7 +128,7 @@ pub const RECEIVERS: ReceiverMessages = ReceiverMessages {
                 "A receiver of kind {} can't take {}. Use a webhook.",
                 "{} 类型的接收方不支持 {}。请使用 Webhook。",
                 kind.as_str(),
-                topic.key()
+                topic.into_str()
             )
         }
         ReceiverError::NotAUrl => {

@@ -78,7 +78,8 @@ fn fact(problem: &OperatorProblem) -> String {
             object,
             change: UnappliedChange::PodTemplate { fields },
         } => {
-            let fields = fields.iter().map(|field| field.key()).collect::<Vec<_>>().join(COMMA);
+            let fields =
+                fields.iter().map(|field| field.into_str()).collect::<Vec<_>>().join(COMMA);
             message!(
                 "The operator has not applied {object}: its StatefulSet has a different pod \
                  template ({fields}).",

@@ -124,6 +124,6 @@ pub const DESTINATIONS: DestinationMessages = DestinationMessages {
         ActionKind::PodTemplate => text!("heap memory cpu resources affinity", "堆 内存 资源"),
         ActionKind::ExpandVolumes => text!("disk storage", "磁盘 存储"),
         ActionKind::Upgrade => text!("version downgrade", "版本 降级"),
-        action => action.key(),
+        action => action.into_str(),
     },
 };

@@ -156,7 +156,7 @@ const ACTION: PackageActionMessages = PackageActionMessages {
     ),
     back: text!("Back to the packages", "返回软件包"),
     actions: text!("Actions", "操作"),
-    done: |action, package| match (action, PackageAction::from_key(action)) {
+    done: |action, package| match (action, action.parse::<PackageAction>().ok()) {
         (_, Some(PackageAction::Enable)) => message!("{package} is enabled.", "{package} 已启用。"),
         (_, Some(PackageAction::Disable)) => {
             message!("{package} is disabled.", "{package} 已不再启用。")

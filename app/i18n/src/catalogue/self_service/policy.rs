@@ -313,7 +313,7 @@ const fn pod_field(key: PodKey) -> &'static str {
         PodKey::Tolerations => text!("tolerations", "容忍度"),
         PodKey::Labels => text!("labels", "标签"),
         PodKey::Annotations => text!("annotations", "注解"),
-        other => other.key(),
+        other => other.into_str(),
     }
 }
 
@@ -338,7 +338,7 @@ fn error(error: &PolicyError) -> String {
             "“{value}”不是有效的模式。请输入 key、key=value 或 prefix*。"
         ),
         PolicyError::NotADefault { value } => {
-            let fields = PodKey::WITH_DEFAULTS.map(PodKey::key).join(COMMA);
+            let fields = PodKey::WITH_DEFAULTS.map(<&str>::from).join(COMMA);
             message!(
                 "“{value}” isn't a default. Enter field=value, once for each of {fields}.",
                 "“{value}”不是有效的默认值。请输入 field=value，以下字段各至多一次：{fields}。"
@@ -391,7 +391,7 @@ fn entries(field: PolicyField, entries: Option<&[String]>) -> String {
             key.parse().map_or(key.as_str(), |mode| (PROTECTION.mode)(mode)).to_owned()
         }
         (PolicyField::ZnodeReasons, None) => message!("Left to other policies", "由其他策略决定"),
-        (PolicyField::ZnodeReasons, Some([key])) if key == ReasonRule::Optional.key() => {
+        (PolicyField::ZnodeReasons, Some([key])) if key == ReasonRule::Optional.into_str() => {
             message!("Optional", "可选")
         }
         (PolicyField::ZnodeReasons, Some(_)) => message!("Required", "必填"),
@@ -399,8 +399,9 @@ fn entries(field: PolicyField, entries: Option<&[String]>) -> String {
         (_, None) => message!("No limit", "不限"),
         (_, Some([])) => message!("None allowed", "全部禁止"),
         (PolicyField::Presets, Some(keys)) => {
-            let presets =
-                Preset::ALL.into_iter().filter(|preset| keys.iter().any(|key| key == preset.key()));
+            let presets = Preset::ALL
+                .into_iter()
+                .filter(|preset| keys.iter().any(|key| key == preset.into_str()));
             presets.map(CREATE.preset).collect::<Vec<_>>().join(COMMA)
         }
         (PolicyField::Windows | PolicyField::Freezes, Some(entries)) => {

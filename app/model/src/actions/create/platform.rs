@@ -52,13 +52,6 @@ pub enum MissingPrerequisite {
     Operator,
 }
 
-impl MissingPrerequisite {
-    /// Returns the key used in the REST API.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-}
-
 /// Returns the registry and project of `image`, if it is the image that the package would use for
 /// `version`.
 pub fn repository<'a>(version: &str, image: &'a str) -> Option<&'a str> {

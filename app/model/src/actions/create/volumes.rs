@@ -1,7 +1,7 @@
 //! Whether a new ensemble stores its data on volumes, and whether they outlive it.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::{ensemble::driver::DriverKind, variants::variants};
 
@@ -18,6 +18,7 @@ use crate::{ensemble::driver::DriverKind, variants::variants};
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -36,15 +37,6 @@ pub enum VolumePolicy {
 impl VolumePolicy {
     /// All policies, safest first.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in forms and in the REST API.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     /// Returns the policies that `driver` supports. The OpenSaola package always uses volumes, and
     /// the Stackable operator never deletes one.

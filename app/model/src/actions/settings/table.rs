@@ -1,13 +1,24 @@
 //! The table of settings: key in `zoo.cfg`, unit, bounds and the default in ZooKeeper 3.9.
 
 use serde::{Deserialize, Serialize};
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 use crate::variants::variants;
 
 /// A ZooKeeper setting, serialised as its key in `zoo.cfg`.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, VariantArray,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumIter,
+    VariantArray,
 )]
 pub enum SettingKey {
     #[serde(rename = "tickTime")]

@@ -41,7 +41,7 @@ impl Event {
             Self::Notice(_, notice) if notice.kind == NoticeKind::SharedEnsembleChanges => {
                 "tenant.affected".into()
             }
-            Self::Notice(_, notice) => format!("request.{}", notice.kind.key()),
+            Self::Notice(_, notice) => format!("request.{}", notice.kind.into_str()),
             Self::Operation(record) => format!("operation.{}", record.result),
             Self::Audit(record) => format!("audit.{}", record.kind()),
         }

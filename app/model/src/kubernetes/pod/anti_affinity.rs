@@ -1,11 +1,11 @@
 //! The supported anti-affinity rules and their topology keys.
 
-use strum::VariantArray;
+use strum::{EnumIter, VariantArray};
 
 use crate::variants::variants;
 
 /// How members are spread across nodes and zones.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, VariantArray)]
 pub enum AntiAffinity {
     Off,
     /// Different nodes and different zones, if there are enough.

@@ -1,7 +1,7 @@
 //! The editable pod template fields, with the key and value format of each.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::anti_affinity::ANTI_AFFINITIES;
 use crate::variants::variants;
@@ -20,6 +20,7 @@ use crate::variants::variants;
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "camelCase")]
@@ -117,15 +118,6 @@ impl PodKey {
         PodKey::ServiceAccount,
         PodKey::ReadOnlyRoot,
     ];
-
-    /// Returns the key used in forms and API responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     pub const fn format(self) -> PodValueFormat {
         match self {

@@ -28,17 +28,6 @@ pub struct Toleration {
     pub seconds: Option<i64>,
 }
 
-impl TolerationEffect {
-    /// Returns the name used by Kubernetes.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
-}
-
 /// Formats the toleration in the syntax that [`Toleration::parse`] accepts.
 impl std::fmt::Display for Toleration {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -47,7 +36,7 @@ impl std::fmt::Display for Toleration {
             write!(f, "={value}")?;
         }
         if let Some(effect) = self.effect {
-            write!(f, ":{}", effect.key())?;
+            write!(f, ":{}", effect.into_str())?;
         }
         match self.seconds {
             Some(seconds) => write!(f, " for {seconds}s"),
@@ -67,7 +56,7 @@ impl Toleration {
         };
         let (pair, effect) = match taint.split_once(':') {
             None => (taint, None),
-            Some((pair, effect)) => (pair, Some(TolerationEffect::from_key(effect)?)),
+            Some((pair, effect)) => (pair, Some(effect.parse::<TolerationEffect>().ok()?)),
         };
         let (key, value) = match pair.split_once('=') {
             None => (pair, None),

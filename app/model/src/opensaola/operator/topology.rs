@@ -1,7 +1,7 @@
 //! The package's two operator topologies.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::variants::variants;
 
@@ -16,6 +16,7 @@ use crate::variants::variants;
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "kebab-case")]
@@ -29,15 +30,6 @@ pub enum Topology {
 
 impl Topology {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the value used in forms and the REST API.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     /// Returns the name of the baseline in the package.
     pub const fn baseline(self) -> &'static str {

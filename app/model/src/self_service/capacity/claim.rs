@@ -212,5 +212,5 @@ pub enum CeilingResult {
 
 /// The check that refused a reservation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[error("the change doesn't fit the {} ceiling of `{}`", .0.resource.key(), .0.scope)]
+#[error("the change doesn't fit the {} ceiling of `{}`", .0.resource.into_str(), .0.scope)]
 pub struct CeilingExceeded(pub Box<CeilingCheck>);

@@ -1,7 +1,7 @@
 //! The actions that a policy has rules for.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::Policy;
 use crate::{actions::ActionKind, variants::variants};
@@ -21,6 +21,7 @@ use crate::{actions::ActionKind, variants::variants};
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -48,15 +49,6 @@ pub enum PolicyAction {
 impl PolicyAction {
     /// All actions, in display order.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in forms, responses and the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     pub const fn time_limits(self) -> TimeLimits {
         match self {
@@ -112,6 +104,7 @@ impl From<ActionKind> for PolicyAction {
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -125,15 +118,6 @@ pub enum Rule {
 
 impl Rule {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the key used in forms, responses and the database.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     /// Returns the rule in force where all of `policies` apply.
     pub fn strictest<'a>(

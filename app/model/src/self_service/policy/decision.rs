@@ -137,10 +137,3 @@ pub enum PolicyFact {
     /// The policies couldn't be loaded.
     Unavailable,
 }
-
-impl PolicyFact {
-    /// Returns the key used in responses.
-    pub const fn key(&self) -> &'static str {
-        self.into_str()
-    }
-}

@@ -14,7 +14,7 @@ impl Policy {
 
 pub fn parse(line: &str) -> Option<(PodKey, &str)> {
     let (name, value) = line.split_once('=')?;
-    Some((PodKey::WITH_DEFAULTS.into_iter().find(|key| key.key() == name)?, value))
+    Some((PodKey::WITH_DEFAULTS.into_iter().find(|key| key.into_str() == name)?, value))
 }
 
 /// Trims each line's field and value, and sorts the lines.

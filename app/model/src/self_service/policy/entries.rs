@@ -1,7 +1,7 @@
 //! Formats the fields of a policy as text.
 
-use super::{Policy, PolicyField, ReasonRule};
-use crate::{backups::mode::BackupMode, self_service::capacity::Resource};
+use super::{Policy, PolicyField};
+use crate::self_service::capacity::Resource;
 
 impl Policy {
     /// Returns a field as lines of text. `None` means that it is unset, and no lines that it allows
@@ -14,7 +14,7 @@ impl Policy {
         match field {
             PolicyField::Team => text(&self.team),
             PolicyField::Contact => text(&self.contact),
-            PolicyField::Presets => lines(self.presets.iter().map(|preset| preset.key())),
+            PolicyField::Presets => lines(self.presets.iter().map(|preset| preset.into_str())),
             PolicyField::Versions => lines(&self.versions),
             PolicyField::MaxEnsembles => ceiling(Resource::Ensembles),
             PolicyField::MaxMembers => ceiling(Resource::Members),
@@ -29,13 +29,15 @@ impl Policy {
             PolicyField::PriorityClasses => self.pods.priority_classes.clone(),
             PolicyField::PodDefaults => lines(&self.pod_defaults),
             PolicyField::Rules => lines(
-                self.rules.iter().map(|(action, rule)| format!("{}: {}", action.key(), rule.key())),
+                self.rules
+                    .iter()
+                    .map(|(action, rule)| format!("{}: {}", action.into_str(), rule.into_str())),
             ),
             PolicyField::TimeZone => text(&self.time_zone),
             PolicyField::Windows => lines(&self.windows),
             PolicyField::Freezes => lines(&self.freezes),
-            PolicyField::Backups => lines(self.backups.map(BackupMode::key)),
-            PolicyField::ZnodeReasons => lines(self.znode_reasons.map(ReasonRule::key)),
+            PolicyField::Backups => lines(self.backups.map(<&str>::from)),
+            PolicyField::ZnodeReasons => lines(self.znode_reasons.map(<&str>::from)),
         }
     }
 }

@@ -65,9 +65,9 @@ fn actions_share_keys_with_operations() {
             ActionKind::Adopt => "upgrade",
             ActionKind::UndoAdoption => "repair",
             ActionKind::Recover => "restore",
-            _ => kind.key(),
+            _ => kind.into_str(),
         };
-        assert_eq!(PolicyAction::from(kind).key(), expected);
+        assert_eq!(PolicyAction::from(kind).into_str(), expected);
         assert!(PolicyAction::ALL.contains(&kind.into()));
     }
 }

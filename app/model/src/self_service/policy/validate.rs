@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr, VariantArray};
 
 use super::{PodAllowLists, Policy, Rule, defaults};
 use crate::{actions::create::Preset, kubernetes::pod::PodKey, variants::variants};
@@ -14,7 +14,17 @@ const EXCERPT_CHARS: usize = 80;
 
 /// A field of a policy, other than its scope.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, VariantArray,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    EnumIter,
+    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -46,11 +56,6 @@ pub enum PolicyField {
 impl PolicyField {
     /// All fields, in form order.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the field's name in forms.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 
     /// Returns the pod template field that this field restricts.
     pub const fn pod_key(self) -> Option<PodKey> {

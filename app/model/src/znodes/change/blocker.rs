@@ -248,10 +248,3 @@ pub enum NoUndo {
     /// Clients deleted or changed all of its znodes first, so it deleted none.
     NothingDeleted,
 }
-
-impl NoUndo {
-    /// Returns the value used in API responses.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-}

@@ -1,5 +1,5 @@
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::variants::variants;
 
@@ -16,6 +16,7 @@ use crate::variants::variants;
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -32,13 +33,4 @@ pub enum ZnodeMode {
 
 impl ZnodeMode {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the value used in forms and requests.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 }

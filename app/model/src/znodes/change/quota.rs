@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr, VariantArray};
 
 use crate::{variants::variants, znodes::ZnodePath};
 
@@ -20,6 +20,7 @@ use crate::{variants::variants, znodes::ZnodePath};
     Serialize,
     Deserialize,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -40,11 +41,6 @@ pub enum QuotaLimit {
 impl QuotaLimit {
     /// All limits, in the order of ZooKeeper's quota record.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the value used in forms and requests.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 
     pub const fn is_bytes(self) -> bool {
         matches!(self, QuotaLimit::Bytes | QuotaLimit::HardBytes)

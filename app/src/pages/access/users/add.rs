@@ -18,7 +18,7 @@ pub fn AddAccount(scopes: Vec<String>) -> impl IntoView {
     let form = use_query::<AccountForm>().get_untracked();
     let cancel_url = routes::users(&UsersQuery::default()).to_string();
     let kinds = AccountKind::ALL
-        .map(|kind| Choice { value: kind.key().into(), label: (text.kind)(kind).into() });
+        .map(|kind| Choice { value: kind.into_str().into(), label: (text.kind)(kind).into() });
     let scope = if form.scope.is_empty() { "*".into() } else { form.scope };
     view! {
         <section class="panel" aria-labelledby="add">
@@ -80,7 +80,7 @@ pub fn AddAccount(scopes: Vec<String>) -> impl IntoView {
 pub fn role_choices(none: Option<&'static str>) -> Vec<Choice> {
     let none = none.map(|label| Choice { value: String::new(), label: label.into() });
     let all = role_table().map(|(role, _)| Choice {
-        value: role.key().into(),
+        value: role.into_str().into(),
         label: (messages().shell.role)(role).into(),
     });
     none.into_iter().chain(all).collect()

@@ -25,7 +25,7 @@ pub fn Drivers(page: CreatePage) -> impl IntoView {
         } else {
             Vec::new()
         };
-        view! { <DriverOption kind clusters hints checked=selected == kind.key() /> }
+        view! { <DriverOption kind clusters hints checked=selected == kind.into_str() /> }
     });
     let error = field_error(&page.errors, FieldName::Driver);
     let error = error.map(|message| {
@@ -92,7 +92,7 @@ fn DriverOption(
                 <input
                     type="radio"
                     name="driver"
-                    value=kind.key()
+                    value=kind.into_str()
                     checked=checked
                     disabled=is_unavailable
                 />

@@ -142,7 +142,7 @@ fn Resources(page: CreatePage) -> impl IntoView {
     let label = text.problem.field;
     let volumes = VolumePolicy::ALL
         .map(|volumes| Choice {
-            value: volumes.key().into(),
+            value: volumes.into_str().into(),
             label: (text.create.volume_policy)(volumes).into(),
         })
         .into();
@@ -331,7 +331,7 @@ fn PodFields(page: CreatePage) -> impl IntoView {
 
 fn pod_field(page: &CreatePage, key: PodKey, value: String) -> AnyView {
     let text = &messages().pod_template;
-    let name = key.key();
+    let name = key.into_str();
     let label = (text.label)(key);
     let hint = (text.hint)(&CurrentPodField { key, value: None, read_only_reason: None });
     let error = field_error(&page.errors, FieldName::Pod(key));

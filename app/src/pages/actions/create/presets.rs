@@ -18,7 +18,7 @@ pub fn Presets(page: CreatePage) -> impl IntoView {
     let presets = Preset::ALL.into_iter().filter_map(|preset| {
         let rule = if page.presets.contains(&preset) { Rule::Free } else { Rule::Forbidden };
         size_choice(
-            preset.key(),
+            preset.into_str(),
             (text.preset)(preset),
             (text.preset_hint)(preset).to_owned(),
             rule,

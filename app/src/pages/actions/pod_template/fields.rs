@@ -81,7 +81,7 @@ fn field(page: &PodTemplatePage, key: PodKey) -> Option<AnyView> {
     let current: &CurrentPodField = page.fields.iter().find(|field| field.key == key)?;
     let current_value = current.value.clone().unwrap_or_default();
     let value = page.form.value(key).map_or_else(|| current_value.clone(), str::to_owned);
-    let name = key.key();
+    let name = key.into_str();
     let label = (text.label)(key);
     let hint = (text.hint)(current);
     let error = field_error(&page.errors, FieldName::Pod(key));

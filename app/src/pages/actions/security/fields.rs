@@ -27,7 +27,7 @@ pub(in crate::pages) fn field(
         SecurityField::MemberSasl | SecurityField::RequireSasl => &["no", "yes"],
         _ => &[],
     };
-    let name = key.key();
+    let name = key.into_str();
     let label = (text.label)(key);
     let hint = (text.hint)(key);
     let error = field_error(errors, FieldName::Security(key));

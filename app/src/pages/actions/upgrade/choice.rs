@@ -103,7 +103,7 @@ fn version_option(choice: UpgradeChoice, proposed: Option<&str>) -> impl IntoVie
                 />
                 {choice.version}
             </b>
-            <span class="soft small" data-s=shape.map(Shape::key)>
+            <span class="soft small" data-s=shape.map(<&str>::from)>
                 {(text.change)(choice.change)}
             </span>
             <span class="dim small mono">{choice.image}</span>

@@ -39,9 +39,9 @@ pub(super) fn add(page: &ReceiversPage, mut form: ReceiverForm) -> AnyView {
     if !is_prefilled {
         // Other users couldn't correct the URL of a receiver that reports overrides.
         form.topics = if page.is_admin {
-            [Topic::Alerts, Topic::Requests].map(Topic::key).join(",")
+            [Topic::Alerts, Topic::Requests].map(<&str>::from).join(",")
         } else {
-            Topic::Alerts.key().into()
+            Topic::Alerts.into_str().into()
         };
         form.language = language().tag().into();
     }
@@ -93,14 +93,14 @@ fn fields(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
     let kinds: Vec<Choice> = kinds.map(|kind| choice(kind.as_str(), (text.kind)(kind))).collect();
     let recipients_hint = (text.recipients_hint)(&page.mail_domains);
     let severities = [Severity::Warning, Severity::Critical]
-        .map(|level| choice(level.key(), (alerts.min_severity)(level)))
+        .map(|level| choice(level.into_str(), (alerts.min_severity)(level)))
         .to_vec();
     let languages = Language::ALL.map(|language| choice(language.tag(), language.name())).to_vec();
     let checkbox = |topic: Topic| {
-        let is_checked = topics.split(',').any(|key| key == topic.key());
+        let is_checked = topics.split(',').any(|key| key == topic.into_str());
         view! {
             <label class="check">
-                <input type="checkbox" name="topics" value=topic.key() checked=is_checked />
+                <input type="checkbox" name="topics" value=topic.into_str() checked=is_checked />
                 <span>{(text.topic)(topic)}</span>
             </label>
         }

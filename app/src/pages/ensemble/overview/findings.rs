@@ -93,7 +93,7 @@ fn row(state: PageState, index: usize) -> AnyView {
             let fact = (text.fact)(finding, page.now);
             let advice = text.advice_for(finding, &diagnosis.remedies);
             Some(view! {
-                <span data-s=shape.key()>
+                <span data-s=shape.into_str()>
                     <Mark shape />
                 </span>
                 <div>

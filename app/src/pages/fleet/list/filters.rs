@@ -23,7 +23,9 @@ pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -
         clusters.into_iter().map(|c| Choice { value: c.name, count: c.ensembles }).collect();
     let verbatim = |value: &str| value.to_owned();
     let driver = |value: &str| {
-        DriverKind::from_key(value)
+        value
+            .parse::<DriverKind>()
+            .ok()
             .map_or_else(|| value.to_owned(), |kind| (messages().health.driver)(kind).to_owned())
     };
     let voters = |value: &str| (messages().fleet.facet.voters)(value);

@@ -129,8 +129,11 @@ fn SortHeader(sort: Sort, class: &'static str, query: FleetQuery) -> impl IntoVi
     let dir = if query.dir.is_empty() { default_dir } else { query.dir.as_str() };
     let reversed = if dir == "asc" { "desc" } else { "asc" };
     let next_dir = if is_current { reversed } else { default_dir };
-    let (sort_key, dir_key) =
-        if sort == Sort::Health && next_dir == "asc" { ("", "") } else { (sort.key(), next_dir) };
+    let (sort_key, dir_key) = if sort == Sort::Health && next_dir == "asc" {
+        ("", "")
+    } else {
+        (sort.into_str(), next_dir)
+    };
     let target = FleetQuery {
         sort: sort_key.into(),
         dir: dir_key.into(),

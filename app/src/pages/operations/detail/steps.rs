@@ -145,7 +145,7 @@ fn check_item(check: &Check, is_awaited: bool) -> impl IntoView + use<> {
     };
     view! {
         <li>
-            <span data-s=shape.key()>
+            <span data-s=shape.into_str()>
                 <Mark shape spin=is_awaited />
             </span>
             <span>{condition}</span>

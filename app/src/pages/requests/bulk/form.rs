@@ -44,7 +44,7 @@ pub fn ChangeForm(
         .map(|text| view! { <Note shape=Shape::Down title=text.message detail=text.advice /> });
     let selected = BulkAction::KINDS
         .into_iter()
-        .find(|action| action.key() == form.action)
+        .find(|action| action.into_str() == form.action)
         .unwrap_or(ActionKind::Restart);
     let actions = BulkAction::KINDS
         .into_iter()
@@ -135,7 +135,7 @@ fn action_radio(action: ActionKind, is_selected: bool) -> impl IntoView {
     view! {
         <label>
             <b>
-                <input type="radio" name="action" value=action.key() checked=is_selected />
+                <input type="radio" name="action" value=action.into_str() checked=is_selected />
                 {(messages().plan.action_title)(action)}
             </b>
         </label>

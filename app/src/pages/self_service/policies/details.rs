@@ -29,7 +29,7 @@ pub fn PolicyDetails() -> impl IntoView {
     let page = server_fns::page_resource(move || query.get().scope, server_fns::get_policy);
     subscribe_layout();
     let rejection = reactive(move || match form_error.get() {
-        error if error.problem == AppError::Changed.key() => problem_note(&AppError::Changed),
+        error if error.problem == AppError::Changed.into_str() => problem_note(&AppError::Changed),
         error => erased(view! { <FormErrorNote error /> }),
     });
     view! {

@@ -56,12 +56,8 @@ pub fn policy_form(
             "data",
             [text.data, ""],
             vec![
-                choice_field(state, PolicyField::Backups, &BackupMode::ALL.map(BackupMode::key)),
-                choice_field(
-                    state,
-                    PolicyField::ZnodeReasons,
-                    &ReasonRule::ALL.map(ReasonRule::key),
-                ),
+                choice_field(state, PolicyField::Backups, &BackupMode::ALL.map(<&str>::from)),
+                choice_field(state, PolicyField::ZnodeReasons, &ReasonRule::ALL.map(<&str>::from)),
             ],
         ),
         section(
@@ -162,7 +158,7 @@ fn presets(state: &FormState) -> AnyView {
     let text = messages();
     let boxes = Preset::ALL
         .into_iter()
-        .map(|preset| checkbox(state, preset.key(), (text.create.preset)(preset)))
+        .map(|preset| checkbox(state, preset.into_str(), (text.create.preset)(preset)))
         .collect_view();
     erased(view! {
         <fieldset class="field" aria-describedby="presets-note">
@@ -178,11 +174,11 @@ fn presets(state: &FormState) -> AnyView {
 fn rule_field(state: &FormState, action: PolicyAction) -> AnyView {
     let text = &messages().policy;
     let choices = Rule::ALL
-        .map(|rule| Choice { value: rule.key().into(), label: (text.rule)(rule).into() })
+        .map(|rule| Choice { value: rule.into_str().into(), label: (text.rule)(rule).into() })
         .to_vec();
-    let value = state.form.get(action.key()).to_owned();
+    let value = state.form.get(action.into_str()).to_owned();
     let label = (text.action)(action);
-    erased(view! { <Field name=action.key() label value choices /> })
+    erased(view! { <Field name=action.into_str() label value choices /> })
 }
 
 /// Renders a field that is unset or has one of `keys`.
@@ -194,11 +190,11 @@ fn choice_field(state: &FormState, field: PolicyField, keys: &[&str]) -> AnyView
         label: (text.entries)(field, Some(&[(*key).to_owned()])),
     };
     let choices: Vec<Choice> = [unset].into_iter().chain(keys.iter().map(choice)).collect();
-    let value = state.form.get(field.key()).to_owned();
+    let value = state.form.get(field.into_str()).to_owned();
     let hint = (messages().policy_editor.hint)(field).unwrap_or_default();
     let error = field_error(&state.errors, FieldName::Policy(field));
     erased(
-        view! { <Field name=field.key() label=(text.field)(field) value hint error=error choices /> },
+        view! { <Field name=field.into_str() label=(text.field)(field) value hint error=error choices /> },
     )
 }
 
@@ -209,7 +205,7 @@ fn pod_fields(state: &FormState) -> AnyView {
             .into_iter()
             .filter(|field| field.pod_key().is_some() || *field == PolicyField::PodDefaults)
     };
-    let has_input = lists().any(|field| !state.form.get(field.key()).is_empty());
+    let has_input = lists().any(|field| !state.form.get(field.into_str()).is_empty());
     let fields = lists().map(|field| policy_field(state, field, LIST_ROWS)).collect_view();
     disclosure(
         title,

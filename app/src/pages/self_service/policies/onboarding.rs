@@ -87,7 +87,7 @@ fn people_fields(state: &FormState, can_create_accounts: bool) -> AnyView {
         let fields = roles.iter().map(|&role| grantees(role)).collect_view();
         erased(view! { <div class="fields">{fields}</div> })
     };
-    let has_others = OTHER_ROLES.iter().any(|role| !state.form.get(role.key()).is_empty());
+    let has_others = OTHER_ROLES.iter().any(|role| !state.form.get(role.into_str()).is_empty());
     let common = fields(&COMMON_ROLES);
     let others = disclosure(text.more_roles, has_others, fields(&OTHER_ROLES));
     let create =

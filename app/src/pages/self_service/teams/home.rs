@@ -105,7 +105,7 @@ fn receiver_warning(scope: &Scope, can_add: bool) -> AnyView {
     let form = ReceiverForm {
         scope: scope.to_string(),
         kind: ReceiverKind::Slack.as_str().into(),
-        topics: Topic::Requests.key().into(),
+        topics: Topic::Requests.into_str().into(),
         language: language().tag().into(),
         ..ReceiverForm::default()
     };
@@ -247,7 +247,7 @@ fn OpenRequests(requests: RequestsPage, scope: Scope) -> impl IntoView {
     let text = &messages().team;
     let url = |selection: RequestView, before: String| {
         routes::requests(&RequestQuery {
-            view: selection.key().into(),
+            view: selection.into_str().into(),
             scope: scope.to_string(),
             before,
             ..RequestQuery::default()

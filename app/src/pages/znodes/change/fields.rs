@@ -97,7 +97,7 @@ pub fn action_fields(
     };
     let data = || {
         let formats = InputFormat::ALL.map(|format| Choice {
-            value: format.key().into(),
+            value: format.into_str().into(),
             label: (text.format_label)(format).into(),
         });
         let file = |hint: String| {
@@ -142,7 +142,7 @@ pub fn action_fields(
                 <Field
                     name="written"
                     label=text.format
-                    value=form.format().key()
+                    value=form.format().into_str()
                     choices=formats.to_vec()
                 />
                 {file}
@@ -157,7 +157,7 @@ pub fn action_fields(
                     matches!(invalid_field, FieldName::Mode | FieldName::Ttl | FieldName::Acl)
                 });
             let modes = ZnodeMode::ALL.map(|mode| Choice {
-                value: mode.key().into(),
+                value: mode.into_str().into(),
                 label: (text.mode_label)(mode).into(),
             });
             EitherOf6::A(view! {
@@ -213,7 +213,7 @@ pub fn action_fields(
                 let error = error_for(FieldName::Quota(limit));
                 view! {
                     <Field
-                        name=limit.key()
+                        name=limit.into_str()
                         label=(text.limit)(limit)
                         value
                         hint=(text.limit_hint)(limit)

@@ -82,7 +82,7 @@ pub async fn preview(
     let line_endings =
         if action == ZnodeAction::Write { ZnodeForm::EXACT.to_owned() } else { String::new() };
     let form = ZnodeForm { path: path.to_string(), line_endings, ..ZnodeForm::default() };
-    server_fns::get_znode_change(name.clone(), action.key().to_owned(), form)
+    server_fns::get_znode_change(name.clone(), action.into_str().to_owned(), form)
         .await
         .map(|(page, _)| page)
 }

@@ -114,13 +114,13 @@ pub fn fill(
         merge.unwrap_or_else(|| (draft.base.data.as_str(), draft.text.get_untracked()));
     // JSON has to stay valid, unless the user has chosen another syntax.
     let format = match draft.base.format() {
-        InputFormat::Json if draft.syntax.get_untracked() != InputFormat::Json.key() => {
+        InputFormat::Json if draft.syntax.get_untracked() != InputFormat::Json.into_str() => {
             InputFormat::Text
         }
         format => format,
     };
     set_exact(fields, "data", &saved)?;
-    fields.set_with_str("written", format.key())?;
+    fields.set_with_str("written", format.into_str())?;
     fields.set_with_str("lines", ZnodeForm::EXACT)?;
     if action == ZnodeAction::Create {
         return fields.set_with_str("name", draft.path.name());

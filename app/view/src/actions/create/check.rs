@@ -190,7 +190,7 @@ fn check_driver(
     let value = required(&form.driver)?;
     let driver = DriverKind::CREATABLE
         .into_iter()
-        .find(|driver| driver.key() == value)
+        .find(|driver| driver.into_str() == value)
         .ok_or_else(|| not_offered(value))?;
     let Some(cluster) = cluster else { return Ok(driver) };
     match cluster.package {
@@ -246,7 +246,7 @@ fn check_volumes(text: &str, driver: Option<DriverKind>) -> Result<VolumePolicy,
     let fits = |volumes: &VolumePolicy| {
         driver.is_none_or(|driver| VolumePolicy::supported_by(driver).contains(volumes))
     };
-    VolumePolicy::from_key(value).filter(fits).ok_or_else(|| not_offered(value))
+    value.parse::<VolumePolicy>().ok().filter(fits).ok_or_else(|| not_offered(value))
 }
 
 pub fn check_quantity(

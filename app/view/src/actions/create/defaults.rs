@@ -11,7 +11,7 @@ impl CreateForm {
     /// narrowest one counts.
     #[must_use]
     pub fn with_defaults_of(mut self, policies: &[Policy]) -> Self {
-        if self.driver.trim() != DriverKind::StatefulSet.key() {
+        if self.driver.trim() != DriverKind::StatefulSet.into_str() {
             return self;
         }
         let request = self.cpu.trim();

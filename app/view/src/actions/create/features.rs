@@ -111,8 +111,8 @@ mod tests {
 
     fn preset(preset: Preset, driver: DriverKind) -> CreateForm {
         CreateForm {
-            preset: preset.key().into(),
-            driver: driver.key().into(),
+            preset: preset.into_str().into(),
+            driver: driver.into_str().into(),
             ..CreateForm::default()
         }
     }
@@ -147,7 +147,7 @@ mod tests {
             preset(Preset::Production, DriverKind::Pravega),
         ] {
             let form = form.apply_preset();
-            let driver = DriverKind::from_key(&form.driver).unwrap();
+            let driver = form.driver.parse::<DriverKind>().unwrap();
             assert_eq!(
                 (check_security(&form, driver), check_settings(&form, driver)),
                 (Ok(Security::default()), Ok(Vec::new()))

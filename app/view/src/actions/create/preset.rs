@@ -49,7 +49,7 @@ impl CreateForm {
     /// Fills in the sizes and features of the requested preset, if any.
     #[must_use]
     pub fn apply_preset(self) -> Self {
-        match Preset::from_key(&self.preset) {
+        match self.preset.parse::<Preset>().ok() {
             Some(preset) => self.with_preset(preset).with_features_of(preset),
             None => self,
         }
@@ -58,7 +58,8 @@ impl CreateForm {
     /// Fills in the features that were left empty. None of them asks anything of clients.
     #[must_use]
     pub fn with_features_of(mut self, preset: Preset) -> Self {
-        if preset == Preset::Production && self.driver.trim() == DriverKind::StatefulSet.key() {
+        if preset == Preset::Production && self.driver.trim() == DriverKind::StatefulSet.into_str()
+        {
             let features = [
                 (&mut self.tls, "menagerie"),
                 (&mut self.member_sasl, "yes"),

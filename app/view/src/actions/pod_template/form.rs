@@ -47,7 +47,7 @@ impl PodForm {
         let mut form = Self::default();
         let original = Original::from_pairs(&pairs);
         for (name, value) in original.edited(pairs) {
-            match (name.as_str(), PodKey::from_key(&name)) {
+            match (name.as_str(), name.parse::<PodKey>().ok()) {
                 (_, Some(key)) => form.inputs.push(PodFieldInput { key, value }),
                 ("review", _) => form.review = checkbox::is_checked(&value),
                 _ => {}
@@ -56,7 +56,7 @@ impl PodForm {
         let edited: Option<Vec<_>> = form
             .inputs
             .iter()
-            .map(|input| Some((input.key.key(), original.get(input.key.key())?)))
+            .map(|input| Some((input.key.into_str(), original.get(input.key.into_str())?)))
             .collect();
         if let Some(edited) = edited.filter(|edited| !edited.is_empty()) {
             form.original = Original::new(edited.iter().map(|(name, text)| (*name, text.as_str())));
@@ -79,7 +79,7 @@ impl PodForm {
 
     /// Returns each field's name and value.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
-        let input = self.inputs.iter().map(|input| (input.key.key(), input.value.clone()));
+        let input = self.inputs.iter().map(|input| (input.key.into_str(), input.value.clone()));
         let original = (!self.original.is_unknown())
             .then(|| (Original::FIELD, self.original.as_str().to_owned()));
         input.chain([("review", checkbox::value(self.review).to_owned())]).chain(original).collect()
@@ -95,7 +95,7 @@ impl PodForm {
     fn rebased_value(&self, key: PodKey, current: &str) -> Option<String> {
         let input = self.value(key)?;
         let has_keys = matches!(key.format(), PodValueFormat::Pairs | PodValueFormat::Probe);
-        Some(match self.original.get(key.key()) {
+        Some(match self.original.get(key.into_str()) {
             Some(original) if has_keys => ListFormat::Pairs.merge(&original, input, current),
             Some(original) if key.is_multiline() => {
                 ListFormat::Lines.merge(&original, input, current)
@@ -108,8 +108,9 @@ impl PodForm {
     /// fields that were edited before.
     pub fn original_for(&self, fields: &[CurrentPodField]) -> Original {
         let begins_with = |field: &CurrentPodField| {
-            let earlier = self.value(field.key).and_then(|_| self.original.get(field.key.key()));
-            (field.key.key(), earlier.or_else(|| field.value.clone()).unwrap_or_default())
+            let earlier =
+                self.value(field.key).and_then(|_| self.original.get(field.key.into_str()));
+            (field.key.into_str(), earlier.or_else(|| field.value.clone()).unwrap_or_default())
         };
         let values: Vec<_> = fields.iter().map(begins_with).collect();
         Original::new(values.iter().map(|(name, text)| (*name, text.as_str())))

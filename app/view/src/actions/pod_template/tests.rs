@@ -28,7 +28,7 @@ fn current() -> PodValues {
 fn field_error(source: PodTemplateSource, name: &str, input: &str) -> FieldError {
     let errors = form(&[(name, input)]).changes(source, &current(), &[]).unwrap_err();
     assert_eq!(errors.len(), 1);
-    assert_eq!(errors[0].field, Field::Pod(PodKey::from_key(name).unwrap()));
+    assert_eq!(errors[0].field, Field::Pod(name.parse::<PodKey>().unwrap()));
     errors[0].error.clone()
 }
 

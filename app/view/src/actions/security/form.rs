@@ -62,8 +62,8 @@ impl SecurityForm {
     /// source only count together.
     #[must_use]
     pub fn edited(mut self, original: &Original) -> Self {
-        if original.is_untouched(SecurityField::Tls.key(), &self.tls)
-            && original.is_untouched(SecurityField::TlsName.key(), &self.tls_name)
+        if original.is_untouched(SecurityField::Tls.into_str(), &self.tls)
+            && original.is_untouched(SecurityField::TlsName.into_str(), &self.tls_name)
         {
             self.tls.clear();
             self.tls_name.clear();
@@ -74,7 +74,7 @@ impl SecurityForm {
             (SecurityField::RequireSasl, &mut self.require_sasl),
         ];
         for (field, input) in flags {
-            if original.is_untouched(field.key(), input) {
+            if original.is_untouched(field.into_str(), input) {
                 input.clear();
             }
         }
@@ -101,7 +101,7 @@ impl SecurityForm {
         ];
         fields
             .into_iter()
-            .map(|(field, value)| (field.key(), value.clone()))
+            .map(|(field, value)| (field.into_str(), value.clone()))
             .chain([("review", checkbox::value(self.review).to_owned())])
             .collect()
     }

@@ -46,7 +46,7 @@ impl Default for OperatorForm {
             cluster: text(""),
             namespace: text(""),
             name: text(""),
-            topology: text(Topology::Standard.key()),
+            topology: text(Topology::Standard.into_str()),
             repository: text(""),
             project: text("middleware"),
             watch: text(""),
@@ -67,7 +67,7 @@ pub fn check(
     let [namespace, name, repository, project, watch] =
         [&form.namespace, &form.name, &form.repository, &form.project, &form.watch]
             .map(|text| text.trim().to_owned());
-    let topology = Topology::from_key(form.topology.trim());
+    let topology = form.topology.trim().parse::<Topology>().ok();
     record(
         Field::Namespace,
         require(&namespace).and_then(|()| check_namespace(&namespace, namespaces)),

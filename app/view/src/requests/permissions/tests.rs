@@ -81,7 +81,11 @@ fn every_role_scope_and_state_permits_only_its_actions() {
                 let errors = RequestAction::ALL.map(|action| {
                     caller(role, scope, is_requester).check(action, &restart(state)).unwrap_err()
                 });
-                assert_eq!(errors.map(|error| error.key()), ["no_request"; 4], "{case}, {scope}");
+                assert_eq!(
+                    errors.map(|error| error.into_str()),
+                    ["no_request"; 4],
+                    "{case}, {scope}"
+                );
             }
             assert!(
                 permitted(&caller(role, "alpha:/config", is_requester), state).is_empty(),

@@ -2,7 +2,7 @@
 
 use menagerie_model::{access::Verb, audit::AuditAction, variants::variants};
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 /// An action on a znode.
 #[derive(
@@ -16,6 +16,7 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -42,15 +43,6 @@ pub enum ZnodeAction {
 impl ZnodeAction {
     /// All actions, in menu order.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the value used in URLs.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        key.parse().ok()
-    }
 
     /// Returns the verb required on the selected znode.
     pub const fn verb(self) -> Verb {

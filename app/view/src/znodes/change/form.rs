@@ -15,13 +15,23 @@ use menagerie_model::{
     },
 };
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr, VariantArray};
 
 use super::{ZnodeChange, acl_text::parse_acl, action::ZnodeAction, summary::ObservedZxids};
 
 /// The format in which the user enters data.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    EnumIter,
+    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -39,11 +49,6 @@ pub enum InputFormat {
 
 impl InputFormat {
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns the value used in forms.
-    pub const fn key(self) -> &'static str {
-        self.into_str()
-    }
 
     /// Converts the input to the bytes to store.
     pub fn decode(self, text: &str) -> Result<Vec<u8>, ZnodeInputError> {
@@ -165,7 +170,7 @@ impl ZnodeForm {
 
     /// Returns the ACL or the quota that the form begins with, and its version.
     pub fn original_values(&self) -> Original {
-        let limits = QuotaLimit::ALL.map(|limit| (limit.key(), self.limit(limit)));
+        let limits = QuotaLimit::ALL.map(|limit| (limit.into_str(), self.limit(limit)));
         Original::new(
             [("version", self.version.as_str()), ("acl", &self.acl)].into_iter().chain(limits),
         )
@@ -197,7 +202,7 @@ impl ZnodeForm {
                 if self.name.is_empty() {
                     return Err((Field::Name, FieldError::Missing));
                 }
-                let mode = ZnodeMode::from_key(or_default(&self.mode, "persistent"));
+                let mode = or_default(&self.mode, "persistent").parse::<ZnodeMode>().ok();
                 ZnodeChange::Create {
                     path: parse_path(Field::Name, path.child(&self.name).as_str())?,
                     data: self.data(file)?,
@@ -274,7 +279,10 @@ impl ZnodeForm {
     }
 
     pub fn format(&self) -> InputFormat {
-        InputFormat::ALL.into_iter().find(|format| format.key() == self.format).unwrap_or_default()
+        InputFormat::ALL
+            .into_iter()
+            .find(|format| format.into_str() == self.format)
+            .unwrap_or_default()
     }
 
     fn data(&self, file: Option<Vec<u8>>) -> Result<Option<Vec<u8>>, InvalidInput> {
@@ -282,7 +290,7 @@ impl ZnodeForm {
         let bytes = match file {
             Some(bytes) => bytes,
             None if self.needs_file() => return Err((Field::Data, FieldError::Missing)),
-            None if !self.format.is_empty() && self.format != self.format().key() => {
+            None if !self.format.is_empty() && self.format != self.format().into_str() => {
                 return Err((
                     Field::Data,
                     FieldError::NotOffered { value: self.format.chars().take(200).collect() },

@@ -197,7 +197,7 @@ fn add_to_patch(patch: &mut Value, body: &Value, change: &PodChange) {
             for (name, value) in pairs(after) {
                 set_path(
                     patch,
-                    &["spec", "parameters", "probes", change.key.key(), name],
+                    &["spec", "parameters", "probes", change.key.into_str(), name],
                     json!(value.parse::<u32>().ok()),
                 );
             }
@@ -232,7 +232,7 @@ fn to_values(fields: [(PodKey, Option<String>); 4], probes: &Value) -> PodValues
     let set = fields.into_iter().filter_map(|(key, value)| {
         Some((key, value.filter(|value| !value.is_empty() && value != ANY_NODE)?))
     });
-    set.chain(PROBES.map(|key| (key, timings(&probes[key.key()])))).collect()
+    set.chain(PROBES.map(|key| (key, timings(&probes[key.into_str()])))).collect()
 }
 
 fn timings(probe: &Value) -> String {

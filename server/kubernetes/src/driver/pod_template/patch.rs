@@ -38,7 +38,9 @@ pub(crate) fn tolerations(source: PodTemplateSource, after: &str) -> Value {
         );
         entry.extend(toleration.key.map(|key| ("key".to_owned(), json!(key))));
         entry.extend(toleration.value.map(|value| ("value".to_owned(), json!(value))));
-        entry.extend(toleration.effect.map(|effect| ("effect".to_owned(), json!(effect.key()))));
+        entry.extend(
+            toleration.effect.map(|effect| ("effect".to_owned(), json!(effect.into_str()))),
+        );
         entry.extend(
             toleration.seconds.map(|seconds| ("tolerationSeconds".to_owned(), json!(seconds))),
         );

@@ -206,7 +206,7 @@ fn tolerations(list: &Value) -> Option<String> {
     let parse = |entry: &Value| Toleration {
         key: text(&entry["key"]).filter(|key| !key.is_empty()),
         value: if entry["operator"] == "Exists" { None } else { text(&entry["value"]) },
-        effect: entry["effect"].as_str().and_then(TolerationEffect::from_key),
+        effect: entry["effect"].as_str().and_then(|key| key.parse::<TolerationEffect>().ok()),
         seconds: entry["tolerationSeconds"].as_i64(),
     };
     let mut lines: Vec<String> =

@@ -61,7 +61,7 @@ pub(in crate::driver) fn pod_patch(
         match change.key {
             PodKey::HeapMb => set_path(&mut patch, &["env"], env_with_heap(pod, after)),
             PodKey::NodeSelector | PodKey::Labels | PodKey::Annotations => {
-                set_entries(&mut patch, &[change.key.key()], change)
+                set_entries(&mut patch, &[change.key.into_str()], change)
             }
             PodKey::Tolerations => {
                 set_path(&mut patch, &["tolerations"], tolerations(object.source, after))

@@ -47,7 +47,7 @@ fn toleration(raw: &KubeToleration) -> Toleration {
         key: raw.key.clone().filter(|key| !key.is_empty()),
         value: (raw.operator.as_deref() != Some("Exists"))
             .then(|| raw.value.clone().unwrap_or_default()),
-        effect: raw.effect.as_deref().and_then(TolerationEffect::from_key),
+        effect: raw.effect.as_deref().and_then(|key| key.parse::<TolerationEffect>().ok()),
         seconds: raw.toleration_seconds,
     }
 }

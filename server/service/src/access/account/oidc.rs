@@ -73,7 +73,7 @@ impl Accounts {
             .with_change(None, Some(after));
         let stored = self.store.sign_in_with_oidc(&identity, &intent).await?;
         if stored.is_disabled {
-            self.store.record_refused(&intent, AppError::AccountDisabled.key()).await?;
+            self.store.record_refused(&intent, AppError::AccountDisabled.into_str()).await?;
             return Err(Error::new(
                 AppError::AccountDisabled,
                 "could not sign in: the account is disabled",

@@ -106,7 +106,7 @@ pub(super) fn parse_settings(form: &ReceiverForm, scope: Scope) -> Result<Receiv
             Field::Severity,
             &form.severity,
             &[Severity::Warning, Severity::Critical],
-            Severity::key,
+            <&str>::from,
         )?,
         labels: form
             .labels

@@ -123,7 +123,7 @@ impl BackupService {
         };
         let outcome = match self.run_scan(scan).await {
             Ok(()) => AuditOutcome::done(self.clock.now()),
-            Err(error) => AuditOutcome::failed(self.clock.now(), error.kind.key()),
+            Err(error) => AuditOutcome::failed(self.clock.now(), error.kind.into_str()),
         };
         Ok(self.store.complete_audit(number, &outcome).await?)
     }
@@ -168,7 +168,7 @@ impl BackupService {
             backups = scan.backups,
             segments = scan.segments,
             skipped = scan.skipped,
-            state = scan.state.key(),
+            state = scan.state.into_str(),
             "scanned the backup store"
         );
         self.store.update_backup_scan(&scan, self.clock.now()).await?;

@@ -30,9 +30,9 @@ pub(super) struct Filter {
 
 impl Filter {
     pub fn from_query(query: &LogQuery) -> Result<Self> {
-        let level = LogLevel::ALL
-            .into_iter()
-            .find(|level| query.level.is_empty() || query.level.eq_ignore_ascii_case(level.key()));
+        let level = LogLevel::ALL.into_iter().find(|level| {
+            query.level.is_empty() || query.level.eq_ignore_ascii_case(level.into_str())
+        });
         let since = parse_time("since", &query.since)?;
         let before = parse_time("before", &query.before)?;
         Ok(Self {

@@ -27,10 +27,10 @@ impl<'a> Filter<'a> {
     pub fn from_query(query: &'a FleetQuery) -> Self {
         Self {
             terms: query.q.to_lowercase().split_whitespace().map(str::to_owned).collect(),
-            health: Health::from_key(&query.health),
+            health: query.health.parse::<Health>().ok(),
             cluster: &query.cluster,
             namespace: &query.namespace,
-            driver: DriverKind::from_key(&query.driver),
+            driver: query.driver.parse::<DriverKind>().ok(),
             version: &query.version,
             size: query.size.parse().ok(),
             running: query.operation == "running",

@@ -162,14 +162,16 @@ mod tests {
     /// With `path`, searches from that znode of `zk-payments`.
     fn labels_from(path: Option<&str>, query: &str) -> Vec<String> {
         let label = |result| match result {
-            SearchHit::Action { ensemble, action } => format!("{} {}", action.key(), ensemble.name),
+            SearchHit::Action { ensemble, action } => {
+                format!("{} {}", action.into_str(), ensemble.name)
+            }
             SearchHit::Ensemble { name, .. } => name.name,
             SearchHit::Member { pod, .. } => format!("pod {pod}"),
             SearchHit::Node { node, .. } => format!("node {node}"),
             SearchHit::Page { page, .. } => format!("{page:?}"),
             SearchHit::Subpage { ensemble, page } => format!("{page:?} {}", ensemble.name),
             SearchHit::Znode { path, action, .. } => {
-                format!("{} {path}", action.map_or("open", ZnodeAction::key))
+                format!("{} {path}", action.map_or("open", <&str>::from))
             }
             SearchHit::Operation { .. } | SearchHit::User { .. } => "not found here".into(),
         };
@@ -209,10 +211,11 @@ mod tests {
                 ((text.destinations.subpage)(*page)[0], format!("{page:?} zk-payments"))
             });
             let actions = ActionKind::MENU.map(|action| {
-                ((text.plan.action_title)(action), format!("{} zk-payments", action.key()))
+                ((text.plan.action_title)(action), format!("{} zk-payments", action.into_str()))
             });
-            let changes = ZnodeAction::ALL
-                .map(|action| ((text.znode_change.open)(action), format!("{} /app", action.key())));
+            let changes = ZnodeAction::ALL.map(|action| {
+                ((text.znode_change.open)(action), format!("{} /app", action.into_str()))
+            });
             for (title, expected) in pages.chain(subpages).chain(actions).chain(changes) {
                 assert!(labels_from(Some("/app"), title).contains(&expected), "{title}");
             }

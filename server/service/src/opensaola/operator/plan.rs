@@ -67,8 +67,9 @@ pub(crate) async fn change(
 
 /// Checks that the plan is unblocked and matches the confirmation.
 pub fn validate(plan: &OperatorPlan, confirmation: Confirmation<'_>) -> Result<()> {
-    let message =
-        || format!("could not {} operator `{}/{}`", plan.action.key(), plan.namespace, plan.name);
+    let message = || {
+        format!("could not {} operator `{}/{}`", plan.action.into_str(), plan.namespace, plan.name)
+    };
     if let Some(blocker) = plan.blocker.clone() {
         return Err(Error::new(AppError::OperatorBlocked { blocker }, message()));
     }

@@ -18,13 +18,13 @@ pub fn fill(form: &mut ZnodeForm, data: Option<&[u8]>) {
         .map(|bytes| (bytes, if is_exact { decode::as_text(bytes) } else { as_text(bytes) }))
     {
         Some((bytes, _)) if bytes.len() > MAX_EXACT_BYTES => (ZnodeForm::FILE_ONLY, String::new()),
-        None => (InputFormat::Null.key(), String::new()),
+        None => (InputFormat::Null.into_str(), String::new()),
         Some((_, Some(text))) if decode::is_json(text) => {
-            (InputFormat::Json.key(), text.to_owned())
+            (InputFormat::Json.into_str(), text.to_owned())
         }
-        Some((_, Some(text))) => (InputFormat::Text.key(), text.to_owned()),
+        Some((_, Some(text))) => (InputFormat::Text.into_str(), text.to_owned()),
         Some((bytes, None)) if is_exact || bytes.len() * 3 <= MAX_EDITABLE_BYTES => {
-            (InputFormat::Hex.key(), to_hex(bytes))
+            (InputFormat::Hex.into_str(), to_hex(bytes))
         }
         Some(_) => (ZnodeForm::FILE_ONLY, String::new()),
     };

@@ -266,7 +266,7 @@ async fn fill(
     form.version = stat.version.to_string();
     form.czxid = stat.czxid.to_string();
     match action {
-        ZnodeAction::Create => form.mode = ZnodeMode::Persistent.key().into(),
+        ZnodeAction::Create => form.mode = ZnodeMode::Persistent.into_str().into(),
         ZnodeAction::Write => {
             let (data, stat) = session.data_and_stat(path).await?;
             form.version = stat.version.to_string();

@@ -86,7 +86,7 @@ pub(crate) async fn writes(
             let details = json!({
                 "znode": path,
                 "bytes": data.as_ref().map_or(0, Vec::len),
-                "mode": mode.key(),
+                "mode": mode.into_str(),
             });
             let create = Write::Create {
                 path: path.clone(),
@@ -146,8 +146,10 @@ pub(crate) async fn writes(
         ZnodeChange::Quota { limits, version, .. } => {
             stat_unless_recreated(session, path, observed).await?;
             let writes = quota::writes(session, path, limits, *version).await?;
-            let limits: serde_json::Map<_, _> =
-                limits.iter().map(|(limit, max)| (limit.key().to_owned(), json!(max))).collect();
+            let limits: serde_json::Map<_, _> = limits
+                .iter()
+                .map(|(limit, max)| (limit.into_str().to_owned(), json!(max)))
+                .collect();
             (writes, path.clone(), false, json!({ "znode": path, "quota": limits }))
         }
         ZnodeChange::Copy { to, .. } => {

@@ -381,8 +381,11 @@ mod tests {
             (vec![delete("/c")], "znode_delete /c"),
         ] {
             let effect = describe(&record.path, &writes, &record, |_| vec![path("/a"), path("/b")]);
-            let verbs: Vec<String> =
-                effect.verbs.iter().map(|(verb, path)| format!("{} {path}", verb.key())).collect();
+            let verbs: Vec<String> = effect
+                .verbs
+                .iter()
+                .map(|(verb, path)| format!("{} {path}", verb.into_str()))
+                .collect();
             assert_eq!(verbs.join(", "), expected);
         }
     }

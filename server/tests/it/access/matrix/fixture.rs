@@ -106,7 +106,7 @@ impl Fixture {
         for role in Role::ALL {
             for (side, is_inside) in [("inside", true), ("outside", false)] {
                 let caller = fixture
-                    .add_caller(&format!("{} {side}", role.key()), Some(role), is_inside)
+                    .add_caller(&format!("{} {side}", role.into_str()), Some(role), is_inside)
                     .await;
                 let caller = fixture.with_token(caller, &owner).await;
                 fixture.callers.push(caller);
@@ -122,7 +122,7 @@ impl Fixture {
         let form = AccountForm {
             name: name.into(),
             kind: "person".into(),
-            role: role.map_or("", Role::key).into(),
+            role: role.map_or("", <&str>::from).into(),
             scope,
         };
         let (account, password) =
@@ -159,7 +159,7 @@ impl Fixture {
             services.access().context_for(owner.0.parse().unwrap(), None).await.unwrap().unwrap();
         let form = TokenForm {
             name: caller.name.clone(),
-            role: caller.role.unwrap().key().into(),
+            role: caller.role.unwrap().into_str().into(),
             scope: self.scope(caller.is_inside).to_string(),
             days: "9".into(),
             account: String::new(),

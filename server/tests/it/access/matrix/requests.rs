@@ -125,7 +125,7 @@ impl Case<'_> {
                 emergency = null, closure = null, cause = null, subject = filed.subject, expires_at = filed.expires_at, due_at = filed.due_at
             from filed where filed.id = r.id";
         sqlx::query(query)
-            .bind(self.state.key())
+            .bind(self.state.into_str())
             .bind(self.state.is_open())
             .execute(&self.fixture.database.pool)
             .await
@@ -136,7 +136,7 @@ impl Case<'_> {
         let query = "select count(*) from change_request r join filed using (id)
             where r.state <> $1 or r.subject <> filed.subject or num_nonnulls(r.approval, r.emergency, r.closure) > 0";
         sqlx::query_scalar(query)
-            .bind(self.state.key())
+            .bind(self.state.into_str())
             .fetch_one(&self.fixture.database.pool)
             .await
             .unwrap()
@@ -148,7 +148,7 @@ impl Case<'_> {
                 let answer = self.fixture.send(caller, "GET", url, "").await;
                 let lacks_state = answer.status == 200
                     && !url.ends_with("/preview")
-                    && !answer.has_field("state", self.state.key());
+                    && !answer.has_field("state", self.state.into_str());
                 let actual = if lacks_state { "another state" } else { answer.outcome.as_str() };
                 self.fixture.check(
                     &self.label,

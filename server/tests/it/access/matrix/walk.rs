@@ -187,7 +187,7 @@ fn matrix_lists_every_route() {
 #[test]
 fn matrix_plans_every_simple_action() {
     for action in ActionKind::without_parameters() {
-        let url = format!("/ui/plan_simple_action?{{n}}&action={}", action.key());
+        let url = format!("/ui/plan_simple_action?{{n}}&action={}", action.into_str());
         assert!(
             ROUTES.iter().any(|(_, path, ..)| *path == url),
             "add {url} and its requirement to access/matrix.rs"
@@ -316,7 +316,7 @@ async fn every_role_gets_expected_outcome_on_every_route() {
             .app
             .services
             .access()
-            .bind_role(&operations::admin(), &caller.account, role.key(), "test")
+            .bind_role(&operations::admin(), &caller.account, role.into_str(), "test")
             .await
             .unwrap();
         for route in routes.iter().filter(|route| route.id.is_empty()) {

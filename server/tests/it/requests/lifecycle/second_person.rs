@@ -39,7 +39,7 @@ async fn account_approves_for_its_creator_only_as_last_resort() {
             .requests()
             .decide_request(cx, &id, RequestAction::Approve, "", None)
             .await
-            .map_err(|error| error.kind.key())
+            .map_err(|error| error.kind.into_str())
     };
     assert_eq!(
         approve(&earlier).await,
@@ -77,6 +77,6 @@ async fn account_approves_for_ci_of_its_creator_unless_created_after_the_filing(
     ] {
         let approved =
             services.requests().decide_request(cx, &id, RequestAction::Approve, "", None).await;
-        assert_eq!(approved.map_err(|error| error.kind.key()), expected, "{name}");
+        assert_eq!(approved.map_err(|error| error.kind.into_str()), expected, "{name}");
     }
 }

@@ -51,9 +51,9 @@ impl From<policy_preview::PolicyPreview> for PolicyPreview {
             after: (text.entries)(change.field, change.after.as_deref()),
         });
         let rules = preview.rules.iter().map(|change| PolicyDifference {
-            field: format!("rules.{}", change.action.key()),
-            before: change.before.key().to_owned(),
-            after: change.after.key().to_owned(),
+            field: format!("rules.{}", change.action.into_str()),
+            before: change.before.into_str().to_owned(),
+            after: change.after.into_str().to_owned(),
         });
         Self {
             revision: preview.revision,

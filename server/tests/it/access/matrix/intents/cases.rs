@@ -218,7 +218,8 @@ fn creations(namespace: &str) -> Vec<Case> {
 }
 
 fn new_case(action: ActionKind, needs: Level, body: Value, parameters: Value) -> Case {
-    let intent: Intent = from_value(merge(json!({"action": action.key()}), parameters)).unwrap();
+    let intent: Intent =
+        from_value(merge(json!({"action": action.into_str()}), parameters)).unwrap();
     assert_eq!(intent.action(), action);
     Case { needs, body, intent }
 }
