@@ -3,10 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::EnsembleName;
-
-/// Stands in for the cluster in their names, which are `by_address/GROUP/NAME`. No cluster's name
-/// can have an underscore.
-pub const BY_ADDRESS: &str = "by_address";
+pub use crate::name::kind::BY_ADDRESS;
 
 pub const MAX_ENSEMBLES: u16 = 1_000;
 pub const MAX_ALLOWED_ADDRESSES: u16 = 200;

@@ -53,7 +53,7 @@ pub use self::{
     },
     kubernetes::permission::Permission,
     language::Language,
-    name::{ClusterName, EnsembleName, OperationId},
+    name::{ClusterName, EnsembleName, OperationId, kind::EnsembleKind},
     operations::Operation,
     timestamp::Timestamp,
     uid::Uid,

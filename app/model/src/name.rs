@@ -1,5 +1,7 @@
 //! Identifiers of ensembles and operations. An identifier doesn't imply that its subject exists.
 
+pub(crate) mod kind;
+
 use std::fmt;
 
 use serde::{Deserialize, Serialize};

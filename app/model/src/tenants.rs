@@ -18,12 +18,11 @@ pub use self::{
 use crate::{
     EnsembleName, Timestamp, Uid, Verb,
     access::Scope,
+    name::kind::TENANT_PREFIX,
     znodes::{Acl, ZnodePath},
 };
 
-/// Begins the name of each tenant. No Kubernetes object's name can have an underscore.
-const NAME_PREFIX: &str = "tenant_";
-/// The limit on a name without that prefix.
+/// The limit on a name without its prefix.
 pub const MAX_NAME_LEN: u8 = 40;
 /// Each write of a transaction repeats the chroot, which Menagerie doesn't count towards the
 /// transaction's size.
@@ -42,12 +41,12 @@ impl EnsembleName {
         Self::new(
             cluster,
             namespace,
-            format!("{NAME_PREFIX}{}", name.strip_prefix(NAME_PREFIX).unwrap_or(name)),
+            format!("{TENANT_PREFIX}{}", name.strip_prefix(TENANT_PREFIX).unwrap_or(name)),
         )
     }
 
     pub fn is_tenant(&self) -> bool {
-        self.name.starts_with(NAME_PREFIX)
+        self.name.starts_with(TENANT_PREFIX)
     }
 
     /// Returns whether its members are pods of its own.
@@ -57,7 +56,7 @@ impl EnsembleName {
 
     /// Returns the name that a tenant's team has chosen.
     pub fn short_name(&self) -> &str {
-        self.name.strip_prefix(NAME_PREFIX).unwrap_or(&self.name)
+        self.name.strip_prefix(TENANT_PREFIX).unwrap_or(&self.name)
     }
 }
 

@@ -33,7 +33,8 @@ pub fn LogLine(
         <li data-s=tone>
             <details>
                 <summary>
-                    {time} <MemberName myid=entry.myid pod=entry.pod /> <b>{entry.level.into_str()}</b>
+                    {time} <MemberName myid=entry.myid pod=entry.pod />
+                    <b>{entry.level.into_str()}</b>
                     <samp>{entry.previous.then(|| view! { <i>{text.previous}</i> })}{message}</samp>
                 </summary>
                 <pre>{entry.text}</pre>

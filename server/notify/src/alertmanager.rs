@@ -55,7 +55,10 @@ async fn send_to(
 }
 
 fn to_json(message: &Message<'_>, alert: &Alert) -> Value {
-    let mut labels = json!({ "alertname": alert.rule.alert_name(), "severity": alert.rule.severity().into_str() });
+    let mut labels = json!({
+        "alertname": alert.rule.alert_name(),
+        "severity": alert.rule.severity().into_str(),
+    });
     for (label, value) in ["cluster", "namespace", "ensemble"]
         .into_iter()
         .zip(alert.scope.parts().into_iter().flatten())

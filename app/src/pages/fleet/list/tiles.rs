@@ -28,13 +28,20 @@ fn tiles(tally: &Tally, query: &FleetQuery) -> impl IntoView + use<> {
     };
     let is_unfiltered = query.health.is_empty() && query.operation.is_empty();
     let healths = Health::ALL.into_iter().map(|health| {
-        let href = routes::fleet(&FleetQuery { health: health.into_str().into(), ..unfiltered.clone() })
-            .to_string();
+        let href =
+            routes::fleet(&FleetQuery { health: health.into_str().into(), ..unfiltered.clone() })
+                .to_string();
         let shape = Shape::from(health);
         let count = tally.count(health);
         let current = (query.health == health.into_str()).then_some("true");
         view! {
-            <a class="tile" class:zero=count == 0 data-s=shape.into_str() href=href aria-current=current>
+            <a
+                class="tile"
+                class:zero=count == 0
+                data-s=shape.into_str()
+                href=href
+                aria-current=current
+            >
                 <b>{thousands(count.into())}</b>
                 <Badge shape label=(messages().health.label)(health) />
             </a>
