@@ -31,7 +31,7 @@ database() {
 
 # What a play that was interrupted has left.
 cleared() {
-  "$LOCAL/node.sh" kubectl chaos get namespaces -o name | sed -n '/^namespace.harm-/p' | xargs -r "$LOCAL/node.sh" kubectl chaos delete --timeout=180s
+  "$LOCAL/node.sh" kubectl chaos get namespaces -o name | sed -n '/^namespace.chaos-/p' | xargs -r "$LOCAL/node.sh" kubectl chaos delete --timeout=180s
 }
 
 play() {

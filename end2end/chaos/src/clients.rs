@@ -14,7 +14,7 @@ use zookeeper_client::{Acls, Client, CreateMode, CreateOptions, Error};
 
 use crate::{ChaosResult, clock::Timestamp, monitor::Monitor};
 
-const ROOT: &str = "/harm";
+const ROOT: &str = "/chaos";
 const PERSISTENT: CreateOptions<'_> = CreateMode::Persistent.with_acls(Acls::anyone_all());
 const SESSION_TIMEOUT: Duration = Duration::from_secs(6);
 /// A slower write counts as unacknowledged, even if it is applied later.
@@ -166,7 +166,7 @@ mod tests {
 
     #[test]
     fn servers_are_parsed_as_pod_names() {
-        let text = "server.1=zk-0.zk-headless.harm-own.svc.cluster.local:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk-headless:2888:3888:participant;2181\nserver.3=zk-2.zk-headless:2888:3888:observer;2181\nversion=100000000";
+        let text = "server.1=zk-0.zk-headless.chaos-own.svc.cluster.local:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk-headless:2888:3888:participant;2181\nserver.3=zk-2.zk-headless:2888:3888:observer;2181\nversion=100000000";
         assert_eq!(parse_servers(text), [vec!["zk-0", "zk-1"], vec!["zk-2"]]);
         assert!(parse_servers("").iter().all(Vec::is_empty));
     }

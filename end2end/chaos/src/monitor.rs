@@ -25,7 +25,7 @@ use tokio::{
 use crate::clock::Timestamp;
 
 /// The prefix of this test's namespaces. All others are ignored.
-pub const NAMESPACE_PREFIX: &str = "harm-";
+pub const NAMESPACE_PREFIX: &str = "chaos-";
 
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 const POLL_TIMEOUT: Duration = Duration::from_secs(1);

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The cluster's name in Menagerie.
-pub const CLUSTER: &str = "harm";
+pub const CLUSTER: &str = "chaos";
 /// A version whose image can't be pulled, because nothing listens at its registry's address.
 pub const UNPULLABLE_VERSION: &str = "3.9.99";
 const DEAD_REGISTRY: &str = "127.0.0.1:1";
@@ -168,7 +168,7 @@ fn render_config(listen: SocketAddr, folder: &Path, password: &Path) -> String {
          first_admin = {{ name = 'admin', password_file = '{password}' }}\nsession = {{ \
          secure_cookie = false }}\nlimits = {{ per_second = 1000, burst = 10000 }}\noperation = {{ \
          steady_s = 4, watch_s = 2, lease_s = 4, step_timeout_s = 240 }}\nlog = {{ format = \
-         'text', filter = 'warn,server::task::engine=info' }}\nbackup = {{ folder = \
+         'text', filter = 'warn,menagerie_engine=info' }}\nbackup = {{ folder = \
          '{folder}/../backups', ensembles = [], exact = {{ ensembles = ['*'], ship_logs = ['*'], \
          ship_every_s = 5 }} }}\n[[clusters]]\nname = '{CLUSTER}'\nkubeconfig = \
          '{folder}/kubeconfig'\n"

@@ -134,7 +134,7 @@ pub async fn create_token(url: &str, password: &Path) -> ChaosResult<String> {
         sleep(Duration::from_millis(300)).await;
     };
     let body = json!({
-        "name": format!("harm-{}", std::process::id()),
+        "name": format!("chaos-{}", std::process::id()),
         "role": "admin",
         "scope": "*",
         "days": 2,

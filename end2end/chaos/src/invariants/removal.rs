@@ -64,7 +64,7 @@ pub fn check(timeline: &Timeline, namespace: &str, pod: &str, at: Timestamp) -> 
 mod tests {
     use super::*;
 
-    const NAMESPACE: &str = "harm-own";
+    const NAMESPACE: &str = "chaos-own";
 
     fn at(s: u64) -> Timestamp {
         Timestamp(s * 1_000)

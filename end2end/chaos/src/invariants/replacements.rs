@@ -69,7 +69,7 @@ mod tests {
             actor,
             verb,
             resource,
-            namespace: "harm-own".into(),
+            namespace: "chaos-own".into(),
             name: "zk-0".into(),
         }
     }
@@ -77,13 +77,13 @@ mod tests {
     #[test]
     fn replacements_are_counted_by_uid() {
         let mut timeline = Timeline::default();
-        timeline.record_pod(Timestamp(0), ("harm-own", "zk-0"), "a", "", false);
-        timeline.record_pod(Timestamp(5_000), ("harm-own", "zk-0"), "b", "", false);
+        timeline.record_pod(Timestamp(0), ("chaos-own", "zk-0"), "a", "", false);
+        timeline.record_pod(Timestamp(5_000), ("chaos-own", "zk-0"), "b", "", false);
         let check = |writes: &[ApiWrite]| {
             find_repeated_replacements(
                 writes,
                 &timeline,
-                "harm-own",
+                "chaos-own",
                 (Timestamp(0), Timestamp(20_000)),
                 1,
             )

@@ -123,8 +123,8 @@ fn is_rotated(file: &File, log: &Path) -> bool {
 mod tests {
     use super::*;
 
-    const DELETED: &str = r#"{"kind":"Event","verb":"delete","requestURI":"/api/v1/namespaces/harm-own/pods/zk-1","user":{"username":"system:serviceaccount:menagerie:menagerie"},
-        "objectRef":{"resource":"pods","namespace":"harm-own","name":"zk-1","apiVersion":"v1"},"responseStatus":{"code":200},"requestReceivedTimestamp":"2026-11-25T14:02:17.123456Z"}"#;
+    const DELETED: &str = r#"{"kind":"Event","verb":"delete","requestURI":"/api/v1/namespaces/chaos-own/pods/zk-1","user":{"username":"system:serviceaccount:menagerie:menagerie"},
+        "objectRef":{"resource":"pods","namespace":"chaos-own","name":"zk-1","apiVersion":"v1"},"responseStatus":{"code":200},"requestReceivedTimestamp":"2026-11-25T14:02:17.123456Z"}"#;
 
     #[test]
     fn parse_keeps_only_applied_writes() {
@@ -139,7 +139,7 @@ mod tests {
             ("pods/zk-1", "pods/zk-1?dryRun=All"),
             ("\"kind\"", "\"requestObject\":{\"dryRun\":[\"All\"]},\"kind\""),
             ("\"delete\"", "\"get\""),
-            ("harm-own", "orders"),
+            ("chaos-own", "orders"),
         ] {
             assert_eq!(ApiWrite::parse(&DELETED.replace(from, to)), None, "{to}");
         }

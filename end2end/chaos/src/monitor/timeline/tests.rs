@@ -1,6 +1,6 @@
 use super::*;
 
-const ZK: (&str, &str) = ("harm-own", "zk-0");
+const ZK: (&str, &str) = ("chaos-own", "zk-0");
 
 fn at(s: u64) -> Timestamp {
     Timestamp(s * 1_000)
