@@ -12,7 +12,7 @@ use super::{
     opensaola::OpenSaola, pravega::Pravega, stackable::Stackable,
     stateful_set::pod_template::OwnTemplate,
 };
-use crate::json_patch::merge;
+use crate::merge_patch::merge;
 
 /// The way in which one kind of object declares its members' pods.
 pub(crate) trait PodFormat {

@@ -9,7 +9,7 @@ use menagerie_model::{
 use serde_json::json;
 
 use super::{PatchTarget, WriteError, with_timeout};
-use crate::{Cluster, driver::driver, json_patch::nest};
+use crate::{Cluster, driver::driver, merge_patch::nest};
 
 /// A custom resource's member count, just fetched from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]

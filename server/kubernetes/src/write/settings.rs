@@ -26,9 +26,8 @@ use crate::{
         SCRIPT_KEY, TRIAL_KEY_PREFIX, add_max_buffer, add_trials, defaults_to_utf8,
         passes_max_buffer, trial_key,
     },
-    flags,
-    json_patch::nest,
-    mark,
+    flags, mark,
+    merge_patch::nest,
 };
 
 /// The ConfigMap key that holds the members' settings.

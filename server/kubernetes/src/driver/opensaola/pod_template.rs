@@ -21,7 +21,7 @@ use crate::{
         },
         pravega::pod_template::{pod_patch, to_template},
     },
-    json_patch::{nest, set_path},
+    merge_patch::{nest, set_path},
 };
 
 /// Read by `zkServer.sh`. `JAVA_TOOL_OPTIONS` would also reach the JVMs that the image's probes and

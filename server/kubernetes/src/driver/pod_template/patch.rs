@@ -8,7 +8,7 @@ use menagerie_model::actions::pod_template::{
 };
 use serde_json::{Map, Value, json};
 
-use crate::json_patch::set_path;
+use crate::merge_patch::set_path;
 
 /// Writes the removed and added `key=value` lines of a change to the map at `path`.
 pub(crate) fn set_entries(patch: &mut Value, path: &[&str], change: &PodChange) {

@@ -2,7 +2,7 @@ use menagerie_view::actions::pod_template::form::{PodFieldInput, PodForm};
 use serde_json::json;
 
 use super::*;
-use crate::json_patch::merge;
+use crate::merge_patch::merge;
 
 fn object(source: PodTemplateSource) -> PodObject {
     PodObject {

@@ -13,7 +13,7 @@ use crate::{
         patch::{anti_affinity, set_entries, tolerations},
         read::CONTAINER,
     },
-    json_patch::{nest, set_path},
+    merge_patch::{nest, set_path},
 };
 
 impl PodFormat for Stackable {

@@ -14,7 +14,7 @@ use crate::{
         read::{self, CONTAINER, JSON_LOG_OPTION, REQUIRED_AFFINITY},
     },
     flags::{HEAP_MB_VAR, TOOL_OPTIONS_VAR},
-    json_patch::{nest, set_path},
+    merge_patch::{nest, set_path},
 };
 
 const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
