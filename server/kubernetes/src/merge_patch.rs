@@ -1,4 +1,4 @@
-//! Builds and applies JSON merge patches.
+//! Builds JSON merge patches.
 
 use serde_json::{Value, json};
 
@@ -9,25 +9,6 @@ pub(crate) fn nest(path: &[impl AsRef<str>], part: Value) -> Value {
         return part;
     }
     path.iter().rev().fold(part, |value, key| json!({key.as_ref(): value}))
-}
-
-/// Applies a JSON merge patch, in which `null` removes a field.
-pub(crate) fn merge(tree: &mut Value, patch: Value) {
-    let Value::Object(fields) = patch else {
-        *tree = patch;
-        return;
-    };
-    if !tree.is_object() {
-        *tree = json!({});
-    }
-    let Some(tree) = tree.as_object_mut() else { return };
-    for (key, value) in fields {
-        if value.is_null() {
-            tree.remove(&key);
-        } else {
-            merge(tree.entry(key).or_insert(Value::Null), value);
-        }
-    }
 }
 
 /// Sets the value at `path`, creating missing parents.

@@ -3,6 +3,7 @@
 pub(super) mod patch;
 pub(crate) mod read;
 
+use json_patch::merge;
 use menagerie_model::actions::pod_template::{
     PodChange, PodKey, PodObject, PodTemplateSource, PodValues, ReadOnlyReason,
 };
@@ -12,7 +13,6 @@ use super::{
     opensaola::OpenSaola, pravega::Pravega, stackable::Stackable,
     stateful_set::pod_template::OwnTemplate,
 };
-use crate::merge_patch::merge;
 
 /// The way in which one kind of object declares its members' pods.
 pub(crate) trait PodFormat {
@@ -92,10 +92,10 @@ pub(crate) fn apply_pod_changes(
             append(&mut pod["containers"][0][list], take_field(Some(&mut server), list));
         }
         if server.is_object() {
-            merge(&mut pod["containers"][0], server);
+            merge(&mut pod["containers"][0], &server);
         }
     }
-    merge(&mut body, patch);
+    merge(&mut body, &patch);
     body
 }
 

@@ -2,7 +2,6 @@ use menagerie_view::actions::pod_template::form::{PodFieldInput, PodForm};
 use serde_json::json;
 
 use super::*;
-use crate::merge_patch::merge;
 
 fn object(source: PodTemplateSource) -> PodObject {
     PodObject {
@@ -343,7 +342,7 @@ fn opensaola_fields_that_share_a_list_keep_each_other_and_its_entries() {
         (PodKey::LogCollection, "files"),
     ];
     let mut body = middleware();
-    merge(&mut body, patch_for(PodTemplateSource::OpenSaola, &middleware(), &input));
+    merge(&mut body, &patch_for(PodTemplateSource::OpenSaola, &middleware(), &input));
     let values = read_values(PodTemplateSource::OpenSaola, &body);
     assert!(
         input.iter().all(|(key, value)| values.contains(&(*key, (*value).into()))),
