@@ -5,6 +5,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
+use backon::{ConstantBuilder, Retryable};
 use k8s_openapi::{
     ByteString, api::core::v1::Secret, apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
@@ -26,8 +27,8 @@ const TENANT: &str = "menagerie.dev/tenant";
 const TLS_CONNECT_STRING: &str = "tlsConnectString";
 const CA: &str = "ca.crt";
 /// A quota counts a deleted Secret until its controller has noticed the deletion.
-const QUOTA_RETRIES: usize = 40;
-const QUOTA_RETRY_DELAY: Duration = Duration::from_millis(250);
+const QUOTA_BACKOFF: ConstantBuilder =
+    ConstantBuilder::new().with_max_times(40).with_delay(Duration::from_millis(250));
 
 pub struct TenantSecret {
     pub connect_string: String,
@@ -149,15 +150,15 @@ impl Cluster {
         tenant: &EnsembleName,
         secret: &Secret,
     ) -> Result<(), WriteError> {
-        for _ in 0..QUOTA_RETRIES {
-            match self.create_tenant_secret(tenant, secret, false).await {
-                Err(WriteError::Refused { message, .. }) if is_inconclusive(&message) => {
-                    tokio::time::sleep(QUOTA_RETRY_DELAY).await
-                }
-                result => return result,
-            }
-        }
-        self.create_tenant_secret(tenant, secret, false).await
+        (|| self.create_tenant_secret(tenant, secret, false))
+            .retry(QUOTA_BACKOFF)
+            .when(|error| {
+                matches!(
+                    error,
+                    WriteError::Refused { message, .. } if is_inconclusive(message)
+                )
+            })
+            .await
     }
 
     async fn delete_own_secret(&self, tenant: &Tenant, name: &str) -> Result<(), WriteError> {

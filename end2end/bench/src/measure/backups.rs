@@ -9,6 +9,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use backon::{ConstantBuilder, Retryable};
 use reqwest::Method;
 use serde_json::{Value, json};
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
@@ -314,16 +315,11 @@ pub(super) async fn address(arguments: &Arguments) -> BenchResult<String> {
 pub(super) async fn connect(arguments: &Arguments) -> BenchResult<Client> {
     let address = address(arguments).await?;
     let started = Instant::now();
-    loop {
-        match Client::connector()
-            .with_session_timeout(Duration::from_secs(30))
-            .connect(&address)
-            .await
-        {
-            Err(_) if started.elapsed() < START_TIMEOUT => sleep(Duration::from_secs(1)).await,
-            result => return Ok(result?),
-        }
-    }
+    let connect =
+        || Client::connector().with_session_timeout(Duration::from_secs(30)).connect(&address);
+    let every_second =
+        ConstantBuilder::new().with_delay(Duration::from_secs(1)).without_max_times();
+    Ok(connect.retry(every_second).when(|_| started.elapsed() < START_TIMEOUT).await?)
 }
 
 pub(super) async fn wait_for(
