@@ -37,8 +37,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         assert!(bytes.len() as u64 <= TIGHT.total);
         assert_eq!(read_all(&gzip(bytes), TIGHT).as_ref(), Ok(&znodes), "gzipped");
     }
-    // Input that contains a zero byte may already be UTF-16.
-    if let Some(text) = str::from_utf8(bytes).ok().filter(|text| !text.contains('\0')) {
+    if let Ok(text) = str::from_utf8(bytes) {
         let text = format!("\u{feff}{}", text.trim_start_matches('\u{feff}'));
         let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
         assert_eq!(read_all(&utf16, WIDE).as_ref(), Ok(&znodes), "as UTF-16");

@@ -58,7 +58,11 @@ pub fn read<'a>(source: impl Read + 'a, limits: Limits) -> Result<ImportFile<'a>
     if is_json_lines {
         let znodes = json::read_lines(lines, limits.in_memory);
         let until_error = znodes.scan(false, |has_failed, znode| {
-            (!std::mem::replace(has_failed, znode.is_err())).then_some(znode)
+            if *has_failed {
+                return None;
+            }
+            *has_failed = znode.is_err();
+            Some(znode)
         });
         return Ok(ImportFile { znodes: Box::new(until_error), skipped: Vec::new() });
     }

@@ -15,6 +15,7 @@ pub mod import_file;
 pub mod observed;
 pub mod recreation;
 pub mod span;
+pub mod text;
 pub mod time_zone;
 pub mod tls;
 pub mod typed_time;

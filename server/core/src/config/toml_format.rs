@@ -1,10 +1,12 @@
 //! A TOML format for figment. Its `toml` feature would compile a second parser beside the one that
 //! Leptos uses.
 
-use std::path::Path;
+use std::{io::Read, path::Path};
 
 use figment::providers::Format;
 use serde::de::{DeserializeOwned, Error};
+
+use crate::text;
 
 pub(super) struct Toml;
 
@@ -26,27 +28,18 @@ impl Format for Toml {
     }
 
     fn from_path<T: DeserializeOwned>(path: &Path) -> Result<T, Self::Error> {
-        Self::from_str(&decode(std::fs::read(path).map_err(Error::custom)?).map_err(Error::custom)?)
+        let bytes = std::fs::read(path).map_err(Error::custom)?;
+        Self::from_str(&decode(&bytes).map_err(Error::custom)?)
     }
 }
 
-/// Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes.
-fn decode(bytes: Vec<u8>) -> Result<String, String> {
-    let unit = match bytes[..] {
-        [0xff, 0xfe, ..] => u16::from_le_bytes,
-        [0xfe, 0xff, ..] => u16::from_be_bytes,
-        _ => {
-            return String::from_utf8(bytes).map_err(|error| {
-                let line = error.as_bytes()[..error.utf8_error().valid_up_to()]
-                    .split(|byte| *byte == b'\n')
-                    .count();
-                format!("line {line} is not UTF-8; save the file as UTF-8")
-            });
-        }
-    };
-    let units: Vec<u16> = bytes[2..].as_chunks().0.iter().copied().map(unit).collect();
-    String::from_utf16(&units)
-        .map_err(|_| "the file is damaged UTF-16; save it as UTF-8".to_owned())
+fn decode(bytes: &[u8]) -> Result<String, String> {
+    let mut decoded = String::new();
+    if text::decode(bytes).read_to_string(&mut decoded).is_err() {
+        let line = decoded.split('\n').count();
+        return Err(format!("line {line} is not UTF-8; save the file as UTF-8"));
+    }
+    Ok(decoded)
 }
 
 #[cfg(test)]
@@ -55,12 +48,10 @@ mod tests {
 
     #[test]
     fn utf16_is_decoded_and_errors_name_the_line() {
+        let utf16: Vec<u8> = "\u{feff}a = 'ü'".encode_utf16().flat_map(u16::to_le_bytes).collect();
+        assert_eq!(decode(&utf16).unwrap(), "a = 'ü'");
         assert_eq!(
-            decode("\u{feff}a = 'ü'".encode_utf16().flat_map(u16::to_le_bytes).collect()).unwrap(),
-            "a = 'ü'"
-        );
-        assert_eq!(
-            decode(b"a = 1\n# caf\xe9".to_vec()).unwrap_err(),
+            decode(b"a = 1\n# caf\xe9").unwrap_err(),
             "line 2 is not UTF-8; save the file as UTF-8"
         );
         assert!(

@@ -97,6 +97,54 @@ fn errors_name_the_line_of_the_file() {
     ));
 }
 
+fn utf16(text: &str) -> Vec<u8> {
+    text.encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+#[test]
+fn invalid_bytes_are_refused_with_their_line() {
+    let start = "\u{feff}/a=b=1\r\n/a=c=";
+    let lone_surrogate = [0x00, 0xd8];
+    for bytes in [
+        [start.as_bytes(), b"\xe9\n/a=d=1"].concat(),
+        [&utf16(start)[..], &lone_surrogate, &utf16("\n/a=d=1")].concat(),
+        [&utf16(start)[..], b"x"].concat(),
+    ] {
+        let expected = at_line(2, ZnodeInputError::File(ImportFileError::Encoding));
+        assert_eq!(znodes(&bytes), Err(expected), "{bytes:?}");
+    }
+}
+
+#[test]
+fn syntax_error_in_utf16_names_its_line() {
+    let file = utf16("\u{feff}[\r\n\r\n{\"path\" 1}]");
+    assert!(matches!(znodes(&file), Err(ZnodeInputError::Json { line: 3, .. })));
+}
+
+#[test]
+fn utf16_without_byte_order_mark_is_refused() {
+    for text in ["{\"path\":\"/a\"}\n", "[{\"path\":\"/a\"}]", "/a=b=1\n", "/=b=1"] {
+        let big_endian: Vec<u8> = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
+        assert!(znodes(&utf16(text)).is_err(), "{text}");
+        assert!(znodes(&big_endian).is_err(), "{text}");
+    }
+}
+
+#[test]
+fn text_is_unchanged_wherever_a_read_ends() {
+    // A replacement character that the file itself contains is valid data.
+    let expected = json!({ "path": "/a", "text": "\u{fffd}\u{20bb7}名".repeat(100) });
+    let text = format!("\u{feff}{expected}\r\n{expected}");
+    for bytes in [text.as_bytes(), &utf16(&text)] {
+        for cut in 0..bytes.len() {
+            let (first, second) = bytes.split_at(cut);
+            let file = read(first.chain(second), LIMITS).unwrap();
+            let znodes: Result<Vec<Value>> = file.znodes.collect();
+            assert_eq!(znodes, Ok(vec![expected.clone(); 2]), "{cut}");
+        }
+    }
+}
+
 #[test]
 fn limits_count_unpacked_bytes() {
     assert_eq!(znodes(&gzip(&b"\n".repeat(2_000_000))), Err(too_large(LIMITS.total)));
@@ -134,6 +182,8 @@ proptest! {
             1 => expected.iter().map(|znode| format!("{znode:#}\n")).collect(),
             _ => format!("{:#}", json!(expected)),
         };
+        // UTF-16 is recognised by its mark.
+        let mark = if encoding == 0 { mark } else { "\u{feff}" };
         let text = format!("{mark}{}", text.replace('\n', line_end));
         let bytes: Vec<u8> = match encoding {
             0 => text.into_bytes(),

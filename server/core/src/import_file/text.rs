@@ -1,11 +1,13 @@
-//! Splits a file into lines. Handles gzip, UTF-8, UTF-16 and all line endings.
+//! Splits a text file into lines. Handles gzip and all line endings.
 
 use std::io::{self, BufRead, BufReader, Cursor, Read, Take};
 
+use encoding_rs_rw::MalformedError;
 use flate2::read::MultiGzDecoder;
 use menagerie_model::znodes::change::{ImportFileError, ZnodeInputError};
 
 use super::{Limits, Result, at_line, too_large};
+use crate::text::{self, DecodingReader};
 
 /// Long enough to include tar's magic number.
 const HEAD_BYTES: u64 = 512;
@@ -20,19 +22,15 @@ pub struct Line {
     pub text: String,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Encoding {
-    Utf8,
-    Utf16Le,
-    Utf16Be,
-}
+/// The bytes after decompression, up to one more than [`Limits::total`].
+type Bytes<'a> = BufReader<Take<Box<dyn Read + 'a>>>;
 
 pub struct Lines<'a> {
-    source: Take<BufReader<Box<dyn Read + 'a>>>,
-    encoding: Encoding,
+    text: BufReader<DecodingReader<Bytes<'a>>>,
     limits: Limits,
+    /// The line that is being read.
     number: u32,
-    /// Whether the last unit was a CR, so that a following LF belongs to the same line ending.
+    /// Whether the last line ended with a CR, so that a following LF belongs to it.
     is_after_cr: bool,
 }
 
@@ -42,21 +40,12 @@ impl<'a> Lines<'a> {
         if head.starts_with(GZIP_MAGIC) {
             (head, source) = peek(Box::new(MultiGzDecoder::new(source)))?;
         }
-        let encoding = match head[..] {
-            [b'Z', b'K', b'S', b'N', ..] | [b'Z', b'K', b'L', b'G', ..] => {
-                return Err(ZnodeInputError::File(ImportFileError::ServerData));
-            }
-            _ if head.starts_with(ENCRYPTED_MAGIC) => {
-                return Err(ZnodeInputError::File(ImportFileError::Encrypted));
-            }
-            _ if is_archive(&head) => return Err(ZnodeInputError::File(ImportFileError::Archive)),
-            [0xff, 0xfe, ..] | [1..0x80, 0, ..] => Encoding::Utf16Le,
-            [0xfe, 0xff, ..] | [0, 1..0x80, ..] => Encoding::Utf16Be,
-            _ => Encoding::Utf8,
-        };
+        if let Some(error) = refuse_binary(&head) {
+            return Err(ZnodeInputError::File(error));
+        }
+        let bytes = BufReader::new(source.take(limits.total.saturating_add(1)));
         Ok(Self {
-            source: BufReader::new(source).take(limits.total.saturating_add(1)),
-            encoding,
+            text: BufReader::new(text::decode(bytes)),
             limits,
             number: 0,
             is_after_cr: false,
@@ -64,39 +53,17 @@ impl<'a> Lines<'a> {
     }
 
     fn read_line(&mut self) -> Result<Option<Line>> {
-        let mut bytes = Vec::new();
-        loop {
-            if self.encoding == Encoding::Utf8 {
-                self.copy_plain_bytes(&mut bytes).map_err(read_error)?;
-            }
-            let unit = self.next_unit().map_err(read_error)?;
-            if self.source.limit() == 0 {
-                return Err(too_large(self.limits.total));
-            }
-            if bytes.len() > self.limits.in_memory {
-                return Err(at_line(self.number + 1, too_large(self.limits.in_memory as u64)));
-            }
-            let follows_cr = std::mem::replace(&mut self.is_after_cr, unit == Some(0x0d));
-            match unit {
-                None if bytes.is_empty() => return Ok(None),
-                Some(0x0a) if follows_cr && bytes.is_empty() => {}
-                None | Some(0x0a | 0x0d) => break,
-                Some(unit) if self.encoding == Encoding::Utf8 => bytes.push(unit as u8),
-                Some(unit) => bytes.extend(unit.to_le_bytes()),
-            }
-        }
         self.number = self.number.saturating_add(1);
-        let text = match self.encoding {
-            Encoding::Utf8 => String::from_utf8(bytes).ok(),
-            _ => char::decode_utf16(
-                bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])),
-            )
-            .map(|c| c.ok())
-            .collect(),
-        };
-        let mut text = text.ok_or_else(|| {
-            at_line(self.number, ZnodeInputError::File(ImportFileError::Encoding))
-        })?;
+        if self.is_after_cr && self.fill_buffer()?.starts_with(b"\n") {
+            self.text.consume(1);
+        }
+        let mut bytes = Vec::new();
+        let line_end = self.read_to_line_end(&mut bytes)?;
+        if line_end.is_none() && bytes.is_empty() {
+            return Ok(None);
+        }
+        self.is_after_cr = line_end == Some(b'\r');
+        let mut text = String::from_utf8(bytes).map_err(|_| self.encoding_error())?;
         // Concatenated files have byte order marks in the middle too.
         if text.starts_with('\u{feff}') {
             text.remove(0);
@@ -104,30 +71,46 @@ impl<'a> Lines<'a> {
         Ok(Some(Line { number: self.number, text }))
     }
 
-    /// Copies buffered bytes up to the end of the line.
-    fn copy_plain_bytes(&mut self, line: &mut Vec<u8>) -> io::Result<()> {
-        let buffered = self.source.fill_buf()?;
-        let length =
-            buffered.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(buffered.len());
-        line.extend_from_slice(&buffered[..length]);
-        self.source.consume(length);
-        Ok(())
+    /// Appends the rest of the line, and returns the CR or LF that ends it.
+    fn read_to_line_end(&mut self, line: &mut Vec<u8>) -> Result<Option<u8>> {
+        loop {
+            let buffered = self.fill_buffer()?;
+            if buffered.is_empty() {
+                return Ok(None);
+            }
+            let length =
+                buffered.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(buffered.len());
+            let line_end = buffered.get(length).copied();
+            line.extend_from_slice(&buffered[..length]);
+            self.text.consume(length);
+            if line.len() > self.limits.in_memory {
+                return Err(at_line(self.number, too_large(self.limits.in_memory as u64)));
+            }
+            if line_end.is_some() {
+                self.text.consume(1);
+                return Ok(line_end);
+            }
+        }
     }
 
-    fn next_unit(&mut self) -> io::Result<Option<u16>> {
-        let Some(first) = (&mut self.source).bytes().next().transpose()? else { return Ok(None) };
-        if self.encoding == Encoding::Utf8 {
-            return Ok(Some(first.into()));
+    /// Returns the next decoded bytes, or none at the end of the file.
+    fn fill_buffer(&mut self) -> Result<&[u8]> {
+        let failure = self.text.fill_buf().err();
+        // First, because the limit may have cut a character in two.
+        if self.text.get_ref().reader_ref().get_ref().limit() == 0 {
+            return Err(too_large(self.limits.total));
         }
-        // Half a unit becomes a lone surrogate, which is reported with its line.
-        let Some(second) = (&mut self.source).bytes().next().transpose()? else {
-            return Ok(Some(0xd800));
-        };
-        Ok(Some(if self.encoding == Encoding::Utf16Le {
-            u16::from_le_bytes([first, second])
-        } else {
-            u16::from_be_bytes([first, second])
-        }))
+        match failure {
+            None => Ok(self.text.buffer()),
+            Some(error) if MalformedError::wrapped_in(&error).is_some() => {
+                Err(self.encoding_error())
+            }
+            Some(error) => Err(read_error(error)),
+        }
+    }
+
+    fn encoding_error(&self) -> ZnodeInputError {
+        at_line(self.number, ZnodeInputError::File(ImportFileError::Encoding))
     }
 }
 
@@ -144,6 +127,19 @@ fn peek<'a>(mut source: Box<dyn Read + 'a>) -> Result<(Vec<u8>, Box<dyn Read + '
     let mut head = Vec::new();
     source.by_ref().take(HEAD_BYTES).read_to_end(&mut head).map_err(read_error)?;
     Ok((head.clone(), Box::new(Cursor::new(head).chain(source))))
+}
+
+/// Recognises the binary files that users mistake for an export.
+fn refuse_binary(head: &[u8]) -> Option<ImportFileError> {
+    if head.starts_with(b"ZKSN") || head.starts_with(b"ZKLG") {
+        Some(ImportFileError::ServerData)
+    } else if head.starts_with(ENCRYPTED_MAGIC) {
+        Some(ImportFileError::Encrypted)
+    } else if is_archive(head) {
+        Some(ImportFileError::Archive)
+    } else {
+        None
+    }
 }
 
 fn is_archive(head: &[u8]) -> bool {
