@@ -1,16 +1,22 @@
-//! A loopback relay that each session goes through. It adds five features that zookeeper-client
-//! 0.11 lacks, and forwards everything else unchanged.
+//! A loopback relay that each session goes through. It does only what zookeeper-client 0.11.2
+//! can't, and forwards everything else unchanged. Sessions, pings, timeouts, logins and chroots are
+//! the library's. It has no hook for another transport or codec, hence the relay.
 //!
-//! - **Null data**, which the library reads as empty and can't write. In a request, a random
-//!   placeholder becomes null. In a reply with null data, the stat's data length becomes -1.
-//! - **A limit on replies.** Znode sizes are unknown before a multi-read, and the library would
-//!   hold two copies of a reply of any size. Data beyond a [`DataBudget`] is omitted, but the stat
+//! The library can't:
+//!
+//! - **Tell null data from empty data, or write it**, because its data is a `&[u8]`. In a request,
+//!   the relay turns a random placeholder into null. In a reply with null data, it sets the stat's
+//!   data length to -1.
+//! - **Limit a reply.** It buffers a frame of any size and then copies it, and the sizes of znodes
+//!   are unknown before a multi-read. The relay omits data beyond a [`DataBudget`], but the stat
 //!   keeps its length. Child names beyond the budget become empty.
-//! - **Long lists of children**, which are streamed to the caller: see [`listing`].
-//! - **Any text in an ACL.** The library refuses the encoding that ZooKeeper uses above U+FFFF, so
-//!   it becomes UTF-8.
-//! - **An ordered handshake.** The library sends its SASL token right behind the connect request. A
-//!   Netty server may answer that first, so the relay holds it back.
+//! - **Stream a list of children.** It only returns a `Vec<String>`: see [`listing`].
+//! - **Read an ACL with a character above U+FFFF.** ZooKeeper writes that as two surrogates, which
+//!   the library refuses as invalid UTF-8. The relay converts them.
+//! - **Wait for the session before it logs in.** It sends its SASL token right behind the connect
+//!   request, and a Netty server may answer the token first. The relay holds it back.
+//! - **Close a session that has other owners.** It has no `close`, and closes only when the last
+//!   clone is dropped. [`Relay::cut`] disconnects them all.
 
 mod acl;
 mod frame;
@@ -164,9 +170,11 @@ async fn relay(
     let (from_client, to_client) = client.split();
     let (from_server, to_server) = server.split();
     let pending = PendingReads::default();
+    let from_client = BufReader::with_capacity(BUFFER_BYTES, from_client);
+    let from_server = BufReader::with_capacity(BUFFER_BYTES, from_server);
     tokio::select! {
-        result = forward_requests(BufReader::with_capacity(BUFFER_BYTES, from_client), to_server, &pending, &listings) => result,
-        result = forward_replies(BufReader::with_capacity(BUFFER_BYTES, from_server), to_client, &pending) => result,
+        result = forward_requests(from_client, to_server, &pending, &listings) => result,
+        result = forward_replies(from_server, to_client, &pending) => result,
     }
 }
 
