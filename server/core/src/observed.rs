@@ -14,7 +14,7 @@ mod reported;
 use std::{collections::HashMap, sync::Arc};
 
 use menagerie_model::{
-    EnsembleName, MyId, Timestamp, Uid, Zxid,
+    EnsembleKind, EnsembleName, MyId, Timestamp, Uid, Zxid,
     actions::{adoption::Adoption, last_good::LastKnownGood},
     ensemble::{
         deployer::Deployer,
@@ -192,7 +192,12 @@ impl ObservedEnsemble {
     /// Returns when the ensemble was created. Unknown without a StatefulSet, because `created_at`
     /// then changes with every new pod.
     pub fn started_at(&self) -> Option<Timestamp> {
-        if self.stateful_set.is_some() || !self.name.has_pods() { self.created_at } else { None }
+        match self.name.kind() {
+            EnsembleKind::Kubernetes if self.stateful_set.is_none() => None,
+            EnsembleKind::Kubernetes | EnsembleKind::ByAddress | EnsembleKind::Tenant => {
+                self.created_at
+            }
+        }
     }
 
     /// Returns a member's client port. Only outside Kubernetes can it differ between members.
