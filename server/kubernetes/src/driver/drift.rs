@@ -39,15 +39,17 @@ pub(super) fn unapplied_pod_fields(owner: &OwnerObject, objects: &EnsembleObject
     let template = serde_json::to_value(&spec.template).unwrap_or_default();
     let declared = declared_values(&object, &owner.body.spec);
     let actual = read::values(&object, &template);
-    // The operator replaces these fields entirely, so removed entries must be gone too.
-    let is_leftover = |key: &PodKey| {
-        matches!(key, PodKey::NodeSelector | PodKey::Tolerations)
-            && !is_applied(*key, &actual, &declared)
-    };
     PodKey::ALL
         .into_iter()
-        .filter(|key| !is_applied(*key, &declared, &actual) || is_leftover(key))
+        .filter(|key| {
+            !is_applied(*key, &declared, &actual) || has_leftovers(*key, &declared, &actual)
+        })
         .collect()
+}
+
+fn has_leftovers(key: PodKey, declared: &PodValues, actual: &PodValues) -> bool {
+    // The operator replaces these fields entirely, so removed entries must be gone too.
+    matches!(key, PodKey::NodeSelector | PodKey::Tolerations) && !is_applied(key, actual, declared)
 }
 
 /// Returns the fields in which a `ZookeeperCluster` differs from its `Middleware`.
@@ -85,12 +87,13 @@ fn settings_drift(declared: &Value, actual: &Value) -> Vec<DriftedField> {
         .and_then(Value::as_object)
         .into_iter()
         .flatten();
-    let differs = |(key, declared): (&String, &Value)| {
-        let value = value_at(actual, &["config", key]).and_then(scalar_to_string)?;
-        let declared = scalar_to_string(declared).filter(|declared| *declared != value)?;
-        Some(edited_field(&format!("config.{key}"), declared, value))
-    };
-    config.filter_map(differs).collect()
+    config
+        .filter_map(|(key, declared)| {
+            let value = value_at(actual, &["config", key]).and_then(read::text)?;
+            let declared = read::text(declared).filter(|declared| *declared != value)?;
+            Some(edited_field(&format!("config.{key}"), declared, value))
+        })
+        .collect()
 }
 
 fn pod_drift(parent: &OwnerObject, child: &OwnerObject) -> Vec<DriftedField> {
@@ -99,18 +102,22 @@ fn pod_drift(parent: &OwnerObject, child: &OwnerObject) -> Vec<DriftedField> {
     let actual = declared_values(&pod_object(PodTemplateSource::Pravega, child), &child.body.spec);
     // Resources under `parameters` override those under `necessary`.
     let has_override = value_at(&parent.body.spec, &["parameters", "pod", "resources"]).is_some();
-    let is_comparable =
-        |key: &PodKey| !(has_override && matches!(key, PodKey::Cpu | PodKey::Memory));
-    let display = |values: &PodValues, key| {
-        values.get(&key).map(|value| value.replace('\n', " ")).unwrap_or_else(|| "–".to_owned())
-    };
-    let differing = PROPAGATED_KEYS
-        .into_iter()
-        .filter(is_comparable)
-        .filter(|key| !is_applied(*key, &declared, &actual));
-    differing
-        .map(|key| edited_field(key.into_str(), display(&declared, key), display(&actual, key)))
-        .collect()
+    let mut fields = Vec::new();
+    for key in PROPAGATED_KEYS {
+        let is_overridden = has_override && matches!(key, PodKey::Cpu | PodKey::Memory);
+        if !is_overridden && !is_applied(key, &declared, &actual) {
+            fields.push(edited_field(
+                key.into_str(),
+                display(&declared, key),
+                display(&actual, key),
+            ));
+        }
+    }
+    fields
+}
+
+fn display(values: &PodValues, key: PodKey) -> String {
+    values.get(&key).map_or("–", String::as_str).replace('\n', " ")
 }
 
 fn is_applied(key: PodKey, declared: &PodValues, actual: &PodValues) -> bool {
@@ -123,11 +130,6 @@ fn pod_object(source: PodTemplateSource, owner: &OwnerObject) -> PodObject {
         name: owner.metadata.name.clone().unwrap_or_default(),
         group: String::new(),
     }
-}
-
-/// Formats a number or string. Other types aren't compared.
-fn scalar_to_string(value: &Value) -> Option<String> {
-    value.as_str().map(str::to_owned).or_else(|| value.is_number().then(|| value.to_string()))
 }
 
 fn edited_field(field: &str, declared: impl ToString, actual: impl ToString) -> DriftedField {

@@ -19,18 +19,22 @@ use crate::owners::controller;
 /// Collects the evidence. An operator's ZooKeeper resource is enough; without one, the StatefulSet
 /// is scored.
 pub(super) fn collect(objects: &EnsembleObjects) -> Vec<Evidence> {
-    if objects.owners.is_empty() {
-        let set = objects.sets.first().map(|set| &*set.stateful_set);
-        let recognised = set.and_then(recognise).map(|(evidence, _)| evidence);
-        let probed = || set.and_then(candidate_evidence).map(|(evidence, _)| with_probe(evidence));
-        return recognised.or_else(probed).unwrap_or_default();
+    if !objects.owners.is_empty() {
+        return objects.owners.iter().map(owner_evidence).collect();
     }
-    let name = |meta: &ObjectMeta| meta.name.clone().unwrap_or_default();
-    let fact = |owner: &super::OwnerObject| Evidence {
-        strong: true,
-        fact: format!("{} {} ({})", owner.kind, name(&owner.metadata), owner.api_version),
-    };
-    objects.owners.iter().map(fact).collect()
+    let Some(set) = objects.sets.first() else { return Vec::new() };
+    if let Some((evidence, _)) = recognise(&set.stateful_set) {
+        return evidence;
+    }
+    match candidate_evidence(&set.stateful_set) {
+        Some((evidence, _)) => with_probe(evidence),
+        None => Vec::new(),
+    }
+}
+
+fn owner_evidence(owner: &super::OwnerObject) -> Evidence {
+    let name = owner.metadata.name.as_deref().unwrap_or_default();
+    Evidence { strong: true, fact: format!("{} {name} ({})", owner.kind, owner.api_version) }
 }
 
 /// Prepends the successful probe to a candidate's evidence.
@@ -44,19 +48,18 @@ pub(super) fn with_probe(evidence: Vec<Evidence>) -> Vec<Evidence> {
 /// above the object that it owns.
 pub(super) fn chain(objects: &EnsembleObjects) -> Vec<Layer> {
     let parent = objects.owners.first().and_then(|top| owner(&top.metadata));
-    let mut layers: Vec<Layer> = parent
-        .map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name))
-        .into_iter()
-        .collect();
+    let mut layers = Vec::new();
+    layers.extend(parent.map(unwatched_layer));
     layers.extend(objects.owners.iter().map(|owner| owner.driver().layer(owner)));
     for set in &objects.sets {
-        layers.extend(
-            unknown_owner(objects, set)
-                .map(|owner| Layer::unwatched(&owner.kind, &owner.api_version, &owner.name)),
-        );
+        layers.extend(unknown_owner(objects, set).map(unwatched_layer));
         layers.extend(stateful_set_layer(&set.stateful_set));
     }
     layers
+}
+
+fn unwatched_layer(owner: &OwnerReference) -> Layer {
+    Layer::unwatched(&owner.kind, &owner.api_version, &owner.name)
 }
 
 /// Returns the owner that would recreate or revert an object: its controller, or else its first
@@ -108,22 +111,25 @@ pub(super) fn layer(kind: &str, api_version: &str, meta: &ObjectMeta) -> Layer {
 pub(super) fn conditions(status: &serde_json::Value) -> Vec<LayerCondition> {
     let lists =
         ["k8sConditions", "conditions"].into_iter().filter_map(|key| status.get(key)?.as_array());
-    let text = |condition: &serde_json::Value, key: &str| {
-        Some(condition.get(key)?.as_str()?.to_owned()).filter(|text| !text.is_empty())
-    };
-    let parse = |condition: &serde_json::Value| {
-        let is_pod_entry = condition.get("instanceIP").is_some() || condition.get("name").is_some();
-        let kind = text(condition, "type")?;
-        let status = text(condition, "status")?;
-        (!is_pod_entry).then(|| LayerCondition {
-            kind,
-            status,
-            reason: text(condition, "reason"),
-            message: text(condition, "message"),
-        })
-    };
     lists
-        .map(|list| list.iter().filter_map(parse).collect::<Vec<_>>())
+        .map(|list| list.iter().filter_map(parse_condition).collect::<Vec<_>>())
         .find(|parsed| !parsed.is_empty())
         .unwrap_or_default()
+}
+
+fn parse_condition(condition: &serde_json::Value) -> Option<LayerCondition> {
+    let is_pod_entry = condition.get("instanceIP").is_some() || condition.get("name").is_some();
+    if is_pod_entry {
+        return None;
+    }
+    Some(LayerCondition {
+        kind: non_empty(condition, "type")?,
+        status: non_empty(condition, "status")?,
+        reason: non_empty(condition, "reason"),
+        message: non_empty(condition, "message"),
+    })
+}
+
+fn non_empty(object: &serde_json::Value, key: &str) -> Option<String> {
+    object.get(key)?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
 }

@@ -82,19 +82,7 @@ impl Driver for OpenSaola {
         let layer = self.layer(owner);
         let object = title(owner);
         let mut problems = Vec::new();
-        let refusal =
-            ["Checked", "TemplateParseWithBaseline", "BuildExtraResource", "ApplyCluster"]
-                .iter()
-                .filter_map(|kind| {
-                    condition(&layer, kind).filter(|condition| condition.status == "False")
-                })
-                .map(reason)
-                .next();
-        let is_unavailable = str_at(status, &["state"]) == Some("Unavailable");
-        let status_reason = || str_at(status, &["reason"]).map(str::to_owned);
-        if let Some(reason) =
-            refusal.or_else(|| if is_unavailable { status_reason() } else { None })
-        {
+        if let Some(reason) = refusal(&layer, status) {
             problems.push(OperatorProblem::Refused { object: object.clone(), reason });
         } else if layer.behind {
             problems.push(OperatorProblem::NotObserved { object: object.clone() });
@@ -148,6 +136,21 @@ impl Driver for OpenSaola {
         }
         Some(patch)
     }
+}
+
+/// Returns why OpenSaola didn't apply the latest change.
+fn refusal(layer: &Layer, status: &Value) -> Option<String> {
+    for kind in ["Checked", "TemplateParseWithBaseline", "BuildExtraResource", "ApplyCluster"] {
+        if let Some(condition) = condition(layer, kind)
+            && condition.status == "False"
+        {
+            return Some(reason(condition));
+        }
+    }
+    if str_at(status, &["state"]) != Some("Unavailable") {
+        return None;
+    }
+    str_at(status, &["reason"]).map(str::to_owned)
 }
 
 fn child_drift(owner: &OwnerObject, objects: &EnsembleObjects) -> Option<OperatorProblem> {

@@ -98,18 +98,23 @@ pub fn observe(
 ) -> Option<ObservedEnsemble> {
     let first = workload.pods.first()?;
     let pod_containers = containers(first);
-    let probed = || {
-        let (signals, container) = pod_candidate_evidence(&first.metadata, &pod_containers)?;
-        workload.is_confirmed.then(|| (evidence::with_probe(signals), container))
+    let (evidence, container) = match recognise_pod(&first.metadata, &pod_containers) {
+        Some(recognition) => recognition,
+        None if workload.is_confirmed => {
+            let (signals, container) = pod_candidate_evidence(&first.metadata, &pod_containers)?;
+            (evidence::with_probe(signals), container)
+        }
+        None => return None,
     };
-    let (evidence, container) = recognise_pod(&first.metadata, &pod_containers).or_else(probed)?;
     let client_port = stateful_set::client_port(container);
     let services: Vec<Arc<Service>> =
         workload.services.iter().map(|(service, _)| service.clone()).collect();
     let name = EnsembleName::new(cluster, first.metadata.namespace.clone()?, display_name);
     // A ReplicaSet's UID would change with every template.
-    let controller = first.controller().filter(|controller| controller.name == workload.name);
-    let uid = controller.map_or_else(|| workload.name.clone(), |controller| controller.uid.clone());
+    let uid = match first.controller() {
+        Some(controller) if controller.name == workload.name => controller.uid.clone(),
+        _ => workload.name.clone(),
+    };
     Some(ObservedEnsemble {
         created_at: super::created_at(&first.metadata),
         labels: first.metadata.labels.clone().unwrap_or_default(),
@@ -142,33 +147,34 @@ fn workload_layer(workload: &Workload, pod: &Pod) -> Layer {
 fn members(workload: &Workload, container: Option<&Container>) -> Vec<ObservedMember> {
     let sorted: BTreeMap<&str, &Arc<Pod>> =
         workload.pods.iter().filter_map(|pod| Some((pod.metadata.name.as_deref()?, pod))).collect();
-    let member = |(ordinal, (name, pod)): (u16, (&str, &Arc<Pod>))| ObservedMember {
-        myid: ordinal.saturating_add(1),
-        ordinal,
-        pod: name.to_owned(),
-        is_desired: true,
-        peer_type: PeerType::Participant,
-        facts: Some(Arc::new(pod_facts::from_pod(
-            pod,
-            container.map(|container| container.name.as_str()),
-            &[],
-        ))),
-        volume: None,
-        mounts: container
-            .map(|container| stateful_set::pod_mounts(pod, container, &workload.claims))
-            .unwrap_or_default(),
-        names: HostNames { host: name.to_owned(), services: pod_services(workload, pod) },
-    };
-    (0..).zip(sorted).map(member).collect()
+    let container_name = container.map(|container| container.name.as_str());
+    let mut members = Vec::with_capacity(sorted.len());
+    for (ordinal, (name, pod)) in (0_u16..).zip(sorted) {
+        let mounts =
+            container.map(|container| stateful_set::pod_mounts(pod, container, &workload.claims));
+        members.push(ObservedMember {
+            myid: ordinal.saturating_add(1),
+            ordinal,
+            pod: name.to_owned(),
+            is_desired: true,
+            peer_type: PeerType::Participant,
+            facts: Some(Arc::new(pod_facts::from_pod(pod, container_name, &[]))),
+            volume: None,
+            mounts: mounts.unwrap_or_default(),
+            names: HostNames { host: name.to_owned(), services: pod_services(workload, pod) },
+        });
+    }
+    members
 }
 
 /// Returns the Services that select only this pod.
 fn pod_services(workload: &Workload, pod: &Pod) -> Vec<String> {
-    let selects = |service| {
-        service_selector(service)
-            .is_some_and(|selector| matches_labels(selector, pod.metadata.labels.as_ref()))
-    };
     let dedicated =
-        workload.services.iter().filter(|(service, pods)| *pods == 1 && selects(service));
+        workload.services.iter().filter(|(service, pods)| *pods == 1 && selects(service, pod));
     dedicated.filter_map(|(service, _)| service.metadata.name.clone()).collect()
+}
+
+fn selects(service: &Service, pod: &Pod) -> bool {
+    service_selector(service)
+        .is_some_and(|selector| matches_labels(selector, pod.metadata.labels.as_ref()))
 }

@@ -22,7 +22,12 @@ const MOUNT_EVENTS: [&str; 4] =
 /// Waiting reasons that are part of a normal start.
 const STARTING_REASONS: [&str; 2] = ["ContainerCreating", "PodInitializing"];
 
-type Reason = (String, Option<String>);
+/// Why a pod isn't ready.
+struct Reason {
+    /// Such as `CrashLoopBackOff`.
+    name: String,
+    message: Option<String>,
+}
 
 /// Summarises a pod's status. `container` names the ZooKeeper container.
 pub fn from_pod(pod: &Pod, container: Option<&str>, events: &[Arc<KubeEvent>]) -> PodFacts {
@@ -31,16 +36,19 @@ pub fn from_pod(pod: &Pod, container: Option<&str>, events: &[Arc<KubeEvent>]) -
     let server =
         containers.iter().find(|c| Some(c.name.as_str()) == container).or(containers.first());
     let ready = !containers.is_empty() && containers.iter().all(|c| c.ready);
-    let (reason, message) =
-        if ready { (None, None) } else { not_ready_reason(pod, status, events).unzip() };
-    let [pod_started_at, created_at] = [&status.start_time, &pod.metadata.creation_timestamp]
-        .map(|time| time.as_ref().map(|t| Timestamp::from_ms(t.0.as_millisecond())));
+    let (reason, message) = if !ready && let Some(reason) = not_ready_reason(pod, status, events) {
+        (Some(reason.name), reason.message)
+    } else {
+        (None, None)
+    };
+    let pod_started_at = status.start_time.as_ref().map(timestamp);
+    let created_at = pod.metadata.creation_timestamp.as_ref().map(timestamp);
     PodFacts {
         uid: pod.metadata.uid.clone().unwrap_or_default().into(),
         phase: status.phase.clone().unwrap_or_else(|| "Unknown".into()),
         ready,
         reason,
-        message: message.flatten(),
+        message,
         exit_code: if ready { None } else { server.and_then(exit_code) },
         last_exit_code: server.and_then(exit_code),
         oom_killed_at: server.and_then(oom_killed_at),
@@ -60,6 +68,10 @@ pub fn from_pod(pod: &Pod, container: Option<&str>, events: &[Arc<KubeEvent>]) -
     }
 }
 
+fn timestamp(time: &Time) -> Timestamp {
+    Timestamp::from_ms(time.0.as_millisecond())
+}
+
 /// Returns the earliest expiry annotation. Stackable's restarter evicts the pod then, about once a
 /// day.
 fn expires_at(pod: &Pod) -> Option<Timestamp> {
@@ -71,7 +83,7 @@ fn expires_at(pod: &Pod) -> Option<Timestamp> {
         .filter(|(key, _)| key.starts_with("restarter.stackable.tech/expires-at."));
     let times =
         expiries.filter_map(|(_, at)| serde_json::from_value::<Time>(at.as_str().into()).ok());
-    times.map(|at| Timestamp::from_ms(at.0.as_millisecond())).min()
+    times.map(|at| timestamp(&at)).min()
 }
 
 /// Picks the most specific cause: a waiting container, scheduling, a failed container, mounting,
@@ -81,20 +93,9 @@ fn not_ready_reason(pod: &Pod, status: &PodStatus, events: &[Arc<KubeEvent>]) ->
     containers()
         .find_map(waiting_reason)
         .or_else(|| scheduling_reason(status))
-        .or_else(|| {
-            containers().find_map(|c| {
-                c.state
-                    .as_ref()?
-                    .terminated
-                    .as_deref()
-                    .filter(|t| t.exit_code != 0)
-                    .map(termination_reason)
-            })
-        })
+        .or_else(|| containers().find_map(failure_reason))
         .or_else(|| mount_reason(pod, events))
-        .or_else(|| {
-            Some((status.reason.clone().filter(|r| !r.is_empty())?, status.message.clone()))
-        })
+        .or_else(|| pod_reason(status))
         .or_else(|| containers().find_map(|c| last_termination(c).map(termination_reason)))
 }
 
@@ -103,30 +104,41 @@ fn waiting_reason(container: &ContainerStatus) -> Option<Reason> {
     let reason =
         waiting.reason.clone().filter(|reason| !STARTING_REASONS.contains(&reason.as_str()))?;
     // The last termination is more useful than "back-off 20s restarting failed container".
-    let message = last_termination(container)
-        .map(|termination| termination_reason(termination).1.unwrap_or_default())
-        .or_else(|| waiting.message.clone());
-    Some((reason, message))
+    let message = match last_termination(container) {
+        Some(termination) => termination_reason(termination).message,
+        None => waiting.message.clone(),
+    };
+    Some(Reason { name: reason, message })
+}
+
+fn failure_reason(container: &ContainerStatus) -> Option<Reason> {
+    let termination = container.state.as_ref()?.terminated.as_deref()?;
+    (termination.exit_code != 0).then(|| termination_reason(termination))
+}
+
+fn pod_reason(status: &PodStatus) -> Option<Reason> {
+    let name = status.reason.clone().filter(|reason| !reason.is_empty())?;
+    Some(Reason { name, message: status.message.clone() })
 }
 
 fn scheduling_reason(status: &PodStatus) -> Option<Reason> {
     let scheduled =
         status.conditions.iter().find(|c| c.type_ == "PodScheduled" && c.status == "False")?;
-    Some((
-        scheduled.reason.clone().unwrap_or_else(|| UNSCHEDULABLE.into()),
-        scheduled.message.clone(),
-    ))
+    Some(Reason {
+        name: scheduled.reason.clone().unwrap_or_else(|| UNSCHEDULABLE.into()),
+        message: scheduled.message.clone(),
+    })
 }
 
 fn mount_reason(pod: &Pod, events: &[Arc<KubeEvent>]) -> Option<Reason> {
     let object = format!("Pod {}", pod.metadata.name.as_deref()?);
     let created = pod.metadata.creation_timestamp.as_ref()?.0.as_millisecond();
-    let is_for_pod = |event: &&Arc<KubeEvent>| event.object == object && event.at.ms() >= created;
+
     let event = events
         .iter()
-        .filter(is_for_pod)
+        .filter(|event| event.object == object && event.at.ms() >= created)
         .find(|event| MOUNT_EVENTS.contains(&event.reason.as_str()))?;
-    Some((event.reason.clone(), Some(event.message.clone())))
+    Some(Reason { name: event.reason.clone(), message: Some(event.message.clone()) })
 }
 
 fn last_termination(container: &ContainerStatus) -> Option<&ContainerStateTerminated> {
@@ -147,8 +159,7 @@ fn oom_killed_at(container: &ContainerStatus) -> Option<Timestamp> {
     if termination.reason.as_deref() != Some("OOMKilled") {
         return None;
     }
-    let at = termination.finished_at.as_ref()?;
-    Some(Timestamp::from_ms(at.0.as_millisecond()))
+    termination.finished_at.as_ref().map(timestamp)
 }
 
 /// Returns the reason, such as `OOMKilled` or `Error`, with the exit code and the termination
@@ -164,14 +175,14 @@ fn termination_reason(termination: &ContainerStateTerminated) -> Reason {
         Some(text) if !text.is_empty() => format!("{reason}, {code}: {text}"),
         _ => format!("{reason}, {code}"),
     };
-    (reason, Some(message))
+    Reason { name: reason, message: Some(message) }
 }
 
 fn started_at(container: &ContainerStatus) -> Option<Timestamp> {
     let ContainerState { running: Some(running), .. } = container.state.as_deref()? else {
         return None;
     };
-    running.started_at.as_ref().map(|t| Timestamp::from_ms(t.0.as_millisecond()))
+    running.started_at.as_ref().map(timestamp)
 }
 
 fn image(pod: &Pod, container: Option<&str>) -> Option<String> {

@@ -172,13 +172,14 @@ fn container_evidence(container: &Container) -> Vec<Evidence> {
 fn image_evidence(image: &str, has_only_other_ports: bool) -> Option<Evidence> {
     let last = image.split('@').next().unwrap_or_default().rsplit('/').next().unwrap_or_default();
     let name = last.split(':').next().unwrap_or_default();
-    match () {
-        () if has_only_other_ports => None,
-        () if is_named(name, "zookeeper") => Some(strong(format!("image {image}"))),
-        () if words(name).any(|word| word.eq_ignore_ascii_case("zk")) && is_named(name, "zk") => {
-            Some(medium(format!("image {image}")))
-        }
-        () => None,
+    if has_only_other_ports {
+        None
+    } else if is_named(name, "zookeeper") {
+        Some(strong(format!("image {image}")))
+    } else if words(name).any(|word| word.eq_ignore_ascii_case("zk")) && is_named(name, "zk") {
+        Some(medium(format!("image {image}")))
+    } else {
+        None
     }
 }
 
@@ -208,21 +209,26 @@ fn has_only_other_ports(container: &Container) -> bool {
 fn port_evidence(container: &Container) -> Option<Evidence> {
     let has_client_port = has_port(container, CLIENT_PORT) || has_port(container, SECURE_PORT);
     let has_peer_ports = has_port(container, 2888) && has_port(container, 3888);
-    has_client_port.then(|| {
-        if has_peer_ports {
-            strong("ports 2181, 2888, 3888".into())
-        } else {
-            medium("port 2181".into())
-        }
-    })
+    if !has_client_port {
+        None
+    } else if has_peer_ports {
+        Some(strong("ports 2181, 2888, 3888".into()))
+    } else {
+        Some(medium("port 2181".into()))
+    }
 }
 
 fn label_evidence<'a>(labels: impl Iterator<Item = &'a Labels>) -> Option<Evidence> {
-    let mut present = labels.flat_map(|labels| {
-        LABELS.iter().filter_map(|(key, values)| Some((*key, labels.get(*key)?, values)))
-    });
-    let (key, value, _) = present.find(|(_, value, values)| values.contains(&value.as_str()))?;
-    Some(strong(format!("label {key}={value}")))
+    for labels in labels {
+        for (key, values) in LABELS {
+            if let Some(value) = labels.get(key)
+                && values.contains(&value.as_str())
+            {
+                return Some(strong(format!("label {key}={value}")));
+            }
+        }
+    }
+    None
 }
 
 /// Returns evidence if the controller is an operator's ZooKeeper resource.

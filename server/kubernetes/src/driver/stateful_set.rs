@@ -232,13 +232,8 @@ fn count_outdated(set: &StatefulSet, members: &[ObservedMember]) -> u16 {
     else {
         return 0;
     };
-    let is_older = |member: &&ObservedMember| {
-        member
-            .facts
-            .as_ref()
-            .is_some_and(|facts| facts.revision.as_ref().is_some_and(|revision| revision != newest))
-    };
-    members.iter().filter(is_older).count() as u16
+    let revisions = members.iter().filter_map(|member| member.facts.as_ref()?.revision.as_ref());
+    revisions.filter(|revision| *revision != newest).count() as u16
 }
 
 fn strategy(set: &StatefulSet) -> UpdateStrategy {
@@ -259,16 +254,15 @@ fn rollout_blocker(set: &StatefulSet, container: Option<&Container>) -> Option<R
         .as_ref()
         .and_then(|strategy| strategy.rolling_update.as_ref());
     let from = count(rolling.and_then(|rolling| rolling.partition));
-    let max_unavailable = match rolling.and_then(|rolling| rolling.max_unavailable.as_ref()) {
-        None | Some(IntOrString::Int(..=1)) => None,
-        Some(IntOrString::Int(number)) => Some(number.to_string()),
-        Some(IntOrString::String(percent)) => Some(percent.clone()),
+    if from > 0 {
+        return Some(RolloutBlocker::Partition { from });
+    }
+    let at_once = match rolling.and_then(|rolling| rolling.max_unavailable.as_ref()) {
+        None | Some(IntOrString::Int(..=1)) => return readiness_blocker(set, container),
+        Some(IntOrString::Int(number)) => number.to_string(),
+        Some(IntOrString::String(percent)) => percent.clone(),
     };
-    let partition = (from > 0).then_some(RolloutBlocker::Partition { from });
-    partition
-        .or(max_unavailable
-            .map(|max_unavailable| RolloutBlocker::Parallel { at_once: max_unavailable }))
-        .or(readiness_blocker(set, container))
+    Some(RolloutBlocker::Parallel { at_once })
 }
 
 /// Detects a rollout that wouldn't wait for members. Without a readiness probe a pod is Ready as
@@ -327,27 +321,30 @@ fn has_port(container: Option<&Container>, number: u16) -> bool {
     ports(container).any(|port| port.container_port == i32::from(number))
 }
 
+fn first_declared(container: Option<&Container>, numbers: &[u16]) -> Option<u16> {
+    numbers.iter().copied().find(|number| has_port(container, *number))
+}
+
 /// Returns the client port that the container declares, or the default.
 pub fn client_port(container: Option<&Container>) -> u16 {
-    let by_name = || named_port(container, &CLIENT_NAMES);
-    let by_number =
-        || [DEFAULT_CLIENT_PORT, 2282].into_iter().find(|number| has_port(container, *number));
-    by_name().or_else(by_number).unwrap_or(DEFAULT_CLIENT_PORT)
+    named_port(container, &CLIENT_NAMES)
+        .or_else(|| first_declared(container, &[DEFAULT_CLIENT_PORT, 2282]))
+        .unwrap_or(DEFAULT_CLIENT_PORT)
 }
 
 /// Returns the TLS client port, if it differs from the main client port.
 fn secure_port(container: &Container) -> Option<u16> {
-    let by_number = || SECURE_PORTS.into_iter().find(|number| has_port(Some(container), *number));
-    let port = named_port(Some(container), &SECURE_NAMES).or_else(by_number);
-    port.filter(|port| *port != client_port(Some(container)))
+    let container = Some(container);
+    let port = named_port(container, &SECURE_NAMES)
+        .or_else(|| first_declared(container, &SECURE_PORTS))?;
+    (port != client_port(container)).then_some(port)
 }
 
 /// Returns the ports that may accept TLS clients. If no plaintext client port is declared, any port
 /// without another known purpose qualifies.
 fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
-    let is_other = |name: &str| OTHER_PORT_WORDS.iter().any(|word| name.contains(word));
     let declared =
-        ports(Some(container)).filter(|port| !port.name.as_deref().is_some_and(is_other));
+        ports(Some(container)).filter(|port| !port.name.as_deref().is_some_and(has_other_purpose));
     let guessed =
         declared.filter_map(|port| u16::try_from(port.container_port).ok()).chain(SECURE_PORTS);
     let client = client_port(Some(container));
@@ -366,11 +363,17 @@ fn tls_candidates(container: &Container, configured: Option<u16>) -> Vec<u16> {
     candidates
 }
 
+fn has_other_purpose(port_name: &str) -> bool {
+    OTHER_PORT_WORDS.iter().any(|word| port_name.contains(word))
+}
+
 pub(super) fn admin_port(container: Option<&Container>) -> Option<u16> {
-    let is_disabled = container.is_some_and(|c| {
-        layout::variable(c, "ZOO_ADMINSERVER_ENABLED").is_some_and(|v| v == "false" || v == "no")
-    });
-    (!is_disabled).then(|| named_port(container, &ADMIN_NAMES).unwrap_or(DEFAULT_ADMIN_PORT))
+    let enabled =
+        container.and_then(|container| layout::variable(container, "ZOO_ADMINSERVER_ENABLED"));
+    if enabled.is_some_and(|value| value == "false" || value == "no") {
+        return None;
+    }
+    Some(named_port(container, &ADMIN_NAMES).unwrap_or(DEFAULT_ADMIN_PORT))
 }
 
 /// Returns whether one of the Services targets the client port of the StatefulSet's pods.
@@ -405,18 +408,13 @@ pub(super) fn client_endpoint(
 
 /// Returns the Service port that targets the members' client port, by number or by name.
 fn service_port(service: &Service, container: Option<&Container>, client_port: u16) -> Option<i32> {
-    let targets_client_port = |target: &IntOrString| match target {
-        IntOrString::Int(number) => *number == i32::from(client_port),
-        IntOrString::String(name) => ports(container).any(|port| {
-            port.name.as_ref() == Some(name) && port.container_port == i32::from(client_port)
-        }),
-    };
+    let client_port = i32::from(client_port);
     let mut service_ports = service.spec.as_ref()?.ports.iter().flatten();
-    service_ports
-        .find(|port| {
-            port.target_port
-                .as_ref()
-                .map_or(port.port == i32::from(client_port), targets_client_port)
-        })
-        .map(|port| port.port)
+    let found = service_ports.find(|service_port| match &service_port.target_port {
+        None => service_port.port == client_port,
+        Some(IntOrString::Int(number)) => *number == client_port,
+        Some(IntOrString::String(name)) => ports(container)
+            .any(|port| port.name.as_ref() == Some(name) && port.container_port == client_port),
+    })?;
+    Some(found.port)
 }

@@ -29,22 +29,44 @@ use crate::{
 const OPTIONS_VAR: &str = "SERVER_JVMFLAGS";
 const LOGGING_ACTION: &str = "pre-zookeeper-logging";
 const AFFINITY_ACTION: &str = "pre-zookeeper-affinity";
-/// For standard output and for files: the pre-action's parameter, and the variable that it sets for
-/// the log agent.
-const LOG_SWITCHES: [(&str, &str); 2] = [
-    ("stdoutLogging", "aliyun_logs_middlewarestdout"),
-    ("fileLogging", "aliyun_logs_middlewarelogstash"),
-];
-const LOG_CHOICES: [(&str, [bool; 2]); 4] = [
-    ("both", [true, true]),
-    ("stdout", [true, false]),
-    ("files", [false, true]),
-    ("off", [false, false]),
-];
+/// The pre-action's parameters for standard output and for files.
+const STDOUT_PARAMETER: &str = "stdoutLogging";
+const FILES_PARAMETER: &str = "fileLogging";
+/// The variables that it sets for the log agent.
+const STDOUT_VAR: &str = "aliyun_logs_middlewarestdout";
+const FILES_VAR: &str = "aliyun_logs_middlewarelogstash";
 /// A rule that every node meets. It stands for no rule, because OpenSaola can't remove a field that
 /// was set at the creation.
 const ANY_NODE: &str = "!menagerie.dev/no-such-label";
 const PROBES: [PodKey; 2] = [PodKey::LivenessProbe, PodKey::ReadinessProbe];
+
+/// What the log agent collects.
+#[derive(Clone, Copy)]
+struct LogCollection {
+    stdout: bool,
+    files: bool,
+}
+
+impl LogCollection {
+    fn from_key(key: &str) -> Option<Self> {
+        match key {
+            "both" => Some(Self { stdout: true, files: true }),
+            "stdout" => Some(Self { stdout: true, files: false }),
+            "files" => Some(Self { stdout: false, files: true }),
+            "off" => Some(Self { stdout: false, files: false }),
+            _ => None,
+        }
+    }
+
+    const fn key(self) -> &'static str {
+        match (self.stdout, self.files) {
+            (true, true) => "both",
+            (true, false) => "stdout",
+            (false, true) => "files",
+            (false, false) => "off",
+        }
+    }
+}
 
 impl PodFormat for OpenSaola {
     fn template(&self, _: &PodObject, spec: &Value) -> Value {
@@ -69,6 +91,10 @@ impl PodFormat for OpenSaola {
     fn declared(&self, spec: &Value) -> PodValues {
         let parameters = &spec["parameters"];
         let logging = action_parameters(spec, LOGGING_ACTION);
+        let collection = LogCollection {
+            stdout: logging[STDOUT_PARAMETER] != false,
+            files: logging[FILES_PARAMETER] != false,
+        };
         let fields = [
             (
                 PodKey::CpuLimit,
@@ -76,38 +102,35 @@ impl PodFormat for OpenSaola {
             ),
             (PodKey::JvmOptions, jvm_options(&parameters["pod"])),
             (PodKey::NodeAffinity, declared_affinity(spec)),
-            (
-                PodKey::LogCollection,
-                log_collection(LOG_SWITCHES.map(|(parameter, _)| logging[parameter] != false)),
-            ),
+            (PodKey::LogCollection, Some(collection.key().to_owned())),
         ];
         to_values(fields, &parameters["probes"])
     }
 
     fn running(&self, spec: &Value) -> PodValues {
         let container = read::container(spec);
+        let collection = LogCollection {
+            stdout: !named(&container["env"], STDOUT_VAR).is_null(),
+            files: !named(&container["env"], FILES_VAR).is_null(),
+        };
         let fields = [
             (PodKey::CpuLimit, read::text(&container["resources"]["limits"]["cpu"])),
             (PodKey::JvmOptions, jvm_options(container)),
             (PodKey::NodeAffinity, read::node_affinity(spec)),
-            (
-                PodKey::LogCollection,
-                log_collection(
-                    LOG_SWITCHES.map(|(_, variable)| !named(&container["env"], variable).is_null()),
-                ),
-            ),
+            (PodKey::LogCollection, Some(collection.key().to_owned())),
         ];
         to_values(fields, container)
     }
 
     fn read_only(&self, spec: &Value) -> Vec<(PodKey, ReadOnlyReason)> {
-        let options = jvm_options(&spec["parameters"]["pod"])
-            .is_none()
-            .then_some((PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions));
-        let affinity = declared_affinity(spec)
-            .is_none()
-            .then_some((PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity));
-        options.into_iter().chain(affinity).collect()
+        let mut keys = Vec::new();
+        if jvm_options(&spec["parameters"]["pod"]).is_none() {
+            keys.push((PodKey::JvmOptions, ReadOnlyReason::CustomJvmOptions));
+        }
+        if declared_affinity(spec).is_none() {
+            keys.push((PodKey::NodeAffinity, ReadOnlyReason::CustomAffinity));
+        }
+        keys
     }
 }
 
@@ -178,11 +201,10 @@ fn add_to_patch(patch: &mut Value, body: &Value, change: &PodChange) {
             );
         }
         PodKey::LogCollection => {
-            let switches = LOG_CHOICES
-                .into_iter()
-                .filter(|(choice, _)| *choice == after)
-                .flat_map(|(_, switches)| switches);
-            for ((parameter, _), is_on) in LOG_SWITCHES.into_iter().zip(switches) {
+            let Some(LogCollection { stdout, files }) = LogCollection::from_key(after) else {
+                return;
+            };
+            for (parameter, is_on) in [(STDOUT_PARAMETER, stdout), (FILES_PARAMETER, files)] {
                 set_in_list(
                     patch,
                     body,
@@ -253,8 +275,8 @@ fn jvm_options(container: &Value) -> Option<String> {
     let variable = named(&container["env"], OPTIONS_VAR);
     let options: Vec<&str> =
         variable["value"].as_str().unwrap_or_default().split_whitespace().collect();
-    (variable["valueFrom"].is_null() && options.iter().all(|option| is_tuning(option)))
-        .then(|| options.join("\n"))
+    let is_own = variable["valueFrom"].is_null() && options.iter().all(|option| is_tuning(option));
+    is_own.then(|| options.join("\n"))
 }
 
 /// Returns `None` if both places have rules, because OpenSaola then mixes them by position.
@@ -270,13 +292,6 @@ fn declared_affinity(spec: &Value) -> Option<String> {
 
 fn has_required_affinity(pod: &Value) -> bool {
     !pod["affinity"]["nodeAffinity"][REQUIRED_AFFINITY].is_null()
-}
-
-fn log_collection(switches: [bool; 2]) -> Option<String> {
-    LOG_CHOICES
-        .into_iter()
-        .find(|(_, other)| *other == switches)
-        .map(|(choice, _)| choice.to_owned())
 }
 
 fn action_parameters<'a>(spec: &'a Value, action: &str) -> &'a Value {

@@ -6,7 +6,7 @@
 use menagerie_model::actions::pod_template::{
     AntiAffinity, NodeRule, PodChange, PodTemplateSource, Toleration,
 };
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use crate::merge_patch::set_path;
 
@@ -27,64 +27,56 @@ pub(crate) fn set_entries(patch: &mut Value, path: &[&str], change: &PodChange) 
 /// The weights of preferred anti-affinity terms, in order.
 const WEIGHTS: [u8; 2] = [100, 50];
 
-/// Builds the tolerations. An empty list is `[]` for OpenSaola, which never removes fields, and
-/// `null` otherwise.
 pub(crate) fn tolerations(source: PodTemplateSource, after: &str) -> Value {
-    let entry = |toleration: Toleration| {
-        let mut entry = Map::new();
-        entry.insert(
-            "operator".into(),
-            json!(if toleration.value.is_some() { "Equal" } else { "Exists" }),
-        );
-        entry.extend(toleration.key.map(|key| ("key".to_owned(), json!(key))));
-        entry.extend(toleration.value.map(|value| ("value".to_owned(), json!(value))));
-        entry.extend(
-            toleration.effect.map(|effect| ("effect".to_owned(), json!(effect.into_str()))),
-        );
-        entry.extend(
-            toleration.seconds.map(|seconds| ("tolerationSeconds".to_owned(), json!(seconds))),
-        );
-        Value::Object(entry)
-    };
-    let list: Vec<Value> = after.lines().filter_map(Toleration::parse).map(entry).collect();
+    list_or_removal(source, after.lines().filter_map(Toleration::parse).map(toleration).collect())
+}
+
+fn toleration(toleration: Toleration) -> Value {
+    let operator = if toleration.value.is_some() { "Equal" } else { "Exists" };
+    let mut entry = json!({"operator": operator});
+    if let Some(key) = toleration.key {
+        entry["key"] = json!(key);
+    }
+    if let Some(value) = toleration.value {
+        entry["value"] = json!(value);
+    }
+    if let Some(effect) = toleration.effect {
+        entry["effect"] = json!(effect.into_str());
+    }
+    if let Some(seconds) = toleration.seconds {
+        entry["tolerationSeconds"] = json!(seconds);
+    }
+    entry
+}
+
+/// An empty list is `[]` for OpenSaola, which never removes fields, and `null` otherwise.
+fn list_or_removal(source: PodTemplateSource, list: Vec<Value>) -> Value {
     if list.is_empty() && !source.never_removes_keys() { Value::Null } else { Value::Array(list) }
 }
 
 pub(crate) fn anti_affinity(source: PodTemplateSource, selector: &Value, after: &str) -> Value {
     let (required, preferred) =
         AntiAffinity::from_key(after).map(AntiAffinity::topologies).unwrap_or_default();
-    let term = |topology: &&str| {
-        json!({
-            "topologyKey": topology,
-            "labelSelector": {"matchLabels": selector},
-        })
-    };
-    let required: Vec<Value> = required.iter().map(term).collect();
-    let weighted = |(topology, weight): (&&str, u8)| {
-        json!({
-            "weight": weight,
-            "podAffinityTerm": term(topology),
-        })
-    };
-    let preferred: Vec<Value> = preferred.iter().zip(WEIGHTS).map(weighted).collect();
-    let list = |list: Vec<Value>| {
-        if list.is_empty() && !source.never_removes_keys() {
-            Value::Null
-        } else {
-            Value::Array(list)
-        }
-    };
+    let required = required.iter().map(|topology| term(topology, selector)).collect();
+    let preferred = preferred.iter().zip(WEIGHTS).map(|(topology, weight)| {
+json!({"weight": weight, "podAffinityTerm": term(topology, selector)})
+}).collect();
     json!({
-        "requiredDuringSchedulingIgnoredDuringExecution": list(required),
-        "preferredDuringSchedulingIgnoredDuringExecution": list(preferred),
+        "requiredDuringSchedulingIgnoredDuringExecution": list_or_removal(source, required),
+        "preferredDuringSchedulingIgnoredDuringExecution": list_or_removal(source, preferred),
     })
 }
 
+fn term(topology: &str, selector: &Value) -> Value {
+    json!({"topologyKey": topology, "labelSelector": {"matchLabels": selector}})
+}
+
 pub(crate) fn node_affinity(after: &str) -> Value {
-    let expression =
-        |rule: NodeRule| json!({"key": rule.key, "operator": rule.operator, "values": rule.values});
-    let expressions: Vec<Value> =
-        after.lines().filter_map(NodeRule::parse).map(expression).collect();
+    let expressions: Vec<Value> = after
+        .lines()
+        .filter_map(NodeRule::parse)
+        .map(|rule| json!({"key": rule.key, "operator": rule.operator, "values": rule.values}))
+        .collect();
     if expressions.is_empty() {
         Value::Null
     } else {

@@ -44,35 +44,25 @@ pub(crate) fn values(object: &PodObject, template: &Value) -> PodValues {
     let requests = &container["resources"]["requests"];
     let limits = &container["resources"]["limits"];
     let source = object.source;
-    let fields = [
+    let mut fields = vec![
         (PodKey::Cpu, text(&requests["cpu"]).or_else(|| text(&limits["cpu"]))),
         (PodKey::Memory, memory(text(&requests["memory"]), text(&limits["memory"]))),
-        (
-            PodKey::HeapMb,
-            if source == PodTemplateSource::Stackable {
-                None
-            } else {
-                variable(container, heap_var_name(source))
-            },
-        ),
         (PodKey::NodeSelector, map_to_lines(&spec["nodeSelector"], |_| true)),
         (PodKey::Tolerations, tolerations(&spec["tolerations"])),
         (PodKey::AntiAffinity, anti_affinity(object, &spec["affinity"])),
         (PodKey::Labels, map_to_lines(&metadata["labels"], |key| !is_reserved(key))),
         (PodKey::Annotations, map_to_lines(&metadata["annotations"], |key| !is_reserved(key))),
-        (
-            PodKey::LogLevel,
-            (source == PodTemplateSource::StatefulSet).then(|| {
-                variable(container, "LOG_LEVEL").unwrap_or_else(|| DEFAULT_LOG_LEVEL.to_owned())
-            }),
-        ),
     ];
-    let own_fields = (source == PodTemplateSource::StatefulSet).then(|| own_fields(spec));
-    fields
-        .into_iter()
-        .chain(own_fields.into_iter().flatten())
-        .filter_map(|(key, value)| Some((key, value?)))
-        .collect()
+    if source != PodTemplateSource::Stackable {
+        fields.push((PodKey::HeapMb, variable(container, heap_var_name(source))));
+    }
+    if source == PodTemplateSource::StatefulSet {
+        let log_level =
+            variable(container, "LOG_LEVEL").unwrap_or_else(|| DEFAULT_LOG_LEVEL.to_owned());
+        fields.push((PodKey::LogLevel, Some(log_level)));
+        fields.extend(own_fields(spec));
+    }
+    fields.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
 }
 
 /// Extracts the fields that only Menagerie's own ensembles have.
@@ -89,12 +79,12 @@ fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 10] {
         Some(spread) if spread["whenUnsatisfiable"] == "DoNotSchedule" => "required",
         Some(_) => "preferred",
     };
+    let log_format = if has_json_log { "json" } else { "text" };
+    let read_only_root = if is_read_only { "on" } else { "off" };
+    let shows_options = !options.is_empty() && !has_custom_options(spec);
     [
-        (PodKey::LogFormat, Some(if has_json_log { "json" } else { "text" }.to_owned())),
-        (
-            PodKey::JvmOptions,
-            (!options.is_empty() && !has_custom_options(spec)).then(|| options.join("\n")),
-        ),
+        (PodKey::LogFormat, Some(log_format.to_owned())),
+        (PodKey::JvmOptions, shows_options.then(|| options.join("\n"))),
         (PodKey::NodeAffinity, node_affinity(spec).filter(|lines| !lines.is_empty())),
         (PodKey::ZoneSpread, Some(zone_spread.to_owned())),
         (PodKey::CpuLimit, text(&server["resources"]["limits"]["cpu"])),
@@ -105,7 +95,7 @@ fn own_fields(spec: &Value) -> [(PodKey, Option<String>); 10] {
             text(&spec["serviceAccountName"])
                 .filter(|name| !["", DEFAULT_SERVICE_ACCOUNT].contains(&name.as_str())),
         ),
-        (PodKey::ReadOnlyRoot, Some(if is_read_only { "on" } else { "off" }.to_owned())),
+        (PodKey::ReadOnlyRoot, Some(read_only_root.to_owned())),
         (PodKey::ProbeType, probe_type(spec).map(str::to_owned)),
     ]
 }
@@ -122,10 +112,14 @@ pub(crate) fn probe_type(spec: &Value) -> Option<&'static str> {
 }
 
 fn names(references: &Value) -> Option<String> {
-    let mut names: Vec<String> =
-        references.as_array()?.iter().filter_map(|reference| text(&reference["name"])).collect();
-    names.sort();
-    (!names.is_empty()).then(|| names.join("\n"))
+    sorted_lines(references.as_array()?.iter().filter_map(|reference| text(&reference["name"])))
+}
+
+/// Returns `None` if there are no lines.
+fn sorted_lines(lines: impl Iterator<Item = String>) -> Option<String> {
+    let mut lines: Vec<String> = lines.collect();
+    lines.sort();
+    (!lines.is_empty()).then(|| lines.join("\n"))
 }
 
 /// Returns whether `JAVA_TOOL_OPTIONS` turns on the JSON log, and its other options.
@@ -138,7 +132,8 @@ pub(crate) fn tool_options(spec: &Value) -> (bool, Vec<String>) {
 
 /// Returns whether it has options that Menagerie wouldn't write. They may hold secrets.
 pub(crate) fn has_custom_options(spec: &Value) -> bool {
-    !tool_options(spec).1.iter().all(|option| is_tuning(option))
+    let (_, options) = tool_options(spec);
+    !options.iter().all(|option| is_tuning(option))
 }
 
 /// Formats the required node affinity as sorted lines. Returns `None` if lines can't express it.
@@ -152,16 +147,16 @@ pub(crate) fn node_affinity(spec: &Value) -> Option<String> {
         [only] if only["matchFields"].is_null() => only["matchExpressions"].as_array()?,
         _ => return None,
     };
-    let line = |expression: &Value| {
-        let operator =
-            NodeRule::OPERATORS.into_iter().find(|operator| expression["operator"] == *operator)?;
-        let values =
-            expression["values"].as_array().into_iter().flatten().filter_map(text).collect();
-        Some(NodeRule { key: text(&expression["key"])?, operator, values }.to_string())
-    };
-    let mut lines: Vec<String> = expressions.iter().map(line).collect::<Option<_>>()?;
+    let mut lines: Vec<String> = expressions.iter().map(node_rule).collect::<Option<_>>()?;
     lines.sort();
     Some(lines.join("\n"))
+}
+
+fn node_rule(expression: &Value) -> Option<String> {
+    let operator =
+        NodeRule::OPERATORS.into_iter().find(|operator| expression["operator"] == *operator)?;
+    let values = expression["values"].as_array().into_iter().flatten().filter_map(text).collect();
+    Some(NodeRule { key: text(&expression["key"])?, operator, values }.to_string())
 }
 
 pub(crate) fn container(spec: &Value) -> &Value {
@@ -172,7 +167,11 @@ pub(crate) fn container(spec: &Value) -> &Value {
 }
 
 pub(crate) fn text(value: &Value) -> Option<String> {
-    value.as_str().map(str::to_owned).or_else(|| value.is_number().then(|| value.to_string()))
+    match value {
+        Value::String(text) => Some(text.clone()),
+        Value::Number(number) => Some(number.to_string()),
+        _ => None,
+    }
 }
 
 /// Formats the memory, as `request/limit` if the two differ.
@@ -194,35 +193,34 @@ fn variable(container: &Value, name: &str) -> Option<String> {
 /// unchanged.
 fn map_to_lines(map: &Value, include: fn(&str) -> bool) -> Option<String> {
     let pairs = map.as_object()?.iter().filter(|(key, _)| include(key));
-    let pair = |(key, value): (&String, &Value)| {
-        text(value).filter(|value| !value.contains('\n')).map(|value| format!("{key}={value}"))
-    };
-    let mut lines: Vec<String> = pairs.filter_map(pair).collect();
-    lines.sort();
-    (!lines.is_empty()).then(|| lines.join("\n"))
+    sorted_lines(pairs.filter_map(|(key, value)| {
+        let value = text(value).filter(|value| !value.contains('\n'))?;
+        Some(format!("{key}={value}"))
+    }))
 }
 
 fn tolerations(list: &Value) -> Option<String> {
-    let parse = |entry: &Value| Toleration {
+    sorted_lines(list.as_array()?.iter().map(|entry| toleration(entry).to_string()))
+}
+
+fn toleration(entry: &Value) -> Toleration {
+    Toleration {
         key: text(&entry["key"]).filter(|key| !key.is_empty()),
         value: if entry["operator"] == "Exists" { None } else { text(&entry["value"]) },
         effect: entry["effect"].as_str().and_then(|key| key.parse::<TolerationEffect>().ok()),
         seconds: entry["tolerationSeconds"].as_i64(),
-    };
-    let mut lines: Vec<String> =
-        list.as_array()?.iter().map(|entry| parse(entry).to_string()).collect();
-    lines.sort();
-    (!lines.is_empty()).then(|| lines.join("\n"))
+    }
 }
 
 /// Matches the anti-affinity to a preset, provided that all terms select the members themselves.
 /// Returns `None` if it is unset and the operator's default applies.
 fn anti_affinity(object: &PodObject, affinity: &Value) -> Option<String> {
     let terms = &affinity["podAntiAffinity"];
-    if terms.is_null()
-        && (object.source.rolls_automatically() && affinity.is_null()
-            || object.source == PodTemplateSource::Stackable)
-    {
+    let has_default = match object.source {
+        PodTemplateSource::Stackable => true,
+        source => source.rolls_automatically() && affinity.is_null(),
+    };
+    if terms.is_null() && has_default {
         return None;
     }
     let list = |field: &str| terms[field].as_array().map(Vec::as_slice).unwrap_or_default();
@@ -233,9 +231,11 @@ fn anti_affinity(object: &PodObject, affinity: &Value) -> Option<String> {
     preferred.sort_by_key(|term| std::cmp::Reverse(term["weight"].as_i64()));
     let preferred: Vec<&Value> =
         preferred.into_iter().map(|term| &term["podAffinityTerm"]).collect();
-    let selects_members =
-        |term: &&Value| term["labelSelector"].to_string().contains(&format!("\"{}\"", object.name));
-    let selects_only_members = required.iter().chain(&preferred).all(selects_members);
+    let quoted_name = format!("\"{}\"", object.name);
+    let selects_only_members = required
+        .iter()
+        .chain(&preferred)
+        .all(|term| term["labelSelector"].to_string().contains(&quoted_name));
     let kind = if selects_only_members {
         AntiAffinity::from_topologies(&topologies(&required), &topologies(&preferred))
     } else {

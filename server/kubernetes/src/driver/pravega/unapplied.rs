@@ -47,11 +47,13 @@ const WRITTEN_BY_OPERATOR: [&str; 25] = [
 /// Detects an image or pod fields that haven't reached the pod template. The image is compared only
 /// if both repository and tag are declared.
 pub(super) fn template(owner: &OwnerObject, objects: &EnsembleObjects) -> Option<OperatorProblem> {
-    let pods =
-        || Some(drift::unapplied_pod_fields(owner, objects)).filter(|fields| !fields.is_empty());
-    let change = image(&owner.body.spec, objects)
-        .or_else(|| pods().map(|fields| UnappliedChange::PodTemplate { fields }))?;
+    let change = image(&owner.body.spec, objects).or_else(|| pod_fields(owner, objects))?;
     Some(OperatorProblem::NotReconciled { object: title(owner), change })
+}
+
+fn pod_fields(owner: &OwnerObject, objects: &EnsembleObjects) -> Option<UnappliedChange> {
+    let fields = drift::unapplied_pod_fields(owner, objects);
+    if fields.is_empty() { None } else { Some(UnappliedChange::PodTemplate { fields }) }
 }
 
 fn image(spec: &Value, objects: &EnsembleObjects) -> Option<UnappliedChange> {

@@ -38,17 +38,15 @@ pub(super) fn applications(set: &StatefulSet, server: Option<&Container>) -> Vec
         .into_iter()
         .flat_map(|pod| &pod.containers)
         .filter(|container| server.is_none_or(|server| server.name != container.name));
-    let is_sidecar = |container: &&Container| {
-        let image = container
-            .image
-            .as_deref()
-            .and_then(|image| image.rsplit('/').next())
-            .unwrap_or_default();
-        let mut words = container.name.split('-').chain(image.split(['-', '_', ':']));
-        words.any(|word| SIDECAR_PREFIXES.iter().any(|prefix| word.starts_with(prefix)))
-    };
     others
         .filter(|container| !is_sidecar(container))
         .map(|container| container.name.clone())
         .collect()
+}
+
+fn is_sidecar(container: &Container) -> bool {
+    let image =
+        container.image.as_deref().and_then(|image| image.rsplit('/').next()).unwrap_or_default();
+    let mut words = container.name.split('-').chain(image.split(['-', '_', ':']));
+    words.any(|word| SIDECAR_PREFIXES.iter().any(|prefix| word.starts_with(prefix)))
 }

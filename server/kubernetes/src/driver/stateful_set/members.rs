@@ -48,8 +48,9 @@ pub(super) fn members(
         is_managed: layout::scaling(&objects.stateful_set.metadata) == ScalingMethod::Menagerie,
     };
     let observers = mark::observers(&objects.stateful_set.metadata);
-    let member = |ordinal: u16| {
-        let myid = layout::myid(container, ordinal)?;
+    let mut members = Vec::with_capacity(ordinals.len());
+    for ordinal in ordinals {
+        let Some(myid) = layout::myid(container, ordinal) else { continue };
         let pod = pods.iter().find(|(pod_ordinal, _)| *pod_ordinal == ordinal).map(|(_, pod)| pod);
         let claims: Vec<(&str, String)> = claim_templates(spec)
             .map(|template| (template, format!("{template}-{name}-{ordinal}")))
@@ -59,55 +60,51 @@ pub(super) fn members(
         // Pick the data volume. Others have different uses, such as holding the address of
         // Stackable's listener.
         let data = mounts.storage(None).data;
-        let has_data = |volume: &Volume| {
-            matches!(
-                &data,
-                StorageLocation::Claim { claim, .. } if *claim == volume.claim
-            )
-        };
         let mut volumes: Vec<Volume> =
             claims.iter().filter_map(|(_, claim)| find_volume(objects, claim)).collect();
-        volumes.sort_by_key(|volume| !has_data(volume));
+        volumes.sort_by_key(|volume| !is_stored_on(&data, volume));
         let mut volumes = volumes.into_iter();
         let volume = volumes.next();
         mounts.other_claims = volumes.map(|volume| volume.claim).collect();
-        Some(ObservedMember {
+        let peer_type = if observers.contains(&myid) {
+            PeerType::Observer
+        } else {
+            layout::peer_type(container, myid)
+        };
+        let container_name = container.map(|container| container.name.as_str());
+        members.push(ObservedMember {
             myid,
             ordinal,
             pod: format!("{name}-{ordinal}"),
             is_desired: desired.contains(&ordinal),
-            peer_type: if observers.contains(&myid) {
-                PeerType::Observer
-            } else {
-                layout::peer_type(container, myid)
-            },
-            facts: pod.map(|pod| {
-                Arc::new(pod_facts::from_pod(
-                    pod,
-                    container.map(|c| c.name.as_str()),
-                    &objects.events,
-                ))
-            }),
+            peer_type,
+            facts: pod
+                .map(|pod| Arc::new(pod_facts::from_pod(pod, container_name, &objects.events))),
             volume,
             mounts,
             names: names(objects, spec, format!("{name}-{ordinal}")),
-        })
-    };
-    let mut members = Vec::with_capacity(ordinals.len());
-    members.extend(ordinals.into_iter().filter_map(member));
+        });
+    }
     members
+}
+
+fn is_stored_on(data: &StorageLocation, volume: &Volume) -> bool {
+    matches!(data, StorageLocation::Claim { claim, .. } if *claim == volume.claim)
 }
 
 /// Returns the pod's name and the Services that reach only this pod, either by its label or because
 /// it is the only replica.
 fn names(objects: &StatefulSetObjects, spec: &StatefulSetSpec, pod: String) -> HostNames {
-    let name = |service: &Arc<Service>| service.metadata.name.clone();
-    let selects_pod = |service: &&Arc<Service>| {
-        service.spec.as_ref().and_then(|spec| spec.selector.as_ref()?.get(POD_NAME)) == Some(&pod)
-    };
-    let dedicated = objects.pod_services.iter().filter(selects_pod).filter_map(name);
+    let dedicated = objects.pod_services.iter().filter(|service| selects_pod(service, &pod));
     let set_wide = if replicas(spec) == 1 { objects.services.as_slice() } else { &[] };
-    HostNames { services: dedicated.chain(set_wide.iter().filter_map(name)).collect(), host: pod }
+    let services =
+        dedicated.chain(set_wide).filter_map(|service| service.metadata.name.clone()).collect();
+    HostNames { services, host: pod }
+}
+
+fn selects_pod(service: &Service, pod: &str) -> bool {
+    let selected = service.spec.as_ref().and_then(|spec| spec.selector.as_ref()?.get(POD_NAME));
+    selected.is_some_and(|selected| selected == pod)
 }
 
 /// Returns the volumes left over from an earlier, larger ensemble: those of neither a desired nor a
@@ -120,30 +117,38 @@ pub(super) fn spare_volumes(
     let Some(name) = set.name.as_deref() else { return vec![] };
     let desired = desired_ordinals(spec);
     let on_trial = if replicas(spec) == 1 { stopped::recorded_members(objects) } else { None };
-    let reserved = on_trial.map_or_else(
-        || stopped_ordinals(objects, spec),
-        |members| desired.start..desired.start.saturating_add(members),
-    );
-    let spare = |claim: &Arc<PersistentVolumeClaim>| {
-        let claim_ordinal = |template: &str| {
-            parse_ordinal(claim.metadata.name.as_deref()?, &format!("{template}-{name}"))
-        };
-        let ordinal = claim_templates(spec)
-            .find_map(claim_ordinal)
-            .filter(|ordinal| !desired.contains(ordinal) && !reserved.contains(ordinal))?;
+    let reserved = match on_trial {
+        Some(members) => desired.start..desired.start.saturating_add(members),
+        None => stopped_ordinals(objects, spec),
+    };
+    let mut volumes = Vec::new();
+    for claim in &objects.claims {
+        let Some(ordinal) = claim_ordinal(claim, spec, name) else { continue };
+        if desired.contains(&ordinal) || reserved.contains(&ordinal) {
+            continue;
+        }
+        let Some(volume) = to_volume(claim) else { continue };
         let created = claim.metadata.creation_timestamp.as_ref();
         let set_created = set.creation_timestamp.as_ref();
-        Some(SpareVolume {
-            volume: to_volume(claim)?,
+        volumes.push(SpareVolume {
+            volume,
             pod: format!("{name}-{ordinal}"),
             members: ordinal.checked_sub(desired.start).map(|index| index.saturating_add(1)),
             created_at: created.map(|at| Timestamp::from_ms(at.0.as_millisecond())),
             is_inherited: created
                 .zip(set_created)
-                .is_some_and(|(created, set_created)| created.0 < set_created.0),
-        })
-    };
-    let mut volumes: Vec<SpareVolume> = objects.claims.iter().filter_map(spare).collect();
+                .is_some_and(|(created, set_created)| created < set_created),
+        });
+    }
+
+    fn claim_ordinal(
+        claim: &PersistentVolumeClaim,
+        spec: &StatefulSetSpec,
+        set: &str,
+    ) -> Option<u16> {
+        let name = claim.metadata.name.as_deref()?;
+        claim_templates(spec).find_map(|template| parse_ordinal(name, &format!("{template}-{set}")))
+    }
     volumes.sort_by(|a, b| a.volume.claim.cmp(&b.volume.claim));
     volumes
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use k8s_openapi::{
     api::{
         apps::v1::StatefulSet,
-        core::v1::{PodAffinityTerm, PodSpec, Toleration as KubeToleration},
+        core::v1::{PodSpec, Toleration as KubeToleration},
     },
     apimachinery::pkg::apis::meta::v1::LabelSelector,
 };
@@ -26,27 +26,29 @@ pub(super) fn from_stateful_set(set: &StatefulSet, server: Option<&Container>) -
         return PodRequirements::default();
     };
     let Some(pod) = &template.spec else { return PodRequirements::default() };
-    let requests = server.and_then(|server| server.resources.as_ref()?.requests.as_ref());
-    let amount = |name: &str| {
-        requests.and_then(|requests| requests.get(name)).map(|amount| amount.0.clone())
-    };
+
     let empty = Labels::new();
     let labels = template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&empty);
     PodRequirements {
         selector: pod.node_selector.clone().unwrap_or_default(),
         tolerations: pod.tolerations.iter().flatten().map(toleration).collect(),
-        cpu: amount("cpu"),
-        memory: amount("memory"),
+        cpu: requested(server, "cpu"),
+        memory: requested(server, "memory"),
         anti_affinity: anti_affinity(pod, labels),
         ..PodRequirements::default()
     }
 }
 
+fn requested(server: Option<&Container>, resource: &str) -> Option<String> {
+    let requests = server?.resources.as_ref()?.requests.as_ref()?;
+    Some(requests.get(resource)?.0.clone())
+}
+
 fn toleration(raw: &KubeToleration) -> Toleration {
+    let takes_any_value = raw.operator.as_deref() == Some("Exists");
     Toleration {
         key: raw.key.clone().filter(|key| !key.is_empty()),
-        value: (raw.operator.as_deref() != Some("Exists"))
-            .then(|| raw.value.clone().unwrap_or_default()),
+        value: if takes_any_value { None } else { Some(raw.value.clone().unwrap_or_default()) },
         effect: raw.effect.as_deref().and_then(|key| key.parse::<TolerationEffect>().ok()),
         seconds: raw.toleration_seconds,
     }
@@ -62,11 +64,12 @@ fn anti_affinity(pod: &PodSpec, labels: &Labels) -> Option<AntiAffinity> {
         .as_ref()?
         .required_during_scheduling_ignored_during_execution
         .as_ref()?;
-    let selects_self = |term: &&PodAffinityTerm| {
-        term.label_selector.as_ref().is_some_and(|selector| selector_matches(selector, labels))
-    };
-    let kind = |term: &PodAffinityTerm| AntiAffinity::from_topologies(&[&term.topology_key], &[]);
-    terms.iter().filter(selects_self).find_map(kind)
+    terms
+        .iter()
+        .filter(|term| {
+            term.label_selector.as_ref().is_some_and(|selector| selector_matches(selector, labels))
+        })
+        .find_map(|term| AntiAffinity::from_topologies(&[&term.topology_key], &[]))
 }
 
 fn selector_matches(selector: &LabelSelector, labels: &Labels) -> bool {

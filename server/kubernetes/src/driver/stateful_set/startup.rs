@@ -29,49 +29,49 @@ use crate::{
 const HEAP_VARS: [&str; 2] = [HEAP_VAR, "ZOO_HEAP_SIZE"];
 
 pub fn startup(objects: &EnsembleObjects) -> Startup {
-    let read_set = |set: &StatefulSetObjects| {
-        Some(from_stateful_set(objects, set, server_container(&set.stateful_set)?))
-    };
-    objects.sets.iter().filter_map(read_set).reduce(Startup::merge).unwrap_or_default()
+    let parts = objects.sets.iter().filter_map(|set| {
+        let container = server_container(&set.stateful_set)?;
+        Some(if mark::is_managed(&set.stateful_set.metadata) {
+            from_managed(set, container)
+        } else {
+            from_foreign(objects, set, container)
+        })
+    });
+    parts.reduce(Startup::merge).unwrap_or_default()
 }
 
-fn from_stateful_set(
+/// Reads a StatefulSet that Menagerie created or adopted.
+fn from_managed(set: &StatefulSetObjects, container: &Container) -> Startup {
+    let heap_mb = variable(container, flags::HEAP_MB_VAR).and_then(|heap_mb| heap_mb.parse().ok());
+    let jvm_flags = variable(container, "JVMFLAGS").unwrap_or_default();
+    let mut settings = jvm_flags.split_whitespace().filter_map(flags::parse_setting);
+    let skips_acls = settings.any(|setting| setting == (flags::SKIP_ACL, "yes"));
+    let security = security_state(set);
+    let pods: Vec<&Security> = security.iter().flat_map(|state| state.pods.values()).collect();
+    let has_tls = !pods.is_empty() && pods.iter().all(|pod| pod.tls.is_some());
+    let refuses_plaintext = pods.iter().any(|pod| !pod.allows_plaintext());
+    Startup {
+        heap_mb,
+        acls_skipped: skips_acls.then_some(SkippedBy::Settings),
+        heap_above_limit: above_limit(container, heap_mb),
+        secure_port: has_tls.then_some(TLS_PORT),
+        tls_candidates: if refuses_plaintext { vec![TLS_PORT] } else { Vec::new() },
+        // Menagerie turns FIPS mode off together with its own SASL, and with adopted logins
+        // between members.
+        has_sasl_in_fips_mode: has_variable(container, "SASL_USERS")
+            && !has_variable(container, "QUORUM_USERS"),
+        security,
+        observers: mark::observers(&set.stateful_set.metadata),
+        observer_target: mark::observer_target(&set.stateful_set.metadata),
+        ..Startup::default()
+    }
+}
+
+fn from_foreign(
     objects: &EnsembleObjects,
     set: &StatefulSetObjects,
     container: &Container,
 ) -> Startup {
-    if mark::is_managed(&set.stateful_set.metadata) {
-        let heap_mb =
-            variable(container, flags::HEAP_MB_VAR).and_then(|heap_mb| heap_mb.parse().ok());
-        let mut settings = variable(container, "JVMFLAGS")
-            .unwrap_or_default()
-            .split_whitespace()
-            .filter_map(flags::parse_setting);
-        let acls_skipped = settings
-            .any(|setting| setting == (flags::SKIP_ACL, "yes"))
-            .then_some(SkippedBy::Settings);
-        let security = security_state(set);
-        let configurations = || security.iter().flat_map(|state| state.pods.values());
-        let has_tls = configurations().next().is_some()
-            && configurations().all(|security| security.tls.is_some());
-        return Startup {
-            heap_mb,
-            acls_skipped,
-            heap_above_limit: above_limit(container, heap_mb),
-            secure_port: has_tls.then_some(TLS_PORT),
-            tls_candidates: Vec::from_iter(
-                configurations().any(|security| !security.allows_plaintext()).then_some(TLS_PORT),
-            ),
-            // Menagerie turns FIPS mode off together with its own SASL, and with adopted logins
-            // between members.
-            has_sasl_in_fips_mode: has_variable(container, "SASL_USERS")
-                && !has_variable(container, "QUORUM_USERS"),
-            security,
-            observers: mark::observers(&set.stateful_set.metadata),
-            observer_target: mark::observer_target(&set.stateful_set.metadata),
-            ..Startup::default()
-        };
-    }
     let operator = objects.owners.last().filter(|owner| owner.driver == DriverKind::Pravega);
     let is_official_config = directories::uses_official_config(container);
     let lines =
@@ -158,14 +158,17 @@ fn security_state(set: &StatefulSetObjects) -> Option<Box<SecurityState>> {
         .filter_map(|pod| Some((pod.metadata.name.clone()?, read(Some(&pod.metadata)))))
         .collect();
     let state = SecurityState { template, pods, is_unreadable };
-    (is_unreadable || !state.all().all(Security::is_default)).then(|| Box::new(state))
+    if !is_unreadable && state.all().all(Security::is_default) {
+        return None;
+    }
+    Some(Box::new(state))
 }
 
 fn above_limit(container: &Container, heap_mb: Option<u32>) -> Option<(u32, u32)> {
     let limit = Quantity::parse(&container.resources.as_ref()?.limits.as_ref()?.get("memory")?.0)?;
-    heap_mb
-        .zip(u32::try_from(limit.mib()).ok())
-        .filter(|(heap_mb, limit_mb)| *limit_mb > 0 && heap_mb >= limit_mb)
+    let limit_mb = u32::try_from(limit.mib()).ok()?;
+    let heap_mb = heap_mb?;
+    (limit_mb > 0 && heap_mb >= limit_mb).then_some((heap_mb, limit_mb))
 }
 
 fn to_owned_pair((key, value): (&str, &str)) -> (String, String) {
@@ -243,27 +246,28 @@ fn parse_server_list(list: &str, set: &str) -> Option<Vec<MyId>> {
         list.split([' ', '\t', '\n', ',', ';']).filter(|entry| entry.matches(':').count() >= 2);
     let mut voters = Vec::new();
     for (position, entry) in (1..=MyId::MAX).zip(servers) {
-        let (myid, address) = match (
-            entry.strip_prefix("server.").and_then(|rest| rest.split_once('=')),
-            entry.split_once("::"),
-        ) {
-            (Some((myid, address)), _) | (None, Some((address, myid))) => {
-                (myid.parse().ok()?, address)
-            }
-            (None, None) => (position, entry),
+        let numbered = entry.strip_prefix("server.").and_then(|rest| rest.split_once('='));
+        let (myid, address) = if let Some((myid, address)) = numbered {
+            (myid.parse().ok()?, address)
+        } else if let Some((address, myid)) = entry.split_once("::") {
+            (myid.parse().ok()?, address)
+        } else {
+            (position, entry)
         };
-        address
-            .split(['.', ':'])
-            .next()?
-            .strip_prefix(set)?
-            .strip_prefix('-')?
-            .parse::<u16>()
-            .ok()?;
+        if !is_pod_of(set, address) {
+            return None;
+        }
         if !address.ends_with(":observer") && !voters.contains(&myid) {
             voters.push(myid);
         }
     }
     Some(voters)
+}
+
+fn is_pod_of(set: &str, address: &str) -> bool {
+    let host = address.split(['.', ':']).next().unwrap_or_default();
+    let ordinal = host.strip_prefix(set).and_then(|rest| rest.strip_prefix('-'));
+    ordinal.is_some_and(|ordinal| ordinal.parse::<u16>().is_ok())
 }
 
 #[cfg(test)]

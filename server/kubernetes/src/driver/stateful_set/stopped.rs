@@ -13,23 +13,27 @@ pub(super) fn stopped(objects: &StatefulSetObjects, spec: &StatefulSetSpec) -> O
     if replicas(spec) > 0 {
         return None;
     }
-    let annotation =
-        |key: &str| objects.stateful_set.metadata.annotations.as_ref()?.get(key).cloned();
-    let recorded = recorded_members(objects);
-    // Without the member count, the other annotations aren't Menagerie's.
-    let trusted_annotation = |key: &str| recorded.and_then(|_| annotation(key));
+    let Some(members) = recorded_members(objects) else {
+        // Without the member count, the other annotations aren't Menagerie's.
+        let members = members::count_with_volumes(objects, spec);
+        return Some(Stopped { members, is_recorded: false, since: None, by: None });
+    };
+    let since = annotation(objects, mark::STOPPED_AT)
+        .and_then(|at| OffsetDateTime::parse(at, &Rfc3339).ok());
     Some(Stopped {
-        members: recorded.unwrap_or_else(|| members::count_with_volumes(objects, spec)),
-        is_recorded: recorded.is_some(),
-        since: trusted_annotation(mark::STOPPED_AT)
-            .and_then(|at| OffsetDateTime::parse(&at, &Rfc3339).ok())
-            .map(Timestamp::from),
-        by: trusted_annotation(mark::STOPPED_BY),
+        members,
+        is_recorded: true,
+        since: since.map(Timestamp::from),
+        by: annotation(objects, mark::STOPPED_BY).cloned(),
     })
 }
 
 /// Returns the member count of a stop that no start has followed. One member may be running
 /// meanwhile, to try a change.
 pub(super) fn recorded_members(objects: &StatefulSetObjects) -> Option<u16> {
-    objects.stateful_set.metadata.annotations.as_ref()?.get(mark::STOPPED_MEMBERS)?.parse().ok()
+    annotation(objects, mark::STOPPED_MEMBERS)?.parse().ok()
+}
+
+fn annotation<'a>(objects: &'a StatefulSetObjects, key: &str) -> Option<&'a String> {
+    objects.stateful_set.metadata.annotations.as_ref()?.get(key)
 }

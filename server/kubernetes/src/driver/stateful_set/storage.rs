@@ -35,44 +35,29 @@ pub(super) fn mounts(
         is_pinned: is_pinned(spec),
         image_volumes: directories::image_volumes(container),
     };
-    let volumes = || spec.template.spec.iter().flat_map(|pod| pod.volumes.iter().flatten());
-    let template_volume = |name: &str| {
-        let claim = claims
-            .iter()
-            .find(|(template, _)| *template == name)
-            .map(|(_, claim)| VolumeKind::Claim(claim.clone()));
-        claim.or_else(|| volumes().find(|volume| volume.name == name).map(VolumeKind::from_volume))
-    };
-    let next = container
-        .volume_mounts
-        .iter()
-        .flatten()
-        .filter_map(|mount| Some((mount.mount_path.as_str(), template_volume(&mount.name)?)));
-    let current_mounts = |pod: &Pod| {
-        let container = pod.spec.containers.iter().find(|other| other.name == container.name)?;
-        let kind = |name: &str| {
-            pod.spec
-                .volumes
-                .iter()
-                .find(|volume| volume.name == name)
-                .map(|volume| volume.kind.clone())
-        };
-        Some(
-            resolver.resolve(
-                container
-                    .volume_mounts
-                    .iter()
-                    .filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?))),
-            ),
-        )
-    };
+    let next = container.volume_mounts.iter().flatten().filter_map(|mount| {
+        Some((mount.mount_path.as_str(), template_volume(spec, claims, &mount.name)?))
+    });
     Mounts {
-        current: pod.and_then(current_mounts),
+        current: pod.and_then(|pod| resolver.resolve_pod(pod, &container.name)),
         next: Some(resolver.resolve(next)),
         default_dirs: directories::infer(container, origin.driver, origin.is_managed),
         likely_dirs: directories::guess(container),
         other_claims: Vec::new(),
     }
+}
+
+/// Returns the volume that the next pod has under this name. A claim template comes first.
+fn template_volume(
+    spec: &StatefulSetSpec,
+    claims: &[(&str, String)],
+    name: &str,
+) -> Option<VolumeKind> {
+    if let Some((_, claim)) = claims.iter().find(|(template, _)| *template == name) {
+        return Some(VolumeKind::Claim(claim.clone()));
+    }
+    let volumes = spec.template.spec.as_ref()?.volumes.as_ref()?;
+    volumes.iter().find(|volume| volume.name == name).map(VolumeKind::from_volume)
 }
 
 /// Returns the mounts of a pod whose template isn't visible.
@@ -86,21 +71,10 @@ pub fn pod_mounts(
         is_pinned: false,
         image_volumes: directories::image_volumes(container),
     };
-    let kind = |name: &str| {
-        pod.spec.volumes.iter().find(|volume| volume.name == name).map(|volume| volume.kind.clone())
-    };
-    let spec = pod
-        .spec
-        .containers
-        .iter()
-        .filter(|spec| spec.name == container.name)
-        .flat_map(|spec| &spec.volume_mounts);
-    Mounts {
-        current: Some(resolver.resolve(
-            spec.filter_map(|mount| Some((mount.mount_path.as_str(), kind(&mount.name)?))),
-        )),
-        ..Mounts::default()
-    }
+    let current = resolver
+        .resolve_pod(pod, &container.name)
+        .unwrap_or_else(|| resolver.resolve(std::iter::empty()));
+    Mounts { current: Some(current), ..Mounts::default() }
 }
 
 fn is_pinned(spec: &StatefulSetSpec) -> bool {
@@ -119,22 +93,30 @@ struct MountResolver<'a> {
 
 impl MountResolver<'_> {
     fn resolve<'a>(&self, mounts: impl Iterator<Item = (&'a str, VolumeKind)>) -> Vec<Mount> {
-        let to_mount = |(path, kind): (&str, VolumeKind)| {
-            (kind != VolumeKind::ReadOnly)
-                .then(|| Mount { path: path.to_owned(), location: self.locate(kind) })
-        };
-        let mut resolved: Vec<Mount> = mounts.filter_map(to_mount).collect();
-        let is_covered =
-            |path: &&&str| resolved.iter().any(|mount| mount.path.trim_end_matches('/') == **path);
-        let image_volumes: Vec<Mount> = self
-            .image_volumes
-            .iter()
-            .filter(|path| !is_covered(path))
-            .map(|path| Mount { path: (*path).to_owned(), location: StorageLocation::Pod })
-            .collect();
-        resolved.extend(image_volumes);
+        let mut resolved = Vec::new();
+        for (path, kind) in mounts {
+            if kind != VolumeKind::ReadOnly {
+                resolved.push(Mount { path: path.to_owned(), location: self.locate(kind) });
+            }
+        }
+        for &path in self.image_volumes {
+            let is_covered = resolved.iter().any(|mount| mount.path.trim_end_matches('/') == path);
+            if !is_covered {
+                resolved.push(Mount { path: path.to_owned(), location: StorageLocation::Pod });
+            }
+        }
         resolved.shrink_to_fit();
         resolved
+    }
+
+    /// Returns `None` if the pod has no container of this name.
+    fn resolve_pod(&self, pod: &Pod, container: &str) -> Option<Vec<Mount>> {
+        let container = pod.spec.containers.iter().find(|other| other.name == container)?;
+        let mounts = container.volume_mounts.iter().filter_map(|mount| {
+            let volume = pod.spec.volumes.iter().find(|volume| volume.name == mount.name)?;
+            Some((mount.mount_path.as_str(), volume.kind.clone()))
+        });
+        Some(self.resolve(mounts))
     }
 
     fn locate(&self, kind: VolumeKind) -> StorageLocation {
