@@ -86,13 +86,10 @@ impl Conversion {
     pub fn planned(&self, live: &LiveSet) -> PlannedConversion {
         let EnsembleName { namespace, name, .. } = &self.bundle.ensemble;
         let mut writes = self.bundle.writes();
-        let publish = |service| {
-            (
-                format!("Service {namespace}/{service}"),
-                vec![DiffLine::Added("publishNotReadyAddresses: true".into())],
-            )
-        };
-        writes.extend(self.service_to_patch.as_ref().map(publish));
+        if let Some(service) = &self.service_to_patch {
+            let line = DiffLine::Added("publishNotReadyAddresses: true".into());
+            writes.push((format!("Service {namespace}/{service}"), vec![line]));
+        }
         let mut lines = vec![DiffLine::Added("updateStrategy.type: OnDelete".into())];
         lines.extend(diff_lines(
             &without_commands(&live.spec["template"]),
@@ -114,12 +111,13 @@ impl Cluster {
         image: &str,
     ) -> Result<Result<Conversion, AdoptionFact>, WriteError> {
         let EnsembleName { namespace, name, .. } = &live.name;
-        let maps = self.fetch_config_maps(namespace, live.references().1).await?;
-        let mut conversion =
-            match convert(live, &maps, running, image, self.assigns_uids(namespace).await) {
-                Ok(conversion) => conversion,
-                Err(refusal) => return Ok(Err(refusal)),
-            };
+        let (_, map_names) = live.references();
+        let maps = self.fetch_config_maps(namespace, map_names).await?;
+        let assigns_uids = self.assigns_uids(namespace).await;
+        let mut conversion = match convert(live, &maps, running, image, assigns_uids) {
+            Ok(conversion) => conversion,
+            Err(refusal) => return Ok(Err(refusal)),
+        };
         let service = live.pod_management().service;
         match self.publishes_unready_pods(live).await? {
             Some(publishes) => conversion.service_to_patch = (!publishes).then_some(service),
@@ -147,8 +145,8 @@ impl Cluster {
         } else {
             format!("{}-headless", live.name.name)
         };
-        Ok(Some(PodManagement { policy: "Parallel".into(), service })
-            .filter(|needed| *needed != current))
+        let needed = PodManagement { policy: "Parallel".into(), service };
+        if needed == current { Ok(None) } else { Ok(Some(needed)) }
     }
 }
 
@@ -192,9 +190,9 @@ fn convert(
         log_dir: directories.log,
     });
     facts.push(AdoptionFact::CarriedOver { names: carried_over });
-    facts.extend(
-        (!left_behind.is_empty()).then_some(AdoptionFact::LeftBehind { names: left_behind }),
-    );
+    if !left_behind.is_empty() {
+        facts.push(AdoptionFact::LeftBehind { names: left_behind });
+    }
     let selector = pod.set.selector.match_labels.clone().unwrap_or_default();
     let bundle = AdoptedBundle {
         ensemble: live.name.clone(),
@@ -230,12 +228,11 @@ fn check_server_list(
     if members == 1 {
         return Ok(first_id);
     }
-    if source
+    let enables_reconfig = source
         .settings
         .get("reconfigEnabled")
-        .is_some_and(|value| value.eq_ignore_ascii_case("true"))
-        != running.is_versioned
-    {
+        .is_some_and(|value| value.eq_ignore_ascii_case("true"));
+    if enables_reconfig != running.is_versioned {
         return Err(Refusal::ServerList.of("reconfigEnabled"));
     }
     let service = live.pod_management().service;
@@ -271,11 +268,12 @@ fn place_directories(
 ) -> Result<Option<AdoptionFact>, AdoptionFact> {
     let Directories { data, log } = &source.directories;
     // Some releases report the two in each other's place.
-    let agrees = |reported: &&Directories| {
-        [(data, log), (log, data)].contains(&(&reported.data, &reported.log))
-    };
-    if let Some(reported) = running.directories.iter().find(|reported| !agrees(reported)) {
-        return Err(Refusal::DirectoriesDiffer.of(format!("{}, {}", reported.data, reported.log)));
+    for reported in &running.directories {
+        if ![(data, log), (log, data)].contains(&(&reported.data, &reported.log)) {
+            return Err(
+                Refusal::DirectoriesDiffer.of(format!("{}, {}", reported.data, reported.log))
+            );
+        }
     }
     let image_volumes = family::traits(source.family).volumes;
     if !pod.is_on_claim(data, image_volumes) {

@@ -45,12 +45,11 @@ impl LiveDeployment {
 
     /// Returns the revision that new pods get, once the controller has seen the latest spec.
     pub fn revision(&self) -> Option<&str> {
-        self.set
-            .status
-            .as_ref()
-            .filter(|status| status.observed_generation >= self.set.metadata.generation)?
-            .update_revision
-            .as_deref()
+        let status = self.set.status.as_ref()?;
+        if status.observed_generation < self.set.metadata.generation {
+            return None;
+        }
+        status.update_revision.as_deref()
     }
 
     /// Returns the lines to commit, for the changes that aren't deployed yet.
@@ -103,7 +102,9 @@ impl Cluster {
         for name in revisions {
             all.push(self.settings_of_revision(&status.name.namespace, live, name).await?);
         }
-        all.extend(has_newest.then(|| live.settings()));
+        if has_newest {
+            all.push(live.settings());
+        }
         Ok(all
             .into_iter()
             .reduce(DeployedSettings::allowing_data_of)
@@ -155,10 +156,10 @@ impl Cluster {
         if let Some((spec, template)) = earlier.spec.as_mut().zip(template) {
             spec.template = template;
         }
-        Ok(self
-            .read_template(namespace, &earlier)
-            .await?
-            .map_or_else(|_| live.settings(), |template| template.summary()))
+        match self.read_template(namespace, &earlier).await? {
+            Ok(template) => Ok(template.summary()),
+            Err(_) => Ok(live.settings()),
+        }
     }
 
     async fn read_template(

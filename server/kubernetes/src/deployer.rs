@@ -54,10 +54,10 @@ fn argo_application(kind: &str, meta: &ObjectMeta) -> Option<Deployer> {
     };
     // An Application outside Argo CD's namespace is `NAMESPACE_NAME`. Kubernetes allows no
     // underscore in either.
-    let (namespace, name) = application
-        .split_once('_')
-        .map_or((None, application), |(namespace, name)| (Some(namespace), name));
-    Some(deployer(DeployerKind::ArgoApplication, namespace, name))
+    Some(match application.split_once('_') {
+        Some((namespace, name)) => deployer(DeployerKind::ArgoApplication, Some(namespace), name),
+        None => deployer(DeployerKind::ArgoApplication, None, application),
+    })
 }
 
 /// Returns the Application of a tracking ID. Like Argo CD, ignores an ID that was copied from
@@ -86,7 +86,9 @@ fn helm_release(meta: &ObjectMeta) -> Option<Deployer> {
 fn helm_chart(meta: &ObjectMeta) -> Option<Deployer> {
     let conventions = [("app.kubernetes.io/managed-by", "helm.sh/chart"), ("heritage", "chart")];
     conventions.into_iter().find_map(|(manager, chart)| {
-        value(&meta.labels, manager).filter(|manager| ["Helm", "Tiller"].contains(manager))?;
+        if !matches!(value(&meta.labels, manager), Some("Helm" | "Tiller")) {
+            return None;
+        }
         Some(deployer(DeployerKind::HelmChart, None, value(&meta.labels, chart)?))
     })
 }

@@ -44,7 +44,9 @@ impl Cluster {
             let is_at_risk = |meta: &ObjectMeta| {
                 deployer.kind != DeployerKind::HelmRelease || !is_kept_by_helm(meta)
             };
-            objects.extend(is_at_risk(&live.set.metadata).then(|| live.title()));
+            if is_at_risk(&live.set.metadata) {
+                objects.push(live.title());
+            }
             for (resource, name) in self.dependencies(live) {
                 let title = format!("{} {name}", resource.kind);
                 let api: Api<DynamicObject> =
@@ -112,19 +114,21 @@ impl Cluster {
 /// `helm uninstall` reads the annotation from its stored release, so one that was added by hand
 /// protects nothing. Menagerie is its manager on a StatefulSet that it has recreated.
 fn is_kept_by_helm(meta: &ObjectMeta) -> bool {
-    let is_helm =
-        |manager: &str| manager.to_ascii_lowercase().contains("helm") || manager == mark::MANAGER;
+    let policy = meta.annotations.as_ref().and_then(|annotations| annotations.get(RESOURCE_POLICY));
+    if policy.is_none_or(|policy| policy != "keep") {
+        return false;
+    }
     let entries = meta
         .managed_fields
         .iter()
         .flatten()
         .filter(|entry| entry.manager.as_deref().is_some_and(is_helm));
     let mut fields = entries.filter_map(|entry| entry.fields_v1.as_ref());
-    meta.annotations
-        .as_ref()
-        .and_then(|annotations| annotations.get(RESOURCE_POLICY))
-        .is_some_and(|policy| policy == "keep")
-        && fields.any(|fields| {
-            fields.0["f:metadata"]["f:annotations"].get(format!("f:{RESOURCE_POLICY}")).is_some()
-        })
+    fields.any(|fields| {
+        fields.0["f:metadata"]["f:annotations"].get(format!("f:{RESOURCE_POLICY}")).is_some()
+    })
+}
+
+fn is_helm(manager: &str) -> bool {
+    manager.to_ascii_lowercase().contains("helm") || manager == mark::MANAGER
 }

@@ -55,22 +55,23 @@ const LOG_FLAGS: [&str; 5] =
 /// Parses `key=value` lines. Refuses the rarer forms of Java properties: escapes, continued lines,
 /// and other separators.
 pub(super) fn parse(text: &str) -> Result<Settings, AdoptionFact> {
-    let lines = (1..)
+    let lines = (1_usize..)
         .zip(text.lines().map(str::trim))
         .filter(|(_, line)| !line.is_empty() && !line.starts_with(['#', '!']));
-    lines
-        .map(|(number, line): (usize, &str)| {
-            let entry = line
-                .split_once('=')
-                .map(|(key, value)| (key.trim().to_owned(), value.trim().to_owned()));
-            let is_plain = |(key, _): &(String, String)| {
-                !key.is_empty() && !key.contains([' ', '\t', ':']) && !line.contains('\\')
-            };
-            entry
-                .filter(is_plain)
-                .ok_or_else(|| Refusal::Unsupported.of(format!("zoo.cfg:{number}")))
-        })
-        .collect()
+    let mut settings = Settings::new();
+    for (number, line) in lines {
+        let (key, value) =
+            parse_line(line).ok_or_else(|| Refusal::Unsupported.of(format!("zoo.cfg:{number}")))?;
+        settings.insert(key.to_owned(), value.to_owned());
+    }
+    Ok(settings)
+}
+
+fn parse_line(line: &str) -> Option<(&str, &str)> {
+    let (key, value) = line.split_once('=')?;
+    let key = key.trim();
+    let is_plain = !key.is_empty() && !key.contains([' ', '\t', ':']) && !line.contains('\\');
+    is_plain.then_some((key, value.trim()))
 }
 
 /// Returns the new `zoo.cfg`, and reduces the source's flags to those that the new JVM gets.
@@ -80,7 +81,9 @@ pub(super) fn convert(pod: &OriginalPod, source: &mut Source) -> Result<String, 
         !key.starts_with("server.") && REQUIRED.iter().all(|(required, _)| required != key)
     });
     // ZooKeeper ignores this line, but Menagerie's start script wouldn't.
-    source.left_behind.extend(settings.remove(MAX_BUFFER).map(|_| format!("zoo.cfg {MAX_BUFFER}")));
+    if settings.remove(MAX_BUFFER).is_some() {
+        source.left_behind.push(format!("zoo.cfg {MAX_BUFFER}"));
+    }
     for (key, value) in convert_flags(pod, source)? {
         settings.entry(key).or_insert(value);
     }
@@ -94,9 +97,9 @@ pub(super) fn convert(pod: &OriginalPod, source: &mut Source) -> Result<String, 
     source.carried_over.extend(settings.keys().cloned());
     // As a flag it is in the cached template, from which Menagerie reports that ACLs aren't
     // checked.
-    source.jvm_flags.extend(
-        settings.remove(flags::SKIP_ACL).map(|value| format!("-Dzookeeper.skipACL={value}")),
-    );
+    if let Some(value) = settings.remove(flags::SKIP_ACL) {
+        source.jvm_flags.push(format!("-Dzookeeper.skipACL={value}"));
+    }
 
     let listed = settings.remove(WHITELIST).unwrap_or_default();
     let commands: BTreeSet<&str> = listed
@@ -105,10 +108,9 @@ pub(super) fn convert(pod: &OriginalPod, source: &mut Source) -> Result<String, 
         .filter(|word| !word.is_empty())
         .chain(["srvr", "mntr", "ruok"])
         .collect();
-    settings.insert(
-        WHITELIST.into(),
-        if commands.contains("*") { "*".into() } else { Vec::from_iter(commands).join(",") },
-    );
+    let whitelist =
+        if commands.contains("*") { "*".into() } else { Vec::from_iter(commands).join(",") };
+    settings.insert(WHITELIST.into(), whitelist);
     for (key, value) in DEFAULTS.into_iter().chain(REQUIRED) {
         settings.entry(key.into()).or_insert_with(|| value.into());
     }
@@ -159,31 +161,38 @@ fn check(
     key: &str,
     value: &str,
 ) -> Result<(), AdoptionFact> {
-    if (key.starts_with("ssl")
+    let is_about_tls = key.starts_with("ssl")
         || key.starts_with("secureClientPort")
-        || key.ends_with("portUnification"))
-        && value != "false"
-    {
+        || key.ends_with("portUnification");
+    if is_about_tls && value != "false" {
         return Err(Refusal::Tls.of(key));
     }
     let names_class = key.starts_with("authProvider.")
         || key.ends_with(".className")
         || key == "serverCnxnFactory";
     let names_file = value.starts_with('/') && key != "admin.commandURL";
-    let is_mounted = || {
-        pod.volume_at(value).is_some_and(|volume| {
-            volume.secret.is_some() || volume.config_map.is_some() || volume.projected.is_some()
-        })
-    };
+    let moves_client_port = key == "clientPort" && value != "2181";
+    let takes_probe_port =
+        key.to_ascii_lowercase().ends_with("port") && ["8081", "8082"].contains(&value);
+    let needs_foreign_class = names_class && !value.starts_with("org.apache.zookeeper.");
+    let needs_file_of_image = names_file && !is_mounted(pod, value);
     let is_unsupported = UNSUPPORTED.iter().any(|prefix| key.starts_with(prefix))
-        || key == "clientPort" && value != "2181"
-        || key.to_ascii_lowercase().ends_with("port") && ["8081", "8082"].contains(&value)
-        || names_class && !value.starts_with("org.apache.zookeeper.")
-        || names_file && !is_mounted()
+        || moves_client_port
+        || takes_probe_port
+        || needs_foreign_class
+        || needs_file_of_image
         || value.contains(['\n', '\r', '\\']);
     if is_unsupported {
         return Err(Refusal::Unsupported.of(key));
     }
-    source.needed_files.extend(names_file.then(|| value.to_owned()));
+    if names_file {
+        source.needed_files.push(value.to_owned());
+    }
     Ok(())
+}
+
+fn is_mounted(pod: &OriginalPod, path: &str) -> bool {
+    pod.volume_at(path).is_some_and(|volume| {
+        volume.secret.is_some() || volume.config_map.is_some() || volume.projected.is_some()
+    })
 }

@@ -44,27 +44,21 @@ pub(super) fn build(
     server["volumeMounts"] = json!(mounts);
     list(&mut server["volumeMounts"])
         .push(json!({"name": CONFIG_VOLUME, "mountPath": "/config", "readOnly": true}));
-    source.left_behind.extend(pod.server.lifecycle.as_ref().map(|_| "lifecycle".to_owned()));
+    if pod.server.lifecycle.is_some() {
+        source.left_behind.push("lifecycle".to_owned());
+    }
 
-    // Later members need it on storage that ignores `fsGroup`.
-    let sets_ownership =
-        |name: &str| source.family == ImageFamily::Bitnami && name == "volume-permissions";
     // An init container with a restart policy is a sidecar. The others prepared the original
     // image's files.
-    let (mut sidecars, init): (Vec<&Container>, Vec<_>) = pod
-        .spec
-        .init_containers
-        .iter()
-        .flatten()
-        .partition(|init| init.restart_policy.is_some() || sets_ownership(&init.name));
+    let (mut sidecars, init): (Vec<&Container>, Vec<_>) =
+        pod.spec.init_containers.iter().flatten().partition(|init| {
+            init.restart_policy.is_some() || sets_ownership(source.family, &init.name)
+        });
     sidecars.extend(pod.spec.containers.iter().filter(|other| other.name != pod.server.name));
     source.left_behind.extend(init.iter().map(|init| format!("initContainer {}", init.name)));
     source
         .carried_over
         .extend(sidecars.iter().map(|sidecar| format!("container {}", sidecar.name)));
-    let takes_port = |sidecar: &Container| {
-        sidecar.ports.iter().flatten().any(|port| (8080..=8082).contains(&port.container_port))
-    };
     if let Some(sidecar) =
         sidecars.iter().find(|sidecar| server["name"] == sidecar.name || takes_port(sidecar))
     {
@@ -79,20 +73,19 @@ pub(super) fn build(
             .retain(|container| sidecars.iter().any(|sidecar| container["name"] == sidecar.name));
     }
     // Its own image is as unavailable as the server's, and it needs only a shell.
-    for init in list(&mut spec["initContainers"])
-        .iter_mut()
-        .filter(|init| init["name"].as_str().is_some_and(sets_ownership))
-    {
+    for init in list(&mut spec["initContainers"]).iter_mut().filter(|init| {
+        init["name"].as_str().is_some_and(|name| sets_ownership(source.family, name))
+    }) {
         init["image"] = json!(target.image);
     }
     list(&mut spec["containers"]).insert(0, server);
-    let in_use = || {
-        sidecars
-            .iter()
-            .flat_map(|sidecar| sidecar.volume_mounts.iter().flatten())
-            .chain(mounts.iter().copied())
-    };
-    list(&mut spec["volumes"]).retain(|volume| in_use().any(|mount| volume["name"] == mount.name));
+    let in_use: Vec<&VolumeMount> = sidecars
+        .iter()
+        .flat_map(|sidecar| sidecar.volume_mounts.iter().flatten())
+        .chain(mounts)
+        .collect();
+    list(&mut spec["volumes"])
+        .retain(|volume| in_use.iter().any(|mount| volume["name"] == mount.name));
     let config = json!({"name": start_config_map(&live.name.name), "defaultMode": 0o444});
     list(&mut spec["volumes"]).push(json!({"name": CONFIG_VOLUME, "configMap": config}));
     if !target.assigns_uids {
@@ -101,17 +94,28 @@ pub(super) fn build(
     Ok(template)
 }
 
+/// Recognises the init container that later members need on storage that ignores `fsGroup`.
+fn sets_ownership(family: ImageFamily, container: &str) -> bool {
+    family == ImageFamily::Bitnami && container == "volume-permissions"
+}
+
+fn takes_port(sidecar: &Container) -> bool {
+    sidecar.ports.iter().flatten().any(|port| (8080..=8082).contains(&port.container_port))
+}
+
 fn variables(live: &LiveSet, source: &Source, target: &Target) -> Vec<Value> {
-    let own = [
+    let mut own = vec![
         ("MYID_OFFSET", target.first_id.to_string()),
         (SERVICE_VAR, live.pod_management().service),
         (flags::DATA_DIR_VAR, source.directories.data.clone()),
         (flags::LOG_DIR_VAR, source.directories.log.clone()),
         ("JVMFLAGS", source.jvm_flags.join(" ")),
     ];
-    let own =
-        own.into_iter().chain(target.has_second_round.then(|| (STATIC_LIST_VAR, "yes".to_owned())));
-    own.map(|(name, value)| json!({"name": name, "value": value}))
+    if target.has_second_round {
+        own.push((STATIC_LIST_VAR, "yes".to_owned()));
+    }
+    own.into_iter()
+        .map(|(name, value)| json!({"name": name, "value": value}))
         .chain(source.variables.iter().map(|variable| json!(variable)))
         .collect()
 }
@@ -136,26 +140,27 @@ fn kept_mounts<'a>(
     pod: &OriginalPod<'a>,
     source: &Source,
 ) -> Result<Vec<&'a VolumeMount>, AdoptionFact> {
-    let holds_any = |mount: &VolumeMount, files: &[String]| {
-        files.iter().any(|file| pod.mount_at(file) == Some(mount))
-    };
-    let is_replaced = |mount: &VolumeMount| {
-        is_within(&mount.mount_path, family::traits(source.family).config_dir)
-            || holds_any(mount, &source.script.files)
-    };
-    let kept: Vec<_> = pod
-        .mounts()
-        .filter(|mount| {
-            pod.is_claim(mount) || !is_replaced(mount) || holds_any(mount, &source.needed_files)
-        })
-        .collect();
+    let config_dir = family::traits(source.family).config_dir;
     let own_config = format!("{}/conf", source.directories.data);
-    match kept.iter().find(|mount| {
-        is_within(&mount.mount_path, "/config") || is_within(&mount.mount_path, &own_config)
-    }) {
-        Some(mount) => Err(Refusal::Unsupported.of(&mount.mount_path)),
-        None => Ok(kept),
+    let mut kept = Vec::new();
+    for mount in pod.mounts() {
+        let path = &mount.mount_path;
+        let is_replaced =
+            is_within(path, config_dir) || holds_any(pod, mount, &source.script.files);
+        let is_needed = pod.is_claim(mount) || holds_any(pod, mount, &source.needed_files);
+        if is_replaced && !is_needed {
+            continue;
+        }
+        if is_within(path, "/config") || is_within(path, &own_config) {
+            return Err(Refusal::Unsupported.of(path));
+        }
+        kept.push(mount);
     }
+    Ok(kept)
+}
+
+fn holds_any(pod: &OriginalPod, mount: &VolumeMount, files: &[String]) -> bool {
+    files.iter().any(|file| pod.mount_at(file) == Some(mount))
 }
 
 /// Names the user that the original image would have chosen, because the files on the volumes

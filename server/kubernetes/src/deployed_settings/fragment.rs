@@ -26,6 +26,17 @@ struct Chart {
     variables: Option<&'static str>,
 }
 
+impl Chart {
+    fn can_set(&self, place: &Place) -> bool {
+        match place {
+            Place::Variable(name) | Place::Word(name) => {
+                self.variables.is_some() || self.values.iter().any(|(variable, _)| variable == name)
+            }
+            Place::File => true,
+        }
+    }
+}
+
 const BITNAMI: Chart = Chart {
     values: &[
         ("ZOO_TICK_TIME", "tickTime"),
@@ -66,15 +77,12 @@ pub(super) fn find_unsupported(
 ) -> Vec<String> {
     let chart = recognize(set, template.family);
     let deployed = template.summary().values;
-    let lacks_value = |change: &&SettingChange| match template.place(change.key) {
-        Place::Variable(name) | Place::Word(name) => {
-            chart.variables.is_none() && chart.values.iter().all(|(variable, _)| *variable != name)
-        }
-        Place::File => false,
-    };
     let pending =
         changes.iter().filter(|change| !change.is_applied(&deployed, SettingsSource::Deployer));
-    pending.filter(lacks_value).map(|change| change.key.key().to_owned()).collect()
+    pending
+        .filter(|change| !chart.can_set(&template.place(change.key)))
+        .map(|change| change.key.key().to_owned())
+        .collect()
 }
 
 pub(super) fn render(
@@ -101,7 +109,10 @@ pub(super) fn render(
             .map(|(name, changed)| (name.clone(), join_words(template, &name, changed))),
     );
     let mut lines = to_yaml(recognize(set, template.family), variables);
-    lines.extend((!file.is_empty()).then(|| format!("# {FILE}")).into_iter().chain(file));
+    if !file.is_empty() {
+        lines.push(format!("# {FILE}"));
+        lines.extend(file);
+    }
     lines
 }
 
@@ -125,13 +136,7 @@ fn join_words<'a>(
     mut settings: BTreeMap<SettingKey, &'a str>,
 ) -> String {
     let mut words = template.others.get(name).cloned().unwrap_or_default();
-    let is_public = |word: &String| {
-        is_tuning(word)
-            || flags::parse_heap(word).is_some()
-            || word.ends_with("=true")
-            || word.ends_with("=false")
-    };
-    if words.iter().all(is_public) {
+    if words.iter().all(|word| is_public(word)) {
         for (key, (_, value)) in template
             .found
             .iter()
@@ -142,11 +147,18 @@ fn join_words<'a>(
     } else {
         words = vec![CURRENT_VALUE.into()];
     }
-    let word_name = |key: SettingKey| match flag_name(key) {
-        Some(flag) if name != EXTRA_CONFIG_VAR => flag,
-        _ => key.key().into(),
-    };
-    words.extend(settings.into_iter().map(|(key, value)| format!("{}={value}", word_name(key))));
+    for (key, value) in settings {
+        let word_name = match flag_name(key) {
+            Some(flag) if name != EXTRA_CONFIG_VAR => flag,
+            _ => key.key().into(),
+        };
+        words.push(format!("{word_name}={value}"));
+    }
+
+    fn is_public(word: &str) -> bool {
+        let is_switch = word.ends_with("=true") || word.ends_with("=false");
+        is_switch || is_tuning(word) || flags::parse_heap(word).is_some()
+    }
     words.join(" ")
 }
 

@@ -54,11 +54,6 @@ impl<'a> OriginalPod<'a> {
 
     /// Returns the server's variables, with the values from ConfigMaps filled in.
     pub fn variables(&self) -> Result<BTreeMap<String, EnvVar>, AdoptionFact> {
-        let literal = |name: String, value: &String| EnvVar {
-            name,
-            value: Some(value.clone()),
-            value_from: None,
-        };
         let mut variables = Vec::new();
         for source in self.server.env_from.iter().flatten() {
             let map = source.config_map_ref.as_ref().and_then(|map| self.maps.get(&map.name));
@@ -72,12 +67,10 @@ impl<'a> OriginalPod<'a> {
             let key =
                 variable.value_from.as_ref().and_then(|source| source.config_map_key_ref.as_ref());
             let value = key.and_then(|key| self.maps.get(&key.name)?.get(&key.key));
-            variables.push(
-                value.map_or_else(
-                    || variable.clone(),
-                    |value| literal(variable.name.clone(), value),
-                ),
-            );
+            variables.push(match value {
+                Some(value) => literal(variable.name.clone(), value),
+                None => variable.clone(),
+            });
         }
         Ok(variables.into_iter().map(|variable| (variable.name.clone(), variable)).collect())
     }
@@ -102,12 +95,11 @@ impl<'a> OriginalPod<'a> {
     /// Returns whether a directory is on a member's own claim. A volume that the image declares
     /// hides mounts further up.
     pub fn is_on_claim(&self, directory: &str, image_volumes: &[&str]) -> bool {
-        self.mount_at(directory).is_some_and(|mount| {
-            self.is_claim(mount)
-                && image_volumes.iter().all(|volume| {
-                    !is_within(directory, volume) || is_within(&mount.mount_path, volume)
-                })
-        })
+        let Some(mount) = self.mount_at(directory) else { return false };
+        let is_hidden = image_volumes
+            .iter()
+            .any(|volume| is_within(directory, volume) && !is_within(&mount.mount_path, volume));
+        self.is_claim(mount) && !is_hidden
     }
 
     pub fn is_claim(&self, mount: &VolumeMount) -> bool {
@@ -147,6 +139,10 @@ impl<'a> OriginalPod<'a> {
         };
         Ok(text.map(String::as_str))
     }
+}
+
+fn literal(name: String, value: &str) -> EnvVar {
+    EnvVar { name, value: Some(value.to_owned()), value_from: None }
 }
 
 fn sub_path(mount: &VolumeMount) -> &str {

@@ -38,14 +38,8 @@ impl Script {
     pub fn read(pod: &OriginalPod, traits: &Traits) -> Self {
         let mut words = Vec::new();
         let mut files = Vec::new();
-        for word in pod
-            .server
-            .command
-            .iter()
-            .chain(&pod.server.args)
-            .flatten()
-            .flat_map(|argument| split_words(argument))
-        {
+        let arguments = pod.server.command.iter().chain(&pod.server.args).flatten();
+        for word in arguments.flat_map(|argument| split_words(argument)) {
             match pod.file(&word) {
                 _ if files.contains(&word) => {}
                 Ok(Some(text)) if !word.ends_with(".cfg") => {
@@ -63,26 +57,24 @@ impl Script {
     /// Fails with the first word that isn't understood. `paths` are the files and directories that
     /// the script may name.
     pub fn check(&self, traits: &Traits, paths: &[&str]) -> Result<(), AdoptionFact> {
-        let starts_server =
-            |word: &str| traits.entrypoints.contains(&word) || traits.scripts.contains(&word);
-        let is_known = |word: &str| {
-            starts_server(word)
-                || [&IDENTITY_VARS[..], &HARMLESS_PATHS, paths]
-                    .iter()
-                    .any(|known| known.contains(&word))
-        };
-        if let Some(word) =
-            self.words.iter().find(|word| !is_known(word) && may_configure(word, traits))
-        {
-            return Err(Refusal::Script.of(word));
+        for word in self.words.iter().map(String::as_str) {
+            let is_harmless = IDENTITY_VARS.contains(&word) || HARMLESS_PATHS.contains(&word);
+            let is_known = is_harmless || paths.contains(&word) || starts_server(word, traits);
+            if !is_known && may_configure(word, traits) {
+                return Err(Refusal::Script.of(word));
+            }
         }
         match self.words.first() {
-            Some(first) if !self.words.iter().any(|word| starts_server(word)) => {
+            Some(first) if !self.words.iter().any(|word| starts_server(word, traits)) => {
                 Err(Refusal::Script.of(first))
             }
             _ => Ok(()),
         }
     }
+}
+
+fn starts_server(word: &str, traits: &Traits) -> bool {
+    traits.entrypoints.contains(&word) || traits.scripts.contains(&word)
 }
 
 fn may_configure(word: &str, traits: &Traits) -> bool {
