@@ -68,7 +68,10 @@ pub struct LiveSecurity {
 /// Reads the configuration of a template or pod. Returns `None` if it is unreadable.
 pub(crate) fn from_metadata(meta: Option<&ObjectMeta>) -> Option<Security> {
     let annotation = meta.and_then(|meta| meta.annotations.as_ref()?.get(mark::SECURITY));
-    annotation.map_or_else(|| Some(Security::default()), |text| serde_json::from_str(text).ok())
+    match annotation {
+        Some(text) => serde_json::from_str(text).ok(),
+        None => Some(Security::default()),
+    }
 }
 
 impl LiveSecurity {
@@ -107,20 +110,20 @@ impl LiveSecurity {
             .iter()
             .chain(sasl_signs)
             .find(|sign| texts.iter().any(|text| text.contains(**sign)));
-        let mut facts = Vec::from_iter(foreign.map(|sign| SecurityFact::ConfiguredElsewhere {
-            setting: sign.trim_end_matches('.').into(),
-        }));
-        facts.extend(
-            add_launcher(self.file(SCRIPT_KEY))
-                .is_none()
-                .then_some(SecurityFact::StartScriptUnknown),
-        );
+        let mut facts = Vec::new();
+        if let Some(sign) = foreign {
+            facts.push(SecurityFact::ConfiguredElsewhere {
+                setting: sign.trim_end_matches('.').into(),
+            });
+        }
+        if add_launcher(self.file(SCRIPT_KEY)).is_none() {
+            facts.push(SecurityFact::StartScriptUnknown);
+        }
         let opens_port = target.tls.is_some()
             && self.security.as_ref().is_some_and(|current| current.tls.is_none());
-        facts.extend(
-            (opens_port && mark::is_adopted(&self.set.metadata))
-                .then_some(SecurityFact::ForeignPolicy),
-        );
+        if opens_port && mark::is_adopted(&self.set.metadata) {
+            facts.push(SecurityFact::ForeignPolicy);
+        }
         facts
     }
 
@@ -166,17 +169,17 @@ impl LiveSecurity {
 
 fn launcher_diff(script: &str) -> Vec<DiffLine> {
     let patched = add_launcher(script).unwrap_or_default();
-    let only_in = |text: &str, other: &str| -> Vec<String> {
-        text.lines()
-            .filter(|line| !other.lines().any(|other| other == *line))
-            .map(|line| format!("{SCRIPT_KEY}: {}", line.trim()))
-            .collect()
-    };
-    let removed = only_in(script, &patched).into_iter().map(DiffLine::Removed);
+    let removed = lines_only_in(script, &patched).map(DiffLine::Removed);
     let classes = template::CLASSES.iter().map(|(name, ..)| format!("{name}.class, {name}.java"));
-    removed
-        .chain(only_in(&patched, script).into_iter().chain(classes).map(DiffLine::Added))
-        .collect()
+    let added = lines_only_in(&patched, script).chain(classes).map(DiffLine::Added);
+    removed.chain(added).collect()
+}
+
+fn lines_only_in(script: &str, other: &str) -> impl Iterator<Item = String> {
+    script
+        .lines()
+        .filter(|line| !other.lines().any(|other| other == *line))
+        .map(|line| format!("{SCRIPT_KEY}: {}", line.trim()))
 }
 
 impl Cluster {
@@ -230,11 +233,10 @@ impl Cluster {
     async fn write_launcher(&self, live: &LiveSecurity, dry_run: bool) -> Result<(), WriteError> {
         let name = live.parent.config_map_name();
         let object = format!("ConfigMap {name}");
-        let unknown = || WriteError::Refused {
-            object: object.clone(),
-            message: format!("{SCRIPT_KEY} starts the server in an unknown way"),
+        let Some(script) = add_launcher(live.file(SCRIPT_KEY)) else {
+            let message = format!("{SCRIPT_KEY} starts the server in an unknown way");
+            return Err(WriteError::Refused { object, message });
         };
-        let script = add_launcher(live.file(SCRIPT_KEY)).ok_or_else(unknown)?;
         let mut patch = json!({
             "metadata": {"resourceVersion": live.config_map.metadata.resource_version},
             "data": {SCRIPT_KEY: script},

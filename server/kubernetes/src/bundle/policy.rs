@@ -24,34 +24,39 @@ pub(super) enum PollSource {
 }
 
 pub(super) fn body(bundle: &Bundle, poller: &PollSource) -> Value {
-    let members = || json!({"podSelector": {"matchLabels": bundle.selector()}});
-    let ports = |ports: &[u16]| -> Vec<Value> {
-        ports.iter().map(|port| json!({"protocol": "TCP", "port": port})).collect()
-    };
+    let members = json!({"podSelector": {"matchLabels": bundle.selector()}});
     let admin_rule = match poller {
         PollSource::Namespace(namespace) => {
             let menagerie = json!({
                 "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": namespace}},
             });
-            json!({"ports": ports(&[8080]), "from": [members(), menagerie]})
+            json!({"ports": ports(&[8080]), "from": [members, menagerie]})
         }
-        PollSource::PortForward => json!({"ports": ports(&[8080]), "from": [members()]}),
+        PollSource::PortForward => json!({"ports": ports(&[8080]), "from": [members]}),
         PollSource::Anywhere => json!({"ports": ports(&[8080])}),
     };
-    let tls = bundle.spec.security.tls.as_ref().map(|_| TLS_PORT);
-    let metrics = (metrics_switch(&bundle.spec.settings) == Some(true)).then_some(METRICS_PORT);
-    let open: Vec<u16> = [2181].into_iter().chain(tls).chain(metrics).collect();
+    let mut open = vec![2181];
+    if bundle.spec.security.tls.is_some() {
+        open.push(TLS_PORT);
+    }
+    if metrics_switch(&bundle.spec.settings) == Some(true) {
+        open.push(METRICS_PORT);
+    }
     json!({
         "spec": {
             "podSelector": {"matchLabels": bundle.selector()},
             "policyTypes": ["Ingress"],
             "ingress": [
                 {"ports": ports(&open)},
-                {"ports": ports(&[2888, 3888]), "from": [members()]},
+                {"ports": ports(&[2888, 3888]), "from": [members]},
                 admin_rule,
             ],
         },
     })
+}
+
+fn ports(ports: &[u16]) -> Vec<Value> {
+    ports.iter().map(|port| json!({"protocol": "TCP", "port": port})).collect()
 }
 
 #[cfg(test)]

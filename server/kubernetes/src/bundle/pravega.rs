@@ -27,9 +27,15 @@ pub(super) fn body(bundle: &Bundle<'_>) -> Value {
         "replicas": spec.members,
         "image": {"repository": repository, "tag": tag, "pullPolicy": "IfNotPresent"},
         "pod": {
-            "resources": {"requests": {"cpu": spec.cpu, "memory": spec.memory}, "limits": {"memory": spec.memory}},
+            "resources": {
+                "requests": {"cpu": spec.cpu, "memory": spec.memory},
+                "limits": {"memory": spec.memory},
+            },
             // Read by ZooKeeper's own start script (zkEnv.sh), in MiB.
-            "env": [{"name": "ZK_SERVER_HEAP", "value": spec.heap_mb.to_string()}, {"name": "SERVER_JVMFLAGS", "value": JVM_FLAGS}],
+            "env": [
+                {"name": "ZK_SERVER_HEAP", "value": spec.heap_mb.to_string()},
+                {"name": "SERVER_JVMFLAGS", "value": JVM_FLAGS},
+            ],
             "terminationGracePeriodSeconds": GRACE_S,
         },
     }});

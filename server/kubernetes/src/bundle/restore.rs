@@ -50,10 +50,8 @@ impl Cluster {
         let script = script.ok_or_else(|| {
             refused(name, "its start.sh was changed in a way that Menagerie doesn't understand")
         })?;
-        if value(&map, RESTORED_KEY)
-            .and_then(|last| last.parse().ok())
-            .is_some_and(|last: i64| last >= id)
-        {
+        let last_restore = value(&map, RESTORED_KEY).and_then(|last| last.parse::<i64>().ok());
+        if last_restore.is_some_and(|last| last >= id) {
             return Err(refused(name, "it records a later restore"));
         }
         let data = json!({
@@ -138,10 +136,14 @@ fn refused(name: &EnsembleName, message: &str) -> WriteError {
 }
 
 fn add_source_line(script: &str) -> Option<String> {
+    if script.matches(FIRST_WRITE).count() != 1 {
+        return None;
+    }
     let both = format!("{SOURCE_SCRIPT}{FIRST_WRITE}");
-    (script.matches(FIRST_WRITE).count() == 1).then(|| {
-        if script.contains(&both) { script.to_owned() } else { script.replace(FIRST_WRITE, &both) }
-    })
+    if script.contains(&both) {
+        return Some(script.to_owned());
+    }
+    Some(script.replace(FIRST_WRITE, &both))
 }
 
 /// The files of one restore on one member's volumes.
@@ -166,18 +168,15 @@ pub enum LoadResult {
 impl StagedFiles {
     /// Returns whether the member waits for this restore.
     pub async fn is_held(&self) -> io::Result<bool> {
-        Ok(self.run("cat /dev/shm/held 2>/dev/null || true", &[], None).await?.trim()
-            == self.id.to_string())
+        let held = self.run("cat /dev/shm/held 2>/dev/null || true", &[], None).await?;
+        Ok(held.trim() == self.id.to_string())
     }
 
     /// Returns the highest epoch that the member has promised to a leader, or 0.
     pub async fn accepted_epoch(&self) -> io::Result<u32> {
-        Ok(self
-            .run(r#"cat "$data/version-2/acceptedEpoch" 2>/dev/null || true"#, &[], None)
-            .await?
-            .trim()
-            .parse()
-            .unwrap_or(0))
+        let script = r#"cat "$data/version-2/acceptedEpoch" 2>/dev/null || true"#;
+        let epoch = self.run(script, &[], None).await?;
+        Ok(epoch.trim().parse().unwrap_or(0))
     }
 
     /// Removes the staged files of this and earlier attempts.
@@ -213,14 +212,12 @@ impl StagedFiles {
         version: u64,
         are_voters: &[bool],
     ) -> io::Result<()> {
-        let found =
-            self.run(r#"cd "$data/restore-$id" && sha256sum snapshot.* && cd "$log/restore-$id" && sha256sum log.*"#, &[], None).await?;
-        let sorted = |text| {
-            let mut lines: Vec<&str> = str::lines(text).collect();
-            lines.sort_unstable();
-            lines
-        };
-        if sorted(&found) != sorted(checksums) {
+        let script = concat!(
+            r#"cd "$data/restore-$id" && sha256sum snapshot.* && "#,
+            r#"cd "$log/restore-$id" && sha256sum log.*"#
+        );
+        let found = self.run(script, &[], None).await?;
+        if sorted_lines(&found) != sorted_lines(checksums) {
             return Err(io::Error::other(format!(
                 "the files in {} have other checksums",
                 self.container.pod
@@ -237,11 +234,9 @@ impl StagedFiles {
     /// Loads the files in the member's container, with its image, heap and settings.
     pub async fn load(&self) -> io::Result<LoadResult> {
         let size = LOAD_CHECK.len().to_string();
-        Ok(parse_load_result(
-            &self
-                .run_within(LOAD_TIMEOUT, include_str!("load_check.sh"), &[&size], Some(LOAD_CHECK))
-                .await?,
-        ))
+        let script = include_str!("load_check.sh");
+        let output = self.run_within(LOAD_TIMEOUT, script, &[&size], Some(LOAD_CHECK)).await?;
+        Ok(parse_load_result(&output))
     }
 
     /// Removes the data that the member had before this restore.
@@ -275,34 +270,41 @@ impl StagedFiles {
             arguments,
         ]
         .concat();
-        Ok(String::from_utf8_lossy(
-            &self.container.run_within(limit, &command, input, MAX_OUTPUT_BYTES).await?,
-        )
-        .into_owned())
+        let output = self.container.run_within(limit, &command, input, MAX_OUTPUT_BYTES).await?;
+        Ok(String::from_utf8_lossy(&output).into_owned())
     }
+}
+
+fn sorted_lines(text: &str) -> Vec<&str> {
+    let mut lines: Vec<&str> = text.lines().collect();
+    lines.sort_unstable();
+    lines
 }
 
 /// The JVM and its agents may print lines of their own, before and after the result.
 fn parse_load_result(output: &str) -> LoadResult {
-    let loaded = |line: &str| {
-        let (zxid, znodes) = line.strip_prefix("loaded ")?.split_once(' ')?;
-        Some(LoadResult::Loaded { zxid: Zxid(zxid.parse().ok()?), znodes: znodes.parse().ok()? })
-    };
-    if let Some(result) = output.lines().find_map(loaded) {
+    if let Some(result) = output.lines().find_map(parse_loaded) {
         return result;
     }
-    let message = output.lines().find_map(|line| line.strip_prefix("refused ")).map_or_else(
-        || {
-            // The JVM repeats its options, which may hold passwords.
-            let lines: Vec<&str> = output
-                .lines()
-                .filter(|line| !line.trim().is_empty() && !line.contains("Picked up "))
-                .collect();
-            lines[lines.len().saturating_sub(3)..].join("; ")
-        },
-        str::to_owned,
-    );
+    let message = match output.lines().find_map(|line| line.strip_prefix("refused ")) {
+        Some(message) => message.to_owned(),
+        None => last_lines(output),
+    };
     LoadResult::Refused(message.chars().take(MAX_MESSAGE_CHARS).collect())
+}
+
+fn parse_loaded(line: &str) -> Option<LoadResult> {
+    let (zxid, znodes) = line.strip_prefix("loaded ")?.split_once(' ')?;
+    Some(LoadResult::Loaded { zxid: Zxid(zxid.parse().ok()?), znodes: znodes.parse().ok()? })
+}
+
+fn last_lines(output: &str) -> String {
+    // The JVM repeats its options, which may hold passwords.
+    let lines: Vec<&str> = output
+        .lines()
+        .filter(|line| !line.trim().is_empty() && !line.contains("Picked up "))
+        .collect();
+    lines[lines.len().saturating_sub(3)..].join("; ")
 }
 
 /// `report` has the free blocks and their size for both directories, and then their devices.

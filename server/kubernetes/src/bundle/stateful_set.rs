@@ -23,7 +23,10 @@ pub(super) fn body(bundle: &Bundle, assigns_uids: bool) -> Value {
         "replicas": spec.replicas(),
         "podManagementPolicy": "Parallel",
         // Scaling down never deletes data, whatever the deletion policy.
-        "persistentVolumeClaimRetentionPolicy": {"whenDeleted": spec.volumes.reclaim_policy(), "whenScaled": "Retain"},
+        "persistentVolumeClaimRetentionPolicy": {
+            "whenDeleted": spec.volumes.reclaim_policy(),
+            "whenScaled": "Retain",
+        },
         // A rolling update goes by ordinal and ignores the leader. With `OnDelete`, Menagerie
         // restarts followers first and the leader last.
         "updateStrategy": {"type": "OnDelete"},
@@ -37,7 +40,10 @@ pub(super) fn body(bundle: &Bundle, assigns_uids: bool) -> Value {
                 "securityContext": security_context(assigns_uids),
                 "affinity": anti_affinity(bundle),
                 "containers": [container(bundle)],
-                "volumes": [{"name": "config", "configMap": {"name": bundle.config_map_name(), "defaultMode": 0o444}}],
+                "volumes": [{
+                    "name": "config",
+                    "configMap": {"name": bundle.config_map_name(), "defaultMode": 0o444},
+                }],
             },
         },
         "volumeClaimTemplates": [claim_template(bundle)],
@@ -89,6 +95,7 @@ pub(crate) fn server_container(
     members: u16,
     heap_mb: u32,
 ) -> Value {
+    let super_digest = json!({"name": mark::super_secret(&ensemble.name), "key": DIGEST_KEY});
     json!({
         "name": "zookeeper",
         "image": image,
@@ -99,7 +106,7 @@ pub(crate) fn server_container(
             {"name": "NAMESPACE", "value": ensemble.namespace},
             {"name": "INITIAL_SIZE", "value": members.to_string()},
             {"name": HEAP_MB_VAR, "value": heap_mb.to_string()},
-            {"name": "SUPER_DIGEST", "valueFrom": {"secretKeyRef": {"name": mark::super_secret(&ensemble.name), "key": DIGEST_KEY}}},
+            {"name": "SUPER_DIGEST", "valueFrom": {"secretKeyRef": super_digest}},
         ],
         "ports": [
             {"name": "client", "containerPort": 2181},

@@ -8,7 +8,7 @@ use kube::{
     Api,
     api::{ApiResource, Patch},
 };
-use menagerie_model::{EnsembleName, ensemble::security::CertificateSource};
+use menagerie_model::ensemble::security::CertificateSource;
 use rand::RngExt;
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa,
@@ -46,25 +46,12 @@ pub(super) fn issue(
     ca_key: &KeyPair,
     member_key: &KeyPair,
 ) -> Result<Value, rcgen::Error> {
-    let now = parent.now.to_datetime();
-    let params = |common_name: &str, names: Vec<String>, lifetime: Duration| {
-        let mut params = CertificateParams::new(names)?;
-        params.distinguished_name = DistinguishedName::new();
-        params
-            .distinguished_name
-            .push(DnType::OrganizationalUnitName, parent.ensemble.namespace.as_str());
-        params.distinguished_name.push(DnType::CommonName, common_name);
-        // By default it follows from the key, and would repeat.
-        params.serial_number = Some(rand::rng().random::<u64>().into());
-        params.not_before = now - BACKDATING;
-        params.not_after = now + lifetime;
-        Ok::<_, rcgen::Error>(params)
-    };
-    let mut ca = params(&format!("{} CA", parent.ensemble.name), Vec::new(), CA_LIFETIME)?;
+    let mut ca = params(parent, &format!("{} CA", parent.ensemble.name), Vec::new(), CA_LIFETIME)?;
     ca.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     ca.key_usages = vec![KeyUsagePurpose::KeyCertSign];
     // `localhost` is for port-forwards.
     let mut member = params(
+        parent,
         &parent.ensemble.name,
         [parent.dns_names(), vec!["localhost".into()]].concat(),
         MEMBER_LIFETIME,
@@ -79,13 +66,34 @@ pub(super) fn issue(
     Ok(json!({"ca.crt": ca_certificate.pem(), "tls.crt": member_certificate.pem()}))
 }
 
+fn params(
+    parent: &Parent,
+    common_name: &str,
+    names: Vec<String>,
+    lifetime: Duration,
+) -> Result<CertificateParams, rcgen::Error> {
+    let now = parent.now.to_datetime();
+    let mut params = CertificateParams::new(names)?;
+    params.distinguished_name = DistinguishedName::new();
+    params
+        .distinguished_name
+        .push(DnType::OrganizationalUnitName, parent.ensemble.namespace.as_str());
+    params.distinguished_name.push(DnType::CommonName, common_name);
+    // By default it follows from the key, and would repeat.
+    params.serial_number = Some(rand::rng().random::<u64>().into());
+    params.not_before = now - BACKDATING;
+    params.not_after = now + lifetime;
+    Ok(params)
+}
+
 impl Cluster {
     pub(super) async fn create_authority(
         &self,
         parent: &Parent,
         dry_run: bool,
     ) -> Result<(), WriteError> {
-        for name in key_secrets(&parent.ensemble) {
+        let ensemble = &parent.ensemble.name;
+        for name in [ca_key_secret(ensemble), member_key_secret(ensemble)] {
             let key = KeyPair::generate().map_err(|error| refused(&name, &error))?;
             let body = json!({"immutable": true, "stringData": {"tls.key": key.serialize_pem()}});
             self.create_owned(parent, &ApiResource::erase::<Secret>(&()), &name, body, dry_run)
@@ -107,16 +115,13 @@ impl Cluster {
 
     async fn write_certificates(&self, parent: &Parent) -> Result<(), WriteError> {
         let ensemble = &parent.ensemble;
-        let read_key = async |secret: String| {
-            let text = self.read_secret_key(&ensemble.namespace, &secret, "tls.key").await?;
-            KeyPair::from_pem(text.expose_secret()).map_err(|error| refused(&secret, &error))
-        };
-        let [ca_secret, member_secret] = key_secrets(ensemble);
-        let ca_key = read_key(ca_secret.clone()).await?;
-        let member_key = read_key(member_secret).await?;
-        let body = json!({
-            "data": issue(parent, &ca_key, &member_key).map_err(|error| refused(&ca_secret, &error))?,
-        });
+        let ca_secret = ca_key_secret(&ensemble.name);
+        let ca_key = self.read_key_pair(&ensemble.namespace, &ca_secret).await?;
+        let member_key =
+            self.read_key_pair(&ensemble.namespace, &member_key_secret(&ensemble.name)).await?;
+        let certificates =
+            issue(parent, &ca_key, &member_key).map_err(|error| refused(&ca_secret, &error))?;
+        let body = json!({"data": certificates});
         let name = CertificateSource::Menagerie.object_name(&ensemble.name);
         self.create_owned(
             parent,
@@ -134,10 +139,11 @@ impl Cluster {
         .await
         .map(drop)
     }
-}
 
-fn key_secrets(ensemble: &EnsembleName) -> [String; 2] {
-    [ca_key_secret(&ensemble.name), member_key_secret(&ensemble.name)]
+    async fn read_key_pair(&self, namespace: &str, secret: &str) -> Result<KeyPair, WriteError> {
+        let text = self.read_secret_key(namespace, secret, "tls.key").await?;
+        KeyPair::from_pem(text.expose_secret()).map_err(|error| refused(secret, &error))
+    }
 }
 
 fn refused(secret: &str, error: &rcgen::Error) -> WriteError {

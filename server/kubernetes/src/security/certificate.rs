@@ -79,27 +79,31 @@ impl Cluster {
         match source {
             CertificateSource::Menagerie => Ok(None),
             CertificateSource::Issuer(_) | CertificateSource::ClusterIssuer(_) => {
-                Ok((!self.serves(&certificate_resource()).await?)
-                    .then_some(SecurityFact::NoCertManager))
+                let has_cert_manager = self.serves(&certificate_resource()).await?;
+                if has_cert_manager { Ok(None) } else { Ok(Some(SecurityFact::NoCertManager)) }
             }
             CertificateSource::Secret(secret) => {
                 let files = self.certificate_files(name, source).await?;
                 let hosts =
                     [tls_service(&name.name), format!("{}-0.{headless_service}", name.name)];
                 let hosts = hosts.map(|host| format!("{host}.{}.svc", name.namespace));
-                Ok(
-                    match files
-                        .ok_or(CertificateProblem::NoSecret)
-                        .and_then(|files| check(&files, now))
-                    {
-                        Ok(leaf) => Some(missing_names(&leaf, hosts))
-                            .filter(|names| !names.is_empty())
-                            .map(|names| SecurityFact::NamesMissing { names }),
-                        Err(problem) => {
-                            Some(SecurityFact::Certificate { secret: secret.clone(), problem })
-                        }
-                    },
-                )
+                let checked =
+                    files.ok_or(CertificateProblem::NoSecret).and_then(|files| check(&files, now));
+                let leaf = match checked {
+                    Ok(leaf) => leaf,
+                    Err(problem) => {
+                        return Ok(Some(SecurityFact::Certificate {
+                            secret: secret.clone(),
+                            problem,
+                        }));
+                    }
+                };
+                let names = missing_names(&leaf, hosts);
+                if names.is_empty() {
+                    Ok(None)
+                } else {
+                    Ok(Some(SecurityFact::NamesMissing { names }))
+                }
             }
         }
     }
@@ -144,13 +148,12 @@ impl Cluster {
             .as_array()
             .map(Vec::as_slice)
             .unwrap_or_default();
-        let find = |kind| {
-            conditions
+        let message = ["Issuing", "Ready"].into_iter().find_map(|kind| {
+            let failed = conditions
                 .iter()
-                .find(|condition| condition["type"] == kind && condition["status"] == "False")
-        };
-        let message =
-            ["Issuing", "Ready"].into_iter().find_map(|kind| find(kind)?["message"].as_str());
+                .find(|condition| condition["type"] == kind && condition["status"] == "False")?;
+            failed["message"].as_str()
+        });
         Ok(message.map(|message| message.chars().take(MAX_CONDITION_CHARS).collect()))
     }
 
@@ -236,8 +239,6 @@ fn certificates(
 }
 
 fn validity(certificate: &CertificateDer<'_>) -> Option<Validity> {
-    let to_timestamp =
-        |time: Time| Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?));
     let validity = Certificate::from_der(certificate).ok()?.tbs_certificate().validity().to_owned();
     Some(Validity {
         from: to_timestamp(validity.not_before)?,
@@ -245,15 +246,20 @@ fn validity(certificate: &CertificateDer<'_>) -> Option<Validity> {
     })
 }
 
+fn to_timestamp(time: Time) -> Option<Timestamp> {
+    Some(Timestamp::from_ms(time.to_unix_duration().as_millis().try_into().ok()?))
+}
+
 fn missing_names(
     leaf: &CertificateDer<'_>,
     hosts: impl IntoIterator<Item = String>,
 ) -> Vec<String> {
-    let is_named = |host: &str| {
-        let parsed = ParsedCertificate::try_from(leaf).ok().zip(ServerName::try_from(host).ok());
-        parsed.is_some_and(|(certificate, name)| verify_server_name(&certificate, &name).is_ok())
-    };
-    hosts.into_iter().filter(|host| !is_named(host)).collect()
+    hosts.into_iter().filter(|host| !is_named(leaf, host)).collect()
+}
+
+fn is_named(leaf: &CertificateDer<'_>, host: &str) -> bool {
+    let Ok(certificate) = ParsedCertificate::try_from(leaf) else { return false };
+    ServerName::try_from(host).is_ok_and(|name| verify_server_name(&certificate, &name).is_ok())
 }
 
 #[cfg(test)]

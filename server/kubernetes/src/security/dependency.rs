@@ -61,17 +61,13 @@ impl Parent {
     pub(super) fn dns_names(&self) -> Vec<String> {
         let namespace = &self.ensemble.namespace;
         let service = tls_service(&self.ensemble.name);
-        let short = [service.clone(), format!("{service}.{namespace}")];
-        let qualified = [service, format!("*.{}", self.headless_service)]
-            .map(|name| format!("{name}.{namespace}.svc"));
-        short
-            .into_iter()
-            .chain(
-                qualified
-                    .into_iter()
-                    .flat_map(|name| [format!("{name}.{}", self.certificates.domain), name]),
-            )
-            .collect()
+        let mut names = vec![service.clone(), format!("{service}.{namespace}")];
+        for host in [service, format!("*.{}", self.headless_service)] {
+            let qualified = format!("{host}.{namespace}.svc");
+            names.push(format!("{qualified}.{}", self.certificates.domain));
+            names.push(qualified);
+        }
+        names
     }
 
     /// Returns one of the [`Self::dns_names`] that fits into a common name, without which Vault's
@@ -96,7 +92,9 @@ impl Dependency {
                 .map(|(user, generation)| Self::UserPassword(user.to_owned(), generation)),
         );
         all.extend(security.trusted_sources().cloned().map(Self::Certificate));
-        all.extend(security.tls.as_ref().map(|_| Self::TlsService));
+        if security.tls.is_some() {
+            all.push(Self::TlsService);
+        }
         all
     }
 
@@ -180,7 +178,9 @@ impl Dependency {
                     "subject": {"organizations": ["ZooKeeper"]},
                     "commonName": parent.common_name(),
                     "dnsNames": parent.dns_names(),
-                    "usages": ["digital signature", "key encipherment", "server auth", "client auth"],
+                    "usages": [
+                        "digital signature", "key encipherment", "server auth", "client auth",
+                    ],
                 }})
             }
             Self::TlsService => {
@@ -202,19 +202,14 @@ impl Dependency {
     pub fn describe(&self, parent: &Parent) -> Vec<(String, Vec<DiffLine>)> {
         let is_generated =
             self.is_password() || *self == Self::Certificate(CertificateSource::Menagerie);
-        let lines = || {
-            yaml_lines(&if is_generated {
-                json!({"data": "(generated)"})
-            } else {
-                self.body(parent)
-            })
-        };
-        let objects = self.objects(&parent.ensemble.name).into_iter();
+        let mut objects = Vec::new();
+        for (resource, name) in self.objects(&parent.ensemble.name) {
+            let body =
+                if is_generated { json!({"data": "(generated)"}) } else { self.body(parent) };
+            let title = format!("{} {}/{name}", resource.kind, parent.ensemble.namespace);
+            objects.push((title, yaml_lines(&body)));
+        }
         objects
-            .map(|(resource, name)| {
-                (format!("{} {}/{name}", resource.kind, parent.ensemble.namespace), lines())
-            })
-            .collect()
     }
 }
 

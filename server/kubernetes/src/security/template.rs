@@ -92,23 +92,19 @@ fn variables(ensemble: &str, security: &Security) -> Vec<Value> {
     let [launcher, directory, settings_name, member, other_digest, has_tenants] = VARIABLES;
     let settings: String =
         settings(security).iter().flat_map(|line| [line.as_str(), "\n"]).collect();
-    let literal = [
-        (launcher, "Launcher".to_owned()),
-        (directory, DIRECTORY.to_owned()),
-        (settings_name, settings),
-        (member, member_login(security.super_user.current)),
+    let mut variables = vec![
+        json!({"name": launcher, "value": "Launcher"}),
+        json!({"name": directory, "value": DIRECTORY}),
+        json!({"name": settings_name, "value": settings}),
+        json!({"name": member, "value": member_login(security.super_user.current)}),
     ];
-    let other = security
-        .super_user
-        .other
-        .map(|other| json!({"name": other_digest, "valueFrom": super_digest(ensemble, other)}));
-    let shared = security.is_shared.then(|| (has_tenants, "true".to_owned()));
-    literal
-        .into_iter()
-        .chain(shared)
-        .map(|(name, value)| json!({"name": name, "value": value}))
-        .chain(other)
-        .collect()
+    if security.is_shared {
+        variables.push(json!({"name": has_tenants, "value": "true"}));
+    }
+    if let Some(other) = security.super_user.other {
+        variables.push(json!({"name": other_digest, "valueFrom": super_digest(ensemble, other)}));
+    }
+    variables
 }
 
 fn super_digest(ensemble: &str, generation: Generation) -> Value {
@@ -175,12 +171,27 @@ struct Mounted {
     path: String,
 }
 
-fn mounted_files(ensemble: &str, security: &Security) -> Vec<Mounted> {
-    let secret = |object: String, key, path: String| Mounted { kind: "secret", object, key, path };
-    let public = |source: &CertificateSource, key, path: &str| {
+impl Mounted {
+    const fn secret(object: String, key: &'static str, path: String) -> Self {
+        Self { kind: "secret", object, key, path }
+    }
+
+    fn certificate(
+        ensemble: &str,
+        source: &CertificateSource,
+        key: &'static str,
+        path: &str,
+    ) -> Self {
         let kind = if *source == CertificateSource::Menagerie { "configMap" } else { "secret" };
-        Mounted { kind, object: source.object_name(ensemble), key, path: path.into() }
-    };
+        Self { kind, object: source.object_name(ensemble), key, path: path.into() }
+    }
+
+    fn into_volume_source(self) -> Value {
+        json!({self.kind: {"name": self.object, "items": [{"key": self.key, "path": self.path}]}})
+    }
+}
+
+fn mounted_files(ensemble: &str, security: &Security) -> Vec<Mounted> {
     let mut files = Vec::new();
     if let Some(tls) = &security.tls {
         let source = &tls.certificates.current;
@@ -189,59 +200,53 @@ fn mounted_files(ensemble: &str, security: &Security) -> Vec<Mounted> {
         } else {
             source.object_name(ensemble)
         };
-        files.push(secret(key_secret, "tls.key", "tls.key".into()));
-        files.extend(["tls.crt", "ca.crt"].map(|key| public(source, key, key)));
+        files.push(Mounted::secret(key_secret, "tls.key", "tls.key".into()));
         files.extend(
-            tls.certificates.other.as_ref().map(|other| public(other, "ca.crt", "other-ca.crt")),
+            ["tls.crt", "ca.crt"].map(|key| Mounted::certificate(ensemble, source, key, key)),
         );
+        if let Some(other) = &tls.certificates.other {
+            files.push(Mounted::certificate(ensemble, other, "ca.crt", "other-ca.crt"));
+        }
     }
     for (user, generation) in security.passwords() {
-        files.push(secret(
-            generation.secret(ensemble, user),
-            PASSWORD_KEY,
-            format!("users/{}", generation.login(user)),
-        ));
+        let path = format!("users/{}", generation.login(user));
+        files.push(Mounted::secret(generation.secret(ensemble, user), PASSWORD_KEY, path));
     }
     for &generation in security.super_user.all() {
-        let internal = |key, path| secret(internal_secret(ensemble, generation), key, path);
-        files.extend(security.has_client_sasl().then(|| {
-            internal(MENAGERIE_USER, format!("users/{}", generation.login(MENAGERIE_USER)))
-        }));
-        files.extend(
-            (security.member_sasl != Enforcement::Off)
-                .then(|| internal(MEMBERS_KEY, format!("members/{}", member_login(generation)))),
-        );
+        let secret = internal_secret(ensemble, generation);
+        if security.has_client_sasl() {
+            let path = format!("users/{}", generation.login(MENAGERIE_USER));
+            files.push(Mounted::secret(secret.clone(), MENAGERIE_USER, path));
+        }
+        if security.member_sasl != Enforcement::Off {
+            let path = format!("members/{}", member_login(generation));
+            files.push(Mounted::secret(secret, MEMBERS_KEY, path));
+        }
     }
     files
 }
 
 fn volume_sources(ensemble: &str, security: &Security) -> Vec<Value> {
-    let source = |file: Mounted| {
-        json!({
-            file.kind: {"name": file.object, "items": [{"key": file.key, "path": file.path}]},
-        })
-    };
-    mounted_files(ensemble, security).into_iter().map(source).collect()
+    mounted_files(ensemble, security).into_iter().map(Mounted::into_volume_source).collect()
 }
 
 /// Describes how the template changes between two configurations.
 pub(super) fn diff(ensemble: &str, from: &Security, to: &Security) -> Vec<DiffLine> {
-    let describe = |security: &Security| -> Vec<String> {
-        let files = mounted_files(ensemble, security)
-            .into_iter()
-            .map(|file| format!("{}: {} {}", file.path, file.kind, file.object));
-        let super_user = format!(
-            "SUPER_DIGEST: secret {}",
-            security.super_user.current.secret(ensemble, SUPER_USER)
-        );
-        settings(security).into_iter().chain(files).chain([super_user]).collect()
-    };
-    let [before, after] = [from, to].map(describe);
-    let removed =
-        before.iter().filter(|line| !after.contains(line)).cloned().map(DiffLine::Removed);
-    removed
-        .chain(after.iter().filter(|line| !before.contains(line)).cloned().map(DiffLine::Added))
-        .collect()
+    let before = describe(ensemble, from);
+    let after = describe(ensemble, to);
+    let removed = before.iter().filter(|line| !after.contains(line)).cloned();
+    let added = after.iter().filter(|line| !before.contains(line)).cloned();
+    removed.map(DiffLine::Removed).chain(added.map(DiffLine::Added)).collect()
+}
+
+fn describe(ensemble: &str, security: &Security) -> Vec<String> {
+    let mut lines = settings(security);
+    for file in mounted_files(ensemble, security) {
+        lines.push(format!("{}: {} {}", file.path, file.kind, file.object));
+    }
+    let super_secret = security.super_user.current.secret(ensemble, SUPER_USER);
+    lines.push(format!("SUPER_DIGEST: secret {super_secret}"));
+    lines
 }
 
 #[cfg(test)]
