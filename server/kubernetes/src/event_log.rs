@@ -70,13 +70,17 @@ fn insert(buckets: &mut HashMap<Stem, Bucket>, event: &CoreEvent) -> Option<Stem
             .iter()
             .min_by_key(|(_, bucket)| bucket.values().map(|e| e.at).max())
             .map(|(stem, _)| stem.clone());
-        oldest.and_then(|stem| buckets.remove(&stem));
+        if let Some(stem) = oldest {
+            buckets.remove(&stem);
+        }
     }
     let bucket = buckets.entry(stem.clone()).or_default();
     bucket.insert(event.metadata.uid.clone()?, Arc::new(parse_event(event)?));
     if bucket.len() > MAX_EVENTS {
         let oldest = bucket.iter().min_by_key(|(_, e)| e.at).map(|(uid, _)| uid.clone());
-        oldest.and_then(|uid| bucket.remove(&uid));
+        if let Some(uid) = oldest {
+            bucket.remove(&uid);
+        }
     }
     Some(stem)
 }

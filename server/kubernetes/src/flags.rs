@@ -32,11 +32,12 @@ pub fn is_flag_var(name: &str) -> bool {
 
 /// Removes everything but the heap size, the JAAS file and the known settings from a value.
 pub fn keep_relevant(value: &str) -> String {
-    let is_relevant = |word: &&str| {
-        parse_heap(word).is_some() || parse_setting(word).is_some() || word.contains(JAAS_FLAG)
-    };
-    let words: Vec<&str> = value.split_whitespace().filter(is_relevant).collect();
+    let words: Vec<&str> = value.split_whitespace().filter(|word| is_relevant(word)).collect();
     words.join(" ")
+}
+
+fn is_relevant(word: &str) -> bool {
+    parse_heap(word).is_some() || parse_setting(word).is_some() || word.contains(JAAS_FLAG)
 }
 
 /// Extracts `512m` from `-Xmx512m`.
@@ -61,8 +62,9 @@ pub fn parse_mib(amount: &str) -> Option<u32> {
 pub fn parse_setting(word: &str) -> Option<(&str, &str)> {
     let word = word.trim_matches(['"', '\'']);
     let (key, value) = word.strip_prefix("-Dzookeeper.").unwrap_or(word).split_once('=')?;
-    ([SKIP_ACL, SECURE_PORT, FIPS_MODE].contains(&key) || SNAPSHOT_KEYS.contains(&key))
-        .then_some((key, value))
+    let is_known =
+        [SKIP_ACL, SECURE_PORT, FIPS_MODE].contains(&key) || SNAPSHOT_KEYS.contains(&key);
+    is_known.then_some((key, value))
 }
 
 /// Returns whether the AdminServer's snapshot and restore commands, which copy and replace the
@@ -70,12 +72,8 @@ pub fn parse_setting(word: &str) -> Option<(&str, &str)> {
 pub fn are_snapshots_disabled<'a>(
     settings: impl Iterator<Item = (&'a str, &'a str)> + Clone,
 ) -> bool {
-    let is_off = |key: &&str| {
-        settings
-            .clone()
-            .any(|(setting, value)| setting == *key && !value.eq_ignore_ascii_case("true"))
-    };
-    SNAPSHOT_KEYS.iter().all(is_off)
+    let disabled = settings.filter(|(_, value)| !value.eq_ignore_ascii_case("true"));
+    SNAPSHOT_KEYS.iter().all(|key| disabled.clone().any(|(setting, _)| setting == *key))
 }
 
 #[cfg(test)]

@@ -3,19 +3,26 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::PersistentVolumeClaim};
 use kube::{Api, api::Patch};
 use menagerie_model::{EnsembleName, Timestamp, actions::create::RetainedVolumes};
 use serde_json::json;
 
 use super::{
-    Cluster, WriteError, driver, gather::MAX_ORDINALS, leftovers::INSTANCE, mark, pod::Pod,
+    Cluster, WriteError, driver, gather::MAX_ORDINALS, leftovers::INSTANCE, mark,
     write::with_timeout,
 };
 use crate::write::patch_params;
 
-/// An ensemble's namespace and name, and whether an operator created its volumes.
-type OwnerKey = (String, String, bool);
+/// The ensemble that a claim was made for.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct OwnerKey {
+    namespace: String,
+    name: String,
+    /// Whether an operator created its volumes.
+    by_operator: bool,
+}
+
 /// Claims with their ordinals.
 type Claims = Vec<(u16, Arc<PersistentVolumeClaim>)>;
 
@@ -36,29 +43,29 @@ impl Cluster {
                 by_owner.entry(key).or_default().push((ordinal, claim));
             }
         }
-        let by_owner = by_owner
-            .into_iter()
-            .filter(|((namespace, base, _), _)| self.is_deleted(namespace, base));
-        by_owner
-            .map(|((namespace, base, by_operator), claims)| {
-                summarise_claims(
-                    EnsembleName::new(self.name(), namespace, base),
-                    by_operator,
-                    claims,
-                )
-            })
-            .collect()
+        let mut retained = Vec::new();
+        for (owner, claims) in by_owner {
+            if self.is_deleted(&owner.namespace, &owner.name) {
+                let ensemble = EnsembleName::new(self.name(), owner.namespace, owner.name);
+                retained.push(summarise_claims(ensemble, owner.by_operator, claims));
+            }
+        }
+        retained
     }
 
     /// Returns whether no ensemble of this name is left. After `kubectl delete --cascade=orphan`,
     /// its pods still run on their volumes.
     pub(crate) fn is_deleted(&self, namespace: &str, name: &str) -> bool {
-        let is_orphan = |pod: &Arc<Pod>| {
-            pod.controller().is_none() && pod.metadata.deletion_timestamp.is_none()
-        };
-        self.stateful_set(namespace, name).is_none()
-            && self.objects.owners.find_by_name(namespace, name).is_empty()
-            && !self.objects.pods.numbered(namespace, name, MAX_ORDINALS).iter().any(is_orphan)
+        if self.stateful_set(namespace, name).is_some()
+            || !self.objects.owners.find_by_name(namespace, name).is_empty()
+        {
+            return false;
+        }
+        let pods = self.objects.pods.numbered(namespace, name, MAX_ORDINALS);
+        let has_orphan = pods
+            .iter()
+            .any(|pod| pod.controller().is_none() && pod.metadata.deletion_timestamp.is_none());
+        !has_orphan
     }
 
     pub fn retained_volumes_for(&self, name: &EnsembleName) -> Option<RetainedVolumes> {
@@ -74,27 +81,24 @@ impl Cluster {
             .all()
             .into_iter()
             .filter(|set| self.objects.owners.for_stateful_set(set).is_empty());
-        let to_hidden = |set: Arc<k8s_openapi::api::apps::v1::StatefulSet>| {
-            let is_opted_out = driver::is_opted_out(&set);
-            let evidence = if self.is_confirmed_zookeeper(&set) {
-                None
-            } else {
-                driver::candidate_evidence(&set)
-            };
-            let (_, container) = evidence.unwrap_or_default();
-            let name = EnsembleName::new(
-                self.name(),
-                set.metadata.namespace.clone()?,
-                set.metadata.name.clone()?,
-            );
-            let image = container.and_then(|container| container.image.clone());
-            (is_opted_out || container.is_some()).then_some(HiddenStatefulSet {
-                name,
-                image,
-                is_opted_out,
-            })
-        };
-        sets.filter_map(to_hidden).collect()
+        sets.filter_map(|set| self.to_hidden(&set)).collect()
+    }
+
+    fn to_hidden(&self, set: &StatefulSet) -> Option<HiddenStatefulSet> {
+        let is_opted_out = driver::is_opted_out(set);
+        let evidence =
+            if self.is_confirmed_zookeeper(set) { None } else { driver::candidate_evidence(set) };
+        let (_, container) = evidence.unwrap_or_default();
+        if !is_opted_out && container.is_none() {
+            return None;
+        }
+        let name = EnsembleName::new(
+            self.name(),
+            set.metadata.namespace.clone()?,
+            set.metadata.name.clone()?,
+        );
+        let image = container.and_then(|container| container.image.clone());
+        Some(HiddenStatefulSet { name, image, is_opted_out })
     }
 
     /// Labels a StatefulSet as an ensemble or not, which overrides recognition.
@@ -104,8 +108,7 @@ impl Cluster {
         stateful_set: &str,
         is_ensemble: bool,
     ) -> Result<(), WriteError> {
-        let sets: Api<k8s_openapi::api::apps::v1::StatefulSet> =
-            Api::namespaced(self.client.clone(), namespace);
+        let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let patch = json!({"metadata": {"labels": {mark::IS_ZOOKEEPER: is_ensemble.to_string()}}});
         let params = patch_params(false);
         with_timeout(
@@ -148,11 +151,17 @@ fn claim_owner(claim: &PersistentVolumeClaim) -> Option<(OwnerKey, u16)> {
     let (base, ordinal) = name.strip_prefix("data-")?.rsplit_once('-')?;
     let has_label = |key: &str, value: &str| labels.get(key).is_some_and(|label| label == value);
     let by_operator = has_label("app", base) && labels.contains_key("uid");
-    let is_known = by_operator
-        || has_label("app.kubernetes.io/name", "zookeeper") && has_label(INSTANCE, base);
-    let owner =
-        ((claim.metadata.namespace.clone()?, base.to_owned(), by_operator), ordinal.parse().ok()?);
-    (is_known && claim.metadata.deletion_timestamp.is_none()).then_some(owner)
+    let by_chart = has_label("app.kubernetes.io/name", "zookeeper") && has_label(INSTANCE, base);
+    let is_known = by_operator || by_chart;
+    if !is_known || claim.metadata.deletion_timestamp.is_some() {
+        return None;
+    }
+    let owner = OwnerKey {
+        namespace: claim.metadata.namespace.clone()?,
+        name: base.to_owned(),
+        by_operator,
+    };
+    Some((owner, ordinal.parse().ok()?))
 }
 
 #[cfg(test)]
@@ -171,7 +180,7 @@ mod tests {
     fn claim_owner_is_derived_from_labels() {
         let owner = |name, labels: &[(&str, &str)]| {
             claim_owner(&claim(name, labels))
-                .map(|((_, base, by_operator), ordinal)| (base, by_operator, ordinal))
+                .map(|(owner, ordinal)| (owner.name, owner.by_operator, ordinal))
         };
         let managed = [("app.kubernetes.io/name", "zookeeper"), (INSTANCE, "zk-orders")];
         assert_eq!(owner("data-zk-orders-2", &managed), Some(("zk-orders".into(), false, 2)));

@@ -87,8 +87,10 @@ async fn fetch_missing(cluster: &Cluster) -> Option<Missing> {
     }
     let mut denied = HashMap::new();
     if !cluster_wide.is_empty() {
-        let namespaces =
-            cluster.namespace.clone().map_or_else(|| cluster.namespaces(), |only| vec![only]);
+        let namespaces = match &cluster.namespace {
+            Some(only) => vec![only.clone()],
+            None => cluster.namespaces(),
+        };
         for namespace in namespaces.into_iter().take(MAX_NAMESPACES) {
             if let Some(rules) = review::fetch_rules(&cluster.client, &namespace).await? {
                 let missing = cluster_wide
@@ -153,12 +155,13 @@ impl Cluster {
             .iter()
             .filter(|permission| !namespace_exists || **permission != CREATE_NAMESPACE);
         let missing = self.permissions.0.read();
-        let is_missing = |permission: &&Permission| match missing.denied.get(namespace) {
-            Some(denied) => denied.contains(*permission),
+        let denied = match missing.denied.get(namespace) {
+            Some(denied) => denied,
+            None if namespace_exists => return Vec::new(),
             // A namespace that doesn't exist can't have a RoleBinding.
-            None => !namespace_exists && missing.cluster_wide.contains(*permission),
+            None => &missing.cluster_wide,
         };
-        required.filter(is_missing).cloned().collect()
+        required.filter(|permission| denied.contains(*permission)).cloned().collect()
     }
 
     /// Returns whether port forwarding is denied in every namespace.

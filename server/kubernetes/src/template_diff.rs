@@ -20,22 +20,24 @@ pub(super) fn diff_lines(
         .keys()
         .chain(new.keys().filter(|path| !old.contains_key(*path)))
         .filter(|path| old.get(*path) != new.get(*path));
-    let redacted = |template: &Value| {
-        let mut template = template.clone();
-        redact_secrets(&mut template);
-        flatten(&template, format_item)
-    };
-    let old_redacted = redacted(before);
-    let new_redacted = redacted(after);
-    let line = |path: &String| {
-        let format_line = |value: &String| format!("{path}: {value}");
-        let removed = old_redacted.get(path).map(format_line).map(DiffLine::Removed);
-        removed
-            .into_iter()
-            .chain(new_redacted.get(path).map(format_line).map(DiffLine::Added))
-            .collect::<Vec<_>>()
-    };
-    paths.flat_map(line).collect()
+    let old_redacted = flatten(&redacted(before), format_item);
+    let new_redacted = flatten(&redacted(after), format_item);
+    let mut lines = Vec::new();
+    for path in paths {
+        if let Some(value) = old_redacted.get(path) {
+            lines.push(DiffLine::Removed(format!("{path}: {value}")));
+        }
+        if let Some(value) = new_redacted.get(path) {
+            lines.push(DiffLine::Added(format!("{path}: {value}")));
+        }
+    }
+    lines
+}
+
+fn redacted(template: &Value) -> Value {
+    let mut template = template.clone();
+    redact_secrets(&mut template);
+    template
 }
 
 /// Maps the path of every leaf to its value. List elements are keyed by mount path or name, if they
@@ -55,12 +57,8 @@ fn walk(
     match value {
         Value::Object(fields) => {
             for (key, value) in fields.iter().filter(|(key, _)| !key.starts_with('$')) {
-                walk(
-                    value,
-                    if path.is_empty() { key.clone() } else { format!("{path}.{key}") },
-                    format_item,
-                    leaves,
-                );
+                let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
+                walk(value, path, format_item, leaves);
             }
         }
         Value::Array(items) => {

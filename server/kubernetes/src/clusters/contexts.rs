@@ -28,13 +28,13 @@ pub fn clusters_from_kubeconfigs() -> Result<Vec<ClusterConfig>, String> {
             Err(error) => errors.push(format!("{}: {error}", file.display())),
         }
     }
-    match clusters.is_empty() {
-        false => Ok(clusters),
-        true if errors.is_empty() => {
-            Err("your kubeconfig names no context. `kubectl config get-contexts` should list one"
-                .into())
-        }
-        true => Err(format!("no cluster to show: {}", errors.join("; "))),
+    if !clusters.is_empty() {
+        Ok(clusters)
+    } else if errors.is_empty() {
+        Err("your kubeconfig names no context. `kubectl config get-contexts` should list one"
+            .into())
+    } else {
+        Err(format!("no cluster to show: {}", errors.join("; ")))
     }
 }
 
@@ -46,14 +46,16 @@ fn unique_label(context: &str, taken: &mut HashSet<String>) -> String {
         .collect();
     // Keep the end, which is where cloud providers' context names differ.
     let start = sanitised.len().saturating_sub(MAX_NAME_LENGTH - 4);
-    let label = Some(sanitised[start..].trim_matches('-'))
-        .filter(|label| !label.is_empty())
-        .unwrap_or("cluster")
-        .to_owned();
-    let unique = (1..)
-        .map(|n| if n == 1 { label.clone() } else { format!("{label}-{n}") })
-        .find(|label| !taken.contains(label));
-    let unique = unique.unwrap_or(label);
+    let label = match sanitised[start..].trim_matches('-') {
+        "" => "cluster",
+        label => label,
+    };
+    let mut unique = label.to_owned();
+    let mut number = 1;
+    while taken.contains(&unique) {
+        number += 1;
+        unique = format!("{label}-{number}");
+    }
     taken.insert(unique.clone());
     unique
 }

@@ -64,18 +64,13 @@ impl Cluster {
 
     fn gather_workload(&self, namespace: &str, name: String, pods: Vec<Arc<Pod>>) -> Workload {
         let namespace_pods = self.objects.pods.in_namespace(namespace);
-        let count_selected = |service: &Service| {
-            let selector = service_selector(service)?;
-            let is_selected =
-                |pod: &&Arc<Pod>| matches_labels(selector, pod.metadata.labels.as_ref());
-            pods.iter()
-                .any(|pod| is_selected(&pod))
-                .then(|| namespace_pods.iter().filter(is_selected).count())
-        };
-        let services = self.objects.services.in_namespace(namespace).into_iter();
-        let services = services
-            .filter_map(|service| count_selected(&service).map(|count| (service, count)))
-            .collect();
+        let mut services = Vec::new();
+        for service in self.objects.services.in_namespace(namespace) {
+            if count_selected(&service, &pods) > 0 {
+                let count = count_selected(&service, &namespace_pods);
+                services.push((service, count));
+            }
+        }
         let claims = pods
             .iter()
             .flat_map(|pod| &pod.spec.volumes)
@@ -85,4 +80,9 @@ impl Cluster {
         let is_confirmed = pods.iter().any(|pod| self.is_confirmed_zookeeper_pod(pod));
         Workload { name, pods, claims, services, is_confirmed }
     }
+}
+
+fn count_selected(service: &Service, pods: &[Arc<Pod>]) -> usize {
+    let Some(selector) = service_selector(service) else { return 0 };
+    pods.iter().filter(|pod| matches_labels(selector, pod.metadata.labels.as_ref())).count()
 }

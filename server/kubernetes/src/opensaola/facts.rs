@@ -21,9 +21,6 @@ impl Cluster {
         let owners = &self.objects.owners;
         let enabled =
             self.enabled_package().map(|(name, version)| EnabledPackage { name, version });
-        let is_standalone = |cluster: &&std::sync::Arc<Custom<Pravega>>| {
-            owners.ancestors(&cluster.metadata).is_empty()
-        };
         let has_baseline = match &enabled {
             Some(enabled) => {
                 self.operator_baseline_package(baseline).await?.as_ref() == Some(&enabled.name)
@@ -41,7 +38,7 @@ impl Cluster {
                 .pravega
                 .all()
                 .iter()
-                .filter(is_standalone)
+                .filter(|cluster| owners.ancestors(&cluster.metadata).is_empty())
                 .map(|cluster| namespace_and_name(&cluster.metadata))
                 .collect(),
             middlewares: owners
@@ -84,20 +81,21 @@ impl Cluster {
 /// Finds the managers of `spec.versions`. The field is atomic, so the last manager to change it
 /// becomes its only owner.
 fn crd_ownership(meta: &ObjectMeta) -> InstalledCrd {
-    let has_versions = |entry: &&ManagedFieldsEntry| {
-        let fields = entry.fields_v1.as_ref().map(|fields| &fields.0);
-        fields.and_then(|fields| fields.get("f:spec")?.get("f:versions")).is_some()
-    };
     let managers = meta
         .managed_fields
         .iter()
         .flatten()
-        .filter(has_versions)
+        .filter(|entry| has_versions(entry))
         .filter_map(|entry| entry.manager.clone());
     let mut managers: Vec<String> = managers.collect();
     managers.sort();
     managers.dedup();
     InstalledCrd { package: label(meta, PACKAGE_NAME), writers: managers }
+}
+
+fn has_versions(entry: &ManagedFieldsEntry) -> bool {
+    let fields = entry.fields_v1.as_ref().map(|fields| &fields.0);
+    fields.and_then(|fields| fields.get("f:spec")?.get("f:versions")).is_some()
 }
 
 #[cfg(test)]

@@ -61,18 +61,18 @@ pub(super) async fn fetch_rules(client: &Client, namespace: &str) -> Option<Opti
 impl Rules {
     /// Returns whether a rule grants the permission on every object of its kind.
     pub(super) fn allows(&self, permission: &Permission) -> bool {
-        let contains = |list: &Option<Vec<String>>, value: &str| {
-            list.iter().flatten().any(|item| item == "*" || item == value)
-        };
-        let covers_all_objects =
-            |rule: &ResourceRule| rule.resource_names.iter().flatten().next().is_none();
         self.0.iter().any(|rule| {
-            let verb = rule.verbs.iter().any(|verb| verb == "*" || *verb == permission.verb);
-            verb && contains(&rule.api_groups, &permission.group)
-                && contains(&rule.resources, &permission.resource)
-                && covers_all_objects(rule)
+            let covers_all_objects = rule.resource_names.as_ref().is_none_or(Vec::is_empty);
+            covers_all_objects
+                && covers(&rule.verbs, &permission.verb)
+                && covers(rule.api_groups.as_deref().unwrap_or_default(), &permission.group)
+                && covers(rule.resources.as_deref().unwrap_or_default(), &permission.resource)
         })
     }
+}
+
+fn covers(list: &[String], value: &str) -> bool {
+    list.iter().any(|item| item == "*" || item == value)
 }
 
 async fn send<T>(request: impl Future<Output = kube::Result<T>>) -> Option<T> {

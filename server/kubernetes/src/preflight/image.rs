@@ -3,6 +3,8 @@
 //! A node reports at most 50 images, so an unlisted image is only known to be missing if the list
 //! is shorter.
 
+use std::sync::Arc;
+
 use k8s_openapi::api::core::v1::{Node as KubeNode, PodSpec};
 use kube::{Api, api::ListParams};
 use menagerie_model::kubernetes::{image::canonical, node::Node};
@@ -34,17 +36,10 @@ impl Cluster {
         let images: Vec<&String> =
             containers().filter_map(|container| container.image.as_ref()).collect();
         let pods = self.objects.pods.all();
-        let runs = |node: &Node, image: &str| {
-            pods.iter().any(|pod| {
-                pod.spec.node_name.as_ref() == Some(&node.name) && runs_image(pod, image)
-            })
-        };
-        let first_not_running =
-            |node: &&Node| images.iter().copied().find(|image| !runs(node, image));
-        if candidates.is_empty()
-            || candidates.len() > MAX_QUERIED_NODES
-            || candidates.iter().any(|node| first_not_running(node).is_none())
-        {
+        if candidates.is_empty() || candidates.len() > MAX_QUERIED_NODES {
+            return None;
+        }
+        if candidates.iter().any(|node| images.iter().all(|image| node_runs(&pods, node, image))) {
             return None;
         }
         let mut missing = None;
@@ -53,7 +48,7 @@ impl Cluster {
             let absent = images
                 .iter()
                 .copied()
-                .find(|image| !runs(node, image) && !names.contains(&canonical(image)));
+                .find(|image| !node_runs(&pods, node, image) && !names.contains(&canonical(image)));
             // One node that has them, or may have them, is enough.
             if !is_complete {
                 return None;
@@ -76,6 +71,10 @@ impl Cluster {
             is_complete,
         ))
     }
+}
+
+fn node_runs(pods: &[Arc<Pod>], node: &Node, image: &str) -> bool {
+    pods.iter().any(|pod| pod.spec.node_name.as_ref() == Some(&node.name) && runs_image(pod, image))
 }
 
 /// Returns whether a ready container uses the image, which proves that it is on the node.

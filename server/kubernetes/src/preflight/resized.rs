@@ -22,8 +22,9 @@ impl Cluster {
         let namespace = &observed.name.namespace;
         let set = self.read_set(namespace, stateful_set).await;
         let templates = set.and_then(|set| set.spec?.volume_claim_templates).unwrap_or_default();
-        let expanded = |template: &PersistentVolumeClaim| {
-            let prefix = template.metadata.name.as_deref()?;
+        let mut facts = Vec::new();
+        for template in &templates {
+            let Some(prefix) = &template.metadata.name else { continue };
             let claims: Vec<_> = observed
                 .members
                 .iter()
@@ -31,9 +32,9 @@ impl Cluster {
                     self.objects.claims.find(namespace, &format!("{prefix}-{}", member.pod))
                 })
                 .collect();
-            largest_expansion(template, claims.iter().map(AsRef::as_ref))
-        };
-        templates.iter().filter_map(expanded).collect()
+            facts.extend(largest_expansion(template, claims.iter().map(AsRef::as_ref)));
+        }
+        facts
     }
 
     /// Returns the pods that were resized in place and now differ from their template.
@@ -47,9 +48,8 @@ impl Cluster {
                 .read_set(namespace, stateful_set_name(name))
                 .await
                 .and_then(|set| set.spec?.template.spec);
-            if template
-                .zip(pod.spec)
-                .is_some_and(|(template, pod)| resources_differ(&template, &pod))
+            if let (Some(template), Some(pod)) = (template, pod.spec)
+                && resources_differ(&template, &pod)
             {
                 resized.push(name.clone());
             }
@@ -63,10 +63,6 @@ fn largest_expansion<'a>(
     template: &PersistentVolumeClaim,
     claims: impl Iterator<Item = &'a PersistentVolumeClaim>,
 ) -> Option<GuardFact> {
-    let request = |claim: &PersistentVolumeClaim| {
-        let size = requested(claim)?;
-        Some((Quantity::parse(size)?, size.to_owned()))
-    };
     let (template_bytes, template) = request(template)?;
     let ((bytes, size), claim) =
         claims.filter_map(|claim| request(claim).zip(claim.metadata.name.clone())).max()?;
@@ -75,6 +71,12 @@ fn largest_expansion<'a>(
         size,
         template,
     }))
+}
+
+/// Returns the requested size, parsed and as written.
+fn request(claim: &PersistentVolumeClaim) -> Option<(Quantity, String)> {
+    let size = requested(claim)?;
+    Some((Quantity::parse(size)?, size.to_owned()))
 }
 
 /// Distinguishes a resize from values set by a LimitRange or a webhook, which the next pod also
@@ -88,23 +90,35 @@ fn was_resized(pod: &Pod) -> bool {
 }
 
 fn resources_differ(template: &PodSpec, pod: &PodSpec) -> bool {
-    let amounts = |container: &Container| {
-        let resources = container.resources.clone().unwrap_or_default();
-        let requests = resources.requests.unwrap_or_default();
-        let limits = resources.limits.unwrap_or_default();
-        // A missing request defaults to the limit.
-        let request_and_limit = |name: &str| {
-            [requests.get(name).or(limits.get(name)), limits.get(name)]
-                .map(|amount| Quantity::parse(&amount?.0))
-        };
-        [request_and_limit("cpu"), request_and_limit("memory")]
-    };
-    let differs = |desired: &Container| {
+    template.containers.iter().any(|desired| {
         pod.containers
             .iter()
-            .any(|running| running.name == desired.name && amounts(running) != amounts(desired))
-    };
-    template.containers.iter().any(differs)
+            .any(|running| running.name == desired.name && !has_same_amounts(running, desired))
+    })
+}
+
+fn has_same_amounts(a: &Container, b: &Container) -> bool {
+    ["cpu", "memory"].iter().all(|resource| Amounts::of(a, resource) == Amounts::of(b, resource))
+}
+
+/// What a container asks for of one resource.
+#[derive(PartialEq)]
+struct Amounts {
+    request: Option<Quantity>,
+    limit: Option<Quantity>,
+}
+
+impl Amounts {
+    fn of(container: &Container, resource: &str) -> Self {
+        let resources = container.resources.as_ref();
+        let limit = resources.and_then(|resources| resources.limits.as_ref()?.get(resource));
+        let request = resources.and_then(|resources| resources.requests.as_ref()?.get(resource));
+        Self {
+            // A missing request defaults to the limit.
+            request: request.or(limit).and_then(|amount| Quantity::parse(&amount.0)),
+            limit: limit.and_then(|amount| Quantity::parse(&amount.0)),
+        }
+    }
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use menagerie_model::{
 use serde_json::Value;
 
 use super::{GET_REVISIONS, try_request};
-use crate::{Cluster, template_diff::diff_lines};
+use crate::{Cluster, driver::stateful_set::is_generation_unobserved, template_diff::diff_lines};
 
 const DATALESS_VOLUME_KINDS: [&str; 4] = ["configMap", "secret", "projected", "downwardAPI"];
 
@@ -32,36 +32,28 @@ impl Cluster {
         if *current == next {
             return None;
         }
-        // If the revisions can't be read, report what the cached objects show.
-        let from_cache = || {
-            let images = facts
-                .image
-                .clone()
-                .zip(observed.image.clone())
-                .filter(|(before, after)| before != after);
-            let is_newest = set.status.as_ref().and_then(|status| status.update_revision.as_ref())
-                == Some(&next);
-            TemplateChange {
-                image: if is_newest { images } else { None },
-                ..TemplateChange::default()
+        if self.missing_permissions(&[GET_REVISIONS], namespace).is_empty() {
+            let revisions = Api::namespaced(self.client.clone(), namespace);
+            let before = read_template(&revisions, current).await;
+            let after = read_template(&revisions, &next).await;
+            if let (Some(before), Some(after)) = (before, after) {
+                return diff_templates(&before, &after, facts.image.as_deref());
             }
-        };
-        if !self.missing_permissions(&[GET_REVISIONS], namespace).is_empty() {
-            return Some(from_cache());
         }
-        let revisions: Api<ControllerRevision> = Api::namespaced(self.client.clone(), namespace);
-        let read = async |name: &str| {
-            let revision =
-                try_request(format!("ControllerRevision {name}"), revisions.get_opt(name))
-                    .await
-                    .flatten()?;
-            revision.data.and_then(|data| data.0.pointer("/spec/template").cloned())
-        };
-        match (read(current).await, read(&next).await) {
-            (Some(before), Some(after)) => diff_templates(&before, &after, facts.image.as_deref()),
-            _ => Some(from_cache()),
+        // If the revisions can't be read, report what the cached objects show.
+        let newest = set.status.as_ref().and_then(|status| status.update_revision.as_ref());
+        let mut change = TemplateChange::default();
+        if newest == Some(&next) && facts.image != observed.image {
+            change.image = facts.image.clone().zip(observed.image.clone());
         }
+        Some(change)
     }
+}
+
+async fn read_template(revisions: &Api<ControllerRevision>, name: &str) -> Option<Value> {
+    let revision =
+        try_request(format!("ControllerRevision {name}"), revisions.get_opt(name)).await??;
+    revision.data?.0.pointer("/spec/template").cloned()
 }
 
 /// Returns the revision that the StatefulSet controller will use (see its
@@ -72,9 +64,7 @@ impl Cluster {
 fn next_revision(set: &StatefulSet, pod: &str) -> Option<String> {
     let spec = set.spec.as_ref()?;
     let status = set.status.as_ref()?;
-    if set.metadata.generation.is_some_and(|generation| {
-        status.observed_generation.is_none_or(|observed| observed < generation)
-    }) {
+    if is_generation_unobserved(set) {
         return None;
     }
     let ordinal: i32 = pod.rsplit_once('-')?.1.parse().ok()?;
@@ -107,42 +97,37 @@ fn diff_templates(before: &Value, after: &Value, image: Option<&str>) -> Option<
 
 /// Returns the new image of the container that runs `image`, if it changes.
 fn changed_image(before: &Value, after: &Value, image: &str) -> Option<String> {
-    let containers = |template: &Value| {
-        template.pointer("/spec/containers").and_then(Value::as_array).cloned().unwrap_or_default()
-    };
-    let earlier = containers(before);
-    let is_origin = |container: &&Value| {
-        container["image"].as_str().is_some_and(|declared| may_stand_for(image, declared))
-    };
-    let server = earlier
+    let earlier = array(&before["spec"], "containers");
+    let server = earlier.iter().find(|container| container["image"] == image).or_else(|| {
+        earlier.iter().find(|container| {
+            container["image"].as_str().is_some_and(|declared| may_stand_for(image, declared))
+        })
+    })?;
+    let successor = array(&after["spec"], "containers")
         .iter()
-        .find(|container| container["image"] == image)
-        .or_else(|| earlier.iter().find(is_origin))?;
-    let next = containers(after)
-        .into_iter()
-        .find(|container| container["name"] == server["name"])?["image"]
-        .as_str()?
-        .to_owned();
-    (server["image"] != next.as_str()).then_some(next)
+        .find(|container| container["name"] == server["name"])?;
+    let next = successor["image"].as_str()?;
+    (server["image"] != next).then(|| next.to_owned())
 }
 
 /// Returns the volumes and mounts that can hold data.
-fn data_volumes(template: &Value) -> Vec<Value> {
-    let array = |value: &Value, key: &str| value[key].as_array().cloned().unwrap_or_default();
+fn data_volumes(template: &Value) -> Vec<&Value> {
     let spec = &template["spec"];
     let volumes = array(spec, "volumes");
-    let is_dataless = |name: &Value| {
-        volumes.iter().any(|volume| {
-            volume["name"] == *name
-                && DATALESS_VOLUME_KINDS.iter().any(|kind| !volume[*kind].is_null())
-        })
-    };
-    let mounts = array(spec, "containers")
-        .into_iter()
-        .flat_map(|container| array(&container, "volumeMounts"));
-    let mut entries: Vec<Value> = mounts.filter(|mount| !is_dataless(&mount["name"])).collect();
-    entries.extend(volumes.iter().filter(|volume| !is_dataless(&volume["name"])).cloned());
-    entries
+    let mounts =
+        array(spec, "containers").iter().flat_map(|container| array(container, "volumeMounts"));
+    mounts.chain(volumes).filter(|entry| !is_dataless(volumes, &entry["name"])).collect()
+}
+
+fn is_dataless(volumes: &[Value], name: &Value) -> bool {
+    volumes
+        .iter()
+        .filter(|volume| volume["name"] == *name)
+        .any(|volume| DATALESS_VOLUME_KINDS.iter().any(|kind| !volume[*kind].is_null()))
+}
+
+fn array<'a>(object: &'a Value, key: &str) -> &'a [Value] {
+    object[key].as_array().map_or(&[], Vec::as_slice)
 }
 
 #[cfg(test)]

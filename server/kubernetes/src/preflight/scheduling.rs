@@ -106,19 +106,16 @@ impl SetContext<'_> {
 /// earlier, because the operation waits for those first.
 fn unready_below(members: &[ObservedMember], pod: &str, replaced: &[String]) -> Option<String> {
     let ordinal = members.iter().find(|member| member.pod == pod)?.ordinal;
-    let is_ready = |member: &ObservedMember| {
-        member.facts.as_ref().is_some_and(|facts| facts.ready && !facts.terminating)
-    };
-    let is_replaced_earlier = |member: &ObservedMember| {
-        replaced
-            .iter()
-            .take_while(|replaced| *replaced != pod)
-            .any(|replaced| *replaced == member.pod)
-    };
+    let replaced_earlier: Vec<&String> =
+        replaced.iter().take_while(|replaced| *replaced != pod).collect();
     let mut below = members.iter().filter(|member| member.is_desired && member.ordinal < ordinal);
-    below
-        .find(|member| !is_ready(member) && !is_replaced_earlier(member))
-        .map(|member| member.pod.clone())
+    let blocker =
+        below.find(|member| !is_ready(member) && !replaced_earlier.contains(&&member.pod))?;
+    Some(blocker.pod.clone())
+}
+
+fn is_ready(member: &ObservedMember) -> bool {
+    member.facts.as_ref().is_some_and(|facts| facts.ready && !facts.terminating)
 }
 
 /// Returns the nodes that run another member or, with `by_zone`, share a zone with one.
@@ -131,33 +128,36 @@ fn occupied_nodes(
     let others = members.iter().filter(|member| member.pod != pod);
     let member_nodes: BTreeSet<&str> =
         others.filter_map(|member| member.facts.as_ref()?.node.as_deref()).collect();
-    let hosts_member = |node: &&Node| member_nodes.contains(node.name.as_str());
-    let member_zones: BTreeSet<&String> =
-        nodes.iter().filter(hosts_member).filter_map(Node::zone).collect();
-    let is_occupied = |node: &&Node| {
-        if by_zone {
-            node.zone().is_some_and(|zone| member_zones.contains(zone))
-        } else {
-            hosts_member(node)
-        }
-    };
-    nodes.iter().filter(is_occupied).map(|node| node.name.clone()).collect()
+    let hosts = nodes.iter().filter(|node| member_nodes.contains(node.name.as_str()));
+    if !by_zone {
+        return hosts.map(|node| node.name.clone()).collect();
+    }
+    let member_zones: BTreeSet<&String> = hosts.filter_map(Node::zone).collect();
+    let in_zones =
+        nodes.iter().filter(|node| node.zone().is_some_and(|zone| member_zones.contains(zone)));
+    in_zones.map(|node| node.name.clone()).collect()
 }
 
 fn to_node_terms(selector_terms: &[NodeSelectorTerm]) -> NodeTerms {
-    let requirement = |selector: &NodeSelectorRequirement, is_label: bool| Requirement {
-        label: is_label.then(|| selector.key.clone()),
+    NodeTerms(selector_terms.iter().map(to_requirements).collect())
+}
+
+fn to_requirements(term: &NodeSelectorTerm) -> Vec<Requirement> {
+    let labels = term
+        .match_expressions
+        .iter()
+        .flatten()
+        .map(|selector| to_requirement(selector, Some(selector.key.clone())));
+    let fields = term.match_fields.iter().flatten().map(|selector| to_requirement(selector, None));
+    labels.chain(fields).collect()
+}
+
+fn to_requirement(selector: &NodeSelectorRequirement, label: Option<String>) -> Requirement {
+    Requirement {
+        label,
         operator: selector.operator.clone(),
         values: selector.values.clone().unwrap_or_default(),
-    };
-    let term = |term: &NodeSelectorTerm| {
-        let labels =
-            term.match_expressions.iter().flatten().map(|selector| requirement(selector, true));
-        labels
-            .chain(term.match_fields.iter().flatten().map(|selector| requirement(selector, false)))
-            .collect()
-    };
-    NodeTerms(selector_terms.iter().map(term).collect())
+    }
 }
 
 #[cfg(test)]

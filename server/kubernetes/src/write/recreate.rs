@@ -66,15 +66,8 @@ impl FullStatefulSet {
     }
 
     pub fn template_size(&self, template: &str) -> Option<&str> {
-        claims::requested(
-            self.0
-                .spec
-                .as_ref()?
-                .volume_claim_templates
-                .as_ref()?
-                .iter()
-                .find(|claim| claim.name_any() == template)?,
-        )
+        let templates = self.0.spec.as_ref()?.volume_claim_templates.as_ref()?;
+        claims::requested(templates.iter().find(|claim| claim.name_any() == template)?)
     }
 
     #[must_use]
@@ -205,19 +198,19 @@ impl Cluster {
             ObjectMeta { name, labels, annotations, owner_references, ..ObjectMeta::default() };
         let successor = StatefulSet { metadata, spec: set.0.spec.clone(), status: None };
         let params = post_params(dry_run);
-        Ok(with_timeout(set.title(), self.api_of(set).create(&params, &successor))
-            .await?
-            .uid()
-            .unwrap_or_default()
-            .into())
+        let created =
+            with_timeout(set.title(), self.api_of(set).create(&params, &successor)).await?;
+        Ok(created.uid().unwrap_or_default().into())
     }
 
     /// Returns whether the caches show the StatefulSet with this UID as the owner of all its pods.
     pub fn has_adopted_pods(&self, namespace: &str, name: &str, uid: &Uid) -> bool {
         let pods = self.objects.pods.numbered(namespace, name, MAX_ORDINALS);
-        self.objects.stateful_sets.find(namespace, name).is_some_and(|set| {
-            set.metadata.uid.as_deref() == Some(uid) && !is_generation_unobserved(&set)
-        }) && pods.iter().all(|pod| pod.controller().is_some_and(|owner| owner.uid == uid.as_str()))
+        let Some(set) = self.objects.stateful_sets.find(namespace, name) else { return false };
+        if set.metadata.uid.as_deref() != Some(uid) || is_generation_unobserved(&set) {
+            return false;
+        }
+        pods.iter().all(|pod| pod.controller().is_some_and(|owner| owner.uid == uid.as_str()))
     }
 
     fn api_of(&self, set: &FullStatefulSet) -> Api<StatefulSet> {

@@ -38,15 +38,9 @@ impl Cluster {
         let Some(revisions) = self.revisions(namespace, set).await? else { return Ok(None) };
         let newest =
             revisions.all.iter().find(|revision| name(revision) == revisions.newest.as_deref());
-        let older = || {
-            revisions
-                .all
-                .iter()
-                .filter(|revision| newest.is_some_and(|newest| revision.revision < newest.revision))
-        };
         let earlier = match target {
-            Some(target) => revisions.all.iter().find(|revision| name(revision) == Some(target)),
-            None => older().max_by_key(|revision| revision.revision),
+            Some(target) => revisions.named(target),
+            None => newest.and_then(|newest| revisions.before(newest)),
         };
         Ok(earlier.and_then(|earlier| {
             let lines = diff_templates(newest.and_then(template), template(earlier)?);
@@ -68,13 +62,13 @@ impl Cluster {
             .revisions(namespace, set)
             .await?
             .ok_or_else(|| WriteError::NotFound { object: title.clone() })?;
-        let earlier = revisions.all.iter().find(|earlier| name(earlier) == Some(revision));
+        let earlier = revisions.named(revision);
         let data = earlier.and_then(|earlier| earlier.data.as_ref()).map(|data| data.0.clone());
-        let missing_revision = || WriteError::Refused {
-            object: title.clone(),
-            message: format!("its ControllerRevision {revision} no longer exists"),
+        let Some(data) = data else {
+            let message = format!("its ControllerRevision {revision} no longer exists");
+            return Err(WriteError::Refused { object: title, message });
         };
-        let patch = restore_patch(data.ok_or_else(missing_revision)?, resource_version);
+        let patch = restore_patch(data, resource_version);
         let sets: Api<StatefulSet> = Api::namespaced(self.client.clone(), namespace);
         let params = patch_params(dry_run);
         with_timeout(title, sets.patch_metadata(set, &params, &Patch::Strategic(&patch)))
@@ -89,16 +83,14 @@ impl Cluster {
         object: &ObjectRef,
         update: &LastGoodUpdate,
     ) -> Result<(), WriteError> {
-        let mut annotations = serde_json::Map::new();
-        annotations.extend(
-            update
-                .revision
-                .iter()
-                .map(|revision| (mark::LAST_GOOD_REVISION.to_owned(), json!(revision))),
-        );
-        annotations
-            .extend(update.settings.then(|| (mark::SETTINGS_BEFORE.to_owned(), Value::Null)));
-        self.annotate(namespace, object, Value::Object(annotations)).await
+        let mut annotations = json!({});
+        if let Some(revision) = &update.revision {
+            annotations[mark::LAST_GOOD_REVISION] = json!(revision);
+        }
+        if update.settings {
+            annotations[mark::SETTINGS_BEFORE] = Value::Null;
+        }
+        self.annotate(namespace, object, annotations).await
     }
 
     /// Records unverified setting changes, with their previous values, on the topmost resource.
@@ -169,6 +161,17 @@ struct Revisions {
     all: Vec<ControllerRevision>,
 }
 
+impl Revisions {
+    fn named(&self, wanted: &str) -> Option<&ControllerRevision> {
+        self.all.iter().find(|revision| name(revision) == Some(wanted))
+    }
+
+    fn before(&self, later: &ControllerRevision) -> Option<&ControllerRevision> {
+        let older = self.all.iter().filter(|revision| revision.revision < later.revision);
+        older.max_by_key(|revision| revision.revision)
+    }
+}
+
 fn name(revision: &ControllerRevision) -> Option<&str> {
     revision.metadata.name.as_deref()
 }
@@ -193,10 +196,9 @@ fn restore_patch(mut patch: Value, resource_version: &str) -> Value {
 }
 
 fn is_valid_label_value(text: &str) -> bool {
-    let is_alphanumeric = |c: Option<char>| c.is_some_and(|c| c.is_ascii_alphanumeric());
     text.len() < 64
-        && is_alphanumeric(text.chars().next())
-        && is_alphanumeric(text.chars().last())
+        && text.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && text.ends_with(|c: char| c.is_ascii_alphanumeric())
         && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
 }
 

@@ -20,16 +20,17 @@ const PEM_LINE_BYTES: usize = 48;
 /// Rancher.
 pub fn normalize_server(input: &str) -> Result<String, ConnectionError> {
     let text = trim(input).trim_end_matches('/');
-    let has_host = |uri: Uri| {
-        uri.authority().is_some_and(|authority| {
-            !authority.host().is_empty()
-                && (authority.port_u16().is_some() || authority.as_str() == authority.host())
-        })
-    };
     let is_plain = text.len() <= MAX_SERVER_LEN
         && text.chars().all(|c| c.is_ascii_graphic() && !"@?#".contains(c));
-    let is_valid = is_plain && text.starts_with("https://") && text.parse().is_ok_and(has_host);
-    is_valid.then(|| text.to_owned()).ok_or(ConnectionError::NotHttps)
+    let is_valid =
+        is_plain && text.starts_with("https://") && text.parse().is_ok_and(|uri| has_host(&uri));
+    if is_valid { Ok(text.to_owned()) } else { Err(ConnectionError::NotHttps) }
+}
+
+fn has_host(uri: &Uri) -> bool {
+    let Some(authority) = uri.authority() else { return false };
+    let has_valid_port = authority.port_u16().is_some() || authority.as_str() == authority.host();
+    !authority.host().is_empty() && has_valid_port
 }
 
 /// Returns only the certificates as PEM, so that a key pasted along with them is neither stored nor
@@ -44,23 +45,26 @@ pub fn normalize_authority(input: &str) -> Result<String, ConnectionError> {
     }
     let decoded = decode_base64(text);
     let lines: Vec<&str> = decoded.as_deref().unwrap_or(text).lines().map(str::trim).collect();
-    let to_pem = |der: &Vec<u8>| {
-        let lines: Vec<String> =
-            der.chunks(PEM_LINE_BYTES).map(|line| STANDARD.encode(line)).collect();
-        format!("-----BEGIN CERTIFICATE-----\n{}\n-----END CERTIFICATE-----\n", lines.join("\n"))
-    };
-    Ok(parse_authority(&lines.join("\n"))?.iter().map(to_pem).collect())
+    Ok(parse_authority(&lines.join("\n"))?.iter().map(|der| to_pem(der)).collect())
+}
+
+fn to_pem(der: &[u8]) -> String {
+    let lines: Vec<String> = der.chunks(PEM_LINE_BYTES).map(|line| STANDARD.encode(line)).collect();
+    format!("-----BEGIN CERTIFICATE-----\n{}\n-----END CERTIFICATE-----\n", lines.join("\n"))
 }
 
 /// Returns one or more certificates in DER.
 pub(super) fn parse_authority(pem: &str) -> Result<Vec<Vec<u8>>, ConnectionError> {
-    let is_usable = |der: &CertificateDer<'_>| RootCertStore::empty().add(der.clone()).is_ok();
-    let certificates: Option<Vec<_>> = CertificateDer::pem_slice_iter(pem.as_bytes())
-        .map(|der| Some(der.ok().filter(is_usable)?.to_vec()))
-        .collect();
-    certificates
-        .filter(|certificates| !certificates.is_empty())
-        .ok_or(ConnectionError::NotCertificates)
+    let mut certificates = Vec::new();
+    for der in CertificateDer::pem_slice_iter(pem.as_bytes()) {
+        let der = der.map_err(|_| ConnectionError::NotCertificates)?;
+        RootCertStore::empty().add(der.clone()).map_err(|_| ConnectionError::NotCertificates)?;
+        certificates.push(der.to_vec());
+    }
+    if certificates.is_empty() {
+        return Err(ConnectionError::NotCertificates);
+    }
+    Ok(certificates)
 }
 
 /// Accepts one word of visible ASCII. Returns `None` for empty input.
