@@ -43,17 +43,20 @@ impl EnsembleConfig {
         joining: &[String],
         leaving: &[String],
     ) -> Option<Vec<String>> {
-        let is_replaced = |myid: MyId| {
-            leaving.contains(&myid.to_string())
-                || joining.iter().any(|line| line.starts_with(&format!("server.{myid}=")))
-        };
-        let staying = self.servers.iter().filter(|server| !is_replaced(server.myid));
-        let lines = staying
-            .map(|server| format!("server.{}={}", server.myid, server.address))
-            .chain(joining.iter().cloned());
-        self.votes.is_simple_majority().then(|| {
-            lines.map(|line| line.split(';').next().unwrap_or_default().to_owned()).collect()
-        })
+        if !self.votes.is_simple_majority() {
+            return None;
+        }
+        let mut lines = Vec::new();
+        for server in &self.servers {
+            let key = format!("server.{}=", server.myid);
+            let is_leaving = leaving.contains(&server.myid.to_string());
+            let is_replaced = joining.iter().any(|line| line.starts_with(&key));
+            if !is_leaving && !is_replaced {
+                lines.push(key + without_client_address(&server.address));
+            }
+        }
+        lines.extend(joining.iter().map(|line| without_client_address(line).to_owned()));
+        Some(lines)
     }
 
     /// Returns the ID and peer host name of each server with this role.
@@ -69,9 +72,10 @@ impl EnsembleConfig {
 impl ConfigServer {
     /// Returns the host, without the brackets of an IPv6 address.
     pub fn host(&self) -> &str {
-        let bracketed = self.address.strip_prefix('[').and_then(|rest| rest.split_once(']'));
-        bracketed
-            .map_or_else(|| self.address.split(':').next().unwrap_or_default(), |(host, _)| host)
+        match self.address.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
+            Some((host, _)) => host,
+            None => self.address.split(':').next().unwrap_or_default(),
+        }
     }
 
     /// Returns where the server accepts clients, if the line says so. It doesn't if `zoo.cfg` has
@@ -82,7 +86,8 @@ impl ConfigServer {
         let host = host.trim_matches(['[', ']']);
         let is_wildcard =
             host.is_empty() || host.parse::<std::net::IpAddr>().is_ok_and(|ip| ip.is_unspecified());
-        (if is_wildcard { self.host() } else { host }, port.parse().ok())
+        let host = if is_wildcard { self.host() } else { host };
+        (host, port.parse().ok())
     }
 }
 
@@ -107,10 +112,14 @@ fn voters(servers: &[ConfigServer]) -> impl Iterator<Item = MyId> {
         .map(|server| server.myid)
 }
 
+fn without_client_address(line: &str) -> &str {
+    line.split(';').next().unwrap_or_default()
+}
+
 /// Parses `1=host:2888:3888:participant;0.0.0.0:2181`. The role defaults to participant.
 fn parse_server(line: &str) -> Option<ConfigServer> {
     let (myid, address) = line.split_once('=')?;
-    let roles = address.split(';').next()?;
+    let roles = without_client_address(address);
     let peer_type =
         if roles.ends_with(":observer") { PeerType::Observer } else { PeerType::Participant };
     Some(ConfigServer {
@@ -126,33 +135,36 @@ fn parse_server(line: &str) -> Option<ConfigServer> {
 /// Returns `None` unless each voter is in exactly one group, because ZooKeeper refuses to start
 /// otherwise.
 fn parse_votes(text: &str, servers: &[ConfigServer]) -> Option<Votes> {
-    let entries = |prefix: &'static str| {
-        text.lines().filter_map(move |line| line.strip_prefix(prefix)?.split_once('='))
-    };
-    let groups: Vec<Vec<MyId>> = entries("group.")
+    let groups: Vec<Vec<MyId>> = entries(text, "group.")
         .map(|(_, members)| members.split(':').map(|myid| myid.trim().parse().ok()).collect())
         .collect::<Option<_>>()?;
     if groups.is_empty() {
         return Some(Votes::equal(voters(servers)));
     }
-    let weights: BTreeMap<MyId, u64> = entries("weight.")
+    let mut weights: BTreeMap<MyId, u64> = entries(text, "weight.")
         .map(|(myid, weight)| Some((myid.trim().parse().ok()?, weight.trim().parse().ok()?)))
         .collect::<Option<_>>()?;
-    let group_count =
-        |myid: MyId| groups.iter().flatten().filter(|member| **member == myid).count();
-    if voters(servers).any(|myid| group_count(myid) != 1) {
-        return None;
+    for voter in voters(servers) {
+        if groups.iter().flatten().filter(|member| **member == voter).count() != 1 {
+            return None;
+        }
+        weights.entry(voter).or_insert(1);
     }
-    let weight = |myid: MyId| {
-        weights
-            .get(&myid)
-            .copied()
-            .or_else(|| voters(servers).any(|voter| voter == myid).then_some(1))
-    };
-    let with_weights = |group: Vec<MyId>| {
-        group.into_iter().map(|myid| Some((myid, weight(myid)?))).collect::<Option<Vec<_>>>()
-    };
-    groups.into_iter().map(with_weights).collect::<Option<_>>().map(Votes::weighted)
+
+    /// Returns the key after the prefix, and the value, of each line with this prefix.
+    fn entries<'a>(text: &'a str, prefix: &str) -> impl Iterator<Item = (&'a str, &'a str)> {
+        text.lines().filter_map(move |line| line.strip_prefix(prefix)?.split_once('='))
+    }
+    groups
+        .into_iter()
+        .map(|group| {
+            group
+                .into_iter()
+                .map(|myid| Some((myid, *weights.get(&myid)?)))
+                .collect::<Option<Vec<_>>>()
+        })
+        .collect::<Option<_>>()
+        .map(Votes::weighted)
 }
 
 #[cfg(test)]

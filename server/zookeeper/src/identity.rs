@@ -17,6 +17,15 @@ pub fn digest_id(user: &str, password: &SecretString) -> String {
     )
 }
 
+fn scheme_and_id(credential: &Credential, password: &SecretString) -> (&'static str, String) {
+    let user = &credential.user;
+    match credential.scheme {
+        Scheme::Digest | Scheme::Super => ("digest", digest_id(user, password)),
+        Scheme::Sasl => ("sasl", user.clone()),
+        Scheme::Tls => ("x509", user.clone()),
+    }
+}
+
 /// The IDs that a session has authenticated as.
 #[derive(Default)]
 pub struct Identity {
@@ -29,48 +38,47 @@ impl Identity {
         logins: impl Iterator<Item = &'a (Credential, SecretString)> + Clone,
         sasl_user: Option<String>,
     ) -> Self {
-        let id = |(credential, password): &(Credential, SecretString)| {
-            let user = &credential.user;
-            match credential.scheme {
-                Scheme::Digest | Scheme::Super => ("digest", digest_id(user, password)),
-                Scheme::Sasl => ("sasl", user.clone()),
-                Scheme::Tls => ("x509", user.clone()),
-            }
-        };
         let is_super_user =
             logins.clone().any(|(credential, _)| credential.scheme == Scheme::Super);
         Self {
             is_super_user,
-            ids: logins.map(id).chain(sasl_user.map(|user| ("sasl", user))).collect(),
+            ids: logins
+                .map(|(credential, password)| scheme_and_id(credential, password))
+                .chain(sasl_user.map(|user| ("sasl", user)))
+                .collect(),
         }
     }
 
     /// Returns whether the ACL definitely grants the session a permission. Ignores `ip` entries,
     /// because the address that members see is unknown.
     pub fn is_granted(&self, acl: &[Acl], permission: impl Fn(&Acl) -> bool) -> bool {
-        let matches = |entry: &Acl| match entry.scheme.as_str() {
+        self.is_super_user || acl.iter().any(|entry| permission(entry) && self.matches(entry))
+    }
+
+    fn matches(&self, entry: &Acl) -> bool {
+        match entry.scheme.as_str() {
             "world" => true,
             "auth" => !self.ids.is_empty(),
             scheme => {
                 self.ids.iter().any(|(id_scheme, id)| *id_scheme == scheme && *id == entry.id)
             }
-        };
-        self.is_super_user || acl.iter().any(|entry| permission(entry) && matches(entry))
+        }
     }
 
     /// Returns whether the ACL definitely withholds a permission. It doesn't if an entry might
     /// match in a way that only servers know: by the address, a masked or stronger digest, or a
     /// name that they derive from a ticket or a certificate.
     pub fn is_denied(&self, acl: &[Acl], permission: impl Fn(&Acl) -> bool) -> bool {
-        let may_match = |entry: &Acl| {
-            let mut own = self.ids.iter().filter(|(scheme, _)| *scheme == entry.scheme);
-            match entry.scheme.as_str() {
-                "digest" => own.any(|(_, id)| id.split(':').next() == entry.id.split(':').next()),
-                "sasl" | "x509" => own.next().is_some(),
-                _ => true,
-            }
-        };
-        !self.is_super_user && !acl.iter().any(|entry| permission(entry) && may_match(entry))
+        !self.is_super_user && !acl.iter().any(|entry| permission(entry) && self.may_match(entry))
+    }
+
+    fn may_match(&self, entry: &Acl) -> bool {
+        let mut own = self.ids.iter().filter(|(scheme, _)| *scheme == entry.scheme);
+        match entry.scheme.as_str() {
+            "digest" => own.any(|(_, id)| id.split(':').next() == entry.id.split(':').next()),
+            "sasl" | "x509" => own.next().is_some(),
+            _ => true,
+        }
     }
 
     /// Returns whether this ACL would stop the session from reading the znode or from changing the

@@ -19,14 +19,9 @@ const MIN_THROTTLED_PERCENT: u64 = 75;
 
 /// Returns the signs in a report. Each line is a key and a value.
 pub fn parse(report: &str, at: Timestamp) -> Vec<Sighting> {
-    let values = |key: &'static str| {
-        report
-            .lines()
-            .filter_map(move |line| line.strip_prefix(key)?.strip_prefix(' ').map(str::trim))
-    };
-    let Some(config) = values("config").next() else { return Vec::new() };
-    let data = values("data").next().unwrap_or_default();
-    let servers: Vec<Server<'_>> = values("server").filter_map(parse_server).collect();
+    let Some(config) = values(report, "config").next() else { return Vec::new() };
+    let data = values(report, "data").next().unwrap_or_default();
+    let servers: Vec<Server<'_>> = values(report, "server").filter_map(parse_server).collect();
     let voters: Vec<&Server<'_>> = servers.iter().filter(|server| server.votes).collect();
     let lines: Vec<&str> = voters.iter().map(|server| server.line).collect();
     let listed = if lines.is_empty() { "no server.N".into() } else { lines.join(" ") };
@@ -35,29 +30,36 @@ pub fn parse(report: &str, at: Timestamp) -> Vec<Sighting> {
         Sign::Voters(voters.iter().map(|server| server.peer.clone()).collect()),
         format!("{config}: {listed}"),
     )];
-    if let Some(state) = values("state").find(|state| state.starts_with('T')) {
+    if let Some(state) = values(report, "state").find(|state| state.starts_with('T')) {
         signs.push((Sign::Suspended, format!("/proc/PID/status: State: {state}")));
     }
-    if let Some(epoch) = values("acceptedEpoch").find_map(|epoch| epoch.parse().ok()) {
+    if let Some(epoch) = values(report, "acceptedEpoch").find_map(|epoch| epoch.parse().ok()) {
         signs
             .push((Sign::AcceptedEpoch(epoch), format!("{data}/version-2/acceptedEpoch: {epoch}")));
     }
-    if let Some(count) = values("files").find_map(|count| count.parse().ok()) {
+    if let Some(count) = values(report, "files").find_map(|count| count.parse().ok()) {
         signs.push((
             Sign::DataFiles(count),
             format!("{data}/version-2: {count} snapshots and logs"),
         ));
     }
-    if let Some([blocks, block_bytes]) = values("free").find_map(parse_pair) {
+    if let Some((blocks, block_bytes)) = values(report, "free").find_map(parse_pair) {
         let mib = blocks.saturating_mul(block_bytes) >> 20;
         signs.push((Sign::FreeMib(mib), format!("{data}: {mib} MiB free")));
     }
-    signs.extend(values("socket").filter_map(|row| parse_socket(row, &servers)));
-    signs.extend(parse_throttling(&values("cpu").filter_map(parse_pair).collect::<Vec<_>>()));
+    signs.extend(values(report, "socket").filter_map(|row| parse_socket(row, &servers)));
+    signs.extend(parse_throttling(
+        &values(report, "cpu").filter_map(parse_pair).collect::<Vec<_>>(),
+    ));
     signs
         .into_iter()
         .map(|(sign, text)| Sighting { sign, at, source: ClueSource::File, text: quote(&text) })
         .collect()
+}
+
+/// Returns the values of the lines with this key.
+fn values<'a>(report: &'a str, key: &str) -> impl Iterator<Item = &'a str> {
+    report.lines().filter_map(move |line| line.strip_prefix(key)?.strip_prefix(' ').map(str::trim))
 }
 
 struct Server<'a> {
@@ -80,9 +82,9 @@ fn parse_server(line: &str) -> Option<Server<'_>> {
     Some(Server { line, peer, election_port, votes: !quorum.ends_with(":observer") })
 }
 
-fn parse_pair(text: &str) -> Option<[u64; 2]> {
+fn parse_pair(text: &str) -> Option<(u64, u64)> {
     let (first, second) = text.split_once(' ')?;
-    Some([first.parse().ok()?, second.parse().ok()?])
+    Some((first.parse().ok()?, second.parse().ok()?))
 }
 
 /// Parses a row of `/proc/net/tcp` or `tcp6`.
@@ -109,10 +111,11 @@ fn parse_socket(row: &str, servers: &[Server<'_>]) -> Option<(Sign, String)> {
 /// supported machines are little-endian.
 fn parse_socket_address(text: &str) -> Option<SocketAddr> {
     let (address, port) = text.split_once(':')?;
-    let word = |digits: &[u8]| {
-        Some(u32::from_str_radix(str::from_utf8(digits).ok()?, 16).ok()?.to_le_bytes())
-    };
-    let bytes = address.as_bytes().chunks(8).map(word).collect::<Option<Vec<_>>>()?.concat();
+    let mut bytes = Vec::new();
+    for digits in address.as_bytes().chunks(8) {
+        let word = u32::from_str_radix(str::from_utf8(digits).ok()?, 16).ok()?;
+        bytes.extend(word.to_le_bytes());
+    }
     let ip = match <[u8; 4]>::try_from(&bytes[..]) {
         Ok(bytes) => IpAddr::V4(Ipv4Addr::from(bytes)),
         Err(_) => Ipv6Addr::from(<[u8; 16]>::try_from(&bytes[..]).ok()?).to_canonical(),
@@ -121,10 +124,10 @@ fn parse_socket_address(text: &str) -> Option<SocketAddr> {
 }
 
 /// Compares two readings of `nr_periods` and `nr_throttled`.
-fn parse_throttling(readings: &[[u64; 2]]) -> Option<(Sign, String)> {
-    let [before, after] = readings else { return None };
-    let periods = after[0].checked_sub(before[0])?;
-    let throttled = after[1].checked_sub(before[1])?;
+fn parse_throttling(readings: &[(u64, u64)]) -> Option<(Sign, String)> {
+    let [(periods_before, throttled_before), (periods, throttled)] = *readings else { return None };
+    let periods = periods.checked_sub(periods_before)?;
+    let throttled = throttled.checked_sub(throttled_before)?;
     let is_throttled =
         periods >= MIN_PERIODS && throttled.saturating_mul(100) / periods >= MIN_THROTTLED_PERCENT;
     is_throttled.then(|| {

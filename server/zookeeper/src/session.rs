@@ -391,13 +391,9 @@ async fn connect(
         let connector =
             if host.lacks_create2 { connector.with_server_version(3, 4, 0) } else { connector };
         let connector = logins.iter().fold(connector, add_auth);
-        let connecting = connector.connect(&address);
-        match timeout(
-            if host.uses_tls { CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT } else { CONNECT_TIMEOUT },
-            connecting,
-        )
-        .await
-        {
+        let time_limit =
+            if host.uses_tls { CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT } else { CONNECT_TIMEOUT };
+        match timeout(time_limit, connector.connect(&address)).await {
             Ok(Ok(client)) => {
                 let usable = logins
                     .iter()

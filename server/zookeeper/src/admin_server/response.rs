@@ -95,11 +95,14 @@ pub fn enforced_rules(body: &[u8]) -> Result<EnforcedRules, AdminError> {
 /// number.
 pub fn max_buffer(body: &[u8]) -> Result<u64, AdminError> {
     let properties = SystemProperties::parse(body)?;
-    let parse = |text: String| match text.to_ascii_lowercase().strip_prefix("0x") {
+    Ok(properties.max_buffer.as_deref().and_then(parse_number).unwrap_or(PACKET_LIMIT))
+}
+
+fn parse_number(text: &str) -> Option<u64> {
+    match text.to_ascii_lowercase().strip_prefix("0x") {
         Some(hex) => u64::from_str_radix(hex, 16).ok(),
         None => text.parse().ok(),
-    };
-    Ok(properties.max_buffer.and_then(parse).unwrap_or(PACKET_LIMIT))
+    }
 }
 
 /// Parses `maxClientCnxns`; 0 is unlimited.
@@ -126,9 +129,9 @@ pub fn conf(body: &[u8]) -> Result<Option<RunningConfig>, AdminError> {
 /// Parses the participants, sorted by ID; `None` while the server does not serve.
 pub fn voting_view(body: &[u8]) -> Result<Option<Vec<MyId>>, AdminError> {
     let Some(view) = parse::<VotingView>(body)? else { return Ok(None) };
-    let voter_id =
-        |(id, server): (MyId, Server)| (server.learner_type == "participant").then_some(id);
-    Ok(Some(view.current_config.into_iter().filter_map(voter_id).collect()))
+    let servers = view.current_config.into_iter();
+    let voters = servers.filter(|(_, server)| server.learner_type == "participant");
+    Ok(Some(voters.map(|(id, _)| id).collect()))
 }
 
 /// Parses the same keys as `mntr` has; `None` while the server does not serve.
@@ -197,11 +200,12 @@ impl<'a> Pairs<'a> {
 
     /// Iterates over the pairs, without the quotes around string values.
     fn iter(&self) -> impl DoubleEndedIterator<Item = (&str, &str)> {
-        let unquote = |raw: &&'a RawValue| {
-            raw.get().strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(raw.get())
-        };
-        self.0.iter().map(move |(key, value)| (&*key.0, unquote(value)))
+        self.0.iter().map(|(Key(key), value)| (&**key, unquote(value.get())))
     }
+}
+
+fn unquote(raw: &str) -> &str {
+    raw.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(raw)
 }
 
 impl<'a> Deserialize<'a> for Pairs<'a> {

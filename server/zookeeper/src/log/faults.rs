@@ -83,27 +83,36 @@ pub(super) fn find<'a>(lines: &[&'a str]) -> Option<LoggedFault<'a>> {
     if is_from_foreign_thread(head) {
         return None;
     }
-    let parsed = |parse: fn(&str) -> Option<ServerFault>| {
-        lines.iter().find_map(|line| Some((parse(line)?, *line)))
-    };
-    let listed = |table: &[(&str, ServerFault)]| {
-        table.iter().find_map(|(pattern, fault)| {
-            Some((fault.clone(), *lines.iter().find(|line| line.contains(pattern))?))
-        })
-    };
-    let cause = parsed(parse_unlisted_id)
-        .or_else(|| parsed(parse_denied_file))
-        .or_else(|| listed(CAUSES))
-        .or_else(|| parsed(parse_length))
+    let cause = find_parsed(lines, parse_unlisted_id)
+        .or_else(|| find_parsed(lines, parse_denied_file))
+        .or_else(|| find_listed(lines, CAUSES))
+        .or_else(|| find_parsed(lines, parse_length))
         .or_else(|| find_bind_failure(lines));
     if let Some((fault, line)) = cause {
         return Some(LoggedFault { fault, is_general: false, line });
     }
     // The innermost exception says more than the message.
-    listed(GENERAL).map(|(fault, line)| LoggedFault {
+    find_listed(lines, GENERAL).map(|(fault, line)| LoggedFault {
         fault,
         is_general: true,
         line: lines.last().unwrap_or(&line),
+    })
+}
+
+fn find_parsed<'a>(
+    lines: &[&'a str],
+    parse: fn(&str) -> Option<ServerFault>,
+) -> Option<(ServerFault, &'a str)> {
+    lines.iter().find_map(|line| Some((parse(line)?, *line)))
+}
+
+fn find_listed<'a>(
+    lines: &[&'a str],
+    table: &[(&str, ServerFault)],
+) -> Option<(ServerFault, &'a str)> {
+    table.iter().find_map(|(pattern, fault)| {
+        let line = lines.iter().find(|line| line.contains(pattern))?;
+        Some((fault.clone(), *line))
     })
 }
 
@@ -112,8 +121,9 @@ pub(super) fn is_from_foreign_thread(line: &str) -> bool {
 }
 
 fn parse_unlisted_id(line: &str) -> Option<ServerFault> {
-    let (id, _) = line.split_once("My id ")?.1.split_once(" not in the peer list")?;
-    Some(id).filter(|id| is_number(id)).map(|id| ServerFault::IdUnlisted { id: id.to_owned() })
+    let (_, rest) = line.split_once("My id ")?;
+    let (id, _) = rest.split_once(" not in the peer list")?;
+    is_number(id).then(|| ServerFault::IdUnlisted { id: id.to_owned() })
 }
 
 /// Counts only the data files. A server that can't write its log file or a heap dump goes on.
@@ -127,60 +137,61 @@ fn parse_denied_file(line: &str) -> Option<ServerFault> {
 /// Tells an oversized transaction from a damaged file. A client's oversized request is logged as
 /// "Len error" instead.
 fn parse_length(line: &str) -> Option<ServerFault> {
-    let length: i64 = line
-        .split_once("Unreasonable length = ")?
-        .1
-        .split(|c: char| !c.is_ascii_digit() && c != '-')
-        .next()?
-        .parse()
-        .ok()?;
-    let bytes = if length < MIN_GARBAGE_LENGTH { u32::try_from(length).ok() } else { None };
-    Some(bytes.map_or(ServerFault::DataBroken, |bytes| ServerFault::TransactionTooLarge { bytes }))
+    let (_, rest) = line.split_once("Unreasonable length = ")?;
+    let length: i64 = rest.split(|c: char| !c.is_ascii_digit() && c != '-').next()?.parse().ok()?;
+    Some(match u32::try_from(length) {
+        Ok(bytes) if length < MIN_GARBAGE_LENGTH => ServerFault::TransactionTooLarge { bytes },
+        _ => ServerFault::DataBroken,
+    })
 }
 
 /// Detects a failure to bind. A server listens on the address that its server list gives for its
 /// ID, and that name might not resolve, or might resolve to another pod.
 fn find_bind_failure<'a>(lines: &[&'a str]) -> Option<(ServerFault, &'a str)> {
-    let is_failure = |line: &&&str| {
+    let failure = *lines.iter().find(|line| {
         line.contains("Cannot assign requested address")
             || line.contains("SocketException: Unresolved address")
-    };
-    let failure = *lines.iter().find(is_failure)?;
+    })?;
     let head = *lines.first()?;
-    Some(
-        match head
-            .split_once("while listening to address ")
-            .and_then(|(_, address)| parse_address(address))
-        {
-            Some((host, None, _)) => (ServerFault::HostsUnknown { hosts: vec![host] }, head),
-            Some((host, Some(ip), port)) => (
-                ServerFault::CannotListen {
-                    address: Some(format!("{}:{port}", if host.is_empty() { ip } else { host })),
-                },
-                head,
-            ),
-            None => (ServerFault::CannotListen { address: None }, failure),
-        },
-    )
+    let address = head
+        .split_once("while listening to address ")
+        .and_then(|(_, address)| parse_address(address));
+    let Some(JavaAddress { host, ip, port }) = address else {
+        return Some((ServerFault::CannotListen { address: None }, failure));
+    };
+    let Some(ip) = ip else { return Some((ServerFault::HostsUnknown { hosts: vec![host] }, head)) };
+    let host = if host.is_empty() { ip } else { host };
+    Some((ServerFault::CannotListen { address: Some(format!("{host}:{port}")) }, head))
 }
 
-/// Parses a Java socket address into host, IP address and port: `zk-1.zk/10.0.0.7:3888` or
+/// A socket address as Java prints it.
+pub(super) struct JavaAddress {
+    /// Empty if only the IP address is known.
+    pub host: String,
+    /// `None` if the name didn't resolve.
+    pub ip: Option<String>,
+    pub port: String,
+}
+
+/// Parses  `zk-1.zk/10.0.0.7:3888` or
 /// `/10.0.0.7:3888`. An unresolved name appears as `zk-1.zk/<unresolved>:3888`, or as
 /// `zk-1.zk:3888` in older versions.
-pub(super) fn parse_address(text: &str) -> Option<(String, Option<String>, String)> {
+pub(super) fn parse_address(text: &str) -> Option<JavaAddress> {
     let token = text.split_whitespace().next().filter(|word| word.len() <= MAX_ADDRESS_LEN)?;
     let (host_and_ip, port) = token.rsplit_once(':').filter(|(_, port)| is_number(port))?;
-    let (host, address) = host_and_ip
-        .split_once('/')
-        .map_or((host_and_ip, None), |(host, address)| (host, Some(address)));
-    let address = address
-        .map(|address| address.trim_matches(['[', ']']))
-        .filter(|address| *address != "<unresolved>");
-    let is_valid = |text: &str| {
-        text.chars().all(|char| char.is_ascii_alphanumeric() || "-._:%".contains(char))
+    let (host, ip) = match host_and_ip.split_once('/') {
+        Some((host, ip)) => (host, Some(ip.trim_matches(['[', ']']))),
+        None => (host_and_ip, None),
     };
-    (is_valid(host) && address.is_none_or(is_valid))
-        .then(|| (host.to_owned(), address.map(str::to_owned), port.to_owned()))
+    let ip = ip.filter(|ip| *ip != "<unresolved>");
+    if !is_host(host) || !ip.is_none_or(is_host) {
+        return None;
+    }
+    Some(JavaAddress { host: host.to_owned(), ip: ip.map(str::to_owned), port: port.to_owned() })
+}
+
+fn is_host(text: &str) -> bool {
+    text.chars().all(|char| char.is_ascii_alphanumeric() || "-._:%".contains(char))
 }
 
 fn is_number(text: &str) -> bool {

@@ -18,21 +18,32 @@ const TRACES: [&str; 7] = [
 
 /// Returns the level, and the message followed by its stack trace.
 pub fn parse(line: &str) -> Option<(Option<LogLevel>, String)> {
-    let entry: Value = line.starts_with('{').then(|| serde_json::from_str(line).ok())??;
-    let field =
-        |pointers: &[&str]| pointers.iter().find_map(|pointer| entry.pointer(pointer)?.as_str());
-    let mut text = field(&MESSAGES)?.to_owned();
-    let thrown = || {
-        Some(format!(
-            "{}: {}",
-            field(&["/thrown/name", "/throwable/className"])?,
-            field(&["/thrown/message", "/throwable/message"])?
-        ))
-    };
-    if let Some(trace) = field(&TRACES).map(str::to_owned).or_else(thrown) {
+    if !line.starts_with('{') {
+        return None;
+    }
+    let entry: Value = serde_json::from_str(line).ok()?;
+    let mut text = field(&entry, &MESSAGES)?.to_owned();
+    if let Some(trace) = stack_trace(&entry) {
         text.extend(["\n", trace.trim_end()]);
     }
-    Some((field(&LEVELS).and_then(|word| super::entries::parse_level(&word.to_uppercase())), text))
+    let level =
+        field(&entry, &LEVELS).and_then(|word| super::entries::parse_level(&word.to_uppercase()));
+    Some((level, text))
+}
+
+/// Returns the stack trace, or else the exception's class and message.
+fn stack_trace(entry: &Value) -> Option<String> {
+    if let Some(trace) = field(entry, &TRACES) {
+        return Some(trace.to_owned());
+    }
+    let class = field(entry, &["/thrown/name", "/throwable/className"])?;
+    let message = field(entry, &["/thrown/message", "/throwable/message"])?;
+    Some(format!("{class}: {message}"))
+}
+
+/// Returns the first string that one of the pointers finds.
+fn field<'a>(entry: &'a Value, pointers: &[&str]) -> Option<&'a str> {
+    pointers.iter().find_map(|pointer| entry.pointer(pointer)?.as_str())
 }
 
 /// Finds the level of a truncated line.

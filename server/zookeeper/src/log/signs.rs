@@ -10,7 +10,7 @@ use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 
 use super::{
     entries::is_trace_line,
-    faults::{self, parse_address},
+    faults::{self, JavaAddress, parse_address},
     json, mask_secrets,
 };
 
@@ -46,18 +46,13 @@ impl LogScanner {
             // The thread is a field of its own.
             (Some(_), _) if faults::is_from_foreign_thread(text) => {}
             (Some((_, entry)), _) => {
-                self.begin(
-                    at,
-                    entry
-                        .lines()
-                        .filter(|line| !is_stack_frame(line))
-                        .take(MAX_ENTRY_LINES)
-                        .map(str::to_owned)
-                        .collect(),
-                );
+                let lines = entry.lines().filter(|line| !is_stack_frame(line));
+                self.begin(at, lines.take(MAX_ENTRY_LINES).map(str::to_owned).collect());
             }
             (None, Some((_, lines))) if is_trace_line(text) => {
-                lines.extend((lines.len() < MAX_ENTRY_LINES).then(|| text.to_owned()))
+                if lines.len() < MAX_ENTRY_LINES {
+                    lines.push(text.to_owned());
+                }
             }
             (None, _) => self.begin(at, vec![text.to_owned()]),
         }
@@ -131,29 +126,30 @@ fn find_sign(lines: &[&str]) -> Option<(Sign, String)> {
 
 /// Parses the lines that tell how far a server has got.
 fn parse_progress(message: &str) -> Option<Sign> {
-    let number_after = |label: &str| {
-        message.split_once(label)?.1.split(|c: char| !c.is_ascii_alphanumeric()).next()
-    };
-    if let Some(myid) = number_after("; n.sid:") {
+    if let Some(myid) = number_after(message, "; n.sid:") {
         return myid.parse().ok().map(Sign::VoteOf);
     }
-    if let Some(zxid) = number_after(", proposed zxid=") {
+    if let Some(zxid) = number_after(message, ", proposed zxid=") {
         return Zxid::parse_hex(zxid).map(Sign::LastZxid);
     }
-    if let Some(ms) = number_after("): pause of approximately ") {
-        return (ms.trim_end_matches("ms").parse::<u64>().ok()? >= LONG_PAUSE_MS)
-            .then_some(Sign::LongPause);
+    if let Some(ms) = number_after(message, "): pause of approximately ") {
+        let pause_ms: u64 = ms.trim_end_matches("ms").parse().ok()?;
+        return (pause_ms >= LONG_PAUSE_MS).then_some(Sign::LongPause);
+    }
+
+    fn number_after<'a>(message: &'a str, label: &str) -> Option<&'a str> {
+        let (_, rest) = message.split_once(label)?;
+        rest.split(|c: char| !c.is_ascii_alphanumeric()).next()
     }
     if let Some((_, address)) = message.split_once("election bind port: ") {
-        let is_loopback =
-            parse_address(address)?.1?.parse::<std::net::IpAddr>().ok()?.is_loopback();
-        return is_loopback.then_some(Sign::ElectionPortOnLoopback);
+        let ip: std::net::IpAddr = parse_address(address)?.ip?.parse().ok()?;
+        return ip.is_loopback().then_some(Sign::ElectionPortOnLoopback);
     }
     if message.contains("Unexpected empty data tree") {
         return Some(Sign::EmptyTree);
     }
-    (message.contains("Peer state changed: ") && message.ends_with(" - broadcast"))
-        .then_some(Sign::Served)
+    let serves = message.contains("Peer state changed: ") && message.ends_with(" - broadcast");
+    serves.then_some(Sign::Served)
 }
 
 /// Parses `Cannot open channel to 2 at election address zk-1.zk/10.0.0.7:3888`, and a follower's
@@ -169,18 +165,13 @@ fn parse_connect_failure(message: &str, exception: &str) -> Option<Sign> {
         ConnectFailure::Other
     };
     if let Some((_, rest)) = message.split_once("remaining init limit") {
-        return Some(Sign::LeaderUnreachable(
-            parse_address(rest.split_once("connecting to ")?.1)?.1?,
-            failure,
-        ));
+        let (_, address) = rest.split_once("connecting to ")?;
+        return Some(Sign::LeaderUnreachable(parse_address(address)?.ip?, failure));
     }
-    let (myid, address) = message
-        .split_once("Cannot open ")?
-        .1
-        .split_once("channel to ")?
-        .1
-        .split_once(" at election address ")?;
-    let (host, address, _) = parse_address(address)?;
+    let (_, rest) = message.split_once("Cannot open ")?;
+    let (_, rest) = rest.split_once("channel to ")?;
+    let (myid, address) = rest.split_once(" at election address ")?;
+    let JavaAddress { host, ip: address, .. } = parse_address(address)?;
     let host = if host.is_empty() { address.clone()? } else { host };
     Some(Sign::PeerUnreachable(Peer { myid: myid.parse().ok()?, host, address }, failure))
 }

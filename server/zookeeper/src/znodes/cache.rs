@@ -52,8 +52,10 @@ impl CacheEntry {
     }
 
     fn memory_bytes(&self) -> usize {
-        size_of::<Self>()
-            + if let Listing::Complete(list) = &self.listing { list.memory_bytes() } else { 0 }
+        match &self.listing {
+            Listing::Complete(list) => size_of::<Self>() + list.memory_bytes(),
+            Listing::Exceeds(_) => size_of::<Self>(),
+        }
     }
 }
 
@@ -94,8 +96,8 @@ impl NamesCache {
         let max_age = Duration::from_secs(
             (stat.num_children.unsigned_abs() / RELISTED_NAMES_PER_SECOND).into(),
         );
-        (entry.has_same_parent_and_acl(stat) && entry.listed_at.elapsed() < max_age)
-            .then_some(entry.stat)
+        let is_recent = entry.has_same_parent_and_acl(stat) && entry.listed_at.elapsed() < max_age;
+        is_recent.then_some(entry.stat)
     }
 
     /// Returns the names of the children of a znode whose stat was just read, or `None` if they
@@ -124,9 +126,9 @@ impl NamesCache {
         }
         let (selection, stat) =
             session.list_into(path, Selection::new(NameRange::default(), max_bytes)).await?;
-        let list = Some(selection.finish())
-            .filter(|list| list.rest().is_none() && list.memory_bytes() <= max_bytes)
-            .map(Arc::new);
+        let list = selection.finish();
+        let fits = list.rest().is_none() && list.memory_bytes() <= max_bytes;
+        let list = fits.then(|| Arc::new(list));
         let listing = list.clone().map_or(Listing::Exceeds(max_bytes), Listing::Complete);
         self.lists.insert(key, CacheEntry { listing, stat, listed_at: Instant::now() }).await;
         Ok(list)

@@ -84,11 +84,15 @@ impl<'a> Reader<'a> {
         let flags = self.source.read_byte()?;
         let count = self.source.read_short()?;
         let fields = (0..count).map(|_| self.read_field()).collect::<Option<_>>()?;
-        self.source.skip_if(END).then_some(())?;
+        if !self.source.skip_if(END) {
+            return None;
+        }
         let parent = self.read_optional_class(depth + 1)?;
         let ancestors = parent.as_ref().map_or(0, |parent| parent.ancestors + 1);
-        let class = (ancestors < MAX_DEPTH)
-            .then(|| Rc::new(Class { name, flags, fields, parent, ancestors }))?;
+        if ancestors >= MAX_DEPTH {
+            return None;
+        }
+        let class = Rc::new(Class { name, flags, fields, parent, ancestors });
         self.handles[handle] = Referent::Class(class.clone());
         Some(class)
     }

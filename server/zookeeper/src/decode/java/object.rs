@@ -55,7 +55,10 @@ impl<'a> Reader<'a> {
 
     /// Registers a target for later references, and returns its index.
     pub fn register(&mut self, referent: Referent<'a>) -> Option<usize> {
-        (self.handles.len() < MAX_HANDLES).then(|| self.handles.push(referent))?;
+        if self.handles.len() >= MAX_HANDLES {
+            return None;
+        }
+        self.handles.push(referent);
         Some(self.handles.len() - 1)
     }
 
@@ -67,7 +70,9 @@ impl<'a> Reader<'a> {
 
     /// Reads a value, and renders it on a line that starts with `name`.
     pub fn read_value(&mut self, depth: usize, name: &str) -> Option<()> {
-        (depth < MAX_DEPTH && !self.lines.is_full()).then_some(())?;
+        if depth >= MAX_DEPTH || self.lines.is_full() {
+            return None;
+        }
         match self.source.read_byte()? {
             NULL => self.lines.add(depth, format_args!("{name}null")),
             REFERENCE => {
@@ -108,7 +113,9 @@ impl<'a> Reader<'a> {
             ENUM => {
                 let class = self.read_class()?;
                 self.register(Referent::Named(class.name.clone()))?;
-                self.source.0.first().filter(|tag| [STRING, REFERENCE].contains(tag))?;
+                if !matches!(self.source.0.first(), Some(&(STRING | REFERENCE))) {
+                    return None;
+                }
                 self.read_value(depth, name)?;
             }
             tag @ (BLOCK | LONG_BLOCK) => {
