@@ -31,9 +31,8 @@ pub fn has_only_sessions(
     let mut reader =
         LogReader::resume(RangeReader::at(volume, log, *offset), *offset).without_end_check();
     let mut next = || reader.next().transpose().map_err(|error| Error::in_file(name, error));
-    if !next()?.is_some_and(|first| {
-        first.zxid == from.zxid && Some(Timestamp::from_ms(first.time_ms)) == from.at
-    }) {
+    let Some(first) = next()? else { return Ok(false) };
+    if first.zxid != from.zxid || Some(Timestamp::from_ms(first.time_ms)) != from.at {
         return Ok(false);
     }
     let mut opened = HashSet::new();

@@ -148,11 +148,7 @@ impl Point<'_> {
         let mut has_earlier_writes = false;
         let mut finder = SeriesFinder::new();
         let mut series = Vec::new();
-        let subtree = |path: &str| {
-            path.strip_prefix(wanted)
-                .filter(|rest| wanted == "/" || rest.is_empty() || rest.starts_with('/'))
-                .map(drop)
-        };
+        let subtree = |path: &str| is_within(path, wanted).then_some(());
         let reached = self.read_logs(|mut logged| {
             finder.add(&logged.transaction, logged.previous, subtree, |extended, _| {
                 keep_recent(&mut series, extended)
@@ -258,6 +254,11 @@ impl Point<'_> {
             series,
         })
     }
+}
+
+fn is_within(path: &str, root: &str) -> bool {
+    let Some(rest) = path.strip_prefix(root) else { return false };
+    root == "/" || rest.is_empty() || rest.starts_with('/')
 }
 
 /// Adds a series that has begun, or updates one that is still listed.

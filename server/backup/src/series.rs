@@ -32,6 +32,24 @@ struct Series {
     before_deletions: Option<Zxid>,
 }
 
+impl Series {
+    fn begin(session: SessionId, before: Zxid, at: Timestamp, path: &str) -> Self {
+        let found = ChangeSeries {
+            session: format_session_id(session.0.cast_signed()),
+            before,
+            began_at: at,
+            ended_at: at,
+            changes: 0,
+            deletes: 0,
+        };
+        Self { found, first_path: hash(path), has_several_paths: false, before_deletions: None }
+    }
+
+    fn has_ended(&self, now: Timestamp) -> bool {
+        now.ms() - self.found.ended_at.ms() > MAX_PAUSE_MS
+    }
+}
+
 /// Follows the series of each session below each root of type `K`.
 pub struct SeriesFinder<K> {
     open: HashMap<(SessionId, K), Series>,
@@ -56,7 +74,6 @@ impl<K: Eq + Hash> SeriesFinder<K> {
         mut visit: impl FnMut(&ChangeSeries, bool),
     ) {
         let at = Timestamp::from_ms(transaction.time_ms);
-        let has_ended = |series: &Series| at.ms() - series.found.ended_at.ms() > MAX_PAUSE_MS;
         for change in &transaction.changes {
             let Some(path) = self.lasting_path(change) else { continue };
             // Session 0 is the server, which removes containers and TTL znodes.
@@ -64,38 +81,25 @@ impl<K: Eq + Hash> SeriesFinder<K> {
                 continue;
             }
             let Some(root) = root_of(path) else { continue };
-            let begin = || {
-                let session = format_session_id(transaction.session.0.cast_signed());
-                let found = ChangeSeries {
-                    session,
-                    before: previous,
-                    began_at: at,
-                    ended_at: at,
-                    changes: 0,
-                    deletes: 0,
-                };
-                Series {
-                    found,
-                    first_path: hash(path),
-                    has_several_paths: false,
-                    before_deletions: None,
-                }
-            };
+            let begin = || Series::begin(transaction.session, previous, at, path);
             let series = self.open.entry((transaction.session, root)).or_insert_with(begin);
-            if has_ended(series) {
+            if series.has_ended(at) {
                 *series = begin();
             }
             series.found.ended_at = at;
             series.found.changes += 1;
             let is_deletion = matches!(change, Change::Delete { .. });
             series.found.deletes += u64::from(is_deletion);
-            series.before_deletions =
-                is_deletion.then(|| series.before_deletions.unwrap_or(previous));
+            if is_deletion {
+                series.before_deletions.get_or_insert(previous);
+            } else {
+                series.before_deletions = None;
+            }
             series.has_several_paths |= series.first_path != hash(path);
             visit(&series.found, series.has_several_paths);
         }
         if self.open.len() >= self.sweep_at {
-            self.open.retain(|_, series| !has_ended(series));
+            self.open.retain(|_, series| !series.has_ended(at));
             self.sweep_at = MIN_SWEPT_SERIES.max(2 * self.open.len());
         }
     }
@@ -122,10 +126,12 @@ impl<K: Eq + Hash> SeriesFinder<K> {
             }
             Change::Create { path, .. } => Some(path),
             Change::Delete { path } => {
-                (!self.ephemerals.remove(&hash(path.as_str()))).then_some(path)
+                let was_ephemeral = self.ephemerals.remove(&hash(path.as_str()));
+                if was_ephemeral { None } else { Some(path) }
             }
             Change::SetData { path, .. } | Change::SetAcl { path, .. } => {
-                (!self.ephemerals.contains(&hash(path.as_str()))).then_some(path)
+                let is_ephemeral = self.ephemerals.contains(&hash(path.as_str()));
+                if is_ephemeral { None } else { Some(path) }
             }
             _ => None,
         }
@@ -171,13 +177,11 @@ pub fn read_surroundings(
             None => surroundings.last = Some(LastWrite { zxid: transaction.zxid, at: Some(at) }),
             Some(_) => surroundings.has_earlier_times |= !is_left_out,
         }
-        let top_level = |path: &str| path.split('/').nth(1).map(hash);
         finder.add(&transaction, previous, top_level, |series, has_several_paths| {
-            let weight = |series: &ChangeSeries| (series.deletes, series.changes);
             let is_divided = has_several_paths && cut.is_some_and(|cut| series.before < cut);
-            if is_divided
-                && surroundings.divided.as_ref().is_none_or(|other| weight(series) > weight(other))
-            {
+            let is_heaviest =
+                surroundings.divided.as_ref().is_none_or(|other| outweighs(series, other));
+            if is_divided && is_heaviest {
                 surroundings.divided = Some(series.clone());
             }
         });
@@ -191,4 +195,12 @@ pub fn read_surroundings(
         .zip(first_at)
         .is_some_and(|(series, first)| series.began_at.ms() - first.ms() <= MAX_PAUSE_MS);
     Ok(surroundings)
+}
+
+fn top_level(path: &str) -> Option<u64> {
+    path.split('/').nth(1).map(hash)
+}
+
+fn outweighs(series: &ChangeSeries, other: &ChangeSeries) -> bool {
+    (series.deletes, series.changes) > (other.deletes, other.changes)
 }

@@ -81,29 +81,25 @@ impl Point<'_> {
             visitors = Default::default();
             replayed = self.replay(max_bytes, &replayed.unlisted_deletes, &mut visitors)?;
         }
-        let (Totals { znodes, snapshot_bytes, unknown_acls, digest, fingerprint, contents }, other) =
-            visitors;
+        let (totals, other) = visitors;
         // If a session ended while the snapshot was written, and its znodes weren't listed, no file
         // tells their parent's `pzxid`.
-        let matches_digest = replayed
-            .digest
-            .map(|logged| digest.matches(logged))
-            .filter(|matches| *matches || !replayed.has_unlisted_ends);
-        let (zxid, at) = (replayed.reached.zxid, replayed.reached.at);
-        Ok((
-            Summary {
-                zxid,
-                at,
-                znodes,
-                snapshot_bytes,
-                unknown_acls,
-                matches_digest,
-                contents,
-                fingerprint,
-            },
-            replayed,
-            other,
-        ))
+        let matches_digest = match replayed.digest {
+            Some(logged) if totals.digest.matches(logged) => Some(true),
+            Some(_) if !replayed.has_unlisted_ends => Some(false),
+            _ => None,
+        };
+        let summary = Summary {
+            zxid: replayed.reached.zxid,
+            at: replayed.reached.at,
+            znodes: totals.znodes,
+            snapshot_bytes: totals.snapshot_bytes,
+            unknown_acls: totals.unknown_acls,
+            matches_digest,
+            contents: totals.contents,
+            fingerprint: totals.fingerprint,
+        };
+        Ok((summary, replayed, other))
     }
 }
 
@@ -132,12 +128,14 @@ impl Visitor<()> for () {
 
 impl<V: Visitor<()>> Visitor<Checksum> for (Totals, V) {
     fn acl(&mut self, acl: &StoredAcl) {
-        self.0.add_schemes(acl);
+        let (totals, _) = self;
+        totals.add_schemes(acl);
     }
 
     fn znode(&mut self, path: &str, znode: Znode<Checksum, AclChecksum>) -> Result<(), Error> {
-        self.0.add(path, &znode);
-        self.1.znode(path, Znode { data: (), acl: znode.acl, stat: znode.stat })
+        let (totals, other) = self;
+        totals.add(path, &znode);
+        other.znode(path, Znode { data: (), acl: znode.acl, stat: znode.stat })
     }
 }
 

@@ -174,8 +174,8 @@ impl Point<'_> {
         let mut pieces =
             Pieces::new(|piece: &[u8]| append(FileName::Log(log.first), &log.name, piece));
         pieces.write_all(&log.bytes)?;
-        let checksums =
-            checksum_line(snapshot_hash, &name) + &checksum_line(pieces.finish()?.1, &log.name);
+        let (_, log_hash) = pieces.finish()?;
+        let checksums = checksum_line(snapshot_hash, &name) + &checksum_line(log_hash, &log.name);
         Ok(Unpacked {
             zxid: last,
             znodes: summary.znodes - deleted_znodes,
@@ -231,10 +231,9 @@ impl<W: Write> Output<W> {
             self.missing -= 1;
             // Tenants are frozen only for their last backup. Nothing would let their clients back
             // into the restored data.
-            let thawed: Option<StoredAcl> = acl
-                .entries()
-                .any(|entry| is_frozen(&entry))
-                .then(|| thaw_acl(acl.entries().collect()).into_iter().collect());
+            let has_frozen_entry = acl.entries().any(|entry| is_frozen(&entry));
+            let thawed: Option<StoredAcl> =
+                has_frozen_entry.then(|| thaw_acl(acl.entries().collect()).into_iter().collect());
             match self.writer.write_acl(thawed.as_ref().unwrap_or(acl)) {
                 Ok(written) => *id = Some(written),
                 Err(error) => self.failure = Some(error),

@@ -40,8 +40,8 @@ impl FileName {
         let zxid = |hex| u64::from_str_radix(hex, 16).ok().map(Zxid);
         match name.strip_prefix("snapshot.") {
             Some(rest) => {
-                zxid(rest.strip_suffix(".gz").or(rest.strip_suffix(".snappy")).unwrap_or(rest))
-                    .map(Self::Snapshot)
+                let hex = rest.strip_suffix(".gz").or(rest.strip_suffix(".snappy")).unwrap_or(rest);
+                zxid(hex).map(Self::Snapshot)
             }
             None => zxid(name.strip_prefix("log.")?).map(Self::Log),
         }
@@ -97,17 +97,16 @@ impl DataDir {
     pub fn find(folder: &Path) -> Result<Option<Self>, LoadError> {
         let mut found = Self::default();
         found.search(folder, 0, &mut HashSet::new())?;
-        if !found.snapshots.iter().any(|(_, path)| is_snapshot(path))
-            && !found.logs.iter().any(|(_, path)| has_magic(path, log::MAGIC))
-        {
+        let has_data = found.snapshots.iter().any(|(_, path)| is_snapshot(path))
+            || found.logs.iter().any(|(_, path)| has_magic(path, log::MAGIC));
+        if !has_data {
             return Ok(None);
         }
         for files in [&mut found.snapshots, &mut found.logs] {
             files.sort();
             let mut folders = files.iter().filter_map(|(_, path)| path.parent());
-            if let Some((first, second)) = folders
-                .next()
-                .and_then(|first| Some((first, folders.find(|other| *other != first)?)))
+            if let Some(first) = folders.next()
+                && let Some(second) = folders.find(|other| *other != first)
             {
                 return Err(LoadError::SeveralServers {
                     first: first.into(),
@@ -170,14 +169,14 @@ impl DataDir {
     ///
     /// The end of a voter's log can hold transactions that the ensemble never committed.
     pub fn load(&self, max_bytes: u64) -> Result<Loaded, LoadError> {
-        let [older @ .., newest] = self.snapshots.as_slice() else {
+        let [older @ .., (newest_start, newest)] = self.snapshots.as_slice() else {
             return Err(LoadError::NoSnapshot);
         };
         if self.logs.is_empty() {
             return Err(LoadError::NoLogs);
         }
-        let damage = match load_snapshot(&newest.1, max_bytes) {
-            Ok(base) => return self.replay(base, newest.0, max_bytes),
+        let damage = match load_snapshot(newest, max_bytes) {
+            Ok(base) => return self.replay(base, *newest_start, max_bytes),
             Err(damage @ LoadError::Damaged { .. }) => damage,
             Err(error) => return Err(error),
         };
@@ -187,7 +186,7 @@ impl DataDir {
             .rev()
             .find_map(|(start, path)| Some((load_snapshot(path, max_bytes).ok()?, *start)));
         match fallback.map(|(base, start)| self.replay(base, start, max_bytes)) {
-            Some(Ok(mut loaded)) if has_reached(loaded.zxid, newest.0) => {
+            Some(Ok(mut loaded)) if has_reached(loaded.zxid, *newest_start) => {
                 loaded.warnings.push(Warning::SnapshotSkipped(damage));
                 Ok(loaded)
             }
@@ -241,8 +240,9 @@ impl DataDir {
         loaded.matches_digest = digest.map(|digest| loaded.tree.has_digest(digest));
         // Within an epoch the zxids prove that nothing is missing. With other characters, the
         // server's charset may be the cause.
+        let spans_epochs = loaded.zxid.epoch() > start.epoch();
         if loaded.matches_digest == Some(false)
-            && loaded.zxid.epoch() > start.epoch()
+            && spans_epochs
             && loaded.tree.znodes().keys().all(|path| path.is_ascii())
         {
             return Err(LoadError::DigestDiffers);
@@ -289,12 +289,13 @@ pub fn is_snapshot(path: &Path) -> bool {
 fn has_magic(path: &Path, magic: [u8; 4]) -> bool {
     let mut start = [0; 4];
     // Reading from a pipe would take its first bytes from the next reader.
-    path.is_file()
-        && File::open(path)
-            .and_then(compression::unpack)
-            .and_then(|mut file| file.read_exact(&mut start))
-            .is_ok()
-        && start == magic
+    if !path.is_file() {
+        return false;
+    }
+    let read = File::open(path)
+        .and_then(compression::unpack)
+        .and_then(|mut file| file.read_exact(&mut start));
+    read.is_ok() && start == magic
 }
 
 /// Returns whether no transaction can lie between the two, as far as zxids tell: an epoch may end

@@ -10,29 +10,31 @@ use crate::Stat;
 
 /// The part of a znode's digest that covers its path and data. With it, the data needn't be kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct DataDigest([u32; 2]);
+pub struct DataDigest {
+    utf8: u32,
+    ascii: u32,
+}
 
 impl DataDigest {
     pub fn new(path: &str, data: Option<&[u8]>) -> Self {
-        let checksum = |path: &[u8]| {
-            let mut crc = Hasher::new();
-            crc.update(path);
-            crc.update(data.unwrap_or_default());
-            crc.finalize()
-        };
-        let utf8 = checksum(if path == "/" { b"" } else { path.as_bytes() });
+        let data = data.unwrap_or_default();
+        let path = if path == "/" { "" } else { path };
+        let utf8 = extend_crc(crc32fast::hash(path.as_bytes()), data);
         if path.is_ascii() {
-            return Self([utf8; 2]);
+            return Self { utf8, ascii: utf8 };
         }
-        let ascii: Vec<u8> =
+        let ascii_path: Vec<u8> =
             path.chars().map(|c| if c.is_ascii() { c as u8 } else { b'?' }).collect();
-        Self([utf8, checksum(&ascii)])
+        Self { utf8, ascii: extend_crc(crc32fast::hash(&ascii_path), data) }
     }
 }
 
 /// The digest of the znodes that were added, in any order.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct TreeDigest([u64; 2]);
+pub struct TreeDigest {
+    utf8: u64,
+    ascii: u64,
+}
 
 impl TreeDigest {
     pub fn add(&mut self, path: &str, data: DataDigest, stat: &Stat) {
@@ -51,15 +53,18 @@ impl TreeDigest {
                 .as_flattened(),
         );
         fields[52..].copy_from_slice(&stat.lifetime.to_owner().to_be_bytes());
-        for (sum, start) in self.0.iter_mut().zip(data.0) {
-            let mut crc = Hasher::new_with_initial(start);
-            crc.update(&fields);
-            *sum = sum.wrapping_add(crc.finalize().into());
-        }
+        self.utf8 = self.utf8.wrapping_add(extend_crc(data.utf8, &fields).into());
+        self.ascii = self.ascii.wrapping_add(extend_crc(data.ascii, &fields).into());
     }
 
     /// Returns whether a server with these znodes would compute `digest`.
     pub fn matches(&self, digest: u64) -> bool {
-        self.0.contains(&digest)
+        self.utf8 == digest || self.ascii == digest
     }
+}
+
+fn extend_crc(crc: u32, bytes: &[u8]) -> u32 {
+    let mut hasher = Hasher::new_with_initial(crc);
+    hasher.update(bytes);
+    hasher.finalize()
 }

@@ -85,21 +85,20 @@ impl<W: Write> SnapshotWriter<W> {
                 self.written_acls, self.announced_acls
             )));
         }
-        self.push_field(Some(if path == "/" { b"" } else { path.as_bytes() }));
+        let stored_path = if path == "/" { "" } else { path };
+        self.push_field(Some(stored_path.as_bytes()));
         self.push_field(data);
         let record = &mut self.record;
         record.extend(acl.0.to_be_bytes());
-        record.extend_from_slice([stat.czxid.0, stat.mzxid.0].map(u64::to_be_bytes).as_flattened());
-        record
-            .extend_from_slice([stat.ctime_ms, stat.mtime_ms].map(i64::to_be_bytes).as_flattened());
-        record.extend_from_slice(
-            [stat.version, stat.created_children, stat.aversion]
-                .map(i32::to_be_bytes)
-                .as_flattened(),
-        );
-        record.extend_from_slice(
-            [stat.lifetime.to_owner(), stat.pzxid.0].map(u64::to_be_bytes).as_flattened(),
-        );
+        record.extend(stat.czxid.0.to_be_bytes());
+        record.extend(stat.mzxid.0.to_be_bytes());
+        record.extend(stat.ctime_ms.to_be_bytes());
+        record.extend(stat.mtime_ms.to_be_bytes());
+        record.extend(stat.version.to_be_bytes());
+        record.extend(stat.created_children.to_be_bytes());
+        record.extend(stat.aversion.to_be_bytes());
+        record.extend(stat.lifetime.to_owner().to_be_bytes());
+        record.extend(stat.pzxid.0.to_be_bytes());
         self.write_record()
     }
 

@@ -29,11 +29,13 @@ pub fn pattern_of(name: &str) -> String {
 /// ordinary word.
 fn fixed_start(word: &str, follows_id: bool) -> Option<&str> {
     let is_hex = word.bytes().all(|byte| byte.is_ascii_hexdigit());
-    if is_hex && (word.len() >= MIN_HEX_ID_LEN || follows_id && word.len() == UUID_PART_LEN) {
+    let continues_uuid = follows_id && word.len() == UUID_PART_LEN;
+    if is_hex && (word.len() >= MIN_HEX_ID_LEN || continues_uuid) {
         return Some("");
     }
     let (start, number) = word.split_at(word.find(|c: char| c.is_ascii_digit())?);
-    Some(if !follows_id && number.bytes().all(|byte| byte.is_ascii_digit()) { start } else { "" })
+    let is_numbered = !follows_id && number.bytes().all(|byte| byte.is_ascii_digit());
+    if is_numbered { Some(start) } else { Some("") }
 }
 
 #[cfg(test)]
