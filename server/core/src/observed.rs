@@ -254,6 +254,13 @@ pub enum ProbeOutcome {
     NoRoute(String),
 }
 
+impl ProbeOutcome {
+    const fn mode_and_epoch(&self) -> Option<(Mode, u32)> {
+        let Self::Serving { mode, srvr } = self else { return None };
+        Some((*mode, srvr.zxid.epoch()))
+    }
+}
+
 const ZXID_HISTORY_MS: i64 = 30_000;
 
 /// A server's effective configuration. It only changes when the server restarts.
@@ -351,7 +358,9 @@ impl ProbeState {
             self.mode = Some(*mode);
             self.not_serving_at = None;
             self.refused_at = None;
-            self.served_at = if *mode == Mode::ReadOnly { self.served_at } else { Some(at) };
+            if *mode != Mode::ReadOnly {
+                self.served_at = Some(at);
+            }
             self.follow_counters(srvr, at);
             self.zxid_history.retain(|(seen_at, _)| seen_at.plus_ms(ZXID_HISTORY_MS) >= at);
             self.zxid_history.push((at, srvr.zxid));
@@ -423,15 +432,10 @@ impl ProbeState {
 
     /// Returns whether the same pod is still serving in the same mode and epoch.
     pub fn is_unchanged(&self, pod_uid: &Uid, outcome: &ProbeOutcome) -> bool {
-        let role = |outcome: &ProbeOutcome| {
-            if let ProbeOutcome::Serving { mode, srvr } = outcome {
-                Some((*mode, srvr.zxid.epoch()))
-            } else {
-                None
-            }
-        };
-        let previous = self.last.as_ref().and_then(|(_, outcome)| role(outcome));
-        self.pod_uid.as_deref() == Some(pod_uid) && previous.is_some() && previous == role(outcome)
+        let previous = self.last.as_ref().and_then(|(_, outcome)| outcome.mode_and_epoch());
+        self.pod_uid.as_deref() == Some(pod_uid)
+            && previous.is_some()
+            && previous == outcome.mode_and_epoch()
     }
 
     pub fn record_mntr(&mut self, mut mntr: Observation<Mntr>) {
@@ -459,13 +463,11 @@ impl ProbeState {
             .value
             .digest_mismatches
             .map(|count| DigestMismatches::update(self.mismatches, count, zxid, mntr.at));
-        let since = |size| {
-            self.quorum_size
-                .filter(|(reported, _)| *reported == size)
-                .map_or(mntr.at, |(_, since)| since)
+        self.quorum_size = match (mntr.value.quorum_size, self.quorum_size) {
+            (None | Some(0), _) => None,
+            (Some(size), Some((earlier, since))) if earlier == size => Some((size, since)),
+            (Some(size), _) => Some((size, mntr.at)),
         };
-        self.quorum_size =
-            mntr.value.quorum_size.filter(|size| *size > 0).map(|size| (size, since(size)));
         self.mntr = Some(Arc::new(mntr));
     }
 

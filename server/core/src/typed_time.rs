@@ -18,21 +18,23 @@ impl TypedTime {
     pub fn parse(input: &str) -> Option<Self> {
         let input = input.trim();
         let without_utc = input.strip_suffix(" UTC");
-        let replace_space = |(index, character)| match character {
-            ' ' if index == DATE_LEN => 'T',
-            // An unescaped `+` in a URL arrives as a space.
-            ' ' => '+',
-            other => other,
-        };
         let text: String = without_utc.unwrap_or(input).char_indices().map(replace_space).collect();
-        let complete = |suffix: &str| {
-            let at = OffsetDateTime::parse(&format!("{text}{suffix}"), &Rfc3339).ok()?;
-            Some(Self { at, has_zone: suffix.is_empty() || without_utc.is_some() })
-        };
-        ["", "Z", ":00Z", "T00:00:00Z"]
-            .into_iter()
-            .find_map(complete)
-            .filter(|time| (1970..2200).contains(&time.at.year()))
+        let (suffix, at) = ["", "Z", ":00Z", "T00:00:00Z"].into_iter().find_map(|suffix| {
+            Some((suffix, OffsetDateTime::parse(&format!("{text}{suffix}"), &Rfc3339).ok()?))
+        })?;
+        if !(1970..2200).contains(&at.year()) {
+            return None;
+        }
+        Some(Self { at, has_zone: suffix.is_empty() || without_utc.is_some() })
+    }
+}
+
+const fn replace_space((index, character): (usize, char)) -> char {
+    match character {
+        ' ' if index == DATE_LEN => 'T',
+        // An unescaped `+` in a URL arrives as a space.
+        ' ' => '+',
+        other => other,
     }
 }
 

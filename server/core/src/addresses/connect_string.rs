@@ -46,10 +46,7 @@ impl FromStr for ConnectString {
         let text = text.trim().trim_matches(['"', '\'']).replace("?backup=", ",");
         let mut hosts = Vec::new();
         let mut chroot = None;
-        for entry in text
-            .split(|c: char| matches!(c, ',' | ';' | '，') || c.is_whitespace())
-            .filter(|entry| !entry.is_empty())
-        {
+        for entry in text.split(is_separator).filter(|entry| !entry.is_empty()) {
             let entry = strip_scheme(entry);
             let (server, path) = entry.split_at(entry.find('/').unwrap_or(entry.len()));
             let path = parse_chroot(path)?;
@@ -74,11 +71,19 @@ impl FromStr for ConnectString {
     }
 }
 
+fn is_separator(c: char) -> bool {
+    matches!(c, ',' | ';' | '，') || c.is_whitespace()
+}
+
 fn strip_scheme(entry: &str) -> &str {
-    let has_scheme = |scheme: &&str| {
-        entry.get(..scheme.len()).is_some_and(|start| start.eq_ignore_ascii_case(scheme))
-    };
-    SCHEMES.into_iter().find(has_scheme).map_or(entry, |scheme| &entry[scheme.len()..])
+    for scheme in SCHEMES {
+        if let Some((start, rest)) = entry.split_at_checked(scheme.len())
+            && start.eq_ignore_ascii_case(scheme)
+        {
+            return rest;
+        }
+    }
+    entry
 }
 
 fn parse_chroot(path: &str) -> Result<Option<ZnodePath>, AddressError> {
@@ -90,7 +95,6 @@ fn parse_chroot(path: &str) -> Result<Option<ZnodePath>, AddressError> {
 }
 
 fn parse_server(text: &str) -> Result<HostPort, AddressError> {
-    let quote = |part: &str| part.chars().take(MAX_QUOTE_CHARS).collect();
     let (host, port) = split_port(text);
     let host = normalize_host(host).ok_or_else(|| AddressError::NotAHost(quote(text)))?;
     let port = match port {
@@ -100,6 +104,10 @@ fn parse_server(text: &str) -> Result<HostPort, AddressError> {
         None => DEFAULT_PORT,
     };
     Ok(HostPort { host, port })
+}
+
+fn quote(part: &str) -> String {
+    part.chars().take(MAX_QUOTE_CHARS).collect()
 }
 
 /// Like ZooKeeper's client, takes the end of `::1:2181` for a port. It does so only if the rest is
@@ -118,11 +126,6 @@ fn normalize_host(text: &str) -> Option<String> {
         return Some(address.to_string());
     }
     let name = text.strip_suffix('.').unwrap_or(text).to_ascii_lowercase();
-    // Docker Compose gives containers names with underscores.
-    let is_label = |label: &str| {
-        !label.is_empty()
-            && label.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_')
-    };
     let is_numeric = name.chars().all(|c| c.is_ascii_digit() || c == '.');
     let is_valid = if is_numeric {
         name.parse::<Ipv4Addr>().is_ok()
@@ -130,6 +133,11 @@ fn normalize_host(text: &str) -> Option<String> {
         name.len() <= MAX_NAME_LEN && name.split('.').all(is_label)
     };
     is_valid.then_some(name)
+}
+
+fn is_label(label: &str) -> bool {
+    // Docker Compose gives containers names with underscores.
+    !label.is_empty() && label.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_')
 }
 
 impl fmt::Display for HostPort {

@@ -113,14 +113,13 @@ impl Config {
     }
 
     fn read(file: Option<&Path>, listen: Option<SocketAddr>) -> Result<Self, ConfigError> {
-        let from_file = file.map_or_else(Figment::new, |file| {
-            Figment::new().merge(Toml::file(file).search(false).required(true))
-        });
-        let flags = |figment: Figment| {
-            listen.map_or_else(
-                || figment.clone(),
-                |listen| figment.clone().merge(Serialized::default("listen", listen)),
-            )
+        let mut from_file = Figment::new();
+        if let Some(file) = file {
+            from_file = from_file.merge(Toml::file(file).search(false).required(true));
+        }
+        let flags = |figment: Figment| match listen {
+            Some(listen) => figment.merge(Serialized::default("listen", listen)),
+            None => figment,
         };
         Environment::read(|first| KEYS.contains(&first))
             .extract(from_file, flags)

@@ -50,9 +50,10 @@ impl MailConfig {
     /// Returns the plain address of `mei@example.com` or `Mei <mei@example.com>`, if its domain is
     /// allowed.
     pub fn check_recipient(&self, text: &str) -> Result<String, ReceiverError> {
-        let text = Some(text.trim())
-            .filter(|text| text.len() <= MAX_ADDRESS_BYTES)
-            .ok_or(ReceiverError::NotAnAddress)?;
+        let text = text.trim();
+        if text.len() > MAX_ADDRESS_BYTES {
+            return Err(ReceiverError::NotAnAddress);
+        }
         let address: Address =
             text.parse::<Mailbox>().map_err(|_| ReceiverError::NotAnAddress)?.email;
         // Some relays route by these characters, to any domain. Many take only ASCII, and one
@@ -61,13 +62,17 @@ impl MailConfig {
             return Err(ReceiverError::NotAnAddress);
         }
         let domain = address.domain().to_ascii_lowercase();
-        let allows = |allowed: &String| {
-            allowed.strip_prefix('*').map_or(domain == *allowed, |suffix| domain.ends_with(suffix))
-        };
-        if !self.allowed_domains.iter().any(allows) {
+        if !self.allows(&domain) {
             return Err(ReceiverError::DomainNotAllowed { domain });
         }
         Ok(format!("{}@{domain}", address.user()))
+    }
+
+    fn allows(&self, domain: &str) -> bool {
+        self.allowed_domains.iter().any(|allowed| match allowed.strip_prefix('*') {
+            Some(suffix) => domain.ends_with(suffix),
+            None => domain == allowed,
+        })
     }
 
     pub(super) fn validate(&self) -> Result<(), ConfigError> {

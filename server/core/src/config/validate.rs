@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 use secrecy::{ExposeSecret, SecretString};
 
-use super::{Config, FirstAdminConfig, MailConfig, oidc};
+use super::{Config, FirstAdminConfig, oidc};
 
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
@@ -28,9 +28,6 @@ impl From<figment::Error> for ConfigError {
         } else {
             format!(" key `{}`", error.path.join("."))
         };
-        let source_name = |metadata: &figment::Metadata| {
-            metadata.source.as_ref().map_or_else(|| metadata.name.to_string(), ToString::to_string)
-        };
         let sources =
             Vec::from_iter(error.origins().iter().map(|origin| source_name(&origin.metadata)));
         let source = if sources.is_empty() {
@@ -39,6 +36,13 @@ impl From<figment::Error> for ConfigError {
             format!(" in {}", sources.join(" and "))
         };
         Self::Deserialize { location: key + &source, reason: error.kind.to_string() }
+    }
+}
+
+fn source_name(metadata: &figment::Metadata) -> String {
+    match &metadata.source {
+        Some(source) => source.to_string(),
+        None => metadata.name.to_string(),
     }
 }
 
@@ -56,6 +60,14 @@ fn describe_label_error(error: LabelError) -> String {
     }
 }
 
+fn is_public_url(url: &Uri) -> bool {
+    let is_web = matches!(url.scheme_str(), Some("http" | "https")) && url.host().is_some();
+    let path = url.path();
+    let has_plain_path = !path.contains("//")
+        && path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_.~".contains(&byte));
+    is_web && has_plain_path && url.query().is_none()
+}
+
 /// Shorter encryption keys could be guessed.
 const MIN_KEY_LENGTH: usize = 32;
 
@@ -67,10 +79,10 @@ impl Config {
                 format!("must be at least {}", super::MIN_DATABASE_CONNECTIONS),
             ));
         }
-        match self.database_url.expose_secret().starts_with("postgres") {
-            true => Ok(()),
-            false => Err(invalid("database_url", "must start with postgres://")),
+        if !self.database_url.expose_secret().starts_with("postgres") {
+            return Err(invalid("database_url", "must start with postgres://"));
         }
+        Ok(())
     }
 
     /// Returns the path prefix of `public_url`; empty if Menagerie is served at the root.
@@ -83,32 +95,24 @@ impl Config {
     ///
     /// Falls back to the listen address, using `localhost` in place of an unspecified IP.
     pub fn origin(&self) -> String {
-        let listen_url = || match self.listen.ip().is_unspecified() {
-            true => format!("http://localhost:{}", self.listen.port()),
-            false => format!("http://{}", self.listen),
-        };
-        self.public_url.as_ref().map_or_else(listen_url, |url| {
-            url.trim_end_matches('/').trim_end_matches(&self.base_path()).to_owned()
-        })
+        match &self.public_url {
+            Some(url) => url.trim_end_matches('/').trim_end_matches(&self.base_path()).to_owned(),
+            None if self.listen.ip().is_unspecified() => {
+                format!("http://localhost:{}", self.listen.port())
+            }
+            None => format!("http://{}", self.listen),
+        }
     }
 
     fn validate_public_url(&self) -> Result<(), ConfigError> {
         let Some(text) = &self.public_url else { return Ok(()) };
-        let url =
-            text.parse::<Uri>().ok().filter(|url| url.host().is_some() && url.query().is_none());
-        let is_plain = |path: &str| {
-            path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_.~".contains(&byte))
-                && !path.contains("//")
-        };
-        match url.filter(|url| {
-            matches!(url.scheme_str(), Some("http" | "https")) && is_plain(url.path())
-        }) {
-            Some(_) => Ok(()),
-            None => Err(invalid(
-                "public_url",
-                format!("`{text}` is not a URL like https://tools.example/menagerie/"),
-            )),
+        if text.parse::<Uri>().is_ok_and(|url| is_public_url(&url)) {
+            return Ok(());
         }
+        Err(invalid(
+            "public_url",
+            format!("`{text}` is not a URL like https://tools.example/menagerie/"),
+        ))
     }
 
     pub(super) fn validate(&self) -> Result<(), ConfigError> {
@@ -117,6 +121,23 @@ impl Config {
         if self.metrics_listen == Some(self.listen) {
             return Err(invalid("metrics_listen", "must differ from `listen`"));
         }
+        self.validate_clusters()?;
+        self.validate_versions()?;
+        self.validate_above_zero()?;
+        if let Some(oidc) = &self.oidc {
+            oidc.validate(self)?;
+        }
+        self.backup.validate()?;
+        self.alerts.validate()?;
+        if let Some(mail) = &self.mail {
+            mail.validate()?;
+        }
+        self.validate_prometheus()?;
+        self.read_encryption_key()?;
+        self.first_admin.as_ref().map_or(Ok(()), FirstAdminConfig::validate)
+    }
+
+    fn validate_clusters(&self) -> Result<(), ConfigError> {
         for (i, cluster) in self.clusters.iter().enumerate() {
             let key = format!("clusters[{i}].name");
             check_label(&cluster.name, 63).map_err(|error| {
@@ -156,16 +177,17 @@ impl Config {
                 })?;
             }
         }
+        Ok(())
+    }
+
+    fn validate_versions(&self) -> Result<(), ConfigError> {
         if self.versions.is_empty() {
             return Err(invalid("versions", "offer at least one version"));
         }
-        for (i, offer) in self
-            .versions
-            .iter()
-            .enumerate()
-            .filter(|(_, offer)| offer.driver == DriverKind::OpenSaola)
-        {
-            if platform::repository(&offer.version, &offer.image).is_none() {
+        for (i, offer) in self.versions.iter().enumerate() {
+            if offer.driver == DriverKind::OpenSaola
+                && platform::repository(&offer.version, &offer.image).is_none()
+            {
                 let reason = "OpenSaola's package only supports REGISTRY/PROJECT/zookeeper:3.7.2 \
                     for version 3.7.2 and …/zookeeper:3.7.1-2 for 3.7.1";
                 return Err(invalid(
@@ -174,6 +196,10 @@ impl Config {
                 ));
             }
         }
+        Ok(())
+    }
+
+    fn validate_above_zero(&self) -> Result<(), ConfigError> {
         for (key, value) in [
             ("probe.srvr_interval_ms", self.probe.srvr_interval_ms),
             ("probe.mntr_interval_ms", self.probe.mntr_interval_ms),
@@ -193,17 +219,9 @@ impl Config {
                 return Err(invalid(key, "must be above zero"));
             }
         }
-        self.oidc.as_ref().map_or(Ok(()), |oidc| oidc.validate(self))?;
-        self.backup.validate()?;
-        self.alerts.validate()?;
-        self.mail.as_ref().map_or(Ok(()), MailConfig::validate)?;
-        self.validate_prometheus()?;
-        self.read_encryption_key()?;
-        self.first_admin.as_ref().map_or(Ok(()), FirstAdminConfig::validate)
+        Ok(())
     }
-}
 
-impl Config {
     /// Reads the key that encrypts passwords in Postgres, if one is configured. Rejects a key that
     /// is short enough to guess.
     pub fn read_encryption_key(&self) -> Result<Option<SecretString>, ConfigError> {

@@ -23,10 +23,10 @@ pub fn assign_ids(observed: &mut Arc<ObservedEnsemble>, config: &CommittedConfig
     let current = observed.members.iter().map(|member| (member.myid, member.peer_type));
     if !current.eq(configured.iter().copied()) {
         let members = &mut Arc::make_mut(observed).members;
-        members
-            .iter_mut()
-            .zip(configured)
-            .for_each(|(member, (myid, role))| (member.myid, member.peer_type) = (myid, role));
+        for (member, (myid, role)) in members.iter_mut().zip(configured) {
+            member.myid = myid;
+            member.peer_type = role;
+        }
     }
 }
 
@@ -35,24 +35,36 @@ pub fn assign_ids(observed: &mut Arc<ObservedEnsemble>, config: &CommittedConfig
 fn resolve_ids(observed: &ObservedEnsemble, config: &CommittedConfig) -> Vec<(MyId, PeerType)> {
     let servers: Vec<Option<(MyId, PeerType)>> =
         observed.members.iter().map(|member| find_server(observed, member, config)).collect();
-    let infer_id = |member: &ObservedMember| {
-        let pairs = observed.members.iter().zip(&servers);
-        let (sibling, (myid, _)) = pairs
-            .filter_map(|(other, configured)| Some((other, (*configured)?)))
-            .find(|(other, _)| has_same_prefix(other, member))?;
-        let id = i32::from(myid) - i32::from(sibling.ordinal) + i32::from(member.ordinal);
-        MyId::try_from(id).ok().filter(|id| config.servers().all(|(server, ..)| server != *id))
-    };
-    let resolve = |(member, configured): (&ObservedMember, &Option<(MyId, PeerType)>)| {
-        configured.unwrap_or_else(|| (infer_id(member).unwrap_or(member.myid), member.peer_type))
-    };
-    observed.members.iter().zip(&servers).map(resolve).collect()
+    let members = observed.members.iter().zip(&servers);
+    members
+        .map(|(member, server)| {
+            server.unwrap_or_else(|| {
+                let inferred = infer_id(member, &observed.members, &servers, config);
+                (inferred.unwrap_or(member.myid), member.peer_type)
+            })
+        })
+        .collect()
 }
 
-fn has_same_prefix(a: &ObservedMember, b: &ObservedMember) -> bool {
-    let stem =
-        |member: &ObservedMember| member.pod.rsplit_once('-').map(|(stem, _)| stem.to_owned());
-    stem(a) == stem(b)
+/// Continues the numbering of the first listed sibling, unless that leads to a server's ID.
+/// `servers` has the entry of each of `members`.
+fn infer_id(
+    member: &ObservedMember,
+    members: &[ObservedMember],
+    servers: &[Option<(MyId, PeerType)>],
+    config: &CommittedConfig,
+) -> Option<MyId> {
+    let (sibling, (myid, _)) = members
+        .iter()
+        .zip(servers)
+        .filter_map(|(other, server)| Some((other, (*server)?)))
+        .find(|(other, _)| stem(other) == stem(member))?;
+    let id = i32::from(myid) - i32::from(sibling.ordinal) + i32::from(member.ordinal);
+    MyId::try_from(id).ok().filter(|id| config.servers().all(|(server, ..)| server != *id))
+}
+
+fn stem(member: &ObservedMember) -> Option<&str> {
+    member.pod.rsplit_once('-').map(|(stem, _)| stem)
 }
 
 fn find_server(
@@ -61,10 +73,10 @@ fn find_server(
     config: &CommittedConfig,
 ) -> Option<(MyId, PeerType)> {
     let address = member.facts.as_ref().and_then(|facts| facts.ip.as_deref());
-    let is_match = |(_, host, _): &(MyId, &str, PeerType)| {
-        member.names.matches(host, &observed.name.namespace, address)
-    };
-    config.servers().find(is_match).map(|(myid, _, role)| (myid, role))
+    let namespace = &observed.name.namespace;
+    let (myid, _, role) =
+        config.servers().find(|(_, host, _)| member.names.matches(host, namespace, address))?;
+    Some((myid, role))
 }
 
 /// Returns whether the configuration lists any of the ensemble's members.
@@ -108,12 +120,12 @@ pub fn is_same_ensemble(
     other_config: Option<&CommittedConfig>,
 ) -> bool {
     let is_unmanaged = observed.size.is_none() && other.size.is_none();
-    let agree = || {
-        is_listed(observed, config)
-            && is_listed(other, config)
-            && other_config.is_none_or(|other_config| is_listed(observed, other_config))
-    };
-    is_unmanaged && location(observed) == location(other) && agree()
+    if !is_unmanaged || location(observed) != location(other) {
+        return false;
+    }
+    is_listed(observed, config)
+        && is_listed(other, config)
+        && other_config.is_none_or(|other_config| is_listed(observed, other_config))
 }
 
 /// Sorts the part that names the ensemble first: the one with the most voters, then the one with
@@ -144,17 +156,11 @@ pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
         joined.updated_replicas = joined.updated_replicas.saturating_add(part.updated_replicas);
         joined.outdated = joined.outdated.saturating_add(part.outdated);
         joined.rolling_out |= part.rolling_out;
-        joined.rollout_blocker =
-            joined.rollout_blocker.take().or_else(|| part.rollout_blocker.clone());
-        joined.volumes_deleted_by =
-            joined.volumes_deleted_by.take().or_else(|| part.volumes_deleted_by.clone());
-        joined.volumes_deleted_on_scale_by = joined
-            .volumes_deleted_on_scale_by
-            .take()
-            .or_else(|| part.volumes_deleted_on_scale_by.clone());
-        joined.deployer = joined.deployer.take().or_else(|| part.deployer.clone());
-        joined.client_endpoint =
-            joined.client_endpoint.take().or_else(|| part.client_endpoint.clone());
+        fill(&mut joined.rollout_blocker, &part.rollout_blocker);
+        fill(&mut joined.volumes_deleted_by, &part.volumes_deleted_by);
+        fill(&mut joined.volumes_deleted_on_scale_by, &part.volumes_deleted_on_scale_by);
+        fill(&mut joined.deployer, &part.deployer);
+        fill(&mut joined.client_endpoint, &part.client_endpoint);
         // The ensemble is stopped only if all parts are. Otherwise a stopped part's members are
         // just absent.
         if part.stopped.is_none() {
@@ -173,4 +179,10 @@ pub fn join(parts: &[Arc<ObservedEnsemble>]) -> Option<ObservedEnsemble> {
     // Several StatefulSets have no newest template in common.
     joined.last_known_good.newest = None;
     Some(joined)
+}
+
+fn fill<T: Clone>(field: &mut Option<T>, fallback: &Option<T>) {
+    if field.is_none() {
+        field.clone_from(fallback);
+    }
 }

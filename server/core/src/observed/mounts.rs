@@ -65,10 +65,9 @@ impl Mounts {
     /// It is unknown if the next pod mounts something else there: the data would stay on its
     /// volume, but the server would start without it.
     fn locate(&self, directory: &str) -> StorageLocation {
-        let location_in = |mounts: &Option<Vec<Mount>>| {
-            mounts.as_ref().map(|mounts| innermost_location(mounts, directory))
-        };
-        match (location_in(&self.current), location_in(&self.next)) {
+        let current = self.current.as_ref().map(|mounts| innermost_location(mounts, directory));
+        let next = self.next.as_ref().map(|mounts| innermost_location(mounts, directory));
+        match (current, next) {
             (Some(current), Some(next))
                 if current != next && current.is_durable() == Some(true) =>
             {
@@ -82,12 +81,11 @@ impl Mounts {
     /// Returns the storage when the directories are unknown. It is only certain if no mount
     /// outlives the pod.
     fn infer_location(&self) -> StorageLocation {
-        let all_ephemeral =
-            |mounts: &Vec<Mount>| mounts.iter().all(|mount| mount.location == StorageLocation::Pod);
-        if self.current.as_ref().or(self.next.as_ref()).is_some_and(all_ephemeral) {
-            StorageLocation::Pod
-        } else {
-            StorageLocation::Unknown
+        match self.current.as_ref().or(self.next.as_ref()) {
+            Some(mounts) if mounts.iter().all(|mount| mount.location == StorageLocation::Pod) => {
+                StorageLocation::Pod
+            }
+            _ => StorageLocation::Unknown,
         }
     }
 }

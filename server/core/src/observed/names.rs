@@ -14,16 +14,19 @@ impl HostNames {
     /// Returns whether `host` from a server list refers to this pod, given the pod's namespace and
     /// IP address.
     pub fn matches(&self, host: &str, namespace: &str, address: Option<&str>) -> bool {
+        if address == Some(host) {
+            return true;
+        }
         let mut labels = host.split('.');
         let first = labels.next().unwrap_or_default();
-        let second = labels.next();
-        let third = labels.next();
-        let in_namespace = |label: Option<&str>| label.is_none_or(|label| label == namespace);
-        let by_name = || {
-            first == self.host && in_namespace(third)
-                || self.services.iter().any(|service| service == first) && in_namespace(second)
-        };
-        address == Some(host) || !first.is_empty() && by_name()
+        if first.is_empty() {
+            return false;
+        }
+        let second_fits = labels.next().is_none_or(|label| label == namespace);
+        let third_fits = labels.next().is_none_or(|label| label == namespace);
+        let names_pod = first == self.host && third_fits;
+        let names_service = second_fits && self.services.iter().any(|service| service == first);
+        names_pod || names_service
     }
 }
 
