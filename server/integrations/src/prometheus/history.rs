@@ -31,29 +31,20 @@ impl Prometheus<'_> {
             self.query("query_range", &form).await.map(|result| (metric, result))
         };
         let mut series = Series { lines: Vec::new(), ..*template };
-        for (metric, results) in try_join_all(
-            Metric::charted()
-                .filter_map(|metric| Some((metric, build_query(metric, &matchers, step)?)))
-                .map(fetch),
-        )
-        .await?
-        {
+        let selection = Selection { matchers: &matchers, step };
+        let queries =
+            Metric::charted().filter_map(|metric| Some((metric, selection.query(metric)?)));
+        for (metric, results) in try_join_all(queries.map(fetch)).await? {
             for result in results {
-                let Some((_, myid)) = pods
-                    .iter()
-                    .find(|(pod, _)| result.metric.get("pod").is_some_and(|name| name == pod))
-                else {
-                    continue;
-                };
-                for (end, value) in result
-                    .values
-                    .iter()
-                    .filter_map(|(end, value)| Some((end, parse_finite(value)?)))
-                {
+                let Some(name) = result.metric.get("pod") else { continue };
+                let Some((_, myid)) = pods.iter().find(|(pod, _)| name == pod) else { continue };
+                for (end, value) in &result.values {
+                    let Some(value) = parse_finite(value) else { continue };
+                    let at = Timestamp::from_ms((end * 1e3) as i64 - 1);
                     series.record(
                         metric,
                         *myid,
-                        Timestamp::from_ms((end * 1e3) as i64 - 1),
+                        at,
                         (value / metric.in_base_unit(1)).ceil() as u32,
                     );
                 }
@@ -63,47 +54,69 @@ impl Prometheus<'_> {
     }
 }
 
-fn build_query(metric: Metric, matchers: &str, step: i64) -> Option<String> {
-    let with_prefixes =
-        |build: &dyn Fn(&str) -> String| format!("{} or {}", build(""), build("zk_"));
-    let peak = |name: &str, extra: &str| {
-        with_prefixes(&|prefix| {
+/// The pods and the resolution that all queries of one request share.
+#[derive(Clone, Copy)]
+struct Selection<'a> {
+    matchers: &'a str,
+    /// In seconds.
+    step: i64,
+}
+
+impl Selection<'_> {
+    fn query(self, metric: Metric) -> Option<String> {
+        Some(match metric {
+            Metric::Role | Metric::Lag | Metric::Canary => return None,
+            Metric::Latency => self.mean(&["readlatency", "updatelatency"]),
+            Metric::Fsync => self.mean(&["fsynctime"]),
+            Metric::Outstanding => self.peak("outstanding_requests", ""),
+            Metric::Connections => self.peak("num_alive_connections", ""),
+            Metric::Znodes => self.peak("znode_count", ""),
+            Metric::Bytes => self.peak("approximate_data_size", ""),
+            Metric::Heap => self.peak("jvm_memory_bytes_used", r#",area="heap""#),
+            Metric::Reads => self.rate("readlatency_count"),
+            Metric::Writes => self.rate("write_per_namespace_count"),
+            Metric::WrittenBytes => self.rate("write_per_namespace_sum"),
+            Metric::Watches => self.peak("watch_count", ""),
+            Metric::Ephemerals => self.peak("ephemerals_count", ""),
+            Metric::NewSessions => self.rate("connection_request_count"),
+        })
+    }
+
+    fn peak(self, name: &str, extra: &str) -> String {
+        let Self { matchers, step } = self;
+        with_prefixes(|prefix| {
             format!("max by (pod) (max_over_time({prefix}{name}{{{matchers}{extra}}}[{step}s]))")
         })
-    };
-    let mean = |names: &[&str]| {
-        with_prefixes(&|prefix| {
-            let rate = |part: &str| {
-                names
-                    .iter()
-                    .map(|name| {
-                        format!("max by (pod) (rate({prefix}{name}_{part}{{{matchers}}}[{step}s]))")
-                    })
-                    .collect::<Vec<_>>()
-                    .join(" + ")
-            };
-            format!("({}) / ({})", rate("sum"), rate("count"))
-        })
-    };
-    let rate = |name: &str| {
-        with_prefixes(&|prefix| {
+    }
+
+    fn rate(self, name: &str) -> String {
+        let Self { matchers, step } = self;
+        with_prefixes(|prefix| {
             format!("sum by (pod) (rate({prefix}{name}{{{matchers}}}[{step}s]))")
         })
-    };
-    Some(match metric {
-        Metric::Role | Metric::Lag | Metric::Canary => return None,
-        Metric::Latency => mean(&["readlatency", "updatelatency"]),
-        Metric::Fsync => mean(&["fsynctime"]),
-        Metric::Outstanding => peak("outstanding_requests", ""),
-        Metric::Connections => peak("num_alive_connections", ""),
-        Metric::Znodes => peak("znode_count", ""),
-        Metric::Bytes => peak("approximate_data_size", ""),
-        Metric::Heap => peak("jvm_memory_bytes_used", r#",area="heap""#),
-        Metric::Reads => rate("readlatency_count"),
-        Metric::Writes => rate("write_per_namespace_count"),
-        Metric::WrittenBytes => rate("write_per_namespace_sum"),
-        Metric::Watches => peak("watch_count", ""),
-        Metric::Ephemerals => peak("ephemerals_count", ""),
-        Metric::NewSessions => rate("connection_request_count"),
-    })
+    }
+
+    fn mean(self, names: &[&str]) -> String {
+        with_prefixes(|prefix| {
+            let sum = self.total_rate(prefix, names, "sum");
+            let count = self.total_rate(prefix, names, "count");
+            format!("({sum}) / ({count})")
+        })
+    }
+
+    /// Adds up the rates of one part of these summaries.
+    fn total_rate(self, prefix: &str, names: &[&str], part: &str) -> String {
+        let Self { matchers, step } = self;
+        let rates: Vec<String> = names
+            .iter()
+            .map(|name| {
+                format!("max by (pod) (rate({prefix}{name}_{part}{{{matchers}}}[{step}s]))")
+            })
+            .collect();
+        rates.join(" + ")
+    }
+}
+
+fn with_prefixes(build: impl Fn(&str) -> String) -> String {
+    format!("{} or {}", build(""), build("zk_"))
 }

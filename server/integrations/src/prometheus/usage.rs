@@ -50,56 +50,23 @@ impl Prometheus<'_> {
         namespaces: &[&str],
     ) -> Result<(), PrometheusError> {
         let matchers = self.matchers(&[("namespace", namespaces)]);
-        // Two jobs may scrape one kubelet.
-        let sum_by_pod = |series: String| {
-            format!("sum by (namespace, pod) (max by (namespace, pod, container) ({series}))")
-        };
-        let share_of_request = |used: String, resource: &str| {
-            format!(
-                "{} / {}",
-                sum_by_pod(used),
-                sum_by_pod(format!(
-                    r#"kube_pod_container_resource_requests{{{matchers},resource="{resource}"}}"#
-                ))
-            )
-        };
         let containers = format!(r#"{{{matchers},container!="",container!="POD"}}"#);
-        let volume = |stat: &str| {
-            format!(
-                "max by (namespace, {CLAIM_LABEL}) \
-                 (kubelet_volume_stats_{stat}_bytes{{{matchers}}})"
-            )
-        };
-        // Autopurge makes usage a sawtooth, so measure the growth of its daily minimum.
-        let daily_min = |offset: &str| {
-            format!(
-                "min by (namespace, {CLAIM_LABEL}) \
-                 (min_over_time(kubelet_volume_stats_used_bytes{{{matchers}}}[1d] {offset}))"
-            )
-        };
         let always = Duration::ZERO;
-        let cpu = share_of_request(
-            format!("rate(container_cpu_usage_seconds_total{containers}[5m])"),
-            "cpu",
-        );
-        let memory =
-            share_of_request(format!("container_memory_working_set_bytes{containers}"), "memory");
+        let cpu_used = format!("rate(container_cpu_usage_seconds_total{containers}[5m])");
+        let cpu = share_of_request(&cpu_used, "cpu", &matchers);
+        let memory_used = format!("container_memory_working_set_bytes{containers}");
+        let memory = share_of_request(&memory_used, "memory", &matchers);
+        let used = format!("{} / {}", volume("used", &matchers), volume("capacity", &matchers));
+        let free = volume("available", &matchers);
+        // Autopurge makes usage a sawtooth, so measure the growth of its daily minimum.
+        let growth =
+            format!("{} - {}", daily_min("", &matchers), daily_min("offset 1d", &matchers));
         let readings = [
             self.update(&mut usages.cpu, always, "pod", cpu),
             self.update(&mut usages.memory, always, "pod", memory),
-            self.update(
-                &mut usages.used,
-                always,
-                CLAIM_LABEL,
-                format!("{} / {}", volume("used"), volume("capacity")),
-            ),
-            self.update(&mut usages.free, always, CLAIM_LABEL, volume("available")),
-            self.update(
-                &mut usages.growth,
-                GROWTH_INTERVAL,
-                CLAIM_LABEL,
-                format!("{} - {}", daily_min(""), daily_min("offset 1d")),
-            ),
+            self.update(&mut usages.used, always, CLAIM_LABEL, used),
+            self.update(&mut usages.free, always, CLAIM_LABEL, free),
+            self.update(&mut usages.growth, GROWTH_INTERVAL, CLAIM_LABEL, growth),
         ];
         join_all(readings).await.into_iter().collect()
     }
@@ -126,37 +93,68 @@ impl Prometheus<'_> {
     }
 
     async fn query_values(self, label: &str, query: String) -> Result<Values, PrometheusError> {
-        let value = |mut series: TimeSeries| {
-            Some((
-                (series.metric.remove("namespace")?, series.metric.remove(label)?),
-                parse_finite(&series.value?.1)?,
-            ))
-        };
-        Ok(self.query("query", &[("query", query)]).await?.into_iter().filter_map(value).collect())
+        let results = self.query("query", &[("query", query)]).await?;
+        Ok(results.into_iter().filter_map(|series| parse_entry(series, label)).collect())
+    }
+}
+
+/// Returns a series' namespace and value of `label`, and its sample.
+fn parse_entry(mut series: TimeSeries, label: &str) -> Option<((String, String), f64)> {
+    let key = (series.metric.remove("namespace")?, series.metric.remove(label)?);
+    let (_, sample) = series.value?;
+    Some((key, parse_finite(&sample)?))
+}
+
+fn share_of_request(used: &str, resource: &str, matchers: &str) -> String {
+    let requested =
+        format!(r#"kube_pod_container_resource_requests{{{matchers},resource="{resource}"}}"#);
+    format!("{} / {}", sum_by_pod(used), sum_by_pod(&requested))
+}
+
+fn sum_by_pod(series: &str) -> String {
+    // Two jobs may scrape one kubelet.
+    format!("sum by (namespace, pod) (max by (namespace, pod, container) ({series}))")
+}
+
+fn volume(stat: &str, matchers: &str) -> String {
+    format!("max by (namespace, {CLAIM_LABEL}) (kubelet_volume_stats_{stat}_bytes{{{matchers}}})")
+}
+
+fn daily_min(offset: &str, matchers: &str) -> String {
+    format!(
+        "min by (namespace, {CLAIM_LABEL}) \
+         (min_over_time(kubelet_volume_stats_used_bytes{{{matchers}}}[1d] {offset}))"
+    )
+}
+
+impl Reading {
+    fn get(&self, namespace: &str, name: &str) -> Option<f64> {
+        self.values.get(&(namespace.to_owned(), name.to_owned())).copied()
     }
 }
 
 impl Usages {
     pub fn for_member(&self, namespace: &str, member: &Member) -> Usage {
-        let value = |reading: &Reading, name: &str| {
-            reading.values.get(&(namespace.to_owned(), name.to_owned())).copied()
-        };
-        let claims = || {
-            member.storage.active_claims().chain(member.volume.as_ref().map(|volume| &volume.claim))
-        };
-        let growth_of = |claim: &String| {
-            Some(VolumeGrowth {
-                free: value(&self.free, claim)? as u64,
-                per_day: value(&self.growth, claim).filter(|bytes| *bytes >= 1.0)? as u64,
-            })
-        };
+        let data_claim = member.volume.as_ref().map(|volume| &volume.claim);
+        let claims: Vec<&String> = member.storage.active_claims().chain(data_claim).collect();
         Usage {
-            cpu: value(&self.cpu, &member.pod),
-            memory: value(&self.memory, &member.pod),
-            volume: claims().filter_map(|claim| value(&self.used, claim)).reduce(f64::max),
-            growth: claims()
-                .filter_map(growth_of)
+            cpu: self.cpu.get(namespace, &member.pod),
+            memory: self.memory.get(namespace, &member.pod),
+            volume: claims
+                .iter()
+                .filter_map(|claim| self.used.get(namespace, claim))
+                .reduce(f64::max),
+            growth: claims
+                .iter()
+                .filter_map(|claim| self.growth_of(namespace, claim))
                 .min_by(|a, b| a.days_until_full().total_cmp(&b.days_until_full())),
         }
+    }
+
+    fn growth_of(&self, namespace: &str, claim: &str) -> Option<VolumeGrowth> {
+        Some(VolumeGrowth {
+            free: self.free.get(namespace, claim)? as u64,
+            per_day: self.growth.get(namespace, claim).filter(|bytes| *bytes >= 1.0)? as u64,
+        })
     }
 }
