@@ -13,8 +13,10 @@ use menagerie_model::{
 };
 
 use super::{
-    Container, StatefulSetObjects, directories, layout::variable, secure_port, server_container,
-    tls_candidates,
+    Container, StatefulSetObjects, directories,
+    layout::variable,
+    ports::{secure_port, tls_candidates},
+    server_container,
 };
 use crate::{
     custom::HEAP_VAR,
