@@ -4,7 +4,6 @@
 //! Alerts are cached in memory, so that they can be read without Postgres.
 
 mod change;
-mod page;
 pub mod receiver;
 mod rules;
 
@@ -182,7 +181,7 @@ fn firing<'a>(alerts: &'a [Alert], scopes: &[Scope]) -> impl Iterator<Item = &'a
 }
 
 /// Returns the parts of `scope` that the caller may view. An invalid scope means the whole fleet.
-fn visible_scopes(cx: &RequestContext, scope: &str) -> Vec<Scope> {
+pub(crate) fn visible_scopes(cx: &RequestContext, scope: &str) -> Vec<Scope> {
     let requested = scope.parse().unwrap_or(Scope::Everything);
     cx.rights()
         .scopes(Verb::View)

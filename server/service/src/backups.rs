@@ -50,7 +50,7 @@ use menagerie_view::backups::{
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use tokio::sync::{Mutex, watch};
 
-use super::ensemble::ownership::may_see_deleted;
+use crate::lookup::ownership::may_see_deleted;
 
 pub use self::exact::{Upload, read_keys, remove_abandoned_uploads};
 
@@ -414,7 +414,7 @@ const fn key_suffix(is_encrypted: bool) -> &'static str {
     if is_encrypted { ".enc" } else { "" }
 }
 
-fn blocked(blocker: BackupBlocker) -> Error {
+pub(crate) fn blocked(blocker: BackupBlocker) -> Error {
     Error::new(AppError::BackupBlocked { blocker }, "could not create or read a backup")
 }
 

@@ -26,7 +26,7 @@ use menagerie_view::clusters::{ConnectionRow, ConnectionsPage};
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 
-use crate::{operations::invalid, timeline::time_param::bad_parameter};
+use crate::{input::time::bad_parameter, operations::invalid};
 
 /// The most of an authority that goes into a URL. Proxies allow about 4 kB of response headers.
 const MAX_ECHOED_LEN: usize = 2_500;

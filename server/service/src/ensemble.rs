@@ -1,13 +1,9 @@
 //! The ensemble page: the in-memory status, the available actions and the latest operations.
 
-pub(crate) mod agreement;
 mod buttons;
-pub mod canary;
 mod client_access;
-pub mod clients;
 mod logs;
 pub mod manifest;
-pub(crate) mod ownership;
 pub mod report;
 mod settings;
 mod status_link;
@@ -23,7 +19,7 @@ use menagerie_model::{
 };
 use menagerie_view::ensemble::page::{ActionAvailability, EnsemblePage, EnsembleSummary};
 
-use super::fleet::objects::hideable_sets;
+use crate::objects::hideable_sets;
 
 /// The number of operations on an ensemble's page.
 const MAX_RECENT_OPERATIONS: u32 = 5;
@@ -37,8 +33,8 @@ subject! {
 #[derive(Default)]
 pub(crate) struct State {
     /// The members' recent reports about their clients.
-    client_cache: clients::ClientCache,
-    comparison_slots: agreement::ComparisonSlots,
+    pub(crate) client_cache: crate::clients::ClientCache,
+    pub(crate) comparison_slots: crate::member_checks::agreement::ComparisonSlots,
 }
 
 impl EnsembleService {

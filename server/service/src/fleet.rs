@@ -6,7 +6,7 @@ mod installation;
 pub mod list;
 pub mod metrics;
 pub mod note;
-pub mod objects;
+mod problems;
 mod search;
 pub mod viewer;
 mod what_if;

@@ -1,5 +1,7 @@
 //! Looks up ensembles, clusters and running operations in memory. Nothing here authorizes.
 
+pub(crate) mod ownership;
+
 use std::sync::Arc;
 
 use menagerie_core::{

@@ -6,13 +6,10 @@
 //!   requester's current permissions, and meets the current policies and ceilings.
 //! - A request starts at most once, whichever replicas try.
 
-pub(crate) mod admission;
 mod bulk;
 mod changes;
 mod decide;
 pub(crate) mod direct_change;
-mod event;
-mod file;
 mod mail;
 mod preconditions;
 mod review;
@@ -36,12 +33,10 @@ use menagerie_view::requests::{
     permissions::{Caller, RequestAction},
 };
 
-use crate::timeline::time_param::bad_parameter;
+use crate::input::time::bad_parameter;
 
-pub(crate) use self::{
-    admission::Admission, preconditions::ensure_open_or_emergency, review::to_cause,
-};
-pub use self::{admission::parse_start, mail::ACCOUNTS_RECEIVER};
+pub use self::mail::ACCOUNTS_RECEIVER;
+pub(crate) use self::{preconditions::ensure_open_or_emergency, review::to_cause};
 
 const PAGE_SIZE: usize = 50;
 const MAX_INBOX_COUNT: usize = 10_000;
@@ -198,7 +193,7 @@ impl RequestService {
         Ok(caller)
     }
 
-    async fn request_error(&self, error: RequestError) -> Error {
+    pub(crate) async fn request_error(&self, error: RequestError) -> Error {
         match error {
             RequestError::Changed => {
                 Error::new(AppError::InvalidState, "could not update a request that has changed")

@@ -4,7 +4,6 @@ mod capacity;
 mod onboarding;
 pub mod policy;
 mod policy_pages;
-mod team;
 
 subject! {
     /// The use cases of policies, ceilings and teams.

@@ -1,7 +1,6 @@
 //! An ensemble's history: its events, its metrics and its state at a given time. The history
 //! outlives the ensemble.
 
-pub(crate) mod time_param;
 pub(crate) mod time_window;
 
 use std::{cmp::Reverse, collections::HashSet, ops::Range};
@@ -30,10 +29,8 @@ use menagerie_view::timeline::{
     range::CHART_POINTS,
 };
 
-use super::timeline::{
-    time_param::parse_time,
-    time_window::{page_window, resolve_window, starting_at},
-};
+use self::time_window::{page_window, resolve_window, starting_at};
+use crate::input::time::parse_time;
 
 /// Entries per page; the console counts an incident as one. Markers, incidents and causes are
 /// sought in up to `MAX_SEARCHED_ENTRIES`.

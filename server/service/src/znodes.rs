@@ -29,7 +29,6 @@ pub(crate) mod mirror;
 mod queue;
 mod reason;
 mod restore;
-mod route;
 mod search;
 mod size;
 mod usage;
@@ -93,10 +92,10 @@ subject! {
 #[derive(Default)]
 pub(crate) struct State {
     /// The sessions of users who browse znodes, and the names that they have listed.
-    caches: ZnodeCaches,
-    own_sessions: route::OwnSessions,
-    refused_credentials: route::RefusedCredentials,
-    address_connections: route::AddressConnections,
+    pub(crate) caches: ZnodeCaches,
+    pub(crate) own_sessions: crate::sessions::OwnSessions,
+    pub(crate) refused_credentials: crate::sessions::RefusedCredentials,
+    pub(crate) address_connections: crate::sessions::AddressConnections,
 }
 
 impl ZnodeService {

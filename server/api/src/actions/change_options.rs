@@ -10,7 +10,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{EnsembleName, error::AppError, requests::SubmitOptions};
-use menagerie_service::{Services, requests::parse_start};
+use menagerie_service::{Services, admission::parse_start};
 use serde::Deserialize;
 use utoipa::IntoParams;
 

@@ -20,7 +20,7 @@ use menagerie_view::{
 };
 
 use super::{BackupService, blocked};
-use crate::{operations::invalid, timeline::time_param::parse_time};
+use crate::{input::time::parse_time, operations::invalid};
 
 /// Both kinds of backups are due at the same time. Within this margin, the kind that suits the
 /// restore wins over the later one.

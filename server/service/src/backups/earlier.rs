@@ -18,8 +18,7 @@ use serde_json::json;
 
 use super::{BackupService, archive_key, blocked};
 use crate::{
-    ensemble::ownership::may_see_deleted, operations::validate_reason,
-    timeline::time_param::parse_time,
+    input::time::parse_time, lookup::ownership::may_see_deleted, operations::validate_reason,
 };
 
 /// The backups of the deleted ensembles of one name.

@@ -15,7 +15,6 @@ mod member;
 mod moving;
 mod past;
 mod point;
-mod rehearsal;
 mod restore;
 mod retention;
 mod scan;
@@ -26,7 +25,10 @@ mod upload;
 mod upload_folder;
 mod writes;
 
-use std::{collections::HashMap, sync::Arc};
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+};
 
 use menagerie_backup::Keys;
 use menagerie_core::{
@@ -56,7 +58,7 @@ use tokio::sync::{Semaphore, watch};
 use uuid::Uuid;
 
 use super::{BackupService, Download, blocked, file::unreadable};
-use crate::{ensemble::ownership::may_see_deleted, timeline::time_param::parse_time};
+use crate::{input::time::parse_time, lookup::ownership::may_see_deleted};
 
 pub(super) use self::past::in_time;
 pub use self::{upload::Upload, upload_folder::remove_abandoned_uploads};
@@ -265,7 +267,12 @@ impl BackupService {
             .is_none_or(|(at, _)| at.ms() < self.period_start(name, self.clock.now()))
     }
 
-    pub(super) fn has_exact_backups(&self, name: &EnsembleName) -> bool {
+    /// Returns the UIDs of the ensembles that have a rehearsal schedule, from the cache.
+    pub(crate) fn scheduled_rehearsals(&self) -> HashSet<Uid> {
+        self.backups.cache.exact.proven.borrow().keys().cloned().collect()
+    }
+
+    pub(crate) fn has_exact_backups(&self, name: &EnsembleName) -> bool {
         self.coverage(name).kinds().exact
     }
 
@@ -312,7 +319,10 @@ impl BackupService {
     }
 
     /// Lists the backups of the ensemble that has this name now.
-    async fn current_exact_backups(&self, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
+    pub(crate) async fn current_exact_backups(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Vec<ExactBackup>> {
         let mut backups = self.store.exact_backups(name).await?;
         backups.retain(|backup| self.is_exact_backup_of_current(name, backup));
         Ok(backups)

@@ -18,7 +18,7 @@ use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 
 use super::OperationService;
-use crate::requests::Admission;
+use crate::admission::Admission;
 
 const MAX_REASON_LEN: u16 = 500;
 

@@ -24,11 +24,11 @@ use menagerie_view::requests::bulk::{
 use serde_json::json;
 use tracing::error;
 
-use super::{
-    RequestService,
-    file::{ensure_schedulable, schedule},
+use super::RequestService;
+use crate::{
+    admission::file::{ensure_schedulable, schedule},
+    operations::{ensure_losses_confirmed, invalid},
 };
-use crate::operations::{ensure_losses_confirmed, invalid};
 
 pub(super) use self::plan::warnings_fingerprint;
 

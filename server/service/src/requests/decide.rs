@@ -18,11 +18,16 @@ use menagerie_view::requests::permissions::RequestAction;
 use tracing::error;
 
 use super::{
-    RequestService, event,
-    file::{ensure_schedulable, principal, schedule},
+    RequestService,
     review::{self, Review},
 };
-use crate::operations::validate_reason;
+use crate::{
+    admission::{
+        event,
+        file::{ensure_schedulable, principal, schedule},
+    },
+    operations::validate_reason,
+};
 
 impl RequestService {
     /// Acts on an open request. Refusals are audited too.

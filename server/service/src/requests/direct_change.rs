@@ -7,8 +7,6 @@
 //! - A change whose policies can't be read doesn't run.
 //! - A request changes only the ensemble, znodes, volumes or package that it was filed for.
 
-mod payload;
-
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -34,7 +32,7 @@ use menagerie_view::{
 use uuid::Uuid;
 
 use super::RequestService;
-use crate::{audit::audited::Change, opensaola::ChangeOutcome, requests::Admission};
+use crate::{admission::Admission, audit::audited::Change, opensaola::ChangeOutcome};
 
 /// The time that an operator is assumed to take for each member after a package update, which has
 /// no plan to estimate it.

@@ -12,7 +12,8 @@ use menagerie_model::{
 };
 use menagerie_store::StoredRequest;
 
-use super::{RequestService, admission::ensure_open, review::to_cause};
+use super::{RequestService, review::to_cause};
+use crate::admission::ensure_open;
 
 /// How long after the start an emergency skips windows and freezes. Without a limit, a paused bulk
 /// change could keep one for later.

@@ -19,10 +19,11 @@ use tracing::warn;
 use uuid::Uuid;
 
 use super::{
-    RequestService, event,
+    RequestService,
     preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
     review::{Review, to_cause},
 };
+use crate::admission::event;
 
 /// How long other replicas leave a claimed request alone.
 const CLAIM_MS: i64 = 15_000;

@@ -6,7 +6,7 @@ use menagerie_view::timeline::range::{
     MAX_SPAN_MS, MIN_SPAN_MS, RANGES, TimeError, TimeQuery, TimeWindow, chart_step_ms,
 };
 
-use super::time_param::{bad_parameter, parse_typed_time};
+use crate::input::time::{bad_parameter, parse_typed_time};
 
 const DEFAULT_RANGE: &str = "1h";
 

@@ -26,8 +26,9 @@ use menagerie_zookeeper::{
 
 use super::{
     Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes,
-    is_client_znode, join_limited, route::global_rights,
+    is_client_znode, join_limited,
 };
+use crate::sessions::global_rights;
 
 const ANY_VERSION: i32 = -1;
 const DELETES_PER_BATCH: usize = 500;

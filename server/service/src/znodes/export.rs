@@ -19,9 +19,11 @@ use super::{
     ZnodeAccessError, ZnodeService,
     batch::{Batch, ExportLines, Record, read_batch},
     is_digest_hidden, parse_cursor, parse_path,
-    route::{BACKUP_ROLES, global_rights},
 };
-use crate::Services;
+use crate::{
+    Services,
+    sessions::{BACKUP_ROLES, global_rights},
+};
 
 /// The number of attempts per batch, and the delay between them.
 const MAX_ATTEMPTS: u8 = 5;

@@ -33,11 +33,12 @@ use serde_json::json;
 use super::{
     Record, ZnodeAccessError,
     change::{ChangeRecord, quota_writes},
-    join_limited,
-    route::{BACKUP_ROLES, Login, global_rights},
-    versions,
+    join_limited, versions,
 };
-use crate::Services;
+use crate::{
+    Services,
+    sessions::{BACKUP_ROLES, Login, global_rights},
+};
 
 const RESTORE_USER: &str = "menagerie-restore";
 /// The maximum total number of steps by which a restore advances sequence counters.

@@ -14,10 +14,8 @@ use menagerie_view::znodes::usage::UsagePage;
 use menagerie_zookeeper::session::Session;
 use tokio::time::timeout;
 
-use super::{
-    DATABASE_TIMEOUT, ZnodeAccessError, ZnodeService, first_readable, parse_path,
-    route::global_rights,
-};
+use super::{DATABASE_TIMEOUT, ZnodeAccessError, ZnodeService, first_readable, parse_path};
+use crate::sessions::global_rights;
 
 /// The number of levels along the largest branch that are measured daily.
 const DAILY_LEVELS: usize = 3;

@@ -9,9 +9,7 @@ use std::{
 use futures::{StreamExt, stream::FuturesUnordered};
 use menagerie_model::{EnsembleName, EnsembleStatus, Uid};
 use menagerie_service::{
-    Services,
-    ensemble::{canary::Canary, clients::survey::Survey},
-    tenants::TenantCheck,
+    Services, clients::survey::Survey, member_checks::canary::Canary, tenants::TenantCheck,
 };
 use tokio::time::{MissedTickBehavior, interval};
 use tokio_util::sync::CancellationToken;

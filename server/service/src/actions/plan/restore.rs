@@ -20,7 +20,7 @@ use menagerie_view::{
 use super::inputs::ignore_refusal;
 use crate::{
     actions::ActionService,
-    timeline::time_param::{bad_parameter, parse_time},
+    input::time::{bad_parameter, parse_time},
 };
 
 const ACTION: ActionKind = ActionKind::Restore;

@@ -8,8 +8,10 @@ use menagerie_model::{
     moves::InexactReason,
 };
 
-use super::rehearsal::is_free;
-use crate::backups::{BackupService, blocked};
+use crate::{
+    backups::{BackupService, blocked},
+    rehearsals::is_free,
+};
 
 impl BackupService {
     /// Returns why the files of `source` can't be restored on `target`, if they can't.

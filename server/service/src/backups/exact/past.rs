@@ -38,7 +38,7 @@ use super::{
 };
 use crate::{
     backups::{BackupService, Download, blocked, bring_back::SubtreeFile, slots},
-    timeline::time_param::parse_time,
+    input::time::parse_time,
     znodes::{ExportLines, Record, ZnodeAccessError, parse_path},
 };
 

@@ -222,7 +222,7 @@ impl BackupService {
 
     /// Returns the latest time for [`Self::find_point`]: the end of the shipped logs, or else the
     /// newest backup.
-    pub(super) async fn latest_time(
+    pub(crate) async fn latest_time(
         &self,
         name: &EnsembleName,
         backups: &[ExactBackup],

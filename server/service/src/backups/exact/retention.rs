@@ -54,7 +54,7 @@ impl BackupService {
         Ok(())
     }
 
-    pub(in crate::backups) async fn remove_exact_backup(
+    pub(crate) async fn remove_exact_backup(
         &self,
         name: &EnsembleName,
         backup: &ExactBackup,

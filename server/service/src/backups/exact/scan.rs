@@ -40,7 +40,7 @@ use super::{
 use crate::{
     Services,
     backups::{BackupService, blocked, state_after},
-    timeline::time_param::bad_parameter,
+    input::time::bad_parameter,
 };
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);

@@ -44,7 +44,7 @@ use super::{
 };
 use crate::{
     backups::{BackupService, blocked},
-    timeline::time_param::parse_time,
+    input::time::parse_time,
 };
 
 const GZIP_MAGIC: &[u8] = b"\x1f\x8b";

@@ -34,9 +34,10 @@ use menagerie_view::{
 };
 use serde_json::json;
 
-pub(super) use self::analysis::Analyses;
 use self::analysis::{Progress, Subject};
-use crate::{backups::BackupService, timeline::time_param::bad_parameter, znodes::parse_path};
+use crate::{backups::BackupService, input::time::bad_parameter, znodes::parse_path};
+
+pub(super) use self::analysis::Analyses;
 
 const MAX_ROWS: usize = 50;
 /// The sessions whose clients are looked up.

@@ -12,7 +12,7 @@ use menagerie_zookeeper::log::is_from_probe;
 use regex::bytes::Regex;
 
 use crate::{
-    timeline::time_param::{bad_parameter, parse_time},
+    input::time::{bad_parameter, parse_time},
     znodes::search_pattern,
 };
 

@@ -23,10 +23,13 @@ use menagerie_store::{AuditIntent, AuditedNotice, BeginOptions, RequestError, St
 use serde_json::json;
 
 use super::not_bulk;
-use crate::requests::{
-    RequestService, event,
-    preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
-    review::to_cause,
+use crate::{
+    admission::event,
+    requests::{
+        RequestService,
+        preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
+        review::to_cause,
+    },
 };
 
 /// How often running operations are read.

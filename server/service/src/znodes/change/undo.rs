@@ -24,7 +24,7 @@ use menagerie_zookeeper::{
 use serde_json::json;
 
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, submit::required_verb};
-use crate::{requests::admission::Admission, znodes::ZnodeService};
+use crate::{admission::Admission, znodes::ZnodeService};
 
 /// How far the leader's clock may be ahead of Menagerie's.
 const CLOCK_SKEW_MS: i64 = 1_000;

@@ -11,7 +11,7 @@ use crate::znodes::ZnodeService;
 
 /// The connections of the open sessions, by ensemble.
 #[derive(Default)]
-pub(in crate::znodes) struct AddressConnections(Mutex<HashMap<EnsembleName, Vec<OpenConnection>>>);
+pub(crate) struct AddressConnections(Mutex<HashMap<EnsembleName, Vec<OpenConnection>>>);
 
 struct OpenConnection {
     /// The ensemble for which it was opened.

@@ -32,9 +32,9 @@ use menagerie_view::{
 };
 use serde_json::json;
 
-use super::FleetService;
 use crate::{
     audit::audited::Change,
+    fleet::FleetService,
     opensaola::ChangeOutcome,
     operations::invalid,
     requests::direct_change::{Handling, not_schedulable},

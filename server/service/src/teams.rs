@@ -20,7 +20,7 @@ use menagerie_view::{
     },
 };
 
-use super::PolicyService;
+use crate::self_service::PolicyService;
 
 /// How many policies are read at a time.
 const BATCH_SIZE: u32 = 500;

@@ -18,14 +18,14 @@ impl RequestService {
         encode(self.access().credentials().cipher(), payload)
     }
 
-    pub(super) async fn load_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
+    pub(crate) async fn load_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.find_payload(request).await?;
         decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?)
             .ok_or_else(unreadable)
     }
 
     /// Loads a payload and erases it, so that it can't be applied again.
-    pub(super) async fn take_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
+    pub(crate) async fn take_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.take_payload(request).await?;
         decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?)
             .ok_or_else(unreadable)

@@ -23,8 +23,8 @@ use menagerie_model::{
 use menagerie_store::{NewRequest, Principal, RequestEffect, StoredRequest};
 use uuid::Uuid;
 
-use super::{RequestService, admission::ensure_open, event};
-use crate::operations::validate_reason;
+use super::{ensure_open, event};
+use crate::{operations::validate_reason, requests::RequestService};
 
 impl RequestService {
     pub(crate) async fn file_operation(
@@ -77,7 +77,7 @@ impl RequestService {
         self.insert_request(cx, &stored, None, None).await
     }
 
-    pub(super) async fn reservation_for(&self, plan: &Plan) -> Result<Option<RequestEffect>> {
+    pub(crate) async fn reservation_for(&self, plan: &Plan) -> Result<Option<RequestEffect>> {
         Ok(self
             .self_service()
             .capacity_claim(plan)
@@ -85,7 +85,7 @@ impl RequestService {
             .map(|claim| RequestEffect::Reserve(Box::new(claim))))
     }
 
-    pub(super) async fn pending_request(
+    pub(crate) async fn pending_request(
         &self,
         cx: &RequestContext,
         subject: Subject,
@@ -128,7 +128,7 @@ impl RequestService {
         })
     }
 
-    pub(super) async fn insert_request(
+    pub(crate) async fn insert_request(
         &self,
         cx: &RequestContext,
         stored: &StoredRequest,
@@ -162,7 +162,7 @@ impl RequestService {
 
 /// Identifies the caller for the checks at the start. A token that was just revoked must not pass
 /// for a session, which has no limit.
-pub(super) fn principal(cx: &RequestContext) -> Result<Principal> {
+pub(crate) fn principal(cx: &RequestContext) -> Result<Principal> {
     let token = cx.access.token_id();
     if token.is_none() && cx.access.token().is_some() {
         return Err(Error::new(AppError::TokenRefused, "could not act through a revoked token"));
@@ -171,7 +171,7 @@ pub(super) fn principal(cx: &RequestContext) -> Result<Principal> {
 }
 
 /// Marks a request as approved, and sets when it is due and when it expires.
-pub(super) fn schedule(
+pub(crate) fn schedule(
     stored: &mut StoredRequest,
     decision: Option<&PolicyDecision>,
     now: Timestamp,
@@ -189,7 +189,7 @@ pub(super) fn schedule(
     stored.due_at = Some(start.time().unwrap_or(now));
 }
 
-pub(super) fn ensure_schedulable(timing: Timing) -> Result<()> {
+pub(crate) fn ensure_schedulable(timing: Timing) -> Result<()> {
     ensure_open(timing)
         .map_err(|kind| Error::new(kind, "could not schedule a change outside of its windows"))
 }

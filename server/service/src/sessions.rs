@@ -30,15 +30,16 @@ use secrecy::SecretString;
 use tokio::time::timeout;
 use tracing::warn;
 
-pub(super) use self::connections::AddressConnections;
 use self::tls::TlsPolicy;
-use super::ZnodeService;
+use crate::znodes::ZnodeService;
+
+pub(crate) use self::connections::AddressConnections;
 
 /// Leaves most of the time for opening a session to the session itself.
 const LOGIN_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The sessions that this replica has used lately, by ensemble and ID.
-pub(super) struct OwnSessions {
+pub(crate) struct OwnSessions {
     pooled: Cache<(EnsembleName, i64), ()>,
     /// Apart, because a fleet's canaries would push the others out.
     brief: Cache<(EnsembleName, i64), ()>,
@@ -60,7 +61,7 @@ impl Default for OwnSessions {
 
 /// The stored credentials that an ensemble has refused lately, and can be read without. Its members
 /// log each failed login.
-pub(super) struct RefusedCredentials(Cache<(EnsembleName, Vec<CredentialId>), ()>);
+pub(crate) struct RefusedCredentials(Cache<(EnsembleName, Vec<CredentialId>), ()>);
 
 impl Default for RefusedCredentials {
     fn default() -> Self {
@@ -69,14 +70,14 @@ impl Default for RefusedCredentials {
 }
 
 /// A credential with its password.
-pub(super) type Login = (Credential, SecretString);
+pub(crate) type Login = (Credential, SecretString);
 
 /// The roles that together may use every credential.
-pub(super) const BACKUP_ROLES: &[Role] = &[Role::Admin, Role::Editor];
+pub(crate) const BACKUP_ROLES: &[Role] = &[Role::Admin, Role::Editor];
 
 /// Grants these roles on every scope. Used to choose credentials for background work, which has no
 /// user.
-pub(super) fn global_rights(roles: &[Role]) -> Rights {
+pub(crate) fn global_rights(roles: &[Role]) -> Rights {
     Rights::new(
         roles.iter().map(|role| Binding { role: *role, scope: Scope::Everything }).collect(),
     )
@@ -84,7 +85,7 @@ pub(super) fn global_rights(roles: &[Role]) -> Rights {
 
 impl ZnodeService {
     /// Returns the session through which the user reads and writes znodes at and below `path`.
-    pub(super) async fn session(
+    pub(crate) async fn session(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
@@ -94,7 +95,7 @@ impl ZnodeService {
     }
 
     /// Returns the session for a caller with these permissions.
-    pub(super) async fn session_for(
+    pub(crate) async fn session_for(
         &self,
         rights: &Rights,
         name: &EnsembleName,
@@ -105,7 +106,7 @@ impl ZnodeService {
 
     /// Returns a session with an extra login that isn't stored. Sessions with and without that
     /// login are never shared.
-    pub(super) async fn session_with_login(
+    pub(crate) async fn session_with_login(
         &self,
         rights: &Rights,
         name: &EnsembleName,
@@ -134,7 +135,7 @@ impl ZnodeService {
     }
 
     /// Like [`Self::member_session`], but with any member if there is no `pod`.
-    pub(super) async fn privileged_session(
+    pub(crate) async fn privileged_session(
         &self,
         name: &EnsembleName,
         pod: Option<&str>,
@@ -223,7 +224,7 @@ impl ZnodeService {
     }
 
     /// Opens another session with the same credentials, which lasts as long as `sessions`.
-    pub(super) async fn spare_session(
+    pub(crate) async fn spare_session(
         &self,
         sessions: &Sessions,
         name: &EnsembleName,
@@ -342,7 +343,7 @@ impl ZnodeService {
     ///
     /// Their hashes must stay hidden: a znode created with `auth::cdrwa` gets them, and a weak
     /// password can be guessed from its hash.
-    pub(super) fn users_of_wider_credentials(
+    pub(crate) fn users_of_wider_credentials(
         &self,
         rights: &Rights,
         name: &EnsembleName,

@@ -6,11 +6,9 @@ use std::time::Duration;
 use futures::future::join_all;
 use menagerie_core::error::LogError;
 use menagerie_kubernetes::{MemberRoute, MemberStream, PodPort};
-use menagerie_model::EnsembleStatus;
-use menagerie_model::{EnsembleName, MemberState, ensemble::member::Mntr};
-use menagerie_zookeeper::admin_server::EnforcedRules;
+use menagerie_model::{EnsembleName, EnsembleStatus, MemberState, ensemble::member::Mntr};
 use menagerie_zookeeper::{
-    admin_server,
+    admin_server::{self, EnforcedRules},
     clients::{Connection, PathsBySession},
     four_letter,
 };

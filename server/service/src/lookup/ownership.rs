@@ -7,7 +7,7 @@ use menagerie_model::{
 };
 use menagerie_store::Incarnation;
 
-use super::EnsembleService;
+use crate::ensemble::EnsembleService;
 
 /// How far the API server's clock may be ahead. The operation that creates an ensemble also begins
 /// just before its object.

@@ -27,12 +27,13 @@ use menagerie_model::{
 use menagerie_zookeeper::log::EntryParser;
 use tokio::time::timeout;
 
-pub(super) use self::tree::Suspects;
 use self::{
     ephemerals::EphemeralCheck, refusals::RefusalCheck, sessions::SessionCheck, tree::TreeCheck,
     trends::TrendCheck,
 };
 use crate::ensemble::EnsembleService;
+
+pub(super) use self::tree::Suspects;
 
 /// The shortest time between two runs of a check.
 const MIN_INTERVAL_MS: i64 = 10_000;

@@ -123,8 +123,8 @@ impl BackupService {
 
     /// Begins one scheduled rehearsal, if any is due.
     pub async fn begin_due_rehearsal(&self) -> Result<()> {
-        let scheduled = &self.backups.cache.exact.proven;
-        if scheduled.borrow().is_empty() {
+        let scheduled = self.scheduled_rehearsals();
+        if scheduled.is_empty() {
             return Ok(());
         }
         // The schedule of a deleted ensemble never runs, and another replica may know a cluster
@@ -137,7 +137,7 @@ impl BackupService {
             .filter(|status| self.has_exact_backups(&status.name));
         let uids: Vec<Uid> = statuses
             .map(|status| status.uid.clone())
-            .filter(|uid| scheduled.borrow().contains_key(uid))
+            .filter(|uid| scheduled.contains(uid))
             .collect();
         let now = self.clock.now();
         let Some(due) =
@@ -265,7 +265,7 @@ impl BackupService {
 
 /// Returns whether no policy forbids the intent or asks for an approval, which a rehearsal can't
 /// wait for.
-pub(super) fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
+pub(crate) fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
     let change = ProposedChange::from_intent(intent, EnsembleSize::default());
     policies
         .iter()

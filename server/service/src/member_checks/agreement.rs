@@ -28,7 +28,7 @@ use tokio::{
 };
 use tracing::{debug, warn};
 
-use super::EnsembleService;
+use crate::ensemble::EnsembleService;
 
 const TREE_TIMEOUT: Duration = Duration::from_secs(600);
 const DIGEST_TIMEOUT: Duration = Duration::from_secs(2);

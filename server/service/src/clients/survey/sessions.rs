@@ -13,7 +13,8 @@ use menagerie_model::{
 };
 use menagerie_zookeeper::log::find_session;
 
-use super::{super::MAX_AGE, MIN_INTERVAL_MS, Scene};
+use super::{MIN_INTERVAL_MS, Scene};
+use crate::clients::MAX_AGE;
 
 /// Listing costs a member time for each session, so the pause between two lists grows with them.
 const PAUSE_MS_PER_SESSION: i64 = 10;

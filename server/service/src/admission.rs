@@ -1,5 +1,9 @@
 //! Decides whether a confirmed change starts, becomes a request or is refused.
 
+pub(crate) mod event;
+pub(crate) mod file;
+mod payload;
+
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -13,10 +17,10 @@ use menagerie_model::{
     timestamp::DAY,
 };
 
-use super::RequestService;
 use crate::{
+    input::time::{bad_parameter, parse_time},
     operations::{invalid, validate_reason_in},
-    timeline::time_param::{bad_parameter, parse_time},
+    requests::RequestService,
 };
 
 /// How a change proceeds.
@@ -57,7 +61,7 @@ pub fn parse_start(text: &str) -> Result<StartTime> {
     }
 }
 
-pub(super) const fn ensure_open(timing: Timing) -> Result<(), AppError> {
+pub(crate) const fn ensure_open(timing: Timing) -> Result<(), AppError> {
     match timing {
         Timing::Open => Ok(()),
         Timing::WaitsUntil(at) => Err(AppError::OutsideWindow { until: Some(at) }),

@@ -20,8 +20,11 @@ use menagerie_view::{
     timeline::range::TimeQuery,
 };
 
-use super::{AlertService, visible_scopes};
-use crate::timeline::{time_param::bad_parameter, time_window::page_window};
+use crate::{
+    alerts::{AlertService, visible_scopes},
+    input::time::bad_parameter,
+    timeline::time_window::page_window,
+};
 
 const DEFAULT_FLEET_RANGE: &str = "24h";
 

@@ -10,8 +10,7 @@ use menagerie_model::{
 use menagerie_store::{AuditIntent, AuditedNotice};
 use serde_json::json;
 
-use super::RequestService;
-use crate::access::account::Visitor;
+use crate::{access::account::Visitor, requests::RequestService};
 
 impl RequestService {
     /// Audits and announces the emergency of a direct change that is about to run.
@@ -46,7 +45,7 @@ impl RequestService {
 }
 
 /// Describes a step that a user took. `request` is in its new state.
-pub(super) fn by_user(
+pub(crate) fn by_user(
     cx: &RequestContext,
     request: &ChangeRequest,
     kind: NoticeKind,
@@ -62,7 +61,7 @@ pub(super) fn by_user(
 }
 
 /// Describes a step that Menagerie took. `request` is in its new state.
-pub(super) fn by_server(request: &ChangeRequest, kind: NoticeKind, at: Timestamp) -> AuditedNotice {
+pub(crate) fn by_server(request: &ChangeRequest, kind: NoticeKind, at: Timestamp) -> AuditedNotice {
     let Visitor { origin, request_id, .. } = Visitor::internal();
     let audit = AuditIntent {
         at,

@@ -12,7 +12,7 @@ use menagerie_model::{EnsembleName, EnsembleStatus, Member, MyId, name::is_tempo
 use menagerie_zookeeper::canary;
 use tokio::time::Instant;
 
-use super::EnsembleService;
+use crate::ensemble::EnsembleService;
 
 /// The interval while a member fails. All members are then checked at once.
 const RETRY_INTERVAL: Duration = Duration::from_secs(15);

@@ -50,7 +50,7 @@ use self::{
     survey::Suspects,
     watches::{MemberWatches, RequestedCount},
 };
-use super::EnsembleService;
+use crate::ensemble::EnsembleService;
 
 const MAX_PATHS: usize = 10;
 /// The maximum age of a cached list.

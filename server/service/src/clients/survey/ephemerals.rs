@@ -14,7 +14,8 @@ use menagerie_model::{
 use menagerie_state::is_client_finding;
 use menagerie_zookeeper::clients::PathsBySession;
 
-use super::{super::MAX_AGE, MIN_INTERVAL_MS, Scene};
+use super::{MIN_INTERVAL_MS, Scene};
+use crate::clients::MAX_AGE;
 
 /// Fewer would need paths of 10 kB to matter.
 const MIN_EPHEMERALS: u64 = 50;

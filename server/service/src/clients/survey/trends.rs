@@ -10,10 +10,8 @@ use menagerie_model::ensemble::{
 use menagerie_state::client_trends::ClientTrends;
 use menagerie_view::ensemble::client_load::PathLoad;
 
-use super::{
-    super::{MAX_AGE, reading::Reading, watches::MemberWatches},
-    Scene,
-};
+use super::Scene;
+use crate::clients::{MAX_AGE, reading::Reading, watches::MemberWatches};
 
 /// The time after a member has joined in which its clients reconnect.
 const SETTLING_MS: i64 = 120_000;

@@ -1,0 +1,3 @@
+//! Validates the input that several subjects share.
+
+pub(crate) mod time;
