@@ -208,7 +208,7 @@ async fn announce(
             .config
             .local_addresses
             .iter()
-            .any(|address| services.status_of(&address.name).is_err())
+            .any(|address| services.lookup().status_of(&address.name).is_err())
         {
             sleep(Duration::from_millis(50)).await;
         }

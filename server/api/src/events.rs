@@ -59,7 +59,7 @@ pub(super) async fn watch_ensembles(
     Caller(services, cx): Caller,
     headers: HeaderMap,
 ) -> Result<Response, ApiError> {
-    let permit = services.acquire_stream_permit(&cx)?;
+    let permit = services.streams.acquire_permit(&cx)?;
     let epoch = services.started_at.ms();
     let resumed = last_event_id(&headers).map(|id| {
         let visible = services.fleet().visible_ensembles(&cx);
@@ -149,7 +149,7 @@ pub(super) async fn watch_operation(
     ApiPath(path): ApiPath<OperationPath>,
     headers: HeaderMap,
 ) -> Result<Response, ApiError> {
-    let permit = services.acquire_stream_permit(&cx)?;
+    let permit = services.streams.acquire_permit(&cx)?;
     let id = OperationId(path.id);
     let first = services.operations().get_operation(&cx, &id).await?;
     let last_id = last_event_id(&headers).map(str::to_owned);

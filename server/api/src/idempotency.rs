@@ -78,7 +78,7 @@ async fn run_or_replay(
         Error::new(AppError::TooLarge, "could not read a body").with_source(error)
     })?;
     let hash = hash_request(parts.method.as_str(), &parts.uri.to_string(), &body);
-    let response = match services.claim_idempotency_key(cx, key, &hash).await? {
+    let response = match services.idempotency().claim_idempotency_key(cx, key, &hash).await? {
         Some(PriorOutcome::Completed(stored)) => return Ok(replay(stored)),
         Some(PriorOutcome::Accepted(submitted)) => {
             let mut response = respond_submitted(services, cx, submitted).await.into_response();
@@ -102,7 +102,7 @@ async fn store_response(
     if status.is_server_error()
         || matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::CONFLICT)
     {
-        services.release_idempotency_key(cx, key).await?;
+        services.idempotency().release_idempotency_key(cx, key).await?;
         return Ok(response);
     }
     let (parts, body) = response.into_parts();
@@ -122,7 +122,7 @@ async fn store_response(
         location: header_value(header::LOCATION),
         body: redact_secret(&body),
     };
-    services.save_idempotent_response(cx, key, &stored).await?;
+    services.idempotency().save_idempotent_response(cx, key, &stored).await?;
     Ok(Response::from_parts(parts, Body::from(body)))
 }
 

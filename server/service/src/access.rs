@@ -19,41 +19,48 @@ mod users;
 pub mod validate;
 
 pub use credential::{Credentials, Secrets};
+use std::sync::Arc;
+
 use menagerie_core::{
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{Error, Result},
 };
+use menagerie_kubernetes::Clusters;
 use menagerie_model::{
     access::{Scope, Verb},
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
 };
-use menagerie_store::{AccessChange, AuditIntent, ChangeOutcome};
-use secrecy::SecretString;
+use menagerie_state::FleetState;
+use menagerie_store::{AccessChange, AuditIntent, ChangeOutcome, Store};
 use serde_json::Value;
+use typed_builder::TypedBuilder;
 use uuid::Uuid;
 
-subject! {
-    /// The use cases of accounts, roles, tokens and credentials.
-    AccessService, access
-}
+use self::account::Accounts;
+use crate::{audit::AuditService, lookup::Lookup};
 
-/// The state that only this subject may touch.
-pub(crate) struct State {
+/// Manages accounts, roles, tokens and credentials.
+#[derive(TypedBuilder)]
+pub struct AccessService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    accounts: Arc<Accounts>,
+    clusters: Clusters,
+    state: Arc<FleetState>,
+    lookup: Arc<Lookup>,
+    audit: Arc<AuditService>,
     credentials: Credentials,
-}
-
-impl State {
-    pub(crate) fn new(key: Option<&SecretString>) -> Self {
-        Self { credentials: Credentials::new(key) }
-    }
 }
 
 impl AccessService {
     /// Returns the ensembles' credentials, which a task refreshes.
     pub fn credentials(&self) -> &Credentials {
-        &self.access.credentials
+        &self.credentials
     }
 }
 

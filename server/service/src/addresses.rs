@@ -12,11 +12,13 @@ use std::{net::IpAddr, num::NonZeroU16, sync::Arc, time::Duration};
 use futures::future::join_all;
 use menagerie_core::{
     addresses::{AllowList, ConnectString, EnsembleAddress, HostPort},
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{Error, LogError, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, Timestamp, Verb,
     access::{CredentialId, Scope},
     addresses::{AddressError, MAX_ENSEMBLES},
     audit::AuditAction,
@@ -24,7 +26,8 @@ use menagerie_model::{
     form_field::{Field, FieldError},
     name::{MAX_LABEL_LEN, check_label},
 };
-use menagerie_store::{AddressChange, AuditIntent, StoredAddress};
+use menagerie_state::FleetState;
+use menagerie_store::{AddressChange, AuditIntent, Store, StoredAddress};
 use menagerie_view::addresses::{AddressForm, AddressRow, AddressesPage, TreeChoice};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -33,10 +36,11 @@ use tokio::{
     sync::Notify,
     time::{sleep, timeout},
 };
+use typed_builder::TypedBuilder;
 use uuid::Uuid;
 
 use self::tree::TreeProof;
-use crate::operations::invalid;
+use crate::{access::AccessService, input::invalid, sessions::SessionService};
 
 const RESOLVE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The most addresses that are taken from one name.
@@ -46,14 +50,17 @@ const MAX_IPS: usize = 32;
 const SHOW_TIMEOUT: Duration = Duration::from_secs(15);
 const SHOW_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-subject! {
-    /// The use cases of the ensembles outside Kubernetes.
-    AddressService, addresses
-}
-
-/// The state that only this subject may touch.
-#[derive(Default)]
-pub(crate) struct State {
+/// Manages the ensembles outside Kubernetes, and the allowed list.
+#[derive(TypedBuilder)]
+pub struct AddressService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    state: Arc<FleetState>,
+    started_at: Timestamp,
+    access: Arc<AccessService>,
+    sessions: Arc<SessionService>,
+    #[builder(default, setter(skip))]
     changed: Notify,
 }
 
@@ -173,11 +180,11 @@ impl AddressService {
 
     /// Completes when this replica has changed an address or the allowed list.
     pub async fn changed(&self) {
-        self.addresses.changed.notified().await;
+        self.changed.notified().await;
     }
 
     pub fn credential_ids(&self, name: &EnsembleName) -> Vec<CredentialId> {
-        self.access()
+        self.access
             .usable_credentials(name)
             .into_iter()
             .map(|encrypted| encrypted.credential.id)
@@ -269,7 +276,7 @@ impl AddressService {
                 "could not change an address: it has changed in the meantime",
             ));
         }
-        self.addresses.changed.notify_one();
+        self.changed.notify_one();
         Ok(())
     }
 

@@ -1,10 +1,14 @@
 //! Decides whether a confirmed change starts, becomes a request or is refused.
 
+pub(crate) mod direct;
 pub(crate) mod event;
 pub(crate) mod file;
 mod payload;
 
+use std::sync::Arc;
+
 use menagerie_core::{
+    clock::Clock,
     context::RequestContext,
     error::{Error, Result},
 };
@@ -12,15 +16,24 @@ use menagerie_model::{
     Timestamp,
     error::AppError,
     form_field::{Field, FieldError},
-    requests::{MAX_DAYS_AHEAD, StartTime, SubmitOptions},
+    requests::{Cause, MAX_DAYS_AHEAD, StartTime, SubmitOptions},
     self_service::policy::{PolicyDecision, Timing},
     timestamp::DAY,
 };
+use menagerie_store::Store;
+use tracing::warn;
+use typed_builder::TypedBuilder;
 
 use crate::{
-    input::time::{bad_parameter, parse_time},
-    operations::{invalid, validate_reason_in},
-    requests::RequestService,
+    access::AccessService,
+    audit::AuditService,
+    input::{
+        invalid,
+        time::{bad_parameter, parse_time},
+        validate_reason_in,
+    },
+    lookup::Lookup,
+    self_service::PolicyService,
 };
 
 /// How a change proceeds.
@@ -32,7 +45,18 @@ pub(crate) enum Admission {
     Request,
 }
 
-impl RequestService {
+/// Starts a change, refuses it, or files it as a request.
+#[derive(TypedBuilder)]
+pub struct AdmissionService {
+    clock: Clock,
+    store: Store,
+    lookup: Arc<Lookup>,
+    audit: Arc<AuditService>,
+    access: Arc<AccessService>,
+    policies: Arc<PolicyService>,
+}
+
+impl AdmissionService {
     /// Applies the policies' decision to the caller's options.
     pub(crate) fn admit(
         &self,
@@ -102,6 +126,32 @@ fn choose(
     }
     let must_wait = needs_approval || timing != Timing::Open || options.start.time().is_some();
     Ok(if must_wait { Admission::Request } else { Admission::Now })
+}
+
+/// How long after the start an emergency skips windows and freezes. Without a limit, a paused bulk
+/// change could keep one for later.
+const EMERGENCY_MS: i64 = DAY;
+
+/// Fails outside the windows and during a freeze, unless the change has lately started as an
+/// emergency.
+pub(crate) fn ensure_open_or_emergency(
+    decision: &PolicyDecision,
+    emergency_since: Option<Timestamp>,
+    now: Timestamp,
+) -> Result<(), AppError> {
+    if emergency_since.is_some_and(|since| now < since.plus_ms(EMERGENCY_MS)) {
+        Ok(())
+    } else {
+        ensure_open(decision.timing())
+    }
+}
+
+/// Keeps what users may see of an error, and logs the rest if the fault is Menagerie's.
+pub(crate) fn to_cause(error: Error) -> Cause {
+    if matches!(error.kind, AppError::Internal { .. }) {
+        warn!(error = %error.chain(), "could not process a change request");
+    }
+    error.kind.into()
 }
 
 #[cfg(test)]

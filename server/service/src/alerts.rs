@@ -9,46 +9,46 @@ mod rules;
 
 use std::sync::Arc;
 
-use menagerie_core::{config::Config, context::RequestContext, error::Result};
+use menagerie_core::{clock::Clock, config::Config, context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
     alerts::{Alert, Mute, Threshold, receiver::Topic},
 };
+use menagerie_state::FleetState;
+use menagerie_store::Store;
 use menagerie_view::alerts::page::{AlertRow, AlertsFrame, MuteRow};
-use secrecy::SecretString;
 use tokio::sync::watch;
+use typed_builder::TypedBuilder;
 
 use self::receiver::ReceiverCache;
+use crate::{access::AccessService, lookup::Lookup};
 
 pub(crate) use self::change::{not_found, parse_configurable_scope};
 
-subject! {
-    /// The use cases of alerts and their receivers.
-    AlertService, alerts
-}
-
-/// The state that only this subject may touch.
-pub(crate) struct State {
+/// Manages alerts, their thresholds and their receivers.
+#[derive(TypedBuilder)]
+pub struct AlertService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    state: Arc<FleetState>,
+    lookup: Arc<Lookup>,
+    access: Arc<AccessService>,
+    #[builder(default, setter(skip))]
     cache: AlertCache,
     receivers: ReceiverCache,
-}
-
-impl State {
-    pub(crate) fn new(config: &Config, key: Option<&SecretString>) -> Self {
-        Self { cache: AlertCache::default(), receivers: ReceiverCache::new(config, key) }
-    }
 }
 
 impl AlertService {
     /// Returns the alerts, mutes and thresholds, which a task refreshes.
     pub fn cache(&self) -> &AlertCache {
-        &self.alerts.cache
+        &self.cache
     }
 
     /// Returns the receivers and their allowed hosts, which a task refreshes.
     pub fn receivers(&self) -> &ReceiverCache {
-        &self.alerts.receivers
+        &self.receivers
     }
 }
 
@@ -80,21 +80,21 @@ impl AlertService {
     pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {
         let times = self.store.alert_setting_times().await?;
         let is_stale = |scope: &Scope, id: &String| {
-            times.get(id).is_some_and(|at| self.ensembles().predates_ensemble(scope, *at))
+            times.get(id).is_some_and(|at| self.lookup.predates_ensemble(scope, *at))
         };
         let mut mutes = self.store.mutes(self.clock.now()).await?;
         mutes.retain(|mute| !is_stale(&mute.scope, &mute.id));
-        self.alerts.cache.mutes.send_replace(Arc::new(mutes));
+        self.cache.mutes.send_replace(Arc::new(mutes));
         let mut thresholds = self.store.thresholds().await?;
         thresholds.retain(|threshold| !is_stale(&threshold.scope, &threshold.id));
-        self.alerts.cache.thresholds.send_replace(Arc::new(thresholds));
+        self.cache.thresholds.send_replace(Arc::new(thresholds));
         let mut alerts = self.store.unsettled_alerts().await?;
         alerts.retain(|alert| {
             self.config.alerts.enabled
-                && alert.scope.parts()[0].is_none_or(|cluster| self.watches(cluster))
+                && alert.scope.parts()[0].is_none_or(|cluster| self.lookup.watches(cluster))
         });
         let alerts = Arc::new(alerts);
-        self.alerts.cache.alerts.send_replace(alerts.clone());
+        self.cache.alerts.send_replace(alerts.clone());
         Ok(alerts)
     }
 
@@ -104,12 +104,12 @@ impl AlertService {
         let rights = cx.rights();
         let now = self.clock.now();
         let row = |alert: Alert| AlertRow {
-            muted_until: self.alerts.cache.muted_until(&alert, now),
+            muted_until: self.cache.muted_until(&alert, now),
             can_change: rights.may_within(Verb::Configure, &alert.scope),
             remedies: Vec::new(),
             alert,
         };
-        let alerts = self.alerts.cache.alerts.borrow().clone();
+        let alerts = self.cache.alerts.borrow().clone();
         let mut rows: Vec<AlertRow> =
             firing(&alerts, &visible_scopes(cx, scope)).cloned().map(row).collect();
         rows.sort_by_key(|row| {
@@ -137,7 +137,7 @@ impl AlertService {
         let scopes = visible_scopes(cx, scope);
         let rights = cx.rights();
         let now = self.clock.now();
-        let mutes = self.alerts.cache.mutes.borrow().clone();
+        let mutes = self.cache.mutes.borrow().clone();
         let active = mutes.iter().filter(|mute| now < mute.until && overlaps(&scopes, &mute.scope));
         active
             .map(|mute| MuteRow {
@@ -148,29 +148,28 @@ impl AlertService {
     }
 
     /// Counts the unmuted firing alerts whose scope overlaps one of `scopes`.
-    pub(super) fn count_alerts(&self, scopes: &[Scope]) -> u32 {
-        let alerts = self.alerts.cache.alerts.borrow().clone();
+    pub(crate) fn count_alerts(&self, scopes: &[Scope]) -> u32 {
+        let alerts = self.cache.alerts.borrow().clone();
         let now = self.clock.now();
-        firing(&alerts, scopes)
-            .filter(|alert| self.alerts.cache.muted_until(alert, now).is_none())
-            .count() as u32
+        firing(&alerts, scopes).filter(|alert| self.cache.muted_until(alert, now).is_none()).count()
+            as u32
     }
 
     /// Counts the unmuted firing alerts that affect one ensemble.
-    pub(super) fn count_ensemble_alerts(&self, name: &EnsembleName) -> u32 {
+    pub(crate) fn count_ensemble_alerts(&self, name: &EnsembleName) -> u32 {
         self.count_alerts(&[Scope::Ensemble(name.clone())])
     }
 
     pub(crate) fn alerts_frame(&self, cx: &RequestContext) -> AlertsFrame {
         let visible = visible_scopes(cx, "");
-        let receivers = self.alerts.receivers.current();
+        let receivers = self.receivers.current();
         let mut covered =
             receivers.subscribed_to(Topic::Alerts).flat_map(|receiver| receiver.config.scopes());
         AlertsFrame {
             is_enabled: self.config.alerts.enabled,
             has_receivers: covered.any(|scope| overlaps(&visible, scope)),
             can_see_receivers: cx.rights().may_somewhere(Verb::Configure),
-            scopes: self.access().scopes_for(cx, Verb::Configure),
+            scopes: self.access.scopes_for(cx, Verb::Configure),
             now: self.clock.now(),
         }
     }

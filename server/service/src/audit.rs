@@ -4,15 +4,17 @@ pub(crate) mod audited;
 
 use std::time::Duration;
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{clock::Clock, context::RequestContext, error::Result};
 use menagerie_model::{
     Verb,
     access::Scope,
     audit::{AuditEvent, AuditQuery, ChainStatus},
 };
-use menagerie_store::{AuditList, ChainState};
+use menagerie_store::{AuditList, ChainState, Store};
 use menagerie_view::audit::{AuditPage, VERIFY_CHAIN};
 use tokio::{sync::Semaphore, time::timeout};
+use typed_builder::TypedBuilder;
+use uuid::Uuid;
 
 pub use menagerie_store::invalid_audit_field;
 
@@ -21,9 +23,26 @@ const EXPORT_BATCH_SIZE: usize = 500;
 /// Stays below the one minute that a page has to respond.
 const VERIFY_TIMEOUT: Duration = Duration::from_secs(50);
 
-subject! {
-    /// The use cases of the audit log.
-    AuditService, audit
+/// The sender of a request, before authentication.
+#[derive(Clone, Debug)]
+pub struct Visitor {
+    /// The client's address.
+    pub origin: String,
+    pub request_id: String,
+}
+
+impl Visitor {
+    /// Stands for Menagerie itself, in work that no client is waiting for.
+    pub(crate) fn internal() -> Self {
+        Self { origin: "menagerie".into(), request_id: Uuid::now_v7().to_string() }
+    }
+}
+
+/// Writes and reads the audit log.
+#[derive(Clone, TypedBuilder)]
+pub struct AuditService {
+    clock: Clock,
+    store: Store,
 }
 
 impl AuditService {

@@ -29,10 +29,13 @@ use std::{
 };
 
 use menagerie_core::{
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_integrations::archive::{Archive, Content};
+use menagerie_kubernetes::Clusters;
 use menagerie_model::{
     EnsembleName, EnsembleStatus, MemberState, Timestamp, Verb,
     access::{Rights, Scope},
@@ -41,44 +44,56 @@ use menagerie_model::{
     tenants::TenantStage,
     znodes::ZnodePath,
 };
-use menagerie_state::metrics::LastBackup;
-use menagerie_store::BackupModes;
+use menagerie_state::{FleetState, metrics::LastBackup};
+use menagerie_store::{BackupModes, Store};
 use menagerie_view::backups::{
     page::{BackupSummary, BackupsPage},
     rehearsal::Rehearsals,
 };
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
 use tokio::sync::{Mutex, watch};
+use typed_builder::TypedBuilder;
 
-use crate::lookup::ownership::may_see_deleted;
+use crate::{
+    admission::AdmissionService,
+    audit::AuditService,
+    clients::ClientService,
+    lookup::{Lookup, ownership::may_see_deleted},
+    self_service::PolicyService,
+    sessions::SessionService,
+    znodes::ZnodeService,
+};
 
 pub use self::exact::{Upload, read_keys, remove_abandoned_uploads};
 
 const HOUR_MS: i64 = 3_600_000;
 
-subject! {
-    /// The use cases of backups and restores.
-    BackupService, backups
-}
-
-/// The state that only this subject may touch.
-pub(crate) struct State {
-    /// The latest backups, which a task refreshes.
-    cache: BackupCache,
+/// Makes, reads and restores backups.
+#[derive(Clone, TypedBuilder)]
+pub struct BackupService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    clusters: Clusters,
+    state: Arc<FleetState>,
+    lookup: Arc<Lookup>,
+    audit: Arc<AuditService>,
+    sessions: Arc<SessionService>,
+    policies: Arc<PolicyService>,
+    admission: Arc<AdmissionService>,
+    clients: Arc<ClientService>,
+    znodes: Arc<ZnodeService>,
     /// `None` if backups are disabled.
     archive: Option<Arc<dyn Archive>>,
-}
-
-impl State {
-    pub(crate) fn new(archive: Option<Box<dyn Archive>>) -> Self {
-        Self { cache: BackupCache::default(), archive: archive.map(Arc::from) }
-    }
+    /// The latest backups, which a task refreshes.
+    #[builder(default, setter(skip))]
+    cache: Arc<BackupCache>,
 }
 
 impl BackupService {
     /// Returns whether a folder or bucket for backups is configured.
     pub fn is_enabled(&self) -> bool {
-        self.backups.archive.is_some()
+        self.archive.is_some()
     }
 }
 
@@ -136,14 +151,14 @@ impl BackupService {
                 BackupState::Running => {}
             }
         }
-        self.backups.cache.latest.send_replace(Arc::new(cache));
-        self.backups.cache.is_loaded.store(true, Ordering::Release);
+        self.cache.latest.send_replace(Arc::new(cache));
+        self.cache.is_loaded.store(true, Ordering::Release);
         Ok(())
     }
 
     /// Returns the reachable ensembles that have no backup for the current period.
     pub fn due_backups(&self) -> Vec<EnsembleName> {
-        let cache = self.backups.cache.latest.borrow().clone();
+        let cache = self.cache.latest.borrow().clone();
         let now = self.clock.now();
         let is_due = |name: &EnsembleName| {
             self.is_backed_up(name)
@@ -169,7 +184,7 @@ impl BackupService {
         let addresses = self.state.observed(name).and_then(|observed| observed.addresses.clone());
         addresses.is_some_and(|addresses| !addresses.accepted_at.is_empty())
             // A read-only member is cut off, so its data may be old.
-            || self.znodes().connectable_members(name).iter().any(|member| member.state != MemberState::ReadOnly)
+            || self.sessions.connectable_members(name).iter().any(|member| member.state != MemberState::ReadOnly)
     }
 
     /// Returns the start of the backup period that contains `at`. Unlike an index, a time keeps
@@ -180,16 +195,16 @@ impl BackupService {
     fn period_start(&self, name: &EnsembleName, at: Timestamp) -> i64 {
         let start = at.ms()
             - at.ms() % (i64::from(self.cached_schedule(name).effective().every_hours) * HOUR_MS);
-        start.max(self.ensembles().lifetime_start(name).ms())
+        start.max(self.lookup.lifetime_start(name).ms())
     }
 
     fn is_backup_of_current(&self, name: &EnsembleName, backup: &Backup) -> bool {
-        self.ensembles().belongs_to_current(name, backup.ensemble_uid.as_ref(), backup.at)
+        self.lookup.belongs_to_current(name, backup.ensemble_uid.as_ref(), backup.at)
     }
 
     /// Returns the last backup of each ensemble that has one.
     pub fn last_backups(&self) -> Vec<LastBackup> {
-        let cache = self.backups.cache.latest.borrow().clone();
+        let cache = self.cache.latest.borrow().clone();
         let last = |(name, latest): (&EnsembleName, &LatestBackups)| {
             Some(LastBackup {
                 ensemble: name.clone(),
@@ -202,13 +217,13 @@ impl BackupService {
 
     /// Returns the summary for an ensemble's page, or `None` if the ensemble isn't backed up and
     /// has no backup.
-    pub(super) fn backup_summary(
+    pub(crate) fn backup_summary(
         &self,
         rights: &Rights,
         name: &EnsembleName,
     ) -> Option<BackupSummary> {
         let LatestBackups { last, failed, .. } =
-            self.backups.cache.latest.borrow().get(name).cloned().unwrap_or_default();
+            self.cache.latest.borrow().get(name).cloned().unwrap_or_default();
         let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
         let failed = failed.filter(is_later);
         let can_download = self.may_read_backups(rights, name);
@@ -252,32 +267,33 @@ impl BackupService {
         Ok(backups)
     }
 
-    /// Loads the backups page, which outlives the ensemble.
-    pub async fn get_backups_page(
+    /// Loads the backups page without its rehearsals.
+    pub(crate) async fn load_page(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
     ) -> Result<BackupsPage> {
         cx.authorize(Verb::View, name)?;
         self.refresh_modes().await?;
-        let coverage = self.status_of(name).is_ok().then(|| self.coverage(name));
+        let coverage = self.lookup.status_of(name).is_ok().then(|| self.coverage(name));
         let (backups, restores, exact) = tokio::try_join!(
             self.list_backups(cx, name),
             self.list_restores(cx, name),
             self.get_exact_backups(cx, name)
         )?;
         if backups.is_empty() && exact.backups.is_empty() {
-            self.status_of(name)?;
+            self.lookup.status_of(name)?;
         }
         let with_address = |restore: Restore| {
             let address = self
+                .lookup
                 .status_of(&restore.into)
                 .ok()
                 .and_then(|status| status.client_endpoint.clone());
             (restore, address)
         };
         let rights = cx.rights();
-        let is_scheduled = self.has_schedule(name) && self.status_of(name).is_ok();
+        let is_scheduled = self.has_schedule(name) && self.lookup.status_of(name).is_ok();
         let earlier = self.select_earlier(name, &backups, &exact.backups);
         Ok(BackupsPage {
             earlier: earlier.count(),
@@ -288,7 +304,7 @@ impl BackupService {
             },
             may_still_run: self.may_run_unseen(name),
             can_assign: earlier.has_exact()
-                && self.status_of(name).is_ok()
+                && self.lookup.status_of(name).is_ok()
                 && cx.may_grant(&Scope::Cluster(name.cluster.clone())),
             coverage,
             ensemble: name.clone(),
@@ -298,11 +314,7 @@ impl BackupService {
                 .rfind(|backup| self.is_backup_of_current(name, backup))
                 .map(|backup| backup.at),
             backups,
-            rehearsals: if exact.is_on {
-                self.get_rehearsals(cx, name).await?
-            } else {
-                Rehearsals::default()
-            },
+            rehearsals: Rehearsals::default(),
             exact,
             targets: self.restore_targets(cx, &restores).await?,
             restores: restores.into_iter().map(with_address).collect(),
@@ -370,7 +382,7 @@ impl BackupService {
 
     /// Returns the storage for backup files, or an error if backups are disabled.
     pub fn archive(&self) -> Result<&dyn Archive> {
-        self.backups.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::NoStorage))
+        self.archive.as_deref().ok_or_else(|| blocked(BackupBlocker::NoStorage))
     }
 
     /// Returns the error for an ensemble that gets no backups. Without storage, nobody can turn
@@ -391,7 +403,7 @@ impl BackupService {
     /// The backup before a tenant's deletion also holds what its editors can't read.
     fn may_read_backups(&self, rights: &Rights, name: &EnsembleName) -> bool {
         let is_live_tenant =
-            self.tenant_of(name).is_some_and(|tenant| tenant.stage != TenantStage::Deleting);
+            self.lookup.tenant_of(name).is_some_and(|tenant| tenant.stage != TenantStage::Deleting);
         rights.may(Verb::Admin, name)
             || (is_live_tenant && rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root()))
     }

@@ -25,14 +25,19 @@ use std::{
     time::Duration,
 };
 
+use futures::future::BoxFuture;
 use menagerie_core::{
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{Error, LogError, Result},
 };
-use menagerie_kubernetes::PodPort;
+use menagerie_kubernetes::Clusters;
 use menagerie_model::{
-    EnsembleName, Member, Timestamp, Verb, ensemble::client::KnownClient, znodes::ZnodePath,
+    EnsembleName, Timestamp, Verb, ensemble::client::KnownClient, znodes::ZnodePath,
 };
+use menagerie_state::FleetState;
+use menagerie_store::Store;
 use menagerie_view::ensemble::{
     client::{ClientSession, Clients},
     client_load::{ClientLoad, LoadFigures, LoadQuery, Watches},
@@ -41,6 +46,7 @@ use menagerie_zookeeper::clients::PathsBySession;
 use parking_lot::Mutex;
 use tokio::time::timeout;
 use tracing::{Instrument, info};
+use typed_builder::TypedBuilder;
 
 use self::{
     cache::FetchCache,
@@ -50,7 +56,7 @@ use self::{
     survey::Suspects,
     watches::{MemberWatches, RequestedCount},
 };
-use crate::ensemble::EnsembleService;
+use crate::{lookup::Lookup, sessions::SessionService};
 
 const MAX_PATHS: usize = 10;
 /// The maximum age of a cached list.
@@ -63,6 +69,10 @@ const MIN_COUNT_INTERVAL: Duration = Duration::from_secs(60);
 const MAX_COUNT_AGE: Duration = Duration::from_secs(600);
 /// The live view does without writes if the shipped logs take longer.
 const WRITES_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// Counts each session's writes per second. The shipped logs have them, and backups lie above this
+/// service, so the caller brings the count. It runs only if it is needed.
+pub(crate) type WriteRates<'a> = BoxFuture<'a, Result<Option<HashMap<i64, f64>>>>;
 
 /// The members' recent responses.
 #[derive(Default)]
@@ -93,20 +103,42 @@ const fn accepted_age(is_refresh: bool) -> Duration {
     if is_refresh { MAX_REFRESH_AGE } else { MAX_AGE }
 }
 
-impl EnsembleService {
+/// Asks the members about their clients.
+#[derive(Clone, TypedBuilder)]
+pub struct ClientService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    clusters: Clusters,
+    state: Arc<FleetState>,
+    lookup: Arc<Lookup>,
+    sessions: Arc<SessionService>,
+    #[builder(default, setter(skip))]
+    cache: Arc<ClientCache>,
+}
+
+impl ClientService {
     /// Lists the connected clients with their rates, pods, watch counts and ephemeral znodes.
-    pub async fn list_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
-        Ok(Box::pin(self.clients_with_watches(&self.readable(cx, name)?, false)).await.0)
+    pub(crate) async fn list_clients(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        write_rates: WriteRates<'_>,
+    ) -> Result<Clients> {
+        Ok(Box::pin(self.clients_with_watches(&self.readable(cx, name)?, false, write_rates))
+            .await
+            .0)
     }
 
     /// Groups the clients by workload, and adds the busiest paths. A refresh accepts older lists of
     /// watches and ephemeral znodes.
-    pub async fn get_client_load(
+    pub(crate) async fn get_client_load(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
         query: &LoadQuery,
         is_refresh: bool,
+        write_rates: WriteRates<'_>,
     ) -> Result<ClientLoad> {
         let readable = self.readable(cx, name)?;
         let is_tenant = readable.tenant.is_some();
@@ -117,8 +149,10 @@ impl EnsembleService {
         }
         let counters =
             async { if is_tenant { None } else { Some(Box::pin(self.read_counters(name)).await) } };
-        let ((Clients { sessions, unreachable, max_per_address, at }, watches), counters) =
-            tokio::join!(Box::pin(self.clients_with_watches(&readable, is_refresh)), counters);
+        let ((Clients { sessions, unreachable, max_per_address, at }, watches), counters) = tokio::join!(
+            Box::pin(self.clients_with_watches(&readable, is_refresh, write_rates)),
+            counters
+        );
         let paths = counters.as_ref().and_then(|counters| counters.paths.as_ref());
         let paths = paths.map(|paths| {
             paths
@@ -155,7 +189,7 @@ impl EnsembleService {
         name: &EnsembleName,
     ) -> Result<Clients> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let mut clients =
             self.to_clients(name, &*self.read_sessions(name, MAX_AGE).await, |_, _| {});
         clients.sessions.retain(|session| !session.is_own && session.uses_tls != Some(true));
@@ -167,6 +201,7 @@ impl EnsembleService {
         &self,
         readable: &Readable,
         is_refresh: bool,
+        write_rates: WriteRates<'_>,
     ) -> (Clients, Watches) {
         let name = &readable.host;
         let reading = self.read_session_rates(name).await;
@@ -174,12 +209,12 @@ impl EnsembleService {
         let (ephemerals, listed, write_rates) = tokio::join!(
             self.read_ephemerals(name, max_age),
             self.read_watches(name, max_age),
-            Box::pin(self.read_write_rates(name, readable))
+            Box::pin(self.read_write_rates(name, readable, write_rates))
         );
         let is_crowded =
             listed.values().any(|watches| matches!(watches, MemberWatches::Crowded(_)));
         let requested = if is_crowded && readable.is_everything() {
-            self.ensemble.client_cache.requested_watches.0.peek(name, MAX_COUNT_AGE).await
+            self.cache.requested_watches.0.peek(name, MAX_COUNT_AGE).await
         } else {
             None
         };
@@ -227,12 +262,12 @@ impl EnsembleService {
         if crowded.is_empty() {
             return Ok(());
         }
-        let services = self.clone();
+        let service = self.clone();
         let name = name.clone();
         // If the request's end cancelled this, each reload would stall the members again.
         let count = async move {
             let take = |_| async {
-                let requested = RequestedCount::take(&crowded, services.clock.now()).await;
+                let requested = RequestedCount::take(&crowded, service.clock.now()).await;
                 info!(
                     ensemble = %name,
                     took_ms = requested.count.took_ms,
@@ -240,13 +275,7 @@ impl EnsembleService {
                 );
                 requested
             };
-            services
-                .ensemble
-                .client_cache
-                .requested_watches
-                .0
-                .get(&name, age.max(MIN_COUNT_INTERVAL), take)
-                .await;
+            service.cache.requested_watches.0.get(&name, age.max(MIN_COUNT_INTERVAL), take).await;
         };
         tokio::spawn(count.in_current_span())
             .await
@@ -275,7 +304,7 @@ impl EnsembleService {
         let mut sessions = Vec::with_capacity(reading.sessions.len());
         for (id, session) in &reading.sessions {
             let mut session = ClientSession {
-                is_own: self.znodes().is_own_session(name, *id),
+                is_own: self.sessions.is_own_session(name, *id),
                 ..session.clone()
             };
             complete(*id, &mut session);
@@ -295,7 +324,7 @@ impl EnsembleService {
         let take = |previous: Option<Arc<Reading>>| async move {
             Reading::take(&self.client_sources(name), previous.as_deref(), self.clock.now()).await
         };
-        self.ensemble.client_cache.sessions.get(name, max_age, take).await
+        self.cache.sessions.get(name, max_age, take).await
     }
 
     /// Reads twice unless there is a recent reading to compare with.
@@ -306,7 +335,7 @@ impl EnsembleService {
 
     /// Reads twice unless there is a recent reading to compare with.
     async fn read_counters(&self, name: &EnsembleName) -> Arc<Counters> {
-        let cache = &self.ensemble.client_cache.counters;
+        let cache = &self.cache.counters;
         let take = |previous: Option<Arc<Counters>>| async move {
             Counters::take(&self.client_sources(name), previous.as_deref()).await
         };
@@ -328,7 +357,7 @@ impl EnsembleService {
             }
             None
         };
-        self.ensemble.client_cache.ephemerals.get(name, max_age, list).await
+        self.cache.ephemerals.get(name, max_age, list).await
     }
 
     /// They aren't counted by path, so only a viewer who may read everything gets them.
@@ -336,17 +365,18 @@ impl EnsembleService {
         &self,
         name: &EnsembleName,
         readable: &Readable,
+        write_rates: WriteRates<'_>,
     ) -> Arc<Option<HashMap<i64, f64>>> {
         if !readable.is_everything() {
             return Arc::new(None);
         }
         let read = |_| async move {
-            let rates = timeout(WRITES_TIMEOUT, self.backups().recent_write_rates(name))
+            let rates = timeout(WRITES_TIMEOUT, write_rates)
                 .await
                 .ok_or_debug("could not count writes in time")?;
             rates.ok_or_debug("could not count the recent writes")?
         };
-        self.ensemble.client_cache.write_rates.get(name, MAX_REFRESH_AGE, read).await
+        self.cache.write_rates.get(name, MAX_REFRESH_AGE, read).await
     }
 
     async fn read_watches(
@@ -354,35 +384,12 @@ impl EnsembleService {
         name: &EnsembleName,
         max_age: Duration,
     ) -> Arc<HashMap<String, MemberWatches>> {
-        self.ensemble
-            .client_cache
+        self.cache
             .watches
             .get(name, max_age, |_| async move {
                 watches::list_if_few(&self.client_sources(name)).await
             })
             .await
-    }
-
-    pub(crate) fn member_ports(
-        &self,
-        name: &EnsembleName,
-        members: &[Member],
-    ) -> Vec<(PodPort, Option<u16>)> {
-        let Some(observed) = self.state.observed(name) else { return Vec::new() };
-        let serving = members.iter().filter(|member| member.state.is_serving());
-        let target = |member: &Member| {
-            let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
-            (
-                PodPort {
-                    namespace: name.namespace.clone(),
-                    pod: member.pod.clone(),
-                    ip,
-                    port: observed.client_port_of(&member.pod),
-                },
-                observed.admin_port,
-            )
-        };
-        serving.map(target).collect()
     }
 
     async fn resolve_client_pods(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {

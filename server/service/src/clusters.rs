@@ -7,11 +7,18 @@
 //! - A cluster of the configuration file can't be changed here, and wins over an added one of the
 //!   same name.
 
+use std::sync::Arc;
+
 use menagerie_core::{
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_kubernetes::clusters::added::{self, TokenAccess};
+use menagerie_kubernetes::{
+    Clusters,
+    clusters::added::{self, TokenAccess},
+};
 use menagerie_model::{
     Verb,
     access::Scope,
@@ -21,19 +28,28 @@ use menagerie_model::{
     form_field::{Field, FieldError},
     name::{MAX_LABEL_LEN, check_label},
 };
-use menagerie_store::{AuditIntent, ConnectionConflict, StoredConnection};
+use menagerie_store::{AuditIntent, ConnectionConflict, Store, StoredConnection};
 use menagerie_view::clusters::{ConnectionRow, ConnectionsPage};
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
+use typed_builder::TypedBuilder;
 
-use crate::{input::time::bad_parameter, operations::invalid};
+use crate::{
+    access::AccessService,
+    input::{invalid, time::bad_parameter},
+};
 
 /// The most of an authority that goes into a URL. Proxies allow about 4 kB of response headers.
 const MAX_ECHOED_LEN: usize = 2_500;
 
-subject! {
-    /// The use cases of the clusters that administrators add.
-    ConnectionService, connections
+/// Manages the clusters that were added in the console.
+#[derive(TypedBuilder)]
+pub struct ConnectionService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    clusters: Clusters,
+    access: Arc<AccessService>,
 }
 
 impl ConnectionService {
@@ -61,7 +77,7 @@ impl ConnectionService {
         });
         Ok(ConnectionsPage {
             rows: configured.chain(added).collect(),
-            can_store_tokens: self.access().credentials().cipher().is_some(),
+            can_store_tokens: self.access.credentials().cipher().is_some(),
             now: self.clock.now(),
         })
     }
@@ -143,7 +159,7 @@ impl ConnectionService {
         }
         let connection = validate(input)?;
         let cipher = self
-            .access()
+            .access
             .credentials()
             .cipher()
             .ok_or_else(|| invalid(Field::BearerToken, FieldError::NoEncryptionKey))?;
@@ -191,7 +207,7 @@ impl ConnectionService {
         target: &ClusterConnection,
     ) -> Option<SecretString> {
         let (server, authority, token) =
-            self.access()
+            self.access
                 .credentials()
                 .cipher()?
                 .decrypt::<(String, String, String)>(&stored.encrypted_token)?;

@@ -7,34 +7,59 @@ pub mod manifest;
 pub mod report;
 mod settings;
 mod status_link;
+mod tabs;
 
 use std::sync::Arc;
 
 use menagerie_core::{
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{LogError, Result},
 };
+use menagerie_kubernetes::Clusters;
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Verb, access::Rights, ensemble::polling::Polling, plan::GuardFact,
+    EnsembleName, EnsembleStatus, OperationId, Verb, access::Rights, ensemble::polling::Polling,
+    plan::GuardFact,
 };
-use menagerie_view::ensemble::page::{ActionAvailability, EnsemblePage, EnsembleSummary};
+use menagerie_state::FleetState;
+use menagerie_store::Store;
+use menagerie_view::{
+    ensemble::page::{ActionAvailability, EnsemblePage, EnsembleSummary},
+    operations::OperationPage,
+};
+use typed_builder::TypedBuilder;
 
-use crate::objects::hideable_sets;
+use crate::{
+    access::AccessService, actions::ActionService, alerts::AlertService, backups::BackupService,
+    clients::ClientService, fleet::FleetService, lookup::Lookup, objects::hideable_sets,
+    opensaola::OpenSaolaService, operations::OperationService, rehearsals::RehearsalService,
+    requests::RequestService, timeline::TimelineService,
+};
 
 /// The number of operations on an ensemble's page.
 const MAX_RECENT_OPERATIONS: u32 = 5;
 
-subject! {
-    /// The use cases of reading one ensemble.
-    EnsembleService, ensembles
-}
-
-/// The state that only this subject may touch.
-#[derive(Default)]
-pub(crate) struct State {
-    /// The members' recent reports about their clients.
-    pub(crate) client_cache: crate::clients::ClientCache,
-    pub(crate) comparison_slots: crate::member_checks::agreement::ComparisonSlots,
+/// Assembles the pages about one ensemble.
+#[derive(TypedBuilder)]
+pub struct EnsembleService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    clusters: Clusters,
+    state: Arc<FleetState>,
+    lookup: Arc<Lookup>,
+    access: Arc<AccessService>,
+    alerts: Arc<AlertService>,
+    clients: Arc<ClientService>,
+    timeline: Arc<TimelineService>,
+    opensaola: Arc<OpenSaolaService>,
+    backups: Arc<BackupService>,
+    actions: Arc<ActionService>,
+    operations: Arc<OperationService>,
+    rehearsals: Arc<RehearsalService>,
+    requests: Arc<RequestService>,
+    fleet: Arc<FleetService>,
 }
 
 impl EnsembleService {
@@ -57,7 +82,7 @@ impl EnsembleService {
         let diagnoses = status
             .findings
             .iter()
-            .map(|finding| self.actions().diagnose_finding(Some(&rights), &status, finding))
+            .map(|finding| self.actions.diagnose_finding(Some(&rights), &status, finding))
             .collect();
         Ok(EnsembleSummary {
             status: (*status).clone(),
@@ -74,7 +99,7 @@ impl EnsembleService {
         rights: &Rights,
         status: &EnsembleStatus,
     ) -> Vec<ActionAvailability> {
-        self.actions()
+        self.actions
             .abilities(status)
             .into_iter()
             .map(|ability| apply_permissions(ability, rights, &status.name))
@@ -94,17 +119,17 @@ impl EnsembleService {
         let can_read_znodes = rights.may(Verb::ZnodeRead, name);
         let can_read_audit = rights.may(Verb::AuditRead, name);
         let can_hide = !hideable_sets(&status).is_empty() && rights.may(Verb::Configure, name);
-        let backups = self.backups().backup_summary(&rights, name);
+        let backups = self.backups.backup_summary(&rights, name);
         let forbidden = self
             .clusters
             .find(&name.cluster)
             .map(|cluster| cluster.forbidden())
             .unwrap_or_default();
-        let actions = self.opensaola().recent_actions(&status.name);
-        let accepted = self.fleet().accepted_findings(&status.name);
+        let actions = self.opensaola.recent_actions(&status.name);
+        let accepted = self.fleet.accepted_findings(&status.name);
         Ok(EnsemblePage {
             client_access: self.client_access(&status, &rights),
-            requests: self.requests().waiting_requests(cx, &status),
+            requests: self.requests.waiting_requests(cx, &status),
             buttons: buttons::action_buttons(&abilities),
             diagnoses,
             can_read_znodes,
@@ -112,7 +137,7 @@ impl EnsembleService {
             can_read_audit,
             can_hide,
             can_share: rights.may(Verb::Configure, name),
-            alerts: self.alerts().count_ensemble_alerts(name),
+            alerts: self.alerts.count_ensemble_alerts(name),
             polling: self.state.costs.last_minute(name, now).map(|used| Polling {
                 used,
                 budget: self.config.probe.budget(status.members.len()),
@@ -138,9 +163,24 @@ impl EnsembleService {
         // Objects that turned out to be part of another ensemble resolve to that ensemble.
         let name = self.state.ensemble_of(name);
         cx.authorize(Verb::View, &name)?;
-        let status = self.status_of(&name)?;
+        let status = self.lookup.status_of(&name)?;
         self.state.poll_requests.mark_viewed(&name);
         Ok(status)
+    }
+
+    /// Like [`Self::get_operation`], with what the ensemble's header and tabs show.
+    pub async fn get_operation_in_frame(
+        &self,
+        cx: &RequestContext,
+        id: &OperationId,
+    ) -> Result<OperationPage> {
+        let page = self.operations.get_operation(cx, id).await?;
+        let frame = self
+            .get_ensemble(cx, &page.operation.row.ensemble)
+            .await
+            .ok_or_debug("could not read an operation's ensemble")
+            .map(Box::new);
+        Ok(OperationPage { frame, ..page }.at(self.clock.now()))
     }
 }
 

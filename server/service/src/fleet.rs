@@ -17,35 +17,56 @@ use std::{
 };
 
 use bytes::Bytes;
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{clock::Clock, config::Config, context::RequestContext, error::Result};
+use menagerie_kubernetes::Clusters;
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Language, OperationId, Verb, access::Scope,
     addresses::BY_ADDRESS, clusters::ClusterState, operations::OperationRow,
 };
+use menagerie_state::{FleetState, OpenOperations, metrics::Metrics};
+use menagerie_store::Store;
 use menagerie_view::{
     fleet::{FleetPage, FleetQuery, FleetRow},
     requests::bulk::form::BulkAction,
     shared::Shared,
 };
+use tokio::sync::watch;
+use typed_builder::TypedBuilder;
+
+use crate::{
+    access::AccessService, actions::ActionService, alerts::AlertService, backups::BackupService,
+    lookup::Lookup, requests::RequestService,
+};
 
 pub use self::cache::ResponseCache;
 pub(super) use self::cache::{CacheKey, Inputs};
 
-subject! {
-    /// The use cases of the fleet as a whole.
-    FleetService, fleet
-}
-
-/// The state that only this subject may touch.
-#[derive(Default)]
-pub(crate) struct State {
-    /// Recently built fleet pages.
+/// Assembles the pages about the whole fleet.
+#[derive(TypedBuilder)]
+pub struct FleetService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    clusters: Clusters,
+    state: Arc<FleetState>,
+    metrics: Arc<Metrics>,
+    open_operations: watch::Sender<OpenOperations>,
+    database_error: watch::Sender<Option<String>>,
+    lookup: Arc<Lookup>,
+    access: Arc<AccessService>,
+    alerts: Arc<AlertService>,
+    backups: Arc<BackupService>,
+    actions: Arc<ActionService>,
+    requests: Arc<RequestService>,
+    #[builder(default, setter(skip))]
     page_cache: PageCache,
-    /// Recent pages of the REST list.
+    #[builder(default, setter(skip))]
     list_cache: ListCache,
     /// Recently computed counts for the frame of every page.
+    #[builder(default, setter(skip))]
     count_cache: viewer::CountCache,
     /// Users' notes, which a task refreshes.
+    #[builder(default, setter(skip))]
     notes: note::Notes,
 }
 
@@ -102,7 +123,7 @@ impl FleetService {
             can_create: rights.may_somewhere(Verb::Create),
             can_change,
         };
-        Ok(self.fleet.page_cache.get(
+        Ok(self.page_cache.get(
             CacheKey { scopes, request },
             inputs,
             |CacheKey { scopes, request }, inputs| {
@@ -136,7 +157,7 @@ impl FleetService {
     /// Returns what [`Self::list_ensembles`] recently returned for `key` and the caller's scopes,
     /// if it is still valid.
     pub fn cached_list(&self, cx: &RequestContext, key: &str) -> Option<Bytes> {
-        self.fleet.list_cache.find(
+        self.list_cache.find(
             &CacheKey { scopes: cx.rights().scopes(Verb::View), request: key.to_owned() },
             &self.row_inputs(),
         )
@@ -152,7 +173,7 @@ impl FleetService {
         respond: impl FnOnce(Vec<FleetRow>, usize) -> Bytes,
     ) -> Bytes {
         let scopes = cx.rights().scopes(Verb::View);
-        self.fleet.list_cache.get(
+        self.list_cache.get(
             CacheKey { scopes, request: key },
             self.row_inputs(),
             |cache_key, inputs| {

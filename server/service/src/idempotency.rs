@@ -8,15 +8,15 @@
 use std::time::Duration;
 
 use menagerie_core::{
+    clock::Clock,
     context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{OperationId, error::AppError};
-use menagerie_store::KeyState;
+use menagerie_store::{KeyState, Store};
 use menagerie_view::requests::page::Submitted;
 use tokio::time::{Instant, sleep};
-
-use crate::Services;
+use typed_builder::TypedBuilder;
 
 pub use menagerie_store::StoredResponse;
 
@@ -31,7 +31,14 @@ pub enum PriorOutcome {
     Accepted(Submitted<OperationId>),
 }
 
-impl Services {
+/// Claims the keys of requests, and stores their responses.
+#[derive(TypedBuilder)]
+pub struct IdempotencyService {
+    clock: Clock,
+    store: Store,
+}
+
+impl IdempotencyService {
     /// Claims a key for the request with this hash. Returns `None` if the caller should run the
     /// request.
     pub async fn claim_idempotency_key(

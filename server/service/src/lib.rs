@@ -1,36 +1,11 @@
 //! The use cases behind pages, REST and background tasks. Each one authorises, loads, decides, acts
 //! and records, in that order.
 //!
-//! [`Services`] is the entry point. Each subject has a module, a service such as
-//! `services.backups()`, and state that only it can touch. [`Components`] holds the connections and
-//! the state that they share.
+//! [`Services`] is the entry point. Each service, such as `services.backups()`, is a struct at the
+//! top of its module. Its fields are all that it may touch: adapters, its own state, and the
+//! services below it. `wiring` builds them in that order.
 //!
 //! This crate must not depend on the HTTP layer, the pages or the background tasks.
-
-/// Declares the service of a subject, and the method of [`Services`] that returns it. A service
-/// dereferences to all of them.
-macro_rules! subject {
-    ($(#[$doc:meta])* $Service:ident, $accessor:ident) => {
-        $(#[$doc])*
-        #[derive(Clone, ref_cast::RefCast)]
-        #[repr(transparent)]
-        pub struct $Service($crate::Services);
-
-        impl std::ops::Deref for $Service {
-            type Target = $crate::Services;
-
-            fn deref(&self) -> &$crate::Services {
-                &self.0
-            }
-        }
-
-        impl $crate::Services {
-            pub fn $accessor(&self) -> &$Service {
-                ref_cast::RefCast::ref_cast(self)
-            }
-        }
-    };
-}
 
 pub mod access;
 pub mod actions;
@@ -46,7 +21,7 @@ pub mod ensemble;
 pub mod fleet;
 pub mod idempotency;
 mod input;
-mod lookup;
+pub mod lookup;
 pub mod member_checks;
 pub mod moves;
 pub mod objects;
@@ -60,6 +35,7 @@ pub mod stream;
 pub mod teams;
 pub mod tenants;
 pub mod timeline;
+mod wiring;
 pub mod znodes;
 
 use std::{borrow::Borrow, ops::Deref, sync::Arc};
@@ -76,21 +52,27 @@ use secrecy::SecretString;
 use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
-use self::access::account::Accounts;
+use self::{access::account::Accounts, stream::Streams, wiring::Subjects};
 
-/// A cheap handle to the services of all subjects. Dereferences to their [`Components`].
+/// A cheap handle to all services, for handlers and tasks. Dereferences to the [`Components`]. No
+/// service holds it.
 ///
-/// The trait object is there for compile time. Nearly every future holds a `&Services`, and rustc
-/// would walk through all the types inside, several times for each handler, to prove that it is
+/// The trait object is there for compile time. Nearly every handler's future holds a `Services`,
+/// and rustc would walk through all the types inside, several times for each, to prove that it is
 /// `Send`.
 #[derive(Clone)]
-pub struct Services(Arc<dyn Borrow<Components> + Send + Sync>);
+pub struct Services(Arc<dyn Borrow<Parts> + Send + Sync>);
+
+struct Parts {
+    components: Components,
+    subjects: Subjects,
+}
 
 impl Deref for Services {
     type Target = Components;
 
     fn deref(&self) -> &Components {
-        (*self.0).borrow()
+        &self.parts().components
     }
 }
 
@@ -108,10 +90,10 @@ pub struct Setup {
     pub stop: CancellationToken,
 }
 
-/// The connections and state that all services share.
+/// The adapters and the state that the services share with the background tasks.
 pub struct Components {
     /// The configuration as read at startup.
-    pub config: Config,
+    pub config: Arc<Config>,
     pub clock: Clock,
     pub store: Store,
     /// Accounts and their web sessions.
@@ -122,7 +104,7 @@ pub struct Components {
     pub state: Arc<FleetState>,
     pub metrics: Arc<Metrics>,
     /// Open event streams.
-    pub streams: stream::Streams,
+    pub streams: Streams,
     /// Refreshed by `menagerie_tasks::operations`.
     pub open_operations: watch::Sender<OpenOperations>,
     /// The reason why Postgres is unusable, if known.
@@ -136,16 +118,6 @@ pub struct Components {
     pub started_at: Timestamp,
     /// Cancelled on shutdown.
     pub stop: CancellationToken,
-    access: access::State,
-    addresses: addresses::State,
-    alerts: alerts::State,
-    backups: backups::State,
-    ensemble: ensemble::State,
-    fleet: fleet::State,
-    opensaola: opensaola::State,
-    requests: requests::State,
-    tenants: tenants::State,
-    znodes: znodes::State,
 }
 
 impl Services {
@@ -153,32 +125,28 @@ impl Services {
         let Setup { config, clock, store, accounts, clusters, archive, encryption_key, stop } =
             setup;
         let state = Arc::new(FleetState::default());
-        Self(Arc::new(Components {
-            access: access::State::new(encryption_key.as_ref()),
-            addresses: addresses::State::default(),
-            alerts: alerts::State::new(&config, encryption_key.as_ref()),
-            backups: backups::State::new(archive),
-            ensemble: ensemble::State::default(),
-            fleet: fleet::State::default(),
-            opensaola: opensaola::State::default(),
-            requests: requests::State::default(),
-            tenants: tenants::State::default(),
-            znodes: znodes::State::default(),
+        let components = Components {
             accounts: Arc::new(accounts),
             metrics: Arc::default(),
-            streams: stream::Streams::default(),
+            streams: Streams::new(config.limits.streams),
             open_operations: state.operations.clone(),
             database_error: watch::Sender::default(),
             recreations: watch::Sender::default(),
             operations_wake: Arc::default(),
             started_at: clock.now(),
-            config,
+            config: Arc::new(config),
             clock,
             store,
             clusters,
             state,
             stop,
-        }))
+        };
+        let subjects = Subjects::new(&components, archive, encryption_key.as_ref());
+        Self(Arc::new(Parts { components, subjects }))
+    }
+
+    fn parts(&self) -> &Parts {
+        (*self.0).borrow()
     }
 
     /// Signals that an operation was requested, changed or ended.

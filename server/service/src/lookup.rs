@@ -2,24 +2,37 @@
 
 pub(crate) mod ownership;
 
-use std::sync::Arc;
+use std::{collections::HashSet, sync::Arc};
 
 use menagerie_core::{
     error::{Error, Result},
     observed::ObservedEnsemble,
 };
-use menagerie_kubernetes::Cluster;
+use menagerie_kubernetes::{Cluster, Clusters, PodPort};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, OperationId,
+    EnsembleName, EnsembleStatus, Member, OperationId, Uid,
     addresses::BY_ADDRESS,
     error::AppError,
     kubernetes::node::Node,
     tenants::{Tenant, TenantBlocker},
 };
+use menagerie_state::{FleetState, OpenOperations};
+use parking_lot::RwLock;
+use tokio::sync::watch;
+use typed_builder::TypedBuilder;
 
-use super::Services;
+/// Finds ensembles, clusters and open operations in memory.
+#[derive(TypedBuilder)]
+pub struct Lookup {
+    clusters: Clusters,
+    state: Arc<FleetState>,
+    open_operations: watch::Sender<OpenOperations>,
+    /// The clusters whose tenants are in the fleet.
+    #[builder(default, setter(skip))]
+    tenant_clusters: RwLock<HashSet<String>>,
+}
 
-impl Services {
+impl Lookup {
     /// Returns the latest status, or an error if the ensemble is unknown.
     pub fn status_of(&self, name: &EnsembleName) -> Result<Arc<EnsembleStatus>> {
         if let Some(row) = self.state.statuses.find(name) {
@@ -67,7 +80,7 @@ impl Services {
     /// Returns whether this replica would have the ensemble or tenant if it existed.
     pub fn would_list(&self, name: &EnsembleName) -> bool {
         self.is_listing_current(&name.cluster)
-            && (!name.is_tenant() || self.tenants().are_listed(&name.cluster))
+            && (!name.is_tenant() || self.are_tenants_listed(&name.cluster))
     }
 
     pub(crate) fn tenant_of(&self, name: &EnsembleName) -> Option<Arc<Tenant>> {
@@ -104,6 +117,44 @@ impl Services {
     /// Returns a cluster's nodes, if Menagerie can read them.
     pub(crate) fn nodes(&self, cluster: &str) -> Option<Vec<Node>> {
         self.clusters.find(cluster)?.nodes()
+    }
+
+    pub(crate) fn member_ports(
+        &self,
+        name: &EnsembleName,
+        members: &[Member],
+    ) -> Vec<(PodPort, Option<u16>)> {
+        let Some(observed) = self.state.observed(name) else { return Vec::new() };
+        let serving = members.iter().filter(|member| member.state.is_serving());
+        let target = |member: &Member| {
+            let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
+            (
+                PodPort {
+                    namespace: name.namespace.clone(),
+                    pod: member.pod.clone(),
+                    ip,
+                    port: observed.client_port_of(&member.pod),
+                },
+                observed.admin_port,
+            )
+        };
+        serving.map(target).collect()
+    }
+
+    /// Returns whether the fleet has this cluster's tenants yet.
+    pub(crate) fn are_tenants_listed(&self, cluster: &str) -> bool {
+        self.tenant_clusters.read().contains(cluster)
+    }
+
+    pub(crate) fn set_tenants_listed(&self, clusters: HashSet<String>) {
+        *self.tenant_clusters.write() = clusters;
+    }
+
+    /// Returns whether any tenant is on the ensemble with this UID.
+    pub(crate) fn has_tenants(&self, host_uid: &Uid) -> bool {
+        let statuses = self.state.statuses.statuses();
+        let mut tenants = statuses.iter().filter_map(|status| status.tenant.as_ref());
+        tenants.any(|tenant| tenant.host_uid == *host_uid)
     }
 }
 

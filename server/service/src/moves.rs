@@ -12,10 +12,14 @@
 mod plan;
 mod run;
 
+use std::sync::Arc;
+
 use menagerie_core::{
+    clock::Clock,
     context::RequestContext,
     error::{Error, Result},
 };
+use menagerie_kubernetes::Clusters;
 use menagerie_model::{
     EnsembleName, OperationId, Uid, Verb, Zxid,
     audit::AuditAction,
@@ -26,27 +30,50 @@ use menagerie_model::{
     self_service::policy::Timing,
     znodes::Stat,
 };
-use menagerie_store::{AuditIntent, StoredMove, TargetMark};
+use menagerie_state::FleetState;
+use menagerie_store::{AuditIntent, Store, StoredMove, TargetMark};
 use menagerie_view::{
     moves::{MoveForm, MovePage, MoveStatus},
     requests::page::Submitted,
 };
 use serde_json::{Value, json};
+use tokio::sync::Notify;
+use typed_builder::TypedBuilder;
 use uuid::Uuid;
 
 use self::plan::{CheckedMove, parse_target};
 use crate::{
+    access::AccessService,
+    actions::ActionService,
+    admission::{AdmissionService, direct::Handling, ensure_open_or_emergency, to_cause},
     audit::audited::Change,
-    operations::validate_reason,
-    requests::{direct_change::Handling, to_cause},
-    znodes::mirror::{Mark, Tree},
+    backups::BackupService,
+    clients::ClientService,
+    input::validate_reason,
+    lookup::Lookup,
+    operations::OperationService,
+    znodes::{
+        ZnodeService,
+        mirror::{Mark, Tree},
+    },
 };
 
-use crate::requests::ensure_open_or_emergency;
-
-subject! {
-    /// The use cases of moves between ensembles.
-    MoveService, moves
+/// Copies one ensemble into another.
+#[derive(TypedBuilder)]
+pub struct MoveService {
+    clock: Clock,
+    store: Store,
+    clusters: Clusters,
+    state: Arc<FleetState>,
+    operations_wake: Arc<Notify>,
+    lookup: Arc<Lookup>,
+    access: Arc<AccessService>,
+    admission: Arc<AdmissionService>,
+    clients: Arc<ClientService>,
+    znodes: Arc<ZnodeService>,
+    backups: Arc<BackupService>,
+    actions: Arc<ActionService>,
+    operations: Arc<OperationService>,
 }
 
 impl MoveService {
@@ -81,12 +108,12 @@ impl MoveService {
         source: &EnsembleName,
     ) -> Result<Option<MoveStatus>> {
         cx.authorize(Verb::Admin, source)?;
-        let Some(stored) = self.store.find_move(&self.status_of(source)?.uid).await? else {
+        let Some(stored) = self.store.find_move(&self.lookup.status_of(source)?.uid).await? else {
             return Ok(None);
         };
         let mut status = self.to_status(cx, stored);
         if matches!(status.state.stage, MoveStage::Waiting | MoveStage::Switching) {
-            status.connected = Some(self.ensembles().list_connected(cx, source).await);
+            status.connected = Some(self.clients.list_connected(cx, source).await);
         }
         Ok(Some(status))
     }
@@ -107,7 +134,7 @@ impl MoveService {
         let details = json!({ "from": source.to_string() });
         let change =
             Change { action: AuditAction::MoveEnsemble, reason, ensemble: Some(&target), details };
-        match self.requests().admit_change(cx, &change, decision.as_ref()).await? {
+        match self.admission.admit_change(cx, &change, decision.as_ref()).await? {
             Handling::Run => self.record_move(cx, checked, reason).await.map(Submitted::Started),
             Handling::Request => {
                 let effect = Effect::Move {
@@ -115,7 +142,7 @@ impl MoveService {
                     source_uid: checked.source.uid.clone(),
                     with_counters: form.counters,
                 };
-                self.requests()
+                self.admission
                     .request_effect(cx, &target, effect, decision.as_ref(), reason, None)
                     .await
             }
@@ -186,8 +213,11 @@ impl MoveService {
     ) -> Result<MoveStatus> {
         cx.authorize(Verb::Admin, source)?;
         let wrong_stage = || blocked(MoveBlocker::WrongStage);
-        let mut stored =
-            self.store.find_move(&self.status_of(source)?.uid).await?.ok_or_else(wrong_stage)?;
+        let mut stored = self
+            .store
+            .find_move(&self.lookup.status_of(source)?.uid)
+            .await?
+            .ok_or_else(wrong_stage)?;
         let stage = stored.state.stage_after(control).ok_or_else(wrong_stage)?;
         // Whoever administers the source can always stop its znodes from being copied.
         if control != MoveControl::Cancel {
@@ -256,13 +286,13 @@ impl MoveService {
     /// Opens the source or the target. Fails if it is no longer the ensemble that the move began
     /// with.
     async fn open_end(&self, name: &EnsembleName, uid: &Uid) -> Result<Tree> {
-        if self.status_of(name)?.uid != *uid {
+        if self.lookup.status_of(name)?.uid != *uid {
             return Err(Error::new(
                 AppError::NoEnsemble { name: name.clone() },
                 format!("could not find `{name}` as it was"),
             ));
         }
-        Box::pin(self.znodes().open_tree(name)).await
+        Box::pin(self.znodes.open_tree(name)).await
     }
 
     /// Aborts the restore that a move has started, unless it has ended. That takes no role on the
@@ -284,7 +314,7 @@ impl MoveService {
     /// An approval covers the whole move. A ban, a freeze or a closed window holds back each of its
     /// copies.
     async fn check_policies_again(&self, state: &Move) -> Result<()> {
-        let Some(decision) = self.requests().restore_decision(&state.target).await? else {
+        let Some(decision) = self.admission.restore_decision(&state.target).await? else {
             return Ok(());
         };
         let emergency_since = state.is_emergency.then_some(state.began_at);

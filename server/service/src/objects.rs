@@ -4,10 +4,11 @@
 use std::sync::Arc;
 
 use menagerie_core::{
+    clock::Clock,
     context::RequestContext,
     error::{Error, LogError, Result},
 };
-use menagerie_kubernetes::{Cluster, WriteError};
+use menagerie_kubernetes::{Cluster, Clusters, WriteError};
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Permission, Verb,
     actions::{
@@ -23,6 +24,7 @@ use menagerie_model::{
     plan::GuardFact,
     requests::direct_change::{Claim, Effect},
 };
+use menagerie_store::Store;
 use menagerie_view::{
     fleet::{
         object_action::ObjectAction,
@@ -31,13 +33,20 @@ use menagerie_view::{
     requests::page::Submitted,
 };
 use serde_json::json;
+use typed_builder::TypedBuilder;
 
 use crate::{
-    audit::audited::Change,
-    fleet::FleetService,
-    opensaola::ChangeOutcome,
-    operations::invalid,
-    requests::direct_change::{Handling, not_schedulable},
+    admission::{
+        AdmissionService,
+        direct::{Handling, not_schedulable},
+    },
+    audit::{
+        AuditService,
+        audited::{Change, ChangeOutcome},
+    },
+    backups::BackupService,
+    input::invalid,
+    lookup::Lookup,
 };
 
 const DELETE_SECRET: Permission = Permission::new("delete", "", "secrets");
@@ -56,10 +65,22 @@ fn run_at(deletion: Operation) -> Option<LastRun> {
     })
 }
 
-impl FleetService {
+/// Lists, hides and removes the objects outside the listed ensembles.
+#[derive(TypedBuilder)]
+pub struct ObjectService {
+    clock: Clock,
+    store: Store,
+    clusters: Clusters,
+    lookup: Arc<Lookup>,
+    audit: Arc<AuditService>,
+    admission: Arc<AdmissionService>,
+    backups: Arc<BackupService>,
+}
+
+impl ObjectService {
     /// Adds the backups of deleted ensembles to [`Self::list_objects`], unless Postgres fails.
     pub async fn get_objects_page(&self, cx: &RequestContext) -> ObjectsPage {
-        let store = self.backups().store_overview(cx).await.unwrap_or_else(|error| {
+        let store = self.backups.store_overview(cx).await.unwrap_or_else(|error| {
             tracing::warn!(
                 request.id = cx.request_id,
                 error = error.chain(),
@@ -159,7 +180,7 @@ impl FleetService {
     ) -> Result<ObjectPlan> {
         let plan = self.plan_object(cx, name, action)?;
         Ok(ObjectPlan {
-            policy: self.requests().object_decision_for(cx, name, action).await?,
+            policy: self.admission.object_decision_for(cx, name, action).await?,
             ..plan
         })
     }
@@ -182,7 +203,7 @@ impl FleetService {
                 hidden.filter(|set| set.name == *name).map(|set| set.name.name).collect()
             }
             ObjectAction::Hide => {
-                self.status_of(name).map(|status| hideable_sets(&status)).unwrap_or_default()
+                self.lookup.status_of(name).map(|status| hideable_sets(&status)).unwrap_or_default()
             }
         }
     }
@@ -204,19 +225,19 @@ impl FleetService {
             details: json!({}),
         };
         let plan = self
-            .audit()
+            .audit
             .audit_refused_change(
                 cx,
                 &change,
                 self.validate_object_change(cx, name, action, confirmation),
             )
             .await?;
-        let decision = self.requests().object_decision_for(cx, name, action).await?;
+        let decision = self.admission.object_decision_for(cx, name, action).await?;
         let effect =
-            match (action, self.requests().admit_change(cx, &change, decision.as_ref()).await?) {
+            match (action, self.admission.admit_change(cx, &change, decision.as_ref()).await?) {
                 (ObjectAction::Remove, handling) => {
                     let claims = self
-                        .audit()
+                        .audit
                         .audit_refused_change(
                             cx,
                             &change,
@@ -244,7 +265,7 @@ impl FleetService {
                     return Err(not_schedulable("showing a StatefulSet"));
                 }
             };
-        self.requests().request_effect(cx, name, effect, decision.as_ref(), reason, None).await
+        self.admission.request_effect(cx, name, effect, decision.as_ref(), reason, None).await
     }
 
     /// Looks up the UIDs of volume claims. Omits those that are gone.
@@ -253,7 +274,7 @@ impl FleetService {
         name: &EnsembleName,
         claims: Vec<String>,
     ) -> Result<Vec<Claim>> {
-        let cluster = self.cluster(&name.cluster)?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
         let mut found = Vec::new();
         for claim in claims {
             let uid = cluster
@@ -279,11 +300,11 @@ impl FleetService {
             ensemble: Some(name),
             details: json!({"objects": objects}),
         };
-        self.audit()
+        self.audit
             .run_audited(
                 cx,
                 &change,
-                delete_claims(self.cluster(&name.cluster)?, name.clone(), claims),
+                delete_claims(self.lookup.cluster(&name.cluster)?, name.clone(), claims),
             )
             .await
     }
@@ -303,8 +324,8 @@ impl FleetService {
             ensemble: Some(name),
             details: json!({"objects": sets}),
         };
-        let cluster = self.cluster(&name.cluster)?;
-        self.audit()
+        let cluster = self.lookup.cluster(&name.cluster)?;
+        self.audit
             .run_audited(
                 cx,
                 &change,
@@ -326,7 +347,7 @@ impl FleetService {
         }) {
             return Err(invalid(Field::Name, FieldError::NameMismatch { name: name.name.clone() }));
         }
-        match self.running_operation(name) {
+        match self.lookup.running_operation(name) {
             Some(operation) => Err(Error::new(
                 AppError::Busy { operation },
                 format!("could not {} `{name}`", action.into_str()),

@@ -22,10 +22,11 @@ mod wait;
 use std::sync::Arc;
 
 use menagerie_core::{
+    config::Config,
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_kubernetes::{Cluster, WriteError};
+use menagerie_kubernetes::{Cluster, Clusters, WriteError};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
@@ -35,24 +36,27 @@ use menagerie_model::{
     opensaola::{ClusterPackages, PackageAction, PackageState, operator::OperatorAction},
 };
 use menagerie_view::opensaola::PackagesPage;
+use typed_builder::TypedBuilder;
 
-use super::operations::invalid;
+use crate::{admission::AdmissionService, audit::AuditService, input::invalid, lookup::Lookup};
 
 pub use action::{Confirmation, PackageRequest};
 pub use archive::MAX_UPLOAD_BYTES;
 pub use history::StoredActions;
 pub use operator::OperatorRequest;
 pub use update::UpdateConfirmation;
-pub use wait::ChangeOutcome;
 
-subject! {
-    /// The use cases of OpenSaola's packages and operators.
-    OpenSaolaService, opensaola
-}
+pub use crate::audit::audited::ChangeOutcome;
 
-/// The state that only this subject may touch.
-#[derive(Default)]
-pub(crate) struct State {
+/// Manages OpenSaola's packages and operators.
+#[derive(TypedBuilder)]
+pub struct OpenSaolaService {
+    config: Arc<Config>,
+    clusters: Clusters,
+    lookup: Arc<Lookup>,
+    audit: Arc<AuditService>,
+    admission: Arc<AdmissionService>,
+    #[builder(default, setter(skip))]
     stored_actions: StoredActions,
 }
 
@@ -60,7 +64,7 @@ impl OpenSaolaService {
     /// Returns the stored copies of actions, which OpenSaola may have garbage-collected since. A
     /// task refreshes them.
     pub fn stored_actions(&self) -> &StoredActions {
-        &self.opensaola.stored_actions
+        &self.stored_actions
     }
 }
 

@@ -7,9 +7,12 @@
 mod confirm;
 mod refuse;
 
+use std::sync::Arc;
+
 use menagerie_core::{
+    clock::Clock,
     context::RequestContext,
-    error::{Error, LogError, Result},
+    error::{Error, Result},
 };
 use menagerie_model::{
     EnsembleName, OperationId, QuorumBar, Verb,
@@ -19,22 +22,42 @@ use menagerie_model::{
     form_field::{Field, FieldError},
     operations::{ControlRequest, OperationRow, OperationState, query::OperationQuery},
 };
-use menagerie_store::{AuditIntent, ControlOutcome, OperationList};
+use menagerie_state::{FleetState, metrics::Metrics};
+use menagerie_store::{AuditIntent, ControlOutcome, OperationList, Store};
 use menagerie_view::{
     actions::{create::CreateForm, input::ActionInput},
     operations::{OperationPage, OperationsPage},
     requests::page::Submitted,
 };
+use tokio::sync::Notify;
+use typed_builder::TypedBuilder;
 
-use super::actions::create::requested_name;
-
-pub(super) use self::confirm::{
-    ensure_losses_confirmed, invalid, validate_optional_reason, validate_reason, validate_reason_in,
+use crate::{
+    actions::{ActionService, create::requested_name},
+    admission::AdmissionService,
+    backups::BackupService,
+    input::invalid,
+    lookup::Lookup,
+    self_service::PolicyService,
+    tenants::TenantService,
 };
 
-subject! {
-    /// The use cases of starting, controlling and listing operations.
-    OperationService, operations
+pub(super) use self::confirm::ensure_losses_confirmed;
+
+/// Records confirmed plans as operations, and controls them.
+#[derive(TypedBuilder)]
+pub struct OperationService {
+    clock: Clock,
+    store: Store,
+    state: Arc<FleetState>,
+    metrics: Arc<Metrics>,
+    operations_wake: Arc<Notify>,
+    lookup: Arc<Lookup>,
+    policies: Arc<PolicyService>,
+    admission: Arc<AdmissionService>,
+    backups: Arc<BackupService>,
+    tenants: Arc<TenantService>,
+    actions: Arc<ActionService>,
 }
 
 /// A user's confirmation of a plan.
@@ -74,7 +97,7 @@ impl OperationService {
         let Confirmation { reason, fingerprint, typed_name } = confirmation;
         let action = input.action();
         let result = async {
-            let intent = self.actions().to_intent(cx, name, input).await?;
+            let intent = self.actions.to_intent(cx, name, input).await?;
             if let Some(typed_name) = typed_name {
                 self.check_typed_name(cx, name, &intent, typed_name)?;
             }
@@ -118,7 +141,7 @@ impl OperationService {
     ) -> Result<Submitted<OperationId>> {
         let name = requested_name(form);
         let result = async {
-            let plan = self.actions().plan_creation(cx, form).await?;
+            let plan = self.actions.plan_creation(cx, form).await?;
             self.begin_operation(cx, plan, reason, fingerprint).await
         };
         let result = result.await;
@@ -171,27 +194,11 @@ impl OperationService {
         let has_failed =
             matches!(operation.row.state, OperationState::Failed | OperationState::Aborted);
         let recovery = if has_failed {
-            status.as_ref().and_then(|status| self.actions().recovery_action(status))
+            status.as_ref().and_then(|status| self.actions.recovery_action(status))
         } else {
             None
         };
         Ok(OperationPage { operation, status, frame: None, recovery, now: self.clock.now() })
-    }
-
-    /// Like [`Self::get_operation`], with what the ensemble's header and tabs show.
-    pub async fn get_operation_in_frame(
-        &self,
-        cx: &RequestContext,
-        id: &OperationId,
-    ) -> Result<OperationPage> {
-        let page = self.get_operation(cx, id).await?;
-        let frame = self
-            .ensembles()
-            .get_ensemble(cx, &page.operation.row.ensemble)
-            .await
-            .ok_or_debug("could not read an operation's ensemble")
-            .map(Box::new);
-        Ok(OperationPage { frame, ..page }.at(self.clock.now()))
     }
 
     /// Lists the operations with an ID lower than `below`, newest first.

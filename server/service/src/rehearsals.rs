@@ -9,10 +9,15 @@
 
 mod run;
 
+use std::sync::Arc;
+
 use menagerie_core::{
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{Error, Result},
 };
+use menagerie_kubernetes::Clusters;
 use menagerie_model::{
     EnsembleName, Uid, Verb,
     access::Scope,
@@ -27,20 +32,48 @@ use menagerie_model::{
     self_service::policy::{CheckResult, EnsembleSize, Policy, ProposedChange},
     timestamp::{DAY, MINUTE},
 };
-use menagerie_store::{AuditIntent, RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule};
+use menagerie_state::FleetState;
+use menagerie_store::{
+    AuditIntent, RehearsalOwner, Store, StoredRehearsal, StoredRehearsalSchedule,
+};
 use menagerie_view::backups::rehearsal::{self, RehearsalForm, Rehearsals};
 use serde_json::json;
+use typed_builder::TypedBuilder;
 use uuid::Uuid;
 
 use crate::{
-    access::validate,
+    access::{AccessService, validate},
+    actions::ActionService,
+    admission::AdmissionService,
+    audit::AuditService,
     backups::{BackupService, blocked},
-    operations::invalid,
+    input::invalid,
+    lookup::Lookup,
+    operations::OperationService,
+    self_service::PolicyService,
 };
 
 const REMOVAL: Intent = Intent::Delete { volumes: true };
 
-impl BackupService {
+/// Rehearses restores in temporary ensembles.
+#[derive(TypedBuilder)]
+pub struct RehearsalService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    clusters: Clusters,
+    state: Arc<FleetState>,
+    lookup: Arc<Lookup>,
+    audit: Arc<AuditService>,
+    access: Arc<AccessService>,
+    policies: Arc<PolicyService>,
+    admission: Arc<AdmissionService>,
+    backups: Arc<BackupService>,
+    actions: Arc<ActionService>,
+    operations: Arc<OperationService>,
+}
+
+impl RehearsalService {
     /// Returns an ensemble's last rehearsals and its schedule. Reasons are left out for those who
     /// can't view the temporary ensemble.
     pub async fn get_rehearsals(
@@ -49,7 +82,7 @@ impl BackupService {
         name: &EnsembleName,
     ) -> Result<Rehearsals> {
         cx.authorize(Verb::View, name)?;
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         let (stored, schedule) = tokio::try_join!(
             self.store.rehearsals(&uid),
             self.store.find_rehearsal_schedule(&uid)
@@ -123,7 +156,7 @@ impl BackupService {
 
     /// Begins one scheduled rehearsal, if any is due.
     pub async fn begin_due_rehearsal(&self) -> Result<()> {
-        let scheduled = self.scheduled_rehearsals();
+        let scheduled = self.backups.scheduled_rehearsals();
         if scheduled.is_empty() {
             return Ok(());
         }
@@ -134,7 +167,7 @@ impl BackupService {
             .statuses
             .statuses()
             .into_iter()
-            .filter(|status| self.has_exact_backups(&status.name));
+            .filter(|status| self.backups.has_exact_backups(&status.name));
         let uids: Vec<Uid> = statuses
             .map(|status| status.uid.clone())
             .filter(|uid| scheduled.contains(uid))
@@ -154,7 +187,7 @@ impl BackupService {
                 .begin_rehearsal(
                     &new,
                     Some(next_due),
-                    &describe(self.audit().internal_intent(AuditAction::Rehearse), &new),
+                    &describe(self.audit.internal_intent(AuditAction::Rehearse), &new),
                 )
                 .await?;
         }
@@ -163,7 +196,7 @@ impl BackupService {
 
     fn rehearsal_owner(&self, cx: &RequestContext, name: &EnsembleName) -> Result<RehearsalOwner> {
         cx.authorize(Verb::Admin, name)?;
-        let ensemble_uid = self.status_of(name)?.uid.clone();
+        let ensemble_uid = self.lookup.status_of(name)?.uid.clone();
         Ok(RehearsalOwner {
             ensemble: name.clone(),
             ensemble_uid,
@@ -173,7 +206,12 @@ impl BackupService {
     }
 
     async fn has_committed_backup(&self, name: &EnsembleName) -> Result<bool> {
-        Ok(self.current_exact_backups(name).await?.iter().any(|backup| backup.is_committed()))
+        Ok(self
+            .backups
+            .current_exact_backups(name)
+            .await?
+            .iter()
+            .any(|backup| backup.is_committed()))
     }
 
     fn new_rehearsal(
@@ -204,7 +242,7 @@ impl BackupService {
         name: &EnsembleName,
         namespace: &str,
     ) -> Result<EnsembleName> {
-        if !self.has_exact_backups(name) {
+        if !self.backups.has_exact_backups(name) {
             return Err(blocked(BackupBlocker::ExactOff));
         }
         let namespace = Some(namespace.trim())
@@ -237,11 +275,11 @@ impl BackupService {
         ) {
             return Err(invalid(Field::Namespace, FieldError::NotGranted));
         }
-        let policies = self.self_service().covering_policies(target).await?;
-        let backups = self.current_exact_backups(name).await?;
+        let policies = self.policies.covering_policies(target).await?;
+        let backups = self.backups.current_exact_backups(name).await?;
         let backup = backups.iter().find(|backup| backup.is_committed());
-        let (status, observed) = self.ensemble_state(name)?;
-        let cluster = self.cluster(&name.cluster)?.offer();
+        let (status, observed) = self.lookup.ensemble_state(name)?;
+        let cluster = self.lookup.cluster(&name.cluster)?.offer();
         let mut versions = self.config.versions.clone();
         versions
             .retain(|offer| policies.iter().all(|policy| policy.allows_version(&offer.version)));
@@ -253,7 +291,7 @@ impl BackupService {
             &cluster,
             &versions,
         );
-        let plan = self.actions().plan_creation_with_any_name(cx, &form).await?;
+        let plan = self.actions.plan_creation_with_any_name(cx, &form).await?;
         let restore = Intent::Restore { source: name.clone(), at: plan.planned_at, zxid: None };
         if ![&plan.intent, &restore, &REMOVAL].into_iter().all(|intent| is_free(intent, &policies))
         {

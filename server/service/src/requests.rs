@@ -1,4 +1,5 @@
-//! Change requests. This file reads them; `file`, `decide` and `start` take one through its life.
+//! Change requests. This file reads them; `admission` files one, and `decide` and `start` take it
+//! from there.
 //!
 //! # Invariants
 //!
@@ -9,46 +10,83 @@
 mod bulk;
 mod changes;
 mod decide;
-pub(crate) mod direct_change;
+mod direct_change;
 mod mail;
 mod preconditions;
 mod review;
+mod role;
 mod start;
 mod waiting;
 
+use std::sync::Arc;
+
 use menagerie_core::{
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{Error, Result},
 };
+use menagerie_kubernetes::Clusters;
 use menagerie_model::{
     Verb,
     access::Scope,
     error::AppError,
-    requests::{ChangeRequest, MAX_OPEN_PER_ACCOUNT, RequestId, Subject},
+    requests::{ChangeRequest, RequestId, Subject},
     self_service::request_state::{ApprovalRefusal, RequestState},
 };
-use menagerie_store::{Audience, RequestError, RequestFilter, RequestList, StoredRequest};
+use menagerie_state::OpenOperations;
+use menagerie_store::{Audience, RequestFilter, RequestList, Store, StoredRequest};
 use menagerie_view::requests::{
     page::{Preview, RequestPage, RequestQuery, RequestView, RequestsPage},
     permissions::{Caller, RequestAction},
 };
+use tokio::sync::{Notify, watch};
+use typed_builder::TypedBuilder;
 
-use crate::input::time::bad_parameter;
+use crate::{
+    access::{AccessService, account::Accounts},
+    actions::ActionService,
+    admission::AdmissionService,
+    backups::BackupService,
+    input::time::bad_parameter,
+    lookup::Lookup,
+    moves::MoveService,
+    objects::ObjectService,
+    opensaola::OpenSaolaService,
+    operations::OperationService,
+    self_service::PolicyService,
+    tenants::TenantService,
+    znodes::ZnodeService,
+};
 
 pub use self::mail::ACCOUNTS_RECEIVER;
-pub(crate) use self::{preconditions::ensure_open_or_emergency, review::to_cause};
 
 const PAGE_SIZE: usize = 50;
 const MAX_INBOX_COUNT: usize = 10_000;
 
-subject! {
-    /// The use cases of change requests, bulk changes and direct changes.
-    RequestService, requests
-}
-
-/// The state that only this subject may touch.
-#[derive(Default)]
-pub(crate) struct State {
+/// Lists, decides and starts change requests and bulk changes.
+#[derive(TypedBuilder)]
+pub struct RequestService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    accounts: Arc<Accounts>,
+    clusters: Clusters,
+    open_operations: watch::Sender<OpenOperations>,
+    operations_wake: Arc<Notify>,
+    lookup: Arc<Lookup>,
+    access: Arc<AccessService>,
+    policies: Arc<PolicyService>,
+    admission: Arc<AdmissionService>,
+    opensaola: Arc<OpenSaolaService>,
+    znodes: Arc<ZnodeService>,
+    backups: Arc<BackupService>,
+    objects: Arc<ObjectService>,
+    tenants: Arc<TenantService>,
+    actions: Arc<ActionService>,
+    operations: Arc<OperationService>,
+    moves: Arc<MoveService>,
+    #[builder(default, setter(skip))]
     cache: waiting::RequestCache,
 }
 
@@ -176,9 +214,9 @@ impl RequestService {
         if stored.request.state == RequestState::Pending
             && refusal == Err(AppError::ApprovalRefused { refusal: ApprovalRefusal::SharedControl })
         {
-            let mut of_requester = self.access().controllers(stored.requester.account).await?;
+            let mut of_requester = self.access.controllers(stored.requester.account).await?;
             of_requester.extend(&stored.controllers);
-            let of_caller = self.access().controllers(cx.account()).await?;
+            let of_caller = self.access.controllers(cx.account()).await?;
             caller.shares_control = of_requester.iter().any(|account| of_caller.contains(account))
                 || self
                     .store
@@ -191,20 +229,6 @@ impl RequestService {
                     .await?;
         }
         Ok(caller)
-    }
-
-    pub(crate) async fn request_error(&self, error: RequestError) -> Error {
-        match error {
-            RequestError::Changed => {
-                Error::new(AppError::InvalidState, "could not update a request that has changed")
-            }
-            RequestError::TooMany => Error::new(
-                AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT },
-                "could not file another request",
-            ),
-            RequestError::Ceiling(exceeded) => self.self_service().ceiling_error(*exceeded).await,
-            RequestError::Database(error) => error.into(),
-        }
     }
 }
 

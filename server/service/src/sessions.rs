@@ -8,16 +8,22 @@ mod connections;
 mod secured;
 mod tls;
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
-use menagerie_core::{context::RequestContext, error::LogError};
-use menagerie_kubernetes::{MemberEndpoint, PodPort, Tls};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
+use menagerie_kubernetes::{
+    Cluster, Clusters, LiveLogin, MemberEndpoint, PodPort, Tls, WriteError,
+};
 use menagerie_model::{
     EnsembleName, Member, MemberState, Verb,
     access::{Binding, Credential, CredentialId, Rights, Role, Scheme, Scope},
     ensemble::{driver::DriverKind, release::parse_version, security::SUPER_USER},
     znodes::ZnodePath,
 };
+use menagerie_state::FleetState;
 use menagerie_store::EncryptedCredential;
 use menagerie_zookeeper::{
     login,
@@ -29,17 +35,16 @@ use moka::future::Cache;
 use secrecy::SecretString;
 use tokio::time::timeout;
 use tracing::warn;
+use typed_builder::TypedBuilder;
 
-use self::tls::TlsPolicy;
-use crate::znodes::ZnodeService;
-
-pub(crate) use self::connections::AddressConnections;
+use self::{connections::AddressConnections, tls::TlsPolicy};
+use crate::{access::AccessService, lookup::Lookup};
 
 /// Leaves most of the time for opening a session to the session itself.
 const LOGIN_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The sessions that this replica has used lately, by ensemble and ID.
-pub(crate) struct OwnSessions {
+struct OwnSessions {
     pooled: Cache<(EnsembleName, i64), ()>,
     /// Apart, because a fleet's canaries would push the others out.
     brief: Cache<(EnsembleName, i64), ()>,
@@ -61,7 +66,7 @@ impl Default for OwnSessions {
 
 /// The stored credentials that an ensemble has refused lately, and can be read without. Its members
 /// log each failed login.
-pub(crate) struct RefusedCredentials(Cache<(EnsembleName, Vec<CredentialId>), ()>);
+struct RefusedCredentials(Cache<(EnsembleName, Vec<CredentialId>), ()>);
 
 impl Default for RefusedCredentials {
     fn default() -> Self {
@@ -83,7 +88,25 @@ pub(crate) fn global_rights(roles: &[Role]) -> Rights {
     )
 }
 
-impl ZnodeService {
+/// Opens ZooKeeper sessions.
+#[derive(TypedBuilder)]
+pub struct SessionService {
+    clusters: Clusters,
+    state: Arc<FleetState>,
+    lookup: Arc<Lookup>,
+    access: Arc<AccessService>,
+    /// At most one session for each ensemble and set of credentials.
+    #[builder(default, setter(skip))]
+    pool: Sessions,
+    #[builder(default, setter(skip))]
+    own_sessions: OwnSessions,
+    #[builder(default, setter(skip))]
+    refused_credentials: RefusedCredentials,
+    #[builder(default, setter(skip))]
+    address_connections: AddressConnections,
+}
+
+impl SessionService {
     /// Returns the session through which the user reads and writes znodes at and below `path`.
     pub(crate) async fn session(
         &self,
@@ -113,9 +136,9 @@ impl ZnodeService {
         path: &ZnodePath,
         extra: Option<&Login>,
     ) -> Result<Session, SessionError> {
-        let usable = self.access().usable_credentials(name);
+        let usable = self.access.usable_credentials(name);
         self.session_with(
-            &self.znodes.caches.sessions,
+            &self.pool,
             name,
             self.select_credentials(&usable, rights, name, path),
             extra,
@@ -140,7 +163,7 @@ impl ZnodeService {
         name: &EnsembleName,
         pod: Option<&str>,
     ) -> Result<Session, SessionError> {
-        let usable = self.access().usable_credentials(name);
+        let usable = self.access.usable_credentials(name);
         let stored = self.select_credentials(
             &usable,
             &global_rights(BACKUP_ROLES),
@@ -164,7 +187,7 @@ impl ZnodeService {
             name.clone(),
             stored.iter().map(|encrypted| encrypted.credential.id.clone()).collect(),
         );
-        let refused = &self.znodes.refused_credentials.0;
+        let refused = &self.refused_credentials.0;
         if !refused.contains_key(&key) {
             match self
                 .session_with(&Sessions::default(), name, stored, super_user.as_ref(), pod)
@@ -230,7 +253,7 @@ impl ZnodeService {
         name: &EnsembleName,
         original: &Session,
     ) -> Result<Session, SessionError> {
-        let usable = self.access().usable_credentials(name);
+        let usable = self.access.usable_credentials(name);
         self.session_with(
             sessions,
             name,
@@ -253,7 +276,7 @@ impl ZnodeService {
         extra: Option<&Login>,
         pod: Option<&str>,
     ) -> Result<Session, SessionError> {
-        let tenant = self.tenant_of(name);
+        let tenant = self.lookup.tenant_of(name);
         if tenant.is_some() {
             // The ACL `auth` takes the hashes of a session's credentials, and whoever has the
             // tenant's Secret can read them.
@@ -306,26 +329,25 @@ impl ZnodeService {
             self.track_connection(name, uid, &session);
         }
         let host = tenant.as_ref().map_or(name, |tenant| &tenant.host);
-        self.znodes.own_sessions.pooled.get_with((host.clone(), session.id()), async {}).await;
+        self.own_sessions.pooled.get_with((host.clone(), session.id()), async {}).await;
         Ok(session)
     }
 
-    /// Closes the pooled sessions, because the ensemble has another address now, or none.
+    /// Closes the pooled sessions, because they may be broken, or lead to an address that the
+    /// ensemble no longer has.
     pub fn close_sessions(&self, name: &EnsembleName) {
-        self.znodes.caches.sessions.close(name);
+        self.pool.close(name);
     }
 
     /// Returns whether this replica has used the session lately.
     pub(crate) fn is_own_session(&self, name: &EnsembleName, id: i64) -> bool {
         let key = (name.clone(), id);
-        self.znodes.own_sessions.pooled.contains_key(&key)
-            || self.znodes.own_sessions.brief.contains_key(&key)
+        self.own_sessions.pooled.contains_key(&key) || self.own_sessions.brief.contains_key(&key)
     }
 
     /// Lists the sessions that this replica has used lately, but for the brief ones.
     pub(crate) fn own_sessions(&self, name: &EnsembleName) -> Vec<i64> {
-        self.znodes
-            .own_sessions
+        self.own_sessions
             .pooled
             .iter()
             .filter(|(key, ())| key.0 == *name)
@@ -335,7 +357,7 @@ impl ZnodeService {
 
     /// Labels a session that ends within seconds.
     pub(crate) async fn add_brief_session(&self, name: &EnsembleName, id: i64) {
-        self.znodes.own_sessions.brief.insert((name.clone(), id), ()).await;
+        self.own_sessions.brief.insert((name.clone(), id), ()).await;
     }
 
     /// Returns the user names of the digest credentials that also cover ensembles which the caller
@@ -348,11 +370,8 @@ impl ZnodeService {
         rights: &Rights,
         name: &EnsembleName,
     ) -> Vec<String> {
-        let credentials = self
-            .access()
-            .usable_credentials(name)
-            .into_iter()
-            .map(|encrypted| encrypted.credential);
+        let credentials =
+            self.access.usable_credentials(name).into_iter().map(|encrypted| encrypted.credential);
         let is_wider = |credential: &Credential| {
             credential.scheme == Scheme::Digest
                 && !matches!(credential.scope, Scope::Ensemble(_))
@@ -367,7 +386,7 @@ impl ZnodeService {
         rights: &Rights,
         name: &EnsembleName,
     ) -> Vec<(Credential, SecretString)> {
-        let usable = self.access().usable_credentials(name);
+        let usable = self.access.usable_credentials(name);
         let applies = |credential: &Credential| {
             credential.applies_to(rights, name, &ZnodePath::root())
                 && matches!(credential.scheme, Scheme::Digest | Scheme::Super)
@@ -379,7 +398,7 @@ impl ZnodeService {
 
     /// Returns whether the caller's sessions send their passwords by TLS.
     pub(crate) fn has_tls_sessions(&self, rights: &Rights, name: &EnsembleName) -> bool {
-        let usable = self.access().usable_credentials(name);
+        let usable = self.access.usable_credentials(name);
         let selected = self.select_credentials(&usable, rights, name, &ZnodePath::root());
         let security =
             self.state.observed(name).and_then(|observed| observed.startup.security.clone());
@@ -402,7 +421,7 @@ impl ZnodeService {
                 Scheme::Super if self.is_platform_user(name, credential) => continue,
                 Scheme::Super => self.super_password(name).await,
                 Scheme::Digest | Scheme::Sasl | Scheme::Tls => {
-                    self.access().credentials().password(encrypted)
+                    self.access.credentials().password(encrypted)
                 }
             };
             match password {
@@ -442,7 +461,6 @@ impl ZnodeService {
         hosts: &Hosts,
     ) -> Option<Login> {
         let live = self
-            .actions()
             .platform_login(&*self.clusters.find(&name.cluster)?, name)
             .await
             .ok_or_debug("could not read the platform's login")?;
@@ -490,7 +508,7 @@ impl ZnodeService {
         member: &Member,
         with_credentials: bool,
     ) -> Hosts {
-        let usable = self.access().usable_credentials(name);
+        let usable = self.access.usable_credentials(name);
         let mut stored = self.select_credentials(
             &usable,
             &global_rights(BACKUP_ROLES),
@@ -608,5 +626,22 @@ impl ZnodeService {
             )
         });
         members
+    }
+
+    /// Fetches the user from the ensemble's `Middleware`.
+    pub async fn platform_login(
+        &self,
+        cluster: &Cluster,
+        name: &EnsembleName,
+    ) -> Result<LiveLogin, WriteError> {
+        let gone = || WriteError::NotFound { object: format!("Middleware {}", name.name) };
+        let (status, observed) = self.lookup.ensemble_state(name).map_err(|_| gone())?;
+        cluster
+            .fetch_login(
+                &name.namespace,
+                &observed.size.as_ref().ok_or_else(gone)?.name,
+                &status.uid,
+            )
+            .await
     }
 }

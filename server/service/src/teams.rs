@@ -3,6 +3,8 @@
 //! Only a user who can view a whole scope sees its team, because the totals would reveal the other
 //! ensembles.
 
+use std::sync::Arc;
+
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Verb,
@@ -13,19 +15,30 @@ use menagerie_model::{
         policy::Policy,
     },
 };
+use menagerie_state::FleetState;
 use menagerie_view::{
     requests::page::{RequestQuery, RequestView},
     self_service::team::{
         EnsembleUsage, Paged, Team, TeamPage, TeamQuery, TeamsPage, TeamsQuery, UsageState,
     },
 };
+use typed_builder::TypedBuilder;
 
-use crate::self_service::PolicyService;
+use crate::{alerts::AlertService, requests::RequestService, self_service::PolicyService};
 
 /// How many policies are read at a time.
 const BATCH_SIZE: u32 = 500;
 
-impl PolicyService {
+/// Assembles the pages about teams.
+#[derive(TypedBuilder)]
+pub struct TeamService {
+    state: Arc<FleetState>,
+    policies: Arc<PolicyService>,
+    alerts: Arc<AlertService>,
+    requests: Arc<RequestService>,
+}
+
+impl TeamService {
     /// Lists the teams whose name or scope contains `search`, sorted by scope.
     pub async fn list_teams(&self, cx: &RequestContext, search: &str) -> Result<Vec<Team>> {
         let rights = cx.rights();
@@ -35,11 +48,11 @@ impl PolicyService {
                 .iter()
                 .any(|text| text.to_lowercase().contains(&search))
         };
-        let usage_of = self.usage_within(&Scope::Everything).await?;
+        let usage_of = self.policies.usage_within(&Scope::Everything).await?;
         let mut teams = Vec::new();
         let mut after = None;
         loop {
-            let batch = self.list_policies(cx, after.as_ref(), BATCH_SIZE).await?;
+            let batch = self.policies.list_policies(cx, after.as_ref(), BATCH_SIZE).await?;
             let policies = batch.policies.into_iter().map(|stored| stored.policy);
             let listed = policies
                 .filter(|policy| rights.may_within(Verb::View, &policy.scope) && is_match(policy));
@@ -77,21 +90,21 @@ impl PolicyService {
         let is_visible =
             |scope: &Scope| scope.path().is_none() && rights.may_within(Verb::View, scope);
         let Some(scope) = query.scope.parse().ok().filter(is_visible) else { return Ok(None) };
-        let Some(stored) = self.get_policy(cx, &scope).await? else { return Ok(None) };
+        let Some(stored) = self.policies.get_policy(cx, &scope).await? else { return Ok(None) };
         let open = RequestQuery {
             view: RequestView::Open.into_str().into(),
             scope: scope.to_string(),
             ..RequestQuery::default()
         };
-        let receivers = self.alerts().receivers().current();
+        let receivers = self.alerts.receivers().current();
         let has_request_receiver = receivers
             .subscribed_to(Topic::Requests)
             .flat_map(|entry| entry.config.scopes())
             .any(|own| own.contains(&scope));
         Ok(Some(TeamPage {
-            team: to_team(self.scope_usage(&scope).await?, stored.policy),
+            team: to_team(self.policies.scope_usage(&scope).await?, stored.policy),
             ensembles: Paged::new(self.list_ensemble_usage(cx, &scope).await?, &query.page),
-            requests: self.requests().list_requests(cx, &open).await?,
+            requests: self.requests.list_requests(cx, &open).await?,
             can_create: rights.may_within(Verb::Create, &scope),
             has_request_receiver,
             can_add_receiver: rights.may_within(Verb::Configure, &scope),
@@ -105,7 +118,7 @@ impl PolicyService {
         scope: &Scope,
     ) -> Result<Vec<EnsembleUsage>> {
         let rights = cx.rights();
-        let (_, counted) = self.allocations(scope).await?;
+        let (_, counted) = self.policies.allocations(scope).await?;
         let visible = counted.footprints().filter(|(name, _)| rights.may(Verb::View, name));
         let mut rows: Vec<_> =
             visible.map(|(name, used)| self.ensemble_usage(name, used)).collect();

@@ -23,6 +23,8 @@ mod sharing;
 use std::{collections::HashSet, sync::Arc};
 
 use menagerie_core::{
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{Error, Result},
     observed::ObservedEnsemble,
@@ -35,26 +37,41 @@ use menagerie_model::{
     tenants::{Tenant, TenantBlocker, TenantQuota},
     znodes::ZnodePath,
 };
-use menagerie_store::StoredTenant;
+use menagerie_state::{FleetState, OpenOperations};
+use menagerie_store::{Store, StoredTenant};
 use menagerie_view::tenants::{TenantAction, TenantChangeForm, TenantPage, TenantRow};
-use parking_lot::RwLock;
-use tokio::sync::{Mutex, Notify};
+use tokio::sync::{Mutex, Notify, watch};
+use typed_builder::TypedBuilder;
+
+use crate::{
+    admission::AdmissionService, audit::AuditService, backups::BackupService,
+    clients::ClientService, lookup::Lookup, self_service::PolicyService, sessions::SessionService,
+    znodes::ZnodeService,
+};
 
 pub use self::check::TenantCheck;
 
-subject! {
-    /// The use cases of tenants and shared ensembles.
-    TenantService, tenants
-}
-
-/// The state that only this subject may touch.
-#[derive(Default)]
-pub(crate) struct State {
+/// Manages tenants, and the ensembles that they share.
+#[derive(TypedBuilder)]
+pub struct TenantService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    state: Arc<FleetState>,
+    open_operations: watch::Sender<OpenOperations>,
+    lookup: Arc<Lookup>,
+    audit: Arc<AuditService>,
+    sessions: Arc<SessionService>,
+    policies: Arc<PolicyService>,
+    admission: Arc<AdmissionService>,
+    clients: Arc<ClientService>,
+    znodes: Arc<ZnodeService>,
+    backups: Arc<BackupService>,
+    #[builder(default, setter(skip))]
     changed: Notify,
     /// The tenants that are in the fleet. The lock keeps an older list from replacing a newer one.
+    #[builder(default, setter(skip))]
     shown: Mutex<Vec<Arc<Tenant>>>,
-    /// The clusters whose tenants those are.
-    listed: RwLock<HashSet<String>>,
 }
 
 impl TenantService {
@@ -67,7 +84,8 @@ impl TenantService {
 
     pub fn get_tenant(&self, cx: &RequestContext, name: &EnsembleName) -> Result<TenantRow> {
         cx.authorize(Verb::View, name)?;
-        self.to_row(&*self.status_of(name)?).ok_or_else(|| blocked(TenantBlocker::NotATenant))
+        self.to_row(&*self.lookup.status_of(name)?)
+            .ok_or_else(|| blocked(TenantBlocker::NotATenant))
     }
 
     /// Loads a tenant's settings, with the plan of the change that the form has.
@@ -83,9 +101,7 @@ impl TenantService {
             Some(TenantAction::Close) => (
                 None,
                 Some(
-                    Box::pin(self.znodes().plan_closing(cx, name))
-                        .await
-                        .map_err(|error| error.kind),
+                    Box::pin(self.znodes.plan_closing(cx, name)).await.map_err(|error| error.kind),
                 ),
             ),
             Some(action) => (
@@ -98,7 +114,7 @@ impl TenantService {
             ),
             None => (None, None),
         };
-        let has_host = self.host_of(name).is_some();
+        let has_host = self.lookup.host_of(name).is_some();
         Ok(TenantPage {
             max_quota: if has_host { stored.map(|stored| stored.sharing.max_quota) } else { None },
             can_resize: cx.rights().may(Verb::Scale, name),
@@ -116,7 +132,7 @@ impl TenantService {
     /// Brings the fleet's tenants up to date, and returns those with a change to claim. Without
     /// Postgres, only their health changes.
     pub async fn refresh_tenants(&self) -> Result<Vec<Uid>> {
-        let mut shown = self.tenants.shown.lock().await;
+        let mut shown = self.shown.lock().await;
         let clusters: HashSet<String> = self.state.listed_clusters().into_iter().collect();
         let mut stored = match self.store.tenants(None).await {
             Ok(stored) => stored,
@@ -130,13 +146,13 @@ impl TenantService {
         let uids: HashSet<&Uid> = stored.iter().map(|stored| &stored.tenant.uid).collect();
         for gone in shown.iter().filter(|tenant| !uids.contains(&tenant.uid)) {
             self.state.remove(&gone.name, now);
-            self.znodes().close_sessions(&gone.name);
+            self.sessions.close_sessions(&gone.name);
         }
         *shown = stored.iter().map(|stored| Arc::new(stored.tenant.clone())).collect();
         for tenant in shown.iter() {
             self.state.observe(self.to_observed(tenant), None, now);
         }
-        *self.tenants.listed.write() = clusters;
+        self.lookup.set_tenants_listed(clusters);
         let is_due = |stored: &&StoredTenant| {
             stored.open_change.is_some() && stored.claimed_until.is_none_or(|until| until <= now)
         };
@@ -145,11 +161,7 @@ impl TenantService {
 
     /// Completes when this replica has recorded or ended a change.
     pub async fn changed(&self) {
-        self.tenants.changed.notified().await;
-    }
-
-    pub(crate) fn are_listed(&self, cluster: &str) -> bool {
-        self.tenants.listed.read().contains(cluster)
+        self.changed.notified().await;
     }
 
     /// Lists the tenants of a shared ensemble. The caller must have authorized that.

@@ -3,10 +3,11 @@
 
 pub(crate) mod time_window;
 
-use std::{cmp::Reverse, collections::HashSet, ops::Range};
+use std::{cmp::Reverse, collections::HashSet, ops::Range, sync::Arc};
 
 use menagerie_core::{
-    config::PrometheusConfig,
+    clock::Clock,
+    config::{Config, PrometheusConfig},
     context::RequestContext,
     error::{LogError, Result},
     time_zone::Zone,
@@ -23,14 +24,16 @@ use menagerie_model::{
     timestamp::{DAY, HOUR, MINUTE},
 };
 use menagerie_state::timeline::{events_between, rank_suspects};
+use menagerie_store::Store;
 use menagerie_view::timeline::{
     Entries, OVERVIEW_METRICS, PathSeries, PointInTime, TimelinePage, TimelineQuery,
     incident::{Incident, group_by_incident, truncate_groups},
     range::CHART_POINTS,
 };
+use typed_builder::TypedBuilder;
 
 use self::time_window::{page_window, resolve_window, starting_at};
-use crate::input::time::parse_time;
+use crate::{input::time::parse_time, lookup::Lookup};
 
 /// Entries per page; the console counts an incident as one. Markers, incidents and causes are
 /// sought in up to `MAX_SEARCHED_ENTRIES`.
@@ -45,9 +48,14 @@ const MAX_READ_PATHS: i64 = 20;
 /// ends.
 const WRITE_DELAY_MS: i64 = 2 * MINUTE;
 
-subject! {
-    /// The use cases of an ensemble's history.
-    TimelineService, timeline
+/// Reads an ensemble's history.
+#[derive(TypedBuilder)]
+pub struct TimelineService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    started_at: Timestamp,
+    lookup: Arc<Lookup>,
 }
 
 /// The newest entries of a period, with what its recorded states say about them.
@@ -68,7 +76,7 @@ impl TimelineService {
         self.authorize_timeline(cx, name).await?;
         let mut window = page_window(&query.time(), self.clock.now())?;
         let range = window.from..window.to;
-        let since = self.ensembles().timeline_start(&cx.rights(), name);
+        let since = self.lookup.timeline_start(&cx.rights(), name);
         let (mut history, (mut series, prometheus_failed)) = tokio::try_join!(
             self.read_history(name, since, &range, MAX_SEARCHED_ENTRIES),
             self.load_series(name, since, window.series())
@@ -144,7 +152,7 @@ impl TimelineService {
         name: &EnsembleName,
     ) -> Result<Option<Series>> {
         cx.authorize(Verb::View, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let hour = Series::new(self.clock.now().floor(MINUTE).plus_ms(-HOUR), HOUR, MINUTE);
         let Some(mut series) = self
             .store
@@ -155,12 +163,13 @@ impl TimelineService {
             return Ok(None);
         };
         series.lines.retain(|line| OVERVIEW_METRICS.contains(&line.metric));
-        Ok(Some(series.without_before(self.ensembles().timeline_start(&cx.rights(), name))))
+        Ok(Some(series.without_before(self.lookup.timeline_start(&cx.rights(), name))))
     }
 
     /// Returns the pods of the present members. A deleted ensemble has none.
-    pub(super) fn member_pods(&self, name: &EnsembleName) -> Vec<(String, MyId)> {
-        self.status_of(name)
+    pub(crate) fn member_pods(&self, name: &EnsembleName) -> Vec<(String, MyId)> {
+        self.lookup
+            .status_of(name)
             .iter()
             .flat_map(|status| &status.members)
             .map(|member| (member.pod.clone(), member.myid))
@@ -175,9 +184,8 @@ impl TimelineService {
         query: &TimelineQuery,
     ) -> Result<(Series, Vec<PathSeries>)> {
         let window = self.timeline_window(cx, name, query).await?;
-        let (series, _) = self
-            .load_series(name, self.ensembles().timeline_start(&cx.rights(), name), window)
-            .await?;
+        let (series, _) =
+            self.load_series(name, self.lookup.timeline_start(&cx.rights(), name), window).await?;
         let paths = self.load_paths(cx, name, &series).await?;
         Ok((series, paths))
     }
@@ -197,7 +205,7 @@ impl TimelineService {
         let readable: Vec<String> =
             rights.paths(Verb::ZnodeRead, name).into_iter().map(String::from).collect();
         let only = if readable == ["/"] { None } else { Some(readable.as_slice()) };
-        let since = self.ensembles().timeline_start(&rights, name);
+        let since = self.lookup.timeline_start(&rights, name);
         let mut paths = Vec::new();
         for path in self.store.series_paths(name, window.span(), only, MAX_READ_PATHS).await? {
             let series = self
@@ -229,7 +237,7 @@ impl TimelineService {
         let mut series = self.store.read_series(name, window).await?;
         let has_gaps = || series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none);
         let source = self.backfill_source(name, &series).filter(|_| has_gaps());
-        let Some((source, status)) = source.zip(self.status_of(name).ok()) else {
+        let Some((source, status)) = source.zip(self.lookup.status_of(name).ok()) else {
             return Ok((series.without_before(since), false));
         };
         let pods: Vec<_> =
@@ -256,7 +264,7 @@ impl TimelineService {
     ) -> Result<Entries> {
         let window = self.timeline_window(cx, name, query).await?.span();
         let end = parse_time("before", &query.before)?.map_or(window.end, Timestamp::from);
-        let since = self.ensembles().timeline_start(&cx.rights(), name);
+        let since = self.lookup.timeline_start(&cx.rights(), name);
         Ok(self.read_history(name, since, &(window.start..end), PAGE_SIZE).await?.entries)
     }
 
@@ -274,7 +282,7 @@ impl TimelineService {
     /// Fails unless the caller may view the ensemble, and it exists or has a history.
     async fn authorize_timeline(&self, cx: &RequestContext, name: &EnsembleName) -> Result<()> {
         cx.authorize(Verb::View, name)?;
-        if let Err(unknown) = self.status_of(name) {
+        if let Err(unknown) = self.lookup.status_of(name) {
             self.state_before(name, self.clock.now()).await?.ok_or(unknown)?;
         }
         Ok(())
@@ -343,8 +351,9 @@ impl TimelineService {
         metrics.merge(&hour);
         // A state records only its start. It is known to have lasted only while Menagerie was
         // observing the ensemble.
-        let is_watched =
-            self.config.history.enabled && self.status_of(name).is_ok() && at > self.started_at;
+        let is_watched = self.config.history.enabled
+            && self.lookup.status_of(name).is_ok()
+            && at > self.started_at;
         let was_observed = !metrics.lines.is_empty()
             || (is_watched && (now.plus_ms(-WRITE_DELAY_MS)..=now).contains(&at));
         let state = self

@@ -35,10 +35,12 @@ mod usage;
 mod versions;
 mod view;
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use futures::{StreamExt, TryStreamExt, stream};
 use menagerie_core::{
+    clock::Clock,
+    config::Config,
     context::RequestContext,
     error::{Error, Result},
 };
@@ -47,14 +49,21 @@ use menagerie_model::{
     error::AppError,
     znodes::{Acl, PathError, Stat, ZnodePath, change::MAX_DATA_BYTES},
 };
+use menagerie_state::FleetState;
+use menagerie_store::Store;
 use menagerie_view::znodes::{
     DataView, ZnodeQuery,
     page::{SessionOwner, ZnodePage},
 };
 use menagerie_zookeeper::{
-    ZnodeCaches,
     session::Session,
-    znodes::{ReadError, StatResult},
+    znodes::{NamesCache, ReadError, StatResult},
+};
+use typed_builder::TypedBuilder;
+
+use crate::{
+    access::AccessService, admission::AdmissionService, audit::AuditService,
+    clients::ClientService, lookup::Lookup, self_service::PolicyService, sessions::SessionService,
 };
 
 pub use batch::{Batch, ExportLines, Record};
@@ -83,19 +92,23 @@ const MAX_CONCURRENT_READS: usize = 32;
 /// ancestor.
 const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
-subject! {
-    /// The use cases of reading and changing znodes.
-    ZnodeService, znodes
-}
-
-/// The state that only this subject may touch.
-#[derive(Default)]
-pub(crate) struct State {
-    /// The sessions of users who browse znodes, and the names that they have listed.
-    pub(crate) caches: ZnodeCaches,
-    pub(crate) own_sessions: crate::sessions::OwnSessions,
-    pub(crate) refused_credentials: crate::sessions::RefusedCredentials,
-    pub(crate) address_connections: crate::sessions::AddressConnections,
+/// Reads and changes znodes.
+#[derive(Clone, TypedBuilder)]
+pub struct ZnodeService {
+    config: Arc<Config>,
+    clock: Clock,
+    store: Store,
+    state: Arc<FleetState>,
+    lookup: Arc<Lookup>,
+    audit: Arc<AuditService>,
+    access: Arc<AccessService>,
+    sessions: Arc<SessionService>,
+    policies: Arc<PolicyService>,
+    admission: Arc<AdmissionService>,
+    clients: Arc<ClientService>,
+    /// The child names that users have listed.
+    #[builder(default, setter(skip))]
+    names: Arc<NamesCache>,
 }
 
 impl ZnodeService {
@@ -107,7 +120,7 @@ impl ZnodeService {
         query: &ZnodeQuery,
     ) -> Result<ZnodePage> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         let readable = cx.rights().paths(Verb::ZnodeRead, name);
@@ -129,7 +142,7 @@ impl ZnodeService {
     {
         match read().await {
             Err(ZnodeAccessError::Read(ReadError::NoResponse(_))) => {
-                self.znodes.caches.sessions.close(name);
+                self.sessions.close_sessions(name);
                 read().await
             }
             result => result,
@@ -145,9 +158,9 @@ impl ZnodeService {
     ) -> Result<(ZnodePath, Vec<u8>, i32)> {
         let path = parse_path(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let read = || async {
-            let session = self.session(cx, name, &path).await?;
+            let session = self.sessions.session(cx, name, &path).await?;
             Ok(session.data_and_stat(&path).await?)
         };
         let (data, stat) =
@@ -164,7 +177,7 @@ impl ZnodeService {
         readable: &[ZnodePath],
         with_levels: bool,
     ) -> Result<ZnodePage, ZnodeAccessError> {
-        let session = self.session(cx, name, path).await?;
+        let session = self.sessions.session(cx, name, path).await?;
         let ancestry = path.ancestry();
         if ancestry.len() > DEEP_PATH_LEVELS
             && matches!(

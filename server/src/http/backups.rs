@@ -91,7 +91,7 @@ pub(crate) async fn rehearse(
     Form(input): Form<WithOriginal<RehearsalForm>>,
 ) -> Response {
     return_to_rehearsals(
-        services.backups().rehearse(&cx, &name, &input.form.namespace).await.map(drop),
+        services.rehearsals().rehearse(&cx, &name, &input.form.namespace).await.map(drop),
         &cx,
         &name,
         &input,
@@ -109,11 +109,11 @@ pub(crate) async fn save_rehearsal_schedule(
         if !input.original.is_unknown() {
             let current = RehearsalForm::new(
                 &name,
-                services.backups().get_rehearsals(&cx, &name).await?.schedule,
+                services.rehearsals().get_rehearsals(&cx, &name).await?.schedule,
             );
             form = input.original.rebase(&form, &current, &[]);
         }
-        services.backups().save_rehearsal_schedule(&cx, &name, &form).await.map(drop)
+        services.rehearsals().save_rehearsal_schedule(&cx, &name, &form).await.map(drop)
     };
     return_to_rehearsals(saved.await, &cx, &name, &input)
 }

@@ -108,13 +108,13 @@ impl Followed {
     async fn end(self, services: &Services) {
         self.task.abort();
         drop(self.task.await);
-        services.znodes().close_sessions(&self.stored.address.name);
+        services.sessions().close_sessions(&self.stored.address.name);
     }
 
     async fn remove(self, services: &Services) {
         let name = self.stored.address.name.clone();
         self.end(services).await;
         services.state.remove(&name, services.clock.now());
-        services.znodes().cut_stale_connections(&name);
+        services.sessions().cut_stale_connections(&name);
     }
 }

@@ -91,11 +91,11 @@ async fn check_older(services: &Services) {
 
 async fn rehearse(services: Services) {
     loop {
-        if let Err(error) = services.backups().begin_due_rehearsal().await {
+        if let Err(error) = services.rehearsals().begin_due_rehearsal().await {
             debug!("{}", error.chain());
         }
         if !services
-            .backups()
+            .rehearsals()
             .advance_rehearsal()
             .await
             .inspect_err(|error| debug!("{}", error.chain()))

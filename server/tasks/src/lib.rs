@@ -46,7 +46,7 @@ pub fn start(
     let certificate_source = services.clone();
     let prober = ensemble::probe::Prober {
         certificates: Arc::new(move |name| {
-            certificate_source.znodes().certificates_for_polls(name)
+            certificate_source.sessions().certificates_for_polls(name)
         }),
         state: services.state.clone(),
         connector: ensemble::probe::open::via_clusters(services.clusters.clone()),

@@ -28,8 +28,10 @@ async fn measure(services: &Services) {
         let today = services.clock.now().to_datetime().date();
         tried.retain(|(day, _)| *day == today);
         for name in services.state.names() {
-            let is_healthy =
-                services.status_of(&name).is_ok_and(|status| status.health == Health::Healthy);
+            let is_healthy = services
+                .lookup()
+                .status_of(&name)
+                .is_ok_and(|status| status.health == Health::Healthy);
             if is_healthy && tried.insert((today, name.clone())) {
                 if let Err(error) = services.znodes().measure_daily(&name).await {
                     debug!("{}", error.chain());

@@ -279,7 +279,7 @@ async fn page_moves_exactly_where_the_files_can_be_read() {
     wait_until_healthy(services, &source).await;
     let address = format!(
         "{}:2181",
-        services.status_of(&source).unwrap().members[0]
+        services.lookup().status_of(&source).unwrap().members[0]
             .facts
             .as_ref()
             .unwrap()
@@ -335,7 +335,7 @@ async fn exact_move_keeps_a_clients_write_and_aborts_its_restore_when_cancelled(
     let source = EnsembleName { name: "old".into(), ..target.clone() };
     assert_succeeded(&create(services, &source, 1).await);
     wait_until_healthy(services, &source).await;
-    let status = services.status_of(&source).unwrap();
+    let status = services.lookup().status_of(&source).unwrap();
     let address =
         format!("{}:2181", status.members[0].facts.as_ref().unwrap().ip.as_ref().unwrap());
     kazoo(&address, "/", &["zk.create('/app', b'first')"]).await;

@@ -347,7 +347,7 @@ async fn finishing_operation_records_audit_outcome() {
 async fn control_requests_reach_engine_between_steps() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let request = async |request, seconds| {
+    let request = async |request: ControlRequest, seconds| {
         let action = AuditAction::from_key(request.into_str()).unwrap();
         let intent = AuditIntent {
             action,

@@ -82,7 +82,7 @@ async fn timeline_survives_postgres_outage_and_failover() {
     proxy.cut().await;
     scale(1).await;
     let is_lost = || {
-        first.app.services.status_of(&name).is_ok_and(|status| {
+        first.app.services.lookup().status_of(&name).is_ok_and(|status| {
             status.health == Health::NoQuorum && status.since.plus_ms(8_000) < Clock.now()
         })
     };

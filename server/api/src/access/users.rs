@@ -213,7 +213,7 @@ pub(crate) async fn request_role(
     ApiJson(body): ApiJson<NewRoleRequest>,
 ) -> Result<Response, ApiError> {
     let form = RoleForm { role: body.role, scope: body.scope, duration: body.duration };
-    let id = services.access().request_role(&cx, &form, &body.reason).await?;
+    let id = services.requests().request_role(&cx, &form, &body.reason).await?;
     respond_requested(&services, &cx, &id).await
 }
 

@@ -24,7 +24,7 @@ pub(crate) async fn list(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
 ) -> Result<Json<Page<Rehearsal>>, ApiError> {
-    Ok(single_page(services.backups().get_rehearsals(&cx, &name).await?.all))
+    Ok(single_page(services.rehearsals().get_rehearsals(&cx, &name).await?.all))
 }
 
 /// Starts a rehearsal. Poll `listRehearsals` for the result. The caller must also administer the
@@ -45,7 +45,7 @@ pub(crate) async fn create(
 ) -> Result<(StatusCode, Json<Rehearsal>), ApiError> {
     Ok((
         StatusCode::CREATED,
-        Json(services.backups().rehearse(&cx, &name, &body.namespace).await?.into()),
+        Json(services.rehearsals().rehearse(&cx, &name, &body.namespace).await?.into()),
     ))
 }
 
@@ -62,7 +62,7 @@ pub(crate) async fn get_schedule(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
 ) -> Result<Json<RehearsalSchedule>, ApiError> {
-    Ok(Json(services.backups().get_rehearsals(&cx, &name).await?.schedule.into()))
+    Ok(Json(services.rehearsals().get_rehearsals(&cx, &name).await?.schedule.into()))
 }
 
 /// Sets the rehearsal schedule. The rehearsals use the caller's permissions.
@@ -81,7 +81,7 @@ pub(crate) async fn set_schedule(
     ApiJson(body): ApiJson<SetRehearsalSchedule>,
 ) -> Result<Json<RehearsalSchedule>, ApiError> {
     let form = RehearsalForm { every_days: body.every_days.to_string(), namespace: body.namespace };
-    Ok(Json(services.backups().save_rehearsal_schedule(&cx, &name, &form).await?.into()))
+    Ok(Json(services.rehearsals().save_rehearsal_schedule(&cx, &name, &form).await?.into()))
 }
 
 /// Removes the rehearsal schedule. A rehearsal that has begun goes on.
@@ -97,6 +97,6 @@ pub(crate) async fn remove_schedule(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
 ) -> Result<StatusCode, ApiError> {
-    services.backups().save_rehearsal_schedule(&cx, &name, &RehearsalForm::default()).await?;
+    services.rehearsals().save_rehearsal_schedule(&cx, &name, &RehearsalForm::default()).await?;
     Ok(StatusCode::NO_CONTENT)
 }

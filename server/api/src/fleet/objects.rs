@@ -59,7 +59,7 @@ pub struct ChangeObject {
     responses((status = 200, body = Page<OtherObject>))
 )]
 pub(crate) async fn list(Caller(services, cx): Caller) -> Json<Page<OtherObject>> {
-    let page = services.fleet().list_objects(&cx).await;
+    let page = services.objects().list_objects(&cx).await;
     single_page(
         page.retained
             .into_iter()
@@ -103,13 +103,13 @@ pub(crate) async fn change(
     let name = EnsembleName::new(path.cluster, path.namespace, path.name);
     if params.dry_run {
         return Ok(Json(ObjectChange::from_plan(
-            services.fleet().review_object(&cx, &name, action).await?,
+            services.objects().review_object(&cx, &name, action).await?,
             false,
         ))
         .into_response());
     }
-    let plan = services.fleet().plan_object(&cx, &name, action)?;
-    match services.fleet().change_object(&cx, &name, action, &body.reason, None).await? {
+    let plan = services.objects().plan_object(&cx, &name, action)?;
+    match services.objects().change_object(&cx, &name, action, &body.reason, None).await? {
         Submitted::Started(_) => Ok(Json(ObjectChange::from_plan(plan, true)).into_response()),
         Submitted::Requested(id) => respond_requested(&services, &cx, &id).await,
     }

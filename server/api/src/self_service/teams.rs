@@ -59,7 +59,7 @@ pub(crate) async fn list(
     let limit = page_size(filters.limit, 50, 200)?;
     let after: Option<String> = cursor::decode(TEAMS_CURSOR, &filters, filters.cursor.as_deref())?;
     let mut teams =
-        services.self_service().list_teams(&cx, filters.q.as_deref().unwrap_or_default()).await?;
+        services.teams().list_teams(&cx, filters.q.as_deref().unwrap_or_default()).await?;
     let total = teams.len() as u64;
     teams.retain(|team| after.as_ref().is_none_or(|after| team.scope.to_string() > *after));
     Ok(Json(
@@ -104,7 +104,7 @@ pub(crate) async fn list_ensembles(
     let after: Option<EnsembleName> =
         cursor::decode(ENSEMBLES_CURSOR, &filters, filters.cursor.as_deref())?;
     let scope = validate::scope(filters.scope.as_deref().unwrap_or("*"))?;
-    let mut rows = services.self_service().list_ensemble_usage(&cx, &scope).await?;
+    let mut rows = services.teams().list_ensemble_usage(&cx, &scope).await?;
     let total = rows.len() as u64;
     rows.retain(|row| after.as_ref().is_none_or(|after| row.ensemble > *after));
     Ok(Json(
@@ -142,7 +142,7 @@ pub(crate) async fn export_csv(
     ApiQuery(filter): ApiQuery<ExportFilter>,
 ) -> Result<Response, ApiError> {
     let rows: String = services
-        .self_service()
+        .teams()
         .list_teams(&cx, &filter.q.unwrap_or_default())
         .await?
         .iter()

@@ -66,10 +66,10 @@ pub(crate) async fn export(
         services.znodes().export_znodes(&cx, &name, &params.path, &params.after).await?;
     // Read the first batch before sending anything, so that a failure can still become an error
     // response.
-    let first = export.next_lines(&services, &cx).await?.unwrap_or_default();
+    let first = export.next_lines(services.znodes(), &cx).await?.unwrap_or_default();
     let chunks = async_stream::stream! {
         yield Ok::<_, Error>(first);
-        while let Some(batch) = export.next_lines(&services, &cx).await.transpose() {
+        while let Some(batch) = export.next_lines(services.znodes(), &cx).await.transpose() {
             match batch {
                 Ok(lines) => yield Ok(lines),
                 Err(error) => {

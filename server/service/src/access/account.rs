@@ -37,9 +37,10 @@ use tokio::sync::watch;
 use tracing::{info, warn};
 use uuid::Uuid;
 
+use self::{activity::ActivityBuffer, password::Passwords};
 use super::{secret, validate};
-use activity::ActivityBuffer;
-use password::Passwords;
+
+pub use crate::audit::Visitor;
 
 pub use menagerie_integrations::oidc::CallbackParams;
 pub use web_session::{USER_KEY, WebSessions};
@@ -50,21 +51,6 @@ const SETUP_LINK_TTL_MS: i64 = 86_400_000;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Maximum characters of a submitted name that a sign-in's audit record keeps.
 const MAX_AUDITED_NAME_LEN: usize = 100;
-
-/// The sender of a request, before authentication.
-#[derive(Clone, Debug)]
-pub struct Visitor {
-    /// The client's address.
-    pub origin: String,
-    pub request_id: String,
-}
-
-impl Visitor {
-    /// Stands for Menagerie itself, in work that no client is waiting for.
-    pub(crate) fn internal() -> Self {
-        Self { origin: "menagerie".into(), request_id: Uuid::now_v7().to_string() }
-    }
-}
 
 /// A signed-in user, as stored in a web session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

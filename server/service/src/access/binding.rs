@@ -70,7 +70,7 @@ impl AccessService {
     pub async fn sweep_expired_bindings(&self) -> Result<()> {
         Ok(self
             .store
-            .sweep_temporary_bindings(&self.audit().internal_intent(AuditAction::ExpireRole))
+            .sweep_temporary_bindings(&self.audit.internal_intent(AuditAction::ExpireRole))
             .await?)
     }
 

@@ -31,7 +31,8 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 use uuid::Uuid;
 
-use super::{super::operations::invalid, AccessService, validate};
+use super::{AccessService, validate};
+use crate::input::invalid;
 
 /// The secret part of a credential form. Only one of the fields is used.
 #[derive(Debug, Default, Deserialize)]
@@ -80,13 +81,13 @@ impl AccessService {
     /// Reloads the credentials. This replica's changes apply immediately, another replica's at the
     /// next periodic refresh.
     pub async fn refresh_credentials(&self) -> Result<()> {
-        self.access.credentials.cached.send_replace(Arc::new(self.store.credentials().await?));
+        self.credentials.cached.send_replace(Arc::new(self.store.credentials().await?));
         Ok(())
     }
 
     /// Loads the credentials page.
     pub fn get_credentials(&self, cx: &RequestContext) -> Result<CredentialsPage> {
-        let can_store_passwords = self.access.credentials.cipher.is_some();
+        let can_store_passwords = self.credentials.cipher.is_some();
         Ok(CredentialsPage {
             rows: self.list_credentials(cx)?,
             scopes: self.scopes_for(cx, Verb::View),
@@ -99,7 +100,7 @@ impl AccessService {
     pub fn list_credentials(&self, cx: &RequestContext) -> Result<Vec<CredentialRow>> {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
-        let cached = self.access.credentials.all();
+        let cached = self.credentials.all();
         let managed = cached
             .iter()
             .filter(|encrypted| rights.may_within(Verb::Admin, &encrypted.credential.scope));
@@ -122,7 +123,7 @@ impl AccessService {
         if is_temporary(name) {
             return Vec::new();
         }
-        let cached = self.access.credentials.all();
+        let cached = self.credentials.all();
         cached
             .iter()
             .filter(|encrypted| {
@@ -182,7 +183,7 @@ impl AccessService {
 
     fn find_credential(&self, cx: &RequestContext, id: &CredentialId) -> Result<Credential> {
         cx.authorize_somewhere(Verb::Admin)?;
-        let cached = self.access.credentials.all();
+        let cached = self.credentials.all();
         let found = cached
             .iter()
             .map(|encrypted| &encrypted.credential)
@@ -260,7 +261,6 @@ impl AccessService {
             Certificates::parse(secret).map_err(|error| invalid(field, FieldError::Pem(error)))?;
         }
         let cipher = self
-            .access
             .credentials
             .cipher
             .as_ref()

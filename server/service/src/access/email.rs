@@ -16,7 +16,7 @@ use menagerie_view::access::email::{EmailForm, EmailSettings};
 use serde_json::{Value, json};
 
 use super::{AccessService, validate::not_offered};
-use crate::operations::invalid;
+use crate::input::invalid;
 
 impl AccessService {
     pub async fn get_own_email(&self, cx: &RequestContext) -> Result<EmailSettings> {

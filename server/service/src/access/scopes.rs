@@ -12,7 +12,8 @@ use menagerie_model::{
 };
 use menagerie_view::fleet::search::NameKind;
 
-use super::{super::operations::invalid, AccessService};
+use super::AccessService;
+use crate::input::invalid;
 
 /// The length of the browser's autocomplete list. Scopes that are not in it can still be entered.
 const MAX_SUGGESTIONS: usize = 5_000;
@@ -66,7 +67,7 @@ impl AccessService {
     pub fn check_form_scope(&self, cx: &RequestContext, input: &str) -> Result<()> {
         let Ok(scope) = input.parse::<Scope>() else { return Ok(()) };
         let [Some(cluster), ..] = scope.parts() else { return Ok(()) };
-        if self.watches(cluster) {
+        if self.lookup.watches(cluster) {
             return Ok(());
         }
         let rights = cx.rights();

@@ -19,7 +19,8 @@ use menagerie_view::access::{
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{super::operations::invalid, AccessService, secret, validate};
+use super::{AccessService, secret, validate};
+use crate::input::invalid;
 
 const DAY_MS: i64 = 86_400_000;
 

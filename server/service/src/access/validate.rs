@@ -9,7 +9,7 @@ use menagerie_model::{
 };
 use uuid::Uuid;
 
-use super::super::operations::invalid;
+use crate::input::invalid;
 
 /// Maximum characters in an account or token name.
 const MAX_NAME_LEN: u16 = 100;

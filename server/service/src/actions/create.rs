@@ -65,7 +65,7 @@ impl ActionService {
         let policies = match plan {
             Some(_) => Vec::new(),
             None => self
-                .self_service()
+                .policies
                 .enclosing_policies(&known_location(&form, &scopes))
                 .await
                 .ok_or_warn("could not read the policies for the create form")
@@ -99,7 +99,7 @@ impl ActionService {
 
     /// Returns none if they can't be read. The plan then says so, and can't start.
     async fn policies_for_form(&self, name: &EnsembleName) -> Vec<Policy> {
-        self.self_service()
+        self.policies
             .covering_policies(name)
             .await
             .ok_or_warn("could not read the policies of a new ensemble")
@@ -194,7 +194,7 @@ impl ActionService {
         let policies = self.policies_for_form(&requested_name(form)).await;
         let result =
             check_form(&form.clone().with_defaults_of(&policies), options, taken_by, |cluster| {
-                self.nodes(cluster)
+                self.lookup.nodes(cluster)
             });
         let (name, mut spec) =
             result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
@@ -214,7 +214,7 @@ impl ActionService {
             return None;
         }
         let mut retained = self.clusters.find(&name.cluster)?.retained_volumes_for(name)?;
-        let roles = self.fleet().last_roles(&retained).await;
+        let roles = self.objects.last_roles(&retained).await;
         retained.last_size = roles.map(|(voters, _)| voters);
         let members = retained.members();
         if !retained.is_usable_by(spec.driver) {
@@ -290,7 +290,7 @@ impl ActionService {
     ) -> Result<Plan> {
         self.authorize_intent(cx, &name, &Intent::Create(Box::new(spec.clone())))?;
         let takeover_guards = Box::pin(self.check_takeover(&name, &mut spec)).await;
-        let cluster = self.cluster(&name.cluster)?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
         let mut options = cluster.offer();
         if spec.package.is_some() {
             options.operators = cluster.active_operators().await;
@@ -330,8 +330,8 @@ impl ActionService {
                 .and_then(|_| options.watched_elsewhere(&name.namespace)),
             is_restricted: cluster.is_restricted(&name.namespace).await,
             image_seen: self.is_image_in_use(&name.cluster, &spec.image),
-            nodes: self.nodes(&name.cluster),
-            running: self.running_operation(&name),
+            nodes: self.lookup.nodes(&name.cluster),
+            running: self.lookup.running_operation(&name),
             missing: self.missing_permissions(&name, ActionKind::Create, spec.driver),
             policy_refused: !cluster
                 .missing_permissions(MANAGE_NETWORK_POLICY, &name.namespace)
@@ -375,7 +375,7 @@ impl ActionService {
         // Ceilings take a second query and a sum over their scope, which fit into the wait for
         // Kubernetes.
         let (guards, decision) =
-            tokio::join!(Box::pin(dry_run), Box::pin(self.self_service().decide_plan(&plan)));
+            tokio::join!(Box::pin(dry_run), Box::pin(self.policies.decide_plan(&plan)));
         for guard in guards {
             plan.add_guard(guard);
         }

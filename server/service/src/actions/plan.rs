@@ -48,7 +48,7 @@ pub(super) use dry_run::dry_run_guard;
 const CACHE_SYNC_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl ActionService {
-    /// Plans a change to an existing ensemble. For a creation, see [`Services::get_create`].
+    /// Plans a change to an existing ensemble. For a creation, see [`ActionService::get_create`].
     pub async fn plan(
         &self,
         cx: &RequestContext,
@@ -60,11 +60,11 @@ impl ActionService {
         self.sync_ended_operation(name).await;
         let inputs = self.fetch_plan_inputs(cx, name, intent).await?;
         let mut plan = self.compute_plan(name, intent, &inputs)?;
-        self.self_service().apply_policies(&mut plan).await?;
+        self.policies.apply_policies(&mut plan).await?;
         if plan.verdict != PlanVerdict::Blocked
             && !plan.policy.as_ref().is_some_and(PolicyDecision::is_unavailable)
         {
-            Box::pin(self.tenants().protect_tenants(cx, &mut plan)).await?;
+            Box::pin(self.tenants.protect_tenants(cx, &mut plan)).await?;
         }
         if plan.verdict != PlanVerdict::Blocked {
             self.add_preflight(&mut plan, inputs).await;
@@ -101,7 +101,7 @@ impl ActionService {
         member: Option<MyId>,
     ) -> Result<RestartPage> {
         let plan = self.plan(cx, name, &Intent::restart(by, member)).await?;
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         let methods = if member.is_some() {
             Vec::new()
         } else {
@@ -117,8 +117,8 @@ impl ActionService {
         intent: &Intent,
         inputs: &PlanInputs,
     ) -> Result<Plan> {
-        let (status, observed) = self.ensemble_state(name)?;
-        let running = self.running_operation(name);
+        let (status, observed) = self.lookup.ensemble_state(name)?;
+        let running = self.lookup.running_operation(name);
         let missing = self.missing_for_intent(name, intent, status.driver);
         let context = self.plan_context(&status, &observed, running.as_ref(), &missing);
         match intent {
@@ -144,13 +144,13 @@ impl ActionService {
                 source,
                 *at,
                 *zxid,
-                self.backups().is_enabled(),
+                self.backups.is_enabled(),
                 &inputs.restore,
             )),
             Intent::Recover { lost } => Ok(planner::restore::plan_recovery(
                 &context,
                 lost,
-                self.backups().is_enabled(),
+                self.backups.is_enabled(),
                 &inputs.restore,
             )),
             Intent::Repair => Ok(planner::repair::plan(&context, &inputs.rollback)),
@@ -176,7 +176,7 @@ impl ActionService {
                 ),
             }),
             Intent::PodTemplate { changes } => {
-                let nodes = self.nodes(&name.cluster);
+                let nodes = self.lookup.nodes(&name.cluster);
                 Ok(planner::outage::plan(
                     &context,
                     planner::pod_template::plan(&context, changes, nodes.as_deref()),
@@ -228,11 +228,9 @@ impl ActionService {
             Intent::UndoAdoption => planner::adopt::undo_blocker(context),
             Intent::Security(_) => planner::security::blocker(context),
             Intent::Start => planner::start::blocker(context),
-            Intent::Restore { .. } => {
-                planner::restore::blocker(context, self.backups().is_enabled())
-            }
+            Intent::Restore { .. } => planner::restore::blocker(context, self.backups.is_enabled()),
             Intent::Recover { .. } => {
-                planner::restore::recovery_blocker(context, self.backups().is_enabled())
+                planner::restore::recovery_blocker(context, self.backups.is_enabled())
             }
             Intent::Repair => planner::repair::blocker(context),
             Intent::Replace { myid } => planner::replace::blocker(context, *myid),
@@ -248,7 +246,7 @@ impl ActionService {
             Intent::PodTemplate { changes } => planner::pod_template::plan(
                 context,
                 changes,
-                self.nodes(&context.status.name.cluster).as_deref(),
+                self.lookup.nodes(&context.status.name.cluster).as_deref(),
             )
             .blocker()
             .cloned(),
@@ -335,7 +333,7 @@ impl ActionService {
     /// The cache lags Postgres by up to a second. An API client may see its operation end and plan
     /// the next one within that time.
     async fn sync_ended_operation(&self, name: &EnsembleName) {
-        let Some(id) = self.running_operation(name) else { return };
+        let Some(id) = self.lookup.running_operation(name) else { return };
         let newest = self
             .store
             .recent_operations(name, 1)
@@ -343,7 +341,7 @@ impl ActionService {
             .ok_or_warn("could not read the last operation")
             .unwrap_or_default();
         if newest.iter().any(|row| row.id == id && row.ended_at.is_some()) {
-            self.notify_operations_changed();
+            self.operations_wake.notify_waiters();
             let is_cleared = |open: &OpenOperations| {
                 open.as_ref().and_then(|open| open.get(name)).is_none_or(|row| row.id != id)
             };

@@ -100,7 +100,7 @@ impl ActionService {
     }
 
     fn pod_object(&self, name: &EnsembleName) -> Result<Option<(PodObject, CurrentVolume)>> {
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         let set = observed.stateful_set.as_deref().unwrap_or(&name.name);
         Ok(PodObject::for_ensemble(&status, set, observed.size.as_ref())
             .map(|object| (object, common_volume(&status))))
@@ -112,7 +112,7 @@ impl ActionService {
         object: &PodObject,
     ) -> Result<LivePodTemplate> {
         let message = format!("could not read the pod template of {name} in {}", object.title());
-        match self.cluster(&name.cluster)?.pod_template(&name.namespace, object).await {
+        match self.lookup.cluster(&name.cluster)?.pod_template(&name.namespace, object).await {
             Ok(Some(live)) => Ok(live),
             Ok(None) | Err(WriteError::NotFound { .. }) => {
                 Err(Error::new(AppError::NoObject { object: object.title() }, message))

@@ -66,14 +66,14 @@ impl ActionService {
         name: &EnsembleName,
     ) -> Result<SecurityOverview> {
         let mut overview = self.read_security(cx, name).await?;
-        let (_, observed) = self.ensemble_state(name)?;
+        let (_, observed) = self.lookup.ensemble_state(name)?;
         let state = observed.startup.security.as_ref();
         let has_both_ports = state.is_some_and(|state| {
             state.template.certificate_source().is_some()
                 && state.all().any(Security::allows_plaintext)
         });
         if has_both_ports && overview.platform.is_none() && cx.rights().may(Verb::ZnodeRead, name) {
-            overview.plaintext_clients = Some(self.ensembles().plaintext_clients(cx, name).await?);
+            overview.plaintext_clients = Some(self.clients.plaintext_clients(cx, name).await?);
         }
         Ok(overview)
     }
@@ -85,7 +85,7 @@ impl ActionService {
         name: &EnsembleName,
     ) -> Result<SecurityOverview> {
         cx.authorize(Verb::View, name)?;
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         if security::platform::applies(&status) {
             return Box::pin(self.platform_overview(name)).await;
         }
@@ -98,7 +98,8 @@ impl ActionService {
             ..SecurityOverview::default()
         };
         if let Some(source) = state.template.certificate_source() {
-            let validity = self.cluster(&name.cluster)?.certificate_validity(name, source).await;
+            let validity =
+                self.lookup.cluster(&name.cluster)?.certificate_validity(name, source).await;
             overview.certificate_expires_at =
                 validity.ok().flatten().map(|validity| validity.until);
         }
@@ -107,7 +108,7 @@ impl ActionService {
 
     fn security_blocker(&self, name: &EnsembleName) -> Result<Option<GuardFact>> {
         let unsupported = || GuardFact::Security(SecurityFact::Unsupported);
-        Ok(if security::is_offered(&*self.status_of(name)?) {
+        Ok(if security::is_offered(&*self.lookup.status_of(name)?) {
             self.form_blocker(name, ACTION)
         } else {
             Some(unsupported())
@@ -123,7 +124,7 @@ impl ActionService {
         name: &EnsembleName,
         at: Timestamp,
     ) -> Result<bool> {
-        let cluster = self.cluster(&name.cluster)?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
         let failed = |error| {
             let kind = AppError::ClusterUnreachable { cluster: name.cluster.clone() };
             Error::new(kind, format!("could not renew the certificate of `{name}`"))
@@ -145,7 +146,7 @@ impl ActionService {
         };
         let before = validity.map(|validity| json!({"expiresAt": validity.until.rfc3339()}));
         let intent = self
-            .audit()
+            .audit
             .internal_intent(AuditAction::RenewCertificate)
             .with_ensemble(name)
             .with_change(before, None);

@@ -110,7 +110,7 @@ impl ActionService {
 
     /// Returns `None` if Menagerie can neither change the settings nor hand out values for them.
     async fn current_settings(&self, name: &EnsembleName) -> Result<Option<Current>> {
-        let status = self.status_of(name)?;
+        let status = self.lookup.status_of(name)?;
         if let Some(object) = SettingsObject::for_ensemble(&status, &self.state.stateful_set(name))
         {
             let values = self.read_settings(name, &object).await?.values;
@@ -134,7 +134,7 @@ impl ActionService {
         object: &SettingsObject,
     ) -> Result<LiveSettings> {
         let message = format!("could not read the settings of {name} in {}", object.title());
-        match self.cluster(&name.cluster)?.settings(&name.namespace, object).await {
+        match self.lookup.cluster(&name.cluster)?.settings(&name.namespace, object).await {
             Ok(Some(live)) => Ok(live),
             Ok(None) | Err(WriteError::NotFound { .. }) => {
                 Err(Error::new(AppError::NoObject { object: object.title() }, message))

@@ -31,7 +31,7 @@ impl ActionService {
     pub(super) async fn add_last_run(&self, cx: &RequestContext, plan: &mut Plan) -> Result<()> {
         let name = &plan.ensemble;
         let (Intent::Delete { volumes: false }, Ok((status, observed))) =
-            (&plan.intent, self.ensemble_state(name))
+            (&plan.intent, self.lookup.ensemble_state(name))
         else {
             return Ok(());
         };
@@ -70,6 +70,7 @@ impl ActionService {
             return Ok(Some(option.to_owned()));
         }
         match self
+            .lookup
             .cluster(&name.cluster)?
             .defaults_to_utf8(&name.namespace, &self.state.stateful_set(name))
             .await
@@ -100,7 +101,7 @@ impl ActionService {
             .find(&name.cluster)
             .and_then(|cluster| cluster.retained_volumes_for(name));
         let Some(retained) = retained else { return Vec::new() };
-        let last_run = self.fleet().last_run(&retained).await;
+        let last_run = self.objects.last_run(&retained).await;
         let from = last_run.as_ref().map(|last| last.version.clone());
         let change = VersionChange::between(from.as_deref(), &spec.version);
         let fact = GuardFact::Upgrade(UpgradeFact::TargetVersion {

@@ -15,7 +15,7 @@ use menagerie_store::{AddressChange, AuditIntent};
 use serde_json::json;
 
 use super::{AddressService, authorize, refusal};
-use crate::operations::invalid;
+use crate::input::invalid;
 
 impl AddressService {
     /// Adds an entry unless the list has it, and returns its normal form.

@@ -51,7 +51,7 @@ impl AddressService {
             }
         }
         let answers =
-            self.znodes().check_quorum((before, &known), (after, &added)).await.unwrap_or_default();
+            self.sessions.check_quorum((before, &known), (after, &added)).await.unwrap_or_default();
         let have_all_answered = |is_shared| {
             added.iter().all(|endpoint| answers.get(&endpoint.label) == Some(&is_shared))
         };

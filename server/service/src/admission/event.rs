@@ -10,9 +10,10 @@ use menagerie_model::{
 use menagerie_store::{AuditIntent, AuditedNotice};
 use serde_json::json;
 
-use crate::{access::account::Visitor, requests::RequestService};
+use super::AdmissionService;
+use crate::audit::Visitor;
 
-impl RequestService {
+impl AdmissionService {
     /// Audits and announces the emergency of a direct change that is about to run.
     pub(crate) async fn record_emergency(
         &self,

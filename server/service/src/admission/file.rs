@@ -1,5 +1,5 @@
-//! Files requests. The caller has authorized the change, and [`Services::admit`] has found that it
-//! must wait.
+//! Files requests. The caller has authorized the change, and [`AdmissionService::admit`] has found
+//! that it must wait.
 
 use menagerie_core::{
     context::RequestContext,
@@ -12,21 +12,21 @@ use menagerie_model::{
     error::AppError,
     plan::Plan,
     requests::{
-        Cause, ChangeRequest, Decision, RequestId, StartTime, Subject, SubmitOptions,
-        direct_change::DirectChange,
+        Cause, ChangeRequest, Decision, MAX_OPEN_PER_ACCOUNT, RequestId, StartTime, Subject,
+        SubmitOptions, direct_change::DirectChange,
     },
     self_service::{
         policy::{PolicyDecision, Timing},
         request_state::RequestState,
     },
 };
-use menagerie_store::{NewRequest, Principal, RequestEffect, StoredRequest};
+use menagerie_store::{NewRequest, Principal, RequestEffect, RequestError, StoredRequest};
 use uuid::Uuid;
 
-use super::{ensure_open, event};
-use crate::{operations::validate_reason, requests::RequestService};
+use super::{AdmissionService, ensure_open, event};
+use crate::input::validate_reason;
 
-impl RequestService {
+impl AdmissionService {
     pub(crate) async fn file_operation(
         &self,
         cx: &RequestContext,
@@ -34,7 +34,7 @@ impl RequestService {
         reason: &str,
     ) -> Result<RequestId> {
         if let Some(at) = cx.submit.start.time() {
-            ensure_schedulable(self.self_service().plan_timing(plan, at).await?)?;
+            ensure_schedulable(self.policies.plan_timing(plan, at).await?)?;
         }
         let mut stored = self.pending_request(cx, Subject::from_plan(plan), reason).await?;
         let mut effect = None;
@@ -79,7 +79,7 @@ impl RequestService {
 
     pub(crate) async fn reservation_for(&self, plan: &Plan) -> Result<Option<RequestEffect>> {
         Ok(self
-            .self_service()
+            .policies
             .capacity_claim(plan)
             .await?
             .map(|claim| RequestEffect::Reserve(Box::new(claim))))
@@ -116,7 +116,7 @@ impl RequestService {
             operation: None,
             ended_at: None,
         };
-        let controllers = self.access().controllers(cx.account()).await?;
+        let controllers = self.access.controllers(cx.account()).await?;
         Ok(StoredRequest {
             id,
             revision: 0,
@@ -156,6 +156,20 @@ impl RequestService {
         match self.store.file_request(&new, effect.as_ref(), &events).await {
             Ok(id) => Ok(RequestId(id.to_string())),
             Err(error) => Err(self.request_error(error).await),
+        }
+    }
+
+    pub(crate) async fn request_error(&self, error: RequestError) -> Error {
+        match error {
+            RequestError::Changed => {
+                Error::new(AppError::InvalidState, "could not update a request that has changed")
+            }
+            RequestError::TooMany => Error::new(
+                AppError::TooManyRequests { max: MAX_OPEN_PER_ACCOUNT },
+                "could not file another request",
+            ),
+            RequestError::Ceiling(exceeded) => self.policies.ceiling_error(*exceeded).await,
+            RequestError::Database(error) => error.into(),
         }
     }
 }

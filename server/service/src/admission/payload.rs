@@ -9,25 +9,25 @@ use menagerie_model::error::AppError;
 use serde::{Serialize, de::DeserializeOwned};
 use uuid::Uuid;
 
-use crate::requests::RequestService;
+use super::AdmissionService;
 
 const ENCRYPTED_PREFIX: &str = "encrypted:";
 
-impl RequestService {
+impl AdmissionService {
     pub(crate) fn encode_payload(&self, payload: &impl Serialize) -> Result<String> {
-        encode(self.access().credentials().cipher(), payload)
+        encode(self.access.credentials().cipher(), payload)
     }
 
     pub(crate) async fn load_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.find_payload(request).await?;
-        decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?)
+        decode(self.access.credentials().cipher(), &stored.ok_or_else(erased)?)
             .ok_or_else(unreadable)
     }
 
     /// Loads a payload and erases it, so that it can't be applied again.
     pub(crate) async fn take_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.take_payload(request).await?;
-        decode(self.access().credentials().cipher(), &stored.ok_or_else(erased)?)
+        decode(self.access.credentials().cipher(), &stored.ok_or_else(erased)?)
             .ok_or_else(unreadable)
     }
 }

@@ -24,7 +24,7 @@ use uuid::Uuid;
 use super::AlertService;
 use crate::{
     access::validate,
-    operations::{invalid, validate_reason},
+    input::{invalid, validate_reason},
 };
 
 const MUTE_HOURS_RANGE: RangeInclusive<u16> = 1..=90 * 24;

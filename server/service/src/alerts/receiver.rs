@@ -57,10 +57,10 @@ impl AlertService {
         Ok(ReceiversPage {
             receivers,
             more,
-            hosts: self.alerts.receivers.current().hosts.to_vec(),
+            hosts: self.receivers.current().hosts.to_vec(),
             is_admin: rights.may_somewhere(Verb::Admin),
             can_change_hosts: rights.may_everywhere(Verb::Admin),
-            can_store_secrets: self.alerts.receivers.cipher.is_some(),
+            can_store_secrets: self.receivers.cipher.is_some(),
             mail_domains: self
                 .config
                 .mail
@@ -84,7 +84,7 @@ impl AlertService {
             .refresh_receivers()
             .await
             .ok_or_warn("could not reload the receivers")
-            .unwrap_or_else(|| self.alerts.receivers.current());
+            .unwrap_or_else(|| self.receivers.current());
         let rights = cx.rights();
         Ok(receivers
             .entries

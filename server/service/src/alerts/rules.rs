@@ -24,7 +24,7 @@ use super::{
     change::{audit_json, not_found, parse_configurable_scope, parse_rule},
     overlaps, visible_scopes,
 };
-use crate::{access::validate, operations::invalid};
+use crate::{access::validate, input::invalid};
 
 /// Bounds for the time that a condition must hold before its rule fires: up to 18 hours.
 const FOR_SECONDS_RANGE: RangeInclusive<u16> = 1..=64_800;
@@ -41,15 +41,15 @@ impl AlertService {
             .filter(|selected| overlaps(&scopes, selected))
             .unwrap_or(Scope::Everything);
         let name = if let Scope::Ensemble(name) = &selected { Some(name) } else { None };
-        let status = name.and_then(|name| self.status_of(name).ok());
+        let status = name.and_then(|name| self.lookup.status_of(name).ok());
         let observed = name.and_then(|name| self.state.observed(name));
         let labels = observed.map(|observed| observed.labels.clone()).unwrap_or_default();
         let has_source = selected.parts()[0]
             .map_or(!self.config.prometheus.is_empty(), |cluster| {
                 self.config.prometheus_for(cluster).is_some()
             });
-        let alerts = self.alerts.cache.alerts.borrow().clone();
-        let overrides = self.alerts.cache.thresholds.borrow().clone();
+        let alerts = self.cache.alerts.borrow().clone();
+        let overrides = self.cache.thresholds.borrow().clone();
         let firing: Vec<Rule> = super::firing(&alerts, &scopes).map(|alert| alert.rule).collect();
         let row = |rule: Rule| RuleRow {
             rule,
@@ -73,7 +73,7 @@ impl AlertService {
     pub fn list_thresholds(&self, cx: &RequestContext, scope: &str) -> Vec<ThresholdRow> {
         let scopes = visible_scopes(cx, scope);
         let rights = cx.rights();
-        let all = self.alerts.cache.thresholds.borrow().clone();
+        let all = self.cache.thresholds.borrow().clone();
         all.iter()
             .filter(|threshold| overlaps(&scopes, &threshold.scope))
             .map(|threshold| ThresholdRow {

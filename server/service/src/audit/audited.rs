@@ -18,8 +18,8 @@ use tokio::{
 };
 use tracing::{Instrument, error};
 
-use super::AuditService;
-use crate::{Services, access::account::Visitor, opensaola::ChangeOutcome, operations};
+use super::{AuditService, Visitor};
+use crate::input::validate_reason;
 
 /// How long a caller waits for Postgres to take an outcome.
 const RECORD_TIMEOUT: Duration = Duration::from_secs(10);
@@ -39,8 +39,8 @@ pub struct Change<'a> {
 }
 
 impl Change<'_> {
-    fn intent(&self, cx: &RequestContext, services: &Services) -> AuditIntent {
-        let intent = AuditIntent::new(cx, self.action, services.clock.now())
+    fn intent(&self, cx: &RequestContext, now: Timestamp) -> AuditIntent {
+        let intent = AuditIntent::new(cx, self.action, now)
             .with_reason(self.reason)
             .with_change(None, Some(self.details.clone()));
         self.ensemble.map_or(intent.clone(), |ensemble| intent.with_ensemble(ensemble))
@@ -74,15 +74,16 @@ impl AuditService {
         change: &Change<'_>,
         result: Result<T>,
     ) -> Result<T> {
-        let result =
-            result.and_then(|result| operations::validate_reason(change.reason).map(|_| result));
+        let result = result.and_then(|result| validate_reason(change.reason).map(|_| result));
         let refusal = result
             .as_ref()
             .err()
             .filter(|refusal| !matches!(refusal.kind, AppError::Forbidden { .. }));
         if let Some(refusal) = refusal
-            && let Err(error) =
-                self.store.record_refused(&change.intent(cx, self), refusal.kind.into_str()).await
+            && let Err(error) = self
+                .store
+                .record_refused(&change.intent(cx, self.clock.now()), refusal.kind.into_str())
+                .await
         {
             // Nothing was changed, so a missing record is harmless.
             error!(
@@ -101,7 +102,7 @@ impl AuditService {
         change: &Change<'_>,
         task: impl Future<Output = Result<ChangeOutcome>> + Send + 'static,
     ) -> Result<ChangeOutcome> {
-        let number = self.store.begin_audit(&change.intent(cx, self)).await?;
+        let number = self.store.begin_audit(&change.intent(cx, self.clock.now())).await?;
         let outcome = |state: &ChangeOutcome, now| match state {
             ChangeOutcome::Done => AuditOutcome::done(now),
             ChangeOutcome::Pending => AuditOutcome::failed(now, "timed_out"),
@@ -133,11 +134,11 @@ impl AuditService {
         task: impl Future<Output = Result<T>> + Send + 'static,
         to_outcome: fn(&T, Timestamp) -> AuditOutcome,
     ) -> JoinHandle<Result<T>> {
-        let services = self.clone();
+        let service = self.clone();
         let cx = cx.clone();
         let run_and_record = async move {
             let result = task.await;
-            let now = services.clock.now();
+            let now = service.clock.now();
             let outcome = match &result {
                 Ok(result) => to_outcome(result, now),
                 Err(error) => AuditOutcome::failed(now, error.kind.into_str()),
@@ -146,7 +147,7 @@ impl AuditService {
                 let outcome = outcome.clone();
                 async move { store.complete_audit(number, &outcome).await }
             };
-            let recorded = services.record_afterwards(&cx, number, complete).await;
+            let recorded = service.record_afterwards(&cx, number, complete).await;
             result.and_then(|value| recorded.map(|()| value))
         };
         tokio::spawn(run_and_record.in_current_span())
@@ -195,4 +196,13 @@ impl AuditService {
             )),
         }
     }
+}
+
+/// The state of a change after it was written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChangeOutcome {
+    /// The change has been applied.
+    Done,
+    /// OpenSaola has not responded yet.
+    Pending,
 }

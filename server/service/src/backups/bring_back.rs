@@ -107,10 +107,10 @@ impl BackupService {
         path: &ZnodePath,
     ) -> Result<Vec<ZnodePath>> {
         cx.authorize_at(Verb::ZnodeWrite, name, path)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let ancestors: Vec<ZnodePath> =
             std::iter::successors(path.parent(), ZnodePath::parent).collect();
-        let session = self.znodes().require_session(cx, name, path).await?;
+        let session = self.znodes.require_session(cx, name, path).await?;
         let stats = session
             .stats(&ancestors)
             .await

@@ -20,7 +20,7 @@ use menagerie_view::{
 };
 
 use super::{BackupService, blocked};
-use crate::{input::time::parse_time, operations::invalid};
+use crate::input::{invalid, time::parse_time};
 
 /// Both kinds of backups are due at the same time. Within this margin, the kind that suits the
 /// restore wins over the later one.
@@ -53,6 +53,7 @@ impl BackupService {
         };
         cx.authorize(Verb::View, &target)?;
         let status = self
+            .lookup
             .status_of(&target)
             .map_err(|error| blocked(BackupBlocker::NoTarget).with_source(error))?;
         let path = choice.one_path.then(|| parse_chosen_path(&choice.path)).transpose()?;
@@ -131,7 +132,7 @@ impl BackupService {
             .clone()
             .filter(|backup| backup.at == wanted || is_own(backup))
             .map(|backup| backup.at);
-        let own_since = self.ensembles().lifetime_start(name);
+        let own_since = self.lookup.lifetime_start(name);
         let ranges = exact.ranges.iter().filter(|range| {
             range.from <= wanted && (wanted <= range.until || own_since <= range.from)
         });

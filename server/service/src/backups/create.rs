@@ -26,7 +26,7 @@ use tokio::time::Instant;
 use tracing::{info, warn};
 
 use super::{BackupService, archive_key, blocked, file::RecordReader, retention, state_after};
-use crate::{Services, znodes::Export};
+use crate::znodes::Export;
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -36,7 +36,7 @@ impl BackupService {
         let at = self.clock.now().floor_to_second();
         let claim = BackupClaim {
             name: name.clone(),
-            uid: self.status_of(name)?.uid.clone(),
+            uid: self.lookup.status_of(name)?.uid.clone(),
             slot_ms: self.period_start(name, at),
             at,
         };
@@ -46,7 +46,7 @@ impl BackupService {
     /// Starts a backup on request, and returns without waiting for it.
     pub async fn back_up(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Backup> {
         cx.authorize(Verb::Admin, name)?;
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         if !self.is_backed_up(name) {
             return Err(self.backups_are_off());
         }
@@ -70,12 +70,12 @@ impl BackupService {
             }
         }
         let number = audited?;
-        let services = self.clone();
+        let service = self.clone();
         let backup = Backup::started(at);
-        self.audit().spawn_and_record(
+        self.audit.spawn_and_record(
             cx,
             number,
-            async move { services.create_backup(&claim).await },
+            async move { service.create_backup(&claim).await },
             |(), now| AuditOutcome::done(now),
         );
         Ok(backup)
@@ -90,7 +90,7 @@ impl BackupService {
 
     /// Like [`Self::back_up_for_operation`], with the znodes of `export`.
     pub(crate) async fn save_export(&self, name: &EnsembleName, export: Export) -> Result<Backup> {
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         let claim = loop {
             let at = self.clock.now().floor_to_second();
             let claim = BackupClaim { name: name.clone(), uid: uid.clone(), slot_ms: at.ms(), at };
@@ -133,7 +133,7 @@ impl BackupService {
         let backup = Backup { is_encrypted: self.encrypts_files(), ..Backup::started(claim.at) };
         let key = archive_key(&claim.name, &backup);
         let mut writer = BackupWriter {
-            services: self,
+            service: self,
             claim,
             export,
             encoder,
@@ -203,7 +203,7 @@ impl BackupService {
 }
 
 struct BackupWriter<'a> {
-    services: &'a Services,
+    service: &'a BackupService,
     claim: &'a BackupClaim,
     export: Export,
     /// `None` after the end of the export.
@@ -215,32 +215,39 @@ struct BackupWriter<'a> {
 impl BackupWriter<'_> {
     async fn next(&mut self) -> io::Result<Option<Bytes>> {
         let Some(mut encoder) = self.encoder.take() else { return Ok(None) };
-        let bytes =
-            match self.export.next_backup_batch(self.services).await.map_err(io::Error::other)? {
-                None => {
-                    let quotas =
-                        self.export.read_quotas(self.services).await.map_err(io::Error::other)?;
-                    self.backup.denied += quotas.missing;
-                    self.services
-                        .store
-                        .save_backup_quotas(&self.claim.name, self.claim.at, &quotas.saved)
-                        .await
-                        .map_err(io::Error::other)?;
-                    encoder.finish()?
-                }
-                Some(batch) => {
-                    batch
-                        .records
-                        .iter()
-                        .try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
-                    self.backup.znodes += batch.records.len() as u64;
-                    self.backup.denied += batch.denied.len() as u64;
-                    self.backup.hidden_digests +=
-                        batch.records.iter().filter(|record| record.has_hidden_digests()).count()
-                            as u64;
-                    std::mem::take(self.encoder.insert(encoder).get_mut())
-                }
-            };
+        let bytes = match self
+            .export
+            .next_backup_batch(&self.service.znodes)
+            .await
+            .map_err(io::Error::other)?
+        {
+            None => {
+                let quotas = self
+                    .export
+                    .read_quotas(&self.service.znodes)
+                    .await
+                    .map_err(io::Error::other)?;
+                self.backup.denied += quotas.missing;
+                self.service
+                    .store
+                    .save_backup_quotas(&self.claim.name, self.claim.at, &quotas.saved)
+                    .await
+                    .map_err(io::Error::other)?;
+                encoder.finish()?
+            }
+            Some(batch) => {
+                batch
+                    .records
+                    .iter()
+                    .try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
+                self.backup.znodes += batch.records.len() as u64;
+                self.backup.denied += batch.denied.len() as u64;
+                self.backup.hidden_digests +=
+                    batch.records.iter().filter(|record| record.has_hidden_digests()).count()
+                        as u64;
+                std::mem::take(self.encoder.insert(encoder).get_mut())
+            }
+        };
         self.backup.bytes += bytes.len() as u64;
         self.check_limits().inspect_err(|_| self.backup.is_over_limit = true)?;
         self.report_progress().await?;
@@ -248,14 +255,14 @@ impl BackupWriter<'_> {
     }
 
     fn check_limits(&self) -> io::Result<()> {
-        let config = &self.services.config.backup;
+        let config = &self.service.config.backup;
         if self.backup.bytes > u64::from(config.max_mib) << 20 {
             return Err(io::Error::other(format!(
                 "it is larger than {} MiB (backup.max_mib)",
                 config.max_mib
             )));
         }
-        if self.claim.at.seconds_until(self.services.clock.now())
+        if self.claim.at.seconds_until(self.service.clock.now())
             > i64::from(config.max_minutes) * 60
         {
             return Err(io::Error::other(format!(
@@ -269,12 +276,8 @@ impl BackupWriter<'_> {
     /// Reads the stored file as a restore would, and removes it if that fails.
     async fn verify(&mut self) -> Result<()> {
         let Err(error) = self.read_back().await else { return Ok(()) };
-        if let Err(error) = self
-            .services
-            .backups()
-            .archive()?
-            .remove(&archive_key(&self.claim.name, &self.backup))
-            .await
+        if let Err(error) =
+            self.service.archive()?.remove(&archive_key(&self.claim.name, &self.backup)).await
         {
             warn!(ensemble = %self.claim.name, %error, "could not remove an unreadable backup");
         }
@@ -283,8 +286,7 @@ impl BackupWriter<'_> {
 
     async fn read_back(&mut self) -> io::Result<()> {
         let mut file = RecordReader::new(
-            self.services
-                .backups()
+            self.service
                 .backup_content(&self.claim.name, &self.backup)
                 .await
                 .map_err(io::Error::other)?,
@@ -305,9 +307,9 @@ impl BackupWriter<'_> {
         if self.reported_at.elapsed() > PROGRESS_INTERVAL {
             // A brief database outage doesn't abort the backup.
             let is_running = self
-                .services
+                .service
                 .store
-                .update_backup(self.claim, self.services.clock.now(), &self.backup)
+                .update_backup(self.claim, self.service.clock.now(), &self.backup)
                 .await;
             if is_running.ok_or_warn("could not record the progress of a backup") == Some(false) {
                 return Err(io::Error::other("it was marked as interrupted"));

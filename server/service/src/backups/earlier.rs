@@ -18,7 +18,8 @@ use serde_json::json;
 
 use super::{BackupService, archive_key, blocked};
 use crate::{
-    input::time::parse_time, lookup::ownership::may_see_deleted, operations::validate_reason,
+    input::{time::parse_time, validate_reason},
+    lookup::ownership::may_see_deleted,
 };
 
 /// The backups of the deleted ensembles of one name.
@@ -61,9 +62,9 @@ impl BackupService {
             self.store.backup_groups().await?
         {
             let is_assigned = assigned_uid
-                .is_some_and(|uid| self.ensembles().belongs_to_current(&name, Some(&uid), newest));
-            let is_current = is_assigned
-                || self.ensembles().belongs_to_current(&name, ensemble_uid.as_ref(), newest);
+                .is_some_and(|uid| self.lookup.belongs_to_current(&name, Some(&uid), newest));
+            let is_current =
+                is_assigned || self.lookup.belongs_to_current(&name, ensemble_uid.as_ref(), newest);
             if is_current || !may_see_deleted(&rights, &name) || !self.knows_ensembles_of(&name) {
                 continue;
             }
@@ -75,7 +76,7 @@ impl BackupService {
                 }
                 None => {
                     let (is_recreated, may_still_run) =
-                        (self.status_of(&name).is_ok(), self.may_run_unseen(&name));
+                        (self.lookup.status_of(&name).is_ok(), self.may_run_unseen(&name));
                     all.push(EarlierBackups {
                         name,
                         count,
@@ -96,7 +97,7 @@ impl BackupService {
         cx: &RequestContext,
     ) -> Result<Option<StoreOverview>> {
         let scopes = cx.rights().scopes(Verb::Admin);
-        if self.backups.archive.is_none()
+        if self.archive.is_none()
             || !scopes.iter().any(|scope| matches!(scope, Scope::Everything | Scope::Cluster(_)))
         {
             return Ok(None);
@@ -121,7 +122,7 @@ impl BackupService {
         backup: &str,
     ) -> Result<()> {
         cx.authorize_grant(&Scope::Cluster(name.cluster.clone()))?;
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         let earlier = self.find_earlier(cx, name).await?;
         let at = parse_time("backup", backup)?.map(Timestamp::from);
         let mut named = earlier
@@ -139,12 +140,11 @@ impl BackupService {
             .store
             .begin_audit(&intent.with_change(None, Some(json!({ "from": earlier_uid, "to": uid }))))
             .await?;
-        let services = self.clone();
+        let service = self.clone();
         let name = name.clone();
-        let assign = async move {
-            Ok(services.store.assign_exact_backups(&name, &uid, &earlier_uid).await?)
-        };
-        self.audit().run_and_record(cx, number, assign, |(), now| AuditOutcome::done(now)).await
+        let assign =
+            async move { Ok(service.store.assign_exact_backups(&name, &uid, &earlier_uid).await?) };
+        self.audit.run_and_record(cx, number, assign, |(), now| AuditOutcome::done(now)).await
     }
 
     /// Deletes the backups and shipped logs of the deleted ensembles of a name, if `count` is the
@@ -162,11 +162,11 @@ impl BackupService {
     ) -> Result<()> {
         cx.authorize_within(Verb::Admin, &Scope::Cluster(name.cluster.clone()))?;
         self.archive()?;
-        if self.watches(&name.cluster) && !self.would_list(name) {
+        if self.lookup.watches(&name.cluster) && !self.lookup.would_list(name) {
             return Err(blocked(BackupBlocker::ClusterUnlisted));
         }
         // A StatefulSet is briefly missing while an operation recreates it.
-        if self.running_operation(name).is_some()
+        if self.lookup.running_operation(name).is_some()
             || self.store.are_exact_backups_in_use(name).await?
         {
             return Err(blocked(BackupBlocker::InUse));
@@ -196,13 +196,13 @@ impl BackupService {
                 None,
             ))
             .await?;
-        let services = self.clone();
+        let service = self.clone();
         let name = name.clone();
-        self.audit()
+        self.audit
             .run_and_record(
                 cx,
                 number,
-                async move { services.remove_earlier(&name, earlier).await },
+                async move { service.remove_earlier(&name, earlier).await },
                 |(), now| AuditOutcome::done(now),
             )
             .await
@@ -262,7 +262,7 @@ impl BackupService {
     fn knows_ensembles_of(&self, name: &EnsembleName) -> bool {
         if !name.has_pods() {
             return if name.is_tenant() {
-                self.tenants().are_listed(&name.cluster)
+                self.lookup.are_tenants_listed(&name.cluster)
             } else {
                 self.state.is_listed(&name.cluster)
             };
@@ -279,8 +279,8 @@ impl BackupService {
     /// doesn't prove a deletion.
     pub(super) fn may_run_unseen(&self, name: &EnsembleName) -> bool {
         let Some(cluster) = self.clusters.find(&name.cluster) else { return true };
-        let is_hidden =
-            self.status_of(name).is_err() && cluster.has_stateful_set(&name.namespace, &name.name);
-        !self.would_list(name) || !cluster.watches(&name.namespace) || is_hidden
+        let is_hidden = self.lookup.status_of(name).is_err()
+            && cluster.has_stateful_set(&name.namespace, &name.name);
+        !self.lookup.would_list(name) || !cluster.watches(&name.namespace) || is_hidden
     }
 }

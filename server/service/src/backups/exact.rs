@@ -120,10 +120,10 @@ impl BackupService {
         cx.authorize(Verb::View, name)?;
         let rights = cx.rights();
         let backups = self.visible_exact_backups(&rights, name).await?;
-        let is_on = self.has_exact_backups(name) && self.status_of(name).is_ok();
+        let is_on = self.has_exact_backups(name) && self.lookup.status_of(name).is_ok();
         let lacks_permission = is_on && self.lacks_exec(name);
-        let can_upload = self.backups.archive.is_some()
-            && self.status_of(name).is_ok()
+        let can_upload = self.archive.is_some()
+            && self.lookup.status_of(name).is_ok()
             && !is_temporary(name)
             && rights.may(Verb::Admin, name);
         if backups.is_empty() {
@@ -205,7 +205,7 @@ impl BackupService {
         if !coverage.expects_exact(at.is_some()) {
             return None;
         }
-        let proven = self.backups.cache.exact.proven.borrow().get(uid).copied();
+        let proven = self.cache.exact.proven.borrow().get(uid).copied();
         Some(LastExactBackup {
             ensemble: name.clone(),
             at,
@@ -219,11 +219,10 @@ impl BackupService {
     pub(super) async fn refresh_exact_backups(&self) -> Result<()> {
         if self.may_have_exact_backups() {
             let newest = self.store.newest_exact_backups().await?;
-            self.backups.cache.exact.newest.send_replace(
+            self.cache.exact.newest.send_replace(
                 newest.into_iter().map(|(uid, at, shipped)| (uid, (at, shipped))).collect(),
             );
-            self.backups
-                .cache
+            self.cache
                 .exact
                 .proven
                 .send_replace(self.store.last_proven_rehearsals().await?.into_iter().collect());
@@ -259,7 +258,7 @@ impl BackupService {
     }
 
     pub(super) fn newest_exact_backup(&self, uid: &Uid) -> Option<(Timestamp, Option<Timestamp>)> {
-        self.backups.cache.exact.newest.borrow().get(uid).copied()
+        self.cache.exact.newest.borrow().get(uid).copied()
     }
 
     fn lacks_scheduled_backup(&self, name: &EnsembleName, uid: &Uid) -> bool {
@@ -269,7 +268,7 @@ impl BackupService {
 
     /// Returns the UIDs of the ensembles that have a rehearsal schedule, from the cache.
     pub(crate) fn scheduled_rehearsals(&self) -> HashSet<Uid> {
-        self.backups.cache.exact.proven.borrow().keys().cloned().collect()
+        self.cache.exact.proven.borrow().keys().cloned().collect()
     }
 
     pub(crate) fn has_exact_backups(&self, name: &EnsembleName) -> bool {
@@ -310,7 +309,7 @@ impl BackupService {
         } else if backup
             .assigned_uid
             .as_ref()
-            .is_some_and(|uid| self.ensembles().belongs_to_current(name, Some(uid), backup.at))
+            .is_some_and(|uid| self.lookup.belongs_to_current(name, Some(uid), backup.at))
         {
             Ownership::Assigned
         } else {
@@ -329,7 +328,7 @@ impl BackupService {
     }
 
     fn is_exact_backup_of_current(&self, name: &EnsembleName, backup: &ExactBackup) -> bool {
-        self.ensembles().belongs_to_current(name, Some(&backup.ensemble_uid), backup.at)
+        self.lookup.belongs_to_current(name, Some(&backup.ensemble_uid), backup.at)
     }
 
     pub(crate) fn exact_restore_targets(
@@ -354,8 +353,7 @@ impl BackupService {
 
     /// Returns the storage and the keys for the files.
     async fn exact_store(&self) -> Result<(Arc<dyn Archive>, Keys)> {
-        let archive =
-            self.backups.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?;
+        let archive = self.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?;
         Ok((archive, self.current_keys().await?))
     }
 }

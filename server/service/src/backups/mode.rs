@@ -20,7 +20,7 @@ use menagerie_store::AuditIntent;
 use serde_json::json;
 
 use super::{BackupService, blocked};
-use crate::{access::validate::not_offered, operations::validate_optional_reason};
+use crate::{access::validate::not_offered, input::validate_optional_reason};
 
 impl BackupService {
     pub async fn get_backup_coverage(
@@ -29,7 +29,7 @@ impl BackupService {
         name: &EnsembleName,
     ) -> Result<Coverage> {
         cx.authorize(Verb::View, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         self.refresh_modes().await?;
         Ok(self.coverage(name))
     }
@@ -65,7 +65,7 @@ impl BackupService {
     ) -> Result<Coverage> {
         let planned = self.plan_backup_mode(cx, name, mode).await?;
         let reason = validate_optional_reason(reason)?;
-        let before = self.backups.cache.modes.borrow().ensembles.get(name).copied();
+        let before = self.cache.modes.borrow().ensembles.get(name).copied();
         if before != planned.own {
             let audit_state = |mode: Option<BackupMode>| {
                 Some(json!({ "mode": mode.map_or(BackupMode::INHERITED, <&str>::from) }))
@@ -82,22 +82,21 @@ impl BackupService {
 
     pub(super) async fn refresh_modes(&self) -> Result<()> {
         // Otherwise a slow read could replace the result of a later one.
-        let _turn = self.backups.cache.reading_modes.lock().await;
-        self.backups.cache.modes.send_replace(Arc::new(self.store.backup_modes().await?));
+        let _turn = self.cache.reading_modes.lock().await;
+        self.cache.modes.send_replace(Arc::new(self.store.backup_modes().await?));
         Ok(())
     }
 
     /// Returns the coverage as of the last refresh.
     pub(super) fn coverage(&self, name: &EnsembleName) -> Coverage {
-        if self.backups.archive.is_none() || is_temporary(name) {
+        if self.archive.is_none() || is_temporary(name) {
             return Coverage::default();
         }
         let config = &self.config.backup;
         let covers = |scopes: &[Scope]| scopes.iter().any(|scope| scope.covers(name));
         let exact = covers(&config.exact.ensembles) && name.has_pods();
         let is_fixed = !covers(&config.allow_modes);
-        let modes =
-            if is_fixed { Arc::default() } else { self.backups.cache.modes.borrow().clone() };
+        let modes = if is_fixed { Arc::default() } else { self.cache.modes.borrow().clone() };
         let scopes = if modes.policies.is_empty() {
             Vec::new()
         } else {
@@ -123,7 +122,7 @@ impl BackupService {
 
     /// Returns whether this is a tenant that gets backups because its shared ensemble does.
     fn follows_host(&self, name: &EnsembleName) -> bool {
-        self.tenant_of(name).is_some_and(|tenant| self.coverage(&tenant.host).kinds().any())
+        self.lookup.tenant_of(name).is_some_and(|tenant| self.coverage(&tenant.host).kinds().any())
     }
 
     /// Returns whether a portable backup may be stored on request, although none may be scheduled.
@@ -144,7 +143,7 @@ impl BackupService {
 
     /// Returns whether a policy or an administrator has turned on the backups of any ensemble.
     pub(crate) fn has_any_mode(&self) -> bool {
-        let modes = self.backups.cache.modes.borrow();
+        let modes = self.cache.modes.borrow();
         !modes.ensembles.is_empty() || !modes.policies.is_empty()
     }
 }

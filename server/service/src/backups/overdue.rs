@@ -20,7 +20,7 @@ impl BackupService {
         if !coverage.has_storage {
             return Some(false);
         }
-        if !self.backups.cache.is_loaded.load(Ordering::Acquire) {
+        if !self.cache.is_loaded.load(Ordering::Acquire) {
             return None;
         }
         let now = self.clock.now();
@@ -29,7 +29,7 @@ impl BackupService {
             Some(now.plus_ms(
                 -1000 * i64::from(self.config.backup.exact.ship_every_s) - SHIPPING_GRACE_MS,
             ));
-        let latest = self.backups.cache.latest.borrow().clone();
+        let latest = self.cache.latest.borrow().clone();
         let latest = latest.get(&status.name);
         let portable = latest.and_then(|latest| latest.last.as_ref()).map(|last| last.at);
         let complete = latest.and_then(|latest| latest.complete_at);
@@ -38,7 +38,7 @@ impl BackupService {
         // own.
         let has_lost_branches = complete.is_some()
             && complete.max(exact) < recent
-            && self.tenants().rows_on(&status.uid).is_empty();
+            && !self.lookup.has_tenants(&status.uid);
         let kinds = coverage.kinds();
         Some(
             (kinds.portable && (portable < recent || has_lost_branches))

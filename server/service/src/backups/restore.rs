@@ -35,7 +35,7 @@ use tokio::time::timeout;
 
 use super::{BackupService, blocked, state_after};
 use crate::{
-    audit::audited::Change, operations::validate_reason, requests::direct_change::Handling,
+    admission::direct::Handling, audit::audited::Change, input::validate_reason,
     znodes::parse_substitute_acl,
 };
 
@@ -62,7 +62,7 @@ impl BackupService {
     ) -> Result<Vec<Restore>> {
         cx.authorize(Verb::View, name)?;
         let rights = cx.rights();
-        let since = self.ensembles().visible_since(&rights, name);
+        let since = self.lookup.visible_since(&rights, name);
         let is_visible =
             |restore: &Restore| rights.may(Verb::View, &restore.into) && restore.backup_at >= since;
         Ok(self.store.restores(name).await?.into_iter().filter(is_visible).collect())
@@ -94,28 +94,28 @@ impl BackupService {
             return Err(blocked(BackupBlocker::NeedsAcl));
         }
         let restore = self.check_restore(cx, name, backup, target.clone()).await?;
-        let decision = self.requests().restore_decision(&target).await?;
+        let decision = self.admission.restore_decision(&target).await?;
         let change = Change {
             action: AuditAction::RestoreBackup,
             reason,
             ensemble: Some(&target),
             details: audit_details(name, backup_at),
         };
-        match self.requests().admit_change(cx, &change, decision.as_ref()).await? {
+        match self.admission.admit_change(cx, &change, decision.as_ref()).await? {
             Handling::Run => self
                 .start_restore(cx, name, restore, substitute, reason)
                 .await
                 .map(Submitted::Started),
             Handling::Request => {
                 let effect = Effect::Restore { source: name.clone(), backup_at };
-                self.requests()
+                self.admission
                     .request_effect(
                         cx,
                         &target,
                         effect,
                         decision.as_ref(),
                         reason,
-                        Some(self.requests().encode_payload(&substitute)?),
+                        Some(self.admission.encode_payload(&substitute)?),
                     )
                     .await
             }
@@ -171,7 +171,7 @@ impl BackupService {
         backup: Backup,
         target: EnsembleName,
     ) -> Result<CheckedRestore> {
-        let is_empty = self.znodes().is_empty(cx, &target).await.map_err(|error| {
+        let is_empty = self.znodes.is_empty(cx, &target).await.map_err(|error| {
             blocked(if requires_sign_in(&error) {
                 BackupBlocker::NeedsCredential
             } else {
@@ -233,26 +233,26 @@ impl BackupService {
                 .await?;
             return Err(refusal);
         }
-        let services = self.clone();
+        let service = self.clone();
         let actor = cx.clone();
         let name = name.clone();
         let reason = reason.to_owned();
         let mut restore = initial.clone();
         let task = async move {
             let result =
-                passes::run(&services, &actor, &name, &reason, &substitute, &checked, &mut restore)
+                passes::run(&service, &actor, &name, &reason, &substitute, &checked, &mut restore)
                     .await;
-            services
+            service
                 .store
                 .save_restore(&Restore {
                     state: state_after(&result),
-                    at: services.clock.now(),
+                    at: service.clock.now(),
                     ..restore
                 })
                 .await?;
             result
         };
-        self.audit().spawn_and_record(cx, number, task, |(), now| AuditOutcome::done(now));
+        self.audit.spawn_and_record(cx, number, task, |(), now| AuditOutcome::done(now));
         Ok(initial)
     }
 
@@ -274,7 +274,7 @@ impl BackupService {
         let is_resumable = |restore: &&Restore| {
             is_unfinished(restore)
                 && last.contains(&restore.number)
-                && self.ensembles().belongs_to_current(
+                && self.lookup.belongs_to_current(
                     &restore.into,
                     restore.target_uid.as_ref(),
                     restore.at,
@@ -317,7 +317,7 @@ impl BackupService {
 
     async fn refuses_sign_in(&self, cx: &RequestContext, name: &EnsembleName) -> bool {
         matches!(
-            timeout(SIGN_IN_TIMEOUT, self.znodes().is_empty(cx, name)).await,
+            timeout(SIGN_IN_TIMEOUT, self.znodes.is_empty(cx, name)).await,
             Ok(Err(error)) if requires_sign_in(&error)
         )
     }

@@ -22,7 +22,7 @@ use menagerie_view::backups::schedule::{ScheduleForm, SchedulePlan, ScheduleSett
 use serde_json::{Value, json};
 
 use super::{BackupService, HOUR_MS, blocked, retention};
-use crate::{access::validate, operations::validate_optional_reason};
+use crate::{access::validate, input::validate_optional_reason};
 
 /// The custom schedules, each with the UID of its ensemble.
 pub(super) type Schedules = HashMap<EnsembleName, (Uid, BackupSchedule)>;
@@ -58,7 +58,7 @@ impl BackupService {
         form: &ScheduleForm,
     ) -> Result<SchedulePlan> {
         cx.authorize(Verb::Admin, name)?;
-        if self.status_of(name).is_ok() {
+        if self.lookup.status_of(name).is_ok() {
             return self.plan_backup_schedule(cx, name, form).await;
         }
         if !self.has_schedule(name) {
@@ -84,7 +84,7 @@ impl BackupService {
         reason: &str,
     ) -> Result<SchedulePlan> {
         cx.authorize(Verb::Admin, name)?;
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         let current = self.load_schedule(name).await?;
         let plan = self.plan_schedule(name, current, form).await?;
         let reason = validate_optional_reason(reason)?;
@@ -134,7 +134,7 @@ impl BackupService {
     }
 
     pub(super) async fn load_schedule(&self, name: &EnsembleName) -> Result<ScheduleSettings> {
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         if !self.has_schedule(name) {
             // Another replica may have just turned them on.
             self.refresh_modes().await?;
@@ -148,7 +148,7 @@ impl BackupService {
 
     pub(super) async fn refresh_schedules(&self) -> Result<()> {
         let stored = self.store.backup_schedules().await?;
-        self.backups.cache.schedules.send_replace(
+        self.cache.schedules.send_replace(
             stored.into_iter().map(|(name, uid, schedule)| (name, (uid, schedule))).collect(),
         );
         Ok(())
@@ -157,7 +157,7 @@ impl BackupService {
     /// Returns the schedules as of the last refresh.
     pub(super) fn cached_schedule(&self, name: &EnsembleName) -> ScheduleSettings {
         let uid = self.state.observed(name).map(|observed| observed.uid.clone());
-        self.schedule_settings(uid.as_ref(), self.backups.cache.schedules.borrow().get(name))
+        self.schedule_settings(uid.as_ref(), self.cache.schedules.borrow().get(name))
     }
 
     /// Without the UID of a present ensemble, a stored schedule is that of an earlier one.

@@ -25,7 +25,7 @@ impl BackupService {
         name: &EnsembleName,
     ) -> Result<Download> {
         cx.authorize(Verb::Admin, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let target =
             self.snapshot_target(name).ok_or_else(|| blocked(BackupBlocker::NoSnapshots))?;
         let intent =
@@ -34,14 +34,14 @@ impl BackupService {
             .store
             .begin_audit(&intent.with_change(None, Some(json!({ "member": target.pod }))))
             .await?;
-        let services = self.clone();
+        let service = self.clone();
         let actor = cx.clone();
         let name = name.clone();
-        self.audit()
+        self.audit
             .run_and_record(
                 cx,
                 number,
-                async move { services.fetch_snapshot(&actor, &name, &target).await },
+                async move { service.fetch_snapshot(&actor, &name, &target).await },
                 |_, now| AuditOutcome::done(now),
             )
             .await
@@ -50,15 +50,14 @@ impl BackupService {
     /// Returns the AdminServer of a member that supports the `snapshot` command. Before 3.9.4 the
     /// command can alter the live tree (ZOOKEEPER-4872).
     pub(super) fn snapshot_target(&self, name: &EnsembleName) -> Option<PodPort> {
-        let mut members = self.znodes().connectable_members(name);
+        let mut members = self.sessions.connectable_members(name);
         members.retain(|member| {
             member
                 .current_srvr()
                 .and_then(|srvr| parse_version(&srvr.value.version))
                 .is_some_and(|number| number >= (3, 9, 4))
         });
-        let (target, admin_port) =
-            self.ensembles().member_ports(name, &members).into_iter().next()?;
+        let (target, admin_port) = self.lookup.member_ports(name, &members).into_iter().next()?;
         Some(PodPort { port: admin_port?, ..target })
     }
 
@@ -73,11 +72,11 @@ impl BackupService {
         // The command requires a login even if the root is open to anyone. Try a dummy first, so
         // that no password is sent needlessly.
         let mut logins = vec![("menagerie".to_owned(), "anyone".into())];
-        for (credential, password) in self.znodes().digest_logins(&cx.rights(), name).await {
+        for (credential, password) in self.sessions.digest_logins(&cx.rights(), name).await {
             logins.push((credential.user, password));
         }
         // The AdminServer has no TLS.
-        let needs_encryption = self.znodes().has_tls_sessions(&cx.rights(), name);
+        let needs_encryption = self.sessions.has_tls_sessions(&cx.rights(), name);
         for (index, (user, password)) in logins.into_iter().enumerate() {
             let stream = match &route {
                 route if index == 0 || !needs_encryption => {

@@ -9,9 +9,9 @@ use menagerie_view::ensemble::{
     client_load::{ClientOwner, LoadQuery},
 };
 
-use super::{EnsembleService, MAX_AGE, workloads};
+use super::{ClientService, MAX_AGE, workloads};
 
-impl EnsembleService {
+impl ClientService {
     /// Lists the workloads and addresses of the connected clients, without Menagerie.
     pub(crate) async fn list_connected(
         &self,
@@ -55,7 +55,7 @@ impl EnsembleService {
 
     /// Returns whether every member either has listed its sessions or is known to have none.
     fn has_all_sessions(&self, name: &EnsembleName, clients: &Clients) -> bool {
-        let Ok(status) = self.status_of(name) else { return false };
+        let Ok(status) = self.lookup.status_of(name) else { return false };
         let is_known =
             |state: MemberState| !matches!(state, MemberState::Unknown | MemberState::ReadOnly);
         let knows_members = status.quorum.serving > 0

@@ -16,9 +16,9 @@ use menagerie_view::ensemble::{
     client_load::LoadQuery,
 };
 
-use super::{EnsembleService, MAX_AGE, watches::MemberWatches, workloads};
+use super::{ClientService, MAX_AGE, watches::MemberWatches, workloads};
 
-impl EnsembleService {
+impl ClientService {
     /// Lists the workloads and addresses that aren't signed in as one of these users. `None` if a
     /// member doesn't list its sessions.
     pub(crate) async fn list_without_sasl(

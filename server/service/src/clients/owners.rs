@@ -15,13 +15,12 @@ use menagerie_view::{
 };
 use tokio::time::{Instant, timeout};
 
-use super::accepted_age;
-use crate::ensemble::EnsembleService;
+use super::{ClientService, accepted_age};
 
 /// The live views also work without Postgres.
 const RECALL_TIMEOUT: Duration = Duration::from_secs(1);
 
-impl EnsembleService {
+impl ClientService {
     /// Finds the client that owns an ephemeral znode, and counts the ephemeral znodes of its host.
     pub(crate) async fn find_ephemeral_owner(
         &self,
@@ -115,7 +114,7 @@ impl EnsembleService {
                 .or_else(|| previous.as_deref().cloned())
                 .unwrap_or_default()
         };
-        let known = self.ensemble.client_cache.known.get(name, max_age, recall).await;
+        let known = self.cache.known.get(name, max_age, recall).await;
         add_records(sessions, &known);
     }
 

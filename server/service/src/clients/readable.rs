@@ -10,7 +10,7 @@ use menagerie_model::{EnsembleName, Verb, error::AppError, tenants::Tenant, znod
 use menagerie_view::ensemble::client::ClientSession;
 use menagerie_zookeeper::clients::SessionPaths;
 
-use super::EnsembleService;
+use super::ClientService;
 
 /// The maximum number of ephemeral znodes listed per session.
 const MAX_ZNODES_PER_SESSION: usize = 1_000;
@@ -23,11 +23,11 @@ pub(super) struct Readable {
     pub tenant: Option<Arc<Tenant>>,
 }
 
-impl EnsembleService {
+impl ClientService {
     /// Authorizes a look at the clients of an ensemble or a tenant.
     pub(super) fn readable(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Readable> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        let tenant = self.status_of(name)?.tenant.clone();
+        let tenant = self.lookup.status_of(name)?.tenant.clone();
         let gone = || {
             Error::new(
                 AppError::EnsembleUnreachable { name: name.clone() },
@@ -41,7 +41,7 @@ impl EnsembleService {
                 .filter_map(|root| root.rebase(&ZnodePath::root(), &tenant.chroot))
                 .collect();
         }
-        Ok(Readable { host: self.host_of(name).ok_or_else(gone)?, roots, tenant })
+        Ok(Readable { host: self.lookup.host_of(name).ok_or_else(gone)?, roots, tenant })
     }
 }
 

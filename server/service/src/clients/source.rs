@@ -13,7 +13,7 @@ use menagerie_zookeeper::{
     four_letter,
 };
 
-use crate::ensemble::EnsembleService;
+use super::ClientService;
 
 /// The timeout of a connection, and of a query whose response is small.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(2);
@@ -27,7 +27,7 @@ pub struct MemberSource {
     admin_port: Option<u16>,
 }
 
-impl EnsembleService {
+impl ClientService {
     /// Asks each member whether it enforces ACLs and quotas. The list has `None` for each that
     /// didn't answer.
     pub(crate) async fn enforced_rules(
@@ -50,7 +50,7 @@ impl EnsembleService {
         };
         let serving = row.status.members.iter().filter(|member| member.state.is_serving());
         let mut sources: Vec<MemberSource> = (serving
-            .zip(self.member_ports(name, &row.status.members)))
+            .zip(self.lookup.member_ports(name, &row.status.members)))
         .map(|(member, (client_port, admin_port))| MemberSource {
             is_leader: matches!(member.state, MemberState::Leader | MemberState::Standalone),
             route: route.clone(),
@@ -93,7 +93,7 @@ impl MemberSource {
             .ok_or_debug("could not read `jute.maxbuffer`")
     }
 
-    async fn enforced_rules(&self) -> Option<EnforcedRules> {
+    pub(crate) async fn enforced_rules(&self) -> Option<EnforcedRules> {
         admin_server::enforced_rules(self.open_admin().await?, QUERY_TIMEOUT)
             .await
             .ok_or_debug("could not read `skipACL`")

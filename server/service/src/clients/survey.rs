@@ -31,7 +31,7 @@ use self::{
     ephemerals::EphemeralCheck, refusals::RefusalCheck, sessions::SessionCheck, tree::TreeCheck,
     trends::TrendCheck,
 };
-use crate::ensemble::EnsembleService;
+use super::ClientService;
 
 pub(super) use self::tree::Suspects;
 
@@ -55,7 +55,7 @@ pub struct Survey {
 
 /// An ensemble at one moment.
 struct Scene<'a> {
-    services: &'a EnsembleService,
+    service: &'a ClientService,
     status: &'a EnsembleStatus,
     leader: &'a Member,
     /// `probe.survey_interval_s`. It paces the checks of members that report no counters.
@@ -66,20 +66,21 @@ struct Scene<'a> {
 impl<'a> Scene<'a> {
     /// Returns `None` without a leader, and during planned work, when clients and counters are
     /// unsteady.
-    fn new(services: &'a EnsembleService, status: &'a EnsembleStatus) -> Option<Self> {
-        if status.maintenance.is_some() || services.running_operation(&status.name).is_some() {
+    fn new(service: &'a ClientService, status: &'a EnsembleStatus) -> Option<Self> {
+        if status.maintenance.is_some() || service.lookup.running_operation(&status.name).is_some()
+        {
             return None;
         }
-        let interval_ms = i64::try_from(services.config.probe.survey_interval_s)
+        let interval_ms = i64::try_from(service.config.probe.survey_interval_s)
             .unwrap_or(i64::MAX)
             .saturating_mul(1_000)
             .max(1);
         Some(Self {
-            services,
+            service,
             status,
             leader: status.members.get(usize::from(status.leader?))?,
             interval_ms,
-            now: services.clock.now(),
+            now: service.clock.now(),
         })
     }
 
@@ -110,7 +111,7 @@ impl<'a> Scene<'a> {
     /// Visits the last entries of each serving member's log, if Menagerie may read them.
     async fn read_logs(&self, since: Timestamp, mut visit: impl FnMut(&LogEntry) + Send) {
         let namespace = &self.name().namespace;
-        let cluster = self.services.clusters.find(&self.name().cluster);
+        let cluster = self.service.clusters.find(&self.name().cluster);
         let Some(cluster) =
             cluster.filter(|cluster| cluster.has_permissions(&[READ_LOG], namespace))
         else {
@@ -144,7 +145,7 @@ impl<'a> Scene<'a> {
 
     /// Names the client at an address, as far as Kubernetes knows it.
     async fn describe_host(&self, host: &str) -> String {
-        let pod = match self.services.clusters.find(&self.name().cluster) {
+        let pod = match self.service.clusters.find(&self.name().cluster) {
             Some(cluster) => cluster.pods_at(vec![host.to_owned()]).await.pop().flatten(),
             None => None,
         };
@@ -160,7 +161,7 @@ impl<'a> Scene<'a> {
     /// Names a session and, if it is connected, its client.
     async fn session_clue(&self, id: i64) -> Clue {
         let session = format_session_id(id);
-        let reading = self.services.read_sessions(self.name(), super::MAX_AGE).await;
+        let reading = self.service.read_sessions(self.name(), super::MAX_AGE).await;
         let text = match reading.sessions.get(&id) {
             Some(client) => format!("{}, {session}", self.describe_host(client.host()).await),
             None => session,
@@ -181,7 +182,7 @@ impl Survey {
     }
 }
 
-impl EnsembleService {
+impl ClientService {
     /// Follows the polls, and publishes what is known. Returns whether [`Self::run_survey`] has
     /// work. Makes no requests.
     pub fn update_survey(&self, survey: &mut Survey, status: &EnsembleStatus) -> bool {
@@ -191,7 +192,7 @@ impl EnsembleService {
             self.state.set_client_reports(&status.name, &status.uid, survey.reports(now), now);
             return false;
         };
-        if let Some(suspects) = self.ensemble.client_cache.suspects.lock().remove(&status.name) {
+        if let Some(suspects) = self.cache.suspects.lock().remove(&status.name) {
             survey.tree.add_suspects(suspects);
         }
         survey.trends.update(&scene);
@@ -245,8 +246,7 @@ impl EnsembleService {
     /// found.
     pub(crate) fn suspect(&self, name: &EnsembleName, usage: &Usage) {
         if !usage.wide.is_empty() || !usage.counters.is_empty() {
-            self.ensemble
-                .client_cache
+            self.cache
                 .suspects
                 .lock()
                 .entry(name.clone())

@@ -31,7 +31,7 @@ impl EnsembleService {
             observed.client_port
         };
         let credentials = self
-            .access()
+            .access
             .usable_credentials(name)
             .into_iter()
             .filter(|stored| rights.may(stored.credential.verb, name));

@@ -59,7 +59,7 @@ impl EnsembleService {
             bounded.before.clone_from(&query.before);
         }
         let page = self.read_logs(cx, name, &bounded).await?;
-        Ok(LogsInRange { page, members: self.timeline().member_pods(name), window })
+        Ok(LogsInRange { page, members: self.timeline.member_pods(name), window })
     }
 
     /// Returns the newest matching entries.
@@ -70,7 +70,7 @@ impl EnsembleService {
         query: &LogQuery,
     ) -> Result<LogPage> {
         cx.authorize(Verb::LogRead, name)?;
-        let status = self.status_of(name)?;
+        let status = self.lookup.status_of(name)?;
         let filter = Filter::from_query(query)?;
         let read_at = self.clock.now();
         let sources = self.log_sources(&status, &query.pod)?;
@@ -108,7 +108,7 @@ impl EnsembleService {
         query: &LogQuery,
     ) -> Result<Download> {
         cx.authorize(Verb::LogRead, name)?;
-        let status = self.status_of(name)?;
+        let status = self.lookup.status_of(name)?;
         let filter = Filter::from_query(query)?;
         let sources = self.log_sources(&status, &query.pod)?;
         let mut readers = Vec::new();
@@ -133,7 +133,7 @@ impl EnsembleService {
 
     /// Returns the containers to read. `pod` must be empty or one of the ensemble's pods.
     fn log_sources<'a>(&self, status: &'a EnsembleStatus, pod: &str) -> Result<Vec<Source<'a>>> {
-        let cluster = self.cluster(&status.name.cluster)?;
+        let cluster = self.lookup.cluster(&status.name.cluster)?;
         let namespace = &status.name.namespace;
         let refuse =
             |kind| Err(Error::new(kind, format!("could not read the logs of {}", status.name)));

@@ -26,10 +26,11 @@ impl EnsembleService {
         query: &ManifestQuery,
     ) -> Result<Manifest> {
         cx.authorize(Verb::View, name)?;
-        let status = self.status_of(name)?;
+        let status = self.lookup.status_of(name)?;
         let monitoring = match ObjectRef::top(&status) {
             Some(middleware) if status.driver == DriverKind::OpenSaola => {
-                self.cluster(&name.cluster)?
+                self.lookup
+                    .cluster(&name.cluster)?
                     .monitoring_objects(&name.namespace, &middleware.name, &status.uid)
                     .await
             }
@@ -62,7 +63,7 @@ impl EnsembleService {
         object: &ObjectRef,
     ) -> Result<manifest::LiveObject> {
         let message = format!("could not read {} {} of {name}", object.kind, object.name);
-        match self.cluster(&name.cluster)?.manifest(&name.namespace, object).await {
+        match self.lookup.cluster(&name.cluster)?.manifest(&name.namespace, object).await {
             Ok(Some(mut live)) => {
                 secrets::mask(&mut live.value);
                 Ok(live)

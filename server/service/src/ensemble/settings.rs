@@ -18,7 +18,7 @@ impl EnsembleService {
     ) -> Result<SettingsPage> {
         let status = self.get_status(cx, name)?;
         let name = &status.name;
-        let actions = self.actions();
+        let actions = &self.actions;
         let read_security = async {
             if security::is_offered(&status) {
                 actions.read_security(cx, name).await.map(Some)

@@ -30,7 +30,7 @@ impl EnsembleService {
         name: &EnsembleName,
     ) -> Result<Vec<StatusLink>> {
         cx.authorize(Verb::Configure, name)?;
-        let uid = self.status_of(name).ok().map(|status| status.uid.clone());
+        let uid = self.lookup.status_of(name).ok().map(|status| status.uid.clone());
         Ok(self.store.status_links(name, uid.as_ref(), self.clock.now()).await?)
     }
 
@@ -42,7 +42,7 @@ impl EnsembleService {
         form: &StatusLinkForm,
     ) -> Result<(StatusLink, OneTimeSecret)> {
         cx.authorize(Verb::Configure, name)?;
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         let now = self.clock.now();
         let key = secret::generate_url_safe();
         let label = validate::name(&form.name)?;
@@ -80,10 +80,12 @@ impl EnsembleService {
     pub async fn get_status_page(&self, key: &str) -> Result<StatusPage> {
         let now = self.clock.now();
         let is_name_reused = |link: &LinkTarget| match &link.uid {
-            Some(uid) => self.status_of(&link.ensemble).is_ok_and(|status| status.uid != *uid),
-            None => {
-                self.predates_ensemble(&Scope::Ensemble(link.ensemble.clone()), link.written_at)
+            Some(uid) => {
+                self.lookup.status_of(&link.ensemble).is_ok_and(|status| status.uid != *uid)
             }
+            None => self
+                .lookup
+                .predates_ensemble(&Scope::Ensemble(link.ensemble.clone()), link.written_at),
         };
         let link = self
             .store
@@ -102,7 +104,7 @@ impl EnsembleService {
             .into_iter()
             .map(|(at, health, maintenance)| (at, availability::from_health(health, maintenance)))
             .collect();
-        let state = self.status_of(&ensemble).map_or(Availability::Unknown, |status| {
+        let state = self.lookup.status_of(&ensemble).map_or(Availability::Unknown, |status| {
             availability::from_health(status.health, status.maintenance)
         });
         Ok(StatusPage { ensemble, state, days: availability::days(&states, &recorded, now), now })

@@ -26,7 +26,7 @@ impl FleetService {
             sections: self.settings_sections(&rights),
             checklist: if is_admin { self.checklist(has_ensembles) } else { Vec::new() },
             backups: is_admin.then(|| BackupSettings {
-                has_storage: self.backups().is_enabled(),
+                has_storage: self.backups.is_enabled(),
                 values: backup_values(&self.config.backup),
             }),
             versions: rights.may_somewhere(Verb::View).then(|| self.config.versions.clone()),
@@ -61,21 +61,17 @@ impl FleetService {
     }
 
     pub(super) fn is_new_installation(&self) -> bool {
-        self.fleet
-            .notes
-            .installed_at
-            .get()
-            .is_some_and(|at| self.clock.now() < at.plus_ms(NEW_FOR_MS))
+        self.notes.installed_at.get().is_some_and(|at| self.clock.now() < at.plus_ms(NEW_FOR_MS))
     }
 
     pub(super) fn checklist(&self, has_ensembles: bool) -> Checklist {
         let backup = &self.config.backup;
-        let is_turned_on = !backup.ensembles.is_empty() || self.backups().may_have_exact_backups();
+        let is_turned_on = !backup.ensembles.is_empty() || self.backups.may_have_exact_backups();
         let steps = [
             (SetupStep::Cluster, self.clusters.iter().next().is_some() || has_ensembles),
             (SetupStep::Ensemble, has_ensembles),
-            (SetupStep::Backups, self.backups().is_enabled() && is_turned_on),
-            (SetupStep::Receiver, !self.alerts().receivers().current().entries.is_empty()),
+            (SetupStep::Backups, self.backups.is_enabled() && is_turned_on),
+            (SetupStep::Receiver, !self.alerts.receivers().current().entries.is_empty()),
         ];
         if steps.iter().all(|(_, is_done)| *is_done) { Vec::new() } else { steps.into() }
     }

@@ -13,7 +13,7 @@ use menagerie_model::{
 };
 use menagerie_view::fleet::{Choice, Facets, FleetPage, FleetQuery, FleetRow, PAGE_ROWS, Tally};
 
-use filter::Filter;
+use self::filter::Filter;
 
 /// Open operations by ensemble; `None` when they could not be read.
 pub type Operations<'a> = Option<&'a HashMap<EnsembleName, OperationRow>>;

@@ -29,16 +29,16 @@ impl FleetService {
     pub async fn refresh_notes(&self) -> Result<()> {
         let accepted = self.store.accepted_findings(self.clock.now()).await?.into_iter();
         let current = accepted.filter(|(accepted, written_at)| {
-            *written_at >= self.ensembles().lifetime_start(&accepted.ensemble)
+            *written_at >= self.lookup.lifetime_start(&accepted.ensemble)
         });
         let accepted = current.map(|(accepted, _)| accepted).collect();
         let views = self.store.saved_views().await?;
-        self.fleet.notes.accepted.send_replace(Arc::new(accepted));
-        self.fleet.notes.views.send_replace(Arc::new(views));
-        if self.fleet.notes.installed_at.get().is_none()
+        self.notes.accepted.send_replace(Arc::new(accepted));
+        self.notes.views.send_replace(Arc::new(views));
+        if self.notes.installed_at.get().is_none()
             && let Some(at) = self.store.first_account_at().await?
         {
-            self.fleet.notes.installed_at.get_or_init(|| at);
+            self.notes.installed_at.get_or_init(|| at);
         }
         Ok(())
     }

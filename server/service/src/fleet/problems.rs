@@ -20,15 +20,14 @@ use menagerie_view::{
     timeline::range::TimeQuery,
 };
 
+use super::FleetService;
 use crate::{
-    alerts::{AlertService, visible_scopes},
-    input::time::bad_parameter,
-    timeline::time_window::page_window,
+    alerts::visible_scopes, input::time::bad_parameter, timeline::time_window::page_window,
 };
 
 const DEFAULT_FLEET_RANGE: &str = "24h";
 
-impl AlertService {
+impl FleetService {
     /// Loads the alerts page. The time range selects resolved alerts, and never hides one that is
     /// firing.
     pub async fn get_alerts_page(
@@ -59,7 +58,7 @@ impl AlertService {
             |alert| AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() };
         let resolved: Option<Vec<AlertRow>> =
             stored.map(|stored| stored.alerts.into_iter().map(resolved_row).collect());
-        let firing = self.list_alerts(cx, scope);
+        let firing = self.alerts.list_alerts(cx, scope);
         let has_findings = !is_tab && matches!(query.page.as_str(), "" | "1");
         let findings = if has_findings {
             self.unreported_findings(cx, &scopes, query, &firing)
@@ -83,23 +82,23 @@ impl AlertService {
         let mut firing = list(firing, grouping, &query.page);
         let rights = cx.rights();
         for (row, _) in firing.groups.iter_mut().flat_map(|group| &mut group.rows) {
-            row.alert = self.actions().diagnose_alert(Some(&rights), &row.alert);
+            row.alert = self.actions.diagnose_alert(Some(&rights), &row.alert);
             row.remedies = match &row.alert.diagnosis {
                 Some(diagnosis) => diagnosis.remedies.clone(),
-                None => self.actions().alert_remedies(&rights, &row.alert),
+                None => self.actions.alert_remedies(&rights, &row.alert),
             };
         }
         Ok(AlertsPage {
             firing,
             findings,
             rules,
-            mutes: self.list_mutes(cx, scope),
+            mutes: self.alerts.list_mutes(cx, scope),
             resolved: resolved.map(|rows| {
                 list(rows, if is_tab { Grouping::Incident } else { grouping }, &query.resolved_page)
             }),
             is_truncated,
             window,
-            frame: self.alerts_frame(cx),
+            frame: self.alerts.alerts_frame(cx),
         })
     }
 
@@ -118,7 +117,7 @@ impl AlertService {
                 by_ensemble.entry(name).or_default().push(row);
             }
         }
-        self.fleet().select_findings(cx, scopes, |name, finding| {
+        self.select_findings(cx, scopes, |name, finding| {
             let reports = |row: &&AlertRow| {
                 row.alert.reports(finding)
                     && (row.muted_until.is_none() || !finding.can_be_accepted())
@@ -133,7 +132,8 @@ impl AlertService {
         else {
             return None;
         };
-        self.status_of(name)
+        self.lookup
+            .status_of(name)
             .ok()?
             .members
             .iter()

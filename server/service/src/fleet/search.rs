@@ -66,9 +66,9 @@ impl FleetService {
         let running: Vec<SearchHit> =
             running.map(|row| SearchHit::Operation { row: row.clone() }).collect();
         hits.extend(running);
-        if self.backups().is_enabled()
+        if self.backups.is_enabled()
             && let Some(earlier) = self
-                .backups()
+                .backups
                 .list_earlier_backups(cx)
                 .await
                 .ok_or_debug("could not search the backups")
@@ -89,7 +89,7 @@ impl FleetService {
         }
         if rights.may_somewhere(Verb::Admin)
             && let Some(page) = self
-                .access()
+                .access
                 .list_users(cx, &UsersQuery { q: query, ..UsersQuery::default() })
                 .await
                 .ok_or_debug("could not search the users")

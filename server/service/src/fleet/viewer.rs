@@ -28,7 +28,7 @@ impl FleetService {
         let can_record = inputs.open.is_some();
         let is_admin = rights.may_everywhere(Verb::Admin);
         let counts =
-            self.fleet.count_cache.get(CacheKey { scopes, request: () }, inputs, |key, inputs| {
+            self.count_cache.get(CacheKey { scopes, request: () }, inputs, |key, inputs| {
                 Arc::new(self.compute_counts(&key.scopes, inputs))
             });
         Ok(Viewer {
@@ -36,7 +36,7 @@ impl FleetService {
             bindings: rights.bindings().to_vec(),
             verbs: Verb::ALL.into_iter().filter(|verb| rights.may_somewhere(*verb)).collect(),
             ensembles: counts.ensembles,
-            waiting: self.requests().count_waiting(cx, &rights),
+            waiting: self.requests.count_waiting(cx, &rights),
             alerts: counts.alerts,
             cordoned: counts.cordoned.clone(),
             clusters: counts.clusters.clone(),
@@ -66,7 +66,7 @@ impl FleetService {
         let statuses = self.visible_statuses(scopes);
         Counts {
             ensembles: statuses.len() as u32,
-            alerts: self.alerts().count_alerts(scopes),
+            alerts: self.alerts.count_alerts(scopes),
             cordoned: self.cordoned_nodes(&statuses),
             clusters: crate::fleet::list::with_ensemble_counts(inputs.clusters.clone(), &statuses),
         }

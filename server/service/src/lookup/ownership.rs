@@ -7,13 +7,13 @@ use menagerie_model::{
 };
 use menagerie_store::Incarnation;
 
-use crate::ensemble::EnsembleService;
+use super::Lookup;
 
 /// How far the API server's clock may be ahead. The operation that creates an ensemble also begins
 /// just before its object.
 const CLOCK_SKEW_MS: i64 = 5_000;
 
-impl EnsembleService {
+impl Lookup {
     /// Returns the time before which rows belong to an earlier ensemble, or 0 if there is no
     /// ensemble now.
     pub(crate) fn lifetime_start(&self, name: &EnsembleName) -> Timestamp {

@@ -28,7 +28,7 @@ use tokio::{
 };
 use tracing::{debug, warn};
 
-use crate::ensemble::EnsembleService;
+use super::MemberCheckService;
 
 const TREE_TIMEOUT: Duration = Duration::from_secs(600);
 const DIGEST_TIMEOUT: Duration = Duration::from_secs(2);
@@ -94,7 +94,7 @@ impl Results {
     }
 }
 
-impl EnsembleService {
+impl MemberCheckService {
     /// Compares the serving members. Fails if there is no leader, or if one of them stops serving
     /// meanwhile.
     pub async fn compare_members(&self, name: &EnsembleName) -> Result<()> {
@@ -144,8 +144,7 @@ impl EnsembleService {
     /// waiting for one.
     pub(crate) async fn compare_members_for_plan(&self, name: &EnsembleName) {
         if self.find_due_status(name).is_some()
-            && let Ok(_permit) =
-                timeout(BRIEF_TIMEOUT, self.ensemble.comparison_slots.0.acquire()).await
+            && let Ok(_permit) = timeout(BRIEF_TIMEOUT, self.comparison_slots.0.acquire()).await
         {
             self.compare_members_briefly(name).await;
         }
@@ -189,7 +188,7 @@ impl EnsembleService {
         self.state.poll_requests.request(name);
         loop {
             sleep(POLL_INTERVAL).await;
-            let status = self.status_of(name)?;
+            let status = self.lookup.status_of(name)?;
             let pods = status
                 .members
                 .iter()
@@ -204,7 +203,7 @@ impl EnsembleService {
         }
         let now = self.clock.now();
         self.state.refresh(name, now);
-        let status = self.status_of(name)?;
+        let status = self.lookup.status_of(name)?;
         let baseline = Baseline::of(&status, now).ok_or_else(|| failed("there is no leader"))?;
         Ok((status, baseline))
     }
@@ -241,7 +240,7 @@ impl EnsembleService {
     ) -> Result<TreeComparison> {
         let failed = || Error::internal("could not compare the members' trees");
         let opening: Vec<_> =
-            members.iter().map(|member| self.znodes().member_session(name, &member.pod)).collect();
+            members.iter().map(|member| self.sessions.member_session(name, &member.pod)).collect();
         let sessions = try_join_all(opening).await.map_err(|error| failed().with_source(error))?;
         let result = timeout(TREE_TIMEOUT, compare_trees(&sessions, since))
             .await

@@ -12,7 +12,7 @@ use menagerie_model::{EnsembleName, EnsembleStatus, Member, MyId, name::is_tempo
 use menagerie_zookeeper::canary;
 use tokio::time::Instant;
 
-use crate::ensemble::EnsembleService;
+use super::MemberCheckService;
 
 /// The interval while a member fails. All members are then checked at once.
 const RETRY_INTERVAL: Duration = Duration::from_secs(15);
@@ -29,7 +29,7 @@ pub struct Canary {
     uses_credentials: bool,
 }
 
-impl EnsembleService {
+impl MemberCheckService {
     /// Returns whether [`Self::run_canary`] is due. Operations compare zxids, which a session would
     /// move, so it never is during one.
     pub fn is_canary_due(&self, canary: &mut Canary, status: &EnsembleStatus) -> bool {
@@ -42,7 +42,7 @@ impl EnsembleService {
         *canary.due_at.get_or_insert_with(first) <= now
             && status.leader.is_some()
             && !is_temporary(&status.name)
-            && self.running_operation(&status.name).is_none()
+            && self.lookup.running_operation(&status.name).is_none()
     }
 
     pub async fn run_canary(&self, canary: &mut Canary, status: &EnsembleStatus) {
@@ -97,8 +97,8 @@ impl EnsembleService {
         with_credentials: bool,
         round_ms: i64,
     ) -> CanaryOutcome {
-        let znodes = self.znodes();
-        let routes = Box::pin(znodes.routes_to(name, member, with_credentials)).await;
+        let sessions = &self.sessions;
+        let routes = Box::pin(sessions.routes_to(name, member, with_credentials)).await;
         let Some(host) = routes.hosts.last() else { return CanaryOutcome::Unreachable };
         let is_open = self.state.update_probe(name, &member.pod, |probe| {
             probe.canary.begin();
@@ -111,7 +111,7 @@ impl EnsembleService {
         });
         let began_at = self.clock.now();
         let outcome = Box::pin(canary::check(host, is_open == Some(true), |id| {
-            znodes.add_brief_session(name, id)
+            sessions.add_brief_session(name, id)
         }))
         .await;
         let now = self.clock.now();

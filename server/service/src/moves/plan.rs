@@ -71,7 +71,7 @@ impl MoveService {
     ) -> Result<CheckedMove> {
         cx.authorize(Verb::Admin, source)?;
         cx.authorize(Verb::Admin, target)?;
-        let (source, target) = (self.status_of(source)?, self.status_of(target)?);
+        let (source, target) = (self.lookup.status_of(source)?, self.lookup.status_of(target)?);
         // No role may read the znodes of a rehearsal's ensemble.
         if !is_suitable(&target, &source.name)
             || is_temporary(&source.name)
@@ -85,19 +85,19 @@ impl MoveService {
         }
         // The mark of a large tree would take long.
         if target.znodes.is_some_and(|znodes| znodes > MAX_ZNODES_WHEN_EMPTY)
-            && !self.znodes().is_empty(cx, &target.name).await?
+            && !self.znodes.is_empty(cx, &target.name).await?
         {
             return Err(blocked(MoveBlocker::TargetNotEmpty));
         }
-        let mark = self.znodes().open_tree(&target.name).await?.mark().await?;
+        let mark = self.znodes.open_tree(&target.name).await?.mark().await?;
         if mark.znodes > 0 {
             return Err(blocked(MoveBlocker::TargetNotEmpty));
         }
-        let policy = self.requests().restore_decision(&target.name).await?;
+        let policy = self.admission.restore_decision(&target.name).await?;
         let obstacle = if with_counters {
             Some(InexactReason::Chosen)
         } else {
-            self.backups().exact_move_obstacle(&source.name, &target.name).await?
+            self.backups.exact_move_obstacle(&source.name, &target.name).await?
         };
         let method = obstacle.map_or(MoveMethod::Exact, MoveMethod::Counters);
         let mut checks = check_target(&source, &target);
@@ -121,7 +121,7 @@ impl MoveService {
     }
 
     async fn read_counter_log_bytes(&self, source: &EnsembleName) -> Option<u64> {
-        let read = async { self.znodes().open_tree(source).await?.mark().await };
+        let read = async { self.znodes.open_tree(source).await?.mark().await };
         let mark = timeout(COUNTERS_TIMEOUT, read)
             .await
             .ok_or_debug("could not read the counters of a move's source in time")?;
@@ -133,16 +133,16 @@ impl MoveService {
             .into_iter()
             .any(|(name, uid)| {
                 let is_cluster_removed =
-                    self.clusters.is_complete() && !self.watches(&name.cluster);
+                    self.clusters.is_complete() && !self.lookup.watches(&name.cluster);
                 is_cluster_removed
-                    || (self.is_listing_current(&name.cluster)
-                        && !self.status_of(name).is_ok_and(|status| status.uid == *uid))
+                    || (self.lookup.is_listing_current(&name.cluster)
+                        && !self.lookup.status_of(name).is_ok_and(|status| status.uid == *uid))
             })
     }
 
     /// Lists the caller's ensembles that look empty.
     pub(super) fn likely_targets(&self, cx: &RequestContext, source: &EnsembleName) -> Vec<String> {
-        let targets = self.backups().exact_restore_targets(&cx.rights(), source).into_iter();
+        let targets = self.backups.exact_restore_targets(&cx.rights(), source).into_iter();
         targets
             .filter(|target| target != source && !is_temporary(target))
             .map(|target| target.to_string())

@@ -37,8 +37,8 @@ use uuid::Uuid;
 
 use super::{MoveService, blocked, to_target_mark};
 use crate::{
+    admission::to_cause,
     claim::renew_until_lost,
-    requests::to_cause,
     znodes::mirror::{Changes, Checksums, Differences, KnownAcls, Mark, Tree},
 };
 
@@ -114,7 +114,7 @@ impl MoveService {
         stored: &mut StoredMove,
         progress: &AtomicU64,
     ) -> Result<TimedCopy, Cause> {
-        let cx = self.access().context_for(stored.account, stored.token).await.map_err(to_cause)?;
+        let cx = self.access.context_for(stored.account, stored.token).await.map_err(to_cause)?;
         let may_move = |cx: &RequestContext| {
             [&stored.state.source, &stored.state.target]
                 .iter()
@@ -168,12 +168,8 @@ impl Run<'_> {
     async fn copy(&mut self) -> Result<TimedCopy> {
         let is_rehearsal = self.stored.state.stage == MoveStage::Rehearsing;
         self.wait_for_operation().await;
-        let clients = self
-            .moves
-            .ensembles()
-            .list_connected(&self.cx, &self.stored.state.source)
-            .await
-            .clients;
+        let clients =
+            self.moves.clients.list_connected(&self.cx, &self.stored.state.source).await.clients;
         self.stored.state.remember_clients(clients.into_iter().map(|client| client.name));
         // Two untimed passes shorten the stop: the first copies the tree, and the second records
         // which ACLs are equal.
@@ -275,7 +271,7 @@ impl Run<'_> {
         target: &Tree,
         mut batches: mpsc::Receiver<Changes>,
     ) -> Result<()> {
-        let znodes = self.moves.znodes();
+        let znodes = &self.moves.znodes;
         while let Some(Changes { writes, counters }) = batches.recv().await {
             znodes.write_to_tree(target, &writes, self.own_writes()).await?;
             self.save().await?;
@@ -287,8 +283,10 @@ impl Run<'_> {
     /// Fails if the logs of the counters' steps wouldn't fit on the target's volumes.
     fn check_room(&self, log_bytes: u64) -> Result<()> {
         let state = &self.stored.state;
-        let (source, target) =
-            (self.moves.status_of(&state.source)?, self.moves.status_of(&state.target)?);
+        let (source, target) = (
+            self.moves.lookup.status_of(&state.source)?,
+            self.moves.lookup.status_of(&state.target)?,
+        );
         match check_counters(&source, &target, Some(log_bytes)) {
             MoveCheck {
                 outcome: GuardOutcome::Blocks,
@@ -356,7 +354,7 @@ impl Run<'_> {
 
     /// Records the target as it is now, unless a client has connected or written.
     async fn note_own_writes(&mut self) -> Result<()> {
-        let target = self.moves.znodes().open_tree(&self.stored.state.target).await?;
+        let target = self.moves.znodes.open_tree(&self.stored.state.target).await?;
         let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use(CANARY_TIMEOUT));
         let mark = mark?;
         self.is_writing = false;
@@ -376,7 +374,7 @@ impl Run<'_> {
         let started_at = Instant::now();
         let mut in_use_since = None;
         loop {
-            let is_in_use = Box::pin(self.moves.ensembles().has_other_clients(target)).await;
+            let is_in_use = Box::pin(self.moves.clients.has_other_clients(target)).await;
             let is_settled = match is_in_use {
                 Some(false) => true,
                 Some(true) => {
@@ -395,7 +393,7 @@ impl Run<'_> {
     async fn restore(&mut self) -> Result<()> {
         let source = self.stored.state.source.clone();
         let at = loop {
-            match Box::pin(self.moves.backups().back_up_for_move(&source)).await {
+            match Box::pin(self.moves.backups.back_up_for_move(&source)).await {
                 Ok(at) => break at,
                 Err(error)
                     if error.kind
@@ -438,9 +436,10 @@ impl Run<'_> {
     /// Confirms the plan's doubts about the backup, because the move compares both trees
     /// afterwards. Any other loss stops it.
     async fn request_restore(&self, intent: Intent) -> Result<Submitted<OperationId>> {
-        let (operations, state) = (self.moves.operations(), &self.stored.state);
+        let operations = &self.moves.operations;
+        let state = &self.stored.state;
         let request = async {
-            let plan = self.moves.actions().plan(&self.cx, &state.target, &intent).await?;
+            let plan = self.moves.actions.plan(&self.cx, &state.target, &intent).await?;
             let is_accepted = plan.losses().all(|loss| matches!(loss, GuardFact::Restore(_)));
             let fingerprint = is_accepted.then(|| plan.fingerprint.clone());
             operations.begin_operation(&self.cx, plan, &state.reason, fingerprint.as_deref()).await
@@ -457,7 +456,7 @@ impl Run<'_> {
         if let Some(id) = self.stored.state.operation.clone() {
             self.wait_for_restore(&id).await;
         }
-        if let Some(id) = self.moves.running_operation(&self.stored.state.target) {
+        if let Some(id) = self.moves.lookup.running_operation(&self.stored.state.target) {
             self.wait_for_end(&id).await;
         }
     }

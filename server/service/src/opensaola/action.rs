@@ -17,8 +17,11 @@ use menagerie_model::{
 };
 use serde_json::json;
 
-use super::{ChangeOutcome, OpenSaolaService, map_write_error, wait};
-use crate::{audit::audited::Change, operations::invalid};
+use super::{OpenSaolaService, map_write_error, wait};
+use crate::{
+    audit::audited::{Change, ChangeOutcome},
+    input::invalid,
+};
 
 /// A package and the action to run on it.
 #[derive(Clone, Copy, Debug)]
@@ -60,15 +63,14 @@ impl OpenSaolaService {
         let details = json!({"cluster": request.cluster, "package": request.package});
         let change = Change { action, reason: confirmation.reason, ensemble: None, details };
         let validated = self.validate_package_change(cx, request, confirmation).await;
-        let (cluster, plan, live) =
-            self.audit().audit_refused_change(cx, &change, validated).await?;
+        let (cluster, plan, live) = self.audit.audit_refused_change(cx, &change, validated).await?;
         let details = json!({
             "cluster": plan.cluster,
             "package": plan.package,
             "enables": plan.fallback(),
             "replaces": plan.replaces,
         });
-        self.audit()
+        self.audit
             .run_audited(cx, &Change { details, ..change }, async move {
                 execute(&cluster, &plan, &live).await
             })

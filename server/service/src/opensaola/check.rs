@@ -9,8 +9,8 @@ mod objects;
 use menagerie_model::opensaola::{PackageCheck, PackageError, PackageErrorKind};
 use sha2::{Digest, Sha256};
 
+use self::objects::Object;
 use super::archive::{self, Files};
-use objects::Object;
 
 /// A Secret holds 1 MiB, and its names need a little of that.
 const MAX_SECRET_BYTES: usize = 1_000_000;

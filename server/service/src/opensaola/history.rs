@@ -52,7 +52,7 @@ impl OpenSaolaService {
         cluster: &Cluster,
         filter: impl Fn(&ActionRow) -> bool,
     ) -> Vec<ActionRow> {
-        self.opensaola.stored_actions.merge(
+        self.stored_actions.merge(
             cluster.name(),
             cluster.actions(),
             cluster.are_actions_synced(),

@@ -26,8 +26,11 @@ use menagerie_view::opensaola::operator::{
 };
 use serde_json::json;
 
-use super::{ChangeOutcome, Confirmation, OpenSaolaService};
-use crate::{audit::audited::Change, operations::invalid};
+use super::{Confirmation, OpenSaolaService};
+use crate::{
+    audit::audited::{Change, ChangeOutcome},
+    input::invalid,
+};
 
 /// An operator and the action to run on it.
 #[derive(Clone, Copy, Debug)]
@@ -91,7 +94,7 @@ impl OpenSaolaService {
             details,
         };
         let (cluster, spec, plan) = self
-            .audit()
+            .audit
             .audit_refused_change(
                 cx,
                 &change,
@@ -107,7 +110,7 @@ impl OpenSaolaService {
             "project": spec.project,
             "watches": spec.watch,
         });
-        self.audit()
+        self.audit
             .run_audited(cx, &Change { details, ..change }, async move {
                 execute::create(&cluster, &spec).await
             })
@@ -142,7 +145,7 @@ impl OpenSaolaService {
             details,
         };
         let (cluster, plan, live) = self
-            .audit()
+            .audit
             .audit_refused_change(
                 cx,
                 &change,
@@ -158,7 +161,7 @@ impl OpenSaolaService {
             "to": plan.to,
             "own": overridden,
         });
-        self.audit()
+        self.audit
             .run_audited(cx, &Change { details, ..change }, async move {
                 execute::change(&cluster, &plan, &live).await
             })

@@ -17,11 +17,11 @@ use menagerie_view::opensaola::{CheckedUpload, PublishPage};
 use serde_json::json;
 
 use super::{
-    ChangeOutcome, MAX_UPLOAD_BYTES, OpenSaolaService, action,
+    MAX_UPLOAD_BYTES, OpenSaolaService, action,
     check::{self, CheckedPackage},
     map_write_error, wait,
 };
-use crate::audit::audited::Change;
+use crate::audit::audited::{Change, ChangeOutcome};
 
 impl OpenSaolaService {
     /// Loads the publish page.
@@ -71,7 +71,7 @@ impl OpenSaolaService {
         let change =
             Change { action: AuditAction::PublishPackage, reason, ensemble: None, details };
         let (cluster, CheckedPackage { check, archive, .. }) =
-            self.audit().audit_refused_change(cx, &change, validated).await?;
+            self.audit.audit_refused_change(cx, &change, validated).await?;
         let replaces = check.replaces.as_ref().map(|replaced| &replaced.name);
         let details = json!({
             "cluster": cluster.name(),
@@ -92,7 +92,7 @@ impl OpenSaolaService {
                 .map_err(|error| map_create_error(&cluster, &package.name, error))?;
             wait::until_installed(&cluster, &package.name).await
         };
-        let outcome = self.audit().run_audited(cx, &Change { details, ..change }, task).await?;
+        let outcome = self.audit.run_audited(cx, &Change { details, ..change }, task).await?;
         Ok((check, outcome))
     }
 

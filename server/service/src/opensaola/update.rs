@@ -14,10 +14,10 @@ use menagerie_model::{
 use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 
-use super::{ChangeOutcome, OpenSaolaService, map_write_error, wait};
+use super::{OpenSaolaService, map_write_error, wait};
 use crate::{
-    audit::audited::Change,
-    requests::direct_change::{Handling, not_schedulable},
+    admission::direct::{Handling, not_schedulable},
+    audit::audited::{Change, ChangeOutcome},
 };
 
 /// The user's confirmation of a package update.
@@ -53,7 +53,7 @@ impl OpenSaolaService {
         let policy = if cancel.unwrap_or(update.is_pending()) {
             None
         } else {
-            self.requests().package_decision(name).await?
+            self.admission.package_decision(name).await?
         };
         Ok(PackageUpdate { policy, ..update })
     }
@@ -80,8 +80,8 @@ impl OpenSaolaService {
         name: &EnsembleName,
         cancel: Option<bool>,
     ) -> Result<PackageUpdate> {
-        self.status_of(name)?;
-        let cluster = self.cluster(&name.cluster)?;
+        self.lookup.status_of(name)?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
         let current = cluster.ensemble_package(name).unwrap_or_default();
         let (to, version) = cluster.enabled_package().unwrap_or_default();
         let update = PackageUpdate {
@@ -115,19 +115,19 @@ impl OpenSaolaService {
             details: json!({}),
         };
         let update = self
-            .audit()
+            .audit
             .audit_refused_change(cx, &change, self.validate_package_update(cx, name, confirmation))
             .await?;
         let UpdateConfirmation { cancel, reason, .. } = confirmation;
-        let decision = if cancel { None } else { self.requests().package_decision(name).await? };
-        match self.requests().admit_change(cx, &change, decision.as_ref()).await? {
+        let decision = if cancel { None } else { self.admission.package_decision(name).await? };
+        match self.admission.admit_change(cx, &change, decision.as_ref()).await? {
             Handling::Run => {
                 self.apply_package_update(cx, update, cancel, reason).await.map(Submitted::Started)
             }
             Handling::Request if cancel => Err(not_schedulable("withdrawing an update")),
             Handling::Request => {
                 let effect = Effect::UpdatePackage { from: update.from, to: update.to };
-                self.requests()
+                self.admission
                     .request_effect(cx, name, effect, decision.as_ref(), reason, None)
                     .await
             }
@@ -146,8 +146,8 @@ impl OpenSaolaService {
             json!({"from": update.from, "to": update.to, "asked": update.pending_version});
         let change =
             Change { action: audit_action(cancel), reason, ensemble: Some(&name), details };
-        self.audit()
-            .run_audited(cx, &change, execute(self.cluster(&name.cluster)?, update, cancel))
+        self.audit
+            .run_audited(cx, &change, execute(self.lookup.cluster(&name.cluster)?, update, cancel))
             .await
     }
 
@@ -164,7 +164,7 @@ impl OpenSaolaService {
         }
         // Cancelling stays possible, because the stuck update may be what blocks the operation.
         if !confirmation.cancel
-            && let Some(operation) = self.running_operation(name)
+            && let Some(operation) = self.lookup.running_operation(name)
         {
             return Err(Error::new(AppError::Busy { operation }, message()));
         }

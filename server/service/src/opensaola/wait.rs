@@ -13,19 +13,11 @@ use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::map_write_error;
+use crate::audit::audited::ChangeOutcome;
 
 /// A running OpenSaola responds within a second.
 const TIMEOUT: Duration = Duration::from_secs(30);
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
-
-/// The state of a change after it was written.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ChangeOutcome {
-    /// The change has been applied.
-    Done,
-    /// OpenSaola has not responded yet.
-    Pending,
-}
 
 /// Waits until the package is enabled, or has failed to install.
 pub(crate) async fn until_installed(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {

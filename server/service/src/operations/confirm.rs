@@ -9,7 +9,6 @@ use menagerie_model::{
     EnsembleName, OperationId,
     actions::intent::Intent,
     error::AppError,
-    form_field::{Field, FieldError},
     plan::{GuardFact, Plan},
     self_service::policy::{PolicyDecision, PolicyFact},
 };
@@ -18,9 +17,7 @@ use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 
 use super::OperationService;
-use crate::admission::Admission;
-
-const MAX_REASON_LEN: u16 = 500;
+use crate::{admission::Admission, input::validate_reason};
 
 impl OperationService {
     pub(crate) async fn confirm_plan(
@@ -31,7 +28,7 @@ impl OperationService {
         reason: &str,
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
-        let planned = self.actions().plan(cx, name, intent).await;
+        let planned = self.actions.plan(cx, name, intent).await;
         // The user saw the ensemble when planning, so its disappearance is a conflict, not a wrong
         // URL.
         let map_not_found = |error: Error| match error.kind {
@@ -55,7 +52,7 @@ impl OperationService {
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
         let name = plan.ensemble.clone();
-        if let Some(operation) = self.running_operation(&name) {
+        if let Some(operation) = self.lookup.running_operation(&name) {
             return Err(busy(&name, operation));
         }
         // A ban outlasts the other blockers, so fixing one of those wouldn't help.
@@ -87,15 +84,15 @@ impl OperationService {
         ensure_losses_confirmed(&plan, fingerprint)?;
         ensure_emergency_declared(&plan, cx.submit.emergency.as_deref())?;
         let reason = validate_reason(reason)?;
-        let events = match self.requests().admit(cx, plan.policy.as_ref())? {
+        let events = match self.admission.admit(cx, plan.policy.as_ref())? {
             Admission::Request => {
                 return self
-                    .requests()
+                    .admission
                     .file_operation(cx, &plan, reason)
                     .await
                     .map(Submitted::Requested);
             }
-            Admission::Emergency => vec![self.requests().emergency_event(
+            Admission::Emergency => vec![self.admission.emergency_event(
                 cx,
                 &name,
                 plan.intent.action().descriptor().audit_action,
@@ -103,7 +100,7 @@ impl OperationService {
             Admission::Now => Vec::new(),
         };
         let options = BeginOptions {
-            claim: self.self_service().capacity_claim(&plan).await?,
+            claim: self.policies.capacity_claim(&plan).await?,
             request: None,
             events,
         };
@@ -140,13 +137,13 @@ impl OperationService {
         // A request may have been filed when it needed none.
         ensure_emergency_declared(&new.plan, emergency)?;
         let mut options = options.clone();
-        options.events.extend(self.tenants().tenant_events(cx, &new.plan, reason, emergency));
+        options.events.extend(self.tenants.tenant_events(cx, &new.plan, reason, emergency));
         // The other ensemble's administrators get every znode of the source.
         if let Intent::Restore { source, at, zxid } = &new.plan.intent
             && *source != name
         {
             let audit = self
-                .backups()
+                .backups
                 .backup_read_intent(
                     cx,
                     source,
@@ -163,7 +160,7 @@ impl OperationService {
             Ok(id) => id,
             Err(BeginError::Busy(operation)) => return Err(busy(&name, operation)),
             Err(BeginError::Ceiling(exceeded)) => {
-                return Err(self.self_service().ceiling_error(*exceeded).await);
+                return Err(self.policies.ceiling_error(*exceeded).await);
             }
             Err(BeginError::RequestChanged) => return Err(outdated(&name)),
             Err(BeginError::Database(error)) => return Err(error.into()),
@@ -207,31 +204,6 @@ fn outdated(name: &EnsembleName) -> Error {
         AppError::PlanOutdated,
         format!("could not confirm a plan for ensemble `{name}`: the plan is outdated"),
     )
-}
-
-pub(crate) fn invalid(field: Field, error: FieldError) -> Error {
-    let message = format!("could not accept field `{}`: {error:?}", field.key());
-    Error::new(AppError::Invalid { field, error }, message)
-}
-
-/// Trims a reason. Rejects one that is empty or too long, and never truncates it.
-pub(crate) fn validate_reason(reason: &str) -> Result<&str> {
-    validate_reason_in(Field::Reason, reason)
-}
-
-/// Like [`validate_reason`], but accepts an empty one.
-pub(crate) fn validate_optional_reason(reason: &str) -> Result<&str> {
-    if reason.trim().is_empty() { Ok("") } else { validate_reason(reason) }
-}
-
-pub(crate) fn validate_reason_in(field: Field, reason: &str) -> Result<&str> {
-    match reason.trim() {
-        "" => Err(invalid(field, FieldError::Missing)),
-        reason if reason.chars().count() > usize::from(MAX_REASON_LEN) => {
-            Err(invalid(field, FieldError::TooLong { limit: MAX_REASON_LEN }))
-        }
-        reason => Ok(reason),
-    }
 }
 
 #[cfg(test)]

@@ -25,8 +25,8 @@ use menagerie_store::StoredRehearsal;
 use tokio::time::timeout;
 use tracing::{Instrument, info, warn};
 
-use super::REMOVAL;
-use crate::{backups::BackupService, requests::to_cause};
+use super::{REMOVAL, RehearsalService};
+use crate::admission::to_cause;
 
 const CLAIM_MS: i64 = MINUTE;
 /// Shorter than the claim, so that no two replicas start an operation.
@@ -43,7 +43,7 @@ const DELETION_RETRY_MS: i64 = 10 * MINUTE;
 /// How long the watch may take to show what a failed creation has left.
 const WATCH_LAG_MS: i64 = 10_000;
 
-impl BackupService {
+impl RehearsalService {
     /// Moves on one rehearsal that is due. Returns whether there was one.
     pub async fn advance_rehearsal(&self) -> Result<bool> {
         let now = self.clock.now();
@@ -83,7 +83,7 @@ impl BackupService {
             if now.ms() - paused.row.requested_at.ms() >= MAX_WAIT_MS
                 && let Ok(cx) = self.rehearsal_context(&stored).await
             {
-                self.operations()
+                self.operations
                     .control_operation(&cx, &paused.row.id, ControlRequest::Abort)
                     .await?;
             }
@@ -125,7 +125,7 @@ impl BackupService {
     ) -> Result<(), Cause> {
         let source = &stored.owner.ensemble;
         let target = &stored.rehearsal.target;
-        if self.cluster(&target.cluster).map_err(to_cause)?.unreachable_since().is_some() {
+        if self.lookup.cluster(&target.cluster).map_err(to_cause)?.unreachable_since().is_some() {
             return Err(AppError::ClusterUnreachable { cluster: target.cluster.clone() }.into());
         }
         let reason = format!("Rehearsal of a restore of {source}");
@@ -133,7 +133,7 @@ impl BackupService {
             return Box::pin(self.remove_temporary(stored, last, &reason)).await;
         }
         // Another ensemble of that name may be another team's.
-        if self.status_of(source).map_err(to_cause)?.uid != stored.owner.ensemble_uid {
+        if self.lookup.status_of(source).map_err(to_cause)?.uid != stored.owner.ensemble_uid {
             return Err(Cause::EnsembleGone);
         }
         let cx = self.rehearsal_context(stored).await?;
@@ -141,16 +141,16 @@ impl BackupService {
             let plan =
                 Box::pin(self.plan_temporary(&cx, source, target)).await.map_err(to_cause)?;
             self.check_start(&cx, &plan)?;
-            let begun = Box::pin(self.operations().begin_operation(&cx, plan, &reason, None)).await;
+            let begun = Box::pin(self.operations.begin_operation(&cx, plan, &reason, None)).await;
             return self
-                .operations()
+                .operations
                 .audit_refused_request(&cx, ActionKind::Create, target, &reason, begun)
                 .await
                 .map(drop)
                 .map_err(to_cause);
         }
-        let backups = self.current_exact_backups(source).await.map_err(to_cause)?;
-        let at = self.latest_time(source, &backups).await.map_err(to_cause)?;
+        let backups = self.backups.current_exact_backups(source).await.map_err(to_cause)?;
+        let at = self.backups.latest_time(source, &backups).await.map_err(to_cause)?;
         self.start_operation(
             &cx,
             target,
@@ -174,10 +174,11 @@ impl BackupService {
         let age_ms = last.ended_at.map_or(0, |ended_at| self.clock.now().ms() - ended_at.ms());
         let is_deleted =
             (last.action, last.state) == (ActionKind::Delete, OperationState::Succeeded);
-        if is_deleted || self.status_of(&target).is_err() {
+        if is_deleted || self.lookup.status_of(&target).is_err() {
             // Without its ensemble, only a person can delete the volume.
             stored.rehearsal.has_leftovers = !is_deleted
                 && self
+                    .lookup
                     .cluster(&target.cluster)
                     .map_err(to_cause)?
                     .retained_volumes_for(&target)
@@ -198,14 +199,14 @@ impl BackupService {
     /// Removes the backup that the restore has made of the empty ensemble.
     async fn remove_saved_data(&self, target: &EnsembleName) -> Result<()> {
         for backup in self.store.exact_backups(target).await? {
-            self.remove_exact_backup(target, &backup).await?;
+            self.backups.remove_exact_backup(target, &backup).await?;
         }
         Ok(())
     }
 
     async fn rehearsal_context(&self, stored: &StoredRehearsal) -> Result<RequestContext, Cause> {
         let cx = self
-            .access()
+            .access
             .context_for(stored.owner.account, stored.owner.token)
             .await
             .map_err(to_cause)?;
@@ -222,12 +223,12 @@ impl BackupService {
         intent: Intent,
         reason: &str,
     ) -> Result<(), Cause> {
-        let plan = Box::pin(self.actions().plan(cx, target, &intent)).await.map_err(to_cause)?;
+        let plan = Box::pin(self.actions.plan(cx, target, &intent)).await.map_err(to_cause)?;
         self.check_start(cx, &plan)?;
         // A restore or a deletion loses only the temporary copy, so the rehearsal confirms it
         // itself.
         let fingerprint = plan.losses().next().map(|_| plan.fingerprint.as_str());
-        Box::pin(self.operations().request(cx, target, intent, reason, fingerprint))
+        Box::pin(self.operations.request(cx, target, intent, reason, fingerprint))
             .await
             .map(drop)
             .map_err(to_cause)
@@ -243,7 +244,7 @@ impl BackupService {
         if plan.guards.iter().any(|guard| guard.fact == doubt) {
             return Err(Cause::Blocked { fact: Box::new(doubt) });
         }
-        self.requests().admit(cx, plan.policy.as_ref()).map(drop).map_err(to_cause)
+        self.admission.admit(cx, plan.policy.as_ref()).map(drop).map_err(to_cause)
     }
 }
 

@@ -27,7 +27,8 @@ use tracing::error;
 use super::RequestService;
 use crate::{
     admission::file::{ensure_schedulable, schedule},
-    operations::{ensure_losses_confirmed, invalid},
+    input::invalid,
+    operations::ensure_losses_confirmed,
 };
 
 pub(super) use self::plan::warnings_fingerprint;
@@ -92,7 +93,7 @@ impl RequestService {
             let mut stored = self.visible_request(cx, id).await?;
             let intent = self.apply_control(cx, &mut stored, control)?;
             if self.store.control_bulk(&stored, &intent).await? {
-                self.notify_operations_changed();
+                self.operations_wake.notify_waiters();
                 return Ok(());
             }
         }
@@ -152,7 +153,7 @@ impl RequestService {
             return Err(invalid_field(blocker.into()));
         }
         let decision = plan.policy();
-        self.admit(cx, decision.as_ref())?;
+        self.admission.admit(cx, decision.as_ref())?;
         if fingerprint.is_some_and(|expected| expected != plan.fingerprint) {
             return Err(refused(AppError::PlanOutdated));
         }
@@ -162,17 +163,18 @@ impl RequestService {
         let canary = plan.plans().next();
         if let (Some(at), Some(canary)) = (cx.submit.start.time(), canary) {
             ensure_schedulable(
-                self.self_service()
+                self.policies
                     .policy_timing(&canary.ensemble, &[plan.action.into()], canary.estimate_s(), at)
                     .await?,
             )?;
         }
-        let mut stored = self.pending_request(cx, Subject::Bulk(plan.to_change()), reason).await?;
+        let mut stored =
+            self.admission.pending_request(cx, Subject::Bulk(plan.to_change()), reason).await?;
         if !decision.as_ref().is_some_and(PolicyDecision::needs_approval) {
             schedule(&mut stored, decision.as_ref(), self.clock.now());
         }
-        let id = self.insert_request(cx, &stored, None, None).await?;
-        self.notify_operations_changed();
+        let id = self.admission.insert_request(cx, &stored, None, None).await?;
+        self.operations_wake.notify_waiters();
         Ok(id)
     }
 

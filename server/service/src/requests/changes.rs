@@ -32,7 +32,7 @@ impl RequestService {
         };
         let below = OperationId(before.into());
         let operations = self
-            .operations()
+            .operations
             .operations_before(cx, &operation_query, Some(&below), PAGE_SIZE as u32 + 1)
             .await?;
         // An operation stands for the request that started it.

@@ -26,7 +26,7 @@ use crate::{
         event,
         file::{ensure_schedulable, principal, schedule},
     },
-    operations::validate_reason,
+    input::validate_reason,
 };
 
 impl RequestService {
@@ -101,7 +101,7 @@ impl RequestService {
             }
             RequestAction::Override => {
                 if let Subject::Operation { ensemble, intent, .. } = &stored.request.subject {
-                    self.tenants().authorize_override(cx, ensemble, intent).await?;
+                    self.tenants.authorize_override(cx, ensemble, intent).await?;
                 }
                 stored.request.emergency = decision;
                 schedule(&mut stored, None, now);
@@ -114,12 +114,12 @@ impl RequestService {
                 let state = self.find_request(cx, &stored.request.id).await?.state;
                 return Err(refused(AppError::WrongRequestState { state }));
             }
-            Err(error) => return Err(self.request_error(error).await),
+            Err(error) => return Err(self.admission.request_error(error).await),
         }
         if matches!(effect, Some(RequestEffect::Grant(..))) {
             self.accounts.refresh_after_commit().await;
         }
-        self.notify_operations_changed();
+        self.operations_wake.notify_waiters();
         Ok(())
     }
 
@@ -159,7 +159,7 @@ impl RequestService {
             cx.authorize_within(Verb::Admin, &Scope::Cluster(plan.ensemble.cluster.clone()))?;
         }
         stored.request.subject.accept_warnings(new_warnings);
-        self.reservation_for(plan).await
+        self.admission.reservation_for(plan).await
     }
 
     /// Fails if windows or freezes have changed so that the approved request could only expire.
@@ -170,8 +170,10 @@ impl RequestService {
         let Some(decision) = review.decision.as_ref() else { return Ok(()) };
         let start = request.start.time().map(|at| at.max(self.clock.now()));
         ensure_schedulable(match (start, &review.plan, &request.subject) {
-            (Some(at), Some(plan), _) => self.self_service().plan_timing(plan, at).await?,
-            (Some(at), _, Subject::Direct(change)) => self.direct_timing(change, at).await?,
+            (Some(at), Some(plan), _) => self.policies.plan_timing(plan, at).await?,
+            (Some(at), _, Subject::Direct(change)) => {
+                self.admission.direct_timing(change, at).await?
+            }
             _ if decision.timing() == Timing::NoOpening => Timing::NoOpening,
             _ => Timing::Open,
         })

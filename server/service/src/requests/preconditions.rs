@@ -4,20 +4,14 @@
 use menagerie_model::{
     Timestamp,
     access::Scope,
-    error::AppError,
     plan::GuardFact,
     requests::{Cause, ChangeRequest},
     self_service::policy::PolicyDecision,
-    timestamp::DAY,
 };
 use menagerie_store::StoredRequest;
 
-use super::{RequestService, review::to_cause};
-use crate::admission::ensure_open;
-
-/// How long after the start an emergency skips windows and freezes. Without a limit, a paused bulk
-/// change could keep one for later.
-const EMERGENCY_MS: i64 = DAY;
+use super::RequestService;
+use crate::admission::{ensure_open_or_emergency, to_cause};
 
 impl RequestService {
     /// Checks that the approver, if there is one, could still approve a change to `scope`.
@@ -28,7 +22,7 @@ impl RequestService {
     ) -> Result<(), Cause> {
         let Some(approver) = stored.approver else { return Ok(()) };
         let approver =
-            self.access().context_for(approver.account, approver.token).await.map_err(to_cause)?;
+            self.access.context_for(approver.account, approver.token).await.map_err(to_cause)?;
         let may_approve = approver
             .is_some_and(|cx| cx.rights().may_within(stored.request.subject.approve_verb(), scope));
         if may_approve { Ok(()) } else { Err(Cause::ApproverLostRights) }
@@ -50,20 +44,6 @@ pub(super) fn ensure_policies_allow(
     // A bulk change stops waiting, and so has `ended_at`, when its canary starts.
     let emergency_since = request.emergency.as_ref().map(|_| request.ended_at.unwrap_or(now));
     Ok(ensure_open_or_emergency(decision, emergency_since, now)?)
-}
-
-/// Fails outside the windows and during a freeze, unless the change has lately started as an
-/// emergency.
-pub(crate) fn ensure_open_or_emergency(
-    decision: &PolicyDecision,
-    emergency_since: Option<Timestamp>,
-    now: Timestamp,
-) -> Result<(), AppError> {
-    if emergency_since.is_some_and(|since| now < since.plus_ms(EMERGENCY_MS)) {
-        Ok(())
-    } else {
-        ensure_open(decision.timing())
-    }
 }
 
 pub(super) fn ensure_no_new_warning(new_warnings: Vec<GuardFact>) -> Result<(), Cause> {

@@ -21,11 +21,10 @@ use menagerie_view::{
 };
 use serde_json::json;
 use sha2::{Digest, Sha256};
-use tracing::warn;
 use uuid::Uuid;
 
 use super::RequestService;
-use crate::actions::create::check_not_reserved;
+use crate::{actions::create::check_not_reserved, admission::to_cause};
 
 /// A requested change as things stand now.
 pub(super) struct Review {
@@ -41,7 +40,7 @@ impl RequestService {
     pub(super) async fn review_request(&self, stored: &StoredRequest) -> Result<Review, Cause> {
         let subject = &stored.request.subject;
         let requester = self
-            .access()
+            .access
             .context_for(stored.requester.account, stored.requester.token)
             .await
             .map_err(to_cause)?;
@@ -50,7 +49,7 @@ impl RequestService {
             .ok_or(Cause::RequesterLostRights)?;
         // A replica that hasn't listed the cluster yet would take the ensemble for deleted.
         if let Some(name) = subject.ensemble()
-            && !self.is_listing_current(&name.cluster)
+            && !self.lookup.is_listing_current(&name.cluster)
         {
             return Err(AppError::ClusterUnreachable { cluster: name.cluster.clone() }.into());
         }
@@ -58,7 +57,7 @@ impl RequestService {
             Subject::Operation { ensemble, intent, .. } => {
                 // Whether a role must be permanent depends on the ensemble, so this waits until the
                 // cluster is listed.
-                if !self.actions().is_intent_permitted(&requester, ensemble, intent) {
+                if !self.actions.is_intent_permitted(&requester, ensemble, intent) {
                     return Err(Cause::RequesterLostRights);
                 }
                 let plan = Box::pin(self.plan_again(&requester, ensemble, intent))
@@ -74,7 +73,7 @@ impl RequestService {
             Subject::Direct(change) => Ok(Review {
                 requester,
                 plan: None,
-                decision: self.direct_decision(change).await.map_err(to_cause)?,
+                decision: self.admission.direct_decision(change).await.map_err(to_cause)?,
             }),
             Subject::Role(_) | Subject::Bulk(_) => {
                 Ok(Review { requester, plan: None, decision: None })
@@ -134,14 +133,14 @@ impl RequestService {
         match intent {
             Intent::Create(spec) => self.plan_creation_again(cx, name, spec).await,
             Intent::Configure { changes, later } => {
-                self.actions()
+                self.actions
                     .plan_input(cx, name, ConfigureForm::from_changes(changes, *later))
                     .await
             }
             Intent::PodTemplate { changes } => {
-                self.actions().plan_input(cx, name, PodForm::from_changes(changes)).await
+                self.actions.plan_input(cx, name, PodForm::from_changes(changes)).await
             }
-            intent => self.actions().plan(cx, name, intent).await,
+            intent => self.actions.plan(cx, name, intent).await,
         }
     }
 
@@ -171,20 +170,12 @@ impl RequestService {
             return Err(refused(AppError::PlanOutdated));
         }
         if let Some(InvalidField { field, error }) =
-            self.actions().check_retained_volumes(name, &mut spec.clone()).await
+            self.actions.check_retained_volumes(name, &mut spec.clone()).await
         {
             return Err(refused(AppError::Invalid { field, error }));
         }
-        self.actions().plan_create(cx, name.clone(), spec.clone()).await
+        self.actions.plan_create(cx, name.clone(), spec.clone()).await
     }
-}
-
-/// Keeps what users may see of an error, and logs the rest if the fault is Menagerie's.
-pub(crate) fn to_cause(error: Error) -> Cause {
-    if matches!(error.kind, AppError::Internal { .. }) {
-        warn!(error = %error.chain(), "could not process a change request");
-    }
-    error.kind.into()
 }
 
 /// Hashes the warnings that an approval of this request would add.

@@ -21,9 +21,9 @@ use uuid::Uuid;
 use super::{
     RequestService,
     preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
-    review::{Review, to_cause},
+    review::Review,
 };
-use crate::admission::event;
+use crate::admission::{event, to_cause};
 
 /// How long other replicas leave a claimed request alone.
 const CLAIM_MS: i64 = 15_000;
@@ -98,7 +98,7 @@ impl RequestService {
         let events = [event::by_server(&stored.request, kind, now)];
         match self.store.update_request(stored, None, &events).await {
             Ok(()) | Err(RequestError::Changed) => Ok(()),
-            Err(error) => Err(self.request_error(error).await),
+            Err(error) => Err(self.admission.request_error(error).await),
         }
     }
 
@@ -145,7 +145,7 @@ impl RequestService {
     /// A person may go ahead without the count, as they can without a request. An unattended start
     /// may not.
     fn risks_unseen_clients(&self, request: &ChangeRequest, plan: &Plan) -> bool {
-        let Ok(status) = self.status_of(&plan.ensemble) else { return false };
+        let Ok(status) = self.lookup.status_of(&plan.ensemble) else { return false };
         // The plan's total leaves out members that haven't responded.
         let is_idle = status.members.iter().all(|member| member.clients() == Some(0));
         let is_counted = plan.guards.iter().any(|guard| {
@@ -171,17 +171,17 @@ impl RequestService {
         if let Some(plan) = review.plan {
             let reason = stored.request.reason.clone();
             let options = BeginOptions {
-                claim: self.self_service().capacity_claim(&plan).await?,
+                claim: self.policies.capacity_claim(&plan).await?,
                 request: Some(stored),
                 events,
             };
-            self.operations().record_operation(&review.requester, plan, &reason, &options).await?;
+            self.operations.record_operation(&review.requester, plan, &reason, &options).await?;
         } else if let Subject::Direct(change) = stored.request.subject.clone() {
             // The start is committed first, so a crash can cut the change short but never repeat
             // it.
             stored.due_at = Some(now.plus_ms(HEARTBEAT_TIMEOUT_MS));
             if let Err(error) = self.store.update_request(&mut stored, None, &events).await {
-                return Err(self.request_error(error).await);
+                return Err(self.admission.request_error(error).await);
             }
             self.run_started_change(&review.requester, stored, &change).await?;
         }

@@ -42,7 +42,7 @@ impl RequestCache {
 impl RequestService {
     /// Reads the requests that have changed into the cache.
     pub async fn refresh_unfinished_requests(&self) -> Result<()> {
-        let cached = self.requests.cache.current();
+        let cached = self.cache.current();
         let revisions = self.store.unfinished_requests(MAX_CACHED).await?;
         if revisions == cached.revisions {
             return Ok(());
@@ -53,14 +53,14 @@ impl RequestService {
             self.store.find_requests(&changed).await?.into_iter().map(Arc::new).collect();
         requests.extend(cached.requests.iter().filter(|stored| is_unchanged(&stored.id)).cloned());
         requests.sort_by_key(|stored| Reverse(stored.id));
-        self.requests.cache.0.send_replace(Arc::new(Unfinished { revisions, requests }));
+        self.cache.0.send_replace(Arc::new(Unfinished { revisions, requests }));
         Ok(())
     }
 
     /// Counts the requests that the caller can decide, and the paused changes that they can
     /// continue.
     pub(crate) fn count_waiting(&self, cx: &RequestContext, rights: &Rights) -> u32 {
-        let cached = self.requests.cache.current();
+        let cached = self.cache.current();
         let waiting = cached.requests.iter().filter(|stored| {
             can_decide(cx, rights, stored) || can_continue(rights, &stored.request)
         });
@@ -73,7 +73,7 @@ impl RequestService {
         cx: &RequestContext,
         status: &EnsembleStatus,
     ) -> Vec<WaitingRequest> {
-        let cached = self.requests.cache.current();
+        let cached = self.cache.current();
         let open = cached.requests.iter().filter(|stored| {
             stored.request.state.is_open() && would_change(&stored.request.subject, status)
         });
@@ -101,7 +101,7 @@ impl RequestService {
     }
 
     pub(super) fn paused_bulk_changes(&self, rights: &Rights) -> Vec<ChangeRequest> {
-        let cached = self.requests.cache.current();
+        let cached = self.cache.current();
         cached
             .requests
             .iter()

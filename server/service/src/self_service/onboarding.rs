@@ -25,7 +25,7 @@ use uuid::Uuid;
 use super::PolicyService;
 use crate::{
     access::secret,
-    operations::{invalid, validate_optional_reason},
+    input::{invalid, validate_optional_reason},
 };
 
 /// A team's grants without repetitions, with their accounts looked up.

@@ -27,7 +27,7 @@ use menagerie_store::{AuditIntent, PolicyDeletion, PolicyEntry, UnreadablePolicy
 use menagerie_view::self_service::{policy_check::policy_errors, policy_form::page::PolicyList};
 
 use super::PolicyService;
-use crate::operations::invalid;
+use crate::input::invalid;
 
 const MAX_PAGE_SIZE: u32 = 500;
 

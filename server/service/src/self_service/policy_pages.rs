@@ -92,7 +92,7 @@ impl PolicyService {
     /// Prepares a form for display. It needs no database, so input survives an outage.
     pub fn policy_form_state(&self, cx: &RequestContext, form: PolicyForm) -> Result<FormState> {
         cx.authorize_somewhere(Verb::Admin)?;
-        let mut scopes = self.access().scopes_for(cx, Verb::Admin);
+        let mut scopes = self.access.scopes_for(cx, Verb::Admin);
         scopes.retain(|scope| {
             parse_scope(scope).is_ok_and(|scope| self.may_change_policy(cx, &scope))
         });
@@ -126,7 +126,7 @@ impl PolicyService {
         state.errors.extend(scope.clone().err());
         // A policy that a program saved for a future cluster stays editable.
         if state.form.is_new()
-            && let Err(error) = self.access().check_form_scope(cx, state.form.scope())
+            && let Err(error) = self.access.check_form_scope(cx, state.form.scope())
         {
             state.reject(error.kind);
         }

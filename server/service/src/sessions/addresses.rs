@@ -10,16 +10,15 @@ use menagerie_zookeeper::{
     visit::{self, Visit, visit},
 };
 
-use super::{BACKUP_ROLES, global_rights, tls::TlsPolicy};
-use crate::znodes::ZnodeService;
+use super::{BACKUP_ROLES, SessionService, global_rights, tls::TlsPolicy};
 
-impl ZnodeService {
+impl SessionService {
     /// Opens a short session that reads only the configuration, with the stored certificate and
     /// SASL login.
     pub async fn visit(&self, address: &EnsembleAddress, endpoint: &Endpoint) -> Option<Visit> {
         let name = &address.name;
         let (host, _route) = self.open_address(address, endpoint).await?;
-        let usable = self.access().usable_credentials(name);
+        let usable = self.access.usable_credentials(name);
         let mut stored = self.select_credentials(
             &usable,
             &global_rights(BACKUP_ROLES),

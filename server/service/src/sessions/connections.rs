@@ -7,11 +7,11 @@ use menagerie_model::{EnsembleName, Uid};
 use menagerie_zookeeper::session::{Connection, Session};
 use parking_lot::Mutex;
 
-use crate::znodes::ZnodeService;
+use super::SessionService;
 
 /// The connections of the open sessions, by ensemble.
 #[derive(Default)]
-pub(crate) struct AddressConnections(Mutex<HashMap<EnsembleName, Vec<OpenConnection>>>);
+pub(super) struct AddressConnections(Mutex<HashMap<EnsembleName, Vec<OpenConnection>>>);
 
 struct OpenConnection {
     /// The ensemble for which it was opened.
@@ -20,7 +20,7 @@ struct OpenConnection {
     connection: Connection,
 }
 
-impl ZnodeService {
+impl SessionService {
     /// Records a session of the ensemble that had this UID when it was asked for. Cuts it if that
     /// ensemble or address has gone since.
     pub(super) fn track_connection(
@@ -37,7 +37,7 @@ impl ZnodeService {
             .filter(|endpoint| endpoint.label == session.pod)
             .find_map(|endpoint| endpoint.address());
         let connection = session.connection();
-        let mut by_ensemble = self.znodes.address_connections.0.lock();
+        let mut by_ensemble = self.address_connections.0.lock();
         let open = by_ensemble.entry(name.clone()).or_default();
         if open.iter().any(|other| other.connection == connection) {
             return;
@@ -49,7 +49,7 @@ impl ZnodeService {
 
     /// Cuts the connections to every address that the fleet state no longer has for this ensemble.
     pub fn cut_stale_connections(&self, name: &EnsembleName) {
-        let mut by_ensemble = self.znodes.address_connections.0.lock();
+        let mut by_ensemble = self.address_connections.0.lock();
         let Some(open) = by_ensemble.get_mut(name) else { return };
         let observed = self.state.observed(name);
         let uid = observed.as_ref().map(|observed| &observed.uid);

@@ -20,7 +20,7 @@ use menagerie_zookeeper::{
 use secrecy::ExposeSecret;
 use tracing::warn;
 
-use crate::znodes::ZnodeService;
+use super::SessionService;
 
 const PLAINTEXT_TIMEOUT: Duration = Duration::from_secs(3);
 
@@ -43,7 +43,7 @@ impl SecuredAccess {
     }
 }
 
-impl ZnodeService {
+impl SessionService {
     pub(super) async fn secured_access(
         &self,
         name: &EnsembleName,
@@ -190,7 +190,7 @@ impl ZnodeService {
         }
         if !security.allows_plaintext() {
             // A port-forward would arrive on the loopback address, where the port stays open.
-            for (port, _) in self.ensembles().member_ports(name, std::slice::from_ref(member)) {
+            for (port, _) in self.lookup.member_ports(name, std::slice::from_ref(member)) {
                 results.push(("no plaintext".into(), !serves_plaintext(&cluster, &port).await));
             }
         }

@@ -15,7 +15,7 @@ use menagerie_zookeeper::certificates::{self, Certificates};
 use rustls::ClientConfig;
 use secrecy::ExposeSecret;
 
-use crate::znodes::ZnodeService;
+use super::SessionService;
 
 /// The TLS settings for connecting to an ensemble.
 #[derive(Default)]
@@ -54,7 +54,7 @@ impl TlsPolicy {
     }
 }
 
-impl ZnodeService {
+impl SessionService {
     pub(super) fn tls_policy(
         &self,
         name: &EnsembleName,
@@ -69,7 +69,7 @@ impl ZnodeService {
         let encrypted =
             credentials.iter().find(|encrypted| encrypted.credential.scheme == Scheme::Tls);
         let certificates =
-            encrypted.and_then(|encrypted| self.access().credentials().password(encrypted));
+            encrypted.and_then(|encrypted| self.access.credentials().password(encrypted));
         let certificates =
             certificates.and_then(|text| Certificates::parse(text.expose_secret()).ok());
         let secure_port = if certificates
@@ -110,8 +110,8 @@ impl ZnodeService {
     /// Returns the ensemble's stored certificates with the narrowest scope. A poll reads no znodes,
     /// so it doesn't matter which users they are for.
     pub fn certificates_for_polls(&self, name: &EnsembleName) -> Option<Arc<ClientConfig>> {
-        let usable = self.access().usable_credentials(name);
-        let text = self.access().credentials().password(
+        let usable = self.access.usable_credentials(name);
+        let text = self.access.credentials().password(
             usable.iter().rfind(|encrypted| encrypted.credential.scheme == Scheme::Tls)?,
         )?;
         Certificates::parse(text.expose_secret()).ok().map(|certificates| certificates.config)

@@ -30,9 +30,9 @@ use uuid::Uuid;
 
 use super::{TenantService, blocked, logins, sharing::ensure_acls_hold};
 use crate::{
+    admission::direct::Handling,
     audit::audited::Change,
-    operations::validate_reason,
-    requests::direct_change::Handling,
+    input::validate_reason,
     znodes::{invalid, is_client_znode},
 };
 
@@ -125,11 +125,11 @@ impl TenantService {
             ensemble: Some(&plan.name),
             details: audit_details(&plan),
         };
-        if self.requests().admit_change(cx, &change, plan.policy.as_ref()).await?
+        if self.admission.admit_change(cx, &change, plan.policy.as_ref()).await?
             == Handling::Request
         {
             return self
-                .requests()
+                .admission
                 .request_effect(
                     cx,
                     &plan.name,
@@ -157,7 +157,7 @@ impl TenantService {
         if let Some(host) = change.administered_host() {
             cx.authorize_grant(&Scope::Ensemble(host.clone()))?;
         }
-        let policy = self.self_service().decide_tenant(name, &change).await?;
+        let policy = self.policies.decide_tenant(name, &change).await?;
         if let TenantChange::Create { host, host_uid, path, quota } = &change {
             let chroot = match path {
                 Some(path) => path.clone(),
@@ -188,7 +188,7 @@ impl TenantService {
             used,
             isolation: Vec::new(),
             connected: None,
-            is_orphan: self.host_of(name).is_none(),
+            is_orphan: self.lookup.host_of(name).is_none(),
             policy,
         };
         match plan.change {
@@ -202,7 +202,7 @@ impl TenantService {
             TenantChange::Delete { ref left_to }
                 if tenant.stage == TenantStage::Ready && !plan.is_orphan =>
             {
-                let tree = Box::pin(self.znodes().open_shared_tree(&plan.host)).await?;
+                let tree = Box::pin(self.znodes.open_shared_tree(&plan.host)).await?;
                 if left_to.is_none() {
                     self.ensure_savable(&tree, &tenant).await?;
                 } else if Box::pin(tree.is_open_to_any_login(&tenant.chroot)).await? {
@@ -212,7 +212,7 @@ impl TenantService {
             TenantChange::Delete { .. } | TenantChange::Create { .. } => {}
         }
         if matches!(plan.change, TenantChange::Delete { .. }) {
-            plan.connected = Some(self.ensembles().list_connected(cx, name).await);
+            plan.connected = Some(self.clients.list_connected(cx, name).await);
         }
         Ok(plan)
     }
@@ -225,7 +225,7 @@ impl TenantService {
         plan: &TenantPlan,
         reason: &str,
     ) -> Result<()> {
-        let current = self.tenant_of(&plan.name);
+        let current = self.lookup.tenant_of(&plan.name);
         let intent = AuditIntent::new(cx, (&plan.change).into(), self.clock.now())
             .with_ensemble(&plan.name)
             .with_reason(reason)
@@ -257,11 +257,11 @@ impl TenantService {
         if stored.host_uid != *host_uid || self.is_losing_data(&plan.host) {
             return Err(blocked(TenantBlocker::NotShared));
         }
-        ensure_acls_hold(&*self.status_of(&plan.host)?)?;
+        ensure_acls_hold(&*self.lookup.status_of(&plan.host)?)?;
         if !plan.quota.fits(stored.sharing.max_quota) {
             return Err(blocked(TenantBlocker::AboveMaximum { max: stored.sharing.max_quota }));
         }
-        if self.tenant_of(&plan.name).is_some() {
+        if self.lookup.tenant_of(&plan.name).is_some() {
             return Err(blocked(TenantBlocker::NameTaken));
         }
         let overlaps =
@@ -274,7 +274,7 @@ impl TenantService {
             return Err(blocked(TenantBlocker::NoSpareLogin));
         }
         let (tree, ()) = tokio::try_join!(
-            Box::pin(self.znodes().open_shared_tree(&plan.host)),
+            Box::pin(self.znodes.open_shared_tree(&plan.host)),
             self.check_secret(&plan.name)
         )?;
         let may_exist = plan.change.administered_host().is_some();
@@ -289,12 +289,12 @@ impl TenantService {
         let used = if exists { tree.measure(&plan.chroot, self.clock.now()).await? } else { None };
         ensure_room(used, plan.quota)?;
         let isolation =
-            self.check_isolation(&*self.status_of(&plan.host)?, &tree, &plan.chroot).await?;
+            self.check_isolation(&*self.lookup.status_of(&plan.host)?, &tree, &plan.chroot).await?;
         Ok(TenantPlan { used, isolation, ..plan })
     }
 
     async fn check_secret(&self, name: &EnsembleName) -> Result<()> {
-        let Err(error) = self.cluster(&name.cluster)?.check_tenant_secret(name).await else {
+        let Err(error) = self.lookup.cluster(&name.cluster)?.check_tenant_secret(name).await else {
             return Ok(());
         };
         let kind = match &error {
@@ -317,7 +317,7 @@ impl TenantService {
     /// A tenant can always shrink towards terms that have become stricter.
     async fn check_resize(&self, plan: &TenantPlan, quota: TenantQuota) -> Result<()> {
         if !quota.fits(plan.quota) {
-            self.host_of(&plan.name).ok_or_else(|| blocked(TenantBlocker::NotShared))?;
+            self.lookup.host_of(&plan.name).ok_or_else(|| blocked(TenantBlocker::NotShared))?;
             let max = self.sharing_for(&plan.name, &plan.host).await?.sharing.max_quota;
             if !quota.fits(TenantQuota {
                 znodes: max.znodes.max(plan.quota.znodes),
@@ -363,7 +363,7 @@ impl TenantService {
     ) -> Result<Uid> {
         let stored = self.sharing_for(&plan.name, &plan.host).await?;
         let users = logins::ready(&stored, &self.security_of(&plan.host));
-        let capacity = self.self_service().tenant_claim(&plan.name).await?;
+        let capacity = self.policies.tenant_claim(&plan.name).await?;
         let uid = Uuid::now_v7().to_string().into();
         let new = NewTenant {
             name: &plan.name,
@@ -379,13 +379,13 @@ impl TenantService {
             Ok(()) => Ok(uid),
             Err(TenantRefusal::Blocked(blocker)) => Err(blocked(blocker)),
             Err(TenantRefusal::Ceiling(exceeded)) => {
-                Err(self.self_service().ceiling_error(exceeded).await)
+                Err(self.policies.ceiling_error(exceeded).await)
             }
         }
     }
 
     async fn wait_for_change(&self, uid: &Uid) {
-        self.tenants.changed.notify_one();
+        self.changed.notify_one();
         let deadline = Instant::now() + FINISH_TIMEOUT;
         while Instant::now() < deadline {
             sleep(POLL_INTERVAL).await;

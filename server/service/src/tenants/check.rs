@@ -68,7 +68,7 @@ impl TenantService {
         };
         let Some(host) = self.serving_host(tenant) else { return false };
         let Some((at, writes)) = check.read else { return true };
-        if self.running_operation(&tenant.host).is_some() {
+        if self.lookup.running_operation(&tenant.host).is_some() {
             return false;
         }
         let interval_ms = match check.report.access {
@@ -95,7 +95,7 @@ impl TenantService {
             return;
         };
         check.read = Some((self.clock.now(), host.writes));
-        match self.znodes().read_as_tenant(&tenant.name).await {
+        match self.znodes.read_as_tenant(&tenant.name).await {
             Ok(used) => (check.report.access, check.report.used) = (None, used),
             Err(error) => {
                 check.report.access = Some(if host.setting.password.is_none() {
@@ -130,7 +130,7 @@ impl TenantService {
             *setting != host.setting || self.has_waited(*at, interval_ms)
         });
         if is_due
-            && self.running_operation(&tenant.host).is_none()
+            && self.lookup.running_operation(&tenant.host).is_none()
             && self.inspect(tenant).await.is_some()
         {
             check.inspected = Some((self.clock.now(), host.setting));
@@ -157,7 +157,7 @@ impl TenantService {
         let now = self.clock.now();
         check.scanned = Some((now, check.report.used));
         let Some(open) = self
-            .znodes()
+            .znodes
             .find_open_znodes(tenant, MAX_CLUES)
             .await
             .ok_or_debug("could not read a tenant's ACLs")
@@ -177,15 +177,13 @@ impl TenantService {
     /// Records a refresh if one is needed. Returns `None` if that is unknown.
     async fn inspect(&self, tenant: &Tenant) -> Option<()> {
         if Box::pin(self.needs_refresh(tenant)).await.ok_or_debug("could not inspect a tenant")? {
-            let intent = self
-                .audit()
-                .internal_intent(AuditAction::RefreshTenant)
-                .with_ensemble(&tenant.name);
+            let intent =
+                self.audit.internal_intent(AuditAction::RefreshTenant).with_ensemble(&tenant.name);
             self.store
                 .update_tenant(&tenant.uid, TenantUpdate::Refresh, &intent)
                 .await
                 .ok_or_debug("could not record a tenant's refresh")?;
-            self.tenants.changed.notify_one();
+            self.changed.notify_one();
         }
         Some(())
     }

@@ -64,7 +64,7 @@ impl TenantService {
             step,
             u16::try_from(tenants.len()).unwrap_or(u16::MAX).saturating_mul(SAVE_S),
         );
-        let forbidding = self.self_service().apply_tenant_policies(cx, plan, &names).await?;
+        let forbidding = self.policies.apply_tenant_policies(cx, plan, &names).await?;
         let may_override =
             cx.rights().may_within(Verb::Admin, &Scope::Cluster(plan.ensemble.cluster.clone()));
         for fact in [
@@ -87,7 +87,7 @@ impl TenantService {
         intent: &Intent,
     ) -> Result<()> {
         if matches!(intent, Intent::Delete { .. } | Intent::Restore { .. })
-            && !self.tenants_on(&self.status_of(name)?.uid).await?.is_empty()
+            && !self.tenants_on(&self.lookup.status_of(name)?.uid).await?.is_empty()
         {
             cx.authorize_within(Verb::Admin, &Scope::Cluster(name.cluster.clone()))?;
         }
@@ -156,11 +156,11 @@ impl TenantService {
         excused: &[EnsembleName],
         locks_out: bool,
     ) -> Result<Vec<EnsembleName>> {
-        let mut tenants = self.tenants_on(&self.status_of(host)?.uid).await?;
+        let mut tenants = self.tenants_on(&self.lookup.status_of(host)?.uid).await?;
         // A deletion that has saved its tenant may have deleted a part since.
         tenants.retain(|stored| stored.owns_znodes && !stored.is_saved);
         let names = || tenants.iter().map(|stored| &stored.tenant.name);
-        let tree = match self.znodes().open_shared_tree(host).await {
+        let tree = match self.znodes.open_shared_tree(host).await {
             Err(_) if names().all(|name| excused.contains(name)) => {
                 return Ok(names().cloned().collect());
             }
@@ -212,7 +212,7 @@ impl TenantService {
         host: &EnsembleName,
         tenants: &[Tenant],
     ) -> Result<Vec<EnsembleName>> {
-        let tree = Box::pin(self.znodes().open_shared_tree(host))
+        let tree = Box::pin(self.znodes.open_shared_tree(host))
             .await
             .ok_or_debug("could not read a shared ensemble");
         let mut unsavable = Vec::new();

@@ -55,7 +55,7 @@ impl TenantService {
     }
 
     pub async fn close_root(&self, host: &EnsembleName) -> Result<()> {
-        let tree = self.znodes().open_shared_tree(host).await?;
+        let tree = self.znodes.open_shared_tree(host).await?;
         tree.write(&tree.closing_writes().await?).await
     }
 
@@ -73,7 +73,7 @@ impl TenantService {
         let skips_acls =
             status.findings.iter().any(|finding| matches!(finding, Finding::AclsSkipped { .. }))
                 || self
-                    .ensembles()
+                    .clients
                     .enforced_rules(status)
                     .await
                     .into_iter()
@@ -81,8 +81,7 @@ impl TenantService {
                     .any(|rules| !rules.acls);
         guards.extend(skips_acls.then(|| Guard::blocks(SharingFact::AclsSkipped)));
         if security.pods.is_empty() || security.pods.values().any(|pod| !pod.requires_sasl) {
-            let clients =
-                self.ensembles().list_without_sasl(&status.name, &security.template).await?;
+            let clients = self.clients.list_without_sasl(&status.name, &security.template).await?;
             guards.extend(
                 (!clients.is_empty())
                     .then(|| Guard::blocks(SharingFact::ClientsLockedOut { clients })),
@@ -92,7 +91,7 @@ impl TenantService {
             self.rows_on(&status.uid).into_iter().map(|row| row.tenant.chroot).collect();
         known.extend(security.template.has_tenant_logins().then(tenants_root));
         let listing = async {
-            self.znodes()
+            self.znodes
                 .open_shared_tree(&status.name)
                 .await?
                 .list_other_data(&known, MAX_LISTED_PATHS + 1)

@@ -68,7 +68,7 @@ impl TenantService {
             Some(Ok(()))
                 if self.store.finish_tenant_change(id, claim.change, self.clock.now()).await? =>
             {
-                self.tenants.changed.notify_one();
+                self.changed.notify_one();
                 return Ok(());
             }
             Some(Err((failure, error))) => {
@@ -89,14 +89,14 @@ impl TenantService {
         self.store
             .release_tenant(id, claim.change, failure, self.clock.now().plus_ms(delay_ms))
             .await?;
-        self.tenants.changed.notify_one();
+        self.changed.notify_one();
         Ok(())
     }
 
     /// Returns whether the chroot, the quota or the Secret is missing or outdated, as after a
     /// restore, a rotation or an aborted deletion.
     pub(super) async fn needs_refresh(&self, tenant: &Tenant) -> Result<bool> {
-        let tree = self.znodes().open_shared_tree(&tenant.host).await?;
+        let tree = self.znodes.open_shared_tree(&tenant.host).await?;
         Ok(tree.is_frozen(&tenant.chroot).await?
             || !self.missing_writes(&tree, tenant).await?.is_empty()
             || self.outdated_secret(tenant).await?.is_some())
@@ -153,7 +153,7 @@ impl TenantService {
         // Later, a tenant may have locked itself out, which must not hold up a new quota or
         // password.
         if tenant.stage == TenantStage::Creating {
-            let read = self.znodes().read_as_tenant(&tenant.name).await;
+            let read = self.znodes.read_as_tenant(&tenant.name).await;
             let used = read.map_err(|error| {
                 (TenantFailure::Znodes, error.into_error(&tenant.name, &tenant.chroot))
             })?;
@@ -170,7 +170,7 @@ impl TenantService {
     async fn provide_znodes(&self, stored: &StoredTenant, claim: Claim) -> Result<()> {
         let tenant = &stored.tenant;
         self.observed_host(tenant).ok_or_else(|| blocked(TenantBlocker::NotShared))?;
-        let tree = self.znodes().open_shared_tree(&tenant.host).await?;
+        let tree = self.znodes.open_shared_tree(&tenant.host).await?;
         let writes = self.missing_writes(&tree, tenant).await?;
         if stored.owns_znodes {
             if !self.is_losing_data(&tenant.host) {
@@ -205,7 +205,8 @@ impl TenantService {
 
     async fn provide_secret(&self, tenant: &Tenant) -> Result<()> {
         let Some(content) = self.outdated_secret(tenant).await? else { return Ok(()) };
-        self.cluster(&tenant.name.cluster)?
+        self.lookup
+            .cluster(&tenant.name.cluster)?
             .write_tenant_secret(tenant, &content)
             .await
             .map_err(secret_error)
@@ -215,11 +216,12 @@ impl TenantService {
     /// member accepts.
     async fn outdated_secret(&self, tenant: &Tenant) -> Result<Option<TenantSecret>> {
         let host = &tenant.host;
-        let cluster = self.cluster(&host.cluster)?;
+        let cluster = self.lookup.cluster(&host.cluster)?;
         let security = self.security_of(host);
-        let (Some(generation), Some(endpoint)) =
-            (security.usable_password(&tenant.user), self.status_of(host)?.client_endpoint.clone())
-        else {
+        let (Some(generation), Some(endpoint)) = (
+            security.usable_password(&tenant.user),
+            self.lookup.status_of(host)?.client_endpoint.clone(),
+        ) else {
             return Err(Error::internal(format!(
                 "could not find the login of `{}`, or the Service of `{host}`",
                 tenant.name
@@ -257,12 +259,13 @@ impl TenantService {
     #[expect(clippy::result_large_err, reason = "it is returned once for a whole change")]
     async fn remove(&self, stored: &StoredTenant, claim: Claim) -> StepResult {
         let tenant = &stored.tenant;
-        let is_host_gone = self.observed_host(tenant).is_none() && self.would_list(&tenant.host);
+        let is_host_gone =
+            self.observed_host(tenant).is_none() && self.lookup.would_list(&tenant.host);
         if !is_host_gone {
             let of_znodes = |error| (TenantFailure::Znodes, error);
             self.observed_host(tenant)
                 .ok_or_else(|| of_znodes(blocked(TenantBlocker::NotShared)))?;
-            let tree = self.znodes().open_shared_tree(&tenant.host).await.map_err(of_znodes)?;
+            let tree = self.znodes.open_shared_tree(&tenant.host).await.map_err(of_znodes)?;
             if stored.owns_znodes {
                 // A second backup would lack what has been deleted since the first.
                 if !stored.is_saved {
@@ -278,7 +281,8 @@ impl TenantService {
             }
         }
         let deletion = async {
-            self.cluster(&tenant.name.cluster)?
+            self.lookup
+                .cluster(&tenant.name.cluster)?
                 .delete_tenant_secret(tenant)
                 .await
                 .map_err(secret_error)

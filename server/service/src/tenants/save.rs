@@ -12,7 +12,7 @@ impl TenantService {
         if tree.has_reserved_znodes(&tenant.chroot).await? {
             return Err(blocked(TenantBlocker::ReservedZnodes));
         }
-        if self.backups().can_save(&tenant.name) || tree.is_empty(&tenant.chroot).await? {
+        if self.backups.can_save(&tenant.name) || tree.is_empty(&tenant.chroot).await? {
             Ok(())
         } else {
             Err(blocked(TenantBlocker::CannotSave))
@@ -24,8 +24,7 @@ impl TenantService {
         if tree.is_empty(&tenant.chroot).await? {
             return Ok(());
         }
-        let backup =
-            Box::pin(self.backups().save_export(&tenant.name, tree.export(tenant)?)).await?;
+        let backup = Box::pin(self.backups.save_export(&tenant.name, tree.export(tenant)?)).await?;
         // No digest is hidden from the super-user, although an ACL may look like that.
         if backup.denied == 0 {
             Ok(())

@@ -34,7 +34,7 @@ impl TenantService {
                 .flat_map(|team| own.iter().filter_map(|scope| scope.intersect(team)))
                 .collect();
             if common.is_empty()
-                || !self.status_of(&host).is_ok_and(|status| status.uid == host_uid)
+                || !self.lookup.status_of(&host).is_ok_and(|status| status.uid == host_uid)
             {
                 continue;
             }
@@ -60,7 +60,7 @@ impl TenantService {
         host: &EnsembleName,
     ) -> Result<SharingPage> {
         cx.authorize(Verb::Admin, host)?;
-        let status = self.status_of(host)?;
+        let status = self.lookup.status_of(host)?;
         ensure_shareable(&status)?;
         let stored = self.store.sharings(Some(&status.uid)).await?.pop();
         let tenants = self.store.tenants(None).await?;
@@ -70,7 +70,7 @@ impl TenantService {
         let isolation = async {
             self.check_isolation(
                 &status,
-                &self.znodes().open_shared_tree(host).await?,
+                &self.znodes.open_shared_tree(host).await?,
                 &tenants_root().child("new"),
             )
             .await
@@ -100,7 +100,7 @@ impl TenantService {
     ) -> Result<Sharing> {
         cx.authorize(Verb::Admin, host)?;
         cx.authorize_grant(&Scope::Ensemble(host.clone()))?;
-        let status = self.status_of(host)?;
+        let status = self.lookup.status_of(host)?;
         ensure_shareable(&status)?;
         let sharing = form.to_sharing(&host.cluster).map_err(invalid)?;
         if !sharing.teams.is_empty() && !self.security_of(host).template.has_tenant_logins() {
@@ -117,7 +117,7 @@ impl TenantService {
         form: &SharingForm,
     ) -> Result<SharingPage> {
         let sharing = self.plan_sharing(cx, host, form)?;
-        let uid = self.status_of(host)?.uid.clone();
+        let uid = self.lookup.status_of(host)?.uid.clone();
         let before = self.store.sharings(Some(&uid)).await?.pop().map(|stored| stored.sharing);
         if before.as_ref() != Some(&sharing) {
             let intent = AuditIntent::new(cx, AuditAction::ShareEnsemble, self.clock.now())
@@ -136,7 +136,7 @@ impl TenantService {
         chroot: &ZnodePath,
     ) -> Result<Vec<IsolationFact>> {
         let (rules, acls) =
-            tokio::join!(self.ensembles().enforced_rules(host), tree.check_acls(chroot));
+            tokio::join!(self.clients.enforced_rules(host), tree.check_acls(chroot));
         let versions = host
             .members
             .iter()

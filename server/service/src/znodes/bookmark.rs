@@ -21,7 +21,7 @@ impl ZnodeService {
     ) -> Result<()> {
         let path = parse_path(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         Ok(if is_set {
             self.store.add_bookmark(cx.account(), name, &path).await
         } else {

@@ -105,7 +105,7 @@ impl ZnodeService {
         for (verb, path) in change.required_verbs() {
             cx.authorize_at(verb, name, path)?;
         }
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let reason = self.validate_znode_reason(name, confirmation.reason).await?;
         let is_name_confirmed = confirmation.typed_name.trim() == change.path().name().trim();
         if !is_name_confirmed && matches!(change, ZnodeChange::Clear { .. }) {
@@ -181,7 +181,8 @@ impl ZnodeService {
         name: &EnsembleName,
         path: &ZnodePath,
     ) -> Result<Session> {
-        self.session(cx, name, path)
+        self.sessions
+            .session(cx, name, path)
             .await
             .map_err(|error| ZnodeAccessError::from(error).into_error(name, path))
     }
@@ -226,7 +227,7 @@ impl ZnodeService {
             .with_ensemble(name)
             .with_reason(record.reason)
             .with_change(None, Some(record.details));
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         if let Some(undone) = record.undoes {
             // If this undo stops halfway, the next one must accept the znodes that it has brought
             // back.
@@ -236,7 +237,7 @@ impl ZnodeService {
             .store
             .begin_znode_change(&intent, name, &uid, &record.path, full_undo.as_deref(), first_part)
             .await?;
-        let services = self.clone();
+        let service = self.clone();
         let actor = cx.clone();
         let name = name.clone();
         let path = record.path;
@@ -248,14 +249,14 @@ impl ZnodeService {
             let mut created = Vec::new();
             let mut skipped = Vec::new();
             let result = match &clears {
-                Some(_) => services.apply_deletes(&name, &session, &writes, &mut skipped).await,
-                None => services.apply_writes(&actor, &name, &session, &writes, &mut created).await,
+                Some(_) => service.apply_deletes(&name, &session, &writes, &mut skipped).await,
+                None => service.apply_writes(&actor, &name, &session, &writes, &mut created).await,
             };
             if let Some(undo) = &mut undo {
                 skipped.iter().for_each(|skipped| undo.skip(skipped.index));
             }
             if undo.is_some() {
-                services.fill_czxids(&actor, &name, &mut created).await;
+                service.fill_czxids(&actor, &name, &mut created).await;
             }
             let raised = if result.is_ok() {
                 raise_versions(&session, &writes, undo.as_mut()).await
@@ -275,7 +276,7 @@ impl ZnodeService {
                 _ => None,
             };
             if let Some(update) = update {
-                services
+                service
                     .update_undo(&actor, number, update)
                     .await
                     .ok_or_warn("could not record how far a change got");
@@ -295,17 +296,17 @@ impl ZnodeService {
             {
                 let final_undo = undo_json(writes.len());
                 no_undo = no_undo.or(final_undo.is_none().then_some(NoUndo::Unreadable));
-                recorded = services
+                recorded = service
                     .update_undo(&actor, number, UndoUpdate::Final(path.clone(), final_undo))
                     .await;
             }
             if let Some(undone) = undoes {
                 recorded = recorded
-                    .and(services.update_undo(&actor, undone, UndoUpdate::UndoneBy(number)).await);
+                    .and(service.update_undo(&actor, undone, UndoUpdate::UndoneBy(number)).await);
             }
             let mut budget = MAX_COUNTER_STEPS;
             let counters_behind =
-                services.advance_counters(&name, &session, &counters, &mut budget).await;
+                service.advance_counters(&name, &session, &counters, &mut budget).await;
             let cleared =
                 clears.map(|planned| clear::without_skipped(planned, &path, &writes, &skipped));
             // The change is done, and is audited as such, even if its undo is yet to be stored.
@@ -318,7 +319,7 @@ impl ZnodeService {
                 counters_behind,
             }))
         };
-        self.audit().run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await?
+        self.audit.run_and_record(cx, number, task, |_, now| AuditOutcome::done(now)).await?
     }
 
     async fn update_undo(
@@ -327,7 +328,7 @@ impl ZnodeService {
         number: i64,
         update: UndoUpdate,
     ) -> Result<()> {
-        self.audit()
+        self.audit
             .record_afterwards(cx, number, move |store| update.clone().save(store, number))
             .await
     }

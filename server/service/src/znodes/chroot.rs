@@ -42,7 +42,7 @@ pub(crate) struct SharedTree {
 impl ZnodeService {
     pub(crate) async fn open_shared_tree(&self, host: &EnsembleName) -> Result<SharedTree> {
         let session = async {
-            let session = self.privileged_session(host, None).await?;
+            let session = self.sessions.privileged_session(host, None).await?;
             session.sync().await?;
             Ok(session)
         };
@@ -70,7 +70,10 @@ impl ZnodeService {
     }
 
     async fn tenant_session(&self, name: &EnsembleName) -> Result<Session, ZnodeAccessError> {
-        Ok(self.session_for(&global_rights(&[Role::Viewer]), name, &ZnodePath::root()).await?)
+        Ok(self
+            .sessions
+            .session_for(&global_rights(&[Role::Viewer]), name, &ZnodePath::root())
+            .await?)
     }
 }
 

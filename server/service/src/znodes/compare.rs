@@ -55,7 +55,7 @@ impl ZnodeService {
         let (path, target_name, target_path) = parse_query(name, query)?;
         for (name, path) in [(name, &path), (&target_name, &target_path)] {
             cx.authorize_at(Verb::ZnodeRead, name, path)?;
-            self.status_of(name)?;
+            self.lookup.status_of(name)?;
         }
         let can_copy = cx.rights().may_at(Verb::ZnodeWrite, &target_name, &target_path);
         let policy = if can_copy { self.import_decision(cx, &target_name).await? } else { None };
@@ -108,8 +108,8 @@ impl ZnodeService {
         selected.sort_by(|a, b| cmp_walk_order(a, b));
         selected.dedup();
         // An export of the target must not reveal a hash that an export of the source hides.
-        let [mut hidden_users, hidden_in_target] =
-            [name, &target_name].map(|name| self.users_of_wider_credentials(&cx.rights(), name));
+        let [mut hidden_users, hidden_in_target] = [name, &target_name]
+            .map(|name| self.sessions.users_of_wider_credentials(&cx.rights(), name));
         hidden_users.retain(|user| !hidden_in_target.contains(user));
         let mut records = Vec::new();
         let mut bytes = 0;

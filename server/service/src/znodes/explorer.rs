@@ -49,7 +49,7 @@ impl ZnodeService {
         options: &ExplorerOptions,
     ) -> Result<ExplorerPage> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let requested = parse_path(&query.path)?;
         let path = first_readable(cx, name, &requested).unwrap_or(requested);
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
@@ -82,7 +82,7 @@ impl ZnodeService {
         is_exact: bool,
     ) -> Result<Vec<ChildrenPage>> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let readable = cx.rights().paths(Verb::ZnodeRead, name);
         let mut pages = Vec::new();
         // One at a time, so that a request holds only one list of names.
@@ -108,7 +108,7 @@ impl ZnodeService {
         path: &str,
     ) -> Result<Vec<ZnodeAction>> {
         cx.authorize(Verb::ZnodeRead, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         Ok(self.allowed_znode_actions(cx, name, &parse_path(path)?))
     }
 
@@ -120,7 +120,7 @@ impl ZnodeService {
         query: &ZnodeQuery,
         options: &ExplorerOptions,
     ) -> Result<ExplorerPage, ZnodeAccessError> {
-        let session = self.session(cx, name, path).await?;
+        let session = self.sessions.session(cx, name, path).await?;
         let stat = session.stat(path).await?;
         let mut page = None;
         if options.revision != revision(&stat) {
@@ -191,7 +191,7 @@ impl ZnodeService {
         let (bookmarks, changes, ephemeral_owner, queue) = tokio::join!(
             self.bookmarks(cx, name),
             self.try_list_znode_changes(cx, name, &page.path),
-            self.ensembles().find_ephemeral_owner(cx, name, &page.stat, is_refresh),
+            self.clients.find_ephemeral_owner(cx, name, &page.stat, is_refresh),
             self.queue(cx, name, &page, children, is_refresh)
         );
         ZnodePage { actions, changes, ephemeral_owner, queue, bookmarks, ..page }
@@ -206,7 +206,7 @@ impl ZnodeService {
         query: &ZnodeQuery,
         options: &ExplorerOptions,
     ) -> Result<ExplorerPage, ZnodeAccessError> {
-        let session = self.session(cx, name, path).await?;
+        let session = self.sessions.session(cx, name, path).await?;
         let readable = cx.rights().paths(Verb::ZnodeRead, name);
         let mut ancestry = path.ancestry();
         ancestry.truncate(DEEP_PATH_LEVELS);
@@ -252,7 +252,7 @@ impl ZnodeService {
         window: &WindowQuery,
         is_exact: bool,
     ) -> Result<ChildrenPage, ZnodeAccessError> {
-        let session = self.session(cx, name, path).await?;
+        let session = self.sessions.session(cx, name, path).await?;
         let stat = match session.stat(path).await {
             Err(ReadError::NoNode) => {
                 return Ok(ChildrenPage { is_listed: true, ..levels::unlisted_level(path, 0) });
@@ -278,11 +278,8 @@ impl ZnodeService {
         if stat.num_children == 0 {
             return Ok(Some(Arc::default()));
         }
-        let recent = if is_exact {
-            None
-        } else {
-            self.znodes.caches.names.recent_stat(name, session, path, stat).await
-        };
+        let recent =
+            if is_exact { None } else { self.names.recent_stat(name, session, path, stat).await };
         match levels::list(
             self,
             name,

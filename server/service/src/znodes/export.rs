@@ -20,10 +20,7 @@ use super::{
     batch::{Batch, ExportLines, Record, read_batch},
     is_digest_hidden, parse_cursor, parse_path,
 };
-use crate::{
-    Services,
-    sessions::{BACKUP_ROLES, global_rights},
-};
+use crate::sessions::{BACKUP_ROLES, global_rights};
 
 /// The number of attempts per batch, and the delay between them.
 const MAX_ATTEMPTS: u8 = 5;
@@ -63,7 +60,7 @@ impl ZnodeService {
     ) -> Result<Export> {
         let root = parse_path(from)?;
         cx.authorize_at(Verb::ZnodeRead, name, &root)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let last = if after.is_empty() { None } else { Some(parse_cursor(after)?) };
         // A mistyped path must not look like an empty tree.
         self.require_session(cx, name, &root)
@@ -121,11 +118,11 @@ impl Export {
     /// them.
     pub async fn next(
         &mut self,
-        services: &Services,
+        service: &ZnodeService,
         cx: &RequestContext,
     ) -> Result<Option<Vec<Record>>> {
         cx.authorize_at(Verb::ZnodeRead, &self.name, &self.root)?;
-        let Some(batch) = self.next_batch(services, &cx.rights()).await? else { return Ok(None) };
+        let Some(batch) = self.next_batch(service, &cx.rights()).await? else { return Ok(None) };
         match batch.denied.into_iter().next() {
             Some(path) => Err(ZnodeAccessError::Denied(path).into_error(&self.name, &self.root)),
             None => Ok(Some(batch.records)),
@@ -135,10 +132,10 @@ impl Export {
     /// Like [`Self::next`], but returns one or more lines of the export's file.
     pub async fn next_lines(
         &mut self,
-        services: &Services,
+        service: &ZnodeService,
         cx: &RequestContext,
     ) -> Result<Option<String>> {
-        while let Some(records) = self.next(services, cx).await? {
+        while let Some(records) = self.next(service, cx).await? {
             let text: String =
                 records.into_iter().filter_map(|record| self.lines.push(record)).collect();
             if !text.is_empty() {
@@ -150,22 +147,25 @@ impl Export {
 
     /// Returns the next batch of a backup, using all available credentials. A tenant's editors can
     /// read its backups, so those use only theirs.
-    pub(crate) async fn next_backup_batch(&mut self, services: &Services) -> Result<Option<Batch>> {
+    pub(crate) async fn next_backup_batch(
+        &mut self,
+        service: &ZnodeService,
+    ) -> Result<Option<Batch>> {
         let roles = if self.name.is_tenant() { &[Role::Editor] } else { BACKUP_ROLES };
-        self.next_batch(services, &global_rights(roles)).await
+        self.next_batch(service, &global_rights(roles)).await
     }
 
     /// Reads the quotas for a backup. A tenant has only its own, which is no part of its data.
-    pub(crate) async fn read_quotas(&self, services: &Services) -> Result<Quotas> {
+    pub(crate) async fn read_quotas(&self, service: &ZnodeService) -> Result<Quotas> {
         if self.name.is_tenant() {
             return Ok(Quotas::default());
         }
-        self.read_with_retry(|| self.walk_quotas(services)).await
+        self.read_with_retry(|| self.walk_quotas(service)).await
     }
 
-    async fn walk_quotas(&self, services: &Services) -> Result<Quotas, ZnodeAccessError> {
-        let session = services
-            .znodes()
+    async fn walk_quotas(&self, service: &ZnodeService) -> Result<Quotas, ZnodeAccessError> {
+        let session = service
+            .sessions
             .session_for(&global_rights(BACKUP_ROLES), &self.name, &self.root)
             .await?;
         let mut walk = Walk::new(&quota::storage_path(&self.root));
@@ -193,13 +193,17 @@ impl Export {
         Ok(quotas)
     }
 
-    async fn next_batch(&mut self, services: &Services, rights: &Rights) -> Result<Option<Batch>> {
+    async fn next_batch(
+        &mut self,
+        service: &ZnodeService,
+        rights: &Rights,
+    ) -> Result<Option<Batch>> {
         if self.has_ended {
             return Ok(None);
         }
         let mut walk = self.walk.take();
         let (batch, walk) =
-            self.read_with_retry(|| self.read(services, rights, walk.take())).await?;
+            self.read_with_retry(|| self.read(service, rights, walk.take())).await?;
         self.walk = (!batch.is_truncated).then_some(walk);
         self.has_ended = batch.next.is_none();
         self.last.clone_from(&batch.next);
@@ -223,20 +227,20 @@ impl Export {
     /// has failed is read again.
     async fn read(
         &self,
-        services: &Services,
+        service: &ZnodeService,
         rights: &Rights,
         walk: Option<Walk>,
     ) -> Result<(Batch, Walk), ZnodeAccessError> {
         let session = match &self.member {
             Some(session) => session.clone(),
-            None => services.znodes().session_for(rights, &self.name, &self.root).await?,
+            None => service.sessions.session_for(rights, &self.name, &self.root).await?,
         };
         let mut walk = match walk {
             Some(walk) => walk,
             None => Walk::resume(&session, &self.root, self.last.as_ref()).await?,
         };
         let may_write = rights.may_at(Verb::ZnodeWrite, &self.name, &self.root);
-        let shared_users = services.znodes().users_of_wider_credentials(rights, &self.name);
+        let shared_users = service.sessions.users_of_wider_credentials(rights, &self.name);
         let is_hidden = |entry: &Acl| is_digest_hidden(entry, may_write, &shared_users);
         let batch = read_batch(&session, &mut walk, &is_hidden).await?;
         Ok((batch, walk))

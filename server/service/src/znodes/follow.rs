@@ -39,7 +39,7 @@ impl ZnodeService {
         let requested = parse_path(&query.path)?;
         let path = first_readable(cx, name, &requested).unwrap_or(requested);
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         Ok(ZnodeSubscription { path, query, watches: None })
     }
 
@@ -53,7 +53,7 @@ impl ZnodeService {
         let ZnodeSubscription { path, query, watches } = subscription;
         let readable_roots = cx.rights().paths(Verb::ZnodeRead, name);
         let read = async {
-            let session = self.session(cx, name, path).await?;
+            let session = self.sessions.session(cx, name, path).await?;
             let current = match session.stat(path).await {
                 Err(ReadError::NoNode) => ZnodeState::Gone,
                 stat => ZnodeState::Exists(stat?),

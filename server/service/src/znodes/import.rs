@@ -81,7 +81,7 @@ impl ZnodeService {
     /// Returns the import page. Requires permission to write znodes.
     pub fn open_import(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ImportPage> {
         cx.authorize(Verb::ZnodeWrite, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         Ok(ImportPage {
             ensemble: name.clone(),
             max_bytes: MAX_IMPORT_FILE_BYTES as u64,
@@ -96,13 +96,13 @@ impl ZnodeService {
         name: &EnsembleName,
     ) -> Result<Option<PolicyDecision>> {
         cx.authorize(Verb::ZnodeWrite, name)?;
-        self.requests().znode_decision(name, &[Verb::ZnodeWrite]).await
+        self.admission.znode_decision(name, &[Verb::ZnodeWrite]).await
     }
 
     /// Returns whether the ensemble has no znodes created by clients.
     pub(crate) async fn is_empty(&self, cx: &RequestContext, name: &EnsembleName) -> Result<bool> {
         let root = ZnodePath::root();
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let session = self.require_session(cx, name, &root).await?;
         // The start of a long list is enough, because only a few names are internal.
         let names = session
@@ -138,7 +138,7 @@ impl ZnodeService {
         options: ImportOptions<'_>,
     ) -> Result<Submitted<ImportSummary>> {
         let ImportOptions { replace, reason, dry_run } = options;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let Some(first) = records.first().map(|record| record.path.clone()) else {
             return Ok(Submitted::Started(ImportSummary::default()));
         };
@@ -301,7 +301,7 @@ impl ZnodeService {
         let Some(first) = counters.first().map(|counter| counter.parent.clone()) else {
             return Ok(Submitted::Started(Vec::new()));
         };
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let session = self.require_session(cx, name, &first).await?;
         let missing = session
             .missing_steps(&counters)

@@ -15,7 +15,7 @@ use menagerie_zookeeper::{
     znodes::{MAX_CHILD_LIST_BYTES, ReadError, StatResult},
 };
 
-use crate::Services;
+use super::ZnodeService;
 
 const PAGE_SIZE: usize = CHILDREN_PAGE_SIZE as usize;
 /// The maximum number of children to list. ZooKeeper sends the entire list in one response, at
@@ -33,7 +33,7 @@ const MAX_SHOWN_PATH_BYTES: usize = 7 << 20;
 /// `stats` are the freshly read stats of `ancestry`. `readable_roots` are the subtrees that the
 /// user may read.
 pub(crate) async fn read(
-    services: &Services,
+    service: &ZnodeService,
     name: &EnsembleName,
     session: &Session,
     ancestry: &[ZnodePath],
@@ -50,7 +50,7 @@ pub(crate) async fn read(
                 Level::Complete(traversal_level(path, readable_roots))
             }
             StatResult::Denied | StatResult::NotFound => Level::Complete(unlisted_level(path, 0)),
-            StatResult::Stat(stat) => match list(services, name, session, path, stat, free_bytes)
+            StatResult::Stat(stat) => match list(service, name, session, path, stat, free_bytes)
                 .await?
             {
                 None => Level::Complete(unlisted_level(path, stat.num_children.unsigned_abs())),
@@ -94,7 +94,7 @@ enum Level<'a> {
 
 /// Returns `None` if the list is too long, or an ACL hides it.
 pub(super) async fn list(
-    services: &Services,
+    service: &ZnodeService,
     name: &EnsembleName,
     session: &Session,
     path: &ZnodePath,
@@ -104,13 +104,7 @@ pub(super) async fn list(
     if stat.num_children > MAX_LISTED_CHILDREN {
         return Ok(None);
     }
-    match services
-        .znodes
-        .caches
-        .names
-        .get(name, session, path, stat, free_bytes.min(MAX_CHILD_LIST_BYTES))
-        .await
-    {
+    match service.names.get(name, session, path, stat, free_bytes.min(MAX_CHILD_LIST_BYTES)).await {
         Err(ReadError::NoAuth) => Ok(None),
         listed => listed,
     }

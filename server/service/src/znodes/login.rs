@@ -8,7 +8,7 @@ use menagerie_model::{
 use menagerie_zookeeper::identity::digest_id;
 use secrecy::{ExposeSecret, SecretString};
 
-use crate::operations::invalid;
+use crate::input::invalid;
 
 /// A digest entry as a form takes it. It is kept apart from the form, so that the password can't
 /// return to a page.

@@ -85,8 +85,11 @@ impl Mark {
 
 impl ZnodeService {
     pub(crate) async fn open_tree(&self, name: &EnsembleName) -> Result<Tree> {
-        let session =
-            self.privileged_session(name, None).await.map_err(|error| to_error(name, error))?;
+        let session = self
+            .sessions
+            .privileged_session(name, None)
+            .await
+            .map_err(|error| to_error(name, error))?;
         Ok(Tree { name: name.clone(), session })
     }
 

@@ -37,6 +37,7 @@ impl ZnodeService {
     ) -> Option<Queue> {
         parse_entry(children?.iter().next()?)?;
         let session = self
+            .sessions
             .session(cx, name, &page.path)
             .await
             .ok_or_debug("could not open a session to read a queue")?;
@@ -60,7 +61,7 @@ impl ZnodeService {
                 is_unseen: false,
             });
         }
-        self.ensembles().resolve_queue_clients(cx, name, &mut entries, is_refresh).await;
+        self.clients.resolve_queue_clients(cx, name, &mut entries, is_refresh).await;
         Some(Queue { kind, entries, total: names.len() as u64 })
     }
 }

@@ -13,7 +13,7 @@ use menagerie_model::{
 use menagerie_view::znodes::reason::ReasonPrompt;
 
 use super::ZnodeService;
-use crate::operations::validate_reason;
+use crate::input::validate_reason;
 
 /// An older reason is probably that of another task.
 const REMEMBERED_MS: i64 = HOUR;
@@ -67,7 +67,7 @@ impl ZnodeService {
 
     async fn is_reason_optional(&self, name: &EnsembleName) -> bool {
         let policies = self
-            .self_service()
+            .policies
             .covering_policies(name)
             .await
             .ok_or_debug("could not read the policies for a reason");

@@ -31,21 +31,18 @@ use secrecy::SecretString;
 use serde_json::json;
 
 use super::{
-    Record, ZnodeAccessError,
+    Record, ZnodeAccessError, ZnodeService,
     change::{ChangeRecord, quota_writes},
     join_limited, versions,
 };
-use crate::{
-    Services,
-    sessions::{BACKUP_ROLES, Login, global_rights},
-};
+use crate::sessions::{BACKUP_ROLES, Login, global_rights};
 
 const RESTORE_USER: &str = "menagerie-restore";
 /// The maximum total number of steps by which a restore advances sequence counters.
 const MAX_RESTORE_STEPS: u32 = 10 * MAX_COUNTER_STEPS;
 
 pub struct RestoreTarget<'a> {
-    services: &'a Services,
+    service: &'a ZnodeService,
     cx: &'a RequestContext,
     name: &'a EnsembleName,
     reason: &'a str,
@@ -59,13 +56,13 @@ pub struct RestoreTarget<'a> {
 impl<'a> RestoreTarget<'a> {
     /// Connects with the credentials used for backups.
     pub async fn open(
-        services: &'a Services,
+        service: &'a ZnodeService,
         cx: &'a RequestContext,
         name: &'a EnsembleName,
         reason: &'a str,
     ) -> Result<Self> {
         let mut target = Self {
-            services,
+            service,
             cx,
             name,
             reason,
@@ -107,8 +104,7 @@ impl<'a> RestoreTarget<'a> {
 
     /// Fails if the record exceeds the ensemble's `jute.maxbuffer`.
     pub async fn check_size(&self, record: Record) -> Result<()> {
-        self.services
-            .znodes()
+        self.service
             .check_sizes(self.name, &self.session().await?, &[to_create_write(record)])
             .await
             .map_err(|error| self.map_error(error))
@@ -169,8 +165,7 @@ impl<'a> RestoreTarget<'a> {
         let granted = self.steps_left.min(MAX_COUNTER_STEPS);
         let mut left = granted;
         let behind = self
-            .services
-            .znodes()
+            .service
             .advance_counters(self.name, &self.session().await?, &[counter], &mut left)
             .await;
         self.steps_left -= granted - left;
@@ -282,19 +277,15 @@ impl<'a> RestoreTarget<'a> {
             needs_undo: false,
             clears: None,
         };
-        self.services
-            .znodes()
-            .write_audited(self.cx, self.name, session, writes, audit)
-            .await
-            .map(drop)
+        self.service.write_audited(self.cx, self.name, session, writes, audit).await.map(drop)
     }
 
     /// Returns the session, checking the admin permission on every call.
     async fn session(&self) -> Result<Session> {
         self.cx.authorize(Verb::Admin, self.name)?;
-        self.services.status_of(self.name)?;
-        self.services
-            .znodes()
+        self.service.lookup.status_of(self.name)?;
+        self.service
+            .sessions
             .session_with_login(
                 &global_rights(BACKUP_ROLES),
                 self.name,

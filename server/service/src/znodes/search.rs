@@ -38,7 +38,7 @@ impl ZnodeService {
         query: &FindQuery,
     ) -> Result<FindPage> {
         let page = self.find_znodes(cx, name, query).await?;
-        let total = match self.session(cx, name, &page.path).await {
+        let total = match self.sessions.session(cx, name, &page.path).await {
             Ok(session) if query.after.is_empty() => session.count(&page.path).await,
             _ => None,
         };
@@ -55,14 +55,14 @@ impl ZnodeService {
         cx.authorize(Verb::ZnodeRead, name)?;
         let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let after = if query.after.is_empty() {
             None
         } else {
             Some(parse_cursor(&query.after)?).filter(|after| path.contains(after))
         };
         let read = async {
-            let session = self.session(cx, name, &path).await?;
+            let session = self.sessions.session(cx, name, &path).await?;
             let mut page = FindPage {
                 ensemble: name.clone(),
                 path: path.clone(),

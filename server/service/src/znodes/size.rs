@@ -55,7 +55,10 @@ impl ZnodeService {
             if limit.accepts(bytes).is_none() && limit.accepts(probe_bytes).is_none() {
                 let sessions = Sessions::default();
                 limit
-                    .try_size(&self.spare_session(&sessions, name, session).await?, probe_bytes)
+                    .try_size(
+                        &self.sessions.spare_session(&sessions, name, session).await?,
+                        probe_bytes,
+                    )
                     .await?;
             }
         }

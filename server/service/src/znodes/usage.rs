@@ -36,10 +36,10 @@ impl ZnodeService {
         let requested = parse_path(path)?;
         let path = first_readable(cx, name, &requested).unwrap_or(requested);
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let session = self.require_session(cx, name, &path).await?;
         let (current, detail) = self.measure(&session, name, &path).await?;
-        self.ensembles().suspect(name, &current);
+        self.clients.suspect(name, &current);
         let earlier = timeout(
             DATABASE_TIMEOUT,
             self.store.earlier_usage(name, &usage_key(&session, &path), current.at),
@@ -48,7 +48,7 @@ impl ZnodeService {
         let earlier = earlier
             .ok()
             .and_then(|read| read.ok()?)
-            .filter(|earlier| earlier.at >= self.ensembles().lifetime_start(name));
+            .filter(|earlier| earlier.at >= self.lookup.lifetime_start(name));
         let can_go_up =
             path.parent().is_some_and(|parent| cx.rights().may_at(Verb::ZnodeRead, name, &parent));
         Ok(UsagePage { ensemble: name.clone(), now: current, detail, earlier, can_go_up })
@@ -69,6 +69,7 @@ impl ZnodeService {
     async fn measure_daily_as(&self, roles: &[Role], name: &EnsembleName) -> Result<()> {
         let mut path = ZnodePath::root();
         let session = self
+            .sessions
             .session_for(&global_rights(roles), name, &path)
             .await
             .map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?;
@@ -81,7 +82,7 @@ impl ZnodeService {
                 Some(usage) => usage,
                 None => self.measure(&session, name, &path).await?.0,
             };
-            self.ensembles().suspect(name, &usage);
+            self.clients.suspect(name, &usage);
             let Some(largest) = usage.branches.into_iter().find(|branch| branch.children > 0)
             else {
                 break;

@@ -167,7 +167,7 @@ pub(crate) async fn request_role(
 ) -> Response {
     let requested = async {
         services.access().check_form_scope(&cx, &form.role.scope)?;
-        services.access().request_role(&cx, &form.role, &form.reason).await
+        services.requests().request_role(&cx, &form.role, &form.reason).await
     };
     match requested.await {
         Ok(id) => redirect(Ok(()), &cx, &routes::request(&id)),

@@ -80,7 +80,7 @@ pub(crate) async fn delete_earlier(
         )
         .await;
     // Without backups, a deleted ensemble has no page.
-    let page = if result.is_ok() && services.status_of(&name).is_err() {
+    let page = if result.is_ok() && services.lookup().status_of(&name).is_err() {
         routes::objects()
     } else {
         routes::backups(&name)

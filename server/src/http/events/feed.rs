@@ -55,7 +55,7 @@ pub(super) trait Feed: Send + 'static {
 /// The stream wakes when statuses, operations or permissions change. It ends when the user is no
 /// longer authenticated.
 pub(super) fn stream<F: Feed>(services: Services, cx: RequestContext, mut feed: F) -> Response {
-    let permit = match services.acquire_stream_permit(&cx) {
+    let permit = match services.streams.acquire_permit(&cx) {
         Ok(permit) => permit,
         Err(error) => return problem::problem(&problem::log(error, &cx.request_id)),
     };

@@ -41,7 +41,7 @@ impl Feed for OperationFeed {
     fn reset(&mut self) {}
 
     async fn next_update(&mut self) -> Option<LiveUpdate<OperationPage>> {
-        let page = match self.services.operations().get_operation_in_frame(&self.cx, &self.id).await
+        let page = match self.services.ensembles().get_operation_in_frame(&self.cx, &self.id).await
         {
             Ok(page) => page,
             Err(error) if error.kind.status() == 404 => {

@@ -60,7 +60,7 @@ impl Feed for ZnodeFeed {
         let result = self
             .cx
             .authorize_at(Verb::ZnodeRead, &self.name, &self.subscription.path)
-            .and_then(|()| self.services.status_of(&self.name));
+            .and_then(|()| self.services.lookup().status_of(&self.name));
         let Ok(status) = result else { return self.sent.take().map(|_| LiveUpdate::Gone) };
         if self.polled_at.is_none_or(|polled_at| polled_at.elapsed() >= POLL_INTERVAL) {
             // Keep the last known state while no member responds.

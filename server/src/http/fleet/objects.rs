@@ -24,7 +24,7 @@ pub(crate) async fn object(
     let Ok(action) = action.parse::<ObjectAction>() else { return problem(&AppError::NoPage) };
     let submitted = async {
         services
-            .fleet()
+            .objects()
             .change_object(
                 &submit_context(&cx, &submit)?,
                 &name,

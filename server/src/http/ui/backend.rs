@@ -297,7 +297,7 @@ impl Backend for UserBackend {
     }
 
     async fn get_backups(&self, name: EnsembleName) -> Result<BackupsPage, AppError> {
-        self.map_error(self.services.backups().get_backups_page(&self.cx, &name).await)
+        self.map_error(self.services.ensembles().get_backups_page(&self.cx, &name).await)
     }
 
     async fn compare_znodes(
@@ -375,7 +375,7 @@ impl Backend for UserBackend {
         query: AlertQuery,
         time: TimeQuery,
     ) -> Result<AlertsPage, AppError> {
-        self.map_error(self.services.alerts().get_alerts_page(&self.cx, &query, time).await)
+        self.map_error(self.services.fleet().get_alerts_page(&self.cx, &query, time).await)
     }
 
     async fn get_alert_rules(&self, scope: String) -> Result<RulesPage, AppError> {
@@ -387,11 +387,11 @@ impl Backend for UserBackend {
     }
 
     async fn get_teams(&self, query: TeamsQuery) -> Result<TeamsPage, AppError> {
-        self.map_error(self.services.self_service().get_teams(&self.cx, &query).await)
+        self.map_error(self.services.teams().get_teams(&self.cx, &query).await)
     }
 
     async fn get_team(&self, query: TeamQuery) -> Result<Option<TeamPage>, AppError> {
-        self.map_error(self.services.self_service().get_team(&self.cx, &query).await)
+        self.map_error(self.services.teams().get_team(&self.cx, &query).await)
     }
 
     async fn get_move(&self, name: EnsembleName, form: MoveForm) -> Result<MovePage, AppError> {
@@ -437,12 +437,12 @@ impl Backend for UserBackend {
     }
 
     async fn list_objects(&self) -> Result<ObjectsPage, AppError> {
-        Ok(self.services.fleet().get_objects_page(&self.cx).await)
+        Ok(self.services.objects().get_objects_page(&self.cx).await)
     }
     async fn plan_object(&self, query: ObjectQuery) -> Result<ObjectPlan, AppError> {
         let action = query.action.parse::<ObjectAction>().map_err(|_| AppError::NoPage)?;
         let name = EnsembleName::new(query.cluster, query.namespace, query.name);
-        self.map_error(self.services.fleet().review_object(&self.cx, &name, action).await)
+        self.map_error(self.services.objects().review_object(&self.cx, &name, action).await)
     }
     async fn plan_delete(&self, name: EnsembleName, volumes: bool) -> Result<Plan, AppError> {
         self.map_error(
@@ -585,7 +585,7 @@ impl Backend for UserBackend {
         self.map_error(self.services.operations().list_operations(&self.cx, &query).await)
     }
     async fn get_operation(&self, id: OperationId) -> Result<OperationPage, AppError> {
-        self.map_error(self.services.operations().get_operation_in_frame(&self.cx, &id).await)
+        self.map_error(self.services.ensembles().get_operation_in_frame(&self.cx, &id).await)
     }
     async fn list_users(&self, query: UsersQuery) -> Result<UsersPage, AppError> {
         let page =

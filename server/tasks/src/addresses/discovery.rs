@@ -181,7 +181,7 @@ impl Discovery {
 
     fn publish(&self, allowed: &AllowList) {
         self.services.state.observe(self.to_observed(allowed), None, self.services.clock.now());
-        self.services.znodes().cut_stale_connections(&self.stored.address.name);
+        self.services.sessions().cut_stale_connections(&self.stored.address.name);
     }
 
     fn to_observed(&self, allowed: &AllowList) -> ObservedEnsemble {
@@ -249,7 +249,7 @@ impl Discovery {
     async fn config_at(&self, endpoint: &Endpoint) -> Option<String> {
         let text = self.visit(endpoint).await?.config?;
         let is_foreign = !text.is_empty()
-            && self.services.znodes().is_standalone(&self.stored.address, endpoint).await;
+            && self.services.sessions().is_standalone(&self.stored.address, endpoint).await;
         Some(if is_foreign { String::new() } else { text })
     }
 
@@ -285,7 +285,7 @@ impl Discovery {
         candidates: &[Endpoint],
     ) -> Option<HashMap<String, bool>> {
         let address = &self.stored.address;
-        self.services.znodes().check_quorum((address, known), (address, candidates)).await
+        self.services.sessions().check_quorum((address, known), (address, candidates)).await
     }
 
     /// Finds out which server is at each entry point that the configuration doesn't explain, and at
@@ -402,7 +402,7 @@ impl Discovery {
     }
 
     async fn visit(&self, endpoint: &Endpoint) -> Option<Visit> {
-        self.services.znodes().visit(&self.stored.address, endpoint).await
+        self.services.sessions().visit(&self.stored.address, endpoint).await
     }
 
     fn survey<'a>(&'a self, allowed: &'a AllowList) -> Survey<'a> {

@@ -40,7 +40,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
         }
         tracker.update(&scope, evaluations, now);
     }
-    for status in statuses.iter().filter(|status| services.watches(&status.name.cluster)) {
+    for status in statuses.iter().filter(|status| services.lookup().watches(&status.name.cluster)) {
         let scope = Scope::Ensemble(status.name.clone());
         let observed = services.state.observed(&status.name);
         let has_cluster_alert = with_cluster_alert.contains(&status.name.cluster);
@@ -63,7 +63,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
     }
     // Nothing else would ever resolve the alerts of a cluster that was removed in the console.
     let is_removed =
-        |scope: &Scope| scope.parts()[0].is_some_and(|cluster| !services.watches(cluster));
+        |scope: &Scope| scope.parts()[0].is_some_and(|cluster| !services.lookup().watches(cluster));
     for scope in tracker.subjects().into_iter().filter(is_removed) {
         tracker.update(
             &scope,
@@ -75,7 +75,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
     let is_gone = |scope: &Scope| {
         matches!(
             scope,
-            Scope::Ensemble(name) if services.would_list(name) && services.status_of(name).is_err()
+            Scope::Ensemble(name) if services.lookup().would_list(name) && services.lookup().status_of(name).is_err()
         )
     };
     for scope in tracker.subjects().into_iter().filter(is_gone) {

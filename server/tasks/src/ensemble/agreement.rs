@@ -192,7 +192,7 @@ fn due_cause(
 
 async fn compare(services: Services, status: Arc<EnsembleStatus>) -> Attempt {
     let began_at = Instant::now();
-    let result = services.ensembles().compare_members(&status.name).await;
+    let result = services.member_checks().compare_members(&status.name).await;
     if let Err(error) = &result {
         debug!(ensemble = %status.name, "{}", error.chain());
     }

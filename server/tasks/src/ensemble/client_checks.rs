@@ -32,11 +32,11 @@ impl Check for Survey {
     const MAX_CONCURRENT_RUNS: usize = 4;
 
     fn update(&mut self, services: &Services, status: &EnsembleStatus) -> bool {
-        services.ensembles().update_survey(self, status)
+        services.clients().update_survey(self, status)
     }
 
     async fn run(&mut self, services: &Services, status: &EnsembleStatus) {
-        services.ensembles().run_survey(self, status).await;
+        services.clients().run_survey(self, status).await;
     }
 }
 
@@ -45,11 +45,11 @@ impl Check for Canary {
     const MAX_CONCURRENT_RUNS: usize = 32;
 
     fn update(&mut self, services: &Services, status: &EnsembleStatus) -> bool {
-        services.ensembles().is_canary_due(self, status)
+        services.member_checks().is_canary_due(self, status)
     }
 
     async fn run(&mut self, services: &Services, status: &EnsembleStatus) {
-        services.ensembles().run_canary(self, status).await;
+        services.member_checks().run_canary(self, status).await;
     }
 }
 

@@ -86,7 +86,7 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
 /// A server that has no committed configuration counts as a response. The quorum is then a simple
 /// count of members.
 pub(crate) async fn refresh(services: &Services, name: &EnsembleName) -> bool {
-    let hosts = services.znodes().hosts_of(name).await;
+    let hosts = services.sessions().hosts_of(name).await;
     let response = read_committed(&hosts).await;
     let now = services.clock.now();
     if let Some(Some(config)) = &response {

@@ -45,7 +45,7 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             .map(|observed| observed.name.clone())
             .collect();
         for name in due {
-            let hosts = services.znodes().hosts_of(&name).await;
+            let hosts = services.sessions().hosts_of(&name).await;
             let result = match login::is_super_password(&hosts, DEFAULT_PASSWORD).await {
                 Some(true) => Some(true),
                 by_digest => by_digest.max(

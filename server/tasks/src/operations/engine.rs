@@ -29,7 +29,7 @@ use crate::ensemble::committed_config;
 
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let engine = Engine {
-        config: services.config.clone(),
+        config: services.config.as_ref().clone(),
         clock: services.clock,
         store: services.store.clone(),
         clusters: services.clusters.clone(),
@@ -46,11 +46,11 @@ struct EngineServices(Services);
 #[async_trait]
 impl menagerie_engine::services::Services for EngineServices {
     async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
-        self.0.znodes().hosts_of(name).await
+        self.0.sessions().hosts_of(name).await
     }
 
     async fn hosts_for_passwords(&self, name: &EnsembleName) -> Hosts {
-        self.0.znodes().hosts_for_passwords(name).await
+        self.0.sessions().hosts_for_passwords(name).await
     }
 
     async fn refresh_committed_config(&self, name: &EnsembleName) {
@@ -126,7 +126,7 @@ impl menagerie_engine::services::Services for EngineServices {
         cluster: &Cluster,
         name: &EnsembleName,
     ) -> Result<LiveLogin, WriteError> {
-        self.0.actions().platform_login(cluster, name).await
+        self.0.sessions().platform_login(cluster, name).await
     }
 
     async fn pods_accepting(
@@ -145,15 +145,15 @@ impl menagerie_engine::services::Services for EngineServices {
         before: &Security,
         security: &Security,
     ) -> Vec<(String, bool)> {
-        self.0.znodes().verify_access(name, member, before, security).await
+        self.0.sessions().verify_access(name, member, before, security).await
     }
 
     async fn compare_members(&self, name: &EnsembleName) -> Result<()> {
-        self.0.ensembles().compare_members(name).await
+        self.0.member_checks().compare_members(name).await
     }
 
     async fn compare_members_briefly(&self, name: &EnsembleName) {
-        self.0.ensembles().compare_members_briefly(name).await;
+        self.0.member_checks().compare_members_briefly(name).await;
     }
 
     async fn back_up_for_operation(&self, name: &EnsembleName) -> Result<Backup> {

@@ -65,7 +65,7 @@ async fn aborted_trial_has_reached_one_member_and_asks_for_its_restart() {
     let server = start_server(240).await;
     let services = &server.app.services;
     let all_wait = async || {
-        services.status_of(&name).is_ok_and(|status| {
+        services.lookup().status_of(&name).is_ok_and(|status| {
             status
                 .members
                 .iter()
@@ -101,6 +101,7 @@ async fn aborted_trial_has_reached_one_member_and_asks_for_its_restart() {
     assert_eq!(files().await, before);
     let asks_for_restart = async || {
         services
+            .lookup()
             .status_of(&name)
             .unwrap()
             .findings

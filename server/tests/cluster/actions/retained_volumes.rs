@@ -167,7 +167,7 @@ async fn takeover_uses_last_size_and_corrects_record() {
     connect().await.set_data(SIZE_RECORD, b"CLUSTER_SIZE=7", None).await.unwrap();
     delete_retaining_volumes(services, &ensemble, &form, 5).await;
 
-    let objects = services.fleet().list_objects(&admin()).await;
+    let objects = services.objects().list_objects(&admin()).await;
     assert_eq!(
         objects
             .retained

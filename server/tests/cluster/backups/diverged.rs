@@ -24,7 +24,7 @@ async fn diverged_member_is_left_out_of_backups_and_a_restore_keeps_every_copy()
         ])
         .await;
     // It would be the first choice of a backup.
-    let status = services.status_of(&name).unwrap();
+    let status = services.lookup().status_of(&name).unwrap();
     let victim =
         status.members.iter().find(|member| Some(member.myid) != status.single_leader()).unwrap();
     wait_until("the log is altered", 30, async || {
@@ -33,7 +33,7 @@ async fn diverged_member_is_left_out_of_backups_and_a_restore_keeps_every_copy()
     .await;
     fixture.ensemble.pods().delete(&victim.pod, &Default::default()).await.unwrap();
     let is_named = async || {
-        let status = services.status_of(&name).unwrap();
+        let status = services.lookup().status_of(&name).unwrap();
         status.quorum.serving == 3
             && status.findings.contains(&Finding::MemberDiverged { myid: victim.myid })
     };
@@ -72,11 +72,11 @@ async fn diverged_member_is_left_out_of_backups_and_a_restore_keeps_every_copy()
         );
     }
     wait_until("a comparison ends the difference", 120, async || {
-        !services.status_of(&name).unwrap().has_data_difference()
+        !services.lookup().status_of(&name).unwrap().has_data_difference()
     })
     .await;
     let read = ["zk.add_auth('digest', 'ann:secret')", "result = zk.get('/marked')[0].decode()"];
-    let ip = services.status_of(&name).unwrap().members[usize::from(victim.myid) - 1]
+    let ip = services.lookup().status_of(&name).unwrap().members[usize::from(victim.myid) - 1]
         .facts
         .as_ref()
         .unwrap()

@@ -24,7 +24,7 @@ impl Fixture {
     ) -> Rehearsal {
         let newest = async || {
             self.services()
-                .backups()
+                .rehearsals()
                 .get_rehearsals(&admin(), &self.name())
                 .await
                 .unwrap()
@@ -158,7 +158,7 @@ async fn scheduled_rehearsal_outlasts_its_replica_and_hides_the_copy() {
     fixture.assert_nothing_is_left(&ended.target).await;
     let schedule = fixture
         .services()
-        .backups()
+        .rehearsals()
         .get_rehearsals(&admin(), &name)
         .await
         .unwrap()

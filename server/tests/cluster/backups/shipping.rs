@@ -94,7 +94,7 @@ async fn writes_before_within_and_after_the_shipped_period_are_each_counted_once
     back_up(&fixture.server, &name).await;
     fixture.run(&write).await;
     fixture.wait_until_shipped(next_second().await).await;
-    services.store.close_log_chain(&services.status_of(&name).unwrap().uid).await.unwrap();
+    services.store.close_log_chain(&services.lookup().status_of(&name).unwrap().uid).await.unwrap();
     fixture.run(&write).await;
     next_second().await;
 
@@ -120,7 +120,9 @@ async fn logs_are_shipped_while_an_administrator_has_turned_them_on() {
     };
     let fixture = Fixture::with_config(|name| form(name, 1), configure).await;
     let (backups, name) = (fixture.services().backups(), fixture.name());
-    let protection = async || backups.get_backups_page(&admin(), &name).await.unwrap().protection();
+    let protection = async || {
+        fixture.services().ensembles().get_backups_page(&admin(), &name).await.unwrap().protection()
+    };
     assert_eq!(protection().await, Protection::Off);
 
     backups.save_backup_mode(&admin(), &name, "continuous", "").await.unwrap();

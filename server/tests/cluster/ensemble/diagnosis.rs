@@ -36,7 +36,7 @@ async fn diagnosis_follows_permissions_and_keeps_its_start_over_a_restart() {
     let database = TestDatabase::new().await;
     let server = TestServer::start(with_history(&database, &ensemble)).await;
     server.sign_in().await;
-    let status = |server: &TestServer| server.app.services.status_of(&name);
+    let status = |server: &TestServer| server.app.services.lookup().status_of(&name);
     let is_named = async || {
         status(&server)
             .is_ok_and(|status| status.fault_of(1) == Some(&ServerFault::JvmOptionsInvalid))

@@ -37,7 +37,7 @@ async fn logs_are_merged_searched_explained_and_masked() {
     server.sign_in().await;
     let operator = api_client(&server, "operator", "*").await;
     let logs = format!("/ensembles/{}/logs", ensemble.name());
-    let status = || server.app.services.status_of(&ensemble.name());
+    let status = || server.app.services.lookup().status_of(&ensemble.name());
     wait_until("both members are serving", 300, async || {
         status().is_ok_and(|status| {
             status

@@ -186,7 +186,7 @@ async fn each_fault_alerts_once_and_resolves() {
         .await;
 
     let cut = async || {
-        let status = services.status_of(&name).unwrap();
+        let status = services.lookup().status_of(&name).unwrap();
         let follower = status
             .members
             .iter()
@@ -212,7 +212,7 @@ async fn each_fault_alerts_once_and_resolves() {
         ));
         scenario.recreate_pod().await;
         let is_reported = || {
-            services.status_of(&name).is_ok_and(|status| {
+            services.lookup().status_of(&name).is_ok_and(|status| {
                 status.findings.iter().any(|finding| finding.kind() == "server_fault")
             })
         };

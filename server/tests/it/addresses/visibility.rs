@@ -48,7 +48,7 @@ pub(super) async fn start_proxy(
 impl Fixture {
     fn is_unreachable_alert_due(&self) -> bool {
         let services = &self.server.app.services;
-        let status = services.status_of(&EnsembleName::by_address("vm", "zk")).unwrap();
+        let status = services.lookup().status_of(&EnsembleName::by_address("vm", "zk")).unwrap();
         let settings =
             Rule::Unreachable.effective_settings(&[], &"*".parse().unwrap(), &Default::default());
         matches!(

@@ -373,7 +373,7 @@ async fn rehearsal_is_refused_under_every_rule_that_one_of_its_operations_meets(
             | PolicyAction::Replace => BackupBlocker::NoBackup,
             _ => BackupBlocker::RehearsalRestricted,
         };
-        let error = services.backups().rehearse(&admin(), &fixture.name, "").await.unwrap_err();
+        let error = services.rehearsals().rehearse(&admin(), &fixture.name, "").await.unwrap_err();
         assert_eq!(error.kind, AppError::BackupBlocked { blocker }, "{action:?}");
     }
 }
@@ -448,7 +448,7 @@ async fn history_names_the_client_of_a_session_that_has_ended() {
     })
     .await;
     let services = &fixture.server.app.services;
-    let uid = services.status_of(&fixture.name).unwrap().uid.clone();
+    let uid = services.lookup().status_of(&fixture.name).unwrap().uid.clone();
     let admin = api_client(&fixture.server, "admin", "*").await;
     let writer = connector().connect(&fixture.members.addresses[0].to_string()).await.unwrap();
     let session = writer.session_id();

@@ -231,7 +231,7 @@ async fn scan_adds_what_an_older_dump_of_the_database_lacks() {
     )
     .await;
     let services = &fixture.server.app.services;
-    let uid = services.status_of(&name).unwrap().uid.clone();
+    let uid = services.lookup().status_of(&name).unwrap().uid.clone();
     let now = services.clock.now().floor_to_second();
     let dumped_at = now.plus_ms(-HOUR);
     let last = place_backup(&store, &name, &uid, dumped_at).last;
@@ -356,7 +356,7 @@ async fn scan_tells_running_and_unseen_ensembles_from_deleted_ones() {
     )
     .await;
     let services = &fixture.server.app.services;
-    let uid = services.status_of(&ensemble.name()).unwrap().uid.clone();
+    let uid = services.lookup().status_of(&ensemble.name()).unwrap().uid.clone();
     let deleted = EnsembleName::new("test", &ensemble.namespace, "deleted");
     for name in [
         &ensemble.name(),

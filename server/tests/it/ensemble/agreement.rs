@@ -101,7 +101,7 @@ async fn busy_members_without_digests_or_admin_server_agree_until_one_value_diff
     fixture.kazoo(victim, &[tree, &format!("zk.create('/value', b'{ORIGINAL}')")]).await;
     let churn = churn(&fixture, fixture.highest(Mode::Leader).await).await;
     for _ in 0..8 {
-        fixture.services().ensembles().compare_members(&name).await.unwrap();
+        fixture.services().member_checks().compare_members(&name).await.unwrap();
         assert_eq!(
             (fixture.differences(), &fixture.status().agreeing),
             (vec![], &vec![1, 2, 3, 4, 5])
@@ -230,7 +230,7 @@ async fn difference_behind_an_acl_needs_digests_and_is_not_discarded_unsaved() {
     // On a busy machine, the routine comparison comes before that write, and its proof would last.
     let fixture = fixture.restart_server().await;
     wait_until("all members serve", 60, async || fixture.status().quorum.serving == 3).await;
-    fixture.services().ensembles().compare_members(&name).await.unwrap();
+    fixture.services().member_checks().compare_members(&name).await.unwrap();
     assert_eq!(
         (fixture.differences(), &fixture.status().agreeing),
         (vec![], &vec![]),
@@ -249,7 +249,7 @@ async fn difference_behind_an_acl_needs_digests_and_is_not_discarded_unsaved() {
     }
 
     fixture.kazoo(leader, &["for n in range(130): zk.set('/', b'x')"]).await;
-    fixture.services().ensembles().compare_members(&name).await.unwrap();
+    fixture.services().member_checks().compare_members(&name).await.unwrap();
     assert_eq!(fixture.differences(), [Finding::MemberDiverged { myid: victim }]);
     let claim = format!("data-{}", pod_name(victim));
     let before = fixture.ensemble.claims().get(&claim).await.unwrap().uid();

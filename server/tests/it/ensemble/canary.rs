@@ -36,7 +36,7 @@ impl Fixture {
     }
 
     fn status(&self) -> EnsembleStatus {
-        (*self.server.app.services.status_of(&self.ensemble.name()).unwrap()).clone()
+        (*self.server.app.services.lookup().status_of(&self.ensemble.name()).unwrap()).clone()
     }
 
     /// Returns the number of transactions in the current epoch.

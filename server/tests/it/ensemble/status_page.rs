@@ -19,7 +19,7 @@ async fn status_link_is_public_until_revoked_or_expired() {
     let links = shared_ensemble_path(&server).await + "/status-links";
     let operator = api_client(&server, "operator", "*").await;
     let name = EnsembleName::new("test", &Members::shared().await.namespace, "zk");
-    let quorum_bar = server.app.services.status_of(&name).unwrap().quorum_bar.clone();
+    let quorum_bar = server.app.services.lookup().status_of(&name).unwrap().quorum_bar.clone();
     let noon = Clock.now().floor(DAY).plus_ms(-DAY / 2);
     let state = |(ms, health): (i64, Health)| {
         let state = json!({
@@ -112,7 +112,7 @@ async fn what_if_uses_real_pods_and_respects_scope() {
     };
     wait_for_loss(format!("pods={namespace}/zk-1"), "margin").await;
     let name = EnsembleName::new("test", namespace, "zk");
-    let node = server.app.services.status_of(&name).unwrap().members[0]
+    let node = server.app.services.lookup().status_of(&name).unwrap().members[0]
         .facts
         .as_ref()
         .unwrap()

@@ -110,7 +110,7 @@ async fn prometheus_feeds_forecasts_and_backfills_timeline() {
     })
     .await;
 
-    let status = || services.status_of(&name).unwrap();
+    let status = || services.lookup().status_of(&name).unwrap();
     let has_finding = |predicate: fn(&Finding) -> bool| status().findings.iter().any(predicate);
     let is_near_limit = |finding: &Finding| {
         matches!(finding, Finding::ConnectionsNearLimit { connections: 17.., limit: 20, .. })

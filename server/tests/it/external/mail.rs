@@ -125,7 +125,7 @@ async fn request_reaches_its_approvers_and_the_decision_its_requester() {
     .await;
 
     let role = RoleForm { role: "editor".into(), scope: "test/shop".into(), duration: "2h".into() };
-    let id = services.access().request_role(&mei, &role, "INC-7").await.unwrap();
+    let id = services.requests().request_role(&mei, &role, "INC-7").await.unwrap();
     assert_eq!(
         fixture.await_mails(2).await,
         ["lin@example.com [待审批]", "sso@example.com [Approval needed]"]

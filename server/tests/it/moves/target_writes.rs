@@ -14,6 +14,7 @@ impl Fixture {
             .server
             .app
             .services
+            .lookup()
             .status_of(&menagerie_model::EnsembleName::new("by_address", "vm", "zk"))
             .unwrap()
             .uid

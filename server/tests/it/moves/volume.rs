@@ -13,8 +13,17 @@ async fn counters_that_would_fill_the_volumes_block_the_move() {
         .patch_status("data-zk-0", &PatchParams::default(), &capacity)
         .await
         .unwrap();
-    let members =
-        || fixture.server.app.services.status_of(&fixture.target.name()).unwrap().members.clone();
+    let members = || {
+        fixture
+            .server
+            .app
+            .services
+            .lookup()
+            .status_of(&fixture.target.name())
+            .unwrap()
+            .members
+            .clone()
+    };
     wait_until("the volume is small", 60, async || {
         members()[0].volume.as_ref().unwrap().size.as_deref() == Some("4Mi")
     })

@@ -116,7 +116,7 @@ async fn tree_walks_resume_after_session_loss() {
     writes.commit().await.unwrap();
 
     let mut export = services.znodes().export_znodes(&cx, &name, "/t", "").await.unwrap();
-    let mut exported = export.next(services, &cx).await.unwrap().unwrap();
+    let mut exported = export.next(services.znodes(), &cx).await.unwrap().unwrap();
     let reader = api_client(&server, "viewer", "*").await;
     let lists = ["find?path=/t&text=needle", "compare?path=/t&other=/none"]
         .map(|list| format!("/ensembles/{name}/znode/{list}"));
@@ -132,7 +132,7 @@ async fn tree_walks_resume_after_session_loss() {
     })
     .await;
 
-    while let Some(records) = export.next(services, &cx).await.unwrap() {
+    while let Some(records) = export.next(services.znodes(), &cx).await.unwrap() {
         exported.extend(records);
     }
     assert!(

@@ -14,7 +14,8 @@ use menagerie_model::{error::AppError, requests::SubmitOptions};
 use tower_sessions::session::Id;
 use uuid::Uuid;
 
-use super::{super::secret, Accounts, User, Visitor, web_session};
+use super::{Accounts, User, Visitor, web_session};
+use crate::access::secret;
 
 impl Accounts {
     /// Reloads the access cache if its revision has changed.

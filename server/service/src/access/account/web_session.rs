@@ -18,8 +18,8 @@ use tower_sessions::{
     session_store::{Error as SessionError, Result as SessionResult},
 };
 
+use self::cache::{Lookup, SessionCache};
 use super::User;
-use cache::{Lookup, SessionCache};
 
 /// The key of the [`User`] in a session's data.
 pub const USER_KEY: &str = "person";

@@ -39,7 +39,7 @@ impl ActionService {
         else {
             return Vec::new();
         };
-        let running = self.running_operation(&status.name);
+        let running = self.lookup.running_operation(&status.name);
         let stopped = observed.stopped.is_some();
         let context = self.plan_context(status, &observed, None, &[]);
         // Offer Repair and Replace only when needed, since they would otherwise alarm users.
@@ -48,9 +48,9 @@ impl ActionService {
             ActionKind::Adopt => adopt::is_adoptable(status),
             ActionKind::Security => security::is_offered(status),
             ActionKind::UndoAdoption => adopt::can_undo(&context),
-            ActionKind::Restore => self.backups().may_have_exact_backups() && status.is_native(),
+            ActionKind::Restore => self.backups.may_have_exact_backups() && status.is_native(),
             ActionKind::Recover => {
-                self.backups().is_enabled()
+                self.backups.is_enabled()
                     && running.is_none()
                     && restore::is_recovery_offered(&context)
             }
@@ -84,7 +84,7 @@ impl ActionService {
         name: &EnsembleName,
         action: ActionKind,
     ) -> Option<GuardFact> {
-        let (status, _) = self.ensemble_state(name).ok()?;
+        let (status, _) = self.lookup.ensemble_state(name).ok()?;
         self.ability(&status, action)?.blocked_by
     }
 
@@ -98,8 +98,8 @@ impl ActionService {
             ActionKind::PodTemplate => outage::blocker(context, pod_template::blocker(context)),
             ActionKind::Security => security::blocker(context),
             ActionKind::Delete => delete::blocker(context),
-            ActionKind::Restore => restore::blocker(context, self.backups().is_enabled()),
-            ActionKind::Recover => restore::recovery_blocker(context, self.backups().is_enabled()),
+            ActionKind::Restore => restore::blocker(context, self.backups.is_enabled()),
+            ActionKind::Recover => restore::recovery_blocker(context, self.backups.is_enabled()),
             ActionKind::Replace => replace::blocker(context, replace::candidate(context)?),
             ActionKind::ExpandVolumes => {
                 expand_volumes::blocker(context, &self.member_claims(context.status))

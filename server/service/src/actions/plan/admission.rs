@@ -20,7 +20,7 @@ impl ActionService {
         if let Intent::Create(spec) = &plan.intent {
             return cluster.check_new_pods(name, spec).await.unwrap_or_else(unchecked);
         }
-        let Ok(status) = self.status_of(name) else { return Vec::new() };
+        let Ok(status) = self.lookup.status_of(name) else { return Vec::new() };
         match pods_change(plan, &status) {
             Some(change) if status.is_native() => cluster
                 .check_changed_pods(&name.namespace, &self.state.stateful_set(name), &change)

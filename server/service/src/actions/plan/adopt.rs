@@ -26,9 +26,9 @@ impl ActionService {
         name: &EnsembleName,
         intent: &Intent,
     ) -> Result<AdoptionInputs> {
-        let status = self.status_of(name)?;
+        let status = self.lookup.status_of(name)?;
         let mut inputs = AdoptionInputs {
-            can_back_up: self.backups().is_backed_up(name),
+            can_back_up: self.backups.is_backed_up(name),
             ..AdoptionInputs::default()
         };
         // Guards report both.
@@ -38,7 +38,12 @@ impl ActionService {
             return Ok(inputs);
         }
         match self
-            .read_adoption_inputs(&*self.cluster(&name.cluster)?, &status, intent, &mut inputs)
+            .read_adoption_inputs(
+                &*self.lookup.cluster(&name.cluster)?,
+                &status,
+                intent,
+                &mut inputs,
+            )
             .await
         {
             Err(error) if error.is_unreachable() => {
@@ -122,7 +127,7 @@ impl ActionService {
         {
             return Ok(Err(Refusal::Unsupported.of(format!("clientPort {port}"))));
         }
-        let Some(config) = read_committed(&self.znodes().hosts_of(name).await).await else {
+        let Some(config) = read_committed(&self.sessions.hosts_of(name).await).await else {
             return Ok(Err(Refusal::Unreadable.of("/zookeeper/config")));
         };
         let reported = |member: &Member| {

@@ -18,11 +18,11 @@ impl ActionService {
         name: &EnsembleName,
         changes: &[SettingChange],
     ) -> Result<Option<Result<DeployedInputs, DeploymentFact>>> {
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         if !deployed::applies(&self.plan_context(&status, &observed, None, &[])) {
             return Ok(None);
         }
-        let cluster = self.cluster(&name.cluster)?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
         let read = async {
             let live = match cluster
                 .fetch_deployment(&name.namespace, &self.state.stateful_set(name))

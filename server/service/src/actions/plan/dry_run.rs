@@ -27,9 +27,9 @@ impl ActionService {
         if plan.guards.iter().any(|guard| matches!(guard.fact, GuardFact::DryRun { .. })) {
             return Ok(());
         }
-        let cluster = self.cluster(&plan.ensemble.cluster)?;
+        let cluster = self.lookup.cluster(&plan.ensemble.cluster)?;
         let name = &plan.ensemble;
-        let status = self.status_of(name)?;
+        let status = self.lookup.status_of(name)?;
         let first = plan.steps.iter().find_map(|planned| match &planned.step {
             Step::RestartMember { pod, uid, .. } => Some(FirstWrite::Pod(pod.clone(), uid.clone())),
             Step::StartMember { myid, .. } => Some(FirstWrite::Replicas(status.position(*myid))),

@@ -26,7 +26,7 @@ impl ActionService {
         form: ExpandForm,
     ) -> Result<ExpandPage> {
         cx.authorize(ACTION.descriptor().verb, name)?;
-        let claims = self.member_claims(&*self.status_of(name)?);
+        let claims = self.member_claims(&*self.lookup.status_of(name)?);
         let mut page = ExpandPage {
             name: name.clone(),
             claims,
@@ -60,8 +60,8 @@ impl ActionService {
         volume: VolumePurpose,
         storage: &str,
     ) -> Result<ExpansionInputs> {
-        let (status, observed) = self.ensemble_state(name)?;
-        let cluster = self.cluster(&name.cluster)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
         let template = if expand_volumes::manages_template(
             &self.plan_context(&status, &observed, None, &[]),
             volume,

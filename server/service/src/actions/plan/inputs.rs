@@ -68,14 +68,14 @@ impl ActionService {
                 Ok(PlanInputs { rollback, ..PlanInputs::default() })
             }
             Intent::Replace { myid } => {
-                let status = self.status_of(name)?;
+                let status = self.lookup.status_of(name)?;
                 if status.has_data_difference()
                     || status
                         .members
                         .iter()
                         .any(|member| member.myid == *myid && !member.state.is_serving())
                 {
-                    self.ensembles().compare_members_for_plan(name).await;
+                    self.member_checks.compare_members_for_plan(name).await;
                 }
                 Ok(PlanInputs {
                     resources: self.member_resources(name, *myid).await?,
@@ -113,7 +113,7 @@ impl ActionService {
     /// Returns the template and settings with which the members served before a failed change.
     /// Applies only to Menagerie's own layout.
     async fn rollback_target(&self, name: &EnsembleName) -> Result<RollbackTarget> {
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         let context = self.plan_context(&status, &observed, None, &[]);
         let source = SettingsObject::for_ensemble(&status, context.stateful_set)
             .filter(|object| object.source == SettingsSource::ConfigMap);
@@ -124,6 +124,7 @@ impl ActionService {
         if repair::needs_template_rollback(&context) {
             let revision = observed.last_known_good.last_revision(&status.members);
             let found = self
+                .lookup
                 .cluster(&name.cluster)?
                 .earlier_template(&name.namespace, context.stateful_set, revision)
                 .await;
@@ -143,7 +144,7 @@ impl ActionService {
     /// Returns the changes that revert the settings with which no member of a stopped ensemble has
     /// loaded its data.
     async fn untried_settings(&self, name: &EnsembleName) -> Result<Vec<SettingChange>> {
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         let recorded = &observed.last_known_good.settings;
         match SettingsObject::for_ensemble(&status, &self.state.stateful_set(name)) {
             Some(object) if object.source == SettingsSource::ConfigMap && !recorded.is_empty() => {
@@ -166,7 +167,7 @@ impl ActionService {
             if recorded.is_empty() { self.stored_changes(name).await? } else { recorded.to_vec() };
         let live = ignore_refusal(
             name,
-            self.cluster(&name.cluster)?.settings(&name.namespace, object).await,
+            self.lookup.cluster(&name.cluster)?.settings(&name.namespace, object).await,
         )?
         .flatten();
         let Some(live) = live else { return Ok(Vec::new()) };
@@ -197,11 +198,11 @@ impl ActionService {
         name: &EnsembleName,
         myid: MyId,
     ) -> Result<MemberResources> {
-        let status = self.status_of(name)?;
+        let status = self.lookup.status_of(name)?;
         let Some(member) = status.members.iter().find(|member| member.myid == myid) else {
             return Ok(MemberResources::default());
         };
-        let cluster = self.cluster(&name.cluster)?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
         let claim_uid = match &member.volume {
             Some(volume) => {
                 ignore_refusal(name, cluster.claim_uid(&name.namespace, &volume.claim).await)?
@@ -220,7 +221,7 @@ impl ActionService {
         let mut resources =
             MemberResources { claim_uid, log_claim, node_is_lost, ..MemberResources::default() };
         if status.differs(myid) {
-            resources.can_export = self.backups().is_enabled();
+            resources.can_export = self.backups.is_enabled();
             resources.volume_fate = VolumeFate::Retained;
             let data_claim = member.volume.as_ref().map(|volume| &volume.claim);
             for claim in data_claim.into_iter().chain(replace::log_claim(member)) {

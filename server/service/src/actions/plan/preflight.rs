@@ -26,19 +26,19 @@ impl ActionService {
     /// Adds guards for whatever would stop the pods from being recreated, and diffs for how they
     /// will change.
     pub(super) async fn add_preflight(&self, plan: &mut Plan, inputs: PlanInputs) {
-        let Ok((status, observed)) = self.ensemble_state(&plan.ensemble) else { return };
+        let Ok((status, observed)) = self.lookup.ensemble_state(&plan.ensemble) else { return };
         if let Some(lost) = self.lost_chroots_guard(&observed, &plan.intent).await {
             plan.add_guard(lost);
         }
         if let Intent::Security(change) = &plan.intent
             && let Some(tenant) =
-                Box::pin(self.tenants().find_outdated_secret(&observed.uid, &change.retire)).await
+                Box::pin(self.tenants.find_outdated_secret(&observed.uid, &change.retire)).await
         {
             plan.add_guard(Guard::blocks(SecurityFact::TenantSecretOutdated {
                 tenant: tenant.to_string(),
             }));
         }
-        for guard in Box::pin(self.tenants().isolation_guards(plan, &status)).await {
+        for guard in Box::pin(self.tenants.isolation_guards(plan, &status)).await {
             plan.add_guard(guard);
         }
         if let Some(guard) = self.lease_guard(&plan.ensemble).await {

@@ -52,7 +52,7 @@ impl ActionService {
     pub fn diagnose_alert(&self, rights: Option<&Rights>, alert: &Alert) -> Alert {
         let mut alert = alert.clone();
         if let (Scope::Ensemble(name), None) = (&alert.scope, alert.resolved_at)
-            && let Ok(status) = self.status_of(name)
+            && let Ok(status) = self.lookup.status_of(name)
             && let Some(current) = status.findings.iter().find(|current| alert.reports(current))
         {
             alert.diagnosis = Some(Box::new(self.diagnose_finding(rights, &status, current)));
@@ -85,12 +85,12 @@ impl ActionService {
         name: &EnsembleName,
         choose: impl FnOnce(&PlanContext<'_>, &dyn Fn(&Remedy) -> bool) -> Vec<Remedy>,
     ) -> Vec<Remedy> {
-        let Ok((status, observed)) = self.ensemble_state(name) else { return Vec::new() };
+        let Ok((status, observed)) = self.lookup.ensemble_state(name) else { return Vec::new() };
         let may = |verb| rights.is_none_or(|rights| rights.may(verb, name));
         // Whether a volume is retained would have to be read, so only an export counts as a way to
         // keep data that differs.
         let resources = MemberResources {
-            can_export: status.has_data_difference() && self.backups().is_enabled(),
+            can_export: status.has_data_difference() && self.backups.is_enabled(),
             ..MemberResources::default()
         };
         let inputs = PlanInputs { resources, ..PlanInputs::default() };
@@ -100,43 +100,44 @@ impl ActionService {
                     .compute_plan(name, &intent, &inputs)
                     .is_ok_and(|plan| plan.blocker().is_none())
         };
-        let is_available =
-            |remedy: &Remedy| match remedy {
-                _ if !name.has_pods() && remedy.needs_kubernetes() => false,
-                Remedy::Addresses => rights.is_none_or(|rights| rights.may_everywhere(Verb::Admin)),
-                Remedy::Action(action) => {
-                    may(action.descriptor().verb)
-                        && self
-                            .ability(&status, *action)
-                            .is_some_and(|ability| ability.blocked_by.is_none())
-                }
-                Remedy::RestartMember(myid) => can_plan(Intent::RestartMember { myid: *myid }),
-                Remedy::ReplaceMember(myid) => can_plan(Intent::Replace { myid: *myid }),
-                Remedy::ScaleTo(to) => can_plan(Intent::Scale { to: *to }),
-                Remedy::UpgradeTo(_) => rights
-                    .is_none_or(|rights| self.upgrade_blocker(&status, rights, name).is_none()),
-                Remedy::IsolateTenants => may(Verb::Admin),
-                Remedy::Logs(_) => may(Verb::LogRead),
-                Remedy::Clients => may(Verb::ZnodeRead),
-                Remedy::Znode(path) => {
-                    rights.is_none_or(|rights| rights.may_at(Verb::ZnodeRead, name, path))
-                }
-                Remedy::CleanUp(path) => {
-                    path.depth() > 0
-                        && rights.is_none_or(|rights| rights.may_at(Verb::ZnodeDelete, name, path))
-                }
-                Remedy::CloseZnodes => rights
-                    .is_none_or(|rights| rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root())),
-                Remedy::Backups => rights
-                    .is_some_and(|rights| self.backups().backup_summary(rights, name).is_some()),
-                Remedy::Credentials => may(Verb::Admin),
-                Remedy::Command(Purpose::ExpandVolume, _) => self
-                    .member_claims(&status)
-                    .iter()
-                    .all(|claim| claim.allows_expansion != Some(false)),
-                Remedy::Command(..) => true,
-            };
-        let running = self.running_operation(name);
+        let is_available = |remedy: &Remedy| match remedy {
+            _ if !name.has_pods() && remedy.needs_kubernetes() => false,
+            Remedy::Addresses => rights.is_none_or(|rights| rights.may_everywhere(Verb::Admin)),
+            Remedy::Action(action) => {
+                may(action.descriptor().verb)
+                    && self
+                        .ability(&status, *action)
+                        .is_some_and(|ability| ability.blocked_by.is_none())
+            }
+            Remedy::RestartMember(myid) => can_plan(Intent::RestartMember { myid: *myid }),
+            Remedy::ReplaceMember(myid) => can_plan(Intent::Replace { myid: *myid }),
+            Remedy::ScaleTo(to) => can_plan(Intent::Scale { to: *to }),
+            Remedy::UpgradeTo(_) => {
+                rights.is_none_or(|rights| self.upgrade_blocker(&status, rights, name).is_none())
+            }
+            Remedy::IsolateTenants => may(Verb::Admin),
+            Remedy::Logs(_) => may(Verb::LogRead),
+            Remedy::Clients => may(Verb::ZnodeRead),
+            Remedy::Znode(path) => {
+                rights.is_none_or(|rights| rights.may_at(Verb::ZnodeRead, name, path))
+            }
+            Remedy::CleanUp(path) => {
+                path.depth() > 0
+                    && rights.is_none_or(|rights| rights.may_at(Verb::ZnodeDelete, name, path))
+            }
+            Remedy::CloseZnodes => rights
+                .is_none_or(|rights| rights.may_at(Verb::ZnodeWrite, name, &ZnodePath::root())),
+            Remedy::Backups => {
+                rights.is_some_and(|rights| self.backups.backup_summary(rights, name).is_some())
+            }
+            Remedy::Credentials => may(Verb::Admin),
+            Remedy::Command(Purpose::ExpandVolume, _) => self
+                .member_claims(&status)
+                .iter()
+                .all(|claim| claim.allows_expansion != Some(false)),
+            Remedy::Command(..) => true,
+        };
+        let running = self.lookup.running_operation(name);
         let mut remedies =
             choose(&self.plan_context(&status, &observed, running.as_ref(), &[]), &is_available);
         remedies.retain(|remedy| name.has_pods() || !remedy.needs_kubernetes());

@@ -35,12 +35,12 @@ impl ActionService {
         form: RestorePointForm,
     ) -> Result<RestorePage> {
         cx.authorize(ACTION.descriptor().verb, name)?;
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         let missing = self.missing_permissions(name, ACTION, status.driver);
-        let running = self.running_operation(name);
+        let running = self.lookup.running_operation(name);
         let blocker = restore::blocker(
             &self.plan_context(&status, &observed, running.as_ref(), &missing),
-            self.backups().is_enabled(),
+            self.backups.is_enabled(),
         );
         let mut error = None;
         let mut plan = None;
@@ -59,7 +59,7 @@ impl ActionService {
             }
         }
         let ExactBackups { backups, ranges, .. } = match parse_source(name, &form.source) {
-            Ok(source) if plan.is_none() => self.backups().get_exact_backups(cx, &source).await?,
+            Ok(source) if plan.is_none() => self.backups.get_exact_backups(cx, &source).await?,
             _ => ExactBackups::default(),
         };
         let backups =
@@ -83,21 +83,19 @@ impl ActionService {
         name: &EnsembleName,
         intent: &Intent,
     ) -> Result<RestoreInputs> {
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         let mut inputs = RestoreInputs::default();
-        if !status.is_native() || !self.backups().is_enabled() {
+        if !status.is_native() || !self.backups.is_enabled() {
             return Ok(inputs);
         }
         if let Intent::Restore { source, at, zxid } = intent {
             inputs.settings = self.own_settings(name).await?;
-            let (backup, log_warnings) = self
-                .backups()
-                .restore_source(cx, name, source, *at, *zxid, &inputs.settings)
-                .await?;
+            let (backup, log_warnings) =
+                self.backups.restore_source(cx, name, source, *at, *zxid, &inputs.settings).await?;
             inputs.backup = Some(backup);
             inputs.log_warnings = log_warnings;
         } else if restore::has_lost_quorum(&self.plan_context(&status, &observed, None, &[])) {
-            (inputs.backup, inputs.volumes) = self.backups().recovery_sources(name).await?;
+            (inputs.backup, inputs.volumes) = self.backups.recovery_sources(name).await?;
         }
         for member in &status.members {
             inputs.resources.push((member.myid, self.member_resources(name, member.myid).await?));
@@ -107,13 +105,14 @@ impl ActionService {
 
     /// Reads the settings that the members of one of Menagerie's own ensembles start with.
     pub async fn own_settings(&self, name: &EnsembleName) -> Result<SettingValues> {
-        let Some(object) =
-            SettingsObject::for_ensemble(&*self.status_of(name)?, &self.state.stateful_set(name))
-        else {
+        let Some(object) = SettingsObject::for_ensemble(
+            &*self.lookup.status_of(name)?,
+            &self.state.stateful_set(name),
+        ) else {
             return Ok(SettingValues::new());
         };
         let settings =
-            self.cluster(&name.cluster)?.rendered_settings(&name.namespace, &object).await;
+            self.lookup.cluster(&name.cluster)?.rendered_settings(&name.namespace, &object).await;
         Ok(ignore_refusal(name, settings)?.flatten().unwrap_or_default())
     }
 
@@ -126,7 +125,7 @@ impl ActionService {
         let source = parse_source(name, &form.source)?;
         if let Some(zxid) = Zxid::parse_hex(&form.time.to_ascii_lowercase()) {
             let backup = parse_time("backup", &form.backup)?.map(Timestamp::from);
-            let at = self.backups().find_backup_before(cx, &source, zxid, backup).await?;
+            let at = self.backups.find_backup_before(cx, &source, zxid, backup).await?;
             return Ok(Intent::Restore { source, at, zxid: Some(zxid) });
         }
         let missing =

@@ -20,7 +20,7 @@ impl ActionService {
         name: &EnsembleName,
         change: &SecurityChange,
     ) -> Result<SecurityInputs> {
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         if security::platform::applies(&status) {
             return Box::pin(self.platform_inputs(name)).await;
         }
@@ -34,7 +34,7 @@ impl ActionService {
         };
         let rounds = state.rounds_to(&target);
         let Some(first) = rounds.first() else { return Ok(SecurityInputs::default()) };
-        let cluster = self.cluster(&name.cluster)?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
         let Some(live) =
             ignore_refusal(name, cluster.fetch_security(name, self.clock.now()).await)?.flatten()
         else {

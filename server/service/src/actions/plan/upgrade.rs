@@ -22,9 +22,9 @@ impl ActionService {
     pub fn get_upgrade(&self, cx: &RequestContext, name: &EnsembleName) -> Result<UpgradePage> {
         cx.authorize(Verb::View, name)?;
         crate::lookup::require_pods(name)?;
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         let from = upgrade::current_version(&status, &observed.last_known_good);
-        let running = self.running_operation(name);
+        let running = self.lookup.running_operation(name);
         Ok(UpgradePage {
             name: name.clone(),
             version: status.version.clone(),
@@ -61,7 +61,7 @@ impl ActionService {
     /// Returns whether the members have SASL logins, and neither their template nor a `zoo.cfg`
     /// that can be read turns FIPS mode off.
     pub(super) async fn has_sasl_in_fips_mode(&self, name: &EnsembleName) -> Result<bool> {
-        let (status, observed) = self.ensemble_state(name)?;
+        let (status, observed) = self.lookup.ensemble_state(name)?;
         if !observed.startup.has_sasl_in_fips_mode {
             return Ok(false);
         }
@@ -69,7 +69,8 @@ impl ActionService {
         else {
             return Ok(true);
         };
-        let is_off = self.cluster(&name.cluster)?.is_fips_mode_off(&name.namespace, &object).await;
+        let is_off =
+            self.lookup.cluster(&name.cluster)?.is_fips_mode_off(&name.namespace, &object).await;
         Ok(ignore_refusal(name, is_off)? != Some(true))
     }
 

@@ -3,7 +3,7 @@
 
 use futures::future::join_all;
 use menagerie_core::error::{Error, Result};
-use menagerie_kubernetes::{Cluster, LiveLogin, WriteError};
+use menagerie_kubernetes::WriteError;
 use menagerie_model::{EnsembleName, Permission, error::AppError};
 use menagerie_planner::security::{SecurityInputs, platform::PasswordState};
 use menagerie_view::actions::security::{PlatformLogin, SecurityOverview};
@@ -13,23 +13,6 @@ use secrecy::SecretString;
 use crate::actions::{ActionService, plan::dry_run_guard};
 
 impl ActionService {
-    /// Fetches the user from the ensemble's `Middleware`.
-    pub async fn platform_login(
-        &self,
-        cluster: &Cluster,
-        name: &EnsembleName,
-    ) -> Result<LiveLogin, WriteError> {
-        let gone = || WriteError::NotFound { object: format!("Middleware {}", name.name) };
-        let (status, observed) = self.ensemble_state(name).map_err(|_| gone())?;
-        cluster
-            .fetch_login(
-                &name.namespace,
-                &observed.size.as_ref().ok_or_else(gone)?.name,
-                &status.uid,
-            )
-            .await
-    }
-
     /// Tries the login on every serving member, and returns the pods that accept it.
     pub async fn pods_accepting(
         &self,
@@ -37,7 +20,7 @@ impl ActionService {
         user: &str,
         password: &SecretString,
     ) -> Vec<String> {
-        let hosts = self.znodes().hosts_of(name).await;
+        let hosts = self.sessions.hosts_of(name).await;
         let results =
             join_all(hosts.hosts.iter().map(|host| login::accepts_sasl(host, user, password)))
                 .await;
@@ -51,13 +34,16 @@ impl ActionService {
     }
 
     pub(super) async fn platform_overview(&self, name: &EnsembleName) -> Result<SecurityOverview> {
-        let cluster = self.cluster(&name.cluster)?;
-        let live =
-            self.platform_login(&cluster, name).await.map_err(|error| read_error(name, error))?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
+        let live = self
+            .sessions
+            .platform_login(&cluster, name)
+            .await
+            .map_err(|error| read_error(name, error))?;
         // Without access to Secrets, Menagerie can't have begun a rotation.
         let is_unfinished = matches!(cluster.fetch_rotation(&live).await, Ok(Some(_)));
         let is_accepted = login::first_accepts_sasl(
-            &self.znodes().hosts_of(name).await,
+            &self.sessions.hosts_of(name).await,
             &live.user,
             &live.password,
         )
@@ -72,10 +58,10 @@ impl ActionService {
     }
 
     pub(crate) async fn platform_inputs(&self, name: &EnsembleName) -> Result<SecurityInputs> {
-        let cluster = self.cluster(&name.cluster)?;
+        let cluster = self.lookup.cluster(&name.cluster)?;
         let mut password = PasswordState::default();
         let result = async {
-            let live = self.platform_login(&cluster, name).await?;
+            let live = self.sessions.platform_login(&cluster, name).await?;
             let rotation = cluster.fetch_rotation(&live).await?;
             let newest = rotation.as_ref().map_or(&live.password, |rotation| &rotation.next);
             password = PasswordState {

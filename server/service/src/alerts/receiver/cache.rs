@@ -153,16 +153,16 @@ impl AlertService {
                 .iter()
                 .all(|configured| configured.name != stored.settings.name)
         });
-        let current = self.alerts.receivers.current();
+        let current = self.receivers.current();
         if current.hosts == hosts && current.stored().eq(&stored) {
             return Ok(current);
         }
         let configured = current.entries.iter().filter(|entry| entry.stored.is_none()).cloned();
         let entries = configured
-            .chain(stored.into_iter().map(|stored| self.alerts.receivers.decrypt(stored, &hosts)))
+            .chain(stored.into_iter().map(|stored| self.receivers.decrypt(stored, &hosts)))
             .collect();
         let receivers = Arc::new(Receivers { entries, hosts });
-        self.alerts.receivers.current.send_replace(receivers.clone());
+        self.receivers.current.send_replace(receivers.clone());
         Ok(receivers)
     }
 }

@@ -27,7 +27,7 @@ use super::{
 };
 use crate::{
     alerts::{AlertService, parse_configurable_scope},
-    operations::invalid,
+    input::invalid,
 };
 
 const MAX_RECEIVERS: u16 = 1_000;
@@ -66,10 +66,7 @@ impl AlertService {
             });
             self.change_receivers(change, &intent).await?;
         }
-        Ok(describe(
-            &cx.rights(),
-            &self.alerts.receivers.decrypt(new, &self.alerts.receivers.current().hosts),
-        ))
+        Ok(describe(&cx.rights(), &self.receivers.decrypt(new, &self.receivers.current().hosts)))
     }
 
     /// Runs every check of [`Self::save_receiver`], and writes nothing.
@@ -95,7 +92,7 @@ impl AlertService {
         secrets: &ReceiverSecrets,
     ) -> Result<PreparedSave> {
         let mut settings = parse_settings(form, parse_configurable_scope(cx, &form.scope)?)?;
-        self.access().check_form_scope(cx, &form.scope)?;
+        self.access.check_form_scope(cx, &form.scope)?;
         authorize_topics(cx, &settings)?;
         let receivers = self.refresh_receivers().await?;
         let old = match receivers.get(&settings.name) {
@@ -144,7 +141,6 @@ impl AlertService {
         hosts: &[AllowedHost],
     ) -> Result<(String, bool)> {
         let cipher = self
-            .alerts
             .receivers
             .cipher
             .as_ref()

@@ -22,7 +22,7 @@ use menagerie_store::StoredReceiver;
 use menagerie_view::alerts::receiver::ReceiverForm;
 use secrecy::{ExposeSecret, SecretString};
 
-use crate::{access::validate::not_offered, operations::invalid};
+use crate::{access::validate::not_offered, input::invalid};
 
 const MAX_FIELD_LEN: u16 = 4_096;
 const MIN_SIGNING_KEY_LEN: u16 = 16;

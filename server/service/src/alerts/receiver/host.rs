@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use super::form::rejected;
 use crate::{
     alerts::{AlertService, not_found},
-    operations::invalid,
+    input::invalid,
 };
 
 const MAX_HOSTS: u16 = 200;

@@ -61,8 +61,8 @@ impl BackupService {
         let root = parse_path(&query.path)?;
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
-        self.status_of(name)?;
-        let session = self.znodes().require_session(cx, name, &root).await?;
+        self.lookup.status_of(name)?;
+        let session = self.znodes.require_session(cx, name, &root).await?;
         let open = self.opener(&stored).await?;
         let permit = self.acquire_read(cx).await?;
         self.audit_backup_read(

@@ -34,10 +34,7 @@ use super::{
     point::StoredPoint,
     upload_folder::UploadFolder,
 };
-use crate::{
-    Services,
-    backups::{BackupService, blocked},
-};
+use crate::backups::{BackupService, blocked};
 
 /// Stands for the pod in a backup of uploaded files.
 pub(super) const UPLOAD_SOURCE: &str = "upload";
@@ -98,7 +95,7 @@ impl Failure {
 impl BackupService {
     /// Makes the backup that is due, unless another replica has.
     pub async fn back_up_exactly_when_due(&self, name: &EnsembleName) -> Result<()> {
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         let now = self.clock.now();
         let (cause, since) = if self.lacks_scheduled_backup(name, &uid) {
             (BackupCause::Schedule, Timestamp::from_ms(self.period_start(name, now)))
@@ -126,7 +123,7 @@ impl BackupService {
         name: &EnsembleName,
     ) -> Result<ExactBackup> {
         cx.authorize(Verb::Admin, name)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         if !self.has_exact_backups(name) {
             return Err(blocked(BackupBlocker::ExactOff));
         }
@@ -135,13 +132,13 @@ impl BackupService {
             .await?
             .ok_or_else(|| blocked(BackupBlocker::Running))?;
         let number = self.audit_exact_backup(cx, AuditAction::BackUp, name, &backup).await?;
-        let services = self.clone();
+        let service = self.clone();
         let name = name.clone();
         let started = backup.clone();
-        self.audit().spawn_and_record(
+        self.audit.spawn_and_record(
             cx,
             number,
-            async move { services.copy_serving_member(&name, started).await },
+            async move { service.copy_serving_member(&name, started).await },
             |(), now| AuditOutcome::done(now),
         );
         Ok(backup)
@@ -197,7 +194,7 @@ impl BackupService {
         let mut started = ExactBackup::started(
             self.clock.now().floor_to_second(),
             cause,
-            self.status_of(name)?.uid.clone(),
+            self.lookup.status_of(name)?.uid.clone(),
         );
         if cause == BackupCause::Upload {
             // Its zxids have nothing to do with the ensemble's, so no recovery must take it for
@@ -248,12 +245,12 @@ impl BackupService {
             let _permit = if started.cause == BackupCause::Restore {
                 None
             } else {
-                self.backups.cache.exact.copies.acquire().await.ok()
+                self.cache.exact.copies.acquire().await.ok()
             };
             let (archive, keys) =
                 self.exact_store().await.map_err(|error| Failure::other(error.chain()))?;
             let copy = BackupCopy {
-                services: self,
+                service: self,
                 name,
                 started: &started,
                 archive,
@@ -381,7 +378,7 @@ fn first_link(name: &EnsembleName, backup: &ExactBackup, copied: Copied) -> LogC
 }
 
 struct BackupCopy<'a> {
-    services: &'a Services,
+    service: &'a BackupService,
     name: &'a EnsembleName,
     started: &'a ExactBackup,
     archive: Arc<dyn Archive>,
@@ -449,7 +446,7 @@ impl BackupCopy<'_> {
         &self,
         done: (ExactBackup, Copied),
     ) -> Result<(ExactBackup, Copied), Failure> {
-        if self.services.backups().ownership(self.name, &done.0) != Ownership::Earlier {
+        if self.service.ownership(self.name, &done.0) != Ownership::Earlier {
             Ok(done)
         } else {
             Err(Failure::other("the ensemble was deleted"))
@@ -465,13 +462,7 @@ impl BackupCopy<'_> {
         let committed = if self.started.cause.is_of_stopped_server() {
             None
         } else {
-            Some(
-                self.services
-                    .backups()
-                    .committed_zxid(self.name, member.name())
-                    .await
-                    .map_err(unreachable)?,
-            )
+            Some(self.service.committed_zxid(self.name, member.name()).await.map_err(unreachable)?)
         };
         let mut first_error = None;
         for snapshot in files.snapshots.iter().rev().take(MAX_TRIED_SNAPSHOTS) {

@@ -58,7 +58,7 @@ impl BackupService {
                 menagerie-files"
                 .into());
         }
-        let status = self.status_of(name).map_err(|error| error.chain())?;
+        let status = self.lookup.status_of(name).map_err(|error| error.chain())?;
         let mut members = status.members.clone();
         members.retain(Member::keeps_serving);
         if members.is_empty() {

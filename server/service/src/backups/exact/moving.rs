@@ -30,7 +30,7 @@ impl BackupService {
             return Ok(Some(InexactReason::NoStorage));
         }
         let restore = Intent::Restore { source: source.clone(), at: self.clock.now(), zxid: None };
-        let policies = self.self_service().covering_policies(target).await?;
+        let policies = self.policies.covering_policies(target).await?;
         Ok((!is_free(&restore, &policies)).then_some(InexactReason::Restricted))
     }
 

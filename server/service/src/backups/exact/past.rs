@@ -109,7 +109,7 @@ impl BackupService {
             .await?;
         }
         let can_read = is_admin || visibility.is_open;
-        let is_secret = self.znodes().is_secret(&path);
+        let is_secret = self.znodes.is_secret(&path);
         let writes_since = match writes.first() {
             Some(oldest) if has_earlier_writes => oldest.at,
             _ => stored.backup.cut_at,
@@ -142,7 +142,7 @@ impl BackupService {
         let sessions: Vec<&str> =
             writers.chain(series.iter().map(|series| series.session.as_str())).collect();
         Ok(PastPage {
-            clients: self.ensembles().known_clients(&stored.backup.ensemble_uid, &sessions).await?,
+            clients: self.clients.known_clients(&stored.backup.ensemble_uid, &sessions).await?,
             ensemble: name.clone(),
             at,
             zxid,
@@ -183,7 +183,7 @@ impl BackupService {
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
         let open = self.opener(&stored).await?;
-        let permit = self.backups.cache.exports.acquire(cx.account()).await?;
+        let permit = self.cache.exports.acquire(cx.account()).await?;
         self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root })).await?;
         let subtree = root.clone();
         let (mut content, work) = blocking::pipe(Size::up_to(u32::MAX), move |runtime, target| {
@@ -306,7 +306,7 @@ impl BackupService {
         name: &EnsembleName,
         path: &ZnodePath,
     ) -> Result<Option<Zxid>> {
-        match self.znodes().require_session(cx, name, path).await?.data_and_stat(path).await {
+        match self.znodes.require_session(cx, name, path).await?.data_and_stat(path).await {
             Ok((_, stat)) => Ok(Some(stat.czxid)),
             Err(ReadError::NoNode) => Ok(None),
             Err(error) => Err(ZnodeAccessError::from(error).into_error(name, path)),
@@ -330,7 +330,7 @@ impl BackupService {
         &self,
         cx: &RequestContext,
     ) -> Result<[OwnedSemaphorePermit; 2]> {
-        let cache = &self.backups.cache.exact;
+        let cache = &self.cache.exact;
         slots::acquire(&cache.reads, &cache.readers, cx.account()).await
     }
 }

@@ -184,7 +184,7 @@ impl BackupService {
     /// A deleted ensemble's chain stays open until its next segment is due.
     pub(super) fn is_shipping(&self, chain: &LogChain) -> bool {
         chain.is_open
-            && self.ensembles().belongs_to_current(
+            && self.lookup.belongs_to_current(
                 &chain.ensemble,
                 Some(&chain.ensemble_uid),
                 chain.began_at,

@@ -68,7 +68,7 @@ async fn read_last_write(member: &RestoreMember) -> Result<Option<LastWrite>, Fi
 impl BackupService {
     /// Returns the members that have a pod, in the order of their ordinals.
     pub fn restore_members(&self, name: &EnsembleName, id: i64) -> Vec<RestoreMember> {
-        let Ok(status) = self.status_of(name) else { return Vec::new() };
+        let Ok(status) = self.lookup.status_of(name) else { return Vec::new() };
         let members = status.desired_members().filter_map(|member| {
             // The start script goes by the template. Some releases report the two directories
             // swapped.
@@ -212,7 +212,7 @@ impl BackupService {
         &self,
         work: impl FnOnce(blocking::Runtime) -> Result<T, FileError> + Send + 'static,
     ) -> Result<T, FileError> {
-        let permit = self.backups.cache.exact.replays.clone().acquire_owned().await;
+        let permit = self.cache.exact.replays.clone().acquire_owned().await;
         blocking::run(move |runtime| {
             let _permit = permit;
             work(runtime)
@@ -233,7 +233,8 @@ impl BackupService {
         })?;
         if let Intent::Recover { .. } = intent {
             let (backup, volumes) = self.recovery_sources(name).await?;
-            let difference = self.state.evidence_of(name, &self.status_of(name)?.uid).difference;
+            let difference =
+                self.state.evidence_of(name, &self.lookup.status_of(name)?.uid).difference;
             let with_data =
                 volumes.iter().filter_map(|(myid, content)| Some((*myid, content.last_write()?)));
             let on_volumes = trusted_copies(with_data, |myid| difference.names(myid));
@@ -291,7 +292,7 @@ impl BackupService {
         let lasts = try_join_all(members.iter().map(read_last_write)).await;
         let lasts =
             lasts.map_err(|error| Error::internal("could not read a volume").with_source(error))?;
-        let difference = self.state.evidence_of(name, &self.status_of(name)?.uid).difference;
+        let difference = self.state.evidence_of(name, &self.lookup.status_of(name)?.uid).difference;
         let candidates = members.iter().zip(lasts).filter_map(|(member, last)| {
             Some((
                 member.myid,

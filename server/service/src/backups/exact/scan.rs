@@ -38,7 +38,6 @@ use super::{
     create::{UPLOAD_SOURCE, check_epoch, finish},
 };
 use crate::{
-    Services,
     backups::{BackupService, blocked, state_after},
     input::time::bad_parameter,
 };
@@ -71,13 +70,13 @@ impl BackupService {
         let number = self
             .begin_scan(&scan, AuditIntent::new(cx, AuditAction::ScanBackups, scan.began_at))
             .await?;
-        let services = self.clone();
+        let service = self.clone();
         let started = scan.clone();
         let number = number.ok_or_else(|| blocked(BackupBlocker::Running))?;
-        self.audit().spawn_and_record(
+        self.audit.spawn_and_record(
             cx,
             number,
-            async move { services.run_scan(started).await },
+            async move { service.run_scan(started).await },
             |(), now| AuditOutcome::done(now),
         );
         Ok(scan)
@@ -117,7 +116,7 @@ impl BackupService {
         }
         let scan = StoreScan::started(Scope::Everything, self.clock.now());
         let Some(number) =
-            self.begin_scan(&scan, self.audit().internal_intent(AuditAction::ScanBackups)).await?
+            self.begin_scan(&scan, self.audit.internal_intent(AuditAction::ScanBackups)).await?
         else {
             return Ok(());
         };
@@ -147,7 +146,7 @@ impl BackupService {
             let (archive, keys) = self.exact_store().await?;
             for name in stored_ensembles(&*archive, &scope).await.map_err(unlisted)? {
                 let scan = EnsembleScan {
-                    services: self,
+                    service: self,
                     name,
                     archive: archive.clone(),
                     keys: keys.clone(),
@@ -239,7 +238,7 @@ async fn list_files(archive: &dyn Archive, folder: &str) -> io::Result<Vec<(Stri
 
 /// The part of a scan for one name.
 struct EnsembleScan<'a> {
-    services: &'a Services,
+    service: &'a BackupService,
     name: EnsembleName,
     archive: Arc<dyn Archive>,
     keys: Keys,
@@ -251,7 +250,7 @@ impl EnsembleScan<'_> {
         let folder = format!("{}/exact", self.name);
         // In this order, because a backup has its row before its file.
         let files = list_files(&*self.archive, &folder).await.map_err(unlisted)?;
-        let listed = self.services.store.exact_backups(&self.name).await?;
+        let listed = self.service.store.exact_backups(&self.name).await?;
         // A backup that ran while the database was dumped may have finished since. An upload may
         // have been refused.
         let (interrupted, settled): (Vec<ExactBackup>, Vec<ExactBackup>) =
@@ -265,10 +264,9 @@ impl EnsembleScan<'_> {
             match self.verify_backup(key.clone(), file, bytes).await {
                 Ok(backup) => {
                     if interrupted.iter().any(|row| row.at == backup.at) {
-                        self.services.store.remove_exact_backup(&self.name, backup.at).await?;
+                        self.service.store.remove_exact_backup(&self.name, backup.at).await?;
                     }
-                    let is_added =
-                        self.services.store.add_exact_backup(&self.name, &backup).await?;
+                    let is_added = self.service.store.add_exact_backup(&self.name, &backup).await?;
                     self.progress.lock().backups += u64::from(is_added);
                 }
                 Err(error) => self.progress.lock().skip(1, format!("{key}: {error}")),
@@ -283,11 +281,11 @@ impl EnsembleScan<'_> {
         file: String,
         bytes: u64,
     ) -> Result<ExactBackup, FileError> {
-        let _permit = self.services.backups.cache.exact.copies.acquire().await;
+        let _permit = self.service.cache.exact.copies.acquire().await;
         let archive = self.archive.clone();
         let keys = self.keys.clone();
         let present_uid =
-            self.services.state.observed(&self.name).map(|observed| observed.uid.clone());
+            self.service.state.observed(&self.name).map(|observed| observed.uid.clone());
         blocking::run(move |runtime| {
             let backup = runtime.open(&archive, key);
             let manifest = read_manifest(backup()?, &keys)?;
@@ -324,7 +322,7 @@ impl EnsembleScan<'_> {
     }
 
     async fn add_logs(&self) -> Result<()> {
-        let store = &self.services.store;
+        let store = &self.service.store;
         let folder = format!("{}/exact/logs", self.name);
         let mut files = list_files(&*self.archive, &folder).await.map_err(unlisted)?;
         let chains = store.log_chains(&self.name).await?;
@@ -339,12 +337,12 @@ impl EnsembleScan<'_> {
         let mut segments = self.verify_segments(&folder, files).await?;
         // The replica that ships a chain stores a file before its row. Older files are from before
         // the database was restored from a dump.
-        let recent = self.services.clock.now().plus_ms(-SHIPMENT_MS);
+        let recent = self.service.clock.now().plus_ms(-SHIPMENT_MS);
         let is_being_shipped = |segment: &Segment| {
             segment.manifest.taken_at > recent
-                && chains.iter().any(|chain| {
-                    self.services.backups().is_shipping(chain) && may_belong_to(segment, chain)
-                })
+                && chains
+                    .iter()
+                    .any(|chain| self.service.is_shipping(chain) && may_belong_to(segment, chain))
         };
         segments.retain(|segment| !is_being_shipped(segment));
         let backups = store.exact_backups(&self.name).await?;

@@ -81,18 +81,18 @@ impl BackupService {
 
     async fn ship_from_any_member(&self, chain: &LogChain) -> Result<(), Stall> {
         let name = &chain.ensemble;
-        if self.status_of(name).is_err() {
+        if self.lookup.status_of(name).is_err() {
             // A StatefulSet is briefly missing while Menagerie recreates it.
             return Err(Stall {
                 reason: "the ensemble is gone".into(),
-                is_final: self.running_operation(name).is_none(),
+                is_final: self.lookup.running_operation(name).is_none(),
             });
         }
         let mut members = self.serving_files(name).map_err(Stall::passing)?;
         // The last member saves reading a log from its start.
         members.sort_by_key(|member| member.container.pod != chain.last_member);
         let mut reasons = Vec::new();
-        let mut is_final = self.status_of(name).is_ok_and(|status| status.leader.is_some());
+        let mut is_final = self.lookup.status_of(name).is_ok_and(|status| status.leader.is_some());
         let shipped_at = self.clock.now().floor_to_second();
         for member in &members {
             match self.ship_from(member, chain, shipped_at).await {
@@ -153,7 +153,7 @@ impl BackupService {
         }
         // Another replica or a scan was faster, or the chain was closed. Retention would never find
         // a file without a row.
-        if let (Some(segment), Some(archive)) = (segment, &self.backups.archive)
+        if let (Some(segment), Some(archive)) = (segment, &self.archive)
             && !self.is_segment_listed(&chain.ensemble, shipped_at).await.map_err(failed)?
         {
             archive

@@ -224,13 +224,12 @@ impl BackupService {
     /// Prepares an upload for an ensemble. A replica takes one at a time.
     pub async fn begin_upload(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Upload> {
         cx.authorize(Verb::Admin, name)?;
-        self.status_of(name)?;
-        if self.backups.archive.is_none() || is_temporary(name) {
+        self.lookup.status_of(name)?;
+        if self.archive.is_none() || is_temporary(name) {
             return Err(self.backups_are_off());
         }
         self.check_upload_count(name).await?;
         let permit = self
-            .backups
             .cache
             .exact
             .uploads
@@ -283,7 +282,7 @@ impl BackupService {
         }
         let backup = self.begin_uploaded_backup(&name).await?;
         let number = self.audit_exact_backup(cx, AuditAction::UploadBackup, &name, &backup).await?;
-        let services = self.clone();
+        let service = self.clone();
         let started = backup.clone();
         let copy = async move {
             let _permit = permit;
@@ -291,25 +290,25 @@ impl BackupService {
                 Candidate { source: Source::Uploaded(Arc::new(spool.folder)), last_write: Zxid(0) };
             let key = backup_key(&name, &started);
             let at = started.at;
-            let result = services.complete_exact_backup(&name, started, Ok(vec![candidate])).await;
+            let result = service.complete_exact_backup(&name, started, Ok(vec![candidate])).await;
             // A scan can't tell that it was refused. After an error of the database, it may have
             // been recorded as done.
             if result.is_err()
-                && !services
+                && !service
                     .store
                     .exact_backups(&name)
                     .await?
                     .iter()
                     .any(|backup| backup.at == at && backup.is_done())
             {
-                services.remove_file(&key).await?;
+                service.remove_file(&key).await?;
             }
             result.map(drop).map_err(|failure| {
                 Error::internal("could not make a backup of uploaded files")
                     .with_source(failure.reason)
             })
         };
-        self.audit().spawn_and_record(cx, number, copy, |(), now| AuditOutcome::done(now));
+        self.audit.spawn_and_record(cx, number, copy, |(), now| AuditOutcome::done(now));
         Ok(backup)
     }
 
@@ -347,13 +346,13 @@ impl BackupService {
             .store
             .begin_audit(&intent.with_change(Some(json!({ "upload": backup.at.rfc3339() })), None))
             .await?;
-        let services = self.clone();
+        let service = self.clone();
         let name = name.clone();
-        self.audit()
+        self.audit
             .run_and_record(
                 cx,
                 number,
-                async move { services.remove_exact_backup(&name, &backup).await },
+                async move { service.remove_exact_backup(&name, &backup).await },
                 |(), now| AuditOutcome::done(now),
             )
             .await

@@ -76,7 +76,7 @@ impl BackupService {
         }
         let now = self.clock.now();
         let period = parse_period(query, now)?;
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         let mut subject = Subject {
             name: name.clone(),
             uid: uid.clone(),

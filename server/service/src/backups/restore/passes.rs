@@ -16,12 +16,12 @@ use menagerie_model::{
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;
 
-use super::{
-    super::file::{RecordReader, unreadable},
-    CheckedRestore,
-};
+use super::CheckedRestore;
 use crate::{
-    Services,
+    backups::{
+        BackupService,
+        file::{RecordReader, unreadable},
+    },
     znodes::{Record, RestoreTarget, is_client_znode, substitute_hidden_digests},
 };
 
@@ -35,7 +35,7 @@ const MAX_CHECKED_SCHEMES: usize = 16;
 /// Checks the file against the target, creates the znodes, advances their counters and versions,
 /// and compares them. Quotas and narrow ACLs come last.
 pub(crate) async fn run(
-    services: &Services,
+    service: &BackupService,
     cx: &RequestContext,
     name: &EnsembleName,
     reason: &str,
@@ -44,9 +44,9 @@ pub(crate) async fn run(
     restore: &mut Restore,
 ) -> Result<()> {
     let into = restore.into.clone();
-    let mut target = RestoreTarget::open(services, cx, &into, reason).await?;
+    let mut target = RestoreTarget::open(&service.znodes, cx, &into, reason).await?;
     let mut passes = Passes {
-        services,
+        service,
         name,
         backup,
         substitute,
@@ -58,19 +58,19 @@ pub(crate) async fn run(
     let has_counters = passes.restore.gaps.has_counters;
     // A client, or a restore that ended before this one began, may have written since the target
     // was found empty.
-    if attempts.is_empty() && !services.znodes().is_empty(cx, &into).await? {
+    if attempts.is_empty() && !service.znodes.is_empty(cx, &into).await? {
         let kind = AppError::BackupBlocked { blocker: BackupBlocker::NotEmpty };
         return Err(Error::new(kind, "the target is no longer empty, so nothing was written"));
     }
 
-    passes.restore.target_uid = Some(services.status_of(&into)?.uid.clone());
+    passes.restore.target_uid = Some(service.lookup.status_of(&into)?.uid.clone());
     passes.save_progress().await?;
     if let Err(error) = passes.create(&mut target).await {
         // A restore that wrote nothing must not be resumable: any znodes that the next attempt
         // finds belong to clients.
         if !target.may_have_written()
-            || services
-                .znodes()
+            || service
+                .znodes
                 .is_empty(cx, &into)
                 .await
                 .ok_or_debug("could not check whether the target of a restore is empty")
@@ -99,7 +99,7 @@ pub(crate) async fn run(
 
     // A quota within a chroot would replace the tenant's own.
     if !into.is_tenant() {
-        for quota in services.store.backup_quotas(name, backup.at).await? {
+        for quota in service.store.backup_quotas(name, backup.at).await? {
             target.set_quota(&quota).await?;
             passes.report_progress().await?;
         }
@@ -125,7 +125,7 @@ pub(crate) async fn run(
 }
 
 struct Passes<'a> {
-    services: &'a Services,
+    service: &'a BackupService,
     /// The ensemble that was backed up.
     name: &'a EnsembleName,
     backup: &'a Backup,
@@ -219,7 +219,7 @@ impl Passes<'_> {
     }
 
     async fn open(&self) -> Result<RecordReader> {
-        Ok(RecordReader::new(self.services.backups().backup_content(self.name, self.backup).await?))
+        Ok(RecordReader::new(self.service.backup_content(self.name, self.backup).await?))
     }
 
     /// Returns the next records as they are to be restored.
@@ -241,7 +241,7 @@ impl Passes<'_> {
     /// Gives a tenant what the ACLs granted to the one that was backed up. Each has a user of its
     /// own.
     fn replace_tenant_user(&mut self, records: &mut [Record]) {
-        let Some(tenant) = self.services.tenant_of(&self.restore.into) else { return };
+        let Some(tenant) = self.service.lookup.tenant_of(&self.restore.into) else { return };
         if let Some(root) = records.first().filter(|record| is_root(record)) {
             let is_owner =
                 |entry: &&Acl| entry.scheme == "sasl" && entry.admin && is_tenant_user(&entry.id);
@@ -263,8 +263,8 @@ impl Passes<'_> {
     }
 
     async fn save_progress(&mut self) -> Result<()> {
-        self.restore.at = self.services.clock.now();
-        self.services.store.save_restore(self.restore).await?;
+        self.restore.at = self.service.clock.now();
+        self.service.store.save_restore(self.restore).await?;
         self.reported_at = Instant::now();
         Ok(())
     }

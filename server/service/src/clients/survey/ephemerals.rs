@@ -64,8 +64,8 @@ impl EphemeralCheck {
             self.failures = 0;
             return;
         }
-        let all = scene.services.read_ephemerals(scene.name(), MAX_AGE).await;
-        for source in scene.services.client_sources(scene.name()) {
+        let all = scene.service.read_ephemerals(scene.name(), MAX_AGE).await;
+        for source in scene.service.client_sources(scene.name()) {
             if let Some(bytes) = source.max_buffer().await {
                 self.max_buffer = Some(bytes);
                 break;

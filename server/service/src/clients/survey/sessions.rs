@@ -109,10 +109,10 @@ impl SessionCheck {
 
     /// Returns whether every listed session is saved.
     async fn save_listed(&mut self, scene: &Scene<'_>) -> Result<bool> {
-        let (services, name, uid) = (scene.services, scene.name(), &scene.status.uid);
-        let reading = services.read_sessions(name, MAX_AGE).await;
+        let (service, name, uid) = (scene.service, scene.name(), &scene.status.uid);
+        let reading = service.read_sessions(name, MAX_AGE).await;
         self.listed = reading.sessions.len();
-        let own = services.znodes().own_sessions(name);
+        let own = service.sessions.own_sessions(name);
         let is_refresh = self.is_refresh_due(scene);
         self.saved
             .retain(|id| !is_refresh && (reading.sessions.contains_key(id) || own.contains(id)));
@@ -122,9 +122,9 @@ impl SessionCheck {
             .map(|id| (*id, KnownClient { is_own: true, ..KnownClient::default() }))
             .collect();
         let is_client =
-            |id: &i64| !self.saved.contains(id) && !services.znodes().is_own_session(name, *id);
+            |id: &i64| !self.saved.contains(id) && !service.sessions.is_own_session(name, *id);
         let mut unsaved: Vec<i64> = reading.sessions.keys().copied().filter(is_client).collect();
-        self.saved.extend(services.store.touch_client_sessions(uid, &unsaved, scene.now).await?);
+        self.saved.extend(service.store.touch_client_sessions(uid, &unsaved, scene.now).await?);
         unsaved.retain(|id| !self.saved.contains(id));
 
         let host = |id: &i64| reading.sessions[id].host();
@@ -154,7 +154,7 @@ impl SessionCheck {
         new.retain(|id, client| client.is_own || client.pod.is_some() || !is_young(id));
         self.saved.extend(new.into_keys());
         if is_refresh {
-            services.store.trim_client_sessions(uid).await?;
+            service.store.trim_client_sessions(uid).await?;
             self.refreshed_at = Some(scene.now);
             self.saved_since_refresh = 0;
         }
@@ -175,7 +175,7 @@ impl SessionCheck {
         });
         read.await;
         self.has_logged_users |= logged.values().any(|(_, client)| client.user.is_some());
-        logged.retain(|id, _| !scene.services.znodes().is_own_session(scene.name(), *id));
+        logged.retain(|id, _| !scene.service.sessions.is_own_session(scene.name(), *id));
         self.empty_log_reads =
             if logged.is_empty() { MAX_DOUBLINGS.min(self.empty_log_reads + 1) } else { 0 };
 
@@ -205,7 +205,7 @@ impl SessionCheck {
         scene: &Scene<'_>,
         sessions: &HashMap<i64, KnownClient>,
     ) -> Result<()> {
-        scene.services.store.save_client_sessions(&scene.status.uid, sessions, scene.now).await?;
+        scene.service.store.save_client_sessions(&scene.status.uid, sessions, scene.now).await?;
         self.saved_since_refresh += sessions.keys().filter(|id| !self.saved.contains(id)).count();
         Ok(())
     }
@@ -232,7 +232,7 @@ async fn find_pods(
 ) -> HashMap<String, Option<ClientPod>> {
     let addresses: Vec<String> =
         addresses.into_iter().take(MAX_LOOKUPS).map(str::to_owned).collect();
-    let Some(cluster) = scene.services.clusters.find(&scene.name().cluster) else {
+    let Some(cluster) = scene.service.clusters.find(&scene.name().cluster) else {
         return HashMap::new();
     };
     let pods = cluster.pods_at(addresses.clone()).await;

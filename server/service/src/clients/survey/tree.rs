@@ -202,7 +202,7 @@ impl TreeCheck {
     }
 
     fn should_measure(&self, scene: &Scene<'_>, current: Progress, is_growing: bool) -> bool {
-        if !scene.services.config.znodes.measure_daily {
+        if !scene.service.config.znodes.measure_daily {
             return false;
         }
         let is_small = current.znodes <= MAX_SMALL_TREE;
@@ -252,8 +252,8 @@ impl TreeCheck {
             .filter(|member| member.state.is_serving())
             .min_by_key(|member| member.myid == scene.leader.myid);
         let session = scene
-            .services
-            .znodes()
+            .service
+            .sessions
             .member_session(scene.name(), &member.unwrap_or(scene.leader).pod)
             .await;
         let result = match session.ok_or_debug("could not open a session to check the tree") {
@@ -314,7 +314,7 @@ impl TreeCheck {
     /// Notes the top-level znodes whose count has risen. Without `has_rejected`, the counts are
     /// from before the survey began.
     async fn read_rejections(&mut self, scene: &Scene<'_>, has_rejected: bool) {
-        let sources = scene.services.client_sources(scene.name());
+        let sources = scene.service.client_sources(scene.name());
         let Some(leader) = sources.iter().find(|source| source.pod() == scene.leader.pod) else {
             return;
         };

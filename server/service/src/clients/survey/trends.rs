@@ -113,8 +113,8 @@ impl TrendCheck {
 }
 
 async fn find_clues(scene: &Scene<'_>, problem: ClientProblem) -> Vec<Clue> {
-    let (services, name) = (scene.services, scene.name());
-    let reading = services.read_session_rates(name).await;
+    let (service, name) = (scene.service, scene.name());
+    let reading = service.read_session_rates(name).await;
     let sessions = reading.sessions.iter();
     let mut path = None;
     let shares: Vec<(i64, f64)> = match problem {
@@ -122,7 +122,7 @@ async fn find_clues(scene: &Scene<'_>, problem: ClientProblem) -> Vec<Clue> {
             of: of @ (LoadKind::Writes | LoadKind::WrittenBytes | LoadKind::Reads),
             ..
         } => {
-            path = services
+            path = service
                 .read_counters(name)
                 .await
                 .paths
@@ -142,7 +142,7 @@ async fn find_clues(scene: &Scene<'_>, problem: ClientProblem) -> Vec<Clue> {
                 .collect()
         }
         ClientProblem::Jump { of: LoadKind::Ephemerals, .. } => {
-            let all = services.read_ephemerals(name, MAX_AGE).await;
+            let all = service.read_ephemerals(name, MAX_AGE).await;
             all.iter()
                 .flat_map(|all| all.iter())
                 .map(|(id, paths)| (id, paths.count as f64))
@@ -161,7 +161,7 @@ async fn find_clues(scene: &Scene<'_>, problem: ClientProblem) -> Vec<Clue> {
 /// Returns nothing unless every member has listed its watches.
 async fn watch_counts(scene: &Scene<'_>) -> Vec<(i64, f64)> {
     let mut counts = Vec::new();
-    for member in scene.services.read_watches(scene.name(), MAX_AGE).await.values() {
+    for member in scene.service.read_watches(scene.name(), MAX_AGE).await.values() {
         let MemberWatches::Listed(paths) = member else { return Vec::new() };
         counts.extend(paths.iter().map(|(id, paths)| (id, paths.count as f64)));
     }
@@ -180,7 +180,7 @@ fn busiest_path(scene: &Scene<'_>, paths: &[PathLoad], kind: LoadKind) -> Option
 /// Names the workload, or else the address, that has more than half of the shares, by its busiest
 /// pod.
 async fn main_client(scene: &Scene<'_>, reading: &Reading, shares: &[(i64, f64)]) -> Option<Clue> {
-    let is_own = |id: i64| scene.services.znodes().is_own_session(scene.name(), id);
+    let is_own = |id: i64| scene.service.sessions.is_own_session(scene.name(), id);
     if majority([true, false].into_iter().map(|own| {
         (own, shares.iter().filter(|(id, _)| is_own(*id) == own).map(|(_, share)| share).sum())
     }))? {
@@ -197,7 +197,7 @@ async fn main_client(scene: &Scene<'_>, reading: &Reading, shares: &[(i64, f64)]
     hosts.retain(|(host, _)| !host.is_empty());
     hosts.truncate(MAX_HOSTS);
     let pods = scene
-        .services
+        .service
         .clusters
         .find(&scene.name().cluster)?
         .pods_at(hosts.iter().map(|(host, _)| (*host).to_owned()).collect())

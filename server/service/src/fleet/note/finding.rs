@@ -22,7 +22,7 @@ use serde_json::json;
 use crate::{
     access::validate::days,
     fleet::{FleetService, covers},
-    operations::validate_reason,
+    input::validate_reason,
 };
 
 impl FleetService {
@@ -41,7 +41,7 @@ impl FleetService {
         let rights = cx.rights();
         let now = self.clock.now();
         let statuses = self.visible_statuses(scopes);
-        let accepted = self.fleet.notes.accepted.borrow().clone();
+        let accepted = self.notes.accepted.borrow().clone();
         let mut by_ensemble: HashMap<&EnsembleName, Vec<&Acceptance>> = HashMap::new();
         for acceptance in accepted.iter() {
             by_ensemble.entry(&acceptance.ensemble).or_default().push(acceptance);
@@ -57,7 +57,7 @@ impl FleetService {
         let may_accept = |name: &EnsembleName| rights.may(Verb::Configure, name);
         let mut groups = super::finding_groups::group_by_kind(&statuses, is_open, may_accept);
         for row in groups.iter_mut().flat_map(|group| &mut group.rows) {
-            row.remedies = self.actions().remedies(&rights, &row.ensemble, &row.finding);
+            row.remedies = self.actions.remedies(&rights, &row.ensemble, &row.finding);
         }
         let visible = accepted
             .iter()
@@ -70,8 +70,7 @@ impl FleetService {
     /// Returns an ensemble's unexpired acceptances.
     pub(crate) fn accepted_findings(&self, name: &EnsembleName) -> Vec<Acceptance> {
         let now = self.clock.now();
-        self.fleet
-            .notes
+        self.notes
             .accepted
             .borrow()
             .iter()
@@ -88,7 +87,7 @@ impl FleetService {
         form: &AcceptForm,
     ) -> Result<()> {
         cx.authorize(Verb::Configure, name)?;
-        let status = self.status_of(name)?;
+        let status = self.lookup.status_of(name)?;
         let is_acceptable = status
             .findings
             .iter()

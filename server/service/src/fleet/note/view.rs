@@ -14,7 +14,7 @@ use menagerie_store::StoredView;
 use menagerie_view::access::viewer::SavedView;
 use uuid::Uuid;
 
-use crate::{access::validate, fleet::FleetService, operations::invalid};
+use crate::{access::validate, fleet::FleetService, input::invalid};
 
 /// The limit per account. Shared views are included in every page of every user who sees them.
 const MAX_VIEWS: u16 = 30;
@@ -25,7 +25,7 @@ impl FleetService {
     pub(crate) fn saved_views(&self, cx: &RequestContext) -> Vec<SavedView> {
         let account = cx.account();
         let is_admin = cx.rights().may_everywhere(Verb::Admin);
-        let views = self.fleet.notes.views.borrow().clone();
+        let views = self.notes.views.borrow().clone();
         let scopes = cx.rights().scopes(Verb::View);
         let shares_scope = |author| {
             let author_scopes = cx.access.rights_of(author).scopes(Verb::View);

@@ -15,10 +15,7 @@ use menagerie_model::{
 };
 
 use super::{map_write_error, not_found, qualified_name};
-use crate::{
-    opensaola::{ChangeOutcome, wait},
-    operations::invalid,
-};
+use crate::{audit::audited::ChangeOutcome, input::invalid, opensaola::wait};
 
 /// Writes can conflict, because OpenSaola updates the status between a read and a write.
 const MAX_ATTEMPTS: usize = 5;

@@ -10,7 +10,7 @@ use menagerie_model::{
 use menagerie_view::opensaola::operator::check::{OperatorForm, check};
 
 use super::{Confirmation, OperatorRequest, map_write_error, not_found, overrides, qualified_name};
-use crate::operations::invalid;
+use crate::input::invalid;
 
 /// Parses the form. Fails with its first error.
 pub fn parse_form(cluster: &Cluster, form: &OperatorForm) -> Result<OperatorSpec> {

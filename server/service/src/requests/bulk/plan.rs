@@ -22,7 +22,7 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use super::{authorize_form, refused};
-use crate::requests::{RequestService, review::to_cause};
+use crate::{admission::to_cause, requests::RequestService};
 
 /// The number of ensembles planned at once. Each plan takes a database connection and several
 /// Kubernetes requests.
@@ -45,7 +45,7 @@ impl RequestService {
             .into_iter()
             .filter(|name| rights.may(Verb::View, name));
         let drivers: Vec<_> =
-            visible.filter_map(|name| Some(self.status_of(&name).ok()?.driver)).collect();
+            visible.filter_map(|name| Some(self.lookup.status_of(&name).ok()?.driver)).collect();
         let offers = &self.config.versions;
         let is_offered = |driver, version: &str| {
             offers.iter().any(|offer| offer.driver == driver && offer.version == version)
@@ -67,7 +67,7 @@ impl RequestService {
         let rights = cx.rights();
         let is_healthy = |text: &String| match text.parse() {
             Ok(Scope::Ensemble(name)) if rights.may(Verb::View, &name) => {
-                self.status_of(&name).is_ok_and(|status| {
+                self.lookup.status_of(&name).is_ok_and(|status| {
                     status.health == Health::Healthy && status.maintenance.is_none()
                 })
             }
@@ -109,9 +109,9 @@ impl RequestService {
         action: &BulkAction,
     ) -> ItemPlan {
         let planned = match action {
-            BulkAction::Restart => self.actions().plan(cx, name, &Intent::RESTART).await,
+            BulkAction::Restart => self.actions.plan(cx, name, &Intent::RESTART).await,
             BulkAction::Upgrade { version } => {
-                self.actions()
+                self.actions
                     .plan(
                         cx,
                         name,
@@ -119,7 +119,7 @@ impl RequestService {
                     )
                     .await
             }
-            BulkAction::Configure(form) => self.actions().plan_input(cx, name, form.clone()).await,
+            BulkAction::Configure(form) => self.actions.plan_input(cx, name, form.clone()).await,
         };
         // The whole change would wait for a person to deploy this one.
         let planned = planned.map(|mut plan| {
@@ -156,7 +156,7 @@ impl RequestService {
         stored: &StoredRequest,
     ) -> Result<RequestContext, Cause> {
         let requester = self
-            .access()
+            .access
             .context_for(stored.requester.account, stored.requester.token)
             .await
             .map_err(to_cause)?;
@@ -172,7 +172,7 @@ impl RequestService {
     ) -> ItemPlan {
         let cluster = &item.ensemble.cluster;
         // A replica that hasn't listed the cluster yet would take the ensemble for deleted.
-        let is_current = self.is_listing_current(cluster);
+        let is_current = self.lookup.is_listing_current(cluster);
         if !is_current {
             return ItemPlan::Unavailable(
                 AppError::ClusterUnreachable { cluster: cluster.clone() }.into(),

@@ -24,11 +24,10 @@ use serde_json::json;
 
 use super::not_bulk;
 use crate::{
-    admission::event,
+    admission::{event, to_cause},
     requests::{
         RequestService,
         preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
-        review::to_cause,
     },
 };
 
@@ -132,11 +131,11 @@ impl RequestService {
         stored.request.expires_at = now.plus_ms(MAX_IDLE_MS);
         let reason = stored.request.reason.clone();
         let options = BeginOptions {
-            claim: self.self_service().capacity_claim(&plan).await?,
+            claim: self.policies.capacity_claim(&plan).await?,
             request: Some(stored),
             events,
         };
-        self.operations().record_operation(requester, plan, &reason, &options).await.map(drop)
+        self.operations.record_operation(requester, plan, &reason, &options).await.map(drop)
     }
 
     /// If another replica or a person was faster, the writes here find another revision and do
@@ -155,7 +154,7 @@ impl RequestService {
         stored.due_at = Some(due_at);
         match self.store.update_request(&mut stored, None, &[]).await {
             Ok(()) | Err(RequestError::Changed) => Ok(()),
-            Err(error) => Err(self.request_error(error).await),
+            Err(error) => Err(self.admission.request_error(error).await),
         }
     }
 }

@@ -58,7 +58,7 @@ impl PolicyService {
             self.state.names().into_iter().filter(|name| scope.covers(name)).collect();
         ensembles.sort();
         let runs_unlisted_version = |name: &&EnsembleName| {
-            self.status_of(name).is_ok_and(|status| {
+            self.lookup.status_of(name).is_ok_and(|status| {
                 status.version.as_deref().is_some_and(|version| !policy.allows_version(version))
             })
         };

@@ -34,7 +34,7 @@ impl ZnodeService {
             Err(error) if is_lost(&error.cause) => error,
             Err(error) => return Err(map_refusal(session, writes, error).await),
         };
-        self.znodes.caches.sessions.close(name);
+        self.sessions.close_sessions(name);
         let in_flight = &writes[error.done..error.done + error.sent];
         // The writes were sent together, so the last one shows the outcome of all.
         let was_applied =
@@ -62,7 +62,7 @@ impl ZnodeService {
         match session.delete_unchanged(deletes, skipped).await {
             Ok(()) => Ok(()),
             Err(error) if is_lost(&error.cause) => {
-                self.znodes.caches.sessions.close(name);
+                self.sessions.close_sessions(name);
                 // A missing znode proves nothing here: a client may have deleted it.
                 resolve_lost_response(name, deletes.len(), (error.sent == 0).then_some(true), error)
             }
@@ -85,6 +85,7 @@ impl ZnodeService {
         }
         let paths: Vec<ZnodePath> = unknown.iter().map(|created| created.path.clone()).collect();
         let Some(session) = self
+            .sessions
             .session(cx, name, &paths[0])
             .await
             .ok_or_debug("could not open a session to read the changed znodes")

@@ -5,7 +5,7 @@ use menagerie_model::plan::DiffLine;
 use menagerie_view::znodes::change::conflict::Conflict;
 use menagerie_zookeeper::decode::is_json;
 
-use super::super::indent;
+use crate::znodes::indent;
 
 /// Longer texts are not compared, because the diff would be too long to read in a browser.
 const MAX_DIFF_BYTES: usize = 64 * 1024;

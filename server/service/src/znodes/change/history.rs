@@ -31,12 +31,7 @@ impl ZnodeService {
         let rights = cx.rights();
         let mut changes = self
             .store
-            .znode_changes(
-                name,
-                &self.ensembles().incarnation(&rights, name),
-                &path,
-                MAX_LISTED_CHANGES,
-            )
+            .znode_changes(name, &self.lookup.incarnation(&rights, name), &path, MAX_LISTED_CHANGES)
             .await?;
         for change in &mut changes {
             change.undoable &= rights.may_at(Verb::ZnodeWrite, name, &change.path)

@@ -12,10 +12,8 @@ use menagerie_zookeeper::{
     znodes::{Created, ReadError, StatResult, Write, quota},
 };
 
-use super::{
-    super::{join_limited, join_within_bytes},
-    ZnodeAccessError,
-};
+use super::ZnodeAccessError;
+use crate::znodes::{join_limited, join_within_bytes};
 
 /// One undo holds this many writes, and `MAX_BYTES`.
 pub const MAX_WRITES: usize = 5_000;

@@ -53,9 +53,9 @@ impl ZnodeService {
     ) -> Result<ZnodeChangePage> {
         let path = parse_path(&form.path)?;
         cx.authorize_at(action.verb(), name, &path)?;
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let read = || async {
-            let session = self.session(cx, name, &path).await?;
+            let session = self.sessions.session(cx, name, &path).await?;
             self.load_change_page(name, &session, action, form.clone(), &path, refusal).await
         };
         let page =
@@ -64,7 +64,7 @@ impl ZnodeService {
         if matches!(action, ZnodeAction::Copy | ZnodeAction::Move) {
             verbs.push(Verb::ZnodeWrite);
         }
-        let policy = self.requests().znode_decision(name, &verbs).await?;
+        let policy = self.admission.znode_decision(name, &verbs).await?;
         Ok(ZnodeChangePage {
             reason_prompt: self.reason_prompt(cx, name, policy.as_ref()).await,
             policy,

@@ -99,7 +99,7 @@ impl ZnodeService {
         record: ChangeRecord<'_>,
         first: Part,
     ) -> Result<AppliedChange> {
-        let (services, cx, name, reason) =
+        let (service, cx, name, reason) =
             (self.clone(), cx.clone(), name.clone(), record.reason.to_owned());
         let ChangeRecord { action, path, details, undoes, counters, needs_undo, clears, .. } =
             record;
@@ -115,7 +115,7 @@ impl ZnodeService {
                 clears,
             };
             let mut run = Run {
-                services: &services,
+                service: &service,
                 cx: &cx,
                 name: &name,
                 session,
@@ -137,7 +137,7 @@ impl ZnodeService {
 
 /// A delete under way.
 struct Run<'a> {
-    services: &'a ZnodeService,
+    service: &'a ZnodeService,
     cx: &'a RequestContext,
     name: &'a EnsembleName,
     session: Session,
@@ -159,7 +159,7 @@ impl Run<'_> {
                 break;
             }
             let next =
-                self.services.prepare_part(&self.session, &deletes[self.done..], max_len).await;
+                self.service.prepare_part(&self.session, &deletes[self.done..], max_len).await;
             part = next.map_err(|error| error.into_error(self.name, &self.record.path))?;
             match part.undo {
                 Ok(_) => {}
@@ -222,7 +222,7 @@ impl Run<'_> {
         let writes = rest[..part.len].to_vec();
         self.in_flight = part.len;
         let applied = self
-            .services
+            .service
             .write_part(
                 self.cx,
                 self.name,

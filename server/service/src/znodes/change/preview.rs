@@ -48,7 +48,7 @@ impl ZnodeService {
         let shows_data =
             cx.account() == requested.requester || cx.rights().may(Verb::Approve, name);
         let read = || async {
-            let session = self.session(cx, name, &effect.path).await?;
+            let session = self.sessions.session(cx, name, &effect.path).await?;
             requested.check_versions(&session).await?;
             Previewer {
                 session: &session,

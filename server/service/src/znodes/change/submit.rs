@@ -32,8 +32,8 @@ use uuid::Uuid;
 
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, clear, undo::raise_counters};
 use crate::{
+    admission::direct::Handling,
     audit::audited::Change,
-    requests::direct_change::Handling,
     znodes::{ZnodeService, versions},
 };
 
@@ -72,14 +72,14 @@ impl ZnodeService {
         }
         let mut verbs: Vec<Verb> = writes.iter().map(|write| required_verb(write).0).collect();
         verbs.dedup();
-        let decision = self.requests().znode_decision(name, &verbs).await?;
+        let decision = self.admission.znode_decision(name, &verbs).await?;
         let change = Change {
             action: record.action,
             reason: record.reason,
             ensemble: Some(name),
             details: record.details.clone(),
         };
-        if self.requests().admit_change(cx, &change, decision.as_ref()).await? == Handling::Run {
+        if self.admission.admit_change(cx, &change, decision.as_ref()).await? == Handling::Run {
             return self
                 .write_audited(cx, name, session, writes, record)
                 .await
@@ -88,7 +88,7 @@ impl ZnodeService {
         if !fits_request(&writes, &record.counters) {
             return Err(blocked(selected, ZnodeBlocker::TooLargeToRequest));
         }
-        if self.access().credentials().cipher().is_none()
+        if self.access.credentials().cipher().is_none()
             && let Some(secret) = writes.iter().find(|write| {
                 !matches!(write, Write::Delete { .. }) && self.is_secret(write.path())
             })
@@ -103,7 +103,7 @@ impl ZnodeService {
         let reason = record
             .undoes
             .map_or_else(|| record.reason.to_owned(), |number| format!("undo #{number}"));
-        let payload = self.requests().encode_payload(&RequestedWrites {
+        let payload = self.admission.encode_payload(&RequestedWrites {
             writes,
             counters: record
                 .counters
@@ -117,7 +117,7 @@ impl ZnodeService {
             undoes: record.undoes,
             cleared_children: record.clears.map(|planned| planned.deleted),
         })?;
-        self.requests()
+        self.admission
             .request_effect(cx, name, effect, decision.as_ref(), &reason, Some(payload))
             .await
     }
@@ -131,7 +131,7 @@ impl ZnodeService {
         requested: &RequestedWrites,
     ) -> Result<()> {
         let check = || async {
-            requested.check_versions(&self.session(cx, name, &effect.path).await?).await
+            requested.check_versions(&self.sessions.session(cx, name, &effect.path).await?).await
         };
         self.retry_if_lost(name, check)
             .await

@@ -46,7 +46,7 @@ impl ZnodeService {
         let mut result = Err(blocked(&ZnodePath::root(), ZnodeBlocker::NoUndoData));
         let mut counters = Vec::new();
         for part in parts {
-            let incarnation = self.ensembles().incarnation(&cx.rights(), name);
+            let incarnation = self.lookup.incarnation(&cx.rights(), name);
             let Some(undo) = self.store.find_undo(name, &incarnation, part).await? else { break };
             cx.authorize_at(Verb::ZnodeRead, name, &undo.path)?;
             let mut writes = self.parse_undo(part, &undo)?;
@@ -82,8 +82,8 @@ impl ZnodeService {
         name: &EnsembleName,
         path: &ZnodePath,
     ) -> Result<()> {
-        let decision = self.requests().znode_decision(name, &[Verb::ZnodeWrite]).await?;
-        match self.requests().admit(cx, decision.as_ref()) {
+        let decision = self.admission.znode_decision(name, &[Verb::ZnodeWrite]).await?;
+        match self.admission.admit(cx, decision.as_ref()) {
             Ok(Admission::Request) => Err(blocked(path, ZnodeBlocker::TooLargeToRequest)),
             _ => Ok(()),
         }
@@ -123,7 +123,7 @@ impl ZnodeService {
             let (verb, path) = required_verb(write);
             cx.authorize_at(verb, name, &path)?;
         }
-        self.status_of(name)?;
+        self.lookup.status_of(name)?;
         let session = self.require_session(cx, name, &undo.path).await?;
         let map_error = |error: ZnodeAccessError| error.into_error(name, &undo.path);
         let mut counters = Vec::new();

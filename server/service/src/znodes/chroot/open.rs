@@ -8,7 +8,11 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb, audit::AuditAction, error::AppError, tenants::Tenant, znodes::ZnodePath,
+    EnsembleName, Verb,
+    audit::AuditAction,
+    error::AppError,
+    tenants::{Tenant, TenantBlocker},
+    znodes::ZnodePath,
 };
 use menagerie_view::{
     requests::page::Submitted,
@@ -60,8 +64,8 @@ impl ZnodeService {
             znodes: open.count - open.locked,
             first: open.first,
             locked: open.locked,
-            affected: Box::pin(self.ensembles().list_outsiders(cx, &tenant)).await?,
-            policy: self.requests().znode_decision(name, &[Verb::ZnodeWrite]).await?,
+            affected: Box::pin(self.clients.list_outsiders(cx, &tenant)).await?,
+            policy: self.admission.znode_decision(name, &[Verb::ZnodeWrite]).await?,
         })
     }
 
@@ -134,7 +138,15 @@ impl ZnodeService {
     ) -> Result<(Tenant, Session)> {
         let root = ZnodePath::root();
         cx.authorize_at(Verb::ZnodeWrite, name, &root)?;
-        let tenant = self.tenants().get_tenant(cx, name)?.tenant;
+        cx.authorize(Verb::View, name)?;
+        let status = self.lookup.status_of(name)?;
+        let Some(tenant) = status.tenant.as_deref().cloned() else {
+            let blocker = TenantBlocker::NotATenant;
+            return Err(Error::new(
+                AppError::TenantBlocked { blocker },
+                "could not close the znodes of a tenant",
+            ));
+        };
         let session = self.require_session(cx, name, &root).await?;
         session.sync().await.map_err(|error| to_error(name, error))?;
         Ok((tenant, session))

@@ -133,7 +133,7 @@ async fn menagerie_stays_on_tls_when_the_certificate_has_expired_or_is_gone() {
     let ip = fixture.kubectl(&["get", "pod/zk-0", "-o", "jsonpath={.status.podIP}"]);
     let znodes = fixture.services().znodes();
     let read = async || {
-        znodes.close_sessions(&fixture.name);
+        fixture.services().sessions().close_sessions(&fixture.name);
         znodes.znode_data(&admin(), &fixture.name, "/zookeeper/config").await
     };
     let credential = json!({

@@ -70,7 +70,10 @@ async fn only_an_administrator_gives_users_to_kept_volumes() {
         ..creation::form(&fixture.name, 1)
     };
     assert_succeeded(&create_from_form(fixture.services(), &form, "StatefulSet").await);
-    assert_eq!(fixture.services().status_of(&fixture.name).unwrap().quorum_bar.observers.len(), 1);
+    assert_eq!(
+        fixture.services().lookup().status_of(&fixture.name).unwrap().quorum_bar.observers.len(),
+        1
+    );
     assert_eq!(
         kazoo(
             &fixture.ensemble.client_address().await,

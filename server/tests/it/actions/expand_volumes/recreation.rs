@@ -161,7 +161,7 @@ async fn recreated_ensemble_keeps_its_identity_but_a_copy_does_not() {
     copy.metadata.resource_version = None;
     ensemble.stateful_sets().delete("zk", &DeleteParams::background()).await.unwrap();
     let copy = ensemble.stateful_sets().create(&PostParams::default(), &copy).await.unwrap();
-    let listed_uid = || services.status_of(&name).ok().map(|status| status.uid.clone());
+    let listed_uid = || services.lookup().status_of(&name).ok().map(|status| status.uid.clone());
     wait_until("the copy is another ensemble", 30, async || {
         listed_uid() == copy.uid().map(Uid::from)
     })
@@ -179,6 +179,7 @@ async fn stopped_ensemble_can_expand_its_claims() {
         .unwrap();
     let is_stopped = async || {
         services
+            .lookup()
             .status_of(&ensemble.name())
             .is_ok_and(|status| status.members.iter().all(|member| member.facts.is_none()))
     };
@@ -241,7 +242,10 @@ async fn recreation_survives_a_refusal_a_kill_and_an_abort_while_the_stateful_se
     assert_succeeded(&wait_for_end(services, &id, 60).await);
     assert_only_template_changed(&ensemble, &before, "1Gi").await;
     assert_eq!(ensemble.pod_uids().await, pods);
-    assert_eq!(Some(services.status_of(&name).unwrap().uid.clone()), before.uid().map(Uid::from));
+    assert_eq!(
+        Some(services.lookup().status_of(&name).unwrap().uid.clone()),
+        before.uid().map(Uid::from)
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -73,6 +73,7 @@ impl Fixture {
             server
                 .app
                 .services
+                .lookup()
                 .status_of(&ensemble.name())
                 .is_ok_and(|status| status.leader.is_some())
         };
@@ -85,7 +86,7 @@ impl Fixture {
     }
 
     pub fn status(&self) -> Arc<EnsembleStatus> {
-        self.services().status_of(&self.ensemble.name()).unwrap()
+        self.services().lookup().status_of(&self.ensemble.name()).unwrap()
     }
 
     pub fn differences(&self) -> Vec<Finding> {

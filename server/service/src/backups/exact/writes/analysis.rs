@@ -125,7 +125,7 @@ impl Analyses {
 impl BackupService {
     /// Returns the analysis of a subject, and starts it if there is none.
     pub(super) fn analyse(&self, subject: Subject) -> Result<Arc<Analysis>> {
-        let mut all = self.backups.cache.exact.analyses.0.lock();
+        let mut all = self.cache.exact.analyses.0.lock();
         if let Some(analysis) = all.iter().find(|analysis| analysis.subject == subject) {
             *analysis.asked_at.lock() = Instant::now();
             return Ok(analysis.clone());
@@ -179,10 +179,7 @@ impl BackupService {
         let expire = async {
             loop {
                 sleep(CHECK_INTERVAL).await;
-                Analyses::remove(
-                    &mut self.backups.cache.exact.analyses.0.lock(),
-                    Analysis::has_expired,
-                );
+                Analyses::remove(&mut self.cache.exact.analyses.0.lock(), Analysis::has_expired);
             }
         };
         analysis.cancel.run_until_cancelled(futures::future::join(read, expire)).await;

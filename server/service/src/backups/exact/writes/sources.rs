@@ -73,7 +73,7 @@ impl BackupService {
         &self,
         name: &EnsembleName,
     ) -> Result<Option<HashMap<i64, f64>>> {
-        let uid = self.status_of(name)?.uid.clone();
+        let uid = self.lookup.status_of(name)?.uid.clone();
         let shipped = if self.ships_logs(name) {
             self.shipped_periods(name, &uid).await?.pop()
         } else {

@@ -14,7 +14,7 @@ use menagerie_zookeeper::{
 };
 use regex::Regex;
 
-use super::super::{MAX_CHANGED_ZNODES, inverse, prepare::MAX_PATH_BYTES};
+use crate::znodes::change::{MAX_CHANGED_ZNODES, inverse, prepare::MAX_PATH_BYTES};
 
 /// The number of stats after which the search for the newest children gives way to the ensemble's
 /// own clients.
