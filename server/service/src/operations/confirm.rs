@@ -111,12 +111,10 @@ impl OperationService {
     pub(crate) async fn record_operation(
         &self,
         cx: &RequestContext,
-        mut plan: Plan,
+        plan: Plan,
         reason: &str,
         options: &BeginOptions,
     ) -> Result<OperationId> {
-        // No step needs these, and with them an older replica couldn't read the plan.
-        plan.guards.retain(|guard| !matches!(guard.fact, GuardFact::Admission(_)));
         let name = plan.ensemble.clone();
         let now = self.clock.now();
         let new = NewOperation {
