@@ -320,7 +320,7 @@ pub struct LogConfig {
     /// A
     /// [filter](https://docs.rs/tracing-subscriber/latest/tracing_subscriber/filter/struct.EnvFilter.html)
     /// by the `target` of a log line, such as `menagerie_engine=debug`. `server=debug` covers all
-    /// of Menagerie, and the module paths of earlier releases still select their messages.
+    /// of Menagerie.
     pub filter: String,
     /// Whether [audit rows](../monitoring/receivers.md) are written to standard output as JSON
     /// lines.
