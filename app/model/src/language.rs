@@ -46,8 +46,8 @@ impl Language {
         }
     }
 
-    /// Returns this language's element of an array in the order of [`Self::ALL`].
-    pub const fn select<T>(self, per_language: &[T; Self::ALL.len()]) -> &T {
+    /// Returns this language's element of an array in the order of [`Self::VARIANTS`].
+    pub const fn select<T>(self, per_language: &[T; Self::VARIANTS.len()]) -> &T {
         &per_language[self as usize]
     }
 
@@ -58,26 +58,30 @@ impl Language {
     /// Returns the best supported language in an `Accept-Language` header, or English if there is
     /// none.
     pub fn from_accept_language(accept: &str) -> Self {
-        let parse_preference = |part: &str| {
-            let (tag, rest) = part.split_once(';').unwrap_or((part, ""));
-            let weight = rest
-                .trim()
-                .strip_prefix("q=")
-                .map_or(Some(1.0), |q| q.parse::<f32>().ok())
-                .filter(|q| *q > 0.0)?;
-            let primary = tag.trim().split('-').next().unwrap_or_default().to_ascii_lowercase();
-            let language = Self::ALL
-                .into_iter()
-                .find(|language| language.tag().split('-').next() == Some(primary.as_str()))?;
-            Some((weight, language))
-        };
-        // The first of equal weights wins.
-        let best = accept
-            .split(',')
-            .filter_map(parse_preference)
-            .reduce(|best, next| if next.0 > best.0 { next } else { best });
-        best.map(|(_, language)| language).unwrap_or_default()
+        let mut best = Self::default();
+        let mut best_weight = 0.0;
+        for (language, weight) in accept.split(',').filter_map(parse_preference) {
+            // The first of equal weights wins, and a weight of 0 never does.
+            if weight > best_weight {
+                best = language;
+                best_weight = weight;
+            }
+        }
+        best
     }
+}
+
+/// Parses a part such as `zh-CN;q=0.8` into a supported language and its weight.
+fn parse_preference(part: &str) -> Option<(Language, f32)> {
+    let (tag, rest) = part.split_once(';').unwrap_or((part, ""));
+    let weight = match rest.trim().strip_prefix("q=") {
+        Some(weight) => weight.parse().ok()?,
+        None => 1.0,
+    };
+    let primary = tag.trim().split('-').next().unwrap_or_default().to_ascii_lowercase();
+    let language = Language::iter()
+        .find(|language| language.tag().split('-').next() == Some(primary.as_str()))?;
+    Some((language, weight))
 }
 
 #[cfg(test)]

@@ -16,7 +16,10 @@ pub struct Binding {
 impl Binding {
     /// Returns the scope in which this binding grants `verb`, if any.
     pub fn scope_for(&self, verb: Verb) -> Option<Scope> {
-        self.role.may(verb).then(|| self.scope.for_verb(verb)).flatten()
+        if !self.role.may(verb) {
+            return None;
+        }
+        self.scope.for_verb(verb)
     }
 }
 
@@ -53,12 +56,9 @@ impl Rights {
     /// Returns the scopes in which `verb` is allowed. All other checks are derived from this.
     pub fn scopes(&self, verb: Verb) -> Vec<Scope> {
         let granted = self.bindings.iter().filter_map(|binding| binding.scope_for(verb));
-        match &self.limit {
-            None => granted.collect(),
-            Some(limit) => limit.scope_for(verb).map_or_else(Vec::new, |limit| {
-                granted.filter_map(|scope| scope.intersect(&limit)).collect()
-            }),
-        }
+        let Some(limit) = &self.limit else { return granted.collect() };
+        let Some(limit) = limit.scope_for(verb) else { return Vec::new() };
+        granted.filter_map(|scope| scope.intersect(&limit)).collect()
     }
 
     /// Returns the roots of the subtrees in which `verb` is allowed: `/` for the whole ensemble,
@@ -122,8 +122,8 @@ impl Rights {
     /// Returns the token's role if that lacks `verb`, although another role of the account has it.
     pub fn limiting_role(&self, verb: Verb) -> Option<Role> {
         let role = self.limit.as_ref()?.role;
-        (!role.may(verb) && self.bindings.iter().any(|binding| binding.role.may(verb)))
-            .then_some(role)
+        let is_granted = self.bindings.iter().any(|binding| binding.role.may(verb));
+        (is_granted && !role.may(verb)).then_some(role)
     }
 
     /// Returns the bindings, for display.

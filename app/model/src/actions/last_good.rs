@@ -48,31 +48,35 @@ impl LastKnownGood {
     /// Returns the parts with which no member has served, although members served with an earlier
     /// version.
     pub fn unverified(&self, members: &[Member]) -> Vec<Unverified> {
-        let template = self.is_template_unverified(members).then_some(Unverified::Template);
-        template
-            .into_iter()
-            .chain(self.are_settings_unverified(members).then_some(Unverified::Settings))
-            .collect()
+        let mut parts = Vec::new();
+        if self.is_template_unverified(members) {
+            parts.push(Unverified::Template);
+        }
+        if self.are_settings_unverified(members) {
+            parts.push(Unverified::Settings);
+        }
+        parts
     }
 
     /// Returns whether no member has served with the newest template.
     pub fn is_template_unverified(&self, members: &[Member]) -> bool {
         let Some(newest) = self.newest.as_deref() else { return false };
-        let is_other =
-            |member: &Member| revision(member).is_some_and(|revision| revision != newest);
-        self.recorded.as_deref() != Some(newest)
-            && !any_serves_revision(members, newest)
-            && (self.recorded.is_some() || members.iter().any(is_other))
+        if self.recorded.as_deref() == Some(newest) || any_serves_revision(members, newest) {
+            return false;
+        }
+        self.recorded.is_some() || members.iter().filter_map(revision).any(|other| other != newest)
     }
 
     /// Returns whether no member has served with the newest settings.
     pub fn are_settings_unverified(&self, members: &[Member]) -> bool {
-        let serving = || members.iter().filter(|member| member.state.is_serving());
-        let is_written = self.settings.iter().any(|change| change.before != change.after);
-        // Earlier releases didn't record which settings they wrote.
-        let is_older = |member: &Member| self.has_loaded_settings(member) == Some(false);
-        (is_written || self.settings.is_empty() && serving().any(is_older))
-            && !serving().any(|member| self.has_loaded_settings(member) == Some(true))
+        if serving(members).any(|member| self.has_loaded_settings(member) == Some(true)) {
+            return false;
+        }
+        if self.settings.is_empty() {
+            // Earlier releases didn't record which settings they wrote.
+            return serving(members).any(|member| self.has_loaded_settings(member) == Some(false));
+        }
+        self.settings.iter().any(|change| change.before != change.after)
     }
 
     /// Returns whether a down member was created from a template with which no member has served.
@@ -80,11 +84,10 @@ impl LastKnownGood {
         let Some(current) = revision(member) else { return false };
         let has_served =
             self.recorded.as_deref() == Some(current) || any_serves_revision(members, current);
-        !has_served
-            && (self.recorded.is_some()
-                || members
-                    .iter()
-                    .any(|other| other.state.is_serving() && revision(other).is_some()))
+        if has_served {
+            return false;
+        }
+        self.recorded.is_some() || serving(members).any(|other| revision(other).is_some())
     }
 
     /// Returns whether a down member started with settings with which no member has served.
@@ -114,15 +117,14 @@ impl LastKnownGood {
     /// most common one among serving members.
     pub fn last_revision<'a>(&'a self, members: &'a [Member]) -> Option<&'a str> {
         let recorded = self.recorded.as_deref();
-        let serving_revisions =
-            || members.iter().filter(|member| member.state.is_serving()).filter_map(revision);
-        if serving_revisions().next().is_none()
-            || serving_revisions().any(|revision| Some(revision) == recorded)
-        {
+        let revisions: Vec<&str> = serving(members).filter_map(revision).collect();
+        if revisions.is_empty() || recorded.is_some_and(|recorded| revisions.contains(&recorded)) {
             return recorded;
         }
-        serving_revisions()
-            .max_by_key(|candidate| serving_revisions().filter(|other| other == candidate).count())
+        revisions
+            .iter()
+            .copied()
+            .max_by_key(|candidate| revisions.iter().filter(|other| *other == candidate).count())
     }
 
     /// Returns the update to record, or `None` if the record is current.
@@ -131,35 +133,30 @@ impl LastKnownGood {
     /// other templates.
     pub fn pending_update(&self, status: &EnsembleStatus) -> Option<LastGoodUpdate> {
         let members = &status.members;
-        let mut serving = members.iter().filter(|member| member.state.is_serving());
         let verified_newest =
             self.newest.as_deref().filter(|newest| any_serves_revision(members, newest));
         let revision = verified_newest.or_else(|| {
-            let first = serving.clone().find_map(revision)?;
-            serving.clone().all(|member| revision(member) == Some(first)).then_some(first)
+            let first = serving(members).find_map(revision)?;
+            serving(members).all(|member| revision(member) == Some(first)).then_some(first)
         });
         let revision = revision.filter(|revision| {
             status.scaling == ScalingMethod::Menagerie
                 && self.recorded.as_deref() != Some(*revision)
         });
         let settings = !self.settings.is_empty()
-            && serving.any(|member| self.has_loaded_settings(member) == Some(true));
-        (revision.is_some() || settings)
-            .then(|| LastGoodUpdate { revision: revision.map(str::to_owned), settings })
+            && serving(members).any(|member| self.has_loaded_settings(member) == Some(true));
+        if revision.is_none() && !settings {
+            return None;
+        }
+        Some(LastGoodUpdate { revision: revision.map(str::to_owned), settings })
     }
 
     /// Returns the unverified settings after `changes` are written too. A setting written twice
     /// keeps its last known good value as `before`.
     pub fn merge_settings(&self, changes: &[SettingChange]) -> Vec<SettingChange> {
-        let before = |change: &SettingChange| {
-            self.settings
-                .iter()
-                .find(|earlier| earlier.key == change.key)
-                .map(|earlier| earlier.before.clone())
-        };
-        let merged = changes.iter().map(|change| SettingChange {
-            before: before(change).unwrap_or_else(|| change.before.clone()),
-            ..change.clone()
+        let merged = changes.iter().map(|change| {
+            let earlier = self.settings.iter().find(|earlier| earlier.key == change.key);
+            SettingChange { before: earlier.unwrap_or(change).before.clone(), ..change.clone() }
         });
         let others = self
             .settings
@@ -177,6 +174,10 @@ impl LastKnownGood {
         let started = member.facts.as_ref()?.started_at?;
         (started != written).then_some(started > written)
     }
+}
+
+fn serving(members: &[Member]) -> impl Iterator<Item = &Member> {
+    members.iter().filter(|member| member.state.is_serving())
 }
 
 fn revision(member: &Member) -> Option<&str> {

@@ -83,15 +83,22 @@ pub enum Severity {
     Warning,
 }
 
+/// A rule's key and defaults.
+struct Definition {
+    key: &'static str,
+    severity: Severity,
+    for_s: u32,
+    /// The metric that the rule watches, and its limit.
+    threshold: Option<(Gauge, u32)>,
+}
+
 impl Rule {
     /// All rules, in declaration order.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
-    /// Returns the key, the severity, the seconds that the condition must hold, and the gauge with
-    /// its limit.
-    const fn row(self) -> (&'static str, Severity, u32, Option<(Gauge, u32)>) {
+    const fn definition(self) -> Definition {
         use Severity::{Critical, Warning};
-        match self {
+        let (key, severity, for_s, threshold) = match self {
             Self::NoQuorum => ("no_quorum", Critical, 15, None),
             Self::AtRisk => ("at_risk", Critical, 60, None),
             Self::MemberDown => ("member_down", Warning, 60, None),
@@ -126,17 +133,19 @@ impl Rule {
             Self::ClusterSilent => ("cluster_silent", Warning, 60, None),
             Self::Network => ("network", Critical, 60, None),
             Self::Database => ("database", Warning, 60, None),
-        }
+        };
+        Definition { key, severity, for_s, threshold }
     }
 
     /// Returns the key used in URLs, notifications and the database.
     pub const fn key(self) -> &'static str {
-        self.row().0
+        self.definition().key
     }
 
     /// Returns the name in Prometheus and Alertmanager, such as `ZooKeeperNoQuorum`.
     pub fn alert_name(self) -> String {
-        format!("{}{self:?}", if self.is_ensemble_rule() { "ZooKeeper" } else { "Menagerie" })
+        let prefix = if self.is_ensemble_rule() { "ZooKeeper" } else { "Menagerie" };
+        format!("{prefix}{self:?}")
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
@@ -150,22 +159,22 @@ impl Rule {
     }
 
     pub const fn severity(self) -> Severity {
-        self.row().1
+        self.definition().severity
     }
 
     /// Returns how many seconds the condition must hold by default.
     pub const fn for_s(self) -> u32 {
-        self.row().2
+        self.definition().for_s
     }
 
     /// Returns the metric that the rule watches.
     pub fn gauge(self) -> Option<Gauge> {
-        self.row().3.map(|(gauge, _)| gauge)
+        self.definition().threshold.map(|(gauge, _)| gauge)
     }
 
     /// Returns the default limit for the rule's metric.
     pub fn limit(self) -> Option<u32> {
-        self.row().3.map(|(_, limit)| limit)
+        self.definition().threshold.map(|(_, limit)| limit)
     }
 
     /// Returns whether the rule concerns the health verdict.

@@ -107,11 +107,11 @@ impl Difference {
     }
 
     fn update_without_majority(&mut self, comparison: &Comparison) {
-        let unnamed = |group: &Vec<MyId>| {
-            group.iter().copied().filter(|myid| !self.diverged.contains(myid)).collect::<Vec<_>>()
-        };
-        let sides: Vec<Vec<MyId>> =
-            comparison.groups.iter().map(unnamed).filter(|side| !side.is_empty()).collect();
+        let mut sides = comparison.groups.clone();
+        for side in &mut sides {
+            side.retain(|myid| !self.diverged.contains(myid));
+        }
+        sides.retain(|side| !side.is_empty());
         if sides.len() > 1 {
             self.disputed.extend(sides.concat());
         }
@@ -123,8 +123,12 @@ impl Difference {
             self.diverged.iter().filter(|myid| self.names(**myid) && members.contains(myid));
         let disputed: Vec<MyId> =
             self.disputed.iter().copied().filter(|myid| members.contains(myid)).collect();
-        let dispute = (!disputed.is_empty()).then_some(Finding::DataDisputed { members: disputed });
-        named.map(|myid| Finding::MemberDiverged { myid: *myid }).chain(dispute).collect()
+        let mut findings: Vec<Finding> =
+            named.map(|myid| Finding::MemberDiverged { myid: *myid }).collect();
+        if !disputed.is_empty() {
+            findings.push(Finding::DataDisputed { members: disputed });
+        }
+        findings
     }
 }
 

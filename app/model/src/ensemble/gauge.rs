@@ -95,8 +95,6 @@ impl Gauge {
         let srvr = member.current_srvr().map(|observed| &observed.value);
         let diagnostics = &member.diagnostics;
         let mntr = srvr.and(member.mntr.as_ref()).map(|observed| &observed.value);
-        let percent =
-            |part: u64, total: u64| (total > 0).then(|| part as f64 * 100.0 / total as f64);
         Some(match self {
             Self::Serving
                 if matches!(member.state, MemberState::Unknown | MemberState::Stopped) =>
@@ -126,13 +124,9 @@ impl Gauge {
             Self::Memory => diagnostics.usage.memory? * 100.0,
             Self::VolumeLeft => diagnostics.usage.growth?.days_until_full(),
             Self::CertificateLeft => {
-                (diagnostics
-                    .certificate
-                    .filter(|certificate| certificate.is_overdue(now))?
-                    .until
-                    .ms()
-                    - now.ms()) as f64
-                    / DAY as f64
+                let certificate =
+                    diagnostics.certificate.filter(|certificate| certificate.is_overdue(now))?;
+                (certificate.until.ms() - now.ms()) as f64 / DAY as f64
             }
             Self::ClockOffset => diagnostics.clock_offset_s?.unsigned_abs().into(),
             Self::EphemeralPaths => diagnostics.clients.ephemeral_paths?.into(),
@@ -150,19 +144,29 @@ impl Gauge {
         members: impl IntoIterator<Item = &'a Member>,
         now: Timestamp,
     ) -> Option<(&'a Member, f64)> {
-        let values =
-            members.into_iter().filter_map(|member| Some((member, self.read(member, now)?)));
-        values.reduce(|worst, next| if self.is_worse(next.1, worst.1) { next } else { worst })
+        let mut worst = None;
+        for member in members {
+            let Some(value) = self.read(member, now) else { continue };
+            if worst.is_none_or(|(_, worst)| self.is_worse(value, worst)) {
+                worst = Some((member, value));
+            }
+        }
+        worst
     }
 
     /// Rounds a value for display. Rounds towards worse, so that a value past its limit never
     /// appears equal to it.
     pub fn round(self, value: f64) -> u32 {
-        (if self.is_lower_worse() { value.floor() } else { value.ceil() }) as u32
+        let rounded = if self.is_lower_worse() { value.floor() } else { value.ceil() };
+        rounded as u32
     }
 
     /// Returns whether `value` is worse than `limit`.
     pub fn is_worse(self, value: f64, limit: f64) -> bool {
         if self.is_lower_worse() { value < limit } else { value > limit }
     }
+}
+
+fn percent(part: u64, total: u64) -> Option<f64> {
+    (total > 0).then(|| part as f64 * 100.0 / total as f64)
 }

@@ -106,39 +106,35 @@ impl QuorumBar {
     /// Builds the bar from `(myid, is_voter, state)` tuples. If `weights` are given, they determine
     /// the quorum.
     pub fn from_states(
-        members: impl Iterator<Item = (MyId, bool, VoterState)> + Clone,
+        members: impl Iterator<Item = (MyId, bool, VoterState)>,
         weights: Option<&Votes>,
     ) -> Self {
-        let cells = |votes: bool| {
-            members.clone().filter(|member| member.1 == votes).map(|member| member.2).collect()
-        };
-        let by_weight = weights.map(|weights| {
-            let serving: Vec<MyId> = members
-                .clone()
-                .filter(|member| member.1 && member.2.is_serving())
-                .map(|member| member.0)
-                .collect();
-            WeightedQuorum { survives: weights.fault_tolerance(&serving) }
-        });
-        Self { by_weight, ..Self::new(cells(true), cells(false)) }
+        let mut voters = Vec::new();
+        let mut observers = Vec::new();
+        let mut serving = Vec::new();
+        for (myid, is_voter, state) in members {
+            if !is_voter {
+                observers.push(state);
+                continue;
+            }
+            voters.push(state);
+            if weights.is_some() && state.is_serving() {
+                serving.push(myid);
+            }
+        }
+        let by_weight =
+            weights.map(|weights| WeightedQuorum { survives: weights.fault_tolerance(&serving) });
+        Self { by_weight, ..Self::new(voters, observers) }
     }
 
     /// Marks every cell as unknown, except stopped and planned ones.
-    pub fn into_unknown(self) -> Self {
-        let to_unknown = |cell| {
-            if matches!(cell, VoterState::Stopped | VoterState::Planned) {
-                cell
-            } else {
-                VoterState::Unknown
+    pub fn into_unknown(mut self) -> Self {
+        for cell in self.voters.iter_mut().chain(&mut self.observers) {
+            if !matches!(cell, VoterState::Stopped | VoterState::Planned) {
+                *cell = VoterState::Unknown;
             }
-        };
-        let all_unknown = |cells: Vec<VoterState>| cells.into_iter().map(to_unknown).collect();
-        Self {
-            needed: self.needed,
-            voters: all_unknown(self.voters),
-            observers: all_unknown(self.observers),
-            by_weight: self.by_weight,
         }
+        self
     }
 
     /// Counts the voters, ignoring weights.
@@ -151,7 +147,10 @@ impl QuorumBar {
 
     /// Returns how many more voters can fail in the worst case, or `None` without a quorum.
     pub fn fault_tolerance(&self) -> Option<u16> {
-        self.by_weight.map_or_else(|| self.quorum().fault_tolerance(), |weighted| weighted.survives)
+        match self.by_weight {
+            Some(weighted) => weighted.survives,
+            None => self.quorum().fault_tolerance(),
+        }
     }
 
     /// Returns whether the serving voters form a quorum.

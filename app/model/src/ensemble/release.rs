@@ -97,11 +97,15 @@ const ADVISORIES: [(&str, u32, u32); 6] = [
 /// Older branches aren't listed, because they are reported as out of support.
 pub fn vulnerabilities(version: &str) -> Option<(Vec<&'static str>, &'static str)> {
     let (3, minor @ (8 | 9), patch) = parse_version(version)? else { return None };
-    let affecting = ADVISORIES
-        .iter()
-        .filter(|(_, last_3_8, last_3_9)| patch <= if minor == 8 { *last_3_8 } else { *last_3_9 });
-    let ids: Vec<_> = affecting.map(|(id, ..)| *id).collect();
-    (!ids.is_empty()).then_some((ids, if minor == 8 { "3.8.8" } else { "3.9.7" }))
+    let mut ids = Vec::new();
+    for (id, last_3_8, last_3_9) in ADVISORIES {
+        let last_affected = if minor == 8 { last_3_8 } else { last_3_9 };
+        if patch <= last_affected {
+            ids.push(id);
+        }
+    }
+    let fixed_in = if minor == 8 { "3.8.8" } else { "3.9.7" };
+    (!ids.is_empty()).then_some((ids, fixed_in))
 }
 
 /// Returns whether no client can get around the release's ACLs, or stop it with a quota. An unknown
@@ -118,17 +122,18 @@ pub fn has_snapshot_commands(version: &str) -> bool {
 
 /// Parses a version and ignores any suffix: `3.9.4-jre-17` is 3.9.4. A missing patch counts as 0.
 pub fn parse_version(version: &str) -> Option<VersionNumber> {
-    let digits = |part: &str| -> Option<u32> {
-        part.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
-    };
     let mut parts = version.trim().split('.');
-    let major = digits(parts.next()?)?;
-    let minor = digits(parts.next()?)?;
+    let major = leading_number(parts.next()?)?;
+    let minor = leading_number(parts.next()?)?;
     let patch = match parts.next() {
-        Some(part) => digits(part)?,
+        Some(part) => leading_number(part)?,
         None => 0,
     };
     Some((major, minor, patch))
+}
+
+fn leading_number(text: &str) -> Option<u32> {
+    text.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
 /// Returns whether the release logs with Logback, as it does from 3.8 on. An unknown version counts

@@ -150,14 +150,20 @@ enum Course {
     Slowness,
 }
 
+struct Traits {
+    /// The kind of the finding.
+    kind: &'static str,
+    cure: Cure,
+    course: Course,
+}
+
 impl ServerFault {
-    /// Returns the kind of its finding, its cure and its course.
-    const fn row(&self) -> (&'static str, Cure, Course) {
+    const fn row(&self) -> Traits {
         use Course::{Lasting, Passing, Slowness};
         const SERVER: &str = "server_fault";
         const POD: &str = "member_down";
         const SLOW: &str = "member_slow";
-        match self {
+        let (kind, cure, course) = match self {
             Self::DiskFull { .. } => (SERVER, Cure::LargerVolume, Lasting),
             Self::DataBroken
             | Self::EpochOutdated
@@ -201,7 +207,8 @@ impl ServerFault {
             Self::Suspended => ("member_unreachable", Cure::Pods, Passing),
             Self::SlowFsync | Self::LongPauses => (SLOW, Cure::Pods, Slowness),
             Self::CpuThrottled => (SLOW, Cure::Resources, Slowness),
-        }
+        };
+        Traits { kind, cure, course }
     }
 
     /// Returns the key used in API responses.
@@ -211,20 +218,20 @@ impl ServerFault {
 
     /// Returns the kind of a finding with this fault.
     pub const fn kind(&self) -> &'static str {
-        self.row().0
+        self.row().kind
     }
 
     pub const fn cure(&self) -> Cure {
-        self.row().1
+        self.row().cure
     }
 
     /// Returns whether the fault might end by itself, or with a restart.
     pub const fn may_be_transient(&self) -> bool {
-        !matches!(self.row().2, Course::Lasting)
+        !matches!(self.row().course, Course::Lasting)
     }
 
     pub const fn is_slowness(&self) -> bool {
-        matches!(self.row().2, Course::Slowness)
+        matches!(self.row().course, Course::Slowness)
     }
 
     /// Returns whether a new, empty volume fixes the fault while the others have a quorum.

@@ -9,22 +9,33 @@ pub fn split(image: &str) -> (&str, &str) {
     }
 }
 
+/// Returns what precedes the tag.
+pub fn repository(image: &str) -> &str {
+    let (repository, _) = split(image);
+    repository
+}
+
 /// Returns the tag, without a digest that follows it.
 pub fn tag(image: &str) -> &str {
-    split(without_digest(image)).1
+    let (_, tag) = split(without_digest(image));
+    tag
 }
 
 fn without_digest(image: &str) -> &str {
     image.split_once('@').map_or(image, |(name, _)| name)
 }
 
+/// Returns the last component of the repository.
+fn short_name(image: &str) -> Option<&str> {
+    repository(without_digest(image)).rsplit('/').next()
+}
+
 /// Returns whether admission may have made `actual` of `declared`, by adding a digest or by
 /// redirecting it to a mirror.
 pub fn may_stand_for(actual: &str, declared: &str) -> bool {
-    let name = |image| split(without_digest(image)).0.rsplit('/').next();
     let has_only_digest =
-        actual.contains('@') && split(without_digest(actual)).0 == without_digest(actual);
-    name(actual) == name(declared) && (has_only_digest || tag(actual) == tag(declared))
+        actual.contains('@') && repository(without_digest(actual)) == without_digest(actual);
+    short_name(actual) == short_name(declared) && (has_only_digest || tag(actual) == tag(declared))
 }
 
 /// Returns the first component if it is a host, otherwise `docker.io`.
@@ -36,7 +47,8 @@ pub fn registry(image: &str) -> &str {
 /// Returns the full name that a node reports, adding the default registry, `library` and tag if
 /// omitted.
 pub fn canonical(image: &str) -> String {
-    let tag = if image.contains('@') || image != split(image).0 { "" } else { ":latest" };
+    let has_version = image.contains('@') || image != repository(image);
+    let tag = if has_version { "" } else { ":latest" };
     let host = registry(image);
     match image.strip_prefix(host).and_then(|rest| rest.strip_prefix('/')) {
         Some(_) => format!("{image}{tag}"),

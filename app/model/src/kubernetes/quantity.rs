@@ -66,10 +66,16 @@ impl Quantity {
     }
 }
 
+const fn binary(power: u32) -> u128 {
+    1000 << (10 * power)
+}
+
+const fn decimal(power: u32) -> u128 {
+    1000 * 1000_u128.pow(power)
+}
+
 /// Returns the suffix's multiplier, in thousandths.
 fn factor(suffix: &str) -> Option<u128> {
-    let binary = |power: u32| 1000_u128 << (10 * power);
-    let decimal = |power: u32| 1000 * 1000_u128.pow(power);
     Some(match suffix {
         "m" => 1,
         "" => 1000,

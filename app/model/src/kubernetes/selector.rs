@@ -35,12 +35,16 @@ impl Selector {
 
     /// Returns whether an object with these labels matches.
     pub fn selects(&self, labels: &Labels) -> bool {
-        let is_match = |term: &Term| {
-            labels
-                .get(&term.key)
-                .is_some_and(|value| term.value.as_ref().is_none_or(|expected| expected == value))
-        };
-        self.0.iter().all(|term| is_match(term) != term.is_negated)
+        self.0.iter().all(|term| term.matches(labels))
+    }
+}
+
+impl Term {
+    fn matches(&self, labels: &Labels) -> bool {
+        let has_label = labels
+            .get(&self.key)
+            .is_some_and(|value| self.value.as_ref().is_none_or(|expected| expected == value));
+        has_label != self.is_negated
     }
 }
 
@@ -48,11 +52,11 @@ impl FromStr for Selector {
     type Err = SelectorError;
 
     fn from_str(text: &str) -> Result<Self, SelectorError> {
+        if text.len() > MAX_LEN {
+            return Err(SelectorError);
+        }
         let terms = text.split(',').map(str::trim).filter(|term| !term.is_empty()).map(parse_term);
-        let mut terms: Vec<Term> = (text.len() <= MAX_LEN)
-            .then(|| terms.collect::<Option<_>>())
-            .flatten()
-            .ok_or(SelectorError)?;
+        let mut terms: Vec<Term> = terms.collect::<Option<_>>().ok_or(SelectorError)?;
         terms.sort();
         terms.dedup();
         Ok(Self(terms))
@@ -65,17 +69,21 @@ fn parse_term(text: &str) -> Option<Term> {
             Some(key) => (key, Some(value), true),
             None => (key, Some(value.strip_prefix('=').unwrap_or(value)), false),
         },
-        None => text.strip_prefix('!').map_or((text, None, false), |key| (key, None, true)),
+        None => match text.strip_prefix('!') {
+            Some(key) => (key, None, true),
+            None => (text, None, false),
+        },
     };
     let key = key.trim();
     let value = value.map(str::trim);
-    let is_valid =
-        |text: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
-    (!key.is_empty() && is_valid(key) && value.is_none_or(is_valid)).then(|| Term {
-        key: key.into(),
-        value: value.map(Into::into),
-        is_negated,
-    })
+    if key.is_empty() || !is_valid(key) || !value.is_none_or(is_valid) {
+        return None;
+    }
+    Some(Term { key: key.into(), value: value.map(Into::into), is_negated })
+}
+
+fn is_valid(text: &str) -> bool {
+    text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c))
 }
 
 impl fmt::Display for Selector {

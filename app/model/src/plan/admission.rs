@@ -152,17 +152,12 @@ impl Admission {
                 AdmissionFact::QuotasUnchecked
             });
         }
-        let total = |all: &[Amounts]| {
-            all.iter()
-                .filter_map(|amounts| amounts.get(&name))
-                .map(|amount| amount.milli())
-                .sum::<u128>()
-        };
         let per_pod =
-            if name == "pods" { Quantity::from_units(1).milli() } else { total(containers) };
-        let needed =
-            (per_pod.saturating_mul(self.replicas.into()).saturating_add(total(&self.new_claims)))
-                .saturating_sub(total(&self.existing));
+            if name == "pods" { Quantity::from_units(1).milli() } else { total(containers, &name) };
+        let needed = per_pod
+            .saturating_mul(self.replicas.into())
+            .saturating_add(total(&self.new_claims, &name))
+            .saturating_sub(total(&self.existing, &name));
         // A new quota has no usage until its controller has counted it.
         let (Some(hard), Some(used)) = (Quantity::parse(&usage.hard), Quantity::parse(&usage.used))
         else {
@@ -178,10 +173,15 @@ impl Admission {
     }
 }
 
+/// Sums one resource, in thousandths.
+fn total(all: &[Amounts], name: &str) -> u128 {
+    all.iter().filter_map(|amounts| amounts.get(name)).map(|amount| amount.milli()).sum()
+}
+
 impl ContainerLimit {
     fn check(&self, amounts: &Amounts) -> Option<AdmissionFact> {
-        let [request, limit] = ["requests", "limits"]
-            .map(|kind| amounts.get(&format!("{kind}.{}", self.resource)).copied());
+        let request = amounts.get(&format!("requests.{}", self.resource)).copied();
+        let limit = amounts.get(&format!("limits.{}", self.resource)).copied();
         let is_too_low = self.min.is_some_and(|min| request.is_none_or(|request| request < min));
         let is_too_high = self.max.is_some_and(|max| limit.is_none_or(|limit| limit > max));
         let is_too_far_apart = self.max_ratio.is_some_and(|ratio| {

@@ -36,13 +36,14 @@ fn is_true(value: Option<&str>) -> bool {
 
 /// Reads the value as ZooKeeper does: decimal or hexadecimal, and otherwise the default.
 fn max_buffer(value: Option<&str>) -> Option<u32> {
-    let parse = |text: &str| {
-        text.to_ascii_lowercase()
-            .strip_prefix("0x")
-            .map_or_else(|| text.parse(), |hex| u32::from_str_radix(hex, 16))
-            .ok()
-    };
-    value.and_then(parse).or_else(|| parse(SettingKey::MaxBuffer.setting().default?))
+    value.and_then(parse_number).or_else(|| parse_number(SettingKey::MaxBuffer.setting().default?))
+}
+
+fn parse_number(text: &str) -> Option<u32> {
+    match text.to_ascii_lowercase().strip_prefix("0x") {
+        Some(hex) => u32::from_str_radix(hex, 16).ok(),
+        None => text.parse().ok(),
+    }
 }
 
 /// Returns whether members could lose data through this change, or fail to load it.

@@ -25,8 +25,9 @@ pub fn check_timing(
         Some(change) => parse_number(change.after.as_deref().or(source.default(key))),
         None => old_value(key),
     };
-    let [tick, sync, init] =
-        [SettingKey::TickTime, SettingKey::SyncLimit, SettingKey::InitLimit].map(new_value);
+    let tick = new_value(SettingKey::TickTime);
+    let sync = new_value(SettingKey::SyncLimit);
+    let init = new_value(SettingKey::InitLimit);
     let mut guards = Vec::new();
     if touches(SettingKey::TickTime)
         && let (Some(old_tick), Some(tick), Some(sync)) =

@@ -57,16 +57,14 @@ impl Tenant {
     /// Returns the ACL without the entries that admit others. The tenant gets what its own clients
     /// may have had through those.
     pub fn close(&self, acl: &[Acl]) -> Vec<Acl> {
-        let has = |permission: fn(&Acl) -> bool| {
-            acl.iter()
-                .any(|entry| permission(entry) && (self.is_named_by(entry) || is_anonymous(entry)))
-        };
+        let used: Vec<&Acl> =
+            acl.iter().filter(|entry| self.is_named_by(entry) || is_anonymous(entry)).collect();
         let own = Acl {
-            read: has(|entry| entry.read),
-            write: has(|entry| entry.write),
-            create: has(|entry| entry.create),
-            delete: has(|entry| entry.delete),
-            admin: has(|entry| entry.admin),
+            read: used.iter().any(|entry| entry.read),
+            write: used.iter().any(|entry| entry.write),
+            create: used.iter().any(|entry| entry.create),
+            delete: used.iter().any(|entry| entry.delete),
+            admin: used.iter().any(|entry| entry.admin),
             ..self.acl_entry()
         };
         let kept =
@@ -79,8 +77,12 @@ impl Tenant {
     fn admits_others(&self, entry: &Acl) -> bool {
         let is_neighbour =
             entry.scheme == "sasl" && is_tenant_user(&entry.id) && !self.is_named_by(entry);
-        (is_anonymous(entry) || is_neighbour) && (entry.read || allows_changes(entry))
+        (is_anonymous(entry) || is_neighbour) && allows_anything(entry)
     }
+}
+
+const fn allows_anything(entry: &Acl) -> bool {
+    entry.read || allows_changes(entry)
 }
 
 /// An address says nothing about a team, because pods come and go.
@@ -90,7 +92,7 @@ fn is_anonymous(entry: &Acl) -> bool {
 
 /// Returns whether a client may have a permission whatever its login is.
 pub fn is_open_to_any_login(acl: &[Acl]) -> bool {
-    acl.iter().any(|entry| is_anonymous(entry) && (entry.read || allows_changes(entry)))
+    acl.iter().any(|entry| is_anonymous(entry) && allows_anything(entry))
 }
 
 /// Returns whether every client may change the znode, its children or its ACL.

@@ -76,15 +76,6 @@ impl Acl {
     /// Returns whether this digest entry holds something other than a hash, usually a password. No
     /// client can ever match it.
     pub fn has_invalid_digest(&self) -> bool {
-        let is_hash = |text: &str| {
-            let digits = text.trim_end_matches('=');
-            let is_base64 = text.len().is_multiple_of(4)
-                && digits.bytes().all(|c| c.is_ascii_alphanumeric() || b"+/".contains(&c));
-            // A generated password such as that of `openssl rand -hex 32`. No real hash has only
-            // these characters.
-            let is_hex = digits.bytes().all(|c| c.is_ascii_hexdigit());
-            is_base64 && !is_hex && HASH_BYTES.contains(&(digits.len() * 3 / 4))
-        };
         self.scheme == "digest"
             && !self.is_masked()
             && !self.id.split_once(':').is_some_and(|(_, hash)| is_hash(hash))
@@ -96,6 +87,16 @@ impl Acl {
         acl.iter().any(Self::has_invalid_digest)
             && acl.iter().all(|entry| !entry.admin || entry.has_invalid_digest())
     }
+}
+
+fn is_hash(text: &str) -> bool {
+    let digits = text.trim_end_matches('=');
+    let is_base64 = text.len().is_multiple_of(4)
+        && digits.bytes().all(|c| c.is_ascii_alphanumeric() || b"+/".contains(&c));
+    // A generated password such as that of `openssl rand -hex 32`. No real hash has only these
+    // characters.
+    let is_hex = digits.bytes().all(|c| c.is_ascii_hexdigit());
+    is_base64 && !is_hex && HASH_BYTES.contains(&(digits.len() * 3 / 4))
 }
 
 impl fmt::Display for Acl {
@@ -125,17 +126,14 @@ impl FromStr for Acl {
         if scheme.is_empty() || !is_valid || (id.is_empty() && scheme == "world") {
             return Err(ParseAclError);
         }
-        let has = |letter| letters.contains(letter);
-        let scheme = scheme.to_owned();
-        let id = id.to_owned();
         Ok(Self {
-            scheme,
-            id,
-            read: has('r'),
-            write: has('w'),
-            create: has('c'),
-            delete: has('d'),
-            admin: has('a'),
+            scheme: scheme.to_owned(),
+            id: id.to_owned(),
+            read: letters.contains('r'),
+            write: letters.contains('w'),
+            create: letters.contains('c'),
+            delete: letters.contains('d'),
+            admin: letters.contains('a'),
         })
     }
 }

@@ -54,19 +54,13 @@ impl ZnodePath {
 
     /// Checks a stored path, which may predate the limits of [`Self::parse_input`].
     pub fn parse(text: &str) -> Result<Self, PathError> {
-        let refused = |c: &char| {
-            matches!(
-                *c,
-                '\u{0}'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{f000}'..='\u{f8ff}' | '\u{fff0}'..='\u{ffff}'
-            )
-        };
         if !text.starts_with('/') {
             return Err(PathError::NotAbsolute);
         }
         if text == "/" {
             return Ok(Self::root());
         }
-        if let Some(c) = text.chars().find(refused) {
+        if let Some(c) = text.chars().find(|c| is_refused(*c)) {
             return Err(PathError::Character(c));
         }
         if text.ends_with('/') {
@@ -99,8 +93,11 @@ impl ZnodePath {
 
     /// Returns the parent, or `None` for the root.
     pub fn parent(&self) -> Option<Self> {
-        let (parent, name) = self.0.rsplit_once('/')?;
-        (!name.is_empty()).then(|| Self(if parent.is_empty() { "/" } else { parent }.into()))
+        match self.0.rsplit_once('/')? {
+            (_, "") => None,
+            ("", _) => Some(Self::root()),
+            (parent, _) => Some(Self(parent.into())),
+        }
     }
 
     /// Returns whether `other` is this znode or one of its descendants.
@@ -118,12 +115,15 @@ impl ZnodePath {
 
     /// Returns this path after moving `from` to `to`, or `None` if it is outside `from`.
     pub fn rebase(&self, from: &Self, to: &Self) -> Option<Self> {
-        let prefix_len = |path: &Self| path.0.trim_end_matches('/').len();
-        let suffix = from
-            .contains(self)
-            .then(|| &self.0[prefix_len(from)..self.0.len().max(prefix_len(from))])?;
-        let path = format!("{}{}", &to.0[..prefix_len(to)], suffix.trim_end_matches('/'));
-        Some(Self(if path.is_empty() { "/".into() } else { path }))
+        if !from.contains(self) {
+            return None;
+        }
+        let suffix = &self.0[from.as_str().trim_end_matches('/').len()..];
+        let path = [to.as_str().trim_end_matches('/'), suffix.trim_end_matches('/')].concat();
+        if path.is_empty() {
+            return Some(Self::root());
+        }
+        Some(Self(path))
     }
 
     /// Returns the number of segments, which is zero for the root.
@@ -147,19 +147,23 @@ impl ZnodePath {
     }
 }
 
+fn is_refused(c: char) -> bool {
+    c.is_control() || matches!(c, '\u{f000}'..='\u{f8ff}' | '\u{fff0}'..='\u{ffff}')
+}
+
+fn is_invisible(c: char) -> bool {
+    match c {
+        '\u{ad}' | '\u{61c}' | '\u{feff}' => true,
+        '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' => true,
+        _ => c.is_control() || c.is_whitespace(),
+    }
+}
+
 /// Formats a name or a path so that different ones look different.
 ///
 /// Invisible characters, direction marks and unusual spaces become codes. A space at either end of
 /// a name, or beside another, becomes `␣`.
 pub fn escape_invisible(text: &str) -> String {
-    let is_invisible = |c: char| {
-        c.is_control()
-            || c.is_whitespace()
-            || matches!(
-                c,
-                '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}'
-            )
-    };
     let mut escaped = String::with_capacity(text.len());
     for (index, c) in text.char_indices() {
         match c {

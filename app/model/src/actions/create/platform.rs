@@ -57,11 +57,13 @@ pub enum MissingPrerequisite {
 pub fn repository<'a>(version: &str, image: &'a str) -> Option<&'a str> {
     let (_, tag) = TAGS.iter().find(|(known, _)| *known == version)?;
     let repository = image.strip_suffix(tag)?.strip_suffix("/zookeeper:")?;
-    let is_valid_part = |part: &str| {
-        let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "._-:".contains(c);
-        part.starts_with(|c: char| c.is_ascii_alphanumeric()) && part.chars().all(allowed)
-    };
-    (repository.contains('/') && repository.split('/').all(is_valid_part)).then_some(repository)
+    let is_valid = repository.contains('/') && repository.split('/').all(is_repository_part);
+    is_valid.then_some(repository)
+}
+
+fn is_repository_part(part: &str) -> bool {
+    part.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && part.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "._-:".contains(c))
 }
 
 /// Returns the values under `spec.necessary` from which the package renders `image`: the
@@ -80,9 +82,8 @@ pub fn is_tag_of(tag: &str, version: &str) -> bool {
 /// or null.
 pub fn is_yaml_string(name: &str) -> bool {
     const YAML_KEYWORDS: [&str; 9] = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"];
-    let allowed = |c: char| c.is_ascii_alphanumeric() || "-.".contains(c);
     name.starts_with(|c: char| c.is_ascii_alphabetic())
-        && name.chars().all(allowed)
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || "-.".contains(c))
         && !YAML_KEYWORDS.contains(&name.to_ascii_lowercase().as_str())
 }
 

@@ -36,7 +36,6 @@ pub fn find_encoding(options: &str) -> Option<&str> {
 }
 
 pub fn is_tuning(option: &str) -> bool {
-    let is_name = |name: &str| !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric());
     if let Some(flag) = option.strip_prefix("-XX:") {
         return match flag.split_once('=') {
             Some((name, value)) => is_name(name) && is_number(value),
@@ -51,6 +50,10 @@ pub fn is_tuning(option: &str) -> bool {
     }
     GC_LOGS.contains(&option)
         || SIZES.iter().any(|prefix| option.strip_prefix(prefix).is_some_and(is_number))
+}
+
+fn is_name(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(|c| c.is_ascii_alphanumeric())
 }
 
 /// Accepts a decimal number with an optional unit of size.

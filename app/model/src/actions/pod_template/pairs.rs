@@ -31,11 +31,10 @@ pub fn pairs(text: &str) -> BTreeMap<&str, &str> {
 
 /// Returns whether a pod label or annotation key is reserved. Node selectors can use any key.
 pub fn is_reserved(key: &str) -> bool {
-    let domain = key.split_once('/').map(|(domain, _)| domain);
-    let is_in_domain = |reserved: &str| {
-        domain.is_some_and(|domain| domain == reserved || domain.ends_with(&format!(".{reserved}")))
-    };
-    RESERVED_KEYS.contains(&key) || RESERVED_DOMAINS.iter().any(|reserved| is_in_domain(reserved))
+    let Some((domain, _)) = key.split_once('/') else { return RESERVED_KEYS.contains(&key) };
+    RESERVED_DOMAINS
+        .iter()
+        .any(|reserved| domain == *reserved || domain.ends_with(&format!(".{reserved}")))
 }
 
 /// Returns the pairs as lines sorted by key, or the first error.

@@ -59,14 +59,19 @@ impl NodeTerms {
 }
 
 fn to_terms(rules: &str) -> NodeTerms {
-    let requirement = |rule: NodeRule| Requirement {
-        label: Some(rule.key),
-        operator: rule.operator.into(),
-        values: rule.values,
-    };
-    let term: Vec<Requirement> =
-        rules.lines().filter_map(NodeRule::parse).map(requirement).collect();
-    NodeTerms(if term.is_empty() { Vec::new() } else { vec![term] })
+    let term: Vec<Requirement> = rules
+        .lines()
+        .filter_map(NodeRule::parse)
+        .map(|rule| Requirement {
+            label: Some(rule.key),
+            operator: rule.operator.into(),
+            values: rule.values,
+        })
+        .collect();
+    if term.is_empty() {
+        return NodeTerms::default();
+    }
+    NodeTerms(vec![term])
 }
 
 #[cfg(test)]

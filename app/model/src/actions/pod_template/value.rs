@@ -8,10 +8,9 @@ use crate::kubernetes::quantity::Quantity;
 impl PodKey {
     /// Returns whether two values mean the same.
     pub fn is_equivalent(self, left: &str, right: &str) -> bool {
-        let quantity = |text: &str| Quantity::parse(text);
         match self.format() {
-            PodValueFormat::Quantity if quantity(left).is_some() => {
-                quantity(left) == quantity(right)
+            PodValueFormat::Quantity if let Some(left) = Quantity::parse(left) => {
+                Quantity::parse(right) == Some(left)
             }
             _ => left == right,
         }
@@ -20,21 +19,17 @@ impl PodKey {
     /// Returns whether the actual value satisfies the declared one. Extra lines are ignored, and an
     /// undeclared field can have any value.
     pub fn is_satisfied(self, declared: Option<&str>, actual: Option<&str>) -> bool {
-        let lines = |text: Option<&str>| {
-            text.unwrap_or_default().lines().map(str::to_owned).collect::<BTreeSet<_>>()
-        };
-        // Memory can be two quantities separated by a slash.
-        let same = |left: &str, right: &str| {
-            let left: Vec<_> = left.split('/').collect();
-            let right: Vec<_> = right.split('/').collect();
-            left.len() == right.len()
-                && left.into_iter().zip(right).all(|(left, right)| self.is_equivalent(left, right))
-        };
-        match declared {
-            _ if self.is_multiline() => lines(declared).is_subset(&lines(actual)),
-            Some(declared) => actual.is_some_and(|actual| same(declared, actual)),
-            None => true,
+        if self.is_multiline() {
+            let actual: BTreeSet<&str> = actual.unwrap_or_default().lines().collect();
+            return declared.unwrap_or_default().lines().all(|line| actual.contains(line));
         }
+        let Some(declared) = declared else { return true };
+        let Some(actual) = actual else { return false };
+        // Memory can be two quantities separated by a slash.
+        let declared: Vec<_> = declared.split('/').collect();
+        let actual: Vec<_> = actual.split('/').collect();
+        declared.len() == actual.len()
+            && declared.into_iter().zip(actual).all(|(left, right)| self.is_equivalent(left, right))
     }
 
     /// Returns whether quantity `left` exceeds `right`. A known quantity counts as exceeding an

@@ -22,10 +22,10 @@ impl SettingKey {
             SettingKey::MetricsProvider if value.trim().eq_ignore_ascii_case(NO_METRICS) => {
                 DEFAULT_PROVIDER.into()
             }
-            _ => value
-                .trim()
-                .parse::<u32>()
-                .map_or_else(|_| value.trim().to_owned(), |number| number.to_string()),
+            _ => match value.trim().parse::<u32>() {
+                Ok(number) => number.to_string(),
+                Err(_) => value.trim().to_owned(),
+            },
         }
     }
 
@@ -45,25 +45,29 @@ impl SettingKey {
         let input = value.trim();
         let choices = self.setting().unit.choices();
         if !choices.is_empty() {
-            let choice =
-                choices.iter().find(|choice| **choice == input).map(|choice| (*choice).to_owned());
-            return choice.ok_or_else(|| SettingError::NotOneOf {
+            if choices.contains(&input) {
+                return Ok(input.to_owned());
+            }
+            return Err(SettingError::NotOneOf {
                 choices: choices.iter().map(|choice| (*choice).to_owned()).collect(),
             });
         }
         if input.is_empty() || !input.bytes().all(|byte| byte.is_ascii_digit()) {
             return Err(SettingError::NotANumber { value: input.to_owned() });
         }
-        let number = input.parse::<u32>().ok().filter(|number| (min..=max).contains(number));
-        number.map(|number| number.to_string()).ok_or(SettingError::OutOfBounds { min, max })
+        match input.parse::<u32>() {
+            Ok(number) if (min..=max).contains(&number) => Ok(number.to_string()),
+            _ => Err(SettingError::OutOfBounds { min, max }),
+        }
     }
 }
 
+fn is_identifier(part: &str) -> bool {
+    part.starts_with(|c: char| c.is_ascii_alphabetic())
+        && part.chars().all(|c| c.is_ascii_alphanumeric() || "_$".contains(c))
+}
+
 fn check_class(name: String) -> Result<String, SettingError> {
-    let is_identifier = |part: &str| {
-        part.starts_with(|c: char| c.is_ascii_alphabetic())
-            && part.chars().all(|c| c.is_ascii_alphanumeric() || "_$".contains(c))
-    };
     let is_class =
         name.len() <= MAX_CLASS_LEN && name.contains('.') && name.split('.').all(is_identifier);
     if is_class { Ok(name) } else { Err(SettingError::NotAClass { value: name }) }
@@ -73,18 +77,17 @@ fn commands(value: &str) -> impl Iterator<Item = &str> {
     value.split(|c: char| c == ',' || c.is_whitespace()).filter(|word| !word.is_empty())
 }
 
+fn is_command(word: &str) -> bool {
+    word == ALL_COMMANDS || (word.len() == 4 && word.bytes().all(|byte| byte.is_ascii_lowercase()))
+}
+
 fn check_commands(value: &str) -> Result<String, SettingError> {
-    let is_command = |word: &&str| {
-        *word == ALL_COMMANDS
-            || (word.len() == 4 && word.bytes().all(|byte| byte.is_ascii_lowercase()))
-    };
     if let Some(invalid) = commands(value).find(|word| !is_command(word)) {
         return Err(SettingError::NotACommand { value: invalid.to_owned() });
     }
-    let has = |command: &str| commands(value).any(|word| word == command || word == ALL_COMMANDS);
     let missing: Vec<String> = REQUIRED_COMMANDS
         .into_iter()
-        .filter(|required| !has(required))
+        .filter(|required| !commands(value).any(|word| word == *required || word == ALL_COMMANDS))
         .map(str::to_owned)
         .collect();
     if missing.is_empty() {

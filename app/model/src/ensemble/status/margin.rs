@@ -14,13 +14,13 @@ impl EnsembleStatus {
     /// 0 if the quorum depends on terminating members.
     pub fn fault_tolerance(&self) -> Option<u16> {
         let votes = self.votes();
-        let holds_with_terminating = || {
-            votes.has_quorum(&self.voters(|member| member.state.is_serving()))
-                && self.health != Health::NoQuorum
-        };
-        votes
-            .fault_tolerance(&self.voters(Member::keeps_serving))
-            .or_else(|| holds_with_terminating().then_some(0))
+        if let Some(tolerance) = votes.fault_tolerance(&self.voters(Member::keeps_serving)) {
+            return Some(tolerance);
+        }
+        let holds_with_terminating = votes
+            .has_quorum(&self.voters(|member| member.state.is_serving()))
+            && self.health != Health::NoQuorum;
+        holds_with_terminating.then_some(0)
     }
 
     /// Returns whether losing this member would lose the quorum.
@@ -56,10 +56,10 @@ impl EnsembleStatus {
     /// Returns whether the worst problem is that the data uses more than half of the heap. Waiting
     /// doesn't fix that.
     pub fn is_low_on_heap(&self) -> bool {
-        let worst = if self.health == Health::Degraded { self.findings.first() } else { None };
-        worst.is_some_and(|worst| {
-            matches!(worst, Finding::HeapPressure { .. }) && worst.severity() == Health::Degraded
-        })
+        let Some(worst @ Finding::HeapPressure { .. }) = self.findings.first() else {
+            return false;
+        };
+        self.health == Health::Degraded && worst.severity() == Health::Degraded
     }
 
     /// Returns the voters that match `predicate`.

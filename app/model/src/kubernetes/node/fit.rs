@@ -119,43 +119,28 @@ fn count(number: usize) -> u16 {
 }
 
 fn first_reason(node: &Node, requirements: &PodRequirements) -> Option<Unschedulable> {
-    let missing =
-        requirements.selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value));
-    let label =
-        || missing.map(|(key, value)| Unschedulable::Label { pair: format!("{key}={value}") });
-    let taint =
-        || node.taints.iter().find(|taint| is_untolerated(taint, requirements)).map(taint_reason);
-    let cpu = || {
-        excess_request(node.cpu.as_deref(), requirements.cpu.as_deref())
-            .map(|requested| Unschedulable::Cpu { requested })
-    };
-    let memory = || {
-        excess_request(node.memory.as_deref(), requirements.memory.as_deref())
-            .map(|requested| Unschedulable::Memory { requested })
-    };
-    let volume = || {
-        requirements
-            .volumes
-            .iter()
-            .any(|terms| !terms.matches(node))
-            .then_some(Unschedulable::Volume)
-    };
-    let affinity = || {
-        requirements
-            .affinity
-            .iter()
-            .any(|terms| !terms.matches(node))
-            .then_some(Unschedulable::Affinity)
-    };
-    let occupied =
-        || requirements.occupied.contains(&node.name).then_some(Unschedulable::AntiAffinity);
-    volume()
-        .or_else(label)
-        .or_else(affinity)
-        .or_else(occupied)
-        .or_else(taint)
-        .or_else(cpu)
-        .or_else(memory)
+    if requirements.volumes.iter().any(|terms| !terms.matches(node)) {
+        return Some(Unschedulable::Volume);
+    }
+    for (key, value) in &requirements.selector {
+        if node.labels.get(key) != Some(value) {
+            return Some(Unschedulable::Label { pair: format!("{key}={value}") });
+        }
+    }
+    if requirements.affinity.iter().any(|terms| !terms.matches(node)) {
+        return Some(Unschedulable::Affinity);
+    }
+    if requirements.occupied.contains(&node.name) {
+        return Some(Unschedulable::AntiAffinity);
+    }
+    if let Some(taint) = node.taints.iter().find(|taint| is_untolerated(taint, requirements)) {
+        return Some(taint_reason(taint));
+    }
+    if let Some(requested) = excess_request(node.cpu.as_deref(), requirements.cpu.as_deref()) {
+        return Some(Unschedulable::Cpu { requested });
+    }
+    let requested = excess_request(node.memory.as_deref(), requirements.memory.as_deref())?;
+    Some(Unschedulable::Memory { requested })
 }
 
 fn taint_reason(taint: &Taint) -> Unschedulable {
@@ -183,8 +168,7 @@ fn is_untolerated(taint: &Taint, requirements: &PodRequirements) -> bool {
 
 /// Returns the request if it definitely exceeds the allocatable amount.
 fn excess_request(allocatable: Option<&str>, requested: Option<&str>) -> Option<String> {
-    let amounts = allocatable.and_then(Quantity::parse).zip(requested.and_then(Quantity::parse));
-    amounts
-        .is_some_and(|(allocatable, requested)| allocatable < requested)
-        .then(|| requested.unwrap_or_default().to_owned())
+    let requested = requested?;
+    let is_excess = Quantity::parse(allocatable?)? < Quantity::parse(requested)?;
+    is_excess.then(|| requested.to_owned())
 }

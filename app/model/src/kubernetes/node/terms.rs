@@ -30,15 +30,20 @@ impl NodeTerms {
 
     /// Returns whether the terms name individual nodes, so that a node added later can never match.
     pub fn pins_nodes(&self) -> bool {
-        let names_node = |requirement: &Requirement| {
-            requirement.operator == "In"
-                && requirement.label.as_deref().is_none_or(|label| label == HOSTNAME)
-        };
-        !self.0.is_empty() && self.0.iter().all(|term| term.iter().any(names_node))
+        !self.0.is_empty() && self.0.iter().all(|term| term.iter().any(Requirement::names_node))
     }
 }
 
 impl Requirement {
+    fn names_node(&self) -> bool {
+        self.operator == "In" && self.label.as_deref().is_none_or(|label| label == HOSTNAME)
+    }
+
+    /// Returns the label's value and the bound, if both are numbers.
+    fn operands(&self, value: Option<&String>) -> Option<(i64, i64)> {
+        Some((value?.parse().ok()?, self.values.first()?.parse().ok()?))
+    }
+
     /// Returns whether the node meets the requirement. An unknown operator from a newer Kubernetes
     /// matches every node.
     fn matches(&self, node: &Node) -> bool {
@@ -46,14 +51,13 @@ impl Requirement {
             Some(label) => node.labels.get(label),
             None => Some(&node.name),
         };
-        let operands = || value?.parse::<i64>().ok().zip(self.values.first()?.parse::<i64>().ok());
         match self.operator.as_str() {
             "In" => value.is_some_and(|value| self.values.contains(value)),
             "NotIn" => value.is_none_or(|value| !self.values.contains(value)),
             "Exists" => value.is_some(),
             "DoesNotExist" => value.is_none(),
-            "Gt" => operands().is_some_and(|(value, bound)| value > bound),
-            "Lt" => operands().is_some_and(|(value, bound)| value < bound),
+            "Gt" => self.operands(value).is_some_and(|(value, bound)| value > bound),
+            "Lt" => self.operands(value).is_some_and(|(value, bound)| value < bound),
             _ => true,
         }
     }

@@ -18,16 +18,14 @@ pub fn is_label_value(value: &str) -> bool {
 }
 
 fn is_segment(text: &str) -> bool {
-    let is_valid_edge = |byte: Option<u8>| byte.is_some_and(|byte| byte.is_ascii_alphanumeric());
-    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
     text.len() <= MAX_SEGMENT_LEN
-        && text.bytes().all(is_allowed)
-        && is_valid_edge(text.bytes().next())
-        && is_valid_edge(text.bytes().last())
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
+        && text.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && text.ends_with(|c: char| c.is_ascii_alphanumeric())
 }
 
 /// Returns whether `text` is a DNS subdomain, as the names of most objects must be.
 pub fn is_domain(text: &str) -> bool {
-    let label = |part: &str| crate::name::check_label(part, MAX_SEGMENT_LEN as u8).is_ok();
-    text.len() <= MAX_DOMAIN_LEN && text.split('.').all(label)
+    text.len() <= MAX_DOMAIN_LEN
+        && text.split('.').all(|part| crate::name::check_label(part, MAX_SEGMENT_LEN as u8).is_ok())
 }

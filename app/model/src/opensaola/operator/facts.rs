@@ -81,10 +81,13 @@ pub enum OperatorBlocker {
 
 impl OperatorFacts {
     pub(super) fn create_blocker(&self, spec: &OperatorSpec) -> Option<OperatorBlocker> {
-        let same_name = self.operators.iter().find(|operator| operator.name == spec.name);
-        let same_name = same_name
-            .map(|operator| OperatorBlocker::SameName { other: operator.qualified_name() });
-        self.package_blocker(spec.topology.baseline()).or(same_name).or_else(|| self.crd_blocker())
+        if let Some(blocker) = self.package_blocker(spec.topology.baseline()) {
+            return Some(blocker);
+        }
+        if let Some(other) = self.operators.iter().find(|operator| operator.name == spec.name) {
+            return Some(OperatorBlocker::SameName { other: other.qualified_name() });
+        }
+        self.crd_blocker()
     }
 
     pub(super) fn action_blocker(
@@ -97,21 +100,24 @@ impl OperatorFacts {
         }
         match action {
             OperatorAction::Create => None,
-            OperatorAction::Restore => (!row.is_unfinished && row.pending_version.is_none())
-                .then_some(OperatorBlocker::NothingToRestore),
+            OperatorAction::Restore if row.is_unfinished || row.pending_version.is_some() => None,
+            OperatorAction::Restore => Some(OperatorBlocker::NothingToRestore),
             OperatorAction::Remove => self.removal_blocker(row),
-            OperatorAction::Upgrade => {
-                let pending =
-                    row.pending_version.clone().map(|version| OperatorBlocker::Pending { version });
-                let is_same =
-                    self.enabled.as_ref().is_some_and(|enabled| enabled.name == row.package);
-                pending
-                    .or(row.is_unfinished.then_some(OperatorBlocker::Unfinished))
-                    .or(is_same.then_some(OperatorBlocker::SamePackage))
-                    .or_else(|| self.package_blocker(&row.baseline))
-                    .or_else(|| self.crd_blocker())
-            }
+            OperatorAction::Upgrade => self.upgrade_blocker(row),
         }
+    }
+
+    fn upgrade_blocker(&self, row: &OperatorRow) -> Option<OperatorBlocker> {
+        if let Some(version) = &row.pending_version {
+            return Some(OperatorBlocker::Pending { version: version.clone() });
+        }
+        if row.is_unfinished {
+            return Some(OperatorBlocker::Unfinished);
+        }
+        if self.enabled.as_ref().is_some_and(|enabled| enabled.name == row.package) {
+            return Some(OperatorBlocker::SamePackage);
+        }
+        self.package_blocker(&row.baseline).or_else(|| self.crd_blocker())
     }
 
     fn package_blocker(&self, baseline: &str) -> Option<OperatorBlocker> {

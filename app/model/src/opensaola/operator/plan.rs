@@ -103,29 +103,29 @@ impl OperatorPlan {
     ) -> Self {
         let object = row.qualified_name();
         let enabled = facts.enabled.clone();
-        let restore = || {
-            (!overrides.is_empty())
-                .then(|| OperatorWrite::RestoreOverrides { object: object.clone() })
-        };
-        let version =
-            || enabled.as_ref().map(|enabled| enabled.version.clone()).unwrap_or_default();
-        let writes = match action {
-            OperatorAction::Create => Vec::new(),
+        let mut writes = Vec::new();
+        let restores_overrides = match action {
+            OperatorAction::Create => false,
             OperatorAction::Upgrade => {
-                [OperatorWrite::RequestUpgrade { object: object.clone(), version: version() }]
-                    .into_iter()
-                    .chain(restore())
-                    .collect()
+                let version =
+                    enabled.as_ref().map(|enabled| enabled.version.clone()).unwrap_or_default();
+                writes.push(OperatorWrite::RequestUpgrade { object: object.clone(), version });
+                true
             }
             OperatorAction::Restore => {
-                let cancel = row.pending_version.clone().map(|version| {
-                    OperatorWrite::CancelUpgrade { object: object.clone(), version }
-                });
-                let restoration = if row.is_unfinished { restore() } else { None };
-                cancel.into_iter().chain(restoration).collect()
+                if let Some(version) = row.pending_version.clone() {
+                    writes.push(OperatorWrite::CancelUpgrade { object: object.clone(), version });
+                }
+                row.is_unfinished
             }
-            OperatorAction::Remove => vec![OperatorWrite::Delete { object: object.clone() }],
+            OperatorAction::Remove => {
+                writes.push(OperatorWrite::Delete { object: object.clone() });
+                false
+            }
         };
+        if restores_overrides && !overrides.is_empty() {
+            writes.push(OperatorWrite::RestoreOverrides { object });
+        }
         let to = match action {
             OperatorAction::Upgrade => enabled.map(|enabled| enabled.name).unwrap_or_default(),
             OperatorAction::Remove => String::new(),
@@ -169,14 +169,21 @@ impl OperatorFacts {
     /// successor first.
     fn overlaps(&self, spec: &OperatorSpec) -> Vec<OperatorOverlap> {
         let new_watches = parse_watch_namespaces(spec.watch.as_deref().unwrap_or_default());
-        let existing = self.operators.iter().filter(|row| !row.is_deleting);
-        let conflict = |row: &OperatorRow| {
+        let mut overlaps = Vec::new();
+        for row in self.operators.iter().filter(|row| !row.is_deleting) {
             let shares_lock = row.namespace == spec.namespace;
-            let namespaces = intersect(&new_watches, &row.watches)
-                .or_else(|| shares_lock.then(|| row.watches.clone()))?;
-            Some(OperatorOverlap { operator: row.qualified_name(), namespaces, shares_lock })
-        };
-        existing.filter_map(conflict).collect()
+            let namespaces = match intersect(&new_watches, &row.watches) {
+                Some(common) => common,
+                None if shares_lock => row.watches.clone(),
+                None => continue,
+            };
+            overlaps.push(OperatorOverlap {
+                operator: row.qualified_name(),
+                namespaces,
+                shares_lock,
+            });
+        }
+        overlaps
     }
 }
 
@@ -185,8 +192,11 @@ impl OperatorFacts {
 fn intersect(left: &[String], right: &[String]) -> Option<Vec<String>> {
     match (left, right) {
         ([], same) | (same, []) => Some(same.to_vec()),
-        _ => Some(left.iter().filter(|namespace| right.contains(namespace)).cloned().collect())
-            .filter(|common: &Vec<String>| !common.is_empty()),
+        _ => {
+            let common: Vec<String> =
+                left.iter().filter(|namespace| right.contains(namespace)).cloned().collect();
+            (!common.is_empty()).then_some(common)
+        }
     }
 }
 

@@ -89,12 +89,11 @@ fn matches(pattern: &str, key: &str, value: Option<&str>) -> bool {
 
 /// Returns whether some valid entry of the field could match the pattern.
 pub fn is_pattern(field: PodKey, pattern: &str) -> bool {
-    let is_value = |value: &str| match field {
-        PodKey::Annotations => !value.chars().any(char::is_control),
-        _ => is_label_value(value),
-    };
     match (pattern.split_once('='), pattern.strip_suffix('*')) {
-        (Some((key, value)), _) => is_qualified_name(key) && is_value(value),
+        (Some((key, value)), _) if field == PodKey::Annotations => {
+            is_qualified_name(key) && !value.chars().any(char::is_control)
+        }
+        (Some((key, value)), _) => is_qualified_name(key) && is_label_value(value),
         (None, Some(prefix)) => is_qualified_name(&format!("{prefix}x")),
         (None, None) => is_qualified_name(pattern),
     }

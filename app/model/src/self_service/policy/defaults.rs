@@ -17,13 +17,16 @@ pub fn parse(line: &str) -> Option<(PodKey, &str)> {
     Some((PodKey::WITH_DEFAULTS.into_iter().find(|key| key.into_str() == name)?, value))
 }
 
-/// Trims each line's field and value, and sorts the lines.
-pub(super) fn normalize(lines: Vec<String>) -> Vec<String> {
-    let trim = |line: String| match line.split_once('=') {
+fn trim(line: &str) -> String {
+    match line.split_once('=') {
         Some((name, value)) => format!("{}={}", name.trim(), value.trim()),
         None => line.trim().to_owned(),
-    };
-    let mut lines: Vec<String> = lines.into_iter().map(trim).collect();
+    }
+}
+
+/// Trims each line's field and value, and sorts the lines.
+pub(super) fn normalize(lines: Vec<String>) -> Vec<String> {
+    let mut lines: Vec<String> = lines.iter().map(|line| trim(line)).collect();
     lines.sort();
     lines.dedup();
     lines

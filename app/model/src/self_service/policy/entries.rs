@@ -7,20 +7,16 @@ impl Policy {
     /// Returns a field as lines of text. `None` means that it is unset, and no lines that it allows
     /// nothing.
     pub fn entries(&self, field: PolicyField) -> Option<Vec<String>> {
-        let text = |text: &str| (!text.is_empty()).then(|| vec![text.to_owned()]);
-        let ceiling = |resource: Resource| {
-            self.ceilings.get(resource).map(|limit| vec![resource.format(limit)])
-        };
         match field {
-            PolicyField::Team => text(&self.team),
-            PolicyField::Contact => text(&self.contact),
+            PolicyField::Team => line(&self.team),
+            PolicyField::Contact => line(&self.contact),
             PolicyField::Presets => lines(self.presets.iter().map(|preset| preset.into_str())),
             PolicyField::Versions => lines(&self.versions),
-            PolicyField::MaxEnsembles => ceiling(Resource::Ensembles),
-            PolicyField::MaxMembers => ceiling(Resource::Members),
-            PolicyField::MaxCpu => ceiling(Resource::Cpu),
-            PolicyField::MaxMemory => ceiling(Resource::Memory),
-            PolicyField::MaxStorage => ceiling(Resource::Storage),
+            PolicyField::MaxEnsembles => self.ceiling_entry(Resource::Ensembles),
+            PolicyField::MaxMembers => self.ceiling_entry(Resource::Members),
+            PolicyField::MaxCpu => self.ceiling_entry(Resource::Cpu),
+            PolicyField::MaxMemory => self.ceiling_entry(Resource::Memory),
+            PolicyField::MaxStorage => self.ceiling_entry(Resource::Storage),
             PolicyField::Tolerations => self.pods.tolerations.clone(),
             PolicyField::NodeSelectors => self.pods.node_selectors.clone(),
             PolicyField::Labels => self.pods.labels.clone(),
@@ -33,13 +29,21 @@ impl Policy {
                     .iter()
                     .map(|(action, rule)| format!("{}: {}", action.into_str(), rule.into_str())),
             ),
-            PolicyField::TimeZone => text(&self.time_zone),
+            PolicyField::TimeZone => line(&self.time_zone),
             PolicyField::Windows => lines(&self.windows),
             PolicyField::Freezes => lines(&self.freezes),
             PolicyField::Backups => lines(self.backups.map(<&str>::from)),
             PolicyField::ZnodeReasons => lines(self.znode_reasons.map(<&str>::from)),
         }
     }
+
+    fn ceiling_entry(&self, resource: Resource) -> Option<Vec<String>> {
+        self.ceilings.get(resource).map(|limit| vec![resource.format(limit)])
+    }
+}
+
+fn line(text: &str) -> Option<Vec<String>> {
+    (!text.is_empty()).then(|| vec![text.to_owned()])
 }
 
 fn lines(items: impl IntoIterator<Item = impl ToString>) -> Option<Vec<String>> {

@@ -10,14 +10,15 @@ impl Policy {
     /// Returns a check for each of the change's actions, and for each list of this policy that
     /// concerns the change.
     pub fn evaluate(&self, change: &ProposedChange<'_>) -> Vec<PolicyCheck> {
-        let check_action = |&action: &PolicyAction| {
-            self.check(self.rule(action).into(), PolicyFact::Action { action })
-        };
-        let mut checks: Vec<PolicyCheck> = change.actions.iter().map(check_action).collect();
-        if let Some(restart) = self.check_restart(change) {
+        let mut checks: Vec<PolicyCheck> = match self.check_restart(change) {
             // Next to this check, "needs no approval" would be false.
-            checks = vec![restart];
-        }
+            Some(restart) => vec![restart],
+            None => change
+                .actions
+                .iter()
+                .map(|&action| self.check(self.rule(action).into(), PolicyFact::Action { action }))
+                .collect(),
+        };
         checks.extend(change.size.and_then(|size| self.check_size(size)));
         checks.extend(change.version.and_then(|version| self.check_version(version)));
         checks.extend(change.pods.iter().filter_map(|pods| self.check_pod_entries(pods)));
@@ -27,10 +28,9 @@ impl Policy {
     /// Keeps a free action from serving as a restart. A ban on restarts only asks for approval, or
     /// it would ban every upgrade too.
     fn check_restart(&self, change: &ProposedChange<'_>) -> Option<PolicyCheck> {
-        let is_free = |action: &PolicyAction| self.rule(*action) == Rule::Free;
         let evades_rule = change.restarts_members
-            && change.actions.iter().all(is_free)
-            && !is_free(&PolicyAction::Restart);
+            && change.actions.iter().all(|action| self.rule(*action) == Rule::Free)
+            && self.rule(PolicyAction::Restart) != Rule::Free;
         evades_rule.then(|| self.check(CheckResult::NeedsApproval, PolicyFact::RestartsMembers))
     }
 
@@ -106,17 +106,20 @@ impl Policy {
 /// The policy of a single ensemble grants none, because the namespace's own administrators may
 /// change it.
 pub fn check_granted(policies: &[Policy], change: &ProposedChange<'_>) -> Vec<PolicyCheck> {
-    let granting = || policies.iter().filter(|policy| !matches!(policy.scope, Scope::Ensemble(_)));
+    let granting: Vec<&Policy> =
+        policies.iter().filter(|policy| !matches!(policy.scope, Scope::Ensemble(_))).collect();
     let mut checks = Vec::new();
     for PodChange { key, after, .. } in
         change.pods.iter().filter(|change| change.key.grants_rights())
     {
         let Some(name) = after else { continue };
-        let is_listed =
-            |policy: &Policy| policy.pods.patterns(*key).is_some_and(|names| names.contains(name));
-        if !granting().any(|policy| is_listed(policy) || policy.pod_default(*key) == Some(name)) {
+        let is_granted = granting.iter().any(|policy| {
+            let is_listed = policy.pods.patterns(*key).is_some_and(|names| names.contains(name));
+            is_listed || policy.pod_default(*key) == Some(name)
+        });
+        if !is_granted {
             let fact = PolicyFact::NotGranted { key: *key, name: name.clone() };
-            checks.push(match granting().next_back() {
+            checks.push(match granting.last() {
                 Some(narrowest) => narrowest.check(CheckResult::Refuses, fact),
                 None => PolicyCheck::refusal(Scope::Everything, fact),
             });

@@ -30,11 +30,8 @@ impl Window {
     /// Returns its wall-clock minutes, counted from the midnight before it opens.
     pub const fn minutes(self) -> Range<u16> {
         let is_overnight = self.end_minute < self.start_minute;
-        self.start_minute..if is_overnight {
-            self.end_minute + DAY_MINUTES
-        } else {
-            self.end_minute
-        }
+        let end = if is_overnight { self.end_minute + DAY_MINUTES } else { self.end_minute };
+        self.start_minute..end
     }
 }
 
@@ -59,16 +56,17 @@ fn parse(text: &str) -> Option<Window> {
     Some(Window { days: parse_days(days)?, start_minute, end_minute: parse_minute(end.trim())? })
 }
 
+fn parse_weekday(name: &str) -> Option<usize> {
+    DAYS.iter()
+        .position(|day| day.eq_ignore_ascii_case(name) || day[..3].eq_ignore_ascii_case(name))
+}
+
 fn parse_days(text: &str) -> Option<[bool; 7]> {
-    let weekday = |name: &str| {
-        DAYS.iter()
-            .position(|day| day.eq_ignore_ascii_case(name) || day[..3].eq_ignore_ascii_case(name))
-    };
     let mut days = [false; 7];
     for range in text.split(',') {
         let (first, last) = range.split_once('-').unwrap_or((range, range));
-        let first = weekday(first.trim())?;
-        let last = weekday(last.trim())?;
+        let first = parse_weekday(first.trim())?;
+        let last = parse_weekday(last.trim())?;
         for offset in 0..=(last + 7 - first) % 7 {
             days[(first + offset) % 7] = true;
         }
@@ -81,7 +79,8 @@ pub(super) fn parse_minute(text: &str) -> Option<u16> {
     let (hour, minute) = text.split_once(':')?;
     let hour = parse_digits(hour, 2).or_else(|| parse_digits(hour, 1))?;
     let minute = parse_digits(minute, 2).filter(|minute| *minute < 60)?;
-    Some(hour * 60 + minute).filter(|total| *total <= DAY_MINUTES)
+    let total = hour * 60 + minute;
+    (total <= DAY_MINUTES).then_some(total)
 }
 
 /// Parses exactly `count` digits.
@@ -97,13 +96,20 @@ pub(super) fn format_minute(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
+fn short_name(weekday: usize) -> &'static str {
+    &DAYS[weekday][..3]
+}
+
+/// Formats consecutive days.
+fn format_run(days: &[usize]) -> String {
+    match days {
+        [first, .., last] => format!("{}-{}", short_name(*first), short_name(*last)),
+        single => single.iter().copied().map(short_name).collect(),
+    }
+}
+
 impl fmt::Display for Window {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let name = |day: &usize| &DAYS[*day][..3];
-        let format_run = |run: &[usize]| match run {
-            [first, .., last] => format!("{}-{}", name(first), name(last)),
-            single => single.iter().map(name).collect(),
-        };
         let days: Vec<usize> = (0..7).filter(|day| self.opens_on(*day)).collect();
         let runs: Vec<String> =
             days.chunk_by(|day, next| day + 1 == *next).map(format_run).collect();
