@@ -117,10 +117,9 @@ impl Action {
         let deployments = [Template::New, Template::Bad]
             .into_iter()
             .flat_map(|template| [Self::Deploy(template), Self::Upgrade(template)]);
-        let fits = move |(to, observers): &(u16, u16)| usize::from(to + observers) <= max_servers;
         let observers = [(1, 0), (1, 2), (3, 0), (3, 1)]
             .into_iter()
-            .filter(fits)
+            .filter(move |(to, observers): &(u16, u16)| usize::from(to + observers) <= max_servers)
             .map(|(to, observers)| Self::Observers(to, observers));
         others
             .into_iter()
@@ -348,18 +347,19 @@ fn version(name: &str) -> &'static str {
 }
 
 fn claims(example: &Example) -> Vec<ClaimState> {
-    let claim = |member: &Member| {
-        Some(ClaimState {
-            name: member.volume.as_ref()?.claim.clone(),
-            uid: member.myid.to_string().into(),
-            purpose: VolumePurpose::Data,
-            requested: "1Gi".into(),
-            capacity: Some("1Gi".into()),
-            storage_class: None,
-            allows_expansion: Some(true),
-        })
-    };
     example.status.members.iter().filter_map(claim).collect()
+}
+
+fn claim(member: &Member) -> Option<ClaimState> {
+    Some(ClaimState {
+        name: member.volume.as_ref()?.claim.clone(),
+        uid: member.myid.to_string().into(),
+        purpose: VolumePurpose::Data,
+        requested: "1Gi".into(),
+        capacity: Some("1Gi".into()),
+        storage_class: None,
+        allows_expansion: Some(true),
+    })
 }
 
 fn ordinal(name: &str) -> usize {

@@ -124,11 +124,10 @@ impl World {
             if !server.is_up {
                 next.push(self.with(Server { is_up: true, ..server }));
                 next.extend(self.synced_in_full(server.myid));
-                let diverged = Self {
-                    may_diverge: false,
-                    ..self.with(Server { is_up: true, has_diverged: true, ..server })
-                };
-                next.extend(self.may_diverge.then_some(diverged));
+                if self.may_diverge {
+                    let diverged = self.with(Server { is_up: true, has_diverged: true, ..server });
+                    next.push(Self { may_diverge: false, ..diverged });
+                }
             } else if self.stop_budget > 0
                 && is_majority(
                     &self.ids(|other| other.is_up && other.myid != server.myid),
@@ -157,11 +156,8 @@ impl World {
         let silent = self.ids(|server| {
             server.is_up && self.difference.members().all(|myid| myid != server.myid)
         });
-        example.led_by(self.ids(|server| server.is_up)[0]).agreeing(if product.trusts_silence {
-            &silent
-        } else {
-            &self.agreeing
-        })
+        let agreeing = if product.trusts_silence { &silent } else { &self.agreeing };
+        example.led_by(self.ids(|server| server.is_up)[0]).agreeing(agreeing)
     }
 
     /// Returns what replacing this member violates, or `None` if that is blocked.
@@ -194,22 +190,18 @@ impl World {
             .iter()
             .all(|guard| guard.fact != GuardFact::Agreement(AgreementFact::Unknown));
         let do_stayers_agree = self.are_equal(&stayers) && is_majority(&stayers, &self.voters());
-        let checks = [
-            (!self.difference.is_empty() && !do_stayers_agree, Violation::StayersDisagree),
-            (
-                self.difference.members().any(|other| other == myid)
-                    && !is_saved
-                    && !are_volumes_retained,
-                Violation::DataDiscarded,
-            ),
-            (claims_agreement && !do_stayers_agree, Violation::FalseAgreement),
-        ];
-        Some(
-            checks
-                .into_iter()
-                .filter_map(|(is_violated, violation)| is_violated.then_some(violation))
-                .collect(),
-        )
+        let differs = self.difference.members().any(|other| other == myid);
+        let mut violations = Vec::new();
+        if !self.difference.is_empty() && !do_stayers_agree {
+            violations.push(Violation::StayersDisagree);
+        }
+        if differs && !is_saved && !are_volumes_retained {
+            violations.push(Violation::DataDiscarded);
+        }
+        if claims_agreement && !do_stayers_agree {
+            violations.push(Violation::FalseAgreement);
+        }
+        Some(violations)
     }
 
     /// Returns the only diverged member, if all serve, it is named, and the others are proven to
@@ -217,10 +209,9 @@ impl World {
     fn curable_member(&self) -> Option<MyId> {
         let [myid] = self.ids(|server| server.has_diverged)[..] else { return None };
         let is_named_alone = self.difference.members().eq([myid]);
-        (is_named_alone
-            && self.servers.iter().all(|server| server.is_up)
-            && self.agreeing.len() + 1 == self.servers.len())
-        .then_some(myid)
+        let all_serve = self.servers.iter().all(|server| server.is_up);
+        let others_agree = self.agreeing.len() + 1 == self.servers.len();
+        (is_named_alone && all_serve && others_agree).then_some(myid)
     }
 }
 
@@ -242,9 +233,10 @@ fn explore(start: World, product: Product) -> (BTreeSet<Violation>, usize) {
                         violations.extend(found);
                         next.extend(world.synced_in_full(myid));
                     }
-                    None => violations.extend(
-                        (world.curable_member() == Some(myid)).then_some(Violation::NoWayBack),
-                    ),
+                    None if world.curable_member() == Some(myid) => {
+                        violations.insert(Violation::NoWayBack);
+                    }
+                    None => {}
                 }
             }
         }
@@ -285,6 +277,7 @@ fn checker_detects_each_bug_with_diverged_members() {
         ),
     ];
     for (index, (product, expected)) in cases.into_iter().enumerate() {
-        assert!(explore(World::new(3, 3), product).0.contains(&expected), "case {index}");
+        let (violations, _) = explore(World::new(3, 3), product);
+        assert!(violations.contains(&expected), "case {index}");
     }
 }

@@ -51,9 +51,10 @@ impl Effect {
                 wipe_data(&mut next.servers[to_ordinal(*id)]);
             }
             // An external scale-down is tolerated, but a scale-up isn't.
+            Self::StopAll(members) if world.replicas > *members => return None,
             Self::StopAll(members) => {
                 next.stopped = Some(*members);
-                next.replicas = (world.replicas <= *members).then_some(0)?;
+                next.replicas = 0;
             }
             Self::StartAll(members) => {
                 next.stopped = None;
@@ -122,20 +123,19 @@ impl Effect {
     /// deletes a stuck old pod that blocks a rollout.
     pub fn unblock(&self, world: &World) -> Option<World> {
         let mut next = world.clone();
-        let has_orphaned_vote = |ordinal: &usize| {
-            *ordinal >= world.replicas
-                && world.servers[*ordinal].votes
-                && world.servers[*ordinal].pod == Pod::Missing
-        };
-        let blocks_rollout = |ordinal: &usize| {
-            world.servers[*ordinal].pod == Pod::Stuck
-                && world.servers[*ordinal].template != world.newest
-        };
         match self {
             Self::SetOperatorSize(_) if world.has_quorum(true) => {
-                next.servers[(0..world.servers.len()).find(has_orphaned_vote)?].votes = false
+                let mut excess = next.servers.iter_mut().skip(world.replicas);
+                let orphaned = excess.find(|server| server.votes && server.pod == Pod::Missing)?;
+                orphaned.votes = false;
             }
-            Self::AwaitPods => next.terminate((0..world.replicas).find(blocks_rollout)?),
+            Self::AwaitPods => {
+                let mut desired = world.servers.iter().take(world.replicas);
+                let blocking = desired.position(|server| {
+                    server.pod == Pod::Stuck && server.template != world.newest
+                })?;
+                next.terminate(blocking);
+            }
             _ => return None,
         }
         Some(next)

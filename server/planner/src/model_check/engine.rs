@@ -90,15 +90,17 @@ impl Engine {
     };
 
     pub fn offers(&self, action: Action) -> bool {
-        !(self.omits_action)(action)
-            && (self.restarts_single_members || !matches!(action, Action::RestartMember(_)))
-            && (self.adopts || !matches!(action, Action::Adopt(_) | Action::UndoAdoption))
-            && (self.changes_security || !matches!(action, Action::Security(_)))
-            && (self.waits_for_others
-                || !matches!(action, Action::Deploy(_) | Action::RotatePassword))
-            && (self.expands_volumes || action != Action::ExpandVolumes)
-            && (self.upgrades || !matches!(action, Action::Upgrade(_)))
-            && (self.has_observers || !matches!(action, Action::Observers(..)))
+        let is_enabled = match action {
+            Action::RestartMember(_) => self.restarts_single_members,
+            Action::Adopt(_) | Action::UndoAdoption => self.adopts,
+            Action::Security(_) => self.changes_security,
+            Action::Deploy(_) | Action::RotatePassword => self.waits_for_others,
+            Action::ExpandVolumes => self.expands_volumes,
+            Action::Upgrade(_) => self.upgrades,
+            Action::Observers(..) => self.has_observers,
+            _ => true,
+        };
+        is_enabled && !(self.omits_action)(action)
     }
 
     /// Returns the world as this engine sees it, which differs if a bug miscounts the voters.
@@ -116,12 +118,9 @@ impl Engine {
 
     /// Returns the actions that users may request, each with the operation that it starts.
     pub fn allowed_operations(&self, view: &View, example: &Example) -> Vec<(Action, Operation)> {
-        let is_offered = |(_, blocker): &&(Action, Option<GuardFact>)| {
-            blocker.as_ref().is_none_or(self.ignores_guard)
-        };
         view.blockers
             .iter()
-            .filter(is_offered)
+            .filter(|(_, blocker)| blocker.as_ref().is_none_or(self.ignores_guard))
             .filter_map(|(action, _)| Some((*action, self.start(*action, example)?)))
             .collect()
     }
@@ -172,34 +171,30 @@ impl Engine {
     ) -> Option<(World, Option<Operation>)> {
         let Some(effect) = operation.remaining.first() else { return Some((world.clone(), None)) };
         if !operation.has_begun {
-            let next = self
-                .guards_pass(view, operation, effect)
-                .then(|| self.narrow(effect, view).apply(world))?;
-            let started =
-                next.is_some().then(|| Operation { has_begun: true, ..operation.clone() });
-            return Some((next.unwrap_or_else(|| world.clone()), started));
-        }
-        let only_waits = self.bug
-            == Some(if matches!(effect, Effect::SetOperatorSize(_)) {
-                Bug::LeavesVotes
-            } else {
-                Bug::LeavesPods
+            if !self.guards_pass(view, operation, effect) {
+                return None;
+            }
+            return Some(match self.narrow(effect, view).apply(world) {
+                Some(next) => (next, Some(Operation { has_begun: true, ..operation.clone() })),
+                None => (world.clone(), None),
             });
+        }
+        let only_waits = match effect {
+            Effect::SetOperatorSize(_) => self.bug == Some(Bug::LeavesVotes),
+            _ => self.bug == Some(Bug::LeavesPods),
+        };
         if let Some(next) = effect.unblock(world)
             && !only_waits
             && self.guards_pass(view, operation, effect)
         {
             return Some((next, Some(operation.clone())));
         }
-        let remaining = effect.is_done(&view.world)?.then(|| operation.remaining[1..].to_vec());
-        Some((
-            world.clone(),
-            remaining.map(|remaining| Operation {
-                remaining,
-                has_begun: false,
-                ..operation.clone()
-            }),
-        ))
+        let has_succeeded = effect.is_done(&view.world)?;
+        if !has_succeeded {
+            return Some((world.clone(), None));
+        }
+        let remaining = operation.remaining[1..].to_vec();
+        Some((world.clone(), Some(Operation { remaining, has_begun: false, ..operation.clone() })))
     }
 
     /// Leaves out the pods that the engine decides not to delete when it looks at them again.

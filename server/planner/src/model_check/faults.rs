@@ -16,8 +16,8 @@ impl World {
         next.servers[ordinal].pod = Pod::Terminating;
         // Skip drains that would by themselves destroy the only copy of ephemeral data.
         let keeps_data = self.servers[ordinal].disk == Disk::Durable || evicted.has_quorum(false);
-        (ordinal < self.replicas && others_run && keeps_data && evicted.survives_rollout())
-            .then_some(next)
+        let is_allowed = ordinal < self.replicas && others_run;
+        (is_allowed && keeps_data && evicted.survives_rollout()).then_some(next)
     }
 
     /// Loses a node together with its volume. A pod with ephemeral data is recreated elsewhere.
@@ -47,14 +47,16 @@ impl World {
             next.terminate(ordinal);
         }
         let mut eventually = next.clone();
-        let is_terminating =
-            |index: &usize| *index >= self.replicas || self.servers[*index].pod == Pod::Terminating;
-        (0..self.servers.len())
-            .filter(is_terminating)
-            .for_each(|index| eventually.terminate(index));
+        for (index, server) in self.servers.iter().enumerate() {
+            if index >= self.replicas || server.pod == Pod::Terminating {
+                eventually.terminate(index);
+            }
+        }
         let may_matter = self.owner == Owner::Menagerie && self.newest == Template::Verified;
-        (may_matter && has_volume && eventually.is_majority(|server| server.data != Data::Empty))
-            .then_some(next)
+        if !may_matter || !has_volume {
+            return None;
+        }
+        eventually.is_majority(|server| server.data != Data::Empty).then_some(next)
     }
 
     /// Scales down by one outside Menagerie. An operator doesn't go below its minimum.
@@ -72,11 +74,11 @@ impl World {
 
     fn accept_if_survivable(&self, ordinal: usize, next: Self) -> Option<Self> {
         let runs = ordinal < self.replicas && self.servers[ordinal].pod == Pod::Running;
-        (runs
-            && next.has_quorum(false)
-            && next.survives_rollout()
-            && !next.clone().settle().has_lost_data)
-            .then_some(next)
+        if !runs || !next.has_quorum(false) || !next.survives_rollout() {
+            return None;
+        }
+        let loses_data = next.clone().settle().has_lost_data;
+        (!loses_data).then_some(next)
     }
 
     /// Returns whether the quorum survives the next pod deletion of a running rollout.

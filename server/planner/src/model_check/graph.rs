@@ -5,7 +5,7 @@ use super::{
     engine::Engine,
     interner::Interner,
     observe::observe,
-    server::{Data, Server},
+    server::Data,
     transitions::{State, Transition, Transitions},
     violation::{self, Violation},
     world::World,
@@ -95,11 +95,13 @@ impl StateGraph {
         let after = &self.transitions.worlds[next.world];
         let has_acted = matches!(transition, Transition::Advanced | Transition::AdvancedStale)
             && state.world != next.world;
-        let acting = if has_acted { state.operation } else { None };
-        let violation = acting.and_then(|operation| {
-            violation::check(before, after, &self.transitions.operations[operation])
-        });
-        let violation = after.has_lost_data.then_some(Violation::DataLost).or(violation);
+        let violation = match state.operation {
+            _ if after.has_lost_data => Some(Violation::DataLost),
+            Some(operation) if has_acted => {
+                violation::check(before, after, &self.transitions.operations[operation])
+            }
+            _ => None,
+        };
         self.violation = self.violation.or(violation.map(|violation| (to, violation)));
         to
     }
@@ -129,10 +131,13 @@ impl StateGraph {
         &self.transitions.worlds[self.states[id].world]
     }
 
+    fn is_idle(&self, id: usize) -> bool {
+        self.states[id].operation.is_none()
+    }
+
     fn find_unrecoverable(&self) -> Option<usize> {
-        let is_idle = |id: &usize| self.states[*id].operation.is_none();
         let mut can_recover: Vec<bool> =
-            (0..self.len()).map(|id| is_idle(&id) && self.world(id).is_healthy()).collect();
+            (0..self.len()).map(|id| self.is_idle(id) && self.world(id).is_healthy()).collect();
         let mut pending: Vec<usize> = (0..self.len()).filter(|id| can_recover[*id]).collect();
         while let Some(id) = pending.pop() {
             for predecessor in &self.predecessors[id] {
@@ -141,28 +146,23 @@ impl StateGraph {
                 }
             }
         }
-        let has_data = |server: &Server| server.data != Data::Empty;
-        let should_recover = |world: &World| {
-            world.has_quorum(false) || world.stopped.is_some() && world.is_majority(has_data)
-        };
         (0..self.len())
-            .filter(is_idle)
-            .find(|id| should_recover(self.world(*id)) && !can_recover[*id])
+            .find(|&id| self.is_idle(id) && should_recover(self.world(id)) && !can_recover[id])
+    }
+
+    fn describe(&self, id: usize) -> String {
+        let operation =
+            self.states[id].operation.map(|operation| &self.transitions.operations[operation]);
+        format!("({:?}, {operation:?})", self.world(id))
     }
 
     fn trace(&self, mut id: usize) -> String {
-        let describe = |id: usize| {
-            (
-                self.world(id),
-                self.states[id].operation.map(|operation| &self.transitions.operations[operation]),
-            )
-        };
         let mut lines = vec![];
         while let Some((before, transition)) = self.reached_by[id] {
-            lines.push(format!("{transition:?}: {:?}", describe(id)));
+            lines.push(format!("{transition:?}: {}", self.describe(id)));
             id = before;
         }
-        lines.push(format!("{:?}", describe(id)));
+        lines.push(self.describe(id));
         lines.reverse();
         lines.join("\n")
     }
@@ -175,4 +175,9 @@ impl StateGraph {
             .map(|action| format!("\n{action:?}: {:?}", action.plan(&example).blocker()))
             .collect()
     }
+}
+
+fn should_recover(world: &World) -> bool {
+    world.has_quorum(false)
+        || (world.stopped.is_some() && world.is_majority(|server| server.data != Data::Empty))
 }

@@ -16,13 +16,10 @@ use super::{
 /// Returns Menagerie's view of the world. A server is a member if it is within the replicas, votes
 /// or has a pod.
 pub fn observe(world: &World) -> Example {
-    let is_member = |(ordinal, server): (usize, &Server)| {
+    let last_member = world.servers.iter().enumerate().rposition(|(ordinal, server)| {
         ordinal < world.replicas || server.votes || server.pod != Pod::Missing
-    };
-    let membership = world.servers.iter().enumerate().map(is_member).collect::<Vec<_>>();
-    let members = world.stopped.unwrap_or_else(|| {
-        membership.iter().rposition(|present| *present).map_or(1, |last| last + 1)
     });
+    let members = world.stopped.unwrap_or(last_member.map_or(1, |last| last + 1));
     let leader = if world.has_quorum(true) {
         world.servers.iter().position(|server| server.votes && server.pod == Pod::Running)
     } else {
@@ -46,10 +43,9 @@ pub fn observe(world: &World) -> Example {
         example.with_newest_revision(revision(world.newest)).with_replicas(world.replicas as u16),
     );
     if !world.weights.is_empty() {
-        let weight = |(ordinal, weight): (usize, &u64)| (myid(ordinal), *weight);
-        example = example.with_weights(Votes::weighted(vec![
-            world.weights.iter().enumerate().map(weight).collect(),
-        ]));
+        let weights =
+            world.weights.iter().enumerate().map(|(ordinal, weight)| (myid(ordinal), *weight));
+        example = example.with_weights(Votes::weighted(vec![weights.collect()]));
     }
     if world.stopped.is_some() {
         return example.stopped(true);

@@ -62,9 +62,9 @@ enum Disabled {
 
 impl World {
     fn is_quorum(&self, counts: impl Fn(usize, Server) -> bool) -> bool {
-        self.members.iter().enumerate().filter(|(index, pod)| counts(*index, pod.server)).count()
-            * 2
-            > self.members.len()
+        let counted =
+            self.members.iter().enumerate().filter(|(index, pod)| counts(*index, pod.server));
+        counted.count() * 2 > self.members.len()
     }
 
     fn has_quorum(&self) -> bool {
@@ -87,54 +87,56 @@ impl World {
             );
         }
         let is_seen = |index| self.unseen != Some(index);
-        example.status.health = match self
-            .is_quorum(|index, server| server == Server::Serving || !is_seen(index))
-        {
-            false => Health::NoQuorum,
-            true if self.is_quorum(|index, server| server == Server::Serving && is_seen(index)) => {
-                Health::Degraded
-            }
-            true => Health::Unknown,
+        let may_serve =
+            self.is_quorum(|index, server| server == Server::Serving || !is_seen(index));
+        let serves = self.is_quorum(|index, server| server == Server::Serving && is_seen(index));
+        example.status.health = if !may_serve {
+            Health::NoQuorum
+        } else if serves {
+            Health::Degraded
+        } else {
+            Health::Unknown
         };
         example.status.since = example.status.since.plus_ms(-60_000);
         example
     }
 
+    fn changed(&self, change: impl FnOnce(&mut Self)) -> Self {
+        let mut next = self.clone();
+        change(&mut next);
+        next
+    }
+
     fn events(&self) -> Vec<Self> {
-        let changed = |change: &dyn Fn(&mut Self)| {
-            let mut next = self.clone();
-            change(&mut next);
-            next
-        };
-        let indexes = || 0..self.members.len();
-        let crashing = || {
-            indexes().filter(|index| {
-                self.members[*index].server == Server::Crashing && !self.members[*index].has_change
-            })
-        };
-        let mut next: Vec<Self> = crashing()
-            .map(|index| changed(&|world| world.members[index].server = Server::Waiting))
-            .collect();
-        if self.are_settings_written {
-            next.extend(crashing().map(|index| changed(&|world| world.give_change(index))));
+        let indexes = 0..self.members.len();
+        let crashing = indexes.clone().filter(|index| {
+            self.members[*index].server == Server::Crashing && !self.members[*index].has_change
+        });
+        let mut next = Vec::new();
+        for index in crashing.clone() {
+            next.push(self.changed(|world| world.members[index].server = Server::Waiting));
         }
-        next.extend(
-            indexes().map(Some).chain([None]).map(|unseen| changed(&|world| world.unseen = unseen)),
-        );
+        if self.are_settings_written {
+            next.extend(crashing.map(|index| self.changed(|world| world.give_change(index))));
+        }
+        for unseen in indexes.map(Some).chain([None]) {
+            next.push(Self { unseen, ..self.clone() });
+        }
         if self.is_quorum(|_, server| server != Server::Crashing) {
-            next.push(changed(&|world| {
-                world
-                    .members
-                    .iter_mut()
-                    .filter(|member| member.server == Server::Waiting)
-                    .for_each(|member| member.server = Server::Serving);
+            next.push(self.changed(|world| {
+                for member in &mut world.members {
+                    if member.server == Server::Waiting {
+                        member.server = Server::Serving;
+                    }
+                }
             }));
         }
         next
     }
 
     fn give_change(&mut self, index: usize) {
-        (self.members[index].server, self.members[index].has_change) = (self.outcome, true);
+        self.members[index].server = self.outcome;
+        self.members[index].has_change = true;
     }
 
     fn has_bad_change_spread(&self) -> bool {
@@ -155,7 +157,8 @@ impl World {
             return Ok(None);
         };
         let view = self.view();
-        let (cx, mut next) = (view.context(), Self { step: self.step + 1, ..self.clone() });
+        let cx = view.context();
+        let mut next = Self { step: self.step + 1, ..self.clone() };
         let tries_settings = matches!(step, Step::TrySettings { .. });
         let trial = step.trial().map(|(myid, replaced)| (usize::from(myid) - 1, replaced));
         match (step, trial) {

@@ -45,12 +45,13 @@ impl World {
     /// Removes a pod before its server has given up its vote, as happens if clients stay connected
     /// beyond the grace period.
     pub fn kill(&self, ordinal: usize) -> Option<Self> {
+        let runs = self.servers[ordinal].pod == Pod::Running;
+        if self.owner != Owner::Pravega || !runs || !self.can_scale_away(ordinal) {
+            return None;
+        }
         let mut next = self.clone();
         next.terminate(ordinal);
-        (self.owner == Owner::Pravega
-            && self.servers[ordinal].pod == Pod::Running
-            && self.can_scale_away(ordinal))
-        .then_some(next)
+        Some(next)
     }
 
     /// Deletes the next pod of the owner's rollout, the highest ordinal first.
@@ -69,8 +70,11 @@ impl World {
             }
             Owner::Pravega | Owner::Plain => return None,
         };
+        if matches!(self.servers[ordinal].pod, Pod::Missing | Pod::Terminating) {
+            return None;
+        }
         next.terminate(ordinal);
-        (!matches!(self.servers[ordinal].pod, Pod::Missing | Pod::Terminating)).then_some(next)
+        Some(next)
     }
 
     /// Sets a new template. The previous one becomes verified if a server has started with it, and
@@ -114,7 +118,10 @@ impl World {
             server.pod = Pod::Stuck;
         } else if owner == Owner::Pravega && (!server.votes || server.data == Data::Empty) {
             // The server requests its vote from the others, which needs a quorum.
-            server.votes = has_quorum.then_some(true)?;
+            if !has_quorum {
+                return None;
+            }
+            server.votes = true;
         }
         Some(())
     }
@@ -127,10 +134,12 @@ impl World {
     /// Returns whether the pod is beyond the replicas and next to terminate. With ordered pod
     /// management, the highest goes first.
     fn can_scale_away(&self, ordinal: usize) -> bool {
-        let are_gone =
-            || self.servers[ordinal + 1..].iter().all(|server| server.pod == Pod::Missing);
-        ordinal >= self.replicas
-            && (self.is_parallel() || self.are_ready(self.replicas) && are_gone())
+        if ordinal < self.replicas {
+            return false;
+        }
+        let are_higher_gone =
+            self.servers[ordinal + 1..].iter().all(|server| server.pod == Pod::Missing);
+        self.is_parallel() || (self.are_ready(self.replicas) && are_higher_gone)
     }
 
     const fn is_parallel(&self) -> bool {

@@ -33,28 +33,8 @@ pub fn check(before: &World, after: &World, operation: &Operation) -> Option<Vio
     // An owner starts replacing pods immediately.
     let rolled = if before.roll_next().is_none() { after.roll_next() } else { None };
     let next = rolled.as_ref().unwrap_or(after);
-    let is_stopped = |id: &MyId| {
-        let ordinal = usize::from(*id) - 1;
-        before.servers[ordinal].pod == Pod::Running && next.servers[ordinal].pod != Pod::Running
-    };
-    // A volume may only be deleted while there is a quorum, and if its member is being replaced or
-    // is scaled away without a vote.
-    let may_delete = |ordinal: usize| {
-        operation.action == Action::Replace(myid(ordinal))
-            || ordinal >= after.replicas && !after.servers[ordinal].votes
-    };
-    let is_wrongly_deleted = |ordinal: usize| {
-        let old = before.servers[ordinal];
-        let new = after.servers[ordinal];
-        old.disk == Disk::Durable
-            && old.data != new.data
-            && new.data == Data::Empty
-            && !(after.has_quorum(false) && may_delete(ordinal))
-    };
-    if before.has_quorum(false)
-        && !next.has_quorum(false)
-        && !operation.accepted_outages.iter().any(is_stopped)
-    {
+    let is_accepted = operation.accepted_outages.iter().any(|id| is_stopped(before, next, *id));
+    if !is_accepted && before.has_quorum(false) && !next.has_quorum(false) {
         Some(Violation::QuorumLost)
     } else if before.owner == Owner::Menagerie
         && after.voters().is_multiple_of(2)
@@ -66,19 +46,42 @@ pub fn check(before: &World, after: &World, operation: &Operation) -> Option<Vio
     } else if after.stopped.is_some() && before.stopped.is_none() && !is_durable(before) {
         Some(Violation::DataNotRetained)
     } else {
-        (0..before.servers.len()).any(is_wrongly_deleted).then_some(Violation::VolumeDeleted)
+        (0..before.servers.len())
+            .any(|ordinal| is_wrongly_deleted(before, after, operation, ordinal))
+            .then_some(Violation::VolumeDeleted)
     }
+}
+
+fn is_stopped(before: &World, after: &World, id: MyId) -> bool {
+    let ordinal = usize::from(id) - 1;
+    before.servers[ordinal].pod == Pod::Running && after.servers[ordinal].pod != Pod::Running
+}
+
+/// A volume may only be deleted while there is a quorum, and if its member is being replaced or is
+/// scaled away without a vote.
+fn is_wrongly_deleted(
+    before: &World,
+    after: &World,
+    operation: &Operation,
+    ordinal: usize,
+) -> bool {
+    let old = before.servers[ordinal];
+    let new = after.servers[ordinal];
+    let is_deleted = old.disk == Disk::Durable && old.data != new.data && new.data == Data::Empty;
+    let is_replaced = operation.action == Action::Replace(myid(ordinal));
+    let is_scaled_away = ordinal >= after.replicas && !new.votes;
+    is_deleted && !(after.has_quorum(false) && (is_replaced || is_scaled_away))
 }
 
 /// Counts the desired voters with data that are down and have, or will get, an unverified template.
 fn count_unverified(world: &World) -> usize {
-    let is_unverified = |ordinal: &usize| match world.servers[*ordinal] {
+    let unverified = world.servers[..world.replicas].iter().filter(|server| match **server {
         Server { data: Data::Empty, .. } | Server { votes: false, .. } => false,
         Server { pod: Pod::Missing, .. } => world.newest != Template::Verified,
         Server { pod: Pod::Stuck, template, .. } => template != Template::Verified,
         _ => false,
-    };
-    (0..world.replicas).filter(is_unverified).count()
+    });
+    unverified.count()
 }
 
 /// Returns whether the data of every voter outlives its pod.

@@ -50,14 +50,15 @@ impl World {
     pub fn new(owner: Owner, voters: usize, max_servers: usize) -> Self {
         let disk = Disk::Durable;
         let template = Template::Verified;
-        let server = |ordinal| match ordinal < voters {
-            true => Server { pod: Pod::Running, data: Data::Current, disk, votes: true, template },
-            false => Server { pod: Pod::Missing, data: Data::Empty, disk, votes: false, template },
-        };
+        let running =
+            Server { pod: Pod::Running, data: Data::Current, disk, votes: true, template };
+        let missing = Server { pod: Pod::Missing, data: Data::Empty, disk, votes: false, template };
+        let mut servers = vec![running; voters];
+        servers.resize(max_servers, missing);
         let empty_can_elect = matches!(owner, Owner::Stackable | Owner::Plain | Owner::Helm);
         Self {
             owner,
-            servers: (0..max_servers).map(server).collect(),
+            servers,
             weights: &[],
             empty_can_elect,
             replicas: voters,
@@ -80,12 +81,11 @@ impl World {
     }
 
     fn total_weight(&self, filter: impl Fn(&Server) -> bool) -> u64 {
-        let weight = |ordinal: usize| self.weights.get(ordinal).copied().unwrap_or(1);
         self.servers
             .iter()
             .enumerate()
             .filter(|(_, server)| server.votes && filter(server))
-            .map(|(ordinal, _)| weight(ordinal))
+            .map(|(ordinal, _)| self.weights.get(ordinal).copied().unwrap_or(1))
             .sum()
     }
 
@@ -96,24 +96,25 @@ impl World {
 
     /// Returns whether the running servers form a quorum.
     pub fn has_quorum(&self, include_terminating: bool) -> bool {
-        let runs = |server: &Server| {
-            server.pod == Pod::Running || include_terminating && server.pod == Pod::Terminating
-        };
         self.is_majority(|server| {
-            runs(server) && (self.empty_can_elect || server.data != Data::Empty)
+            let runs = server.pod == Pod::Running
+                || (include_terminating && server.pod == Pod::Terminating);
+            runs && (self.empty_can_elect || server.data != Data::Empty)
         })
     }
 
     /// Returns whether all desired servers serve as voters or observers, and no others do.
     pub fn is_healthy(&self) -> bool {
-        let is_as_desired = |(ordinal, server): (usize, &Server)| match ordinal < self.replicas {
-            true => {
-                (server.votes || self.observers.contains(&myid(ordinal)))
-                    && server.pod == Pod::Running
-            }
-            false => !server.votes && server.pod == Pod::Missing,
-        };
-        self.has_quorum(false) && self.servers.iter().enumerate().all(is_as_desired)
+        self.has_quorum(false) && (0..self.servers.len()).all(|ordinal| self.is_as_desired(ordinal))
+    }
+
+    fn is_as_desired(&self, ordinal: usize) -> bool {
+        let server = &self.servers[ordinal];
+        if ordinal >= self.replicas {
+            return !server.votes && server.pod == Pod::Missing;
+        }
+        let has_role = server.votes || self.observers.contains(&myid(ordinal));
+        has_role && server.pod == Pod::Running
     }
 
     /// Simulates ZooKeeper: a quorum elects its most up-to-date member, which syncs every running

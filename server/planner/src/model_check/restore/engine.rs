@@ -94,12 +94,12 @@ impl Operation {
     }
 
     pub fn expects(&self, tree: Tree) -> bool {
-        tree.is_restored
-            && if self.is_recovery {
-                Some(tree.writes) >= self.promised
-            } else {
-                tree.writes == Writes::Backup
-            }
+        let has_writes = if self.is_recovery {
+            Some(tree.writes) >= self.promised
+        } else {
+            tree.writes == Writes::Backup
+        };
+        tree.is_restored && has_writes
     }
 
     fn next(mut self) -> Option<Self> {
@@ -129,29 +129,8 @@ impl Engine {
         if world.is_switched {
             return Vec::new();
         }
-        let choices = if self.bug == Some(Bug::GivesNobodyUp) { 0..1 } else { 0..8 };
-        let plan_all = || {
-            let example = observe(world);
-            let cx = example.context();
-            let backup = inputs(world, world.has_backup.then_some(Writes::Backup));
-            let restore = world.has_backup.then(|| {
-                restore::plan(&cx, &example.status.name, Timestamp::from_ms(0), None, true, &backup)
-            });
-            let recover = |choice: u8| {
-                let lost: Vec<MyId> =
-                    (1..=3).filter(|myid| choice >> (myid - 1) & 1 == 1).collect();
-                Operation::from_plan(
-                    &restore::plan_recovery(&cx, &lost, true, &inputs(world, world.stored())),
-                    true,
-                )
-            };
-            restore
-                .and_then(|plan| Operation::from_plan(&plan, false))
-                .into_iter()
-                .chain(choices.filter_map(recover))
-                .collect()
-        };
-        self.allowed.entry(*world).or_insert_with(plan_all).clone()
+        let choices = if self.bug == Some(Bug::GivesNobodyUp) { 1 } else { 8 };
+        self.allowed.entry(*world).or_insert_with(|| plan_all(world, choices)).clone()
     }
 
     /// Returns each possible next move, with `None` if it ends the operation. Any step may also
@@ -162,39 +141,28 @@ impl Engine {
         operation: Operation,
     ) -> Vec<(World, Option<Operation>)> {
         let Some(phase) = operation.phases[0] else { return vec![(*world, None)] };
-        let kept = || (0..3).filter(|ordinal| !operation.lost[*ordinal]);
-        let are_held = kept().all(|ordinal| world.servers[ordinal].is(Pod::Held));
+        let kept = (0..3).filter(|ordinal| !operation.lost[*ordinal]);
+        let are_held = kept.clone().all(|ordinal| world.servers[ordinal].is(Pod::Held));
         let mut moves = vec![(self.release(*world), None)];
         match phase {
             Phase::Verify => moves.push((*world, operation.next())),
             Phase::Hold if !world.is_held => {
-                let is_same = |allowed: &Operation| {
-                    (allowed.is_recovery, allowed.lost) == (operation.is_recovery, operation.lost)
-                };
-                moves.extend(
-                    self.requests(world)
-                        .iter()
-                        .any(is_same)
-                        .then_some((World { is_held: true, ..*world }, Some(operation))),
-                );
+                let is_allowed = self.requests(world).iter().any(|allowed| {
+                    allowed.is_recovery == operation.is_recovery && allowed.lost == operation.lost
+                });
+                if is_allowed {
+                    moves.push((World { is_held: true, ..*world }, Some(operation)));
+                }
             }
             Phase::Hold if are_held => moves.push((*world, operation.next())),
             Phase::Hold => {
-                let delete = |ordinal: usize| {
-                    (
-                        world.with_server(
-                            ordinal,
-                            Server { pod: Pod::Missing, ..world.servers[ordinal] },
-                        ),
-                        Some(operation),
-                    )
-                };
-                moves.extend(
-                    kept().filter(|ordinal| world.servers[*ordinal].is(Pod::Running)).map(delete),
-                );
+                for ordinal in kept.filter(|ordinal| world.servers[*ordinal].is(Pod::Running)) {
+                    let deleted = Server { pod: Pod::Missing, ..world.servers[ordinal] };
+                    moves.push((world.with_server(ordinal, deleted), Some(operation)));
+                }
             }
             Phase::Save if are_held => {
-                let newest = kept()
+                let newest = kept
                     .filter_map(|ordinal| world.servers[ordinal].data)
                     .map(|tree| tree.writes)
                     .max();
@@ -217,10 +185,9 @@ impl Engine {
             Phase::Compare if world.served().is_some_and(|tree| tree.is_restored) => {
                 let mut next = *world;
                 if operation.is_saved || self.bug == Some(Bug::RemovesUnsavedData) {
-                    next.servers
-                        .iter_mut()
-                        .filter(|server| server.is_available())
-                        .for_each(|server| server.set_aside = None);
+                    for server in next.servers.iter_mut().filter(|server| server.is_available()) {
+                        server.set_aside = None;
+                    }
                 }
                 moves.push((next, operation.next()));
             }
@@ -256,45 +223,71 @@ impl Engine {
     fn release(&self, mut world: World) -> World {
         world.is_held &= self.bug == Some(Bug::NeverReleases);
         if !world.is_switched {
-            world
-                .servers
-                .iter_mut()
-                .filter(|server| server.is_available())
-                .for_each(|server| server.staged = None);
+            for server in world.servers.iter_mut().filter(|server| server.is_available()) {
+                server.staged = None;
+            }
         }
         world
     }
 }
 
+/// Plans the restore, and a recovery for each number below `choices`, whose bits are the members
+/// that it gives up.
+fn plan_all(world: &World, choices: u8) -> Vec<Operation> {
+    let example = observe(world);
+    let cx = example.context();
+    let mut operations = Vec::new();
+    if world.has_backup {
+        let backup = inputs(world, Some(Writes::Backup));
+        let plan =
+            restore::plan(&cx, &example.status.name, Timestamp::from_ms(0), None, true, &backup);
+        operations.extend(Operation::from_plan(&plan, false));
+    }
+    for choice in 0..choices {
+        let lost: Vec<MyId> = (1..=3).filter(|myid| choice >> (myid - 1) & 1 == 1).collect();
+        let plan = restore::plan_recovery(&cx, &lost, true, &inputs(world, world.stored()));
+        operations.extend(Operation::from_plan(&plan, true));
+    }
+    operations
+}
+
 fn observe(world: &World) -> Example {
-    let apply = |example: Example, (myid, server): (MyId, &Server)| match server.pod {
-        _ if !server.is_reachable => example.unschedulable(myid),
-        Pod::Missing => example.down(myid).update_members(
-            |member| member.myid == myid,
-            |member: &mut Member| member.facts = None,
-        ),
-        Pod::Running if world.served().is_some() => example,
-        Pod::Running | Pod::Held => example.not_serving(myid),
-    };
-    (1..).zip(&world.servers).fold(ensemble(3), apply)
+    let mut example = ensemble(3);
+    for (myid, server) in (1..).zip(&world.servers) {
+        example = match server.pod {
+            _ if !server.is_reachable => example.unschedulable(myid),
+            Pod::Missing => example.down(myid).update_members(
+                |member| member.myid == myid,
+                |member: &mut Member| member.facts = None,
+            ),
+            Pod::Running if world.served().is_some() => example,
+            Pod::Running | Pod::Held => example.not_serving(myid),
+        };
+    }
+    example
+}
+
+fn last_write(writes: Writes) -> LastWrite {
+    LastWrite { zxid: Zxid(writes as u64 + 1), at: None }
+}
+
+fn content(server: &Server) -> VolumeContent {
+    match server.data {
+        _ if !server.is_available() => VolumeContent::Unread,
+        Some(tree) => VolumeContent::Data(last_write(tree.writes)),
+        None => VolumeContent::Empty,
+    }
 }
 
 fn inputs(world: &World, backup: Option<Writes>) -> RestoreInputs {
-    let last = |writes: Writes| LastWrite { zxid: Zxid(writes as u64 + 1), at: None };
-    let content = |server: &Server| match server.data {
-        _ if !server.is_available() => VolumeContent::Unread,
-        Some(tree) => VolumeContent::Data(last(tree.writes)),
-        None => VolumeContent::Empty,
-    };
-    let facts = |writes| BackupFacts {
-        last: last(writes),
-        bytes: 0,
-        contents: Contents::default(),
-        matches_digest: Some(true),
-        is_own: true,
-    };
     RestoreInputs {
-        backup: backup.map(facts),
+        backup: backup.map(|writes| BackupFacts {
+            last: last_write(writes),
+            bytes: 0,
+            contents: Contents::default(),
+            matches_digest: Some(true),
+            is_own: true,
+        }),
         volumes: (1..).zip(world.servers.iter().map(content)).collect(),
         ..RestoreInputs::default()
     }

@@ -117,15 +117,13 @@ impl World {
         if !served.is_restored {
             served.writes = Writes::Current;
             self.saved = self.saved.map(|writes| writes.min(Writes::Behind));
-            self.servers
-                .iter_mut()
-                .filter_map(|server| server.data.as_mut())
-                .for_each(|tree| tree.writes = tree.writes.min(Writes::Behind));
+            for tree in self.servers.iter_mut().filter_map(|server| server.data.as_mut()) {
+                tree.writes = tree.writes.min(Writes::Behind);
+            }
         }
-        self.servers
-            .iter_mut()
-            .filter(|server| server.is(Pod::Running))
-            .for_each(|server| server.data = Some(served));
+        for server in self.servers.iter_mut().filter(|server| server.is(Pod::Running)) {
+            server.data = Some(served);
+        }
     }
 
     /// Runs the start script of a pod that is new or waiting.
