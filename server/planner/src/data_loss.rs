@@ -20,29 +20,40 @@ use super::context::PlanContext;
 
 /// Checks what this kind of termination would do to the data.
 pub(crate) fn guards(cx: &PlanContext<'_>, termination: Termination) -> Vec<Guard> {
-    let to_guard = |(storage, pods): (VolatileStorage, Vec<String>)| {
-        let is_single = cx.voters().count() <= 1 || is_quorum_alone(cx, &pods);
-        let is_unknown = storage == VolatileStorage::Unknown;
-        // Unknown storage can be tolerated with several members, but is too much of a risk with a
-        // single one.
-        let is_replicated = match termination {
-            Termination::Rolling => !is_single,
-            Termination::RollingOnReady
-            | Termination::Delete
-            | Termination::DeleteEphemeral
-            | Termination::Shrink => is_unknown && !is_single,
-            Termination::Stop => false,
-        };
-        let is_intended =
-            termination == Termination::DeleteEphemeral && storage == VolatileStorage::InPods;
-        let fact = GuardFact::DataAtRisk(DataAtRisk { pods, storage, termination, is_replicated });
-        match (is_replicated || is_intended, is_unknown && termination == Termination::Rolling) {
-            (false, _) => Guard::blocks(fact),
-            (true, false) => Guard::warns(fact),
-            (true, true) => Guard::passes(fact),
-        }
+    pods_at_risk(cx.status.members.iter())
+        .into_iter()
+        .map(|(storage, pods)| check_storage(cx, termination, storage, pods))
+        .collect()
+}
+
+fn check_storage(
+    cx: &PlanContext<'_>,
+    termination: Termination,
+    storage: VolatileStorage,
+    pods: Vec<String>,
+) -> Guard {
+    let is_single = cx.voters().count() <= 1 || is_quorum_alone(cx, &pods);
+    let is_unknown = storage == VolatileStorage::Unknown;
+    // Unknown storage can be tolerated with several members, but is too much of a risk with a
+    // single one.
+    let is_replicated = match termination {
+        Termination::Rolling => !is_single,
+        Termination::RollingOnReady
+        | Termination::Delete
+        | Termination::DeleteEphemeral
+        | Termination::Shrink => is_unknown && !is_single,
+        Termination::Stop => false,
     };
-    pods_at_risk(cx.status.members.iter()).into_iter().map(to_guard).collect()
+    let is_intended =
+        termination == Termination::DeleteEphemeral && storage == VolatileStorage::InPods;
+    let fact = GuardFact::DataAtRisk(DataAtRisk { pods, storage, termination, is_replicated });
+    if !is_replicated && !is_intended {
+        Guard::blocks(fact)
+    } else if is_unknown && termination == Termination::Rolling {
+        Guard::passes(fact)
+    } else {
+        Guard::warns(fact)
+    }
 }
 
 /// Returns whether one of these pods outweighs all other voters. It could elect itself with no
@@ -58,16 +69,16 @@ fn is_quorum_alone(cx: &PlanContext<'_>, pods: &[String]) -> bool {
 /// Checks the replacement of pods that can't start. That loses no data, unless a claim's deletion
 /// is waiting for the pod to go.
 pub(crate) fn check_stuck_pods(cx: &PlanContext<'_>) -> Vec<Guard> {
-    let is_on_deleted_volume = |guard: &Guard| {
-        matches!(
-            &guard.fact,
-            GuardFact::DataAtRisk(DataAtRisk {
-                storage: VolatileStorage::OnDeletedVolumes { .. },
-                ..
-            })
-        )
-    };
-    guards(cx, Termination::Rolling).into_iter().filter(is_on_deleted_volume).collect()
+    let mut guards = guards(cx, Termination::Rolling);
+    guards.retain(|guard| match &guard.fact {
+        GuardFact::DataAtRisk(at_risk) => is_on_deleted_volumes(&at_risk.storage),
+        _ => false,
+    });
+    guards
+}
+
+fn is_on_deleted_volumes(storage: &VolatileStorage) -> bool {
+    matches!(storage, VolatileStorage::OnDeletedVolumes { .. })
 }
 
 /// Like `check_stuck_pods`, for non-serving members that are replaced together. The others must
@@ -78,24 +89,16 @@ pub(crate) fn check_replaced_pods<'a>(
 ) -> Vec<Guard> {
     let members: Vec<&Member> = members.collect();
     let is_replicated = members.iter().all(|member| cx.status.has_quorum_without(member.myid));
-    let is_on_deleted_volume = |(storage, _): &(VolatileStorage, Vec<String>)| {
-        matches!(storage, VolatileStorage::OnDeletedVolumes { .. })
-    };
-    let fact = |(storage, pods)| {
-        GuardFact::DataAtRisk(DataAtRisk {
-            pods,
-            storage,
-            termination: Termination::Rolling,
-            is_replicated,
-        })
-    };
-    let guard = if is_replicated { Guard::warns } else { Guard::blocks };
-    pods_at_risk(members.into_iter())
-        .into_iter()
-        .filter(is_on_deleted_volume)
-        .map(fact)
-        .map(guard)
-        .collect()
+    let mut guards = Vec::new();
+    for (storage, pods) in pods_at_risk(members.into_iter()) {
+        if !is_on_deleted_volumes(&storage) {
+            continue;
+        }
+        let termination = Termination::Rolling;
+        let fact = GuardFact::DataAtRisk(DataAtRisk { pods, storage, termination, is_replicated });
+        guards.push(if is_replicated { Guard::warns(fact) } else { Guard::blocks(fact) });
+    }
+    guards
 }
 
 /// Checks scaling to `to` members.
@@ -106,29 +109,28 @@ pub(crate) fn check_replaced_pods<'a>(
 pub(crate) fn check_scaling(cx: &PlanContext<'_>, to: u16) -> Vec<Guard> {
     let (staying, leaving): (Vec<&Member>, Vec<&Member>) =
         cx.status.members.iter().partition(|member| cx.status.position(member.myid) <= to);
-    let has_durable_copy = |members: &[&Member]| {
-        members.iter().any(|member| member.storage.is_durable() == Some(true))
-    };
     let mut checks = if cx.status.driver == DriverKind::Stackable {
         guards(cx, Termination::RollingOnReady)
     } else {
         Vec::new()
     };
     if has_durable_copy(&leaving) && !has_durable_copy(&staying) {
-        let at_risk = pods_at_risk(staying.into_iter())
-            .into_iter()
-            .filter(|(storage, _)| *storage != VolatileStorage::Unknown);
-        let fact = |(storage, pods)| {
-            GuardFact::DataAtRisk(DataAtRisk {
-                pods,
-                storage,
-                termination: Termination::Shrink,
-                is_replicated: false,
-            })
-        };
-        checks.extend(at_risk.map(fact).map(Guard::blocks));
+        for (storage, pods) in pods_at_risk(staying.into_iter()) {
+            if storage != VolatileStorage::Unknown {
+                checks.push(Guard::blocks(GuardFact::DataAtRisk(DataAtRisk {
+                    pods,
+                    storage,
+                    termination: Termination::Shrink,
+                    is_replicated: false,
+                })));
+            }
+        }
     }
     checks
+}
+
+fn has_durable_copy(members: &[&Member]) -> bool {
+    members.iter().any(|member| member.storage.is_durable() == Some(true))
 }
 
 /// Returns a passing guard that lists the retained volumes, unless one of `guards` reports data
@@ -137,19 +139,22 @@ pub(crate) fn retained_volumes(cx: &PlanContext<'_>, guards: &[Guard]) -> Option
     let loses_data = guards.iter().any(
         |guard| matches!(&guard.fact, GuardFact::DataAtRisk(at_risk) if !at_risk.is_replicated),
     );
-    let members = || cx.status.members.iter();
-    let volumes = members()
+    let members = &cx.status.members;
+    let volumes = members
+        .iter()
         .filter_map(|member| member.volume.as_ref())
         .filter(|volume| !volume.deleting)
         .map(|volume| &volume.claim);
     let all = volumes
-        .chain(members().flat_map(|member| member.storage.active_claims()))
+        .chain(members.iter().flat_map(|member| member.storage.active_claims()))
         .chain(cx.spare_claims());
     let mut claims: Vec<String> = all.cloned().collect();
     claims.sort_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
     claims.dedup();
-    (!loses_data && !claims.is_empty())
-        .then(|| Guard::passes(DeleteFact::VolumesRetained { claims }))
+    if loses_data || claims.is_empty() {
+        return None;
+    }
+    Some(Guard::passes(DeleteFact::VolumesRetained { claims }))
 }
 
 /// Groups the pods whose data would or might be lost by their kind of storage.
@@ -159,10 +164,9 @@ fn pods_at_risk<'a>(
     let mut groups: Vec<(VolatileStorage, Vec<String>)> = Vec::new();
     for member in members {
         let Some(storage) = volatile_storage(member) else { continue };
-        let is_same_kind = |kind: &&mut (VolatileStorage, Vec<String>)| {
-            std::mem::discriminant(&kind.0) == std::mem::discriminant(&storage)
-        };
-        match (groups.iter_mut().find(is_same_kind), storage) {
+        let kind = std::mem::discriminant(&storage);
+        let group = groups.iter_mut().find(|(other, _)| std::mem::discriminant(other) == kind);
+        match (group, storage) {
             (
                 Some((VolatileStorage::OnDeletedVolumes { claims }, pods)),
                 VolatileStorage::OnDeletedVolumes { claims: more },

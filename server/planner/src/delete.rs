@@ -13,7 +13,7 @@
 use menagerie_model::{
     actions::{delete::DeleteFact, intent::Intent},
     ensemble::{
-        driver::{DriverKind, Layer, ScalingMethod},
+        driver::{DriverKind, ScalingMethod},
         operator_problem::OperatorProblem,
         storage::Termination,
     },
@@ -48,16 +48,15 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
-    let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
-    let several = separate_stateful_sets(cx)
-        .map(|objects| Guard::blocks(DeleteFact::SeveralObjects { objects }));
-    let problems = guards::operator_problems(cx, OperatorProblem::blocks_deletion);
-    [guards::managed_by_other(cx), several, permissions]
-        .into_iter()
-        .flatten()
-        .chain(problems)
-        .chain(guards::no_other_operation(cx))
-        .collect()
+    let mut guards = Vec::new();
+    guards.extend(guards::managed_by_other(cx));
+    if let Some(objects) = separate_stateful_sets(cx) {
+        guards.push(Guard::blocks(DeleteFact::SeveralObjects { objects }));
+    }
+    guards.extend(guards::missing_permissions(&cx.status.name, cx.missing));
+    guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_deletion));
+    guards.extend(guards::no_other_operation(cx));
+    guards
 }
 
 /// Checks that data is only deleted on request.
@@ -66,9 +65,10 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 /// the data isn't on a volume.
 fn check_data(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> Vec<Guard> {
     if volumes {
-        let deleted = (!claims.is_empty())
-            .then(|| Guard::warns(DeleteFact::VolumesDeleted { claims: claims.to_vec() }));
-        return deleted.into_iter().collect();
+        if claims.is_empty() {
+            return Vec::new();
+        }
+        return vec![Guard::warns(DeleteFact::VolumesDeleted { claims: claims.to_vec() })];
     }
     if let Some(object) = cx.deletes_volumes_on_delete {
         return vec![Guard::blocks(DeleteFact::VolumesNotRetained { object: object.to_owned() })];
@@ -123,12 +123,13 @@ fn simulate(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> QuorumSim
     sim.record_write(title, DiffLine::deletion(&cx.status.uid));
     if cx.status.scaling == ScalingMethod::Menagerie || cx.adoption.is_some() {
         sim.push(Step::DeleteAuxiliary { secret: volumes }, CLEANUP_S);
-        let kinds = ["ConfigMap", "Service", "PodDisruptionBudget"]
-            .into_iter()
-            .chain(volumes.then_some("Secret"));
+        let mut kinds = vec!["ConfigMap", "Service", "PodDisruptionBudget"];
+        if volumes {
+            kinds.push("Secret");
+        }
         sim.record_write(
             format!("{namespace}/{}", cx.status.name.name),
-            kinds.map(|kind| DiffLine::Removed(kind.to_owned())).collect(),
+            kinds.into_iter().map(|kind| DiffLine::Removed(kind.to_owned())).collect(),
         );
     }
     if volumes {
@@ -143,17 +144,18 @@ fn simulate(cx: &PlanContext<'_>, volumes: bool, claims: &[String]) -> QuorumSim
 
 /// Returns the object that the user declares: the first in the owner chain that Menagerie reads.
 fn top_object(cx: &PlanContext<'_>) -> ObjectRef {
-    let object = |layer: &Layer| ObjectRef {
-        api_version: layer.api_version.clone(),
-        kind: layer.kind.clone(),
-        name: layer.name.clone(),
-    };
-    let stateful_set = || ObjectRef {
-        api_version: "apps/v1".into(),
-        kind: STATEFUL_SET.into(),
-        name: cx.stateful_set.to_owned(),
-    };
-    cx.status.chain.first().map_or_else(stateful_set, object)
+    match cx.status.chain.first() {
+        Some(layer) => ObjectRef {
+            api_version: layer.api_version.clone(),
+            kind: layer.kind.clone(),
+            name: layer.name.clone(),
+        },
+        None => ObjectRef {
+            api_version: "apps/v1".into(),
+            kind: STATEFUL_SET.into(),
+            name: cx.stateful_set.to_owned(),
+        },
+    }
 }
 
 /// Returns the StatefulSets if the ensemble has several and they have no common owner.

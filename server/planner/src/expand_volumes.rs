@@ -157,14 +157,14 @@ fn bytes(size: &str) -> u64 {
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
-    let is_refused =
-        cx.is_stopped() && !outage::allows_while_stopped(cx, ActionKind::ExpandVolumes);
-    let stopped = is_refused.then_some(Guard::blocks(GuardFact::IsStopped { stopped: true }));
-    let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
-    [guards::managed_by_other(cx), permissions, stopped, guards::no_other_operation(cx)]
-        .into_iter()
-        .flatten()
-        .collect()
+    let mut guards = Vec::new();
+    guards.extend(guards::managed_by_other(cx));
+    guards.extend(guards::missing_permissions(&cx.status.name, cx.missing));
+    if cx.is_stopped() && !outage::allows_while_stopped(cx, ActionKind::ExpandVolumes) {
+        guards.push(Guard::blocks(GuardFact::IsStopped { stopped: true }));
+    }
+    guards.extend(guards::no_other_operation(cx));
+    guards
 }
 
 /// Leaves an unreadable class to the dry run.
@@ -195,19 +195,20 @@ fn simulate_expansion(
     growing: &[&ClaimState],
     storage: &str,
 ) {
-    let planned = |claim: &&ClaimState| GrowingClaim {
-        name: claim.name.clone(),
-        uid: claim.uid.clone(),
-        requested: claim.requested.clone(),
-    };
-    let claims: Vec<GrowingClaim> = growing.iter().map(planned).collect();
+    let claims: Vec<GrowingClaim> = growing
+        .iter()
+        .map(|claim| GrowingClaim {
+            name: claim.name.clone(),
+            uid: claim.uid.clone(),
+            requested: claim.requested.clone(),
+        })
+        .collect();
     sim.push(
         Step::ExpandClaims { claims: claims.clone(), storage: storage.to_owned() },
         EXPANSION_S,
     );
     for claim in claims.iter().filter(|claim| claim.needs_write(&claim.requested, storage)) {
-        let line = |size: &str| format!("spec.resources.requests.storage: {size}");
-        let lines = vec![DiffLine::Removed(line(&claim.requested)), DiffLine::Added(line(storage))];
+        let lines = size_diff("spec.resources.requests.storage", &claim.requested, storage);
         sim.record_write(
             format!("PersistentVolumeClaim {}/{}", cx.status.name.namespace, claim.name),
             lines,
@@ -215,28 +216,30 @@ fn simulate_expansion(
     }
 }
 
+fn size_diff(field: &str, before: &str, after: &str) -> Vec<DiffLine> {
+    vec![
+        DiffLine::Removed(format!("{field}: {before}")),
+        DiffLine::Added(format!("{field}: {after}")),
+    ]
+}
+
 fn simulate_recovery(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, growing: &[&ClaimState]) {
-    let is_cured = |member: &Member| {
-        has_full_disk(cx, member.myid)
-            && claims_of(member).any(|(_, name)| growing.iter().any(|claim| claim.name == *name))
-    };
-    let planned = |member: &Member| {
-        Some(PlannedPod { pod: member.pod.clone(), uid: member.facts.as_ref()?.uid.clone() })
-    };
-    let pods: Vec<PlannedPod> =
-        cx.status.members.iter().filter(|member| is_cured(member)).filter_map(planned).collect();
+    let mut pods = Vec::new();
+    let mut back = Vec::new();
+    for member in &cx.status.members {
+        let is_cured = has_full_disk(cx, member.myid)
+            && claims_of(member).any(|(_, name)| growing.iter().any(|claim| claim.name == *name));
+        let awaits_quorum = cx.leader().is_none() && member.state == MemberState::NotServing;
+        if is_cured && let Some(facts) = &member.facts {
+            pods.push(PlannedPod { pod: member.pod.clone(), uid: facts.uid.clone() });
+        }
+        if is_cured || awaits_quorum {
+            back.push(member.myid);
+        }
+    }
     if pods.is_empty() {
         return;
     }
-    let awaits_quorum =
-        |member: &Member| cx.leader().is_none() && member.state == MemberState::NotServing;
-    let back: Vec<MyId> = cx
-        .status
-        .members
-        .iter()
-        .filter(|member| is_cured(member) || awaits_quorum(member))
-        .map(|member| member.myid)
-        .collect();
     sim.recover(Step::RecoverMembers { pods }, &back, rejoin_s(cx) + cx.pace.steady_s);
 }
 
@@ -250,12 +253,9 @@ fn simulate_recreation(
         Step::RecreateStatefulSet { template: DATA_TEMPLATE.into(), storage: storage.to_owned() },
         RECREATION_S,
     );
-    let line = |size: &str| {
-        format!(
-            "spec.volumeClaimTemplates[{DATA_TEMPLATE}].spec.resources.requests.storage: {size}"
-        )
-    };
-    let lines = vec![DiffLine::Removed(line(before)), DiffLine::Added(line(storage))];
+    let field =
+        format!("spec.volumeClaimTemplates[{DATA_TEMPLATE}].spec.resources.requests.storage");
+    let lines = size_diff(&field, before, storage);
     sim.record_write(
         format!("StatefulSet {}/{}", cx.status.name.namespace, cx.stateful_set),
         lines,
@@ -263,11 +263,8 @@ fn simulate_recreation(
 }
 
 fn has_full_disk(cx: &PlanContext<'_>, myid: MyId) -> bool {
-    let is_full = |finding: &Finding| {
-        matches!(
-            finding,
-            Finding::Faulty { members, fault: ServerFault::DiskFull { .. } } if members.contains(&myid)
-        )
-    };
-    cx.status.findings.iter().any(is_full)
+    cx.status.findings.iter().any(|finding| match finding {
+        Finding::Faulty { members, fault: ServerFault::DiskFull { .. } } => members.contains(&myid),
+        _ => false,
+    })
 }

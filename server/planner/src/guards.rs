@@ -22,43 +22,45 @@ use super::{configure, context::PlanContext, upgrade};
 /// Returns the guards shared by rolling changes and scaling. Each plan adds its own for non-serving
 /// voters.
 pub(crate) fn common(cx: &PlanContext<'_>) -> Vec<Guard> {
-    let permissions = missing_permissions(&cx.status.name, cx.missing);
-    let members = if cx.is_stopped() {
+    let mut guards = Vec::new();
+    guards.extend(managed_by_other(cx));
+    guards.extend(missing_permissions(&cx.status.name, cx.missing));
+    if cx.is_stopped() {
         // The other member checks don't apply to a stopped ensemble.
-        vec![Some(Guard::blocks(GuardFact::IsStopped { stopped: true }))]
+        guards.push(Guard::blocks(GuardFact::IsStopped { stopped: true }));
     } else {
-        vec![
-            state_known(cx),
-            lists_agree(cx),
-            one_leader(cx),
-            data_agrees(cx),
-            no_rollout(cx),
-            size_settled(cx),
-        ]
-    };
-    [managed_by_other(cx), permissions]
-        .into_iter()
-        .chain(members)
-        .chain([no_other_operation(cx)])
-        .flatten()
-        .collect()
+        guards.extend(state_known(cx));
+        guards.extend(lists_agree(cx));
+        guards.extend(one_leader(cx));
+        guards.extend(data_agrees(cx));
+        guards.extend(no_rollout(cx));
+        guards.extend(size_settled(cx));
+    }
+    guards.extend(no_other_operation(cx));
+    guards
 }
 
 /// Blocks up front if Menagerie lacks Kubernetes permissions, because a partial change is worse
 /// than none.
 pub(crate) fn missing_permissions(name: &EnsembleName, missing: &[Permission]) -> Option<Guard> {
-    let fact = || GuardFact::MissingPermissions {
+    if missing.is_empty() {
+        return None;
+    }
+    Some(Guard::blocks(GuardFact::MissingPermissions {
         cluster: name.cluster.clone(),
         namespace: name.namespace.clone(),
         missing: missing.to_vec(),
-    };
-    (!missing.is_empty()).then(|| Guard::blocks(fact()))
+    }))
 }
 
 pub(crate) fn managed_by_other(cx: &PlanContext<'_>) -> Option<Guard> {
-    let top = cx.status.chain.first().map(|top| (top.kind.clone(), top.name.clone()));
-    let (kind, name) = top.unwrap_or_else(|| ("controller".into(), String::new()));
-    cx.is_foreign().then(|| Guard::blocks(GuardFact::ManagedByOther { kind, name }))
+    if !cx.is_foreign() {
+        return None;
+    }
+    Some(Guard::blocks(match cx.status.chain.first() {
+        Some(top) => GuardFact::ManagedByOther { kind: top.kind.clone(), name: top.name.clone() },
+        None => GuardFact::ManagedByOther { kind: "controller".into(), name: String::new() },
+    }))
 }
 
 /// Blocks if a parent object would revert the write, as a SolrCloud does for its
@@ -77,9 +79,11 @@ pub(crate) fn reverted_by_parent(cx: &PlanContext<'_>, action: ActionKind) -> Op
 /// Warns if the object's source still has the old state. It doesn't block, because labels stay
 /// behind when a tool lets go of an object.
 pub(crate) fn undone_by_deployer(cx: &PlanContext<'_>, action: ActionKind) -> Option<Guard> {
-    let involves_deployer = action.is_adoption()
-        || action == ActionKind::Upgrade && upgrade::deployed::applies(cx)
-        || action == ActionKind::Configure && configure::deployed::applies(cx);
+    let involves_deployer = match action {
+        ActionKind::Upgrade => upgrade::deployed::applies(cx),
+        ActionKind::Configure => configure::deployed::applies(cx),
+        _ => action.is_adoption(),
+    };
     if !action.writes_declared_object() || involves_deployer {
         return None;
     }
@@ -108,19 +112,17 @@ fn state_known(cx: &PlanContext<'_>) -> Option<Guard> {
         voter.state == MemberState::Unknown || voter.facts.is_none() && voter.state.is_serving()
     });
     let has_no_voters = cx.voters().next().is_none();
-    (cx.status.health == Health::Unknown
-        || has_unknown_voter
-        || cx.status.is_stale()
-        || has_no_voters)
+    let is_unknown = cx.status.health == Health::Unknown || cx.status.is_stale();
+    (is_unknown || has_unknown_voter || has_no_voters)
         .then(|| Guard::blocks(GuardFact::StateUnknown))
 }
 
 /// Blocks if the server lists differ, because the membership defines the quorum.
 fn lists_agree(cx: &PlanContext<'_>) -> Option<Guard> {
-    let differ = |finding: &Finding| {
+    let lists_differ = cx.status.findings.iter().any(|finding| {
         matches!(finding, Finding::ListsDiffer { .. } | Finding::ForeignServerList { .. })
-    };
-    cx.status.findings.iter().any(differ).then(|| Guard::blocks(GuardFact::ListsDiffer))
+    });
+    lists_differ.then(|| Guard::blocks(GuardFact::ListsDiffer))
 }
 
 pub(crate) fn one_leader(cx: &PlanContext<'_>) -> Option<Guard> {
@@ -209,12 +211,9 @@ pub(crate) fn no_other_operation(cx: &PlanContext<'_>) -> Option<Guard> {
 /// Warns that connected clients lose the ensemble. Returns `None` if the count is unknown, which
 /// isn't the same as zero.
 pub(crate) fn clients(cx: &PlanContext<'_>) -> Option<Guard> {
-    let fact = |clients| GuardFact::ClientsConnected { clients };
-    match cx.status.clients {
-        Some(0) => Some(Guard::passes(fact(0))),
-        Some(clients) => Some(Guard::warns(fact(clients))),
-        None => None,
-    }
+    let clients = cx.status.clients?;
+    let fact = GuardFact::ClientsConnected { clients };
+    Some(if clients == 0 { Guard::passes(fact) } else { Guard::warns(fact) })
 }
 
 /// Returns a guard for each voter that isn't serving or is terminating, or one passing guard if
@@ -230,11 +229,14 @@ pub(crate) fn voters_serve(cx: &PlanContext<'_>, tolerated: &[MyId]) -> Vec<Guar
         let voters = cx.voters().count() as u16;
         return vec![Guard::passes(GuardFact::AllVotersServe { serving: voters, voters })];
     }
-    let guard = |voter: &Member| match voter.myid {
-        myid if tolerated.contains(&myid) => Guard::warns(GuardFact::VoterRestartsFirst { myid }),
-        myid => Guard::blocks(GuardFact::VoterDown { myid, cause: down_cause(cx, myid) }),
-    };
-    down.into_iter().map(guard).collect()
+    down.into_iter()
+        .map(|voter| match voter.myid {
+            myid if tolerated.contains(&myid) => {
+                Guard::warns(GuardFact::VoterRestartsFirst { myid })
+            }
+            myid => Guard::blocks(GuardFact::VoterDown { myid, cause: down_cause(cx, myid) }),
+        })
+        .collect()
 }
 
 fn down_cause(cx: &PlanContext<'_>, member: MyId) -> Option<DownCause> {

@@ -67,16 +67,14 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let tolerated = tolerated_voters(cx, object.as_ref());
     let mut guards = vec![check_template_source(cx, object.as_ref())];
     guards.extend(rollback::common_guards(cx, &tolerated));
-    guards.extend(guards::operator_problems(
-        cx,
-        if owner_rolls { OperatorProblem::blocks_upgrade } else { OperatorProblem::blocks_restart },
-    ));
+    let blocks =
+        if owner_rolls { OperatorProblem::blocks_upgrade } else { OperatorProblem::blocks_restart };
+    guards.extend(guards::operator_problems(cx, blocks));
     guards.extend(guards::voters_serve(cx, &tolerated));
     let waits_for_sync = !owner_rolls || cx.status.driver.members_promote_themselves();
-    guards.extend(data_loss::guards(
-        cx,
-        if waits_for_sync { Termination::Rolling } else { Termination::RollingOnReady },
-    ));
+    let termination =
+        if waits_for_sync { Termination::Rolling } else { Termination::RollingOnReady };
+    guards.extend(data_loss::guards(cx, termination));
     guards.extend(if owner_rolls { operator_pause(cx) } else { restart::writes_pause(cx) });
     guards
 }
@@ -84,10 +82,11 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
 /// Checks that a lowered heap still fits the data, and blocks if the data alone would fill it.
 /// Raising the heap is always safe.
 fn check_heap(cx: &PlanContext<'_>, changes: &[PodChange]) -> Option<Guard> {
-    let parse = |value: &Option<String>| value.as_ref().and_then(|value| value.parse::<u32>().ok());
     let change = changes.iter().find(|change| change.key == PodKey::HeapMb)?;
-    let heap_mb = parse(&change.after)?;
-    if parse(&change.before).is_some_and(|before| heap_mb >= before) {
+    let heap_mb: u32 = change.after.as_ref()?.parse().ok()?;
+    if let Some(before) = &change.before
+        && before.parse::<u32>().is_ok_and(|before| heap_mb >= before)
+    {
         return None;
     }
     let data_mb = heap::pressure(
@@ -119,23 +118,25 @@ fn check_template_source(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Gu
 /// is down.
 fn tolerated_voters(cx: &PlanContext<'_>, object: Option<&PodObject>) -> Vec<MyId> {
     let down: Vec<&Member> = cx.voters().filter(|voter| !voter.state.is_serving()).collect();
-    let has_pod = |voter: &&Member| voter.facts.is_some();
-    let is_within_replicas = |voter: &&Member| cx.status.position(voter.myid) <= cx.status.replicas;
     let are_tolerated = match object.map(|object| object.source) {
         // Kubernetes doesn't wait for a member that was scaled away, and no template brings it
         // back.
         Some(PodTemplateSource::Pravega | PodTemplateSource::OpenSaola)
             if cx.leader().is_some() =>
         {
-            let desired: Vec<&Member> = down.iter().copied().filter(is_within_replicas).collect();
+            let desired: Vec<&Member> = down
+                .iter()
+                .copied()
+                .filter(|voter| cx.status.position(voter.myid) <= cx.status.replicas)
+                .collect();
             if desired.is_empty() {
                 survives_one_loss(cx, |voter| voter.state.is_serving())
             } else {
-                desired.iter().any(has_pod)
+                desired.iter().any(|voter| voter.facts.is_some())
             }
         }
         Some(PodTemplateSource::Stackable) if cx.leader().is_some() => {
-            down.iter().all(has_pod) && survives_parallel_rollout(cx)
+            down.iter().all(|voter| voter.facts.is_some()) && survives_parallel_rollout(cx)
         }
         _ => rollback::sole_down_voter(cx).is_some(),
     };

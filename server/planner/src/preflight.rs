@@ -13,25 +13,31 @@ use menagerie_model::plan::{
 
 /// Returns the blockers and warnings for recreating the pods.
 pub fn guards(preflight: &Preflight) -> Vec<Guard> {
-    let missing = (!preflight.missing.is_empty()).then(|| {
-        Guard::blocks(PreflightFact::ObjectsMissing { objects: preflight.missing.clone() })
-    });
-    let security = preflight.security.as_ref().filter(|(_, fields)| !fields.is_empty());
-    let security = security.map(|(level, fields)| {
-        Guard::blocks(PreflightFact::PodSecurity { level: level.clone(), fields: fields.clone() })
-    });
-    let quotas = preflight.quotas.iter().filter(|quota| quota.is_exceeded()).map(QuotaUsage::guard);
-    let waiting = preflight.pods.iter().filter_map(|pod| {
-        let lower = pod.waits_for.clone()?;
-        Some(Guard::blocks(PreflightFact::LowerPodUnready { pod: pod.pod.clone(), lower }))
-    });
-    let all = missing
-        .into_iter()
-        .chain(security)
-        .chain(quotas)
-        .chain(preflight.pods.iter().filter_map(check_schedulable))
-        .chain(waiting);
-    all.chain(check_image_pulls(preflight)).chain(check_template_changes(preflight)).collect()
+    let mut guards = Vec::new();
+    if !preflight.missing.is_empty() {
+        guards.push(Guard::blocks(PreflightFact::ObjectsMissing {
+            objects: preflight.missing.clone(),
+        }));
+    }
+    if let Some((level, fields)) = preflight.security.clone()
+        && !fields.is_empty()
+    {
+        guards.push(Guard::blocks(PreflightFact::PodSecurity { level, fields }));
+    }
+    guards
+        .extend(preflight.quotas.iter().filter(|quota| quota.is_exceeded()).map(QuotaUsage::guard));
+    guards.extend(preflight.pods.iter().filter_map(check_schedulable));
+    for pod in &preflight.pods {
+        if let Some(lower) = pod.waits_for.clone() {
+            guards.push(Guard::blocks(PreflightFact::LowerPodUnready {
+                pod: pod.pod.clone(),
+                lower,
+            }));
+        }
+    }
+    guards.extend(check_image_pulls(preflight));
+    guards.extend(check_template_changes(preflight));
+    guards
 }
 
 fn check_schedulable(pod: &PodPreflight) -> Option<Guard> {
@@ -64,19 +70,18 @@ fn check_template_changes(preflight: &Preflight) -> Vec<Guard> {
     let mut guards: Vec<Guard> = Vec::new();
     for pod in &preflight.pods {
         let Some(TemplateChange { image, volumes, .. }) = &pod.change else { continue };
-        let try_merge = |guard: &mut Guard| match &mut guard.fact {
+        let group = guards.iter_mut().find_map(|guard| match &mut guard.fact {
             GuardFact::Preflight(PreflightFact::OtherTemplate {
                 pods,
                 image: other_image,
                 volumes: other_volumes,
                 ..
-            }) if other_image == image && other_volumes == volumes => {
-                pods.push(pod.pod.clone());
-                true
-            }
-            _ => false,
-        };
-        if !guards.iter_mut().any(try_merge) {
+            }) if other_image == image && other_volumes == volumes => Some(pods),
+            _ => None,
+        });
+        if let Some(pods) = group {
+            pods.push(pod.pod.clone());
+        } else {
             let fact = GuardFact::Preflight(PreflightFact::OtherTemplate {
                 pods: vec![pod.pod.clone()],
                 image: image.clone(),

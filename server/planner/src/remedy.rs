@@ -52,16 +52,12 @@ pub fn for_finding(
     if !for_clients.is_empty() {
         return for_clients.into_iter().chain(action).collect();
     }
-    let command = needs_command.then(|| {
-        possible_command(
-            cx,
-            command(cx, finding, versions),
-            &finding.faulty_members(),
-            is_available,
-        )
-    });
-    let mut remedies: Vec<Remedy> =
-        action.into_iter().chain(page(cx, finding).filter(is_available)).chain(command).collect();
+    let mut remedies = Vec::from_iter(action);
+    remedies.extend(page(cx, finding).filter(is_available));
+    if needs_command {
+        let command = command(cx, finding, versions);
+        remedies.push(possible_command(cx, command, &finding.faulty_members(), is_available));
+    }
     let adoption = Remedy::Action(ActionKind::Adopt);
     if lacks_cure(finding, &remedies)
         && needs_adoption(cx, finding, versions)
@@ -170,7 +166,6 @@ const fn can_follow_failed_change(finding: &Finding) -> bool {
 
 /// Returns the actions that would fix the finding, best first.
 fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -> Vec<Remedy> {
-    let action = |kind| vec![Remedy::Action(kind)];
     match finding {
         Finding::MemberDown { myid, .. } | Finding::MemberDiverged { myid } => {
             replace::candidate(cx)
@@ -181,7 +176,7 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         }
         Finding::Faulty { members, fault } => fault_actions(cx, members, fault),
         Finding::Tenant { problem: TenantProblem::NotIsolated } => vec![Remedy::IsolateTenants],
-        Finding::VolumeFills { .. } => action(ActionKind::ExpandVolumes),
+        Finding::VolumeFills { .. } => vec![Remedy::Action(ActionKind::ExpandVolumes)],
         Finding::MemberCannotJoin { myid, .. }
         | Finding::VolumeDeleted { myid, last: false, .. }
         | Finding::Clients { problem: ClientProblem::Unserved { member: Some(myid) } } => {
@@ -207,50 +202,48 @@ fn actions(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
         }
         Finding::HeapPressure { .. }
         | Finding::HeapAboveLimit { .. }
-        | Finding::OomKilled { .. } => action(ActionKind::PodTemplate),
+        | Finding::OomKilled { .. } => vec![Remedy::Action(ActionKind::PodTemplate)],
         Finding::ConnectionsNearLimit { .. }
         | Finding::Clients {
             problem:
                 ClientProblem::EphemeralPaths { .. }
                 | ClientProblem::Refused { reason: Refusal::TooManyConnections, .. },
-        } => action(ActionKind::Configure),
+        } => vec![Remedy::Action(ActionKind::Configure)],
         // A restart refuses to roll out another owner's image.
         Finding::RestartNeeded { .. } | Finding::MixedVersions { .. }
             if deployed::has_pending_version(cx) =>
         {
-            action(ActionKind::Upgrade)
+            vec![Remedy::Action(ActionKind::Upgrade)]
         }
         Finding::RestartNeeded { .. }
         | Finding::SettingsPending { .. }
         | Finding::Owner { problem: OperatorProblem::RestartIgnored { .. }, .. } => {
-            action(ActionKind::Restart)
+            vec![Remedy::Action(ActionKind::Restart)]
         }
         // One template gives all members one version. Several StatefulSets may each have their own.
-        Finding::MixedVersions { .. }
-            if cx
-                .status
-                .findings
-                .iter()
-                .any(|other| matches!(other, Finding::RestartNeeded { .. })) =>
-        {
-            action(ActionKind::Restart)
+        Finding::MixedVersions { .. } if needs_restart(cx) => {
+            vec![Remedy::Action(ActionKind::Restart)]
         }
         Finding::Stopped { .. }
         | Finding::Owner { problem: OperatorProblem::Stopped { .. }, .. } => {
-            action(ActionKind::Start)
+            vec![Remedy::Action(ActionKind::Start)]
         }
         Finding::Owner {
             problem: OperatorProblem::DefaultPassword { grants_access: Some(true), .. },
             ..
-        } => action(ActionKind::Security),
+        } => vec![Remedy::Action(ActionKind::Security)],
         Finding::Owner { problem: OperatorProblem::DeletionHangs { .. }, .. } => {
-            action(ActionKind::Delete)
+            vec![Remedy::Action(ActionKind::Delete)]
         }
         _ => version::fixes(cx, finding, versions)
             .into_iter()
             .map(|offer| Remedy::UpgradeTo(offer.version))
             .collect(),
     }
+}
+
+fn needs_restart(cx: &PlanContext<'_>) -> bool {
+    cx.status.findings.iter().any(|finding| matches!(finding, Finding::RestartNeeded { .. }))
 }
 
 fn fault_actions(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) -> Vec<Remedy> {
@@ -265,12 +258,11 @@ fn fault_actions(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) ->
             // While the others could form a quorum, bringing them back costs no write.
             let others: Vec<MyId> =
                 cx.status.voter_ids().into_iter().filter(|myid| !members.contains(myid)).collect();
-            replacements
-                .chain(
-                    (!cx.status.votes().has_quorum(&others))
-                        .then_some(Remedy::Action(ActionKind::Recover)),
-                )
-                .collect()
+            let mut remedies: Vec<Remedy> = replacements.collect();
+            if !cx.status.votes().has_quorum(&others) {
+                remedies.push(Remedy::Action(ActionKind::Recover));
+            }
+            remedies
         }
         Cure::Resources => vec![Remedy::Action(ActionKind::PodTemplate)],
         Cure::Setting => vec![Remedy::Action(ActionKind::Configure)],
@@ -286,24 +278,22 @@ fn fault_actions(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) ->
     }
 }
 
+fn log_page(cx: &PlanContext<'_>, myid: MyId) -> Option<Remedy> {
+    let member =
+        cx.status.members.iter().find(|member| member.myid == myid && member.facts.is_some())?;
+    Some(Remedy::Logs(member.pod.clone()))
+}
+
 /// Returns the page that has the evidence, or limits the harm.
 fn page(cx: &PlanContext<'_>, finding: &Finding) -> Option<Remedy> {
-    let log = |myid: &MyId| {
-        let member = cx
-            .status
-            .members
-            .iter()
-            .find(|member| member.myid == *myid && member.facts.is_some())?;
-        Some(Remedy::Logs(member.pod.clone()))
-    };
     match finding {
         Finding::MemberDown { myid, .. }
         | Finding::MemberNotServing { myid, .. }
         | Finding::MemberCannotJoin { myid, .. }
         | Finding::MemberUnreachable { myid, .. }
-        | Finding::MemberLags { myid, .. } => log(myid),
+        | Finding::MemberLags { myid, .. } => log_page(cx, *myid),
         Finding::Faulty { members, .. } | Finding::MembersIsolated { members, .. } => {
-            log(members.first()?)
+            log_page(cx, *members.first()?)
         }
         Finding::NoLeader | Finding::TwoLeaders { .. } => Some(Remedy::Logs(String::new())),
         Finding::ConnectionsNearLimit { .. } => Some(Remedy::Clients),
@@ -399,18 +389,15 @@ fn command(cx: &PlanContext<'_>, finding: &Finding, versions: &[VersionOffer]) -
 
 fn fault_command(cx: &PlanContext<'_>, members: &[MyId], fault: &ServerFault) -> Remedy {
     let kubectl = Kubectl(cx);
-    // An edit in place of an action that is only blocked would lead around its guard.
-    let edit = |blocker| {
-        if is_unsupported(cx, blocker) { kubectl.edit() } else { kubectl.describe_owners() }
-    };
     match fault.cure() {
         Cure::LargerVolume => kubectl.expand_volumes(members),
-        Cure::Resources => edit(pod_template::blocker(cx)),
-        Cure::Setting => edit(configure::blocker(cx)),
+        // An edit in place of an action that is only blocked would lead around its guard.
+        Cure::Resources if is_unsupported(cx, pod_template::blocker(cx)) => kubectl.edit(),
+        Cure::Setting if is_unsupported(cx, configure::blocker(cx)) => kubectl.edit(),
         Cure::Definition => kubectl.edit(),
         Cure::Network => kubectl.check_network(),
         Cure::Pods => kubectl.describe_pods(members),
-        Cure::Owners => kubectl.describe_owners(),
+        Cure::Owners | Cure::Resources | Cure::Setting => kubectl.describe_owners(),
         Cure::NewData | Cure::Logs => kubectl.read_logs(members),
     }
 }

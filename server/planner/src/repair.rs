@@ -56,11 +56,12 @@ pub fn plan(cx: &PlanContext<'_>, target: &RollbackTarget) -> Plan {
     }
     let mut guards = preconditions(cx);
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_repair));
+    let mut sim = QuorumSimulation::new(cx);
     if !is_needed(cx) {
         guards.push(Guard::blocks(RepairFact::NothingToRepair));
-    }
-    let mut sim = QuorumSimulation::new(cx);
-    if let (Some(image), Some(size), true) = (target_image(cx), cx.size, is_needed(cx)) {
+    } else if let Some(image) = target_image(cx)
+        && let Some(size) = cx.size
+    {
         simulate(&mut sim, cx, &size.object, image);
     }
     assemble(cx, Intent::Repair, guards, sim.finish())
@@ -77,14 +78,13 @@ pub fn blocker(cx: &PlanContext<'_>) -> Option<GuardFact> {
 /// Returns whether a change has failed or is waiting for a pod that can't start. Such a pod can
 /// remain after the operator stops reporting a problem.
 pub fn is_needed(cx: &PlanContext<'_>) -> bool {
-    let has_failed = || {
-        cx.problems
-            .iter()
-            .any(|(problem, _)| matches!(problem, OperatorProblem::UpgradeFailed { .. }))
-    };
     match cx.status.driver {
         DriverKind::Pravega | DriverKind::OpenSaola => {
-            has_failed() || stuck_members(cx).any(cannot_start)
+            let has_failed = cx
+                .problems
+                .iter()
+                .any(|(problem, _)| matches!(problem, OperatorProblem::UpgradeFailed { .. }));
+            has_failed || stuck_members(cx).any(cannot_start)
         }
         _ => cx.status.is_native() && native::is_needed(cx),
     }
@@ -97,22 +97,19 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
     let image_guard =
         Guard { outcome, fact: GuardFact::Repair(RepairFact::PreviousImage { image }) };
     let tolerated: Vec<MyId> = stuck_members(cx).map(|member| member.myid).collect();
+    let mut guards = Vec::new();
+    guards.extend(guards::managed_by_other(cx));
+    guards.extend(permissions);
     // A single-member ensemble has no leader while that member is down.
-    let leader =
-        if cx.voters().count() > 1 || tolerated.is_empty() { guards::one_leader(cx) } else { None };
-    let all = [
-        guards::managed_by_other(cx),
-        permissions,
-        leader,
-        guards::data_agrees(cx),
-        Some(image_guard),
-        guards::no_other_operation(cx),
-    ];
-    all.into_iter()
-        .flatten()
-        .chain(data_loss::check_stuck_pods(cx))
-        .chain(guards::voters_serve(cx, &tolerated))
-        .collect()
+    if cx.voters().count() > 1 || tolerated.is_empty() {
+        guards.extend(guards::one_leader(cx));
+    }
+    guards.extend(guards::data_agrees(cx));
+    guards.push(image_guard);
+    guards.extend(guards::no_other_operation(cx));
+    guards.extend(data_loss::check_stuck_pods(cx));
+    guards.extend(guards::voters_serve(cx, &tolerated));
+    guards
 }
 
 /// Returns the image to continue with: the newest if no pod fails to start, and otherwise the
@@ -131,7 +128,8 @@ fn stuck_members<'a>(cx: &PlanContext<'a>) -> impl Iterator<Item = &'a Member> {
     let previous = previous_image(cx);
     cx.status.members.iter().filter(move |member| {
         let image = member.facts.as_ref().and_then(|facts| facts.image.as_deref());
-        !member.state.is_serving() && previous.is_some() && image.is_some() && image != previous
+        let has_other_image = previous.is_some() && image.is_some() && image != previous;
+        !member.state.is_serving() && has_other_image
     })
 }
 
@@ -149,13 +147,16 @@ fn has_crashed(member: &Member) -> bool {
 /// Returns the one image that only serving members run. It is derived from the pods, not from a
 /// request or stored state.
 fn previous_image<'a>(cx: &PlanContext<'a>) -> Option<&'a str> {
-    let images = |serving: bool| -> BTreeSet<&'a str> {
-        let members =
-            cx.status.members.iter().filter(move |member| member.state.is_serving() == serving);
-        members.filter_map(|member| member.facts.as_ref()?.image.as_deref()).collect()
-    };
-    let serving = images(true);
-    let others = images(false);
+    let mut serving = BTreeSet::new();
+    let mut others = BTreeSet::new();
+    for member in &cx.status.members {
+        let image = member.facts.as_ref().and_then(|facts| facts.image.as_deref());
+        if member.state.is_serving() {
+            serving.extend(image);
+        } else {
+            others.extend(image);
+        }
+    }
     let mut good = serving.difference(&others);
     // With a single member, only the operator's object knows the previous image.
     let reported = if serving.is_empty() { cx.last_good.image.as_deref() } else { None };
@@ -168,37 +169,34 @@ fn previous_image<'a>(cx: &PlanContext<'a>) -> Option<&'a str> {
 fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, object: &str, image: &str) {
     let (kind, name) = object.split_once(' ').unwrap_or((object, ""));
     let title = format!("{kind} {}/{name}", cx.status.name.namespace);
-    let text = |line: &str| DiffLine::Same(line.to_owned());
     sim.push(Step::RestoreImage { object: object.to_owned(), image: image.to_owned() }, WRITE_S);
-    let (repository, tag) = split(image);
-    let image_lines = vec![
-        text("spec:"),
-        text("  image:"),
-        DiffLine::Added(format!("    repository: {repository}")),
-        DiffLine::Added(format!("    tag: {tag}")),
-    ];
-    sim.record_write(
-        title,
-        if cx.status.driver == DriverKind::OpenSaola {
-            middleware_diff(cx, image)
-        } else {
-            image_lines
-        },
-    );
+    let image_lines = if cx.status.driver == DriverKind::OpenSaola {
+        middleware_diff(cx, image)
+    } else {
+        let (repository, tag) = split(image);
+        vec![
+            DiffLine::Same("spec:".into()),
+            DiffLine::Same("  image:".into()),
+            DiffLine::Added(format!("    repository: {repository}")),
+            DiffLine::Added(format!("    tag: {tag}")),
+        ]
+    };
+    sim.record_write(title, image_lines);
     // OpenSaola gives the `ZookeeperCluster` the name of its `Middleware`.
     sim.push(
         Step::ClearUpgrade { object: format!("ZookeeperCluster {name}"), image: image.to_owned() },
         RECONCILE_S,
     );
-    let conditions =
-        ["Error", "Upgrading"].map(|kind| DiffLine::Added(format!("    {kind}: \"False\"")));
-    let status = [text("status:"), text("  conditions:")]
-        .into_iter()
-        .chain(conditions)
-        .chain([DiffLine::Removed("  targetVersion".into())]);
+    let status = vec![
+        DiffLine::Same("status:".into()),
+        DiffLine::Same("  conditions:".into()),
+        DiffLine::Added("    Error: \"False\"".into()),
+        DiffLine::Added("    Upgrading: \"False\"".into()),
+        DiffLine::Removed("  targetVersion".into()),
+    ];
     sim.record_write(
         format!("ZookeeperCluster {}/{name}, status", cx.status.name.namespace),
-        status.collect(),
+        status,
     );
     for member in stuck_members(cx) {
         let Some(facts) =

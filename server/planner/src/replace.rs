@@ -59,18 +59,18 @@ pub(crate) fn lost_member(member: &Member, resources: &MemberResources) -> LostM
 pub fn log_claim(member: &Member) -> Option<&String> {
     let storage = &member.storage;
     let is_unknown = [&storage.data, &storage.log].contains(&&StorageLocation::Unknown);
-    let has_log_name = |claim: &&String| {
-        claim
-            .strip_suffix(member.pod.as_str())
-            .is_some_and(|template| LOG_CLAIM_PREFIXES.contains(&template))
-    };
-    let is_in_use = |claim: &&String| {
-        storage.active_claims().chain(storage.deleting_claims()).any(|used| used == *claim)
-    };
-    match storage.other_claims.iter().find(is_in_use) {
-        None if is_unknown => storage.other_claims.iter().find(has_log_name),
-        in_use => in_use,
+    for claim in &storage.other_claims {
+        if storage.active_claims().chain(storage.deleting_claims()).any(|used| used == claim) {
+            return Some(claim);
+        }
     }
+    if !is_unknown {
+        return None;
+    }
+    storage.other_claims.iter().find(|claim| {
+        let template = claim.strip_suffix(member.pod.as_str());
+        template.is_some_and(|template| LOG_CLAIM_PREFIXES.contains(&template))
+    })
 }
 
 /// Facts about the member's claims and node that aren't cached, and are read at planning time.
@@ -117,31 +117,27 @@ pub fn blocker(cx: &PlanContext<'_>, myid: MyId) -> Option<GuardFact> {
 /// Returns the member to suggest for replacement: the first with a problem that won't resolve
 /// itself. `None` for a healthy ensemble.
 pub fn candidate(cx: &PlanContext<'_>) -> Option<MyId> {
-    let is_unverified =
-        |member: &Member| cx.last_good.has_unverified_template(&cx.status.members, member);
     let diverged = cx.status.outlier();
-    let has_bad_volume = |member: &Member| {
-        let is_fixable = |finding: &Finding| {
-            matches!(
-                finding,
-                Finding::Faulty { members, fault } if fault.is_fixed_by_replacing() && members.contains(&member.myid)
-            )
-        };
-        has_lost_volume(member) || cx.status.findings.iter().any(is_fixable)
-    };
-    let is_lost = |member: &&Member| {
-        member.state == MemberState::Down && !is_unverified(member)
-            || has_bad_volume(member)
-            || diverged == Some(member.myid)
-    };
     cx.status
         .members
         .iter()
         .filter(|member| {
             (member.votes() || member.facts.is_some()) && !cx.status.is_scaled_away(member)
         })
-        .find(is_lost)
+        .find(|member| is_lost(cx, member) || diverged == Some(member.myid))
         .map(|member| member.myid)
+}
+
+fn is_lost(cx: &PlanContext<'_>, member: &Member) -> bool {
+    let is_down = member.state == MemberState::Down
+        && !cx.last_good.has_unverified_template(&cx.status.members, member);
+    let has_fixable_fault = cx.status.findings.iter().any(|finding| match finding {
+        Finding::Faulty { members, fault } => {
+            fault.is_fixed_by_replacing() && members.contains(&member.myid)
+        }
+        _ => false,
+    });
+    is_down || has_lost_volume(member) || has_fixable_fault
 }
 
 fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
@@ -152,21 +148,16 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
         guards.push(Guard::blocks(GuardFact::IsStopped { stopped: true }));
         return guards;
     }
-    guards.extend(
-        [
-            guards::one_leader(cx),
-            agreement::check_others(cx.status, myid),
-            guards::no_other_operation(cx),
-        ]
-        .into_iter()
-        .flatten(),
-    );
+    guards.extend(guards::one_leader(cx));
+    guards.extend(agreement::check_others(cx.status, myid));
+    guards.extend(guards::no_other_operation(cx));
     match find_member(cx, myid) {
         None => guards.push(Guard::blocks(GuardFact::NoSuchMember { myid })),
         Some(member) => {
-            guards.extend(cx.status.is_scaled_away(member).then(|| {
-                Guard::blocks(ReplaceFact::MemberScaledAway { myid, replicas: cx.status.replicas })
-            }));
+            if cx.status.is_scaled_away(member) {
+                let replicas = cx.status.replicas;
+                guards.push(Guard::blocks(ReplaceFact::MemberScaledAway { myid, replicas }));
+            }
             if !cx.status.differs(myid) {
                 guards.extend(check_not_serving(member));
             }
@@ -175,11 +166,9 @@ fn preconditions(cx: &PlanContext<'_>, myid: MyId) -> Vec<Guard> {
             // never be replaced.
             let is_unverified = cx.last_good.has_unverified_template(&cx.status.members, member)
                 && !member.state.is_serving();
-            let is_repairable = is_unverified && cx.status.scaling == ScalingMethod::Menagerie;
-            guards.extend(
-                is_repairable
-                    .then(|| Guard::blocks(RepairFact::Unverified { part: Unverified::Template })),
-            );
+            if is_unverified && cx.status.scaling == ScalingMethod::Menagerie {
+                guards.push(Guard::blocks(RepairFact::Unverified { part: Unverified::Template }));
+            }
             guards.push(check_remaining_quorum(cx, myid));
         }
     }
@@ -226,12 +215,6 @@ fn simulate(
     safeguard: Safeguard,
 ) {
     let namespace = &cx.status.name.namespace;
-    let deletion = |kind: &str, name: &str, uid: &str| {
-        (format!("{kind} {namespace}/{name}"), DiffLine::deletion(uid))
-    };
-    let claims =
-        lost.claims().map(|claim| deletion("PersistentVolumeClaim", &claim.name, &claim.uid));
-    let pod = lost.uid.as_ref().map(|uid| deletion("Pod", &lost.pod, uid));
     sim.push(Step::Recheck, 1);
     if safeguard == Safeguard::Export {
         sim.push(Step::SaveMemberData { myid: lost.myid, pod: lost.pod.clone() }, EXPORT_S);
@@ -242,8 +225,12 @@ fn simulate(
         lost.myid,
         rejoin_s(cx) + REJOIN_S + vote_s + cx.pace.steady_s,
     );
-    for (object, lines) in claims.chain(pod) {
-        sim.record_write(object, lines);
+    for claim in lost.claims() {
+        let object = format!("PersistentVolumeClaim {namespace}/{}", claim.name);
+        sim.record_write(object, DiffLine::deletion(&claim.uid));
+    }
+    if let Some(uid) = &lost.uid {
+        sim.record_write(format!("Pod {namespace}/{}", lost.pod), DiffLine::deletion(uid));
     }
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
 }

@@ -72,10 +72,11 @@ pub fn plan(cx: &PlanContext<'_>, by: RestartBy) -> Plan {
 fn preconditions(cx: &PlanContext<'_>, tolerated: &[MyId]) -> Vec<Guard> {
     let mut guards = guards::common(cx);
     // A restart is how members pick up a corrected server list, so differing lists only warn.
-    guards
-        .iter_mut()
-        .filter(|guard| guard.fact == GuardFact::ListsDiffer)
-        .for_each(|guard| guard.outcome = GuardOutcome::Warns);
+    for guard in &mut guards {
+        if guard.fact == GuardFact::ListsDiffer {
+            guard.outcome = GuardOutcome::Warns;
+        }
+    }
     guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_restart));
     guards.extend(guards::voters_serve(cx, tolerated));
     guards.extend(data_loss::guards(cx, Termination::Rolling));
@@ -91,17 +92,10 @@ fn plan_direct(cx: &PlanContext<'_>) -> Plan {
     if !faults.is_empty() {
         // The operation waits at the first faulty member, so all later steps show the current
         // quorum.
-        let is_faulty = |myid: &MyId| {
-            faults.iter().any(|guard| {
-                matches!(
-                    &guard.fact,
-                    GuardFact::FaultOutlivesRestart { members, .. } if members.contains(myid)
-                )
-            })
-        };
-        let from_faulty = simulated.steps.iter_mut().skip_while(
-            |planned| !matches!(&planned.step, Step::RestartMember { myid, .. } if is_faulty(myid)),
-        );
+        let from_faulty = simulated
+            .steps
+            .iter_mut()
+            .skip_while(|planned| !restarts_faulty_member(&planned.step, &faults));
         for planned in from_faulty.skip(1) {
             planned.during = cx.status.quorum_bar.clone();
         }
@@ -111,19 +105,29 @@ fn plan_direct(cx: &PlanContext<'_>) -> Plan {
     assemble(cx, Intent::RESTART, guards, simulated)
 }
 
+fn restarts_faulty_member(step: &Step, faults: &[Guard]) -> bool {
+    let Step::RestartMember { myid, .. } = step else { return false };
+    faults.iter().any(|guard| match &guard.fact {
+        GuardFact::FaultOutlivesRestart { members, .. } => members.contains(myid),
+        _ => false,
+    })
+}
+
 /// Warns of faults that a restart alone doesn't fix. They don't block, because the cause may
 /// already have been removed.
 fn check_persistent_faults(cx: &PlanContext<'_>) -> Vec<Guard> {
-    let warning = |finding: &Finding| match finding {
-        Finding::Faulty { members, fault } if !fault.may_be_transient() => {
-            Some(Guard::warns(GuardFact::FaultOutlivesRestart {
+    let mut guards = Vec::new();
+    for finding in &cx.status.findings {
+        if let Finding::Faulty { members, fault } = finding
+            && !fault.may_be_transient()
+        {
+            guards.push(Guard::warns(GuardFact::FaultOutlivesRestart {
                 members: members.clone(),
                 fault: fault.clone(),
-            }))
+            }));
         }
-        _ => None,
-    };
-    cx.status.findings.iter().filter_map(warning).collect()
+    }
+    guards
 }
 
 /// Returns the reason why Menagerie can't restart the members itself, if there is one.
@@ -162,16 +166,16 @@ pub fn first_member(plan: &Plan) -> Option<MyId> {
 /// If an operator replaces the pods, the tolerated voter may be serving again while another is
 /// down, because a member that loses its leader doesn't serve until the next is elected.
 pub fn current_first_member(plan: &Plan, members: &[Member]) -> Option<MyId> {
-    let down = || {
-        members
-            .iter()
-            .filter(|member| member.votes() && !member.state.is_serving())
-            .map(|member| member.myid)
-    };
-    first_deleted(plan).or_else(|| {
-        tolerated_voter(plan)
-            .and_then(|planned| down().find(|myid| *myid == planned).or_else(|| down().next()))
-    })
+    if let Some(first) = first_deleted(plan) {
+        return Some(first);
+    }
+    let planned = tolerated_voter(plan)?;
+    let down: Vec<MyId> = members
+        .iter()
+        .filter(|member| member.votes() && !member.state.is_serving())
+        .map(|member| member.myid)
+        .collect();
+    if down.contains(&planned) { Some(planned) } else { down.first().copied() }
 }
 
 fn first_deleted(plan: &Plan) -> Option<MyId> {
@@ -195,11 +199,11 @@ fn tolerated_voter(plan: &Plan) -> Option<MyId> {
 /// A voter that is down doesn't qualify, because Kubernetes restarts it anyway. Nor do two voters,
 /// because one would be missing while the other restarts.
 fn tolerated_voters(cx: &PlanContext<'_>) -> Vec<MyId> {
-    let may_recover =
-        |voter: &&Member| matches!(voter.state, MemberState::NotServing | MemberState::ReadOnly);
     let down: Vec<&Member> = cx.voters().filter(|voter| !voter.state.is_serving()).collect();
     match down[..] {
-        [only] if may_recover(&only) => vec![only.myid],
+        [only] if matches!(only.state, MemberState::NotServing | MemberState::ReadOnly) => {
+            vec![only.myid]
+        }
         // Menagerie can't repair a deployed template. The user reverts it, and the restart replaces
         // the pod that it broke.
         _ if deployment::is_deployed(cx.status) && cx.update_strategy.is_on_delete() => {
@@ -295,15 +299,18 @@ pub(crate) fn simulate_matching(
 
 /// Returns the methods for this kind of ensemble, leaving out those that its owner doesn't support.
 pub fn methods(cx: &PlanContext<'_>) -> Vec<RestartMethod> {
-    let method = |by| match (by, triggers(cx, by)) {
+    RestartBy::iter().filter_map(|by| method(cx, by)).collect()
+}
+
+fn method(cx: &PlanContext<'_>, by: RestartBy) -> Option<RestartMethod> {
+    match (by, triggers(cx, by)) {
         (RestartBy::Menagerie, _) => Some(RestartMethod { by, trigger: None, blocker: None }),
         (_, Ok(triggers)) => {
             Some(RestartMethod { by, trigger: triggers.into_iter().next(), blocker: None })
         }
         (_, Err(TriggerBlocker::Unsupported)) => None,
         (_, Err(reason)) => Some(RestartMethod { by, trigger: None, blocker: Some(reason) }),
-    };
-    RestartBy::ALL.into_iter().filter_map(method).collect()
+    }
 }
 
 #[cfg(test)]

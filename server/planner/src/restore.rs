@@ -91,26 +91,26 @@ pub fn plan(
         guards.extend(check_members(cx, &[], inputs));
         // An approval for an empty ensemble must not hold once that is in use.
         let is_empty = cx.status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);
-        guards.extend(backup.is_own.then(|| {
-            Guard::warns(RestoreFact::WritesUndone { after: backup.last.at.unwrap_or(at) })
-        }));
-        guards.extend(
-            (!backup.is_own && !is_empty)
-                .then(|| Guard::warns(RestoreFact::DataReplaced { source: source.clone() })),
-        );
-        guards.extend(zxid.map(|_| Guard::warns(RestoreFact::StopsAt { last: backup.last })));
+        if backup.is_own {
+            guards.push(Guard::warns(RestoreFact::WritesUndone {
+                after: backup.last.at.unwrap_or(at),
+            }));
+        } else if !is_empty {
+            guards.push(Guard::warns(RestoreFact::DataReplaced { source: source.clone() }));
+        }
+        if zxid.is_some() {
+            guards.push(Guard::warns(RestoreFact::StopsAt { last: backup.last }));
+        }
         guards.extend(inputs.log_warnings.iter().cloned().map(Guard::warns));
         guards.extend(check_ttl_znodes(backup));
         guards.extend(check_settings(&backup.contents, &inputs.settings).map(Guard::blocks));
         let schemes: Vec<String> = backup.contents.schemes.iter().cloned().collect();
-        guards.extend(
-            (!backup.is_own && !schemes.is_empty())
-                .then(|| Guard::warns(RestoreFact::AclSchemes { schemes })),
-        );
-        guards.extend(
-            (backup.matches_digest == Some(false))
-                .then(|| Guard::warns(RestoreFact::DigestDiffers)),
-        );
+        if !backup.is_own && !schemes.is_empty() {
+            guards.push(Guard::warns(RestoreFact::AclSchemes { schemes }));
+        }
+        if backup.matches_digest == Some(false) {
+            guards.push(Guard::warns(RestoreFact::DigestDiffers));
+        }
         guards.extend(check_difference(cx.status));
         guards.extend(guards::clients(cx));
         guards.extend(effects_on_clients(inputs));
@@ -132,27 +132,22 @@ pub fn plan_recovery(
     let mut guards = recovery_preconditions(cx, has_store);
     let mut sim = QuorumSimulation::new(cx);
     if can_plan(cx) && has_lost_quorum(cx) {
-        let is_no_member =
-            |myid: &&MyId| cx.status.desired_members().all(|member| member.myid != **myid);
-        guards.extend(
-            lost.iter()
-                .filter(is_no_member)
-                .map(|myid| Guard::blocks(GuardFact::NoSuchMember { myid: *myid })),
-        );
+        for &myid in &lost {
+            if cx.status.desired_members().all(|member| member.myid != myid) {
+                guards.push(Guard::blocks(GuardFact::NoSuchMember { myid }));
+            }
+        }
         guards.extend(check_members(cx, &lost, inputs));
         guards.extend(describe_copies(cx, &lost, inputs));
         guards.extend(check_difference(cx.status));
         // Members that Menagerie can't poll may be serving.
-        let is_unknown = |member: &Member| {
+        let has_unknown = cx.status.desired_members().any(|member| {
             member.state == MemberState::Unknown
                 && is_available(member, &resources_of(member, inputs))
-        };
-        guards.extend(
-            cx.status
-                .desired_members()
-                .any(is_unknown)
-                .then(|| Guard::blocks(GuardFact::StateUnknown)),
-        );
+        });
+        if has_unknown {
+            guards.push(Guard::blocks(GuardFact::StateUnknown));
+        }
         guards.extend(effects_on_clients(inputs));
         let given_up = cx.status.desired_members().filter(|member| lost.contains(&member.myid));
         let given_up: Vec<LostMember> = given_up
@@ -160,9 +155,9 @@ pub fn plan_recovery(
             .collect();
         let claims: Vec<String> =
             given_up.iter().flat_map(LostMember::claims).map(|claim| claim.name.clone()).collect();
-        guards.extend(
-            (!claims.is_empty()).then(|| Guard::warns(RestoreFact::ClaimsDeleted { claims })),
-        );
+        if !claims.is_empty() {
+            guards.push(Guard::warns(RestoreFact::ClaimsDeleted { claims }));
+        }
         guards.extend(
             given_up
                 .iter()
@@ -202,25 +197,29 @@ pub fn allows_ttl(settings: &SettingValues) -> bool {
 
 /// Returns the first setting that the ensemble lacks for this data.
 pub fn check_settings(contents: &Contents, settings: &SettingValues) -> Option<RestoreFact> {
-    let value = |key| settings.get(&key).map(|value| value.trim());
     if contents.has_ttl && !allows_ttl(settings) {
         return Some(RestoreFact::NeedsSetting {
             key: SettingKey::ExtendedTypes,
             value: "true".into(),
         });
     }
-    let parse = |value: &str| {
-        value
-            .strip_prefix("0x")
-            .map_or_else(|| value.parse().ok(), |hex| u64::from_str_radix(hex, 16).ok())
-    };
-    let max_buffer = value(SettingKey::MaxBuffer).and_then(parse).unwrap_or(DEFAULT_MAX_BUFFER);
+    let max_buffer = settings
+        .get(&SettingKey::MaxBuffer)
+        .and_then(|value| parse_number(value.trim()))
+        .unwrap_or(DEFAULT_MAX_BUFFER);
     // A response also holds the znode's stat.
     let needed = contents.max_buffer.saturating_add(1).next_multiple_of(1 << 20);
     (contents.max_buffer > max_buffer).then(|| RestoreFact::NeedsSetting {
         key: SettingKey::MaxBuffer,
         value: needed.to_string(),
     })
+}
+
+fn parse_number(text: &str) -> Option<u64> {
+    match text.strip_prefix("0x") {
+        Some(hex) => u64::from_str_radix(hex, 16).ok(),
+        None => text.parse().ok(),
+    }
 }
 
 fn can_plan(cx: &PlanContext<'_>) -> bool {
@@ -242,26 +241,33 @@ fn preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
     }
     let (exec, others): (Vec<Permission>, Vec<Permission>) =
         cx.missing.iter().cloned().partition(|permission| *permission == EXEC);
-    let guards = [
-        (!has_store).then(|| Guard::blocks(RestoreFact::NoStore)),
-        (!exec.is_empty()).then(|| Guard::blocks(RestoreFact::NeedsExec)),
-        guards::missing_permissions(&cx.status.name, &others),
-        cx.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true })),
-        (!cx.is_stopped() && !cx.status.desired_members().any(Member::votes))
-            .then(|| Guard::blocks(GuardFact::StateUnknown)),
-        guards::no_other_operation(cx),
-    ];
+    let mut guards = Vec::new();
+    if !has_store {
+        guards.push(Guard::blocks(RestoreFact::NoStore));
+    }
+    if !exec.is_empty() {
+        guards.push(Guard::blocks(RestoreFact::NeedsExec));
+    }
+    guards.extend(guards::missing_permissions(&cx.status.name, &others));
+    if cx.is_stopped() {
+        guards.push(Guard::blocks(GuardFact::IsStopped { stopped: true }));
+    } else if !cx.status.desired_members().any(Member::votes) {
+        guards.push(Guard::blocks(GuardFact::StateUnknown));
+    }
+    guards.extend(guards::no_other_operation(cx));
     // Every pod is recreated from the current template. Without a quorum that costs nothing, and no
     // member could prove it first.
-    let unverified = if has_lost_quorum(cx) { Vec::new() } else { rollback::check_unverified(cx) };
-    guards.into_iter().flatten().chain(unverified).collect()
+    if !has_lost_quorum(cx) {
+        guards.extend(rollback::check_unverified(cx));
+    }
+    guards
 }
 
 fn recovery_preconditions(cx: &PlanContext<'_>, has_store: bool) -> Vec<Guard> {
     let mut guards = preconditions(cx, has_store);
-    guards.extend(
-        (can_plan(cx) && !has_lost_quorum(cx)).then(|| Guard::blocks(RestoreFact::HasQuorum)),
-    );
+    if can_plan(cx) && !has_lost_quorum(cx) {
+        guards.push(Guard::blocks(RestoreFact::HasQuorum));
+    }
     guards
 }
 
@@ -315,15 +321,18 @@ fn check_difference(status: &EnsembleStatus) -> Option<Guard> {
     (!members.is_empty()).then(|| Guard::warns(RestoreFact::MembersDiffer { members }))
 }
 
+fn content_of(member: &Member, inputs: &RestoreInputs) -> VolumeContent {
+    match inputs.volumes.iter().find(|(myid, _)| *myid == member.myid) {
+        Some((_, content)) => *content,
+        None => VolumeContent::Unread,
+    }
+}
+
 /// Says what each surviving volume and the newest backup hold, and so which writes may be lost.
 fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) -> Vec<Guard> {
-    let content_of = |member: &Member| {
-        inputs.volumes.iter().find(|(myid, _)| *myid == member.myid).map(|(_, content)| *content)
-    };
     let survivors = cx.status.desired_members().filter(|member| !lost.contains(&member.myid));
-    let volumes: Vec<(&Member, VolumeContent)> = survivors
-        .map(|member| (member, content_of(member).unwrap_or(VolumeContent::Unread)))
-        .collect();
+    let volumes: Vec<(&Member, VolumeContent)> =
+        survivors.map(|member| (member, content_of(member, inputs))).collect();
     let in_backup = inputs.backup.as_ref().map(|backup| backup.last);
     let with_data =
         volumes.iter().filter_map(|(member, content)| Some((member.myid, content.last_write()?)));
@@ -339,17 +348,17 @@ fn describe_copies(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) 
         None if volumes.iter().any(|(_, content)| *content == VolumeContent::Unread) => None,
         None => Some(Guard::blocks(RestoreFact::NothingLeft)),
     };
-    let holds = volumes.iter().map(|(member, content)| RestoreFact::VolumeHolds {
-        pod: member.pod.clone(),
-        content: *content,
-    });
-    holds
-        .chain([RestoreFact::BackupHolds { last: in_backup }])
-        .map(Guard::passes)
-        .chain(verdict)
-        .chain(used_backup.and_then(check_ttl_znodes))
-        .chain(is_doubtful.then(|| Guard::warns(RestoreFact::DigestDiffers)))
-        .collect()
+    let mut guards = Vec::new();
+    for (member, content) in volumes {
+        guards.push(Guard::passes(RestoreFact::VolumeHolds { pod: member.pod.clone(), content }));
+    }
+    guards.push(Guard::passes(RestoreFact::BackupHolds { last: in_backup }));
+    guards.extend(verdict);
+    guards.extend(used_backup.and_then(check_ttl_znodes));
+    if is_doubtful {
+        guards.push(Guard::warns(RestoreFact::DigestDiffers));
+    }
+    guards
 }
 
 fn effects_on_clients(inputs: &RestoreInputs) -> impl Iterator<Item = Guard> {
@@ -383,8 +392,8 @@ fn simulate(
         .map(|member| member.myid)
         .collect();
     let voter_count = voters.len() as u16;
-    let data = || DiffLine::Same("data:".into());
-    let hold = || "  hold: the time of the request".to_owned();
+    let data = DiffLine::Same("data:".into());
+    let hold = "  hold: the time of the request";
 
     sim.push(Step::Restore(RestoreStep::Verify), copy_s);
     sim.set_all(
@@ -394,7 +403,7 @@ fn simulate(
     );
     let script =
         DiffLine::Added("  restore.sh: makes a member wait, or switch to restored files".into());
-    sim.record_write(config_map.clone(), vec![data(), script, DiffLine::Added(hold())]);
+    sim.record_write(config_map.clone(), vec![data.clone(), script, DiffLine::Added(hold.into())]);
     sim.push(Step::Restore(RestoreStep::Save), copy_s);
     sim.push(Step::Restore(RestoreStep::Stage { voters }), copy_s.saturating_mul(2));
     for claim in lost.iter().flat_map(LostMember::claims) {
@@ -407,16 +416,16 @@ fn simulate(
     sim.record_write(
         config_map,
         vec![
-            data(),
-            DiffLine::Removed(hold()),
+            data,
+            DiffLine::Removed(hold.into()),
             DiffLine::Added("  restored: the time of the request".into()),
         ],
     );
-    cx.status
-        .members
-        .iter()
-        .filter(|member| cx.status.is_scaled_away(member))
-        .for_each(|member| sim.forget(member.myid));
+    for member in &cx.status.members {
+        if cx.status.is_scaled_away(member) {
+            sim.forget(member.myid);
+        }
+    }
     sim.serve_all(Step::AwaitServing { voters: voter_count }, SERVE_S + cx.pace.steady_s);
     sim.push(Step::Restore(RestoreStep::Compare), copy_s);
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);

@@ -23,8 +23,10 @@ pub(crate) fn sole_down_voter<'a>(cx: &PlanContext<'a>) -> Option<&'a Member> {
 
 /// Returns the sole down voter if it has an unverified template or unverified settings.
 pub(crate) fn tolerated_voters(cx: &PlanContext<'_>) -> Vec<MyId> {
-    let is_unverified = |voter: &&Member| cx.last_good.rollback_may_fix(&cx.status.members, voter);
-    sole_down_voter(cx).filter(is_unverified).map(|voter| voter.myid).into_iter().collect()
+    match sole_down_voter(cx) {
+        Some(voter) if cx.last_good.rollback_may_fix(&cx.status.members, voter) => vec![voter.myid],
+        _ => Vec::new(),
+    }
 }
 
 /// Returns the common guards, except those that the tolerated voter causes.

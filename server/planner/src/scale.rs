@@ -29,7 +29,7 @@ use menagerie_model::{
         member::{Member, MemberState},
         operator_problem::OperatorProblem,
     },
-    plan::{Guard, GuardFact, Plan, Step},
+    plan::{Guard, GuardFact, Plan, PlannedStep, Step},
 };
 
 use super::{context::PlanContext, data_loss, guards, simulation::QuorumSimulation};
@@ -48,8 +48,10 @@ pub fn plan(cx: &PlanContext<'_>, to: u16) -> Plan {
 
 /// Plans scaling to `to` voters and this many observers.
 pub fn plan_with_observers(cx: &PlanContext<'_>, to: u16, observers: u16) -> Plan {
-    let error = SizeError::for_size(to)
-        .or_else(|| is_settled_at(cx, to, observers).then_some(SizeError::Same));
+    let mut error = SizeError::for_size(to);
+    if error.is_none() && is_settled_at(cx, to, observers) {
+        error = Some(SizeError::Same);
+    }
     let mut guards = preconditions(cx, to);
     let refusal = observers::check(cx, to, observers);
     let target = GuardFact::Scale(ScaleFact::TargetSize { to, error });
@@ -84,11 +86,9 @@ pub fn plan_with_observers(cx: &PlanContext<'_>, to: u16, observers: u16) -> Pla
     guards.extend(check_transitions(cx, &simulated.steps));
     guards.extend(check_losses(cx, &simulated.steps, to));
     // Policies and ceilings read the size from the intent.
-    let intent = Intent::scale(
-        to,
-        (observers > 0 || cx.observer_target.is_some() || !cx.observers.is_empty())
-            .then_some(observers),
-    );
+    let involves_observers =
+        observers > 0 || cx.observer_target.is_some() || !cx.observers.is_empty();
+    let intent = Intent::scale(to, involves_observers.then_some(observers));
     assemble(cx, intent, guards, simulated)
 }
 
@@ -166,10 +166,7 @@ fn is_settled_at(cx: &PlanContext<'_>, to: u16, observers: u16) -> bool {
 }
 
 /// Warns of even voter counts that an operator passes through, and of a leader that loses its vote.
-fn check_transitions(
-    cx: &PlanContext<'_>,
-    steps: &[menagerie_model::plan::PlannedStep],
-) -> Vec<Guard> {
+fn check_transitions(cx: &PlanContext<'_>, steps: &[PlannedStep]) -> Vec<Guard> {
     let mut even: Vec<u16> = steps
         .iter()
         .map(|planned| planned.during.voters.len() as u16)
@@ -188,16 +185,14 @@ fn check_transitions(
     guards
 }
 
+fn tolerated_failures(voters: u16) -> u16 {
+    Quorum { voters, serving: voters }.fault_tolerance().unwrap_or_default()
+}
+
 /// Warns of the redundancy and the volumes that scaling down loses.
-fn check_losses(
-    cx: &PlanContext<'_>,
-    steps: &[menagerie_model::plan::PlannedStep],
-    to: u16,
-) -> Vec<Guard> {
-    let survives =
-        |voters: u16| Quorum { voters, serving: voters }.fault_tolerance().unwrap_or_default();
-    let before = survives(cx.voters().count() as u16);
-    let after = survives(to);
+fn check_losses(cx: &PlanContext<'_>, steps: &[PlannedStep], to: u16) -> Vec<Guard> {
+    let before = tolerated_failures(cx.voters().count() as u16);
+    let after = tolerated_failures(to);
     let mut guards = Vec::new();
     if after < before && steps.len() > 1 {
         guards.push(Guard::warns(ScaleFact::RedundancyFalls { from: before, to: after }));

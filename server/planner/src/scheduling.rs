@@ -35,11 +35,14 @@ pub(crate) fn check_template(
     let anti_affinity =
         anti_affinity.and_then(AntiAffinity::from_key).and_then(AntiAffinity::required_by_zone);
     let Some(nodes) = nodes else {
-        let warning = is_tighter.then(|| Guard::warns(SchedulingFact::NodesNotSeen));
-        return warning
-            .into_iter()
-            .chain(anti_affinity.map(|zones| check_current_spread(cx, zones)))
-            .collect();
+        let mut guards = Vec::new();
+        if is_tighter {
+            guards.push(Guard::warns(SchedulingFact::NodesNotSeen));
+        }
+        if let Some(zones) = anti_affinity {
+            guards.push(check_current_spread(cx, zones));
+        }
+        return guards;
     };
     if !is_tighter && anti_affinity.is_none() {
         return Vec::new();
@@ -49,10 +52,9 @@ pub(crate) fn check_template(
     let requires_spread = changes
         .iter()
         .any(|change| change.key == PodKey::ZoneSpread && tightens_scheduling(change));
-    guards.extend(
-        (requires_spread && zone_skew(cx, &requirements, nodes) > 1)
-            .then(|| Guard::blocks(PodTemplateFact::ZonesUneven)),
-    );
+    if requires_spread && zone_skew(cx, &requirements, nodes) > 1 {
+        guards.push(Guard::blocks(PodTemplateFact::ZonesUneven));
+    }
     guards
 }
 
@@ -85,35 +87,32 @@ pub(crate) fn check_pods(
 ) -> Vec<Guard> {
     let fit = NodeFit::evaluate(nodes, requirements);
     let failure = if fit.may_grow { Guard::warns } else { Guard::blocks };
-    let anti_affinity = if fit.fit > 0 {
-        requirements.anti_affinity.and_then(AntiAffinity::required_by_zone)
-    } else {
-        None
-    };
-    let anti_affinity = anti_affinity.map(|zones| (zones, fit.domain_count(zones)));
-    let guard = |(zones, available): (bool, Option<u16>)| {
+    if fit.fit == 0 {
+        return vec![failure(GuardFact::Scheduling(SchedulingFact::NodesFit { fit }))];
+    }
+    let mut guards = vec![Guard::passes(SchedulingFact::NodesFit { fit: fit.clone() })];
+    if let Some(zones) = requirements.anti_affinity.and_then(AntiAffinity::required_by_zone) {
+        let available = fit.domain_count(zones);
         let fact = GuardFact::Scheduling(SchedulingFact::AntiAffinityDomains {
             members,
             available,
             zones,
         });
-        match available {
+        guards.push(match available {
             None => Guard::warns(fact),
             Some(available) if available < members => failure(fact),
             Some(_) => Guard::passes(fact),
-        }
-    };
-    let no_node_fits = fit.fit == 0;
-    let fact = GuardFact::Scheduling(SchedulingFact::NodesFit { fit });
-    let fit_guard = if no_node_fits { failure(fact) } else { Guard::passes(fact) };
-    std::iter::once(fit_guard).chain(anti_affinity.map(guard)).collect()
+        });
+    }
+    guards
 }
 
 fn tightens_scheduling(change: &PodChange) -> bool {
+    let (removed, added) = change.line_diff();
     match change.key {
-        PodKey::NodeSelector | PodKey::NodeAffinity => !change.line_diff().1.is_empty(),
+        PodKey::NodeSelector | PodKey::NodeAffinity => !added.is_empty(),
         PodKey::ZoneSpread => change.after.as_deref() == Some("required"),
-        PodKey::Tolerations => !change.line_diff().0.is_empty(),
+        PodKey::Tolerations => !removed.is_empty(),
         PodKey::Cpu | PodKey::Memory => {
             change.key.may_exceed(change.after.as_deref(), change.before.as_deref())
         }

@@ -64,22 +64,16 @@ pub fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &SecurityInpu
         Ok(target) => {
             let rounds = state.rounds_to(&target);
             let count = rounds.len() as u8;
-            guards.push(guard(if count == 0 {
-                SecurityFact::NoChange
+            if count == 0 {
+                guards.push(guard(SecurityFact::NoChange));
             } else {
-                SecurityFact::Rounds { count }
-            }));
-            if count > 0 {
                 let has_clients = cx.status.clients.is_some_and(|clients| clients > 0);
-                let facts = effects_on_clients(&state, &target, has_clients)
-                    .into_iter()
-                    .chain(check_authority(&target));
-                guards.extend(
-                    facts
-                        .chain(inputs.facts.iter().cloned())
-                        .map(guard)
-                        .chain(inputs.dry_run.clone()),
-                );
+                let mut facts = vec![SecurityFact::Rounds { count }];
+                facts.extend(effects_on_clients(&state, &target, has_clients));
+                facts.extend(check_authority(&target));
+                facts.extend(inputs.facts.iter().cloned());
+                guards.extend(facts.into_iter().map(guard));
+                guards.extend(inputs.dry_run.clone());
                 guards.extend(restart::writes_pause_in_rounds(cx, count.into()));
                 simulate(&mut sim, cx, &state, &rounds, inputs);
             }
@@ -102,9 +96,9 @@ fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
         return vec![guard(SecurityFact::Unsupported)];
     }
     let mut guards = guards::common(cx);
-    guards.extend(
-        cx.security.filter(|state| state.is_unreadable).map(|_| guard(SecurityFact::Unreadable)),
-    );
+    if cx.security.is_some_and(|state| state.is_unreadable) {
+        guards.push(guard(SecurityFact::Unreadable));
+    }
     guards.extend(guards::voters_serve(cx, &[]));
     guards.extend(data_loss::guards(cx, Termination::Rolling));
     guards
@@ -122,14 +116,15 @@ fn effects_on_clients(
     target: &Security,
     has_clients: bool,
 ) -> Vec<SecurityFact> {
-    let any = |has: fn(&Security) -> bool| state.all().any(has);
-    let closes_plaintext = any(Security::allows_plaintext) && !target.allows_plaintext();
-    let requires_sasl = any(|security| !security.requires_sasl) && target.requires_sasl;
-    let has_tls = any(|security| security.tls.is_some());
+    let closes_plaintext =
+        state.all().any(Security::allows_plaintext) && !target.allows_plaintext();
+    let requires_sasl = state.all().any(|old| !old.requires_sasl) && target.requires_sasl;
+    let has_tls = state.all().any(|old| old.tls.is_some());
+    let has_sasl = state.all().any(Security::has_client_sasl);
     // For sharing, the service lists the clients. Their number alone would count Menagerie's own
     // sessions.
-    let is_premature = closes_plaintext && !has_tls
-        || requires_sasl && !any(Security::has_client_sasl) && !target.is_shared;
+    let is_sasl_premature = requires_sasl && !has_sasl && !target.is_shared;
+    let is_premature = (closes_plaintext && !has_tls) || is_sasl_premature;
     let presented = target.certificate_source();
     let changes_authority = presented.is_some()
         && state.all().any(|old| old.tls.is_some() && old.certificate_source() != presented);

@@ -74,7 +74,10 @@ pub(crate) fn check_supported(cx: &PlanContext<'_>) -> Option<Guard> {
 
 /// Returns the object to write, as `Kind name`.
 pub(crate) fn object_title(cx: &PlanContext<'_>) -> String {
-    cx.size.map_or_else(|| format!("StatefulSet {}", cx.stateful_set), |size| size.object.clone())
+    match cx.size {
+        Some(size) => size.object.clone(),
+        None => format!("StatefulSet {}", cx.stateful_set),
+    }
 }
 
 /// Returns the object to write, as `Kind namespace/name`.
@@ -87,22 +90,25 @@ pub(crate) fn qualified_title(cx: &PlanContext<'_>) -> String {
 /// Returns the diff for a stop or a start. The size declared in an operator's object doesn't
 /// change.
 pub(crate) fn diff_lines(cx: &PlanContext<'_>, stop: bool, members: u16) -> Vec<DiffLine> {
-    let same = |text: &str| DiffLine::Same(text.to_owned());
     let (from, to) = if stop { (cx.status.replicas, 0) } else { (0, members) };
     if cx.size.is_some() {
         let flag = DiffLine::Added(format!("    stopped: {stop}"));
-        return vec![same("spec:"), same("  clusterOperation:"), flag];
+        return vec![
+            DiffLine::Same("spec:".into()),
+            DiffLine::Same("  clusterOperation:".into()),
+            flag,
+        ];
     }
     let annotation = format!("    menagerie.dev/stopped-members: \"{members}\"");
     let annotation = if stop { DiffLine::Added(annotation) } else { DiffLine::Removed(annotation) };
-    let replicas = [
+    vec![
+        DiffLine::Same("metadata:".into()),
+        DiffLine::Same("  annotations:".into()),
+        annotation,
+        DiffLine::Same("spec:".into()),
         DiffLine::Removed(format!("  replicas: {from}")),
         DiffLine::Added(format!("  replicas: {to}")),
-    ];
-    [same("metadata:"), same("  annotations:"), annotation, same("spec:")]
-        .into_iter()
-        .chain(replicas)
-        .collect()
+    ]
 }
 
 /// Returns the number of members that a later start restores.
@@ -114,36 +120,30 @@ fn members_to_start(cx: &PlanContext<'_>) -> u16 {
     if cx.size.is_some() {
         return replicas;
     }
-    let will_rejoin = |position: &u16| {
-        let voter = cx.voters().find(|voter| cx.status.position(voter.myid) == *position);
-        voter.is_some_and(|voter| {
-            voter
-                .volume
-                .iter()
-                .chain(cx.spare_volumes_of(voter.myid))
-                .any(|volume| !volume.deleting)
-        })
+    (replicas + 1..).take_while(|position| will_rejoin(cx, *position)).last().unwrap_or(replicas)
+}
+
+fn will_rejoin(cx: &PlanContext<'_>, position: u16) -> bool {
+    let Some(voter) = cx.voters().find(|voter| cx.status.position(voter.myid) == position) else {
+        return false;
     };
-    (replicas + 1..).take_while(will_rejoin).last().unwrap_or(replicas)
+    voter.volume.iter().chain(cx.spare_volumes_of(voter.myid)).any(|volume| !volume.deleting)
 }
 
 fn preconditions(cx: &PlanContext<'_>) -> Vec<Guard> {
-    let permissions = guards::missing_permissions(&cx.status.name, cx.missing);
-    let stopped = cx.is_stopped().then(|| Guard::blocks(GuardFact::IsStopped { stopped: true }));
-    let mut guards: Vec<Guard> = [
-        guards::managed_by_other(cx),
-        check_supported(cx),
-        permissions,
-        stopped,
-        guards::no_other_operation(cx),
-    ]
-    .into_iter()
-    .flatten()
-    .collect();
+    let mut guards = Vec::new();
+    guards.extend(guards::managed_by_other(cx));
+    guards.extend(check_supported(cx));
+    guards.extend(guards::missing_permissions(&cx.status.name, cx.missing));
+    if cx.is_stopped() {
+        guards.push(Guard::blocks(GuardFact::IsStopped { stopped: true }));
+    }
+    guards.extend(guards::no_other_operation(cx));
     if is_supported(cx) && !cx.is_stopped() {
         guards.extend(guards::operator_problems(cx, OperatorProblem::blocks_stop));
         guards.extend(data_loss::guards(cx, Termination::Stop));
-        guards.extend([check_volumes_retained(cx), check_all_vote(cx)].into_iter().flatten());
+        guards.extend(check_volumes_retained(cx));
+        guards.extend(check_all_vote(cx));
         guards.extend(rollback::check_unverified(cx));
     }
     guards

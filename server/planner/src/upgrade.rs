@@ -164,14 +164,13 @@ pub fn current_version(status: &EnsembleStatus, last_good: &LastKnownGood) -> Op
         .members
         .iter()
         .filter_map(|member| Some(member.srvr.as_ref()?.value.version.clone()));
-    let from_image = || {
-        if last_good.is_template_unverified(&status.members) {
-            None
-        } else {
-            status.version.clone()
-        }
-    };
-    reported.max_by_key(|version| parse_version(version)).or_else(from_image)
+    if let Some(newest) = reported.max_by_key(|version| parse_version(version)) {
+        return Some(newest);
+    }
+    if last_good.is_template_unverified(&status.members) {
+        return None;
+    }
+    status.version.clone()
 }
 
 fn classify_change(
@@ -223,17 +222,15 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, version: &str, ima
             sim.record_write(qualified_title(cx, &object), stateful_set_diff(cx, version, image));
             // Skip members that already serve with this image, so that a rollback only touches
             // those that were upgraded.
-            let is_up_to_date = |member: &Member| {
-                member.state.is_serving()
-                    && member
-                        .facts
-                        .as_ref()
-                        .is_some_and(|facts| facts.image.as_deref() == Some(image))
-            };
-            simulate_matching(sim, cx, |member| !is_up_to_date(member));
+            simulate_matching(sim, cx, |member| !serves_with_image(member, image));
         }
     }
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
+}
+
+fn serves_with_image(member: &Member, image: &str) -> bool {
+    member.state.is_serving()
+        && member.facts.as_ref().is_some_and(|facts| facts.image.as_deref() == Some(image))
 }
 
 /// Converts `Kind name` to `Kind namespace/name`.
@@ -243,21 +240,20 @@ fn qualified_title(cx: &PlanContext<'_>, object: &str) -> String {
 }
 
 fn stateful_set_diff(cx: &PlanContext<'_>, version: &str, image: &str) -> Vec<DiffLine> {
-    let text = |line: &str| DiffLine::Same(line.to_owned());
     let mut lines = vec![
-        text("metadata:"),
-        text("  labels:"),
+        DiffLine::Same("metadata:".into()),
+        DiffLine::Same("  labels:".into()),
         DiffLine::Added(format!("    app.kubernetes.io/version: {version}")),
-        text("spec:"),
+        DiffLine::Same("spec:".into()),
     ];
     if !cx.update_strategy.is_on_delete() {
-        lines.push(text("  updateStrategy:"));
+        lines.push(DiffLine::Same("  updateStrategy:".into()));
         lines.push(DiffLine::Removed(format!("    type: {}", cx.update_strategy)));
         lines.push(DiffLine::Added("    type: OnDelete".into()));
     }
-    lines.extend(
-        ["  template:", "    spec:", "      containers:", "        - name: zookeeper"].map(text),
-    );
+    for line in ["  template:", "    spec:", "      containers:", "        - name: zookeeper"] {
+        lines.push(DiffLine::Same(line.into()));
+    }
     lines.extend(value_diff("          image", cx.status.image.as_deref(), image));
     lines
 }

@@ -9,16 +9,18 @@ fn voters(step: &Step) -> String {
 }
 
 pub fn step_labels(plan: &Plan) -> Vec<String> {
-    let label = |step: &Step| match step {
+    plan.steps.iter().map(|planned| label(&planned.step)).collect()
+}
+
+fn label(step: &Step) -> String {
+    match step {
         Step::Recheck => "check".to_owned(),
-        Step::RestartMember { myid, leads, .. } => {
-            format!("restart {myid}{}", if *leads { " leader" } else { "" })
-        }
+        Step::RestartMember { myid, leads: true, .. } => format!("restart {myid} leader"),
+        Step::RestartMember { myid, .. } => format!("restart {myid}"),
         Step::StartMember { myid, .. } => format!("start {myid}"),
         Step::GiveVote { .. } => format!("give {}", voters(step)),
-        Step::TakeVote { leads, .. } => {
-            format!("take {}{}", voters(step), if *leads { " with the leader" } else { "" })
-        }
+        Step::TakeVote { leads: true, .. } => format!("take {} with the leader", voters(step)),
+        Step::TakeVote { .. } => format!("take {}", voters(step)),
         Step::StopMember { myid, .. } => format!("stop {myid}"),
         Step::SetObservers { myids } => format!("observers {myids:?}"),
         Step::GrowByOwner { members, .. } => format!("grow to {members}"),
@@ -26,9 +28,8 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::DeleteVolume { claim } => format!("delete {claim}"),
         Step::DeleteObject { object, .. } => format!("end {} {}", object.kind, object.name),
         Step::RemoveFinalizer { finalizer, .. } => format!("without {finalizer}"),
-        Step::DeleteAuxiliary { secret } => {
-            format!("beside{}", if *secret { " and secret" } else { "" })
-        }
+        Step::DeleteAuxiliary { secret: true } => "beside and secret".to_owned(),
+        Step::DeleteAuxiliary { secret: false } => "beside".to_owned(),
         Step::WriteObjects { count } => format!("write {count}"),
         Step::AwaitServing { voters } => format!("await {voters}"),
         Step::WritePodTemplate { object } => format!("template in {}", object.title()),
@@ -59,6 +60,5 @@ pub fn step_labels(plan: &Plan) -> Vec<String> {
         Step::Restore(step) => serde_json::json!(step)["phase"].as_str().unwrap().into(),
         Step::TriggerRestart { trigger, .. } => format!("trigger {}", trigger.object()),
         Step::AwaitRestart { object, pods } => format!("await {} of {object}", pods.len()),
-    };
-    plan.steps.iter().map(|planned| label(&planned.step)).collect()
+    }
 }

@@ -15,7 +15,7 @@ use menagerie_model::{
         finding::Finding,
         release::{KnownIssue, parse_version, vulnerabilities},
     },
-    kubernetes::image::{canonical, split},
+    kubernetes::image::{canonical, repository},
 };
 
 use super::{edit_if_unsupported, is_unsupported, kubectl::Kubectl};
@@ -51,12 +51,12 @@ fn upgrades(
             .iter()
             .position(|step| *step == VersionChange::between(from.as_deref(), &offer.version))
     };
-    let is_usable = |offer: &&VersionOffer| {
-        offer.driver == cx.status.driver
-            && rank(offer).is_some()
-            && KnownIssue::for_version(&offer.version).is_none()
-    };
-    let mut offers: Vec<VersionOffer> = versions.iter().filter(is_usable).cloned().collect();
+    let mut offers: Vec<VersionOffer> = versions
+        .iter()
+        .filter(|offer| offer.driver == cx.status.driver && rank(offer).is_some())
+        .filter(|offer| KnownIssue::for_version(&offer.version).is_none())
+        .cloned()
+        .collect();
     offers.sort_by_key(|offer| (rank(offer), Reverse(parse_version(&offer.version))));
     offers
 }
@@ -77,8 +77,10 @@ pub(super) fn command(
 /// Returns the command to use instead of Upgrade, or `None` if Menagerie supports that action here.
 pub fn manual_upgrade(cx: &PlanContext<'_>, versions: &[VersionOffer]) -> Option<Remedy> {
     let blocker = upgrade::blocker(cx);
-    is_unsupported(cx, blocker.clone())
-        .then(|| image_patch(cx, versions).unwrap_or_else(|| edit_if_unsupported(cx, blocker)))
+    if !is_unsupported(cx, blocker.clone()) {
+        return None;
+    }
+    Some(image_patch(cx, versions).unwrap_or_else(|| edit_if_unsupported(cx, blocker)))
 }
 
 /// Returns the patch for a plain StatefulSet, if the rollout that it starts keeps the data and the
@@ -90,11 +92,10 @@ fn image_patch(cx: &PlanContext<'_>, versions: &[VersionOffer]) -> Option<Remedy
     let current = cx.status.image.as_deref()?;
     // An image from another repository has other paths and variables, and might start without the
     // data.
-    let has_same_repository =
-        |offer: &VersionOffer| split(&canonical(&offer.image)).0 == split(&canonical(current)).0;
-    let offer = upgrades(cx, versions, &[VersionChange::Patch, VersionChange::Minor])
-        .into_iter()
-        .find(has_same_repository)?;
+    let offer =
+        upgrades(cx, versions, &[VersionChange::Patch, VersionChange::Minor]).into_iter().find(
+            |offer| repository(&canonical(&offer.image)) == repository(&canonical(current)),
+        )?;
     let keeps_quorum =
         cx.voters().all(|voter| voter.keeps_serving() && cx.status.has_quorum_without(voter.myid));
     let is_safe = keeps_quorum && restart::plan(cx, RestartBy::Owner).blocker().is_none();

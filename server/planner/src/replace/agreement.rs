@@ -4,7 +4,6 @@
 use menagerie_model::{
     EnsembleStatus, Member, MyId,
     actions::replace::AgreementFact,
-    ensemble::finding::Finding,
     plan::{Guard, GuardFact},
 };
 
@@ -13,9 +12,9 @@ use crate::guards;
 
 /// Checks that the new member gets data that the voters agree on.
 pub(super) fn check_others(status: &EnsembleStatus, myid: MyId) -> Option<Guard> {
-    let others = || status.members.iter().filter(|member| member.myid != myid);
+    let others = status.members.iter().filter(|member| member.myid != myid);
     if !status.has_data_difference() {
-        let has_copies_to_compare = others().filter(|member| member.state.is_serving()).count() > 1;
+        let has_copies_to_compare = others.filter(|member| member.state.is_serving()).count() > 1;
         let is_unknown = has_copies_to_compare && !status.others_agree(myid);
         return is_unknown.then_some(Guard::warns(AgreementFact::Unknown));
     }
@@ -25,12 +24,15 @@ pub(super) fn check_others(status: &EnsembleStatus, myid: MyId) -> Option<Guard>
     if !status.differs(myid) && status.others_agree(myid) {
         return None;
     }
-    let concerns_other_voter = |finding: &&Finding| {
-        others().any(|other| other.votes() && finding.differing_members().contains(&other.myid))
-    };
-    let blocker =
-        status.findings.iter().filter(concerns_other_voter).find_map(guards::difference_blocker);
-    blocker.or(Some(Guard::blocks(AgreementFact::Unproven)))
+    for finding in &status.findings {
+        let concerns_other_voter = others
+            .clone()
+            .any(|other| other.votes() && finding.differing_members().contains(&other.myid));
+        if concerns_other_voter && let Some(blocker) = guards::difference_blocker(finding) {
+            return Some(blocker);
+        }
+    }
+    Some(Guard::blocks(AgreementFact::Unproven))
 }
 
 /// The effect of a claim's deletion on its PersistentVolume, worst first.

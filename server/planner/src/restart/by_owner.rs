@@ -71,21 +71,20 @@ fn limitations(cx: &PlanContext<'_>, triggers: &[RestartTrigger]) -> Vec<Guard> 
             Some(Guard::warns(RestartFact::WritesPause { seconds: per_election_s * (voters - 1) }))
         }
     };
-    let ignored = triggers.iter().find_map(|trigger| match trigger {
-        RestartTrigger::Action { cluster, .. } => {
-            Some(GuardFact::Restart(RestartFact::TriggerIgnored {
-                object: format!("ZookeeperCluster {cluster}"),
-            }))
+    let mut guards = Vec::new();
+    for trigger in triggers {
+        if let RestartTrigger::Action { cluster, .. } = trigger {
+            let object = format!("ZookeeperCluster {cluster}");
+            guards.push(Guard::warns(RestartFact::TriggerIgnored { object }));
+            break;
         }
-        _ => None,
-    });
-    let by_ordinal = (voters > 1)
-        .then_some(GuardFact::Restart(RestartFact::LeaderNotLast { elections: voters }));
-    let warnings = [ignored, by_ordinal, Some(GuardFact::Restart(RestartFact::CannotPause))]
-        .into_iter()
-        .flatten()
-        .map(Guard::warns);
-    warnings.chain(pause).collect()
+    }
+    if voters > 1 {
+        guards.push(Guard::warns(RestartFact::LeaderNotLast { elections: voters }));
+    }
+    guards.push(Guard::warns(GuardFact::Restart(RestartFact::CannotPause)));
+    guards.extend(pause);
+    guards
 }
 
 fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, triggers: &[RestartTrigger]) {
@@ -93,10 +92,15 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, triggers: &[Restar
     for trigger in triggers {
         let members: Vec<&Member> =
             cx.status.members.iter().filter(|member| trigger.restarts(member)).collect();
-        let planned = |member: &&Member| {
-            Some(PlannedPod { pod: member.pod.clone(), uid: member.facts.as_ref()?.uid.clone() })
-        };
-        let pods: Vec<PlannedPod> = members.iter().filter_map(planned).collect();
+        let pods: Vec<PlannedPod> = members
+            .iter()
+            .filter_map(|member| {
+                Some(PlannedPod {
+                    pod: member.pod.clone(),
+                    uid: member.facts.as_ref()?.uid.clone(),
+                })
+            })
+            .collect();
         sim.push(Step::TriggerRestart { trigger: trigger.clone(), pods: pods.clone() }, TRIGGER_S);
         let (object, lines) = trigger_diff(trigger);
         let (kind, name) = object.split_once(' ').unwrap_or((&object, ""));
@@ -111,32 +115,28 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, triggers: &[Restar
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
 }
 
+/// Returns the diff that adds `line` under these YAML keys.
+fn nested(keys: &[&str], line: &str) -> Vec<DiffLine> {
+    let mut lines = Vec::new();
+    for (depth, key) in keys.iter().enumerate() {
+        lines.push(DiffLine::Same(format!("{}{key}:", "  ".repeat(depth))));
+    }
+    lines.push(DiffLine::Added(format!("{}{line}", "  ".repeat(keys.len()))));
+    lines
+}
+
 /// Returns the object that the trigger writes, and the diff.
 fn trigger_diff(trigger: &RestartTrigger) -> (String, Vec<DiffLine>) {
-    let nested = |keys: &[&str], line: &str| -> Vec<DiffLine> {
-        let key =
-            |(depth, key): (usize, &&str)| DiffLine::Same(format!("{}{key}:", "  ".repeat(depth)));
-        let added = DiffLine::Added(format!("{}{line}", "  ".repeat(keys.len())));
-        keys.iter().enumerate().map(key).chain([added]).collect()
-    };
     match trigger {
         RestartTrigger::Flag { .. } => {
-            let annotation = nested(&["metadata", "annotations"], "menagerie.dev/restart: …");
-            (
-                trigger.object(),
-                annotation
-                    .into_iter()
-                    .chain(nested(&["spec"], "triggerRollingRestart: true"))
-                    .collect(),
-            )
+            let mut lines = nested(&["metadata", "annotations"], "menagerie.dev/restart: …");
+            lines.extend(nested(&["spec"], "triggerRollingRestart: true"));
+            (trigger.object(), lines)
         }
         RestartTrigger::Action { middleware, .. } => {
-            let name = format!("MiddlewareAction {middleware}-restart-…");
-            let spec = nested(&["spec"], "baseline: zookeeper-restart").into_iter();
-            (
-                name,
-                spec.chain([DiffLine::Added(format!("  middlewareName: {middleware}"))]).collect(),
-            )
+            let mut lines = nested(&["spec"], "baseline: zookeeper-restart");
+            lines.push(DiffLine::Added(format!("  middlewareName: {middleware}")));
+            (format!("MiddlewareAction {middleware}-restart-…"), lines)
         }
         RestartTrigger::Parameter { .. } => {
             let line = "menagerie.dev/restart: …";

@@ -43,18 +43,22 @@ pub(crate) fn triggers(
                     at_once: sets.len().to_string(),
                 }));
             }
-            let template =
-                |layer: &&Layer| RestartTrigger::Template { stateful_set: layer.name.clone() };
-            return rollout_blocker(cx)
-                .map_or_else(|| Ok(sets.iter().map(template).collect()), Err);
+            check_rollout(cx)?;
+            let templates =
+                sets.iter().map(|set| RestartTrigger::Template { stateful_set: set.name.clone() });
+            return Ok(templates.collect());
         }
         _ => return Err(TriggerBlocker::Unsupported),
     };
-    rollout_blocker(cx).map_or_else(|| Ok(vec![trigger]), Err)
+    check_rollout(cx)?;
+    Ok(vec![trigger])
 }
 
-fn rollout_blocker(cx: &PlanContext<'_>) -> Option<TriggerBlocker> {
-    cx.rollout_blocker.cloned().map(TriggerBlocker::Rollout)
+fn check_rollout(cx: &PlanContext<'_>) -> Result<(), TriggerBlocker> {
+    match cx.rollout_blocker {
+        Some(blocker) => Err(TriggerBlocker::Rollout(blocker.clone())),
+        None => Ok(()),
+    }
 }
 
 fn layers<'a>(cx: &PlanContext<'a>, kind: &'a str) -> impl Iterator<Item = &'a Layer> {

@@ -15,19 +15,16 @@ use super::super::context::PlanContext;
 
 /// Returns the non-serving voters that scaling to `to` removes or brings back.
 pub fn fixed_by_scaling(status: &EnsembleStatus, to: u16) -> Vec<MyId> {
-    let down =
-        || status.members.iter().filter(|member| member.votes() && !member.state.is_serving());
+    let down = status.members.iter().filter(|member| member.votes() && !member.state.is_serving());
     // No member serves without a quorum. The running ones resume once enough others are back.
-    let awaits_quorum = |member: &Member| {
-        member.state == MemberState::NotServing
-            && down().any(|other| will_rejoin(status, other, to))
-    };
-    let is_fixed = |member: &&Member| {
-        status.position(member.myid) > to
-            || status.is_scaled_away(member)
-            || status.leader.is_none() && awaits_quorum(member)
-    };
-    down().filter(is_fixed).map(|member| member.myid).collect()
+    let running_resume =
+        status.leader.is_none() && down.clone().any(|other| will_rejoin(status, other, to));
+    down.filter(|member| {
+        let resumes = running_resume && member.state == MemberState::NotServing;
+        status.position(member.myid) > to || status.is_scaled_away(member) || resumes
+    })
+    .map(|member| member.myid)
+    .collect()
 }
 
 /// Returns whether a member that was scaled away rejoins at size `to`. In Menagerie's own
@@ -46,9 +43,10 @@ pub(super) fn orphaned_votes(cx: &PlanContext<'_>) -> Vec<MyId> {
     else {
         return Vec::new();
     };
-    let is_orphaned =
-        |voter: &&Member| cx.status.position(voter.myid) > declared && voter.facts.is_none();
-    cx.voters().filter(is_orphaned).map(|voter| voter.myid).collect()
+    cx.voters()
+        .filter(|voter| cx.status.position(voter.myid) > declared && voter.facts.is_none())
+        .map(|voter| voter.myid)
+        .collect()
 }
 
 /// Drops the guards whose cause the scaling fixes, and reports what happens to each affected voter.
@@ -81,8 +79,8 @@ pub(super) fn relax_guards(cx: &PlanContext<'_>, to: u16, guards: &mut Vec<Guard
 /// Returns whether the running and the rejoining voters form a majority, so that the remaining
 /// steps have a quorum.
 fn regains_quorum(cx: &PlanContext<'_>, to: u16) -> bool {
-    let will_run = |voter: &&Member| {
+    let running = cx.voters().filter(|voter| {
         voter.state == MemberState::NotServing || will_rejoin(cx.status, voter, to)
-    };
-    cx.voters().filter(will_run).count() > cx.voters().count() / 2
+    });
+    running.count() > cx.voters().count() / 2
 }

@@ -27,15 +27,24 @@ const DELETE_S: u16 = 2;
 /// A server that starts on one fails with "My id N not in the peer list". A member that still has
 /// its vote keeps its claim.
 pub(super) fn stale_claims(cx: &PlanContext<'_>, to: u16) -> Vec<String> {
-    let will_rejoin = |ordinal: u16| {
-        cx.size.is_none() && cx.voters().any(|voter| cx.status.position(voter.myid) == ordinal + 1)
-    };
-    let would_be_reused =
-        |ordinal: u16| (cx.status.replicas..to).contains(&ordinal) && !will_rejoin(ordinal);
-    cx.spare_claims()
-        .filter(|claim| claim_ordinal(claim).is_some_and(would_be_reused))
-        .cloned()
-        .collect()
+    let mut stale = Vec::new();
+    for claim in cx.spare_claims() {
+        if let Some(ordinal) = claim_ordinal(claim)
+            && (cx.status.replicas..to).contains(&ordinal)
+            && !will_rejoin(cx, ordinal)
+        {
+            stale.push(claim.clone());
+        }
+    }
+    stale
+}
+
+fn will_rejoin(cx: &PlanContext<'_>, ordinal: u16) -> bool {
+    cx.size.is_none() && cx.voters().any(|voter| cx.status.position(voter.myid) == ordinal + 1)
+}
+
+fn is_voter(cx: &PlanContext<'_>, myid: MyId) -> bool {
+    find_member(cx, myid).is_some_and(|member| member.votes())
 }
 
 /// Adds steps that delete stale volumes, before any member can start on them.
@@ -50,7 +59,9 @@ pub(super) fn delete_volumes(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, s
 pub(super) fn remove_orphaned_votes(sim: &mut QuorumSimulation, cx: &PlanContext<'_>) {
     let orphaned = recovery::orphaned_votes(cx);
     take_votes(sim, cx, &orphaned);
-    orphaned.into_iter().for_each(|myid| sim.forget(myid));
+    for myid in orphaned {
+        sim.forget(myid);
+    }
 }
 
 /// Starts servers without a vote until there are `members`, then promotes the first `to` in one
@@ -64,16 +75,14 @@ pub(super) fn grow(
     members: u16,
     observers: &[MyId],
 ) {
-    let is_voter = |myid: MyId| find_member(cx, myid).is_some_and(|member| member.votes());
     let all = (1..=members).filter_map(|position| cx.status.id_at(position));
-    let has_role = |myid: MyId| is_voter(myid) || observers.contains(&myid);
-    for myid in all
-        .clone()
-        .filter(|myid| !has_role(*myid) || cx.status.position(*myid) > cx.status.replicas)
-    {
-        start(sim, cx, myid);
+    for myid in all.clone() {
+        let has_role = is_voter(cx, myid) || observers.contains(&myid);
+        if !has_role || cx.status.position(myid) > cx.status.replicas {
+            start(sim, cx, myid);
+        }
     }
-    let joiners: Vec<MyId> = all.take(to.into()).filter(|myid| !is_voter(*myid)).collect();
+    let joiners: Vec<MyId> = all.take(to.into()).filter(|myid| !is_voter(cx, *myid)).collect();
     if let Some((first, rest)) = joiners.split_first() {
         sim.give_votes(
             Step::GiveVote { myid: *first, others: rest.to_vec() },
@@ -93,7 +102,7 @@ pub(super) fn grow(
 /// Removes the votes of all members after the first `to`, in one `reconfig`.
 pub(super) fn demote(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, to: u16) {
     let mut voters = members_after(cx, to);
-    voters.retain(|myid| find_member(cx, *myid).is_some_and(|member| member.votes()));
+    voters.retain(|myid| is_voter(cx, *myid));
     take_votes(sim, cx, &voters);
 }
 
@@ -160,8 +169,11 @@ fn stop(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, myid: MyId) {
         .into_iter()
         .chain(cx.spare_volumes_of(myid));
     let mut claims: Vec<String> = volumes.map(|volume| volume.claim.clone()).collect();
-    claims
-        .extend(existing.and_then(replace::log_claim).filter(|log| !claims.contains(log)).cloned());
+    if let Some(log) = existing.and_then(replace::log_claim)
+        && !claims.contains(log)
+    {
+        claims.push(log.clone());
+    }
     delete_volumes(sim, cx, claims);
 }
 

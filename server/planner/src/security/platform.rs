@@ -59,7 +59,8 @@ pub(super) fn plan(cx: &PlanContext<'_>, change: &SecurityChange, inputs: &Secur
         guards.extend(pause.or_else(|| restart::writes_pause(cx)));
         simulate(&mut sim, cx, fact == SecurityFact::RestoresPassword);
     }
-    guards.extend(inputs.dry_run.clone().into_iter().chain([guard(fact)]));
+    guards.extend(inputs.dry_run.clone());
+    guards.push(guard(fact));
     assemble(cx, Intent::Security(Box::new(change.clone())), guards, sim.finish())
 }
 
@@ -81,18 +82,18 @@ fn simulate(sim: &mut QuorumSimulation, cx: &PlanContext<'_>, restores: bool) {
     let namespace = &cx.status.name.namespace;
     let middleware = cx.size.map_or(&cx.status.name.name, |size| &size.name);
     let secret = format!("Secret {namespace}/{}", rotation_secret(middleware));
-    let keys = || ["previous: (set)".to_owned(), "next: (generated)".to_owned()];
+    let keys = ["previous: (set)".to_owned(), "next: (generated)".to_owned()];
     sim.push(Step::Recheck, 1);
     sim.push(Step::Security(SecurityStep::WritePassword { restores }), OPERATOR_S);
     if !restores {
-        sim.record_write(secret.clone(), keys().map(DiffLine::Added).into());
+        sim.record_write(secret.clone(), keys.clone().map(DiffLine::Added).into());
     }
-    let line =
-        format!("spec.parameters.sasl.password: ({})", if restores { "previous" } else { "next" });
+    let key = if restores { "previous" } else { "next" };
+    let line = format!("spec.parameters.sasl.password: ({key})");
     sim.record_write(format!("Middleware {namespace}/{middleware}"), vec![DiffLine::Added(line)]);
     restart::simulate_all(sim, cx);
     sim.push(Step::Security(SecurityStep::EndRotation), WRITE_S);
-    sim.record_write(secret, keys().map(DiffLine::Removed).into());
+    sim.record_write(secret, keys.map(DiffLine::Removed).into());
     sim.push(Step::Watch { seconds: cx.pace.watch_s }, cx.pace.watch_s);
 }
 

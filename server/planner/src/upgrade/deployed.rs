@@ -7,7 +7,7 @@ use menagerie_model::{
     EnsembleStatus, Member,
     actions::deployment::DeploymentFact,
     ensemble::release::parse_version,
-    kubernetes::image::split,
+    kubernetes::image::{repository, split},
     plan::{DiffLine, Guard, Step, preflight::TemplateChange},
 };
 
@@ -46,21 +46,20 @@ pub fn unplanned_fields(change: &TemplateChange) -> Vec<String> {
     let tags = change
         .image
         .iter()
-        .filter(|(before, after)| split(before).0 == split(after).0)
+        .filter(|(before, after)| repository(before) == repository(after))
         .flat_map(|(before, after)| [before, after]);
-    let entries = change.lines.iter().filter_map(
-        |(DiffLine::Added(line) | DiffLine::Removed(line) | DiffLine::Same(line))| {
-            line.split_once(": ")
-        },
-    );
-    let is_planned = |(field, value): &(&str, &str)| {
-        *field == VERSION_LABEL
-            || field.ends_with("].image") && tags.clone().any(|image| image == value)
-    };
-    let fields = entries.filter(|entry| !is_planned(entry)).map(|(field, _)| field.to_owned());
+    let mut fields = Vec::new();
+    for DiffLine::Added(line) | DiffLine::Removed(line) | DiffLine::Same(line) in &change.lines {
+        let Some((field, value)) = line.split_once(": ") else { continue };
+        let is_tag = field.ends_with("].image") && tags.clone().any(|image| image == value);
+        if field != VERSION_LABEL && !is_tag {
+            fields.push(field.to_owned());
+        }
+    }
+    if change.lines.len() >= TemplateChange::MAX_LINES {
+        fields.push("…".to_owned());
+    }
     fields
-        .chain((change.lines.len() >= TemplateChange::MAX_LINES).then(|| "…".to_owned()))
-        .collect()
 }
 
 pub(crate) fn applies(cx: &PlanContext<'_>) -> bool {
@@ -69,8 +68,9 @@ pub(crate) fn applies(cx: &PlanContext<'_>) -> bool {
 
 /// Returns whether a deployed version is waiting for members to restart.
 pub(crate) fn has_pending_version(cx: &PlanContext<'_>) -> bool {
-    applies(cx)
-        && cx.status.image.as_deref().is_some_and(|image| !is_complete(cx.status, split(image).1))
+    let Some(image) = cx.status.image.as_deref() else { return false };
+    let (_, tag) = split(image);
+    applies(cx) && !is_complete(cx.status, tag)
 }
 
 /// Returns whether the template and all pods have the version. The value may have been deployed
