@@ -112,15 +112,7 @@ impl DataEvidence {
             return;
         }
         self.unsettled_since = Some(*since);
-        let is_split = |group: &Vec<MyId>| {
-            comparison
-                .groups
-                .iter()
-                .filter(|now| now.iter().any(|myid| group.contains(myid)))
-                .count()
-                > 1
-        };
-        self.proof.take_if(|proof| proof.groups.iter().any(is_split));
+        self.proof.take_if(|proof| proof.groups.iter().any(|group| is_split(group, comparison)));
         // Only counters hinted at it, and they no longer do. Agreement is then unknown again, not
         // proven.
         let covers_all = self
@@ -134,31 +126,20 @@ impl DataEvidence {
 
     /// Returns the majority that is still proven to agree.
     pub(crate) fn agreeing(&self, views: &[MemberView<'_>], leader: Option<usize>) -> Vec<MyId> {
-        let Some((proof, leader)) =
-            self.proof.as_ref().zip(leader.and_then(|leader| views[leader].fresh()))
-        else {
+        let Some(proof) = &self.proof else { return Vec::new() };
+        let Some(leader) = leader.and_then(|leader| views[leader].fresh()) else {
             return Vec::new();
         };
-        let ids = |filter: &dyn Fn(&Member) -> bool| -> Vec<MyId> {
-            views
-                .iter()
-                .map(|view| &view.member)
-                .filter(|member| filter(member))
-                .map(|member| member.myid)
-                .collect()
-        };
-        let voters = ids(&Member::votes);
-        let remaining = |group: &Vec<MyId>| {
-            ids(&|member| {
+        let voters = member_ids(views, Member::votes);
+        for group in &proof.groups {
+            let remaining = member_ids(views, |member| {
                 group.contains(&member.myid) && proof.since.holds_for(member, leader.zxid)
-            })
-        };
-        proof
-            .groups
-            .iter()
-            .map(remaining)
-            .find(|group| is_majority(group, &voters))
-            .unwrap_or_default()
+            });
+            if is_majority(&remaining, &voters) {
+                return remaining;
+            }
+        }
+        Vec::new()
     }
 
     /// Reports the recorded difference, and those that the counters hint at.
@@ -190,10 +171,9 @@ impl DataEvidence {
     ) -> Option<Explanation> {
         let members = finding.differing_members();
         let first = *members.first()?;
-        let list =
-            |group: &Vec<MyId>| group.iter().map(MyId::to_string).collect::<Vec<_>>().join(" = ");
         let split = self.split.iter().map(|Split { began_at, groups }| {
-            let text = groups.iter().map(list).collect::<Vec<_>>().join(" ≠ ");
+            let text =
+                groups.iter().map(|group| format_group(group)).collect::<Vec<_>>().join(" ≠ ");
             Clue { myid: first, at: *began_at, source: ClueSource::Comparison, text }
         });
         let counters = views.iter().filter_map(|view| {
@@ -207,12 +187,27 @@ impl DataEvidence {
     /// Returns whether a named member explains a hint, or a later comparison has overruled it.
     /// Digests also depend on the server's charset.
     fn accounts_for(&self, pair: [MyId; 2], hinted_since: Timestamp) -> bool {
-        let has_both = |group: &Vec<MyId>| pair.iter().all(|myid| group.contains(myid));
-        pair.iter().any(|myid| self.difference.diverged.contains(myid))
-            || self.proof.as_ref().is_some_and(|proof| {
-                proof.since.at >= hinted_since && proof.groups.iter().any(has_both)
-            })
+        if pair.iter().any(|myid| self.difference.diverged.contains(myid)) {
+            return true;
+        }
+        let Some(proof) = &self.proof else { return false };
+        proof.since.at >= hinted_since
+            && proof.groups.iter().any(|group| pair.iter().all(|myid| group.contains(myid)))
     }
+}
+
+/// Returns whether the comparison puts the group's members in different groups.
+fn is_split(group: &[MyId], comparison: &Comparison) -> bool {
+    let parts = comparison.groups.iter().filter(|now| now.iter().any(|myid| group.contains(myid)));
+    parts.count() > 1
+}
+
+fn member_ids(views: &[MemberView<'_>], predicate: impl Fn(&Member) -> bool) -> Vec<MyId> {
+    views.iter().filter(|view| predicate(&view.member)).map(|view| view.member.myid).collect()
+}
+
+fn format_group(group: &[MyId]) -> String {
+    group.iter().map(MyId::to_string).collect::<Vec<_>>().join(" = ")
 }
 
 /// A comparison, and the time that it speaks for.

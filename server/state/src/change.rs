@@ -65,19 +65,14 @@ pub fn differs(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
 
 /// Returns whether the ensemble's row in a list differs, ignoring counters.
 pub fn differs_in_lists(before: &EnsembleStatus, after: &EnsembleStatus) -> bool {
-    let list_key = |status: &EnsembleStatus| {
-        let voters =
-            (status.quorum_bar.voters.len(), status.quorum_bar.needed, status.fault_tolerance());
-        (
-            status.health,
-            status.since,
-            status.maintenance,
-            voters,
-            status.driver,
-            status.version.clone(),
-        )
-    };
-    list_key(before) != list_key(after)
+    before.health != after.health
+        || before.since != after.since
+        || before.maintenance != after.maintenance
+        || before.quorum_bar.voters.len() != after.quorum_bar.voters.len()
+        || before.quorum_bar.needed != after.quorum_bar.needed
+        || before.fault_tolerance() != after.fault_tolerance()
+        || before.driver != after.driver
+        || before.version != after.version
 }
 
 fn any_differs<T>(before: &[T], after: &[T], differs: fn(&T, &T) -> bool) -> bool {
@@ -132,21 +127,18 @@ fn srvr_differs(before: &Srvr, after: &Srvr) -> bool {
 }
 
 fn mntr_differs(before: &Mntr, after: &Mntr) -> bool {
-    let key = |m: &Mntr| {
-        (
-            m.peer_state.clone(),
-            m.quorum_size,
-            m.synced_voters,
-            m.synced_non_voting,
-            m.digest_mismatches,
-        )
-    };
-    key(before) != key(after)
+    before.peer_state != after.peer_state
+        || before.quorum_size != after.quorum_size
+        || before.synced_voters != after.synced_voters
+        || before.synced_non_voting != after.synced_non_voting
+        || before.digest_mismatches != after.digest_mismatches
 }
 
 fn event_differs(before: &KubeEvent, after: &KubeEvent) -> bool {
-    let key = |e: &KubeEvent| (e.warning, e.reason.clone(), e.message.clone(), e.object.clone());
-    key(before) != key(after)
+    before.warning != after.warning
+        || before.reason != after.reason
+        || before.message != after.message
+        || before.object != after.object
 }
 
 /// Compares two findings, ignoring their counters.

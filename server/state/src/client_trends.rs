@@ -108,8 +108,8 @@ impl ClientTrends {
             .skip(1 + JUMP_PERIODS)
             .filter_map(|peaks| peaks[of as usize])
             .max()?;
-        (to >= from.saturating_mul(JUMP_FACTOR).max(noticeable_load(of)))
-            .then_some(ClientProblem::Jump { of, from, to })
+        let threshold = from.saturating_mul(JUMP_FACTOR).max(noticeable_load(of));
+        (to >= threshold).then_some(ClientProblem::Jump { of, from, to })
     }
 
     /// Returns the growth that fills a heap first. It takes the worst case, in which one member
@@ -178,18 +178,21 @@ fn mntr(member: &Member) -> Option<&Mntr> {
     member.current_srvr().and(member.mntr.as_ref()).map(|mntr| &mntr.value)
 }
 
+fn rate(member: &Member, counter: fn(Activity) -> u64) -> Option<u64> {
+    Some(counter(mntr(member)?.load.rates?))
+}
+
+fn total_rate(status: &EnsembleStatus, counter: fn(Activity) -> u64) -> Option<u64> {
+    status.members.iter().map(|member| rate(member, counter)).sum()
+}
+
 fn load(status: &EnsembleStatus, kind: LoadKind) -> Option<u32> {
     let leader = status.members.get(usize::from(status.leader?))?;
-    let rate =
-        |member: &Member, counter: fn(Activity) -> u64| Some(counter(mntr(member)?.load.rates?));
-    let sum = |counter: fn(Activity) -> u64| {
-        status.members.iter().map(|member| rate(member, counter)).sum::<Option<u64>>()
-    };
     let value = match kind {
         LoadKind::Writes => rate(leader, |rates| rates.writes)? / 10,
         LoadKind::WrittenBytes => rate(leader, |rates| rates.written_bytes)? / 10,
-        LoadKind::Reads => sum(|rates| rates.reads)? / 10,
-        LoadKind::NewSessions => sum(|rates| rates.connects)? / 10,
+        LoadKind::Reads => total_rate(status, |rates| rates.reads)? / 10,
+        LoadKind::NewSessions => total_rate(status, |rates| rates.connects)? / 10,
         LoadKind::Watches => return size(status, Growing::Watches),
         LoadKind::Ephemerals => mntr(leader)?.ephemerals?,
     };

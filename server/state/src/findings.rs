@@ -22,7 +22,6 @@ use menagerie_model::{
         driver::DriverKind,
         explanation::Explanation,
         finding::Finding,
-        member::PodFacts,
         operator_problem::OperatorProblem,
         release::{KnownIssue, ReleaseFlaw},
     },
@@ -73,16 +72,16 @@ pub(super) fn collect(
         Vec::new()
     };
     findings.extend(of_clients.iter().map(|(finding, _)| finding.clone()));
-    findings.extend(if has_unseen_leader {
-        Some(Finding::LeaderUnreachable)
+    if has_unseen_leader {
+        findings.push(Finding::LeaderUnreachable);
     } else {
-        check_leadership(views, leader)
-    });
+        findings.extend(check_leadership(views, leader));
+    }
     findings.extend(views.iter().filter_map(|view| check_member(view, leader.is_some(), now)));
     if observed.addresses.is_some() {
-        findings
-            .iter_mut()
-            .for_each(|finding| addresses::remove_pod_claims(finding, leader.is_some(), now));
+        for finding in &mut findings {
+            addresses::remove_pod_claims(finding, leader.is_some(), now);
+        }
     }
     findings.extend(evidence.findings(views, leader));
     findings.extend(check_versions(views));
@@ -145,21 +144,17 @@ pub(super) fn filter_by_health(health: Health, mut findings: Vec<Finding>) -> Ve
 
 fn check_leadership(views: &[MemberView<'_>], leader: Option<usize>) -> Option<Finding> {
     let Some(leader) = leader else { return Some(Finding::NoLeader) };
-    let since = views[leader].member.since;
-    // A claim from before the new leader took over is just stale. A later one means a second
-    // leader.
-    let is_second_leader = |view: &&MemberView<'_>| {
-        projection::claims_leadership(view)
-            && view.member.myid != views[leader].member.myid
-            && view.member.srvr.as_ref().map(|srvr| srvr.at) > since
-    };
-    let others: Vec<_> =
-        views.iter().filter(is_second_leader).map(|view| view.member.myid).collect();
-    (!others.is_empty()).then(|| {
-        let mut members = others;
-        members.insert(0, views[leader].member.myid);
-        Finding::TwoLeaders { members }
-    })
+    let leader = &views[leader].member;
+    let mut members = vec![leader.myid];
+    for view in views {
+        // A claim from before the new leader took over is just stale. A later one means a second
+        // leader.
+        let is_later = view.member.srvr.as_ref().map(|srvr| srvr.at) > leader.since;
+        if projection::claims_leadership(view) && view.member.myid != leader.myid && is_later {
+            members.push(view.member.myid);
+        }
+    }
+    (members.len() > 1).then_some(Finding::TwoLeaders { members })
 }
 
 fn check_member(view: &MemberView<'_>, has_leader: bool, now: Timestamp) -> Option<Finding> {
@@ -203,11 +198,11 @@ fn check_member(view: &MemberView<'_>, has_leader: bool, now: Timestamp) -> Opti
 }
 
 fn fails_to_rejoin(member: &Member, now: Timestamp) -> bool {
+    let Some(facts) = &member.facts else { return false };
     // A new pod gets the whole time, but a container that keeps restarting doesn't.
-    let has_had_time = |facts: &PodFacts| {
-        facts.restarts > 1 || facts.started_at.is_some_and(|at| at.plus_ms(REJOIN_TIMEOUT_MS) < now)
-    };
-    member.is_out_for(REJOIN_TIMEOUT_MS, now) && member.facts.as_deref().is_some_and(has_had_time)
+    let has_had_time = facts.restarts > 1
+        || facts.started_at.is_some_and(|at| at.plus_ms(REJOIN_TIMEOUT_MS) < now);
+    member.is_out_for(REJOIN_TIMEOUT_MS, now) && has_had_time
 }
 
 /// Reports operator problems that have lasted longer than is normal.
@@ -304,48 +299,45 @@ fn check_voter_counts(
     views: &[MemberView<'_>],
     now: Timestamp,
 ) -> Option<Finding> {
-    let voter_count = |view: &MemberView<'_>| {
-        view.probe
-            .quorum_size
-            .filter(|(_, since)| since.plus_ms(MEMBERSHIP_GRACE_MS) < now)
-            .map(|(size, _)| size)
-    };
     let mut by_count: BTreeMap<u16, Vec<MyId>> = BTreeMap::new();
     for view in views.iter().filter(|view| view.member.votes() && view.fresh().is_some()) {
-        by_count.entry(voter_count(view)?).or_default().push(view.member.myid);
+        let (count, since) = view.probe.quorum_size?;
+        if since.plus_ms(MEMBERSHIP_GRACE_MS) >= now {
+            return None;
+        }
+        by_count.entry(count).or_default().push(view.member.myid);
     }
-    (by_count.len() > 1 && !observed.rolling_out)
-        .then(|| Finding::ListsDiffer { counts: by_count.into_iter().collect() })
+    if by_count.len() <= 1 || observed.rolling_out {
+        return None;
+    }
+    Some(Finding::ListsDiffer { counts: by_count.into_iter().collect() })
 }
 
 /// Reports data and volumes that will be lost with their pod. They show no symptoms until a pod is
 /// deleted.
 fn check_storage(observed: &ObservedEnsemble, views: &[MemberView<'_>]) -> Vec<Finding> {
     let is_only_voter = views.iter().filter(|view| view.member.votes()).count() == 1;
-    let with_pods =
-        || views.iter().map(|view| &view.member).filter(|member| member.facts.is_some());
-    let volume_finding = |member: &Member| {
-        let claim = member.storage.deleting_claims().next()?.clone();
-        Some(Finding::VolumeDeleted {
-            myid: member.myid,
-            pod: member.pod.clone(),
-            claim,
-            last: is_only_voter,
-        })
-    };
-    let mut findings: Vec<Finding> = with_pods().filter_map(volume_finding).collect();
+    let mut findings = Vec::new();
+    let mut ephemeral = Vec::new();
+    for member in views.iter().map(|view| &view.member).filter(|member| member.facts.is_some()) {
+        if let Some(claim) = member.storage.deleting_claims().next() {
+            findings.push(Finding::VolumeDeleted {
+                myid: member.myid,
+                pod: member.pod.clone(),
+                claim: claim.clone(),
+                last: is_only_voter,
+            });
+        } else if member.storage.is_durable() == Some(false) {
+            ephemeral.push(member.myid);
+        }
+    }
     // If the ensemble's own object declares ephemeral storage, that is already reported.
     let is_declared = observed
         .operator_problems
         .iter()
         .any(|(problem, _)| matches!(problem, OperatorProblem::EphemeralData { .. }));
-    let is_ephemeral = |member: &&Member| {
-        member.storage.is_durable() == Some(false)
-            && member.storage.deleting_claims().next().is_none()
-    };
-    let members: Vec<MyId> = with_pods().filter(is_ephemeral).map(|member| member.myid).collect();
-    if !is_declared && !members.is_empty() {
-        findings.push(Finding::DataInPods { members, last: is_only_voter });
+    if !is_declared && !ephemeral.is_empty() {
+        findings.push(Finding::DataInPods { members: ephemeral, last: is_only_voter });
     }
     findings
 }
@@ -357,18 +349,19 @@ fn check_setup(
     leader: Option<usize>,
     now: Timestamp,
 ) -> Vec<Finding> {
-    let leader = leader.map(|leader| &views[leader]);
-    let version = leader.and_then(MemberView::fresh).map(|srvr| srvr.version.clone());
+    let mut findings = Vec::new();
+    let Some(leader) = leader.map(|leader| &views[leader]) else { return findings };
     // End of support is less severe, and is reported separately.
-    let is_flawed = |version: &String| {
-        KnownIssue::for_version(version).is_some_and(|issue| issue.flaw != ReleaseFlaw::EndOfLife)
-    };
-    let is_packaged = observed.driver == DriverKind::OpenSaola;
-    let flawed =
-        version.filter(is_flawed).map(|version| Finding::ReleaseFlawed { version, is_packaged });
-    let has_led = leader
-        .and_then(|leader| leader.member.since)
-        .is_some_and(|since| since.plus_ms(FORMED_GRACE_MS) < now);
-    let unprotected = (observed.formed == Some(false) && has_led).then_some(Finding::Unprotected);
-    flawed.into_iter().chain(unprotected).collect()
+    if let Some(srvr) = leader.fresh()
+        && let Some(issue) = KnownIssue::for_version(&srvr.version)
+        && issue.flaw != ReleaseFlaw::EndOfLife
+    {
+        let is_packaged = observed.driver == DriverKind::OpenSaola;
+        findings.push(Finding::ReleaseFlawed { version: srvr.version.clone(), is_packaged });
+    }
+    let has_led = leader.member.since.is_some_and(|since| since.plus_ms(FORMED_GRACE_MS) < now);
+    if observed.formed == Some(false) && has_led {
+        findings.push(Finding::Unprotected);
+    }
+    findings
 }

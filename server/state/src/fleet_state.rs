@@ -118,10 +118,11 @@ impl FleetState {
     /// Ends [`Self::await_pods`]. Call it after the ensembles have been observed with their pods.
     pub fn on_pods_listed(&self, cluster: &str, now: Timestamp) {
         if self.awaiting_pods.write().remove(cluster).is_some() {
-            self.names()
-                .iter()
-                .filter(|name| name.cluster == cluster)
-                .for_each(|name| self.refresh(name, now));
+            for name in self.names() {
+                if name.cluster == cluster {
+                    self.refresh(&name, now);
+                }
+            }
         }
     }
 
@@ -269,43 +270,35 @@ impl FleetState {
         pod: &str,
         uid: &Uid,
     ) -> (Inspection, Option<Timestamp>) {
-        self.read(|ensembles| {
-            let probe = ensembles
-                .get(name)
-                .and_then(|entry| entry.probes.get(pod))
-                .filter(|probe| probe.pod_uid.as_deref() == Some(uid));
-            probe
-                .map(|probe| {
-                    (probe.inspection.as_deref().cloned().unwrap_or_default(), probe.recovered_at)
-                })
-                .unwrap_or_default()
-        })
+        let found = self.read_probe(name, pod, uid, |probe| {
+            (probe.inspection.as_deref().cloned().unwrap_or_default(), probe.recovered_at)
+        });
+        found.unwrap_or_default()
     }
 
     /// Returns whether an ensemble has been healthy for a while, with a visible leader and no open
     /// operation.
     pub fn is_calm(&self, name: &EnsembleName, now: Timestamp) -> bool {
-        let is_healthy = |status: &EnsembleStatus| {
-            status.health == Health::Healthy
-                && status.leader.is_some()
-                && status.maintenance.is_none()
-        };
         let is_idle =
             self.operations.borrow().as_deref().is_none_or(|open| !open.contains_key(name));
-        is_idle
-            && self.statuses.find(name).is_some_and(|row| {
-                is_healthy(&row.status) && row.status.since.plus_ms(CALM_AFTER_MS) <= now
-            })
+        if !is_idle {
+            return false;
+        }
+        let Some(status) = self.statuses.find(name).map(|row| row.status) else { return false };
+        let is_healthy = status.health == Health::Healthy
+            && status.leader.is_some()
+            && status.maintenance.is_none();
+        is_healthy && status.since.plus_ms(CALM_AFTER_MS) <= now
     }
 
     /// Records the voting view that a member has just reported.
     pub fn set_voting_view(&self, name: &EnsembleName, view: Vec<MyId>, now: Timestamp) {
-        if self.write(|ensembles| {
-            ensembles
-                .get_mut(name)
-                .map(|entry| entry.reported.voting_view = Some((now, view)))
-                .is_some()
-        }) {
+        let is_known = self.write(|ensembles| {
+            let Some(entry) = ensembles.get_mut(name) else { return false };
+            entry.reported.voting_view = Some((now, view));
+            true
+        });
+        if is_known {
             self.refresh(name, now);
         }
     }
@@ -319,10 +312,12 @@ impl FleetState {
         now: Timestamp,
     ) {
         let has_changed = self.write(|ensembles| {
-            let entry = ensembles
-                .get_mut(name)
-                .filter(|entry| entry.observed.uid == *uid && entry.reported.clients != reports);
-            entry.map(|entry| entry.reported.clients = reports).is_some()
+            let Some(entry) = ensembles.get_mut(name) else { return false };
+            if entry.observed.uid != *uid || entry.reported.clients == reports {
+                return false;
+            }
+            entry.reported.clients = reports;
+            true
         });
         if has_changed {
             self.refresh(name, now);
@@ -406,12 +401,7 @@ impl FleetState {
 
     /// Returns the pod's TLS client port, if it differs from the ensemble's client port.
     pub fn tls_port(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> Option<u16> {
-        let mut port = None;
-        self.probe_matches(name, pod, uid, |probe| {
-            port = probe.tls_port;
-            true
-        });
-        port
+        self.read_probe(name, pod, uid, |probe| probe.tls_port)?
     }
 
     /// Returns the cause of a recent TLS failure with a pod that has never responded on that port.
@@ -423,15 +413,11 @@ impl FleetState {
         uid: &Uid,
         now: Timestamp,
     ) -> Option<String> {
-        let mut cause = None;
-        self.probe_matches(name, pod, uid, |probe| {
-            let recent = probe.tls_failure.as_ref().filter(|(at, _)| {
-                at.plus_ms(TLS_RETRY_DELAY_MS) > now && probe.client_port_served_at.is_none()
-            });
-            cause = recent.map(|(_, cause)| cause.clone());
-            true
-        });
-        cause
+        self.read_probe(name, pod, uid, |probe| {
+            let (at, cause) = probe.tls_failure.as_ref()?;
+            let is_recent = at.plus_ms(TLS_RETRY_DELAY_MS) > now;
+            (is_recent && probe.client_port_served_at.is_none()).then(|| cause.clone())
+        })?
     }
 
     /// Returns whether a pod has never responded on the client port and has no known TLS port
@@ -470,13 +456,13 @@ impl FleetState {
         now: Timestamp,
     ) -> bool {
         let ttl_ms = CLIENT_PORT_TTL_MS + extra_ttl.as_millis() as i64;
-        let within = |at: Option<Timestamp>, span: i64| at.is_some_and(|at| at.plus_ms(span) > now);
-        let serves =
-            |probe: &ProbeState| matches!(probe.last, Some((_, ProbeOutcome::Serving { .. })));
         self.probe_matches(name, pod, uid, |probe| {
-            serves(probe)
-                && within(probe.client_port_served_at, ttl_ms)
-                && !within(probe.admin_failed_at, ADMIN_RETRY_DELAY_MS)
+            let serves = matches!(probe.last, Some((_, ProbeOutcome::Serving { .. })));
+            let is_port_proven =
+                probe.client_port_served_at.is_some_and(|at| at.plus_ms(ttl_ms) > now);
+            let has_admin_failed =
+                probe.admin_failed_at.is_some_and(|at| at.plus_ms(ADMIN_RETRY_DELAY_MS) > now);
+            serves && is_port_proven && !has_admin_failed
         })
     }
 
@@ -490,16 +476,12 @@ impl FleetState {
         uid: &Uid,
         now: Timestamp,
     ) -> bool {
-        let has_responded =
-            |probe: &ProbeState| probe.srvr.is_some() || probe.not_serving_at.is_some();
-        let is_unresponsive = |probe: &ProbeState| {
-            probe
-                .unresponsive_since
-                .is_some_and(|since| since.plus_ms(FIRST_RESPONSE_TIMEOUT_MS) <= now)
-                && !has_responded(probe)
-        };
         self.probe_matches(name, pod, uid, |probe| {
-            probe.tls_only.is_none() && is_unresponsive(probe)
+            let has_responded = probe.srvr.is_some() || probe.not_serving_at.is_some();
+            let has_had_time = probe
+                .unresponsive_since
+                .is_some_and(|since| since.plus_ms(FIRST_RESPONSE_TIMEOUT_MS) <= now);
+            probe.tls_only.is_none() && has_had_time && !has_responded
         })
     }
 
@@ -586,17 +568,18 @@ impl FleetState {
     ) {
         let affected: HashSet<&EnsembleName> =
             [before, after].into_iter().flatten().flat_map(|open| open.keys()).collect();
-        affected.into_iter().for_each(|name| self.refresh(name, now));
+        for name in affected {
+            self.refresh(name, now);
+        }
     }
 
     /// Refreshes the ensembles of a cluster that have an operator problem. A problem becomes a
     /// finding once it has lasted long enough, and no event signals that.
     pub fn refresh_operator_problems(&self, cluster: &str, now: Timestamp) {
-        let has_problems = |observed: &Arc<ObservedEnsemble>| {
-            observed.name.cluster == cluster && !observed.operator_problems.is_empty()
-        };
-        for observed in self.all_observed().into_iter().filter(has_problems) {
-            self.refresh(&observed.name, now);
+        for observed in self.all_observed() {
+            if observed.name.cluster == cluster && !observed.operator_problems.is_empty() {
+                self.refresh(&observed.name, now);
+            }
         }
     }
 
@@ -631,9 +614,20 @@ impl FleetState {
         uid: &Uid,
         predicate: impl FnOnce(&ProbeState) -> bool,
     ) -> bool {
+        self.read_probe(name, pod, uid, predicate).unwrap_or(false)
+    }
+
+    /// Reads the probe results of a pod, unless they are of another pod of its name.
+    fn read_probe<T>(
+        &self,
+        name: &EnsembleName,
+        pod: &str,
+        uid: &Uid,
+        read: impl FnOnce(&ProbeState) -> T,
+    ) -> Option<T> {
         self.read(|ensembles| {
-            let probe = ensembles.get(name).and_then(|entry| entry.probes.get(pod));
-            probe.is_some_and(|probe| probe.pod_uid.as_deref() == Some(uid) && predicate(probe))
+            let probe = ensembles.get(name)?.probes.get(pod)?;
+            (probe.pod_uid.as_deref() == Some(uid)).then(|| read(probe))
         })
     }
 

@@ -35,11 +35,11 @@ pub(super) fn apply(status: &mut EnsembleStatus, maintenance: Option<Maintenance
     if maintenance.is_none() {
         return;
     }
-    status
-        .members
-        .iter_mut()
-        .filter(|member| member.voter_state == VoterState::Down)
-        .for_each(|member| member.voter_state = VoterState::Syncing);
+    for member in &mut status.members {
+        if member.voter_state == VoterState::Down {
+            member.voter_state = VoterState::Syncing;
+        }
+    }
     status.quorum_bar = QuorumBar::from_members(status.members.iter(), status.weights.as_ref());
 }
 
@@ -73,28 +73,28 @@ pub(super) fn detect(
     {
         return None;
     }
-    let is_recent = |at: Timestamp, ms| at.plus_ms(ms) > now;
     let is_expected_outage = status.quorum.voters - status.quorum.serving <= 1
-        || is_recent(status.since, ELECTION_GRACE_MS);
+        || status.since.plus_ms(ELECTION_GRACE_MS) > now;
     if let Some(operation) = operation {
         let maintenance = from_action(operation.action)?;
-        return (operation.state == OperationState::Running
-            && (is_expected_outage
-                || is_trial(status, operation)
-                || maintenance.affects_all_members()))
-        .then_some(maintenance);
+        if operation.state != OperationState::Running {
+            return None;
+        }
+        let is_expected =
+            is_expected_outage || is_trial(status, operation) || maintenance.affects_all_members();
+        return is_expected.then_some(maintenance);
     }
     let was_killed =
         status.findings.iter().any(|finding| matches!(finding, Finding::OomKilled { .. }));
     // An ensemble that has served has a committed configuration, so it isn't being created.
     if !was_killed
         && reported.config.is_none()
-        && observed.created_at.is_some_and(|at| is_recent(at, STARTUP_GRACE_MS))
+        && observed.created_at.is_some_and(|at| at.plus_ms(STARTUP_GRACE_MS) > now)
     {
         return Some(Maintenance::Creating);
     }
-    (observed.rolling_out && is_expected_outage && is_recent(status.since, STARTUP_GRACE_MS))
-        .then_some(Maintenance::Restarting)
+    let is_recent = status.since.plus_ms(STARTUP_GRACE_MS) > now;
+    (observed.rolling_out && is_expected_outage && is_recent).then_some(Maintenance::Restarting)
 }
 
 const fn from_action(action: ActionKind) -> Option<Maintenance> {

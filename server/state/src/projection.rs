@@ -101,9 +101,10 @@ pub fn project(
     } else {
         verdict::health(is_stopped, &quorum_status, &findings)
     };
-    let since = previous
-        .filter(|previous| previous.health == health)
-        .map_or(now, |previous| previous.since);
+    let since = match previous {
+        Some(previous) if previous.health == health => previous.since,
+        _ => now,
+    };
     if health == Health::Unknown {
         findings::addresses::explain_unknown_health(observed, lacks_members, since, &mut findings);
     }
@@ -150,7 +151,9 @@ pub fn project(
         agreeing: evidence.agreeing(&views, leader),
         members: views.into_iter().map(|view| view.member).collect(),
     };
-    if let Some(previous) = previous.filter(|previous| !change::differs(previous, &status)) {
+    if let Some(previous) = previous
+        && !change::differs(previous, &status)
+    {
         status.changed_at = previous.changed_at;
     }
     status
@@ -197,22 +200,23 @@ fn client_endpoint(observed: &ObservedEnsemble) -> Option<String> {
 /// cycles through them. A new pod that is serving resets the time.
 fn fill_since(views: &mut [MemberView<'_>], previous: Option<&EnsembleStatus>, now: Timestamp) {
     for MemberView { member, .. } in views {
-        let same_pod = |before: &Member| {
-            before.facts.as_ref().map(|facts| &facts.uid)
-                == member.facts.as_ref().map(|facts| &facts.uid)
-        };
         let before = previous
             .and_then(|previous| previous.members.iter().find(|other| other.myid == member.myid));
-        let is_unchanged = |before: &&Member| {
-            before.state == member.state && (same_pod(before) || !member.state.is_serving())
+        let since = match before {
+            Some(before) if is_same_state(before, member) => before.since,
+            _ => None,
         };
-        let since = before
-            .filter(|before| {
-                is_unchanged(before) || (is_lost(before.state) && is_lost(member.state))
-            })
-            .and_then(|before| before.since);
         member.since = since.or(Some(now));
     }
+}
+
+fn is_same_state(before: &Member, member: &Member) -> bool {
+    if is_lost(before.state) && is_lost(member.state) {
+        return true;
+    }
+    let is_same_pod = before.facts.as_ref().map(|facts| &facts.uid)
+        == member.facts.as_ref().map(|facts| &facts.uid);
+    before.state == member.state && (is_same_pod || !member.state.is_serving())
 }
 
 const fn is_lost(state: MemberState) -> bool {
@@ -233,13 +237,13 @@ fn fill_voter_states(views: &mut [MemberView<'_>], has_leader: bool) {
 fn mark_faulty_as_down(views: &mut [MemberView<'_>], findings: &[Finding]) {
     for MemberView { member, .. } in views.iter_mut().filter(|view| !view.member.state.is_serving())
     {
-        let is_lasting_fault = |finding: &Finding| {
-            matches!(
-                finding,
-                Finding::Faulty { members, fault } if !fault.may_be_transient() && members.contains(&member.myid)
-            )
-        };
-        if findings.iter().any(is_lasting_fault) {
+        let has_lasting_fault = findings.iter().any(|finding| match finding {
+            Finding::Faulty { members, fault } => {
+                !fault.may_be_transient() && members.contains(&member.myid)
+            }
+            _ => false,
+        });
+        if has_lasting_fault {
             member.voter_state = VoterState::Down;
         }
     }

@@ -95,16 +95,20 @@ impl StatusTable {
         }
         let changed = before.is_none_or(|row| change::differs(&row.status, &status));
         let listed = before.is_none_or(|row| change::differs_in_lists(&row.status, &status));
-        let previous = before.map_or((0, 0), |row| (row.changed, row.listed));
         let revision = rows.revision + 1;
-        rows.revision = revision;
-        let revision_if = |differs: bool, previous| if differs { revision } else { previous };
         let row = Row {
             updated: revision,
-            changed: revision_if(changed, previous.0),
-            listed: revision_if(listed, previous.1),
+            changed: match before {
+                Some(row) if !changed => row.changed,
+                _ => revision,
+            },
+            listed: match before {
+                Some(row) if !listed => row.listed,
+                _ => revision,
+            },
             status: Arc::new(status),
         };
+        rows.revision = revision;
         rows.by_name.insert(row.status.name.clone(), row);
         drop(rows);
         if changed {

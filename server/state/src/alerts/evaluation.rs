@@ -83,14 +83,13 @@ fn evaluate_health(rule: Rule, status: &EnsembleStatus) -> Evaluation {
 }
 
 fn evaluate_gauge(gauge: Gauge, limit: u32, status: &EnsembleStatus, now: Timestamp) -> Evaluation {
-    let clear_limit =
-        f64::from(limit) * if gauge.is_lower_worse() { 1.0 + HYSTERESIS } else { 1.0 - HYSTERESIS };
-    let of_tenant = fullest_quota(status)
-        .and_then(ClientProblem::measure)
-        .filter(|(measured, _)| *measured == gauge);
-    let of_members =
-        || gauge.worst(&status.members, now).map(|(member, value)| (&member.pod, value));
-    match of_tenant.map(|(_, value)| (&status.name.name, value)).or_else(of_members) {
+    let factor = if gauge.is_lower_worse() { 1.0 + HYSTERESIS } else { 1.0 - HYSTERESIS };
+    let clear_limit = f64::from(limit) * factor;
+    let worst = match fullest_quota(status).and_then(ClientProblem::measure) {
+        Some((measured, value)) if measured == gauge => Some((&status.name.name, value)),
+        _ => gauge.worst(&status.members, now).map(|(member, value)| (&member.pod, value)),
+    };
+    match worst {
         Some((pod, value)) if gauge.is_worse(value, limit.into()) => {
             Evaluation::Active(Evidence::Number {
                 pod: pod.clone(),
@@ -110,13 +109,11 @@ fn evaluate_gauge(gauge: Gauge, limit: u32, status: &EnsembleStatus, now: Timest
 /// Gives an active rule about clients its finding as evidence, whose clues name the path or the
 /// client.
 fn with_client_finding(evaluation: Evaluation, rule: Rule, status: &EnsembleStatus) -> Evaluation {
-    let is_of_rule = |finding: &&Finding| {
-        matches!(
-            finding,
-            Finding::Clients { problem } if Rule::for_clients(*problem) == Some(rule)
-        )
-    };
-    match (evaluation, status.findings.iter().find(is_of_rule)) {
+    let finding = status.findings.iter().find(|finding| match finding {
+        Finding::Clients { problem } => Rule::for_clients(*problem) == Some(rule),
+        _ => false,
+    });
+    match (evaluation, finding) {
         (Evaluation::Active(_), Some(finding)) => {
             Evaluation::Active(Evidence::Finding(finding.clone()))
         }
@@ -130,14 +127,9 @@ pub fn evaluate_cluster(
     cluster: &ClusterState,
     statuses: &[&Arc<EnsembleStatus>],
 ) -> [(Rule, Evaluation); 2] {
-    let count = |predicate: fn(Health) -> bool| {
-        statuses
-            .iter()
-            .filter(|status| status.maintenance.is_none() && predicate(status.health))
-            .count()
-    };
-    let unknown = count(|health| health == Health::Unknown);
-    let running = count(|health| health != Health::Stopped);
+    let judged = statuses.iter().filter(|status| status.maintenance.is_none());
+    let unknown = judged.clone().filter(|status| status.health == Health::Unknown).count();
+    let running = judged.filter(|status| status.health != Health::Stopped).count();
     let is_unreachable = !cluster.ready || cluster.unreachable_since.is_some();
     let network = if is_unreachable {
         Evaluation::Undecided

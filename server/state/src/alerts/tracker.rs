@@ -44,8 +44,14 @@ pub struct Tracker {
 #[derive(Debug, Default)]
 pub(super) struct Subject {
     pub alerts: Vec<Alert>,
-    /// For each pending transition: whether the rule's condition is met, and since when.
-    streaks: HashMap<Rule, (bool, Duration)>,
+    streaks: HashMap<Rule, Streak>,
+}
+
+/// A pending transition: whether the rule's condition is met, and since when.
+#[derive(Clone, Copy, Debug)]
+struct Streak {
+    is_active: bool,
+    since: Duration,
 }
 
 impl Tracker {
@@ -105,15 +111,15 @@ impl Tracker {
             subject.streaks.remove(&rule);
             return is_firing;
         }
-        let streak = subject.streaks.entry(rule).or_insert((is_active, now.monotonic));
-        if streak.0 != is_active {
-            *streak = (is_active, now.monotonic);
+        let new_streak = Streak { is_active, since: now.monotonic };
+        let streak = subject.streaks.entry(rule).or_insert(new_streak);
+        if streak.is_active != is_active {
+            *streak = new_streak;
         }
-        let elapsed = now.monotonic.saturating_sub(streak.1);
-        if elapsed.as_secs()
-            < if is_active { settings.for_s } else { settings.for_s.min(MAX_RESOLVE_DELAY_S) }
-                .into()
-        {
+        let elapsed = now.monotonic.saturating_sub(streak.since);
+        let delay_s =
+            if is_active { settings.for_s } else { settings.for_s.min(MAX_RESOLVE_DELAY_S) };
+        if elapsed.as_secs() < u64::from(delay_s) {
             return is_firing;
         }
         let since = now.wall.plus_ms(-i64::try_from(elapsed.as_millis()).unwrap_or_default());
@@ -132,12 +138,8 @@ impl Tracker {
             Evaluation::Inhibited | Evaluation::Undecided => return is_firing,
         }
         subject.streaks.remove(&rule);
-        self.events.push((
-            scope.clone(),
-            now.wall,
-            rule,
-            if is_active { AlertEvent::Fired } else { AlertEvent::Resolved },
-        ));
+        let event = if is_active { AlertEvent::Fired } else { AlertEvent::Resolved };
+        self.events.push((scope.clone(), now.wall, rule, event));
         is_active
     }
 
@@ -158,10 +160,12 @@ impl Tracker {
 
     /// Marks alerts as stored, except those that have changed again since.
     pub fn mark_stored(&mut self, alerts: &[Alert]) {
-        for alert in alerts.iter().filter(|alert| {
-            self.subjects.get(&alert.scope).is_some_and(|subject| subject.alerts.contains(alert))
-        }) {
-            self.changed.remove(&alert.id);
+        for alert in alerts {
+            if let Some(subject) = self.subjects.get(&alert.scope)
+                && subject.alerts.contains(alert)
+            {
+                self.changed.remove(&alert.id);
+            }
         }
     }
 

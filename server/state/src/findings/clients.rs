@@ -17,43 +17,39 @@ use crate::projection::MemberView;
 
 /// Reports the members with which the canary keeps failing: each by itself, or all as one finding.
 pub fn check_canary(views: &[MemberView<'_>], now: Timestamp) -> Vec<(Finding, Explanation)> {
-    let to_clue = |view: &MemberView<'_>| {
-        let failures = view
-            .probe
-            .canary
-            .failures(view.probe.serving_since, now)
-            .filter(|failures| failures.is_lasting())?;
-        let text = format!(
-            "{}: {}",
-            failures.last.request,
-            if failures.last.is_timeout { "timed out" } else { "refused" }
-        );
-        Some(Clue { myid: view.member.myid, at: failures.last_at, source: ClueSource::Poll, text })
-    };
-    let to_finding = |member, clues| {
-        (
-            Finding::Clients { problem: ClientProblem::Unserved { member } },
-            Explanation { clues, ..Explanation::default() },
-        )
-    };
-    let serving = || views.iter().filter(|view| view.member.state.is_serving());
-    let clues: Vec<Clue> = serving().filter_map(to_clue).collect();
+    let serving = views.iter().filter(|view| view.member.state.is_serving());
+    let clues: Vec<Clue> = serving.clone().filter_map(|view| canary_clue(view, now)).collect();
     // A member that can't be polled may well serve.
     let has_unseen = views.iter().any(|view| view.member.state == MemberState::Unknown);
-    if !clues.is_empty() && clues.len() == serving().count() && !has_unseen {
-        return vec![to_finding(None, clues)];
+    if !clues.is_empty() && clues.len() == serving.count() && !has_unseen {
+        return vec![explained(ClientProblem::Unserved { member: None }, clues)];
     }
-    clues.into_iter().map(|clue| to_finding(Some(clue.myid), vec![clue])).collect()
+    clues
+        .into_iter()
+        .map(|clue| explained(ClientProblem::Unserved { member: Some(clue.myid) }, vec![clue]))
+        .collect()
+}
+
+fn canary_clue(view: &MemberView<'_>, now: Timestamp) -> Option<Clue> {
+    let failures = view.probe.canary.failures(view.probe.serving_since, now)?;
+    if !failures.is_lasting() {
+        return None;
+    }
+    let outcome = if failures.last.is_timeout { "timed out" } else { "refused" };
+    let text = format!("{}: {outcome}", failures.last.request);
+    Some(Clue { myid: view.member.myid, at: failures.last_at, source: ClueSource::Poll, text })
+}
+
+fn explained(problem: ClientProblem, clues: Vec<Clue>) -> (Finding, Explanation) {
+    (Finding::Clients { problem }, Explanation { clues, ..Explanation::default() })
 }
 
 pub fn check(reports: &[ClientReport]) -> Vec<(Finding, Explanation)> {
-    let to_finding = |report: &ClientReport| {
-        (
-            Finding::Clients { problem: report.problem },
-            Explanation { clues: report.clues.clone(), ..Explanation::default() },
-        )
-    };
-    reports.iter().filter(|report| is_finding(report.problem)).map(to_finding).collect()
+    reports
+        .iter()
+        .filter(|report| is_finding(report.problem))
+        .map(|report| explained(report.problem, report.clues.clone()))
+        .collect()
 }
 
 /// Returns whether a measurement is bad enough to be a finding.
@@ -64,24 +60,25 @@ pub fn is_finding(problem: ClientProblem) -> bool {
     }
 }
 
+fn worst(reports: &[ClientReport], gauge: Gauge) -> Option<f32> {
+    let values = reports
+        .iter()
+        .filter_map(|report| report.problem.measure())
+        .filter(|(other, _)| *other == gauge)
+        .map(|(_, value)| value);
+    values
+        .reduce(|worst, value| if gauge.is_worse(value, worst) { value } else { worst })
+        .map(|value| value as f32)
+}
+
 pub fn gauges(reports: &[ClientReport]) -> ClientGauges {
-    let worst = |gauge: Gauge| {
-        let values = reports
-            .iter()
-            .filter_map(|report| report.problem.measure())
-            .filter(|(other, _)| *other == gauge)
-            .map(|(_, value)| value);
-        values
-            .reduce(|worst, value| if gauge.is_worse(value, worst) { value } else { worst })
-            .map(|value| value as f32)
-    };
     ClientGauges {
-        ephemeral_paths: worst(Gauge::EphemeralPaths),
-        child_list: worst(Gauge::ChildList),
-        counter: worst(Gauge::Counter),
-        quota: worst(Gauge::Quota),
-        refusals: worst(Gauge::Refusals),
-        heap_left: worst(Gauge::HeapLeft),
+        ephemeral_paths: worst(reports, Gauge::EphemeralPaths),
+        child_list: worst(reports, Gauge::ChildList),
+        counter: worst(reports, Gauge::Counter),
+        quota: worst(reports, Gauge::Quota),
+        refusals: worst(reports, Gauge::Refusals),
+        heap_left: worst(reports, Gauge::HeapLeft),
     }
 }
 

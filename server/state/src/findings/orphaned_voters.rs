@@ -31,23 +31,23 @@ pub fn add_finding(
         let member = &view.member;
         let is_desired =
             observed.members.iter().any(|other| other.is_desired && other.myid == member.myid);
-        !is_desired
-            && member.state == MemberState::Down
-            && member.facts.is_none()
-            && reported.host(member.myid).map_or_else(
-                || listed_voters(observed, views).contains(&member.myid),
-                |host| is_pod_of(set, host),
-            )
+        if is_desired || member.state != MemberState::Down || member.facts.is_some() {
+            return false;
+        }
+        match reported.host(member.myid) {
+            Some(host) => is_pod_of(set, host),
+            None => listed_voters(observed, views).contains(&member.myid),
+        }
     };
     let orphans: Vec<MyId> =
         voters.clone().filter(is_orphaned).map(|view| view.member.myid).collect();
     if observed.replicas == 0 || orphans.is_empty() {
         return;
     }
-    let object = observed
-        .size
-        .as_ref()
-        .map_or_else(|| format!("StatefulSet {set}"), |size| size.object.clone());
+    let object = match &observed.size {
+        Some(size) => size.object.clone(),
+        None => format!("StatefulSet {set}"),
+    };
     let finding = Finding::VotersScaledAway {
         voters: voters.count() as u16,
         desired: observed.replicas,
@@ -75,21 +75,24 @@ pub fn add_finding(
 fn find_clues(views: &[MemberView<'_>], reported: &ReportedConfig, orphans: &[MyId]) -> Vec<Clue> {
     if let Some(config) = &reported.config {
         let lines = config.voters.iter().filter(|(myid, _)| orphans.contains(myid));
-        let to_clue = |(myid, host): &(MyId, String)| Clue {
+        let clues = lines.map(|(myid, host)| Clue {
             myid: *myid,
             at: config.at,
             source: ClueSource::Poll,
             text: format!("server.{myid}={host}"),
-        };
-        return lines.map(to_clue).collect();
+        });
+        return clues.collect();
     }
-    let names_peers =
-        |sighting: &&Sighting| matches!(sighting.sign, Sign::Voters(_) | Sign::PeerUnreachable(..));
-    Vec::from_iter(
-        views
-            .iter()
-            .find_map(|view| Some(view.sightings().find(names_peers)?.to_clue(view.member.myid))),
-    )
+    for view in views {
+        if let Some(sighting) = view.sightings().find(|sighting| names_peers(sighting)) {
+            return vec![sighting.to_clue(view.member.myid)];
+        }
+    }
+    Vec::new()
+}
+
+fn names_peers(sighting: &Sighting) -> bool {
+    matches!(sighting.sign, Sign::Voters(_) | Sign::PeerUnreachable(..))
 }
 
 /// Returns whether the lost quorum explains the finding.

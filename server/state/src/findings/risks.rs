@@ -42,22 +42,28 @@ pub fn check_memory(
     views: &[MemberView<'_>],
     now: Timestamp,
 ) -> Vec<Finding> {
-    let killed = |view: &MemberView<'_>| {
-        let at = view.member.facts.as_ref()?.oom_killed_at.filter(|at| at.plus_ms(DAY) > now)?;
-        Some(Finding::OomKilled { pod: view.member.pod.clone(), at })
-    };
-    let above = observed
-        .startup
-        .heap_above_limit
-        .map(|(heap_mb, limit_mb)| Finding::HeapAboveLimit { heap_mb, limit_mb });
-    views.iter().filter_map(killed).chain(above).collect()
+    let mut findings = Vec::new();
+    for view in views {
+        if let Some(facts) = &view.member.facts
+            && let Some(at) = facts.oom_killed_at
+            && at.plus_ms(DAY) > now
+        {
+            findings.push(Finding::OomKilled { pod: view.member.pod.clone(), at });
+        }
+    }
+    if let Some((heap_mb, limit_mb)) = observed.startup.heap_above_limit {
+        findings.push(Finding::HeapAboveLimit { heap_mb, limit_mb });
+    }
+    findings
 }
 
 /// Reports an ensemble that an earlier release has shared.
 fn check_isolation(observed: &ObservedEnsemble) -> Option<Finding> {
     let template = &observed.startup.security.as_ref()?.template;
-    (template.has_tenant_logins() && !template.is_shared)
-        .then_some(Finding::Tenant { problem: TenantProblem::NotIsolated })
+    if !template.has_tenant_logins() || template.is_shared {
+        return None;
+    }
+    Some(Finding::Tenant { problem: TenantProblem::NotIsolated })
 }
 
 fn check_heap(observed: &ObservedEnsemble, views: &[MemberView<'_>]) -> Option<Finding> {
@@ -83,13 +89,20 @@ fn check_open_snapshots(
     views: &[MemberView<'_>],
     reported: &ReportedConfig,
 ) -> Option<Finding> {
-    let supports_snapshots = |view: &MemberView<'_>| {
-        view.fresh().is_some_and(|srvr| release::has_snapshot_commands(&srvr.version))
-    };
     let is_open = observed.startup.snapshots_open
         && views.iter().any(supports_snapshots)
         && is_admin_server_up(views, reported);
     if is_open { observed.admin_port.map(|port| Finding::SnapshotsOpen { port }) } else { None }
+}
+
+fn supports_snapshots(view: &MemberView<'_>) -> bool {
+    view.fresh().is_some_and(|srvr| release::has_snapshot_commands(&srvr.version))
+}
+
+fn has_admin_server_responded(view: &MemberView<'_>) -> bool {
+    let srvr = view.member.srvr.as_ref().map(|observation| observation.from);
+    let mntr = view.member.mntr.as_ref().map(|observation| observation.from);
+    view.fresh().is_some() && [srvr, mntr].contains(&Some(Source::AdminServer))
 }
 
 /// Infers from existing polls whether the AdminServer responds.
@@ -97,17 +110,12 @@ fn check_open_snapshots(
 /// The voting view also comes from the AdminServer, but outlives the pod that reported it, so it
 /// counts only if it is newer than every pod.
 fn is_admin_server_up(views: &[MemberView<'_>], reported: &ReportedConfig) -> bool {
-    let responded = |view: &MemberView<'_>| {
-        let srvr = view.member.srvr.as_ref().map(|observation| observation.from);
-        let mntr = view.member.mntr.as_ref().map(|observation| observation.from);
-        view.fresh().is_some() && [srvr, mntr].contains(&Some(Source::AdminServer))
-    };
     let started = views.iter().filter_map(|view| view.member.facts.as_ref()?.started_at).max();
     let has_recent_view = reported
         .voting_view
         .as_ref()
         .is_some_and(|(at, voting_view)| !voting_view.is_empty() && Some(*at) > started);
-    has_recent_view || views.iter().any(responded)
+    has_recent_view || views.iter().any(has_admin_server_responded)
 }
 
 /// Reports a release that is out of support, or else its vulnerabilities. An election doesn't end
@@ -117,14 +125,11 @@ fn check_release(
     views: &[MemberView<'_>],
     leader: Option<&MemberView<'_>>,
 ) -> Option<Finding> {
-    let last_reported = || {
-        views
-            .iter()
-            .filter_map(|view| view.member.srvr.as_ref())
-            .max_by_key(|srvr| srvr.at)
-            .map(|srvr| &srvr.value)
+    let reports = views.iter().filter_map(|view| view.member.srvr.as_ref());
+    let version = match leader.and_then(MemberView::fresh) {
+        Some(srvr) => srvr.version.clone(),
+        None => reports.max_by_key(|srvr| srvr.at)?.value.version.clone(),
     };
-    let version = leader.and_then(MemberView::fresh).or_else(last_reported)?.version.clone();
     let is_packaged = observed.driver == DriverKind::OpenSaola;
     if release::KnownIssue::end_of_life(&version).is_some() {
         return Some(Finding::ReleaseUnsupported { version, is_packaged });

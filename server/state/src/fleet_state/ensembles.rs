@@ -75,7 +75,13 @@ impl EnsembleEntry {
     }
 
     fn into_parts(self) -> (Vec<Arc<ObservedEnsemble>>, Probes) {
-        (if self.parts.is_empty() { vec![self.observed] } else { self.parts }, self.probes)
+        let parts = if self.parts.is_empty() { vec![self.observed] } else { self.parts };
+        (parts, self.probes)
+    }
+
+    /// Returns all parts, also if there is only one.
+    fn all_parts(&self) -> &[Arc<ObservedEnsemble>] {
+        if self.parts.is_empty() { std::slice::from_ref(&self.observed) } else { &self.parts }
     }
 }
 
@@ -139,10 +145,9 @@ impl Ensembles {
 
     /// Returns the known parts in `cluster` that aren't in `existing`.
     pub fn missing(&self, cluster: &str, existing: &HashSet<EnsembleName>) -> Vec<EnsembleName> {
-        let parts = self.by_name.values().flat_map(|entry| {
-            entry.parts.iter().chain(entry.parts.is_empty().then_some(&entry.observed))
-        });
-        parts
+        self.by_name
+            .values()
+            .flat_map(EnsembleEntry::all_parts)
             .map(|part| &part.name)
             .filter(|name| name.cluster == cluster && !existing.contains(name))
             .cloned()
@@ -199,7 +204,9 @@ impl Ensembles {
         // Parts that are no longer listed become separate ensembles.
         let (mut parts, others): (Vec<_>, Vec<_>) =
             parts.into_iter().partition(|part| join::is_listed(part, &config));
-        parts.iter_mut().for_each(|part| join::assign_ids(part, &config));
+        for part in &mut parts {
+            join::assign_ids(part, &config);
+        }
         join::sort_parts(&mut parts);
         changed.extend(self.split_off(others, probes.clone(), unreachable_since));
         let Some(first) = parts.first().cloned() else { return changed };
@@ -221,21 +228,24 @@ impl Ensembles {
     /// Applies the stored configurations to the ensembles of one cluster, or of all. Skips
     /// ensembles whose members have reported a configuration since.
     pub fn apply_stored_configs(&mut self, cluster: Option<&str>) -> Vec<EnsembleName> {
-        let is_applicable = |stored: &&StoredConfig| {
-            let entry =
-                self.by_name.get(&stored.name).filter(|entry| entry.observed.uid == stored.uid);
-            let has_no_newer_config = |entry: &EnsembleEntry| {
-                entry.reported.config.as_ref().is_none_or(|config| config.at == stored.config.at)
-            };
-            cluster.is_none_or(|cluster| stored.name.cluster == cluster)
-                && entry.is_some_and(has_no_newer_config)
-        };
-        let applicable: Vec<_> =
-            self.stored_configs.iter().filter(is_applicable).cloned().collect();
+        let applicable: Vec<_> = self
+            .stored_configs
+            .iter()
+            .filter(|stored| cluster.is_none_or(|cluster| stored.name.cluster == cluster))
+            .filter(|stored| self.is_applicable(stored))
+            .cloned()
+            .collect();
         applicable
             .into_iter()
             .flat_map(|stored| self.apply_config(&stored.name, stored.config))
             .collect()
+    }
+
+    fn is_applicable(&self, stored: &StoredConfig) -> bool {
+        let Some(entry) = self.by_name.get(&stored.name) else { return false };
+        let has_newer_config =
+            entry.reported.config.as_ref().is_some_and(|config| config.at != stored.config.at);
+        entry.observed.uid == stored.uid && !has_newer_config
     }
 
     fn find_related(
@@ -243,15 +253,11 @@ impl Ensembles {
         observed: &ObservedEnsemble,
         config: &CommittedConfig,
     ) -> Vec<EnsembleName> {
-        let is_related = |other: &&EnsembleEntry| {
-            join::is_same_ensemble(
-                observed,
-                config,
-                &other.observed,
-                other.reported.config.as_ref(),
-            )
-        };
-        self.by_name.values().filter(is_related).map(|other| other.observed.name.clone()).collect()
+        let related = self.by_name.values().filter(|other| {
+            let other_config = other.reported.config.as_ref();
+            join::is_same_ensemble(observed, config, &other.observed, other_config)
+        });
+        related.map(|other| other.observed.name.clone()).collect()
     }
 
     fn split_off(

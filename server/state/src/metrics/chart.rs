@@ -19,20 +19,24 @@ const DOWN_ALERT: &str = r#"      - alert: MenagerieDown
         annotations: {"description":"Do: check its pods. Its other alerts have resolved for lack of data.","summary":"No metrics from Menagerie"}
 "#;
 
+fn verdict(health: &str) -> String {
+    format!(r#"max by ({ENSEMBLE_LABELS}) (menagerie_ensemble_verdict{{health=~"{health}"}})"#)
+}
+
+fn count_by_cluster(health: &str) -> String {
+    format!("count by (cluster) ({})", verdict(health))
+}
+
 /// Returns the PromQL for a rule. Every replica exports every series, so each expression aggregates
 /// with `max` or `min`.
 fn expression(rule: Rule) -> String {
-    let verdict = |health: &str| {
-        format!(r#"max by ({ENSEMBLE_LABELS}) (menagerie_ensemble_verdict{{health=~"{health}"}})"#)
-    };
     let not_serving = format!("min by ({ENSEMBLE_LABELS}) (menagerie_member_serving) == 0");
-    let count = |health: &str| format!("count by (cluster) ({})", verdict(health));
     let unreachable = "max by (cluster) (menagerie_cluster_silent) == 1 or max by (cluster) \
         (menagerie_cluster_ready) == 0";
     let network = format!(
         "{0} > 1 and {0} * 2 > {1}",
-        count("unknown"),
-        count("no_quorum|at_risk|degraded|unknown|serves")
+        count_by_cluster("unknown"),
+        count_by_cluster("no_quorum|at_risk|degraded|unknown|serves")
     );
     let condition = match (rule, rule.gauge().zip(rule.limit())) {
         (_, Some((gauge, limit))) => {
@@ -65,34 +69,35 @@ fn expression(rule: Rule) -> String {
     }
 }
 
-fn rules() -> String {
-    let rule = |rule: Rule| {
-        let subject = match rule {
-            Rule::Database => "",
-            _ if rule.is_ensemble_rule() => {
-                "{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: "
-            }
-            _ => "{{ $labels.cluster }}: ",
-        };
-        let title = (ENGLISH.alerts.rule)(rule);
-        let advice = (ENGLISH.alerts.advice)(rule);
-        let annotations = json!({
-            "summary": format!("{subject}{title}"),
-            "description": format!("{} {advice}", ENGLISH.finding.advice_label),
-        });
-        let name = rule.alert_name();
-        let expression = expression(rule);
-        let severity = rule.severity().into_str();
-        format!(
-            "      - alert: {name}\n        expr: '{expression}'\n        for: {}s\n        \
-             labels: {{severity: {severity}}}\n        annotations: {annotations}\n",
-            rule.for_s()
-        )
+fn prometheus_rule(rule: Rule) -> String {
+    let subject = match rule {
+        Rule::Database => "",
+        _ if rule.is_ensemble_rule() => {
+            "{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: "
+        }
+        _ => "{{ $labels.cluster }}: ",
     };
+    let title = (ENGLISH.alerts.rule)(rule);
+    let advice = (ENGLISH.alerts.advice)(rule);
+    let annotations = json!({
+        "summary": format!("{subject}{title}"),
+        "description": format!("{} {advice}", ENGLISH.finding.advice_label),
+    });
+    let name = rule.alert_name();
+    let expression = expression(rule);
+    let severity = rule.severity().into_str();
+    format!(
+        "      - alert: {name}\n        expr: '{expression}'\n        for: {}s\n        \
+         labels: {{severity: {severity}}}\n        annotations: {annotations}\n",
+        rule.for_s()
+    )
+}
+
+fn rules() -> String {
     format!(
         "# Written by server/state/src/metrics/chart.rs.\ngroups:\n  - name: menagerie\n    \
          rules:\n{}{DOWN_ALERT}",
-        Rule::ALL.map(rule).concat()
+        Rule::iter().map(prometheus_rule).collect::<String>()
     )
 }
 
@@ -103,12 +108,11 @@ fn grafana_panel((index, gauge): (usize, Gauge)) -> Value {
         Unit::Percent => "percentunit",
         Unit::Milliseconds | Unit::Seconds | Unit::Days => "s",
     };
-    let limit =
-        Rule::ALL.into_iter().find(|rule| rule.gauge() == Some(gauge)).and_then(Rule::limit);
-    let limit = limit
-        .map(|limit| json!({ "color": "red", "value": gauge.unit().to_base_unit(limit.into()) }));
-    let steps =
-        Value::from_iter([json!({ "color": "green", "value": null })].into_iter().chain(limit));
+    let mut steps = vec![json!({ "color": "green", "value": null })];
+    if let Some(limit) = Rule::iter().find(|rule| rule.gauge() == Some(gauge)).and_then(Rule::limit)
+    {
+        steps.push(json!({ "color": "red", "value": gauge.unit().to_base_unit(limit.into()) }));
+    }
     let series = format!(
         r#"max by (pod) ({metric}{{cluster="$cluster", namespace="$namespace", ensemble="$ensemble"}})"#
     );
@@ -129,32 +133,31 @@ fn grafana_panel((index, gauge): (usize, Gauge)) -> Value {
     })
 }
 
+fn grafana_variable(name: &str, selector: &str) -> Value {
+    let query = format!("label_values(menagerie_ensemble_verdict{{{selector}}}, {name})");
+    json!({
+        "name": name,
+        "type": "query",
+        "datasource": { "uid": "$source" },
+        "query": query,
+        "refresh": 2,
+        "sort": 1,
+    })
+}
+
+fn one_per_line(values: impl IntoIterator<Item = Value>) -> String {
+    values.into_iter().map(|value| format!("  {value}")).collect::<Vec<_>>().join(",\n")
+}
+
 /// Renders the dashboard as JSON, with one line per variable and per Grafana panel.
 fn dashboard() -> String {
-    let variable = |(name, selector): (&str, &str)| {
-        let query = format!("label_values(menagerie_ensemble_verdict{{{selector}}}, {name})");
-        json!({
-            "name": name,
-            "type": "query",
-            "datasource": { "uid": "$source" },
-            "query": query,
-            "refresh": 2,
-            "sort": 1,
-        })
-    };
-    let names = [
-        ("cluster", ""),
-        ("namespace", r#"cluster="$cluster""#),
-        ("ensemble", r#"cluster="$cluster", namespace="$namespace""#),
-    ];
-    let variables = [json!({ "name": "source", "type": "datasource", "query": "prometheus" })]
-        .into_iter()
-        .chain(names.map(variable));
-    let lines = |values: Vec<Value>| {
-        values.iter().map(|value| format!("  {value}")).collect::<Vec<_>>().join(",\n")
-    };
-    let variables = lines(variables.collect());
-    let panels = lines(Gauge::ALL.into_iter().enumerate().map(grafana_panel).collect());
+    let variables = one_per_line([
+        json!({ "name": "source", "type": "datasource", "query": "prometheus" }),
+        grafana_variable("cluster", ""),
+        grafana_variable("namespace", r#"cluster="$cluster""#),
+        grafana_variable("ensemble", r#"cluster="$cluster", namespace="$namespace""#),
+    ]);
+    let panels = one_per_line(Gauge::iter().enumerate().map(grafana_panel));
     let head = r#""uid":"menagerie-ensemble","title":"ZooKeeper ensemble","schemaVersion":39,"graphTooltip":1,"refresh":"30s","time":{"from":"now-6h","to":"now"}"#;
     format!(
         "{{{head},\n\"templating\":{{\"list\":[\n{variables}\n]}},\n\"panels\":[\n{panels}\n]}}\n"
@@ -163,16 +166,14 @@ fn dashboard() -> String {
 
 #[test]
 fn chart_rules_and_dashboard_are_up_to_date() {
-    let is_stale = |(name, text): &(&str, String)| {
-        let path = format!("{}/../../deploy/chart/files/{name}", env!("CARGO_MANIFEST_DIR"));
-        let differs = std::fs::read_to_string(&path).ok().as_ref() != Some(text);
-        differs.then(|| std::fs::write(path, text).unwrap()).is_some()
-    };
     serde_json::from_str::<Value>(&dashboard()).unwrap();
-    let stale: Vec<_> = [("rules.yaml", rules()), ("dashboard.json", dashboard())]
-        .into_iter()
-        .filter(is_stale)
-        .map(|(name, _)| name)
-        .collect();
+    let mut stale = Vec::new();
+    for (name, text) in [("rules.yaml", rules()), ("dashboard.json", dashboard())] {
+        let path = format!("{}/../../deploy/chart/files/{name}", env!("CARGO_MANIFEST_DIR"));
+        if !std::fs::read_to_string(&path).is_ok_and(|stored| stored == text) {
+            std::fs::write(path, text).unwrap();
+            stale.push(name);
+        }
+    }
     assert!(stale.is_empty(), "{stale:?} were stale and have been regenerated: commit them");
 }

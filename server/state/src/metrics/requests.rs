@@ -57,12 +57,8 @@ impl RequestMetrics {
     pub(super) fn record(&self, method: &str, route: &str, status: u16, duration: Duration) {
         let method = METHODS.into_iter().find(|known| *known == method).unwrap_or(OTHER);
         let class = STATUS_CLASSES.get(usize::from(status / 100)).copied().unwrap_or(OTHER);
-        let is_match = |series: &Series| series.method == method && series.class == class;
-        if let Some(series) = self
-            .by_route
-            .read()
-            .get(route)
-            .and_then(|all| all.iter().find(|series| is_match(series)))
+        if let Some(all) = self.by_route.read().get(route)
+            && let Some(series) = all.iter().find(|series| series.is_for(method, class))
         {
             return series.record(duration);
         }
@@ -70,14 +66,14 @@ impl RequestMetrics {
         series.record(duration);
         let mut by_route = self.by_route.write();
         let all = by_route.entry(route.to_owned()).or_default();
-        if !all.iter().any(is_match) {
+        if !all.iter().any(|other| other.is_for(method, class)) {
             all.push(series);
         }
     }
 
     fn series(&self, method: &'static str, route: &str, class: &'static str) -> Series {
-        let [method_label, route_label] =
-            [("method", method.to_owned()), ("route", route.to_owned())];
+        let method_label = ("method", method.to_owned());
+        let route_label = ("route", route.to_owned());
         let seconds =
             self.seconds.get_or_create_owned(&[method_label.clone(), route_label.clone()]);
         let count = self.counts.get_or_create_owned(&[
@@ -90,6 +86,10 @@ impl RequestMetrics {
 }
 
 impl Series {
+    fn is_for(&self, method: &str, class: &str) -> bool {
+        self.method == method && self.class == class
+    }
+
     fn record(&self, duration: Duration) {
         self.count.inc();
         self.seconds.observe(duration.as_secs_f64());

@@ -23,10 +23,9 @@ pub fn fill(views: &mut [MemberView<'_>], leader: Option<usize>, now: Timestamp)
         .count();
     let external = views.iter().filter(|view| is_external(view)).count();
     if synced >= local + external {
-        views
-            .iter_mut()
-            .filter(|view| is_external(view))
-            .for_each(|view| view.member.state = MemberState::Follower);
+        for view in views.iter_mut().filter(|view| is_external(view)) {
+            view.member.state = MemberState::Follower;
+        }
     }
 }
 
@@ -40,10 +39,15 @@ fn is_external(view: &MemberView<'_>) -> bool {
 
 /// Returns a single finding that lists all external voters.
 pub fn finding(views: &[MemberView<'_>], reported: &ReportedConfig) -> Option<Finding> {
-    let external = || views.iter().filter(|view| is_external(view)).map(|view| &view.member);
-    let hosts: Vec<String> =
-        external().filter_map(|member| reported.host(member.myid).map(str::to_owned)).collect();
-    let in_sync = external().all(|member| member.state == MemberState::Follower);
-    let members: Vec<_> = external().map(|member| member.myid).collect();
-    (!members.is_empty()).then_some(Finding::ExternalMembers { members, hosts, in_sync })
+    let external: Vec<_> =
+        views.iter().filter(|view| is_external(view)).map(|view| &view.member).collect();
+    if external.is_empty() {
+        return None;
+    }
+    let hosts = external.iter().filter_map(|member| reported.host(member.myid));
+    Some(Finding::ExternalMembers {
+        members: external.iter().map(|member| member.myid).collect(),
+        hosts: hosts.map(str::to_owned).collect(),
+        in_sync: external.iter().all(|member| member.state == MemberState::Follower),
+    })
 }

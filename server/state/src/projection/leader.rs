@@ -11,19 +11,26 @@ pub const LEADER_LOSS_TIMEOUT_S: u16 = 30;
 /// Returns the index of the leader. If two voters claim to lead, the later epoch wins, because the
 /// other was deposed and hasn't noticed.
 pub fn find(views: &[MemberView<'_>]) -> Option<usize> {
-    let epoch =
-        |view: &MemberView<'_>| view.member.srvr.as_ref().map_or(0, |srvr| srvr.value.zxid.epoch());
-    let leads = |view: &MemberView<'_>| view.member.votes() && claims_leadership(view);
     views
         .iter()
         .enumerate()
-        .filter(|(_, view)| leads(view))
-        .max_by_key(|(_, view)| epoch(view))
+        .filter(|(_, view)| view.member.votes() && claims_leadership(view))
+        .max_by_key(|(_, view)| view.member.srvr.as_ref().map_or(0, |srvr| srvr.value.zxid.epoch()))
         .map(|(index, _)| index)
 }
 
 pub fn claims_leadership(view: &MemberView<'_>) -> bool {
     matches!(view.member.state, MemberState::Leader | MemberState::Standalone)
+}
+
+fn follows(view: &MemberView<'_>) -> bool {
+    matches!(view.member.state, MemberState::Follower | MemberState::Observer)
+}
+
+fn could_lead(view: &MemberView<'_>) -> bool {
+    // A member whose pod is gone can't be the leader.
+    let is_down = matches!(view.member.state, MemberState::Down | MemberState::Stopped);
+    view.member.votes() && !follows(view) && !is_down
 }
 
 /// Returns whether members follow a leader that runs elsewhere or can't be polled. Only a leader
@@ -33,15 +40,6 @@ pub fn has_unseen_leader(
     previous: Option<&EnsembleStatus>,
     now: Timestamp,
 ) -> bool {
-    let follows = |view: &MemberView<'_>| {
-        matches!(view.member.state, MemberState::Follower | MemberState::Observer)
-    };
-    // A member whose pod is gone can't be the leader.
-    let is_down = |view: &MemberView<'_>| {
-        matches!(view.member.state, MemberState::Down | MemberState::Stopped)
-    };
-    let could_lead =
-        |view: &MemberView<'_>| view.member.votes() && !follows(view) && !is_down(view);
     let has_external_candidate =
         views.iter().any(|view| could_lead(view) && view.member.facts.is_none());
     let has_persisted = previous.is_some_and(|before| {

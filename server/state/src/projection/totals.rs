@@ -36,19 +36,12 @@ impl QuorumStatus {
         views: &[MemberView<'_>],
         Leadership { leader, has_unseen_leader, weights }: Leadership<'_>,
     ) -> Self {
-        let ids = |predicate: fn(&Member) -> bool| -> Vec<MyId> {
-            views
-                .iter()
-                .map(|view| &view.member)
-                .filter(|member| member.votes() && predicate(member))
-                .map(|member| member.myid)
-                .collect()
-        };
-        let all = ids(|_| true);
-        let staying = ids(Member::keeps_serving);
-        let serving = ids(|member| member.state.is_serving());
-        let serving_or_unknown =
-            ids(|member| member.state.is_serving() || member.state == MemberState::Unknown);
+        let all = voter_ids(views, |_| true);
+        let staying = voter_ids(views, Member::keeps_serving);
+        let serving = voter_ids(views, |member| member.state.is_serving());
+        let serving_or_unknown = voter_ids(views, |member| {
+            member.state.is_serving() || member.state == MemberState::Unknown
+        });
         let equal = Votes::equal(all.iter().copied());
         let votes = weights.unwrap_or(&equal);
         Self {
@@ -61,6 +54,19 @@ impl QuorumStatus {
             fault_tolerance: votes.fault_tolerance(&staying),
         }
     }
+}
+
+fn voter_ids(views: &[MemberView<'_>], predicate: fn(&Member) -> bool) -> Vec<MyId> {
+    views
+        .iter()
+        .map(|view| &view.member)
+        .filter(|member| member.votes() && predicate(member))
+        .map(|member| member.myid)
+        .collect()
+}
+
+fn member_version(view: &MemberView<'_>) -> Option<String> {
+    view.member.srvr.as_ref().map(|srvr| srvr.value.version.clone())
 }
 
 /// Sums the clients of all members that respond.
@@ -76,8 +82,6 @@ pub fn version(
     leader: Option<usize>,
     image: Option<&str>,
 ) -> Option<String> {
-    let member_version =
-        |view: &MemberView<'_>| view.member.srvr.as_ref().map(|srvr| srvr.value.version.clone());
     leader
         .and_then(|index| member_version(&views[index]))
         .or_else(|| views.iter().find_map(member_version))
@@ -88,7 +92,8 @@ pub fn version(
 /// `3.9.4`.
 fn image_version(image: &str) -> Option<String> {
     let name = image.rsplit('/').next()?.split('@').next()?;
-    let tag = name.split_once(':')?.1.split('-').next()?;
+    let (_, tag) = name.split_once(':')?;
+    let tag = tag.split('-').next()?;
     tag.starts_with(|c: char| c.is_ascii_digit()).then(|| tag.to_owned())
 }
 

@@ -17,12 +17,15 @@ pub struct Voters {
 }
 
 impl Voters {
+    fn unweighted(ids: Vec<MyId>) -> Self {
+        Self { ids, weights: None }
+    }
+
     pub fn new(
         observed: &ObservedEnsemble,
         members: &[MemberView<'_>],
         reported: &ReportedConfig,
     ) -> Self {
-        let equal = |ids| Self { ids, weights: None };
         if let Some(addresses) = &observed.addresses {
             // Without a configuration, only a server's own mode tells that it has no vote.
             let votes = |view: &&MemberView<'_>| {
@@ -41,14 +44,14 @@ impl Voters {
             (Some(config), Some((at, view)))
                 if *at > config.at && !has_same_ids(view, &config.voters) =>
             {
-                equal(view.clone())
+                Self::unweighted(view.clone())
             }
             (Some(config), _) => Self {
                 ids: config.voters.iter().map(|(myid, _)| *myid).collect(),
-                weights: Some(config.votes.clone()).filter(|votes| !votes.is_simple_majority()),
+                weights: (!config.votes.is_simple_majority()).then(|| config.votes.clone()),
             },
-            (None, Some((_, view))) => equal(view.clone()),
-            (None, None) => equal(infer_ids(observed, members)),
+            (None, Some((_, view))) => Self::unweighted(view.clone()),
+            (None, None) => Self::unweighted(infer_ids(observed, members)),
         }
     }
 
@@ -81,22 +84,17 @@ impl Voters {
 
 fn absent(myid: MyId, observed: &ObservedEnsemble, reported: &ReportedConfig) -> Member {
     let stateful_set = observed.stateful_set.as_deref().unwrap_or(&observed.name.name);
-    let external = reported.host(myid).and_then(|host| external_pod_name(host, stateful_set));
-    match external {
-        Some(pod) => Member {
-            pod: pod.to_owned(),
-            state: MemberState::Unknown,
-            ..member::absent(myid, stateful_set)
-        },
-        None => match reported
-            .host(myid)
-            .filter(|host| is_pod_of(stateful_set, host))
-            .and_then(|host| host.split('.').next())
-        {
-            Some(pod) => Member { pod: pod.to_owned(), ..member::absent(myid, stateful_set) },
-            None => member::absent(myid, stateful_set),
-        },
+    let mut member = member::absent(myid, stateful_set);
+    let Some(host) = reported.host(myid) else { return member };
+    if let Some(pod) = external_pod_name(host, stateful_set) {
+        member.pod = pod.to_owned();
+        member.state = MemberState::Unknown;
+    } else if is_pod_of(stateful_set, host)
+        && let Some(pod) = host.split('.').next()
+    {
+        member.pod = pod.to_owned();
     }
+    member
 }
 
 /// Returns whether the host name belongs to a pod of this StatefulSet.
@@ -173,12 +171,10 @@ pub fn listed_voters(observed: &ObservedEnsemble, members: &[MemberView<'_>]) ->
             if !peers.iter().all(|peer| is_pod_of(set, &peer.host)) {
                 return Vec::new();
             }
-            ids.extend(
-                peers
-                    .iter()
-                    .map(|peer| peer.myid)
-                    .chain(view.member.votes().then_some(view.member.myid)),
-            );
+            ids.extend(peers.iter().map(|peer| peer.myid));
+            if view.member.votes() {
+                ids.push(view.member.myid);
+            }
         }
     }
     ids.sort_unstable();
@@ -189,30 +185,26 @@ pub fn listed_voters(observed: &ObservedEnsemble, members: &[MemberView<'_>]) ->
 /// Returns whether the startup configuration lists more voters than there are replicas. False if
 /// the IDs don't follow the ordinals, because they can't be matched with pods then.
 fn is_scaled_below_list(observed: &ObservedEnsemble, listed: &[MyId]) -> bool {
-    let participants = || {
-        observed
-            .members
-            .iter()
-            .filter(|member| member.is_desired && member.peer_type == PeerType::Participant)
-    };
+    let mut participants = observed
+        .members
+        .iter()
+        .filter(|member| member.is_desired && member.peer_type == PeerType::Participant);
     observed.replicas > 0
-        && listed.len() > participants().count()
-        && participants().all(|member| listed.contains(&member.myid))
+        && listed.len() > participants.clone().count()
+        && participants.all(|member| listed.contains(&member.myid))
 }
 
 /// Returns `quorum_size`, the number of voters in the running configuration (3.6 and later).
 /// Prefers the leader's value, then that of the member that responded last.
 fn quorum_size(members: &[MemberView<'_>]) -> Option<u16> {
-    let priority = |view: &MemberView<'_>| {
+    let with_size = members.iter().filter(|view| reported_size(view).is_some());
+    let preferred = with_size.max_by_key(|view| {
         let is_leader = matches!(view.member.state, MemberState::Leader | MemberState::Standalone);
         (is_leader, view.probe.srvr.as_ref().map_or(Timestamp::from_ms(0), |srvr| srvr.at))
-    };
-    let reported_size = |view: &MemberView<'_>| {
-        view.probe.mntr.as_ref()?.value.quorum_size.filter(|size| *size > 0)
-    };
-    members
-        .iter()
-        .filter_map(|view| Some((priority(view), reported_size(view)?)))
-        .max_by_key(|(priority, _)| *priority)
-        .map(|(_, size)| size)
+    })?;
+    reported_size(preferred)
+}
+
+fn reported_size(view: &MemberView<'_>) -> Option<u16> {
+    view.probe.mntr.as_ref()?.value.quorum_size.filter(|size| *size > 0)
 }

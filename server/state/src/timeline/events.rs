@@ -12,10 +12,9 @@ use menagerie_model::{
 /// Returns an event for each difference between two states, with causes before their effects.
 pub fn events_between(before: Option<&PastState>, after: &PastState) -> Vec<Event> {
     let mut events = Vec::new();
-    events.extend(
-        (after.is_first || before.is_none())
-            .then_some(Event::Recording { resumed: before.is_some() }),
-    );
+    if after.is_first || before.is_none() {
+        events.push(Event::Recording { resumed: before.is_some() });
+    }
     if let Some(before) = before {
         events.extend(spec_events(before, after));
         events.extend(membership_events(&before.members, &after.members));
@@ -37,74 +36,90 @@ fn changed<'a, T: PartialEq>(
     before.as_ref().zip(after.as_ref()).filter(|(before, after)| before != after)
 }
 
-fn spec_events(before: &PastState, after: &PastState) -> impl Iterator<Item = Event> {
+fn spec_events(before: &PastState, after: &PastState) -> Vec<Event> {
+    let mut events = Vec::new();
+    if before.replicas != after.replicas {
+        events.push(Event::Size { from: before.replicas, to: after.replicas });
+    }
     let image = changed(&before.image, &after.image).map(|(_, image)| image.clone());
-    let size = (before.replicas != after.replicas)
-        .then_some(Event::Size { from: before.replicas, to: after.replicas });
-    let template = (image.is_some() || changed(&before.template, &after.template).is_some())
-        .then_some(Event::Template { image });
-    [size, template, (after.settings_at > before.settings_at).then_some(Event::Settings)]
-        .into_iter()
-        .flatten()
+    if image.is_some() || changed(&before.template, &after.template).is_some() {
+        events.push(Event::Template { image });
+    }
+    if after.settings_at > before.settings_at {
+        events.push(Event::Settings);
+    }
+    events
 }
 
 fn membership_events(before: &[PastMember], after: &[PastMember]) -> Vec<Event> {
-    let event =
-        |member: &PastMember, change| Event::Member { pod: member.pod.clone(), event: change };
-    let removed = before.iter().filter(|old| after.iter().all(|new| new.myid != old.myid));
-    let mut events: Vec<Event> = removed.map(|old| event(old, MemberEvent::Removed)).collect();
+    let mut events = Vec::new();
+    for old in before {
+        if after.iter().all(|new| new.myid != old.myid) {
+            events.push(Event::Member { pod: old.pod.clone(), event: MemberEvent::Removed });
+        }
+    }
     for new in after {
-        match before.iter().find(|old| old.myid == new.myid) {
-            Some(old) => events.extend(member_events(old, new).map(|change| event(new, change))),
-            None => events.push(event(new, MemberEvent::Added)),
+        let changes = match before.iter().find(|old| old.myid == new.myid) {
+            Some(old) => member_events(old, new),
+            None => vec![MemberEvent::Added],
+        };
+        for event in changes {
+            events.push(Event::Member { pod: new.pod.clone(), event });
         }
     }
     events
 }
 
-fn member_events(old: &PastMember, new: &PastMember) -> impl Iterator<Item = MemberEvent> {
-    let is_same_pod = old.uid == new.uid;
-    let events = [
-        (!is_same_pod && old.uid.is_some()).then_some(MemberEvent::PodDeleted),
-        (!is_same_pod && new.uid.is_some()).then(|| MemberEvent::PodCreated(new.node.clone())),
-        (is_same_pod && new.restarts > old.restarts)
-            .then_some(MemberEvent::Restarted(new.exit_code.or(old.exit_code))),
-        changed(&old.version, &new.version)
-            .map(|(from, to)| MemberEvent::Version(from.clone(), to.clone())),
-        (old.votes != new.votes).then_some(MemberEvent::Votes(new.votes)),
-        (old.state != new.state).then_some(MemberEvent::Role(old.state, new.state)),
-    ];
-    let values = REPORTED_SETTINGS.into_iter().zip(old.settings.into_iter().zip(new.settings));
-    let setting = |(key, (from, to))| {
-        changed(&from, &to).map(|(from, to)| MemberEvent::Setting {
-            key: String::from(key),
-            from: *from,
-            to: *to,
-        })
-    };
-    events.into_iter().chain(values.map(setting)).flatten()
+fn member_events(old: &PastMember, new: &PastMember) -> Vec<MemberEvent> {
+    let mut events = Vec::new();
+    if old.uid != new.uid {
+        if old.uid.is_some() {
+            events.push(MemberEvent::PodDeleted);
+        }
+        if new.uid.is_some() {
+            events.push(MemberEvent::PodCreated(new.node.clone()));
+        }
+    } else if new.restarts > old.restarts {
+        events.push(MemberEvent::Restarted(new.exit_code.or(old.exit_code)));
+    }
+    if let Some((from, to)) = changed(&old.version, &new.version) {
+        events.push(MemberEvent::Version(from.clone(), to.clone()));
+    }
+    if old.votes != new.votes {
+        events.push(MemberEvent::Votes(new.votes));
+    }
+    if old.state != new.state {
+        events.push(MemberEvent::Role(old.state, new.state));
+    }
+    let values = old.settings.iter().zip(&new.settings);
+    for (key, (from, to)) in REPORTED_SETTINGS.into_iter().zip(values) {
+        if let Some((&from, &to)) = changed(from, to) {
+            events.push(MemberEvent::Setting { key: String::from(key), from, to });
+        }
+    }
+    events
+}
+
+fn repeats_member_state(finding: &Finding) -> bool {
+    matches!(
+        finding,
+        Finding::MemberNotServing { .. }
+            | Finding::MemberUnreachable { .. }
+            | Finding::MemberDown { .. }
+    )
 }
 
 fn finding_events(before: &[Finding], after: &[Finding]) -> Vec<Event> {
-    // These only repeat a member's state.
-    let is_reported = |finding: &&Finding| {
-        !matches!(
-            finding,
-            Finding::MemberNotServing { .. }
-                | Finding::MemberUnreachable { .. }
-                | Finding::MemberDown { .. }
-        )
-    };
     let mut resolved: Vec<&str> = before
         .iter()
-        .filter(is_reported)
+        .filter(|old| !repeats_member_state(old))
         .map(Finding::kind)
         .filter(|kind| after.iter().all(|new| new.kind() != *kind))
         .collect();
     resolved.dedup();
     let new = after
         .iter()
-        .filter(is_reported)
+        .filter(|new| !repeats_member_state(new))
         .filter(|new| before.iter().all(|old| identity(old) != identity(new)));
     resolved
         .into_iter()

@@ -61,11 +61,12 @@ impl Recorder {
                 .filter_map(|member| Some((member.myid, member.since?)))
                 .collect(),
         };
-        let is_unchanged = |before: &PastState| {
-            (&before.members, &before.quorum_bar, &before.template)
-                == (&state.members, &state.quorum_bar, &state.template)
-        };
-        if before.is_some_and(is_unchanged) && events_between(before, &state).is_empty() {
+        let is_unchanged = before.is_some_and(|before| {
+            before.members == state.members
+                && before.quorum_bar == state.quorum_bar
+                && before.template == state.template
+        });
+        if is_unchanged && events_between(before, &state).is_empty() {
             return None;
         }
         Some(self.state.insert(PastState { is_first, ..state }).clone())
@@ -73,9 +74,6 @@ impl Recorder {
 
     /// Returns the Kubernetes events that have appeared since the last call.
     pub fn new_events(&mut self, status: &EnsembleStatus) -> Vec<KubeEvent> {
-        let hash = |event: &KubeEvent| {
-            BuildHasherDefault::<DefaultHasher>::new().hash_one(event.dedup_key())
-        };
         let previous = std::mem::replace(
             &mut self.events,
             status.events.iter().map(|event| hash(event)).collect(),
@@ -88,6 +86,10 @@ impl Recorder {
             .map(|(event, _)| KubeEvent::clone(event))
             .collect()
     }
+}
+
+fn hash(event: &KubeEvent) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::new().hash_one(event.dedup_key())
 }
 
 fn snapshot_member(member: &Member, before: Option<&PastState>) -> PastMember {

@@ -72,8 +72,10 @@ fn compare_with_leader(
     clues: &mut Vec<Clue>,
 ) -> ServerFault {
     let myid = view.member.myid;
-    let own =
-        view.find_sign(|sign| if let Sign::LastZxid(zxid) = sign { Some(*zxid) } else { None });
+    let own = view.find_sign(|sign| match sign {
+        Sign::LastZxid(zxid) => Some(*zxid),
+        _ => None,
+    });
     let leader = scene.leader.and_then(|leader| Some((leader.myid, leader.current_srvr()?)));
     clues.extend(own.map(|(sighting, _)| sighting.to_clue(myid)));
     clues.extend(leader.map(|(myid, srvr)| Clue {
@@ -103,15 +105,8 @@ fn detect_swapped_id(
 ) -> ServerFault {
     let ServerFault::CannotListen { address: Some(address) } = &fault else { return fault };
     let host = address.rsplit_once(':').map_or(address.as_str(), |(host, _)| host);
-    let name = host.split('.').next().unwrap_or_default();
-    let has_address = |other: &ObservedMember| {
-        let ip = other.facts.as_ref().and_then(|facts| facts.ip.as_deref());
-        other.names.host == name
-            || other.names.services.iter().any(|service| service == name)
-            || ip == Some(host)
-    };
     let is_peer_address =
-        observed.members.iter().any(|other| other.pod != member.pod && has_address(other));
+        observed.members.iter().any(|other| other.pod != member.pod && has_host(other, host));
     if is_peer_address {
         ServerFault::IdAddressMismatch { address: Some(address.clone()) }
     } else {
@@ -119,11 +114,19 @@ fn detect_swapped_id(
     }
 }
 
+fn has_host(member: &ObservedMember, host: &str) -> bool {
+    let name = host.split('.').next().unwrap_or_default();
+    let ip = member.facts.as_ref().and_then(|facts| facts.ip.as_deref());
+    member.names.host == name
+        || member.names.services.iter().any(|service| service == name)
+        || ip == Some(host)
+}
+
 fn with_volume(fault: ServerFault, member: &Member) -> ServerFault {
     let ServerFault::DiskFull { .. } = fault else { return fault };
-    let label = member.volume.as_ref().map(|volume| {
-        let size = volume.size.as_ref().map_or_else(String::new, |size| format!(" ({size})"));
-        format!("{}{size}", volume.claim)
+    let label = member.volume.as_ref().map(|volume| match &volume.size {
+        Some(size) => format!("{} ({size})", volume.claim),
+        None => volume.claim.clone(),
     });
     ServerFault::DiskFull { volumes: label.into_iter().collect() }
 }

@@ -62,23 +62,22 @@ pub fn loopback(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
     let binding =
         view.sightings().find(|sighting| sighting.sign == Sign::ElectionPortOnLoopback)?;
-    let is_refusal = |sighting: &&Sighting| {
-        matches!(
-            &sighting.sign,
-            Sign::PeerUnreachable(peer, ConnectFailure::Refused) if peer.myid == member.myid
-        )
-    };
-    let refusal = scene
-        .views
-        .iter()
-        .find_map(|other| Some(other.sightings().find(is_refusal)?.to_clue(other.member.myid)))?;
-    (member.state.responds() && member.is_out_for(ELECTION_MS, scene.now)).then(|| {
-        Cause::new(
-            view,
-            ServerFault::ElectionPortOnLoopback,
-            [binding.to_clue(member.myid), refusal],
-        )
-    })
+    let refusal = scene.views.iter().find_map(|other| {
+        let sighting = other.sightings().find(|sighting| is_refusal_by(sighting, member.myid))?;
+        Some(sighting.to_clue(other.member.myid))
+    })?;
+    if !member.state.responds() || !member.is_out_for(ELECTION_MS, scene.now) {
+        return None;
+    }
+    let clues = [binding.to_clue(member.myid), refusal];
+    Some(Cause::new(view, ServerFault::ElectionPortOnLoopback, clues))
+}
+
+fn is_refusal_by(sighting: &Sighting, myid: MyId) -> bool {
+    match &sighting.sign {
+        Sign::PeerUnreachable(peer, ConnectFailure::Refused) => peer.myid == myid,
+        _ => false,
+    }
 }
 
 /// The name of a running peer doesn't resolve, or resolves to another address. A peer with a cause
@@ -135,11 +134,10 @@ fn outdated_address(scene: &Scene<'_>, peer: &Peer, seen_at: Timestamp) -> Optio
 /// rest is no quorum.
 pub fn partitioned(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
-    // A server that can't open its port refuses connections, also while its fault may still pass.
-    let has_fault = |view: &MemberView<'_>| {
-        !view.member.state.is_serving() && scene.logged_fault(view).is_some()
-    };
-    if !member.state.responds() || !member.is_out_for(ELECTION_MS, scene.now) || has_fault(view) {
+    if !member.state.responds()
+        || !member.is_out_for(ELECTION_MS, scene.now)
+        || has_own_fault(scene, view)
+    {
         return None;
     }
     let others = scene
@@ -147,7 +145,7 @@ pub fn partitioned(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
         .iter()
         .filter(|peer| peer.member.myid != member.myid && !scene.is_explained(peer.member.myid));
     let mut failures: Vec<(MyId, &Sighting)> = Vec::new();
-    for peer in others.filter(|peer| !has_fault(peer)) {
+    for peer in others.filter(|peer| !has_own_fault(scene, peer)) {
         let failure = view
             .sightings()
             .find(|sighting| scene.is_recent(sighting.at) && proves_cut(scene, sighting, peer));
@@ -160,9 +158,16 @@ pub fn partitioned(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     });
     let lacks_quorum = !scene
         .is_quorum(|voter| voter.member.state.responds() && !peers.contains(&voter.member.myid));
+    if peers.is_empty() || !(lacks_leader || lacks_quorum) {
+        return None;
+    }
     let clues = failures.iter().map(|(_, sighting)| sighting.to_clue(member.myid));
-    (!peers.is_empty() && (lacks_leader || lacks_quorum))
-        .then(|| Cause::new(view, ServerFault::Partitioned { peers }, clues))
+    Some(Cause::new(view, ServerFault::Partitioned { peers }, clues))
+}
+
+/// A server that can't open its port refuses connections, also while its fault may still pass.
+fn has_own_fault(scene: &Scene<'_>, view: &MemberView<'_>) -> bool {
+    !view.member.state.is_serving() && scene.logged_fault(view).is_some()
 }
 
 /// Returns whether the sighting is of a failed connection to a port on which the peer should have
@@ -211,10 +216,9 @@ fn is_same_address(one: &str, other: &str) -> bool {
 /// Returns whether the member's pod is running but has not served for so long that DNS must have
 /// caught up.
 pub fn is_stuck(member: &Member, now: Timestamp) -> bool {
-    let is_settled = |facts: &PodFacts| {
-        !facts.terminating && facts.phase == "Running" && has_settled_address(facts, now)
-    };
-    member.facts.as_deref().is_some_and(is_settled) && member.is_out_for(DNS_SETTLE_MS, now)
+    let Some(facts) = member.facts.as_deref() else { return false };
+    let is_running = !facts.terminating && facts.phase == "Running";
+    is_running && has_settled_address(facts, now) && member.is_out_for(DNS_SETTLE_MS, now)
 }
 
 /// A new pod has a new address, however long its member has been out of service.

@@ -33,43 +33,49 @@ const MAX_PULL_ERROR_BYTES: usize = 80;
 /// may be about another missing pod.
 pub fn refused(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
-    let is_desired = |pod: &str| {
-        scene
-            .observed
-            .members
-            .iter()
-            .any(|other| other.pod == pod && other.is_desired && other.facts.is_none())
-    };
-    if !member.is_out_for(CREATION_MS, scene.now) || !is_desired(&member.pod) {
+    if !member.is_out_for(CREATION_MS, scene.now) || !is_missing(scene, &member.pod) {
         return None;
     }
-    let object = format!("StatefulSet {}", member.pod.rsplit_once('-')?.0);
-    let events = || scene.observed.events.iter().filter(|event| event.object == object);
-    let is_overtaken = |failure: &KubeEvent| {
-        events().any(|other| {
-            other.reason == "SuccessfulCreate"
-                && other.at > failure.at
-                && pod_of(other) == pod_of(failure)
-        })
-    };
-    // The controller only waits for a claim that is being deleted, as when a member is replaced.
-    let is_refusal = |event: &KubeEvent| {
-        event.reason == "FailedCreate" && !event.message.ends_with(" is being deleted")
-    };
-    let event = events().find(|event| {
-        is_refusal(event) && pod_of(event).is_some_and(is_desired) && !is_overtaken(event)
+    let (stateful_set, _) = member.pod.rsplit_once('-')?;
+    let object = format!("StatefulSet {stateful_set}");
+    let event = scene.observed.events.iter().find(|event| {
+        event.object == object
+            && is_refusal(event)
+            && pod_of(event).is_some_and(|pod| is_missing(scene, pod))
+            && !is_overtaken(scene, event)
     })?;
-    let quota = ["exceeded quota: ", "failed quota: "]
-        .into_iter()
-        .find_map(|label| event.message.split_once(label)?.1.split([',', ':']).next());
-    let fault = quota.map_or(ServerFault::PodRefused, |quota| ServerFault::QuotaExceeded {
-        quota: quota.to_owned(),
-    });
-    Some(Cause::new(
-        view,
-        fault,
-        (pod_of(event) == Some(&member.pod)).then(|| event_clue(member.myid, event)),
-    ))
+    let fault = match refusing_quota(&event.message) {
+        Some(quota) => ServerFault::QuotaExceeded { quota: quota.to_owned() },
+        None => ServerFault::PodRefused,
+    };
+    let clue = (pod_of(event) == Some(&member.pod)).then(|| event_clue(member.myid, event));
+    Some(Cause::new(view, fault, clue))
+}
+
+fn is_missing(scene: &Scene<'_>, pod: &str) -> bool {
+    let members = &scene.observed.members;
+    members.iter().any(|member| member.pod == pod && member.is_desired && member.facts.is_none())
+}
+
+/// The controller only waits for a claim that is being deleted, as when a member is replaced.
+fn is_refusal(event: &KubeEvent) -> bool {
+    event.reason == "FailedCreate" && !event.message.ends_with(" is being deleted")
+}
+
+/// Returns whether the controller has created the pod since this failure.
+fn is_overtaken(scene: &Scene<'_>, failure: &KubeEvent) -> bool {
+    scene.observed.events.iter().any(|event| {
+        event.object == failure.object
+            && event.reason == "SuccessfulCreate"
+            && event.at > failure.at
+            && pod_of(event) == pod_of(failure)
+    })
+}
+
+fn refusing_quota(message: &str) -> Option<&str> {
+    let (_, rest) =
+        message.split_once("exceeded quota: ").or_else(|| message.split_once("failed quota: "))?;
+    rest.split([',', ':']).next()
 }
 
 /// The StatefulSet starts its pods in order, one that waits for a quorum fails its readiness probe,
@@ -92,7 +98,8 @@ pub fn awaits_ready_pod(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Caus
 
 /// Parses `create Pod zk-2 in StatefulSet zk failed`.
 fn pod_of(event: &KubeEvent) -> Option<&str> {
-    event.message.split_once("Pod ")?.1.split(' ').next()
+    let (_, rest) = event.message.split_once("Pod ")?;
+    rest.split(' ').next()
 }
 
 /// The pod waits for an image or an object.
@@ -105,16 +112,23 @@ pub fn missing_input(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> 
     let message = facts.message.as_deref().unwrap_or_default();
     let members = vec![view.member.myid];
     let finding = if IMAGE_PULL_REASONS.contains(&reason) {
-        let is_quotable = |detail: &&str| {
-            !detail.is_empty() && detail.len() <= MAX_PULL_ERROR_BYTES && !detail.contains('"')
-        };
-        let reason =
-            message.rsplit(": ").next().map(str::trim).filter(is_quotable).map(str::to_owned);
-        Finding::ImagePullFailed { members, image: facts.image.clone()?, reason }
+        Finding::ImagePullFailed {
+            members,
+            image: facts.image.clone()?,
+            reason: pull_error(message),
+        }
     } else {
         Finding::ObjectMissing { members, object: find_missing_object(message)? }
     };
     Some(Cause { finding, clues: vec![status_clue(scene, view, facts)] })
+}
+
+/// Returns the last clause of a registry error, if it can be quoted.
+fn pull_error(message: &str) -> Option<String> {
+    let detail = message.rsplit(": ").next()?.trim();
+    let is_quotable =
+        !detail.is_empty() && detail.len() <= MAX_PULL_ERROR_BYTES && !detail.contains('"');
+    is_quotable.then(|| detail.to_owned())
 }
 
 fn find_missing_object(message: &str) -> Option<String> {
@@ -124,7 +138,8 @@ fn find_missing_object(message: &str) -> Option<String> {
         ("persistentvolumeclaim", "PersistentVolumeClaim"),
     ];
     kinds.into_iter().find_map(|(resource, kind)| {
-        let (name, after) = message.split_once(&format!("{resource} \""))?.1.split_once('"')?;
+        let (_, rest) = message.split_once(&format!("{resource} \""))?;
+        let (name, after) = rest.split_once('"')?;
         after.starts_with(" not found").then(|| format!("{kind} {name}"))
     })
 }
@@ -142,10 +157,9 @@ pub fn unschedulable(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> 
     let message = facts.message.as_deref()?;
     // The rest says why preemption doesn't help.
     let obstacles = message.split(" preemption: ").next()?;
-    let fault = match (
-        obstacles.contains("Insufficient "),
-        obstacles.contains("PersistentVolume") || obstacles.contains(" volume"),
-    ) {
+    let lacks_resources = obstacles.contains("Insufficient ");
+    let lacks_volume = obstacles.contains("PersistentVolume") || obstacles.contains(" volume");
+    let fault = match (lacks_resources, lacks_volume) {
         (true, false) => ServerFault::NodesLackResources,
         (false, true) => ServerFault::VolumeUnavailable,
         _ => ServerFault::NoNodeFits,
@@ -167,8 +181,7 @@ pub fn memory_limit(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
 
 pub fn killed_by_probe(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let member = &view.member;
-    let events = || pod_events(scene, &member.pod);
-    let kill = events().find(|event| {
+    let kill = pod_events(scene, &member.pod).find(|event| {
         event.reason == "Killing" && event.message.contains(" probe, will be restarted")
     })?;
     let facts = member.facts.as_deref()?;
@@ -178,14 +191,13 @@ pub fn killed_by_probe(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause
     let is_between_kills =
         kill.count >= MIN_RESTARTS && facts.restarts >= MIN_RESTARTS && scene.is_recent(kill.at);
     let is_of_earlier_pod = facts.pod_since.is_some_and(|since| kill.at < since);
-    if has_exited
-        || is_of_earlier_pod
-        || facts.terminating
-        || !is_between_kills && !keeps_restarting(scene, view, kill.at)
-    {
+    if has_exited || is_of_earlier_pod || facts.terminating {
         return None;
     }
-    let failure = events()
+    if !is_between_kills && !keeps_restarting(scene, view, kill.at) {
+        return None;
+    }
+    let failure = pod_events(scene, &member.pod)
         .find(|event| event.reason == "Unhealthy" && !event.message.starts_with("Readiness"));
     Some(Cause::new(
         view,

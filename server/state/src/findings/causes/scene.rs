@@ -1,8 +1,6 @@
 //! The facts that the rules look at.
 
-use menagerie_core::observed::{
-    Inspection, ObservedEnsemble, ObservedMember, ProbeState, Sighting, Sign,
-};
+use menagerie_core::observed::{Inspection, ObservedEnsemble, ProbeState, Sighting, Sign};
 use menagerie_model::{Member, MemberState, MyId, ServerFault, Timestamp, Votes};
 
 use crate::projection::MemberView;
@@ -53,18 +51,19 @@ impl Scene<'_> {
     /// Returns the member whose pod must become Ready before the StatefulSet creates the missing
     /// pod of this one.
     pub(super) fn awaited_by(&self, myid: MyId) -> Option<&MemberView<'_>> {
+        if !self.observed.membership.starts_in_order {
+            return None;
+        }
         let members = &self.observed.members;
         let missing = members
             .iter()
             .find(|member| member.myid == myid && member.is_desired && member.facts.is_none())?;
-        let is_unready = |member: &&ObservedMember| {
-            member.facts.as_ref().is_some_and(|facts| !facts.ready && !facts.terminating)
-        };
-        let awaited =
-            members.iter().filter(is_unready).find(|member| member.ordinal < missing.ordinal)?;
-        self.views.iter().find(|view| {
-            view.member.myid == awaited.myid && self.observed.membership.starts_in_order
-        })
+        let awaited = members.iter().find(|member| {
+            let is_unready =
+                member.facts.as_ref().is_some_and(|facts| !facts.ready && !facts.terminating);
+            is_unready && member.ordinal < missing.ordinal
+        })?;
+        self.views.iter().find(|view| view.member.myid == awaited.myid)
     }
 
     /// Returns whether the server has since run for a while without repeating what it did at this
@@ -100,16 +99,15 @@ impl Scene<'_> {
             member.since.is_some_and(|since| since.plus_ms(ProbeState::RECOVERY_MS) > self.now);
         sightings.iter().enumerate().find_map(|(index, sighting)| {
             let Sign::Fault { fault, .. } = &sighting.sign else { return None };
-            let precedes =
-                |at: Option<Timestamp>| Some(sighting.at.plus_ms(Inspection::CLOCK_SLACK_MS)) < at;
+            let latest_at = Some(sighting.at.plus_ms(Inspection::CLOCK_SLACK_MS));
             let has_served_since = member.state.is_serving()
-                || precedes(view.probe.served_at)
+                || latest_at < view.probe.served_at
                 || sightings[index..]
                     .iter()
                     .any(|later| later.sign == Sign::Served && later.source == sighting.source);
             let may_recur = has_just_changed
                 && self.is_recent(sighting.at)
-                && !precedes(view.probe.recovered_at);
+                && latest_at >= view.probe.recovered_at;
             (!has_served_since || may_recur).then_some((sighting, fault))
         })
     }
