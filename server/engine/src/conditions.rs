@@ -9,12 +9,13 @@ use menagerie_model::{
 
 use super::snapshot::{LeaderCounts, Snapshot, serving_srvr};
 
-/// The tolerated difference between znode counts: a fixed number, plus the count divided by the
-/// second value.
+/// Returns the tolerated difference from a count of znodes.
 ///
 /// Two members are read up to one poll interval apart, so a difference of a few writes means
 /// nothing.
-const ZNODE_TOLERANCE: (u64, u64) = (16, 50);
+const fn znode_tolerance(znodes: u64) -> u64 {
+    16 + znodes / 50
+}
 
 pub(super) fn check(
     condition: Condition,
@@ -57,17 +58,23 @@ pub(super) fn restart_checks(
     ]
 }
 
+fn short(uid: &str) -> String {
+    uid.chars().take(8).collect()
+}
+
 fn new_pod_ready(snapshot: &Snapshot, facts: Option<&PodFacts>, old_uid: &Uid) -> Check {
-    let short = |uid: &str| uid.chars().take(8).collect::<String>();
     let (met, evidence) = match facts {
         None => (false, format!("{} → none", short(old_uid))),
-        Some(pod) if pod.uid == *old_uid => (
-            false,
-            format!("{} {}", short(&pod.uid), if pod.terminating { "terminating" } else { "old" }),
-        ),
+        Some(pod) if pod.uid == *old_uid => {
+            let state = if pod.terminating { "terminating" } else { "old" };
+            (false, format!("{} {state}", short(&pod.uid)))
+        }
         Some(pod) => {
-            let state =
-                pod.reason.as_deref().unwrap_or(if pod.ready { "Ready" } else { "not Ready" });
+            let state = match &pod.reason {
+                Some(reason) => reason.as_str(),
+                None if pod.ready => "Ready",
+                None => "not Ready",
+            };
             (
                 pod.ready && !pod.terminating,
                 format!("{} → {} {state}", short(old_uid), short(&pod.uid)),
@@ -149,12 +156,13 @@ fn zxid_reached(snapshot: &Snapshot, member: &Member, target_zxid: Option<Zxid>)
 /// older zxid until the first write.
 fn compare_zxids(zxid: Zxid, target_zxid: Zxid, leader: Zxid) -> (bool, String) {
     let is_epoch_empty = leader.counter() == 0 && zxid.epoch() < leader.epoch();
-    let met = is_epoch_empty || zxid.epoch() == leader.epoch() && zxid >= target_zxid;
-    let behind =
-        (zxid.epoch() == leader.epoch()).then(|| leader.counter().saturating_sub(zxid.counter()));
-    let evidence = match behind {
-        Some(0) | None => zxid.to_string(),
-        Some(behind) => format!("{zxid}, {behind} behind"),
+    let is_same_epoch = zxid.epoch() == leader.epoch();
+    let met = is_epoch_empty || (is_same_epoch && zxid >= target_zxid);
+    let behind = leader.counter().saturating_sub(zxid.counter());
+    let evidence = if is_same_epoch && behind > 0 {
+        format!("{zxid}, {behind} behind")
+    } else {
+        zxid.to_string()
     };
     (met, evidence)
 }
@@ -163,8 +171,10 @@ fn compare_zxids(zxid: Zxid, target_zxid: Zxid, leader: Zxid) -> (bool, String) 
 pub(super) fn one_leader(snapshot: &Snapshot, voters: u16) -> Check {
     let leader = snapshot.leader();
     let current_voters = snapshot.status.quorum.voters;
-    let leader_label =
-        leader.map_or_else(|| "none".to_owned(), |leader| format!("member {}", leader.myid));
+    let leader_label = match leader {
+        Some(leader) => format!("member {}", leader.myid),
+        None => "none".to_owned(),
+    };
     check(
         Condition::OneLeader,
         leader.is_some() && current_voters == voters,
@@ -175,7 +185,7 @@ pub(super) fn one_leader(snapshot: &Snapshot, voters: u16) -> Check {
 
 /// Returns whether `znodes` is below `baseline` by more than the tolerance.
 pub(super) const fn is_clearly_fewer(znodes: u64, baseline: u64) -> bool {
-    znodes + ZNODE_TOLERANCE.0 + baseline / ZNODE_TOLERANCE.1 < baseline
+    znodes + znode_tolerance(baseline) < baseline
 }
 
 /// Checks that the member has about as many znodes as the leader. This reveals a wiped volume
@@ -185,7 +195,7 @@ pub(super) fn znodes_equal(snapshot: &Snapshot, member: &Member) -> Check {
     let leader = snapshot.leader().and_then(serving_srvr);
     let (met, evidence) = match (srvr, leader) {
         (Some(srvr), Some(leader)) => {
-            let tolerance = ZNODE_TOLERANCE.0 + leader.znodes / ZNODE_TOLERANCE.1;
+            let tolerance = znode_tolerance(leader.znodes);
             (
                 srvr.znodes.abs_diff(leader.znodes) <= tolerance,
                 format!("{} of {}", srvr.znodes, leader.znodes),

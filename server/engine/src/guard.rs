@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use menagerie_model::{
-    MemberState, MyId, Quorum, Uid,
+    Member, MemberState, MyId, Quorum, Uid,
     actions::restart::RestartFact,
     operations::{Condition, FailureReason},
     plan::GuardFact,
@@ -94,9 +94,10 @@ pub(super) async fn await_passing_snapshot(
         };
         let is_fresh = snapshot.as_ref().is_some_and(|snapshot| freshness.is_fresh(run, snapshot));
         let silent_pods = contact.awaited_pods();
-        let evidence = snapshot
-            .as_ref()
-            .map_or_else(String::new, |snapshot| format_evidence(snapshot, &silent_pods));
+        let evidence = match &snapshot {
+            Some(snapshot) => format_evidence(snapshot, &silent_pods),
+            None => String::new(),
+        };
         let passes = blocker.is_none() && is_fresh && silent_pods.is_empty();
         run.save_checks(vec![check(
             Condition::GuardsPass,
@@ -157,10 +158,8 @@ pub(super) async fn ensure_allowed(run: &mut Run<'_>) -> Result<(), Halt> {
 /// Returns whether the blocker is a voter whose pod is being replaced, as in a node drain. It can't
 /// be back before the new pod has started.
 fn is_transient(fact: &GuardFact, snapshot: &Snapshot) -> bool {
-    matches!(
-        fact,
-        GuardFact::VoterDown { myid, .. } if snapshot.member(*myid).is_some_and(margin::is_being_replaced)
-    )
+    let GuardFact::VoterDown { myid, .. } = fact else { return false };
+    snapshot.member(*myid).is_some_and(margin::is_being_replaced)
 }
 
 /// Returns the first of these guards that fails:
@@ -183,9 +182,10 @@ fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Op
         return fact;
     }
     let member = target.and_then(|myid| snapshot.member(myid));
-    if let Some(member) = member.filter(|member| {
-        snapshot.status.is_critical(member.myid) && !run.plan.expects_outage_for(member)
-    }) {
+    if let Some(member) = member
+        && snapshot.status.is_critical(member.myid)
+        && !run.plan.expects_outage_for(member)
+    {
         return Some(GuardFact::Restart(RestartFact::QuorumStops {
             pods: vec![member.pod.clone()],
         }));
@@ -198,9 +198,10 @@ fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Op
 
 fn format_evidence(snapshot: &Snapshot, silent_pods: &[&str]) -> String {
     let Quorum { voters, serving } = snapshot.status.quorum;
-    let leader = snapshot
-        .leader()
-        .map_or_else(|| "no leader".to_owned(), |leader| format!("leader {}", leader.myid));
+    let leader = match snapshot.leader() {
+        Some(leader) => format!("leader {}", leader.myid),
+        None => "no leader".to_owned(),
+    };
     let silence = if silent_pods.is_empty() {
         String::new()
     } else {
@@ -209,9 +210,27 @@ fn format_evidence(snapshot: &Snapshot, silent_pods: &[&str]) -> String {
     format!("{serving} of {voters}, {leader}{silence}")
 }
 
+#[derive(PartialEq)]
+struct PodState {
+    name: String,
+    uid: Option<Uid>,
+    is_terminating: bool,
+}
+
+impl PodState {
+    fn of(member: &Member) -> Self {
+        let facts = member.facts.as_deref();
+        Self {
+            name: member.pod.clone(),
+            uid: facts.map(|facts| facts.uid.clone()),
+            is_terminating: facts.is_some_and(|facts| facts.terminating),
+        }
+    }
+}
+
 /// The last observed state of the pods, and the time since which it has been unchanged.
 struct FreshnessCheck {
-    pods: Option<Vec<(String, Option<Uid>, bool)>>,
+    pods: Option<Vec<PodState>>,
     since: Instant,
 }
 
@@ -224,15 +243,7 @@ impl FreshnessCheck {
     /// Returns whether every serving member has confirmed its state since the check started and
     /// since the last pod change.
     fn is_fresh(&mut self, run: &Run<'_>, snapshot: &Snapshot) -> bool {
-        let pod = |member: &menagerie_model::Member| {
-            let facts = member.facts.as_deref();
-            (
-                member.pod.clone(),
-                facts.map(|facts| facts.uid.clone()),
-                facts.is_some_and(|facts| facts.terminating),
-            )
-        };
-        let pods: Vec<_> = snapshot.status.members.iter().map(pod).collect();
+        let pods: Vec<_> = snapshot.status.members.iter().map(PodState::of).collect();
         if self.pods.as_ref().is_some_and(|before| *before != pods) {
             self.since = Instant::now();
         }
@@ -244,11 +255,12 @@ impl FreshnessCheck {
             .filter(|member| member.state.is_serving())
             .map(|member| member.pod.clone());
         // Without a quorum, those that wait are the ones that could have formed one since.
-        let is_waiting = |member: &&menagerie_model::Member| {
-            run.plan.is_for_outage() && member.state == MemberState::NotServing
-        };
-        let waiting_pods =
-            snapshot.status.members.iter().filter(is_waiting).map(|member| member.pod.as_str());
+        let waiting_pods = snapshot
+            .status
+            .members
+            .iter()
+            .filter(|member| run.plan.is_for_outage() && member.state == MemberState::NotServing)
+            .map(|member| member.pod.as_str());
         let since = run.engine.clock.now().plus_ms(-(self.since.elapsed().as_millis() as i64));
         run.engine.state.all_serving_since(&run.name, serving_pods, self.since)
             && run.engine.state.all_waiting_since(&run.name, waiting_pods, since)

@@ -88,32 +88,29 @@ fn has_joined(run: &Run<'_>, member: MyId) -> bool {
 /// Checks that the members in `started` serve as observers, and that no serving member has a role
 /// that it shouldn't.
 fn roles_taken(snapshot: &Snapshot, wanted: &[MyId], started: &[MyId]) -> Check {
-    let serving = || snapshot.status.members.iter().filter(|member| serving_srvr(member).is_some());
-    let observing: Vec<MyId> = serving()
+    let mut serving =
+        snapshot.status.members.iter().filter(|member| serving_srvr(member).is_some());
+    let observing: Vec<MyId> = serving
+        .clone()
         .filter(|member| member.state == MemberState::Observer)
         .map(|member| member.myid)
         .collect();
     let is_met = snapshot.observed.startup.observers == wanted
-        && serving()
-            .all(|member| observing.contains(&member.myid) == wanted.contains(&member.myid))
+        && serving.all(|member| observing.contains(&member.myid) == wanted.contains(&member.myid))
         && started.iter().all(|myid| observing.contains(myid));
     let ids: Vec<String> = observing.iter().map(ToString::to_string).collect();
-    check(
-        Condition::RespondsToSrvr,
-        is_met,
-        format!("observers: {}", if ids.is_empty() { "none".into() } else { ids.join(", ") }),
-        snapshot.at,
-    )
+    let list = if ids.is_empty() { "none".into() } else { ids.join(", ") };
+    check(Condition::RespondsToSrvr, is_met, format!("observers: {list}"), snapshot.at)
 }
 
 async fn record(run: &mut Run<'_>, observers: &[MyId]) -> Result<(), Halt> {
     let cluster = run.cluster()?;
-    let (namespace, set, uid) =
-        (run.name.namespace.clone(), scale::stateful_set(run), run.plan.uid.clone());
-    let target = if let Intent::ScaleWithObservers { observers, .. } = run.plan.intent {
-        observers
-    } else {
-        0
+    let namespace = run.name.namespace.clone();
+    let set = scale::stateful_set(run);
+    let uid = run.plan.uid.clone();
+    let target = match run.plan.intent {
+        Intent::ScaleWithObservers { observers, .. } => observers,
+        _ => 0,
     };
     run.with_retry(|| cluster.record_observers(&namespace, &set, &uid, observers, target)).await
 }
@@ -124,8 +121,10 @@ fn listed(config: &EnsembleConfig) -> Vec<MyId> {
 
 fn joining_lines(config: &EnsembleConfig, ensemble: &str, wanted: &[MyId]) -> Option<Vec<String>> {
     let listed = listed(config);
-    let line = |myid: &MyId| {
-        Some(votes::server_line(config, ensemble, *myid)?.replacen(":participant", ":observer", 1))
-    };
-    wanted.iter().filter(|myid| !listed.contains(myid)).map(line).collect()
+    let mut lines = Vec::new();
+    for &myid in wanted.iter().filter(|myid| !listed.contains(myid)) {
+        let line = votes::server_line(config, ensemble, myid)?;
+        lines.push(line.replacen(":participant", ":observer", 1));
+    }
+    Some(lines)
 }

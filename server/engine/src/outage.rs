@@ -28,6 +28,24 @@ const MAX_RESTARTS: u32 = 2;
 /// How long a member must serve without the change to be left alone.
 const LASTING_SERVICE: Duration = Duration::from_secs(60);
 
+/// Returns whether the pod still has this UID, and isn't terminating.
+fn is_untouched(snapshot: &Snapshot, pod: &str, uid: &Uid) -> bool {
+    snapshot.pod(pod).is_some_and(|facts| facts.uid == *uid && !facts.terminating)
+}
+
+fn is_serving(snapshot: &Snapshot, pod: &str) -> bool {
+    snapshot.status.members.iter().any(|member| member.pod == pod && member.state.is_serving())
+}
+
+fn is_outdated(snapshot: &Snapshot, member: &Member) -> bool {
+    member.facts.as_ref().is_some_and(|facts| !facts.terminating)
+        && !snapshot.observed.last_known_good.is_newest_in(member)
+}
+
+fn is_on_trial(current: &LiveStopState) -> bool {
+    current.replicas == Some(1)
+}
+
 /// Replaces the pod, and waits until its successor has loaded its data.
 pub(super) async fn try_change(
     run: &mut Run<'_>,
@@ -37,12 +55,7 @@ pub(super) async fn try_change(
 ) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     // The quorum may come back at any time, so each attempt checks again.
-    while run
-        .await_snapshot()
-        .await?
-        .pod(pod)
-        .is_some_and(|facts| facts.uid == *uid && !facts.terminating)
-    {
+    while is_untouched(&run.await_snapshot().await?, pod, uid) {
         preflight::await_pass(run, pod).await?;
         guard::await_pass(run, Target::NoMember).await?;
         match cluster.delete_pod(&run.name.namespace, pod, uid, false).await {
@@ -90,20 +103,11 @@ pub(super) async fn replace_others(run: &mut Run<'_>, pods: &[PlannedPod]) -> Re
     let mut serving_since = Instant::now();
     loop {
         let snapshot = guard::await_passing_snapshot(run, Target::NoMember).await?;
-        let is_old = |planned: &&PlannedPod| {
-            snapshot
-                .pod(&planned.pod)
-                .is_some_and(|facts| facts.uid == planned.uid && !facts.terminating)
-        };
-        let old: Vec<&PlannedPod> = pods.iter().filter(is_old).collect();
-        let serves = |pod: &str| {
-            snapshot
-                .status
-                .members
-                .iter()
-                .any(|member| member.pod == pod && member.state.is_serving())
-        };
-        for planned in old.iter().filter(|planned| !serves(&planned.pod)) {
+        let old: Vec<&PlannedPod> = pods
+            .iter()
+            .filter(|planned| is_untouched(&snapshot, &planned.pod, &planned.uid))
+            .collect();
+        for planned in old.iter().filter(|planned| !is_serving(&snapshot, &planned.pod)) {
             serving_since = Instant::now();
             if let Err(error) =
                 cluster.delete_pod(&run.name.namespace, &planned.pod, &planned.uid, false).await
@@ -113,16 +117,12 @@ pub(super) async fn replace_others(run: &mut Run<'_>, pods: &[PlannedPod]) -> Re
             }
         }
         if old.is_empty() || serving_since.elapsed() >= LASTING_SERVICE {
-            let is_outdated = |member: &Member| {
-                member.facts.as_ref().is_some_and(|facts| !facts.terminating)
-                    && !snapshot.observed.last_known_good.is_newest_in(member)
-            };
             let mut others = snapshot
                 .status
                 .members
                 .iter()
                 .filter(|member| pods.iter().any(|planned| planned.pod == member.pod));
-            if old.is_empty() && !others.any(is_outdated) {
+            if old.is_empty() && !others.any(|member| is_outdated(&snapshot, member)) {
                 settings::trial::credit(run).await?;
             }
             let evidence = format!("{} of {}", pods.len() - old.len(), pods.len());
@@ -141,15 +141,8 @@ pub(super) async fn try_while_stopped(
     myid: MyId,
     members: u16,
 ) -> Result<(), Halt> {
-    let is_on_trial = |current: &LiveStopState| current.replicas == Some(1);
-    match stop::write(
-        run,
-        &StopCommand::Trial { members, is_running: true },
-        is_on_trial,
-        |current| current.is_stopped,
-    )
-    .await
-    {
+    let start = StopCommand::Trial { members, is_running: true };
+    match stop::write(run, &start, is_on_trial, |current| current.is_stopped).await {
         // This step can't be aborted, so a pause could last for good.
         Err(Halt::Blocked(reason)) => return Err(Halt::Failed(reason)),
         started => started?,
@@ -162,13 +155,8 @@ pub(super) async fn try_while_stopped(
         return result;
     }
     run.renew_deadline();
-    stop::write(
-        run,
-        &StopCommand::Trial { members, is_running: false },
-        |current| current.is_stopped,
-        is_on_trial,
-    )
-    .await?;
+    let end = StopCommand::Trial { members, is_running: false };
+    stop::write(run, &end, |current| current.is_stopped, is_on_trial).await?;
     result?;
     run.wait_until(0, |snapshot| vec![stop::pods_gone(snapshot)]).await
 }
@@ -197,9 +185,10 @@ impl Run<'_> {
             return Ok(());
         };
         let pod = snapshot.member(myid).and_then(|member| member.facts.as_deref());
-        if !pod.is_some_and(|pod| {
+        let keeps_crashing = pod.is_some_and(|pod| {
             Some(pod.uid.as_str()) != replaced && !pod.terminating && pod.restarts > MAX_RESTARTS
-        }) {
+        });
+        if !keeps_crashing {
             return Ok(());
         }
         let cause = snapshot.status.all_findings().find_map(|finding| finding.down_cause(myid));

@@ -102,13 +102,10 @@ pub(super) async fn replace_pods(run: &mut Run<'_>, pods: &[PlannedPod]) -> Resu
         }
     }
     run.wait_until(0, |snapshot| {
-        let is_new = |planned: &&PlannedPod| {
-            snapshot
-                .pod(&planned.pod)
-                .is_some_and(|facts| facts.uid != planned.uid && !facts.terminating)
-                || is_serving(snapshot, planned)
-        };
-        let replaced = pods.iter().filter(is_new).count();
+        let replaced = pods
+            .iter()
+            .filter(|planned| is_replaced(snapshot, planned) || is_serving(snapshot, planned))
+            .count();
         vec![check(
             Condition::PodsReplaced,
             replaced == pods.len(),
@@ -119,15 +116,16 @@ pub(super) async fn replace_pods(run: &mut Run<'_>, pods: &[PlannedPod]) -> Resu
     .await
 }
 
+fn is_replaced(snapshot: &Snapshot, planned: &PlannedPod) -> bool {
+    snapshot.pod(&planned.pod).is_some_and(|facts| facts.uid != planned.uid && !facts.terminating)
+}
+
 /// Returns whether the planned pod itself has started serving after all.
 fn is_serving(snapshot: &Snapshot, planned: &PlannedPod) -> bool {
-    let has_planned_uid = |member: &&menagerie_model::Member| {
-        member.facts.as_ref().is_some_and(|facts| facts.uid == planned.uid)
-    };
     snapshot
         .status
         .members
         .iter()
-        .find(has_planned_uid)
+        .find(|member| member.facts.as_ref().is_some_and(|facts| facts.uid == planned.uid))
         .is_some_and(|member| member.state.is_serving())
 }

@@ -4,7 +4,6 @@
 //! lists pods as ready that aren't running.
 
 use menagerie_model::{
-    Member,
     actions::intent::Intent,
     operations::{Check, Condition, FailureReason},
 };
@@ -51,17 +50,18 @@ fn rollout_checks(
     required: usize,
     total: usize,
 ) -> Vec<Check> {
-    let is_new = |member: &&Member| {
-        member.facts.as_ref().is_some_and(|facts| {
-            runs_image(snapshot, facts, image) && facts.ready && !facts.terminating
-        })
-    };
-    let reports_version = |member: &&Member| {
-        serving_srvr(member).is_some_and(|srvr| is_same_version(&srvr.version, version))
-    };
-    let pods = snapshot.status.members.iter().filter(is_new);
-    let updated = pods.clone().count();
-    let reporting = pods.filter(reports_version).count();
+    let mut updated = 0;
+    let mut reporting = 0;
+    for member in &snapshot.status.members {
+        let Some(facts) = &member.facts else { continue };
+        if !runs_image(snapshot, facts, image) || !facts.ready || facts.terminating {
+            continue;
+        }
+        updated += 1;
+        if serving_srvr(member).is_some_and(|srvr| is_same_version(&srvr.version, version)) {
+            reporting += 1;
+        }
+    }
     vec![
         check(
             Condition::PodsUpgraded,

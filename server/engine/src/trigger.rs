@@ -6,7 +6,7 @@
 
 use menagerie_kubernetes::{Cluster, LiveTrigger, RestartRequest, WriteError};
 use menagerie_model::{
-    Member, Timestamp,
+    Timestamp,
     actions::restart::{PlannedPod, RestartTrigger},
     ensemble::operator_problem::OperatorProblem,
     operations::{Check, Condition, FailureReason},
@@ -96,26 +96,27 @@ fn restart_evidence(
     trigger: &RestartTrigger,
     pods: &[PlannedPod],
 ) -> Option<String> {
-    let is_gone = |planned: &&PlannedPod| {
-        snapshot.pod(&planned.pod).is_none_or(|facts| facts.terminating || facts.uid != planned.uid)
-    };
+    for planned in pods {
+        let is_gone = snapshot
+            .pod(&planned.pod)
+            .is_none_or(|facts| facts.terminating || facts.uid != planned.uid);
+        if is_gone {
+            return Some(planned.pod.clone());
+        }
+    }
     let by_owner = !matches!(trigger, RestartTrigger::Template { .. });
-    let revision = || (by_owner && snapshot.observed.rolling_out).then(|| "revision".to_owned());
-    pods.iter().find(is_gone).map(|planned| planned.pod.clone()).or_else(revision)
+    (by_owner && snapshot.observed.rolling_out).then(|| "revision".to_owned())
+}
+
+fn has_serving_replacement(snapshot: &Snapshot, planned: &PlannedPod) -> bool {
+    let Some(member) = snapshot.member_in(&planned.pod) else { return false };
+    let Some(facts) = &member.facts else { return false };
+    let is_replaced = facts.uid != planned.uid && facts.ready && !facts.terminating;
+    is_replaced && serving_srvr(member).is_some()
 }
 
 fn pods_replaced(snapshot: &Snapshot, pods: &[PlannedPod], required: usize) -> Check {
-    let is_new = |planned: &&PlannedPod| {
-        let member = snapshot.member_in(&planned.pod);
-        let is_replacement = |member: &&Member| {
-            member
-                .facts
-                .as_ref()
-                .is_some_and(|facts| facts.uid != planned.uid && facts.ready && !facts.terminating)
-        };
-        member.filter(is_replacement).is_some_and(|member| serving_srvr(member).is_some())
-    };
-    let count = pods.iter().filter(is_new).count();
+    let count = pods.iter().filter(|planned| has_serving_replacement(snapshot, planned)).count();
     check(
         Condition::PodsReplaced,
         count >= required,
@@ -196,9 +197,11 @@ async fn withdraw(
     let now: Timestamp = run.engine.clock.now();
     let not_started =
         check(Condition::RestartBegun, false, format!("nothing in {START_TIMEOUT_S} s"), now);
-    let withdrawn = (!removed.is_empty())
-        .then(|| check(Condition::TriggerRemoved, true, removed.join(", "), now));
-    run.save_checks([written.clone(), not_started].into_iter().chain(withdrawn).collect()).await?;
+    let mut checks = vec![written.clone(), not_started];
+    if !removed.is_empty() {
+        checks.push(check(Condition::TriggerRemoved, true, removed.join(", "), now));
+    }
+    run.save_checks(checks).await?;
     Ok(Halt::Failed(FailureReason::TriggerIgnored {
         object: trigger.object(),
         after_s: START_TIMEOUT_S as u32,

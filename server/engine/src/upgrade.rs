@@ -140,9 +140,11 @@ fn find_pull_failure(
 /// Compares versions without their suffixes. `srvr` reports the base version, while an offered
 /// version may name a build of it.
 pub(super) fn is_same_version(reported: &str, version: &str) -> bool {
-    let base =
-        |version: &str| version.split(['-', ',']).next().unwrap_or_default().trim().to_owned();
-    base(reported) == base(version)
+    without_suffix(reported) == without_suffix(version)
+}
+
+fn without_suffix(version: &str) -> &str {
+    version.split(['-', ',']).next().unwrap_or_default().trim()
 }
 
 /// Waits for the ensemble's objects. A timeout names `awaited`.

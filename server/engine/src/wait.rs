@@ -31,16 +31,11 @@ const REJECTION_TIMEOUT_S: i64 = 40;
 /// Returns the problem of an object that has waited unusually long for its operator, and when the
 /// wait began.
 pub(super) fn idle_owner(snapshot: &Snapshot) -> Option<(OperatorProblem, Timestamp)> {
-    let is_overdue = |(problem, since): &&(OperatorProblem, Timestamp)| {
+    let overdue = snapshot.observed.operator_problems.iter().find(|(problem, since)| {
         since.seconds_until(snapshot.at) >= problem.grace_period_s()
-    };
-    snapshot
-        .observed
-        .operator_problems
-        .iter()
-        .filter(is_overdue)
-        .find(|(problem, _)| problem.stalled_object().is_some())
-        .cloned()
+            && problem.stalled_object().is_some()
+    });
+    overdue.cloned()
 }
 
 pub(super) fn idle_owner_check(
@@ -99,9 +94,9 @@ impl Run<'_> {
             }
             let unmet = checks.iter().find(|check| !check.met).map(|check| check.condition);
             let idle = if is_steady { None } else { snapshot.as_ref().and_then(idle_owner) };
-            checks.extend(
-                idle.as_ref().map(|(problem, since)| idle_owner_check(problem, *since, now)),
-            );
+            if let Some((problem, since)) = &idle {
+                checks.push(idle_owner_check(problem, *since, now));
+            }
             self.save_checks(checks).await?;
             if is_steady {
                 return Ok(());
@@ -136,15 +131,15 @@ impl Run<'_> {
 
     /// Returns when this result was first saved, or the check's own time if the result is new.
     pub fn unchanged_since(&self, check: &Check) -> Timestamp {
-        let is_same = |saved: &&Check| {
-            (saved.condition, saved.met, &saved.evidence)
-                == (check.condition, check.met, &check.evidence)
-        };
-        self.progress.steps[self.step_index]
-            .checks
-            .iter()
-            .find(is_same)
-            .map_or(check.at, |saved| saved.at)
+        for saved in &self.progress.steps[self.step_index].checks {
+            if saved.condition == check.condition
+                && saved.met == check.met
+                && saved.evidence == check.evidence
+            {
+                return saved.at;
+            }
+        }
+        check.at
     }
 
     /// Takes a snapshot, or returns `None` if the ensemble isn't known (yet). Requests an immediate
@@ -159,9 +154,10 @@ impl Run<'_> {
         self.check_abort().await?;
         self.engine.state.poll_requests.request(&self.name);
         let snapshot = Snapshot::take(self.engine, &self.name);
-        let is_recreated =
-            |snapshot: &Snapshot| !self.plan.uid.is_empty() && snapshot.status.uid != self.plan.uid;
-        if snapshot.as_ref().is_some_and(is_recreated) {
+        if let Some(snapshot) = &snapshot
+            && !self.plan.uid.is_empty()
+            && snapshot.status.uid != self.plan.uid
+        {
             return Err(Halt::Failed(FailureReason::EnsembleGone));
         }
         self.check_exists(snapshot.is_some())?;
@@ -186,9 +182,8 @@ impl Run<'_> {
             self.rejected_since = None;
             return Ok(());
         };
-        if self.rejected_since.get_or_insert(snapshot.at).seconds_until(snapshot.at)
-            < REJECTION_TIMEOUT_S
-        {
+        let since = *self.rejected_since.get_or_insert(snapshot.at);
+        if since.seconds_until(snapshot.at) < REJECTION_TIMEOUT_S {
             return Ok(());
         }
         Err(Halt::Failed(FailureReason::OwnerIdle { problem: problem.clone() }))

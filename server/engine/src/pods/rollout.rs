@@ -47,10 +47,9 @@ pub(crate) async fn await_pods(run: &mut Run<'_>, object: &PodObject) -> Result<
             let done = checks.iter().all(|check| check.met);
             let unmet = checks.iter().find(|check| !check.met).map(|check| check.condition);
             let idle = if done { None } else { idle_owner(&snapshot) };
-            checks.extend(
-                idle.as_ref()
-                    .map(|(problem, since)| idle_owner_check(problem, *since, snapshot.at)),
-            );
+            if let Some((problem, since)) = &idle {
+                checks.push(idle_owner_check(problem, *since, snapshot.at));
+            }
             run.save_checks(checks).await?;
             if done {
                 return Ok(());
@@ -137,19 +136,12 @@ impl PodTracker {
         run: &mut Run<'_>,
         snapshot: &Snapshot,
     ) -> Result<(), Halt> {
-        let unschedulable = |member: &&Member| {
-            member
-                .facts
-                .as_deref()
-                .and_then(unschedulable_message)
-                .map(|message| (member.pod.clone(), message))
-        };
-        let pending = snapshot
-            .status
-            .members
-            .iter()
-            .filter(|member| self.is_new(member))
-            .find_map(|member| unschedulable(&member));
+        let pending = snapshot.status.members.iter().filter(|member| self.is_new(member)).find_map(
+            |member| {
+                let message = unschedulable_message(member.facts.as_deref()?)?;
+                Some((member.pod.clone(), message))
+            },
+        );
         run.check_scheduling_timeout(snapshot.at, pending)?;
         let Some((pod, uid)) = self.next_stuck_pod(snapshot) else { return Ok(()) };
         let cluster = run.cluster()?;
@@ -164,7 +156,7 @@ impl PodTracker {
     /// Returns the name and UID of an old pod that has blocked the rollout for too long, unless the
     /// deletion limit is reached.
     fn next_stuck_pod(&mut self, snapshot: &Snapshot) -> Option<(String, Uid)> {
-        let stuck = snapshot.status.members.iter().find_map(|member| {
+        let (pod, uid) = snapshot.status.members.iter().find_map(|member| {
             let facts = member.facts.as_deref()?;
             let is_old = self.has_new_values.get(&facts.uid) == Some(&false)
                 && !self.deleted.contains(&facts.uid);
@@ -172,10 +164,13 @@ impl PodTracker {
                 || is_failing_on_old_revision(snapshot, member);
             (is_old && is_blocking).then(|| (member.pod.clone(), facts.uid.clone()))
         })?;
-        let since = *self.stuck.entry(stuck.1.clone()).or_insert(snapshot.at);
-        (since.seconds_until(snapshot.at) >= STUCK_TIMEOUT_S
-            && self.deleted.len() < MAX_DELETED_PODS)
-            .then_some(stuck)
+        let since = *self.stuck.entry(uid.clone()).or_insert(snapshot.at);
+        if since.seconds_until(snapshot.at) < STUCK_TIMEOUT_S
+            || self.deleted.len() >= MAX_DELETED_PODS
+        {
+            return None;
+        }
+        Some((pod, uid))
     }
 }
 
@@ -183,9 +178,9 @@ impl PodTracker {
 /// use a newer template.
 fn is_failing_on_old_revision(snapshot: &Snapshot, member: &Member) -> bool {
     let newest = snapshot.observed.last_known_good.newest.as_ref();
-    member.facts.as_ref().is_some_and(|facts| {
-        let is_older =
-            newest.is_some() && facts.revision.is_some() && facts.revision.as_ref() != newest;
-        !member.state.is_serving() && facts.reason.is_some() && !facts.terminating && is_older
-    })
+    let Some(facts) = &member.facts else { return false };
+    let is_older =
+        newest.is_some() && facts.revision.is_some() && facts.revision.as_ref() != newest;
+    let is_failing = !member.state.is_serving() && facts.reason.is_some() && !facts.terminating;
+    is_failing && is_older
 }

@@ -22,17 +22,15 @@ use super::{
 
 /// Returns the znode count recorded when the claim's pod was stopped.
 fn znodes_at_stop(steps: &[StepRecord], claim: &str) -> Option<u64> {
-    let stops_claim_pod = |record: &&StepRecord| {
-        matches!(
-            &record.step,
-            Step::StopMember { pod, .. } if claim.ends_with(&format!("-{pod}"))
-        )
-    };
-    steps
-        .iter()
-        .find(stops_claim_pod)
-        .and_then(|record| record.watermark)
-        .map(|watermark| watermark.znodes)
+    let record = steps.iter().find(|record| match &record.step {
+        Step::StopMember { pod, .. } => claim.ends_with(&format!("-{pod}")),
+        _ => false,
+    })?;
+    Some(record.watermark?.znodes)
+}
+
+fn claim_conflict(claim: &str) -> Halt {
+    Halt::conflict(format!("PersistentVolumeClaim {claim}"))
 }
 
 /// Deletes a claim that belongs to no desired member and no voter, and waits until it is gone.
@@ -74,22 +72,25 @@ async fn ensure_redundant(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     guard::recheck(run).await?;
     let status = run.await_snapshot().await?.status;
     let myid = claim_ordinal(claim).and_then(|ordinal| status.id_at(ordinal + 1));
-    let blocked = |fact| Err(Halt::Blocked(FailureReason::GuardFailed { fact }));
     let leader_znodes = run
         .snapshot()
         .await?
         .and_then(|snapshot| snapshot.leader().and_then(serving_srvr).map(|srvr| srvr.znodes));
     let Some(leader_znodes) = leader_znodes else {
-        return blocked(GuardFact::OneLeader { leader: None });
+        let fact = GuardFact::OneLeader { leader: None };
+        return Err(Halt::Blocked(FailureReason::GuardFailed { fact }));
     };
-    let conflict = || Err(Halt::conflict(format!("PersistentVolumeClaim {claim}")));
-    let Some(myid) = myid else { return conflict() };
+    let Some(myid) = myid else { return Err(claim_conflict(claim)) };
     if znodes_at_stop(&run.progress.steps, claim)
         .is_some_and(|watermark| conditions::is_clearly_fewer(leader_znodes, watermark))
     {
-        return blocked(GuardFact::DataDiffers { myid });
+        let fact = GuardFact::DataDiffers { myid };
+        return Err(Halt::Blocked(FailureReason::GuardFailed { fact }));
     }
-    if votes::committed_voters(run).await?.contains(&myid) { conflict() } else { Ok(()) }
+    if votes::committed_voters(run).await?.contains(&myid) {
+        return Err(claim_conflict(claim));
+    }
+    Ok(())
 }
 
 /// Fails if the claim's ordinal is in use again, because the ensemble has been scaled or recreated
@@ -101,7 +102,7 @@ async fn ensure_unused(run: &mut Run<'_>, claim: &str) -> Result<(), Halt> {
     let replicas = read_replicas(run).await?.replicas;
     match claim_ordinal(claim) {
         Some(ordinal) if ordinal >= replicas => Ok(()),
-        _ => Err(Halt::conflict(format!("PersistentVolumeClaim {claim}"))),
+        _ => Err(claim_conflict(claim)),
     }
 }
 
