@@ -120,12 +120,8 @@ async fn ship_logs(services: &Services) {
         };
         let Some(chain) = claimed.inspect_err(|error| debug!("{}", error.chain())).ok().flatten()
         else {
-            sleep(if shipments.len() < PARALLEL_SHIPMENTS {
-                SHIP_POLL_INTERVAL
-            } else {
-                SHIP_POLL_INTERVAL / 20
-            })
-            .await;
+            let is_full = shipments.len() >= PARALLEL_SHIPMENTS;
+            sleep(if is_full { SHIP_POLL_INTERVAL / 20 } else { SHIP_POLL_INTERVAL }).await;
             continue;
         };
         busy.push(chain.id);
@@ -152,16 +148,16 @@ async fn run_scheduled(services: &Services, format: Format) {
         tokio::select! {
             Some(finished) = backups.next() => running.retain(|name| *name != finished),
             _ = ticks.tick() => {
-                let since = |name: EnsembleName| (name.clone(), due.get(&name).copied().unwrap_or_else(Instant::now));
                 let names = match format {
                     Format::Portable => services.backups().due_backups(),
                     Format::Exact => services.backups().due_exact_backups(),
                 };
-                due = names.into_iter().map(since).collect();
-                // Waiting ensembles keep their place in the queue, so that one that keeps failing
-                // can't starve the others.
+                due = due_since(names, &due);
+                // Waiting ensembles keep their place in the queue, so that one that keeps
+                // failing can't starve the others.
                 for (name, since) in &due {
-                    if since.elapsed() >= SETTLE_DELAY && !waiting.contains(name) && !running.contains(name) {
+                    let is_queued = waiting.contains(name) || running.contains(name);
+                    if since.elapsed() >= SETTLE_DELAY && !is_queued {
                         waiting.push(name.clone());
                     }
                 }
@@ -176,13 +172,28 @@ async fn run_scheduled(services: &Services, format: Format) {
     }
 }
 
+/// Returns since when each of these ensembles has been due.
+fn due_since(
+    names: impl IntoIterator<Item = EnsembleName>,
+    before: &HashMap<EnsembleName, Instant>,
+) -> HashMap<EnsembleName, Instant> {
+    let mut due = HashMap::new();
+    for name in names {
+        let since = before.get(&name).copied().unwrap_or_else(Instant::now);
+        due.insert(name, since);
+    }
+    due
+}
+
 fn next_to_start(waiting: &[EnsembleName], running: &[EnsembleName]) -> Option<usize> {
-    let is_free = |name: &EnsembleName| {
+    if running.len() >= PARALLEL_BACKUPS {
+        return None;
+    }
+    waiting.iter().position(|name| {
         !running
             .iter()
             .any(|other| other.cluster == name.cluster && other.namespace == name.namespace)
-    };
-    if running.len() < PARALLEL_BACKUPS { waiting.iter().position(is_free) } else { None }
+    })
 }
 
 async fn back_up(services: &Services, format: Format, name: EnsembleName) -> EnsembleName {

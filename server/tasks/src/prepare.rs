@@ -13,19 +13,20 @@ const RETRY_DELAY: Duration = Duration::from_secs(2);
 
 /// Migrates the schema, retrying until it succeeds or is cancelled.
 pub(crate) async fn migrate_schema(services: &Services, stop: &CancellationToken) {
-    let ready = || async {
+    retry(stop, || migrate_once(services)).await;
+}
+
+async fn migrate_once(services: &Services) -> Result<()> {
+    let ready = async {
         services.store.check_connection().await?;
         services.store.migrate().await
     };
-    let migrate = || async {
-        let ready = ready().await.map_err(Error::from);
-        services.database_error.send_replace(ready.as_ref().err().map(Error::chain));
-        ready?;
-        info!("Postgres is ready");
-        services.notify_operations_changed();
-        Ok(())
-    };
-    retry(stop, migrate).await;
+    let ready = ready.await.map_err(Error::from);
+    services.database_error.send_replace(ready.as_ref().err().map(Error::chain));
+    ready?;
+    info!("Postgres is ready");
+    services.notify_operations_changed();
+    Ok(())
 }
 
 /// Creates the first administrator if one is configured, and otherwise logs how to create one.

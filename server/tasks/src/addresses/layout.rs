@@ -65,23 +65,20 @@ impl Survey<'_> {
             let ips = self.ips(host);
             let found = match ips {
                 [] | [_] => vec![self.endpoint(host, ips.first().copied(), *port)],
-                _ => {
-                    let label =
-                        |ip: &IpAddr| HostPort { host: ip.to_string(), port: *port }.to_string();
-                    ips.iter()
-                        .map(|ip| Endpoint {
-                            label: label(ip),
-                            ..self.endpoint(host, Some(*ip), *port)
-                        })
-                        .collect()
-                }
+                _ => ips
+                    .iter()
+                    .map(|ip| Endpoint {
+                        label: HostPort { host: ip.to_string(), port: *port }.to_string(),
+                        ..self.endpoint(host, Some(*ip), *port)
+                    })
+                    .collect(),
             };
             for endpoint in found {
-                let is_alias = |other: &Endpoint| {
+                let is_alias = endpoints.iter().any(|other| {
                     other.label == endpoint.label
                         || (other.ip.is_ok() && other.address() == endpoint.address())
-                };
-                if !endpoints.iter().any(is_alias) && endpoints.len() < MAX_ENTRY_POINTS {
+                });
+                if !is_alias && endpoints.len() < MAX_ENTRY_POINTS {
                     endpoints.push(endpoint);
                 }
             }
@@ -116,9 +113,10 @@ impl Survey<'_> {
             return entry.clone();
         }
         let own = self.own_endpoint(server);
-        let leads_there =
-            |entry: &&Endpoint| self.has_answered_at(server, entry) && !self.is_listed(entry);
-        match entries.iter().find(leads_there) {
+        let leading_there = entries
+            .iter()
+            .find(|entry| self.has_answered_at(server, entry) && !self.is_listed(entry));
+        match leading_there {
             // A single address may be a load balancer that keeps a client on one server.
             Some(entry) if entries.len() > 1 || own.ip.is_err() => entry.clone(),
             _ => own,
@@ -207,10 +205,11 @@ impl Survey<'_> {
     /// Without a port in the configuration, tries the first of the connect string and the default.
     fn candidates(&self, server: &ConfigServer) -> Vec<Endpoint> {
         let (host, port) = self.client_address(server);
-        let mut ports = port.map_or_else(
-            || self.hosts.iter().take(1).map(|first| first.port).chain([DEFAULT_PORT]).collect(),
-            |port| vec![port],
-        );
+        let mut ports = match (port, self.hosts.first()) {
+            (Some(port), _) => vec![port],
+            (None, Some(first)) => vec![first.port, DEFAULT_PORT],
+            (None, None) => vec![DEFAULT_PORT],
+        };
         ports.dedup();
         ports
             .into_iter()
@@ -219,7 +218,7 @@ impl Survey<'_> {
     }
 
     fn unusable(&self, server: &ConfigServer, problem: AddressProblem) -> Endpoint {
-        let host = server.client_address().0;
+        let (host, _) = server.client_address();
         Endpoint {
             label: format!("{host} ({})", server.myid),
             host: host.to_owned(),
@@ -230,8 +229,17 @@ impl Survey<'_> {
 
     fn is_at(&self, server: &ConfigServer, entry: &Endpoint) -> bool {
         let (host, port) = self.client_address(server);
-        let is_same_host = entry.ip.map_or(entry.host == host, |ip| self.ips(host).contains(&ip));
-        is_same_host && port.map_or_else(|| !self.shares_host(server), |port| port == entry.port)
+        let is_same_host = match entry.ip {
+            Ok(ip) => self.ips(host).contains(&ip),
+            Err(_) => entry.host == host,
+        };
+        if !is_same_host {
+            return false;
+        }
+        match port {
+            Some(port) => port == entry.port,
+            None => !self.shares_host(server),
+        }
     }
 
     /// The configuration names only the plaintext port.
@@ -241,9 +249,21 @@ impl Survey<'_> {
     }
 
     fn shares_host(&self, server: &ConfigServer) -> bool {
-        let ips = self.ips(server.client_address().0);
+        let ips = self.server_ips(server);
         let mut others = self.servers().iter().filter(|other| other.myid != server.myid);
-        others.any(|other| self.ips(other.client_address().0).iter().any(|ip| ips.contains(ip)))
+        others.any(|other| self.server_ips(other).iter().any(|ip| ips.contains(ip)))
+    }
+
+    fn server_ips(&self, server: &ConfigServer) -> &[IpAddr] {
+        let (host, _) = server.client_address();
+        self.ips(host)
+    }
+
+    fn is_allowed_everywhere(&self, members: &[PlacedMember], port: u16) -> bool {
+        members.iter().all(|PlacedMember { endpoint, .. }| match endpoint.ip {
+            Ok(ip) => self.allowed.admits(&endpoint.host.to_ascii_lowercase(), ip, port),
+            Err(_) => true,
+        })
     }
 
     /// Takes the entry points for the members. Those whose ID is unknown or taken get the lowest
@@ -304,20 +324,14 @@ pub fn to_observed(
     now: Timestamp,
 ) -> ObservedEnsemble {
     let members = survey.members();
-    let is_allowed_everywhere = |port: &u16| {
-        let mut endpoints = members.iter().map(|member| &member.endpoint);
-        endpoints.all(|endpoint| {
-            endpoint
-                .ip
-                .iter()
-                .all(|ip| survey.allowed.admits(&endpoint.host.to_ascii_lowercase(), *ip, *port))
-        })
-    };
     ObservedEnsemble {
         created_at: Some(stored.created_at),
         replicas: members.len() as u16,
         client_port: survey.hosts.first().map_or(0, |first| first.port),
-        admin_port: stored.address.admin_port.filter(is_allowed_everywhere),
+        admin_port: stored
+            .address
+            .admin_port
+            .filter(|port| survey.is_allowed_everywhere(&members, *port)),
         client_endpoint: Some(stored.address.connect_string.to_string()),
         members: (0..)
             .zip(&members)

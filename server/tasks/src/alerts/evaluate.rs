@@ -22,7 +22,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
         )],
         now,
     );
-    let rules = || Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule());
+    let ensemble_rules = Rule::iter().filter(|rule| rule.is_ensemble_rule());
     let mut by_cluster = HashMap::<&str, Vec<_>>::new();
     for status in statuses.iter().filter(|status| status.tenant.is_none()) {
         by_cluster.entry(&status.name.cluster).or_default().push(status);
@@ -44,7 +44,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
         let scope = Scope::Ensemble(status.name.clone());
         let observed = services.state.observed(&status.name);
         let has_cluster_alert = with_cluster_alert.contains(&status.name.cluster);
-        let evaluations = rules().map(|rule| {
+        let evaluations = ensemble_rules.clone().map(|rule| {
             let settings = rule.effective_settings(
                 &thresholds,
                 &scope,
@@ -67,7 +67,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
     for scope in tracker.subjects().into_iter().filter(is_removed) {
         tracker.update(
             &scope,
-            Rule::ALL.map(|rule| with_settings(&scope, (rule, Evaluation::Clear))),
+            Rule::iter().map(|rule| with_settings(&scope, (rule, Evaluation::Clear))),
             now,
         );
     }
@@ -81,7 +81,7 @@ pub(super) fn evaluate_all(services: &Services, tracker: &mut Tracker, now: Now)
     for scope in tracker.subjects().into_iter().filter(is_gone) {
         tracker.update(
             &scope,
-            rules().map(|rule| with_settings(&scope, (rule, Evaluation::Clear))),
+            ensemble_rules.clone().map(|rule| with_settings(&scope, (rule, Evaluation::Clear))),
             now,
         );
     }

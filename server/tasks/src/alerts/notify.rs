@@ -104,12 +104,9 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
         };
         let firing: Vec<Alert> = state.tracker.alerts().filter(needs_resend).cloned().collect();
         drop(state);
-        let diagnose = |alerts: &[Alert]| -> Vec<Alert> {
-            alerts.iter().map(|alert| services.actions().diagnose_alert(None, alert)).collect()
-        };
         if !firing.is_empty() {
             resent_at = Instant::now();
-            let diagnosed = diagnose(&firing);
+            let diagnosed = diagnose(services, &firing);
             let message = Message {
                 receiver,
                 content: Content::Alerts(&diagnosed),
@@ -123,7 +120,7 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
         if due.is_empty() {
             continue;
         }
-        let diagnosed = diagnose(&due);
+        let diagnosed = diagnose(services, &due);
         let mut delivery = Message {
             receiver,
             content: Content::Alerts(&diagnosed),
@@ -132,10 +129,11 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
         }
         .send()
         .await;
-        delivery.tries += failed
-            .take()
-            .filter(|failed| failed.id == delivery.id)
-            .map_or(0, |failed| failed.tries);
+        if let Some(failed) = failed.take()
+            && failed.id == delivery.id
+        {
+            delivery.tries += failed.tries;
+        }
         let mut state = shared.lock().await;
         match delivery.error {
             None => {
@@ -155,17 +153,23 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
     }
 }
 
+fn diagnose(services: &Services, alerts: &[Alert]) -> Vec<Alert> {
+    alerts.iter().map(|alert| services.actions().diagnose_alert(None, alert)).collect()
+}
+
 /// Returns whether the receiver subscribes to this alert. Alerts on a cluster or on Menagerie
 /// itself go to every receiver whose scopes overlap them.
 fn matches_receiver(services: &Services, receiver: &ReceiverConfig, alert: &Alert) -> bool {
-    let has_labels = || match &alert.scope {
+    if alert.rule.severity() > receiver.severity || !is_in_scope(receiver, alert) {
+        return false;
+    }
+    match &alert.scope {
         Scope::Ensemble(name) if !receiver.labels.is_empty() => services
             .state
             .observed(name)
             .is_some_and(|observed| receiver.labels.selects(&observed.labels)),
         _ => true,
-    };
-    alert.rule.severity() <= receiver.severity && is_in_scope(receiver, alert) && has_labels()
+    }
 }
 
 fn is_in_scope(receiver: &ReceiverConfig, alert: &Alert) -> bool {

@@ -50,16 +50,17 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
                     continue;
                 };
                 let last_poll = previous.get(&uid).copied();
-                last_polls.extend(last_poll.map(|last_poll| (uid.clone(), last_poll)));
+                if let Some(last_poll) = last_poll {
+                    last_polls.insert(uid.clone(), last_poll);
+                }
                 // A TLS-only member without an AdminServer is never seen serving, but its
                 // certificate still expires.
                 let is_reachable = member.state.is_serving()
                     || services.state.is_tls_only(&status.name, &member.pod, &uid);
-                if is_reachable
-                    && last_poll.is_none_or(|last_poll| {
-                        last_poll.at.elapsed() >= interval || may_be_near_limit(member)
-                    })
-                {
+                let is_due = last_poll.is_none_or(|last_poll| {
+                    last_poll.at.elapsed() >= interval || may_be_near_limit(member)
+                });
+                if is_reachable && is_due {
                     due.push((name.clone(), uid, last_poll));
                 }
             }
@@ -78,11 +79,11 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
 /// Returns whether one address would exceed three quarters of the limit if it had opened all
 /// connections added since the last poll.
 fn may_be_near_limit(member: &Member) -> bool {
-    let is_near = |(counts, current): (ConnectionUsage, u32)| {
-        u64::from(counts.busiest + current.saturating_sub(counts.total)) * 4
-            > u64::from(counts.limit) * 3
+    let (Some(counts), Some(current)) = (member.diagnostics.connections, member.clients()) else {
+        return false;
     };
-    member.diagnostics.connections.zip(member.clients()).is_some_and(is_near)
+    let busiest = counts.busiest + current.saturating_sub(counts.total);
+    u64::from(busiest) * 4 > u64::from(counts.limit) * 3
 }
 
 async fn poll_member(
@@ -107,14 +108,8 @@ async fn poll_member(
             ip: facts.ip.clone(),
             port: port?,
         };
-        Some(
-            meter.track_new(
-                route
-                    .open_stream_within(&target, REQUEST_TIMEOUT)
-                    .await
-                    .ok_or_debug("could not connect to a member")?,
-            ),
-        )
+        let stream = route.open_stream_within(&target, REQUEST_TIMEOUT).await;
+        Some(meter.track_new(stream.ok_or_debug("could not connect to a member")?))
     };
     let mut diagnostics = member.diagnostics;
     let mut certificate_at =
@@ -157,11 +152,10 @@ async fn poll_member(
     } else {
         None
     };
-    if (diagnostics.certificate.is_none()
+    let is_read_due = diagnostics.certificate.is_none()
         || is_overdue
-        || certificate_at.elapsed() > CERTIFICATE_INTERVAL)
-        && let Some(stream) = open(port).await
-    {
+        || certificate_at.elapsed() > CERTIFICATE_INTERVAL;
+    if is_read_due && let Some(stream) = open(port).await {
         diagnostics.certificate =
             validity::fetch(stream, REQUEST_TIMEOUT).await.or(diagnostics.certificate);
         certificate_at = Instant::now();
@@ -186,11 +180,9 @@ fn clock_offset_s(before: Timestamp, remote_time: Timestamp, after: Timestamp) -
 fn max_per_host(connections: &[Connection]) -> u32 {
     let mut hosts: HashMap<&str, u32> = HashMap::new();
     for connection in connections {
-        *hosts
-            .entry(
-                connection.address.rsplit_once(':').map_or(&connection.address, |(host, _)| host),
-            )
-            .or_default() += 1;
+        let address = connection.address.as_str();
+        let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
+        *hosts.entry(host).or_default() += 1;
     }
     hosts.into_values().max().unwrap_or_default()
 }

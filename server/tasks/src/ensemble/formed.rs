@@ -6,7 +6,6 @@
 
 use std::{
     collections::HashMap,
-    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -38,10 +37,10 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             () = sleep(POLL_INTERVAL) => {}
         }
         attempted.retain(|_, at| at.elapsed() < RETRY_DELAY);
-        let due = |observed: &Arc<ObservedEnsemble>| {
+        let mut due = services.state.all_observed();
+        due.retain(|observed| {
             !attempted.contains_key(&observed.uid) && needs_mark(&services, observed)
-        };
-        let due: Vec<_> = services.state.all_observed().into_iter().filter(due).collect();
+        });
         for observed in due {
             // This covers successful writes too, which take a moment to show in memory.
             attempted.insert(observed.uid.clone(), Instant::now());
@@ -51,13 +50,13 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
 }
 
 fn needs_mark(services: &Services, observed: &ObservedEnsemble) -> bool {
-    let is_serving = || {
-        let status = services.state.statuses.find(&observed.name).map(|row| row.status);
-        status.is_some_and(|status| {
-            status.uid == observed.uid && status.leader.is_some() && status.quorum.has_majority()
-        })
+    if observed.scaling != ScalingMethod::Menagerie || observed.formed == Some(true) {
+        return false;
+    }
+    let Some(status) = services.state.statuses.find(&observed.name).map(|row| row.status) else {
+        return false;
     };
-    observed.scaling == ScalingMethod::Menagerie && observed.formed != Some(true) && is_serving()
+    status.uid == observed.uid && status.leader.is_some() && status.quorum.has_majority()
 }
 
 async fn mark_formed(services: &Services, observed: &ObservedEnsemble) {

@@ -59,11 +59,9 @@ impl Replay {
             return self.apply_objects(entry, at);
         }
         let Some(status) = self.status() else { return };
-        let (pod, uid, text) = (
-            entry["pod"].as_str().unwrap(),
-            entry["uid"].as_str().unwrap(),
-            entry["text"].as_str(),
-        );
+        let pod = entry["pod"].as_str().unwrap();
+        let uid = entry["uid"].as_str().unwrap();
+        let text = entry["text"].as_str();
         let is_inspected = members_to_inspect(&status, at).any(|(member, _)| member.pod == pod);
         let log = if is_inspected { self.logs.get(uid) } else { None };
         self.state.record_probe(&status.name, pod, at, |probe| {
@@ -114,17 +112,18 @@ fn parse_outcome(response: Option<&str>) -> ProbeOutcome {
 
 /// Returns the named causes, and `unknown` if a finding says that it has no cause.
 fn causes(status: &EnsembleStatus) -> Vec<&'static str> {
-    let cause = |finding: &Finding| match finding {
-        Finding::Faulty { fault, .. } => Some(fault.key()),
-        _ if status
-            .explanation_of(finding)
-            .is_some_and(|explanation| explanation.unknown.is_some()) =>
-        {
-            Some("unknown")
+    let mut causes = Vec::new();
+    for finding in &status.findings {
+        let explanation = status.explanation_of(finding);
+        if let Finding::Faulty { fault, .. } = finding {
+            causes.push(fault.key());
+        } else if explanation.is_some_and(|explanation| explanation.unknown.is_some()) {
+            causes.push("unknown");
+        } else if CAUSE_KINDS.contains(&finding.kind()) {
+            causes.push(finding.kind());
         }
-        _ => Some(finding.kind()).filter(|kind| CAUSE_KINDS.contains(kind)),
-    };
-    status.findings.iter().filter_map(cause).collect()
+    }
+    causes
 }
 
 /// Checks that no other cause than the expected ones ever appears, and that the right one stands at

@@ -23,17 +23,12 @@ const MNTR_3_8: &str = include_str!("../../../../zookeeper/src/fixtures/3.8.0-le
 fn three_members((srvr, mntr): (&str, &str), source: Source, startup: Startup) -> EnsembleFixture {
     let Ok(srvr::Reply::Serving(Mode::Leader, srvr)) = srvr::parse(srvr) else { panic!("{srvr}") };
     let Ok(mntr::Reply::Mntr(mntr)) = mntr::parse(mntr) else { panic!("{mntr}") };
-    let modes = [(1, Mode::Leader), (2, Mode::Follower), (3, Mode::Follower)];
-    modes.into_iter().fold(
-        ensemble("orders").voters(3).startup(startup),
-        |fixture, (myid, mode)| {
-            fixture.responds(myid, ProbeOutcome::Serving { mode, srvr: srvr.clone() }).mntr(
-                myid,
-                (*mntr).clone(),
-                source,
-            )
-        },
-    )
+    let mut fixture = ensemble("orders").voters(3).startup(startup);
+    for (myid, mode) in [(1, Mode::Leader), (2, Mode::Follower), (3, Mode::Follower)] {
+        let outcome = ProbeOutcome::Serving { mode, srvr: srvr.clone() };
+        fixture = fixture.responds(myid, outcome).mntr(myid, (*mntr).clone(), source);
+    }
+    fixture
 }
 
 /// Appends the finding that the recorded release always causes.
