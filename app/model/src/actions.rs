@@ -25,7 +25,7 @@ pub mod stop;
 pub mod upgrade;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoEnumIterator, IntoStaticStr, VariantArray};
 
 use crate::{Verb, actions::intent::Intent, audit::AuditAction, variants::variants};
 
@@ -201,11 +201,11 @@ impl ActionKind {
     }
 
     pub fn without_parameters() -> impl Iterator<Item = Self> {
-        Self::ALL.into_iter().filter(|action| action.descriptor().intent.is_some())
+        Self::iter().filter(|action| action.descriptor().intent.is_some())
     }
 
     pub fn from_segment(segment: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|action| action.descriptor().segment == segment)
+        Self::iter().find(|action| action.descriptor().segment == segment)
     }
 }
 
@@ -258,7 +258,7 @@ mod tests {
 
     #[test]
     fn descriptor_names_its_own_action() {
-        for action in ActionKind::ALL {
+        for action in ActionKind::iter() {
             let descriptor = action.descriptor();
             assert_eq!(descriptor.segment, action.into_str().replace('_', "-"));
             assert_eq!(descriptor.audit_action.into_str(), action.into_str());
@@ -268,10 +268,8 @@ mod tests {
 
     #[test]
     fn menu_lists_every_action_except_create() {
-        let missing: Vec<_> = ActionKind::ALL
-            .into_iter()
-            .filter(|action| !ActionKind::MENU.contains(action))
-            .collect();
+        let missing: Vec<_> =
+            ActionKind::iter().filter(|action| !ActionKind::MENU.contains(action)).collect();
         assert_eq!(missing, [ActionKind::Create]);
     }
 }

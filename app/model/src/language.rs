@@ -2,7 +2,7 @@
 //!
 //! A page has one language from its first byte, so switching reloads it.
 
-use strum::{EnumIter, VariantArray};
+use strum::{EnumIter, IntoEnumIterator, VariantArray};
 
 use crate::variants::variants;
 
@@ -52,7 +52,7 @@ impl Language {
     }
 
     pub fn from_tag(tag: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|language| language.tag() == tag)
+        Self::iter().find(|language| language.tag() == tag)
     }
 
     /// Returns the best supported language in an `Accept-Language` header, or English if there is
@@ -110,7 +110,7 @@ mod tests {
     #[test]
     fn tags_round_trip() {
         assert!(
-            Language::ALL
+            Language::VARIANTS
                 .iter()
                 .all(|language| Language::from_tag(language.tag()) == Some(*language))
         );

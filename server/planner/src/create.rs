@@ -211,6 +211,8 @@ fn all_serving(voters: u16) -> QuorumBar {
 mod tests {
     use menagerie_model::plan::{DiffLine, GuardOutcome, PlanVerdict};
 
+    use menagerie_model::IntoEnumIterator;
+
     use super::*;
     use crate::example::step_labels;
 
@@ -403,6 +405,6 @@ mod tests {
                 guard.fact == GuardFact::Create(CreateFact::DataNotRetained { volumes })
             })
         };
-        assert_eq!(VolumePolicy::ALL.map(warns), [false, true, true]);
+        assert_eq!(VolumePolicy::iter().map(warns).collect::<Vec<_>>(), [false, true, true]);
     }
 }

@@ -8,7 +8,7 @@ pub mod member;
 mod trigger;
 
 use menagerie_model::{
-    MyId,
+    IntoEnumIterator, MyId,
     actions::{
         intent::Intent,
         restart::{RestartBy, RestartFact, RestartMethod, TriggerBlocker},

@@ -9,7 +9,7 @@
 use std::collections::VecDeque;
 
 use menagerie_model::{
-    EnsembleStatus, Member, Timestamp,
+    EnsembleStatus, IntoEnumIterator, Member, Timestamp, VariantArray,
     ensemble::{
         activity::Activity,
         client_problem::{ClientProblem, Growing, LoadKind},
@@ -32,7 +32,7 @@ const MIN_RISES: usize = 4;
 const FORECAST_FACTOR: f64 = 24.0;
 
 type Figures<const N: usize> = [Option<u32>; N];
-const LOAD_KINDS: usize = LoadKind::ALL.len();
+const LOAD_KINDS: usize = LoadKind::VARIANTS.len();
 const GROWING: [Growing; 3] = [Growing::Watches, Growing::Sessions, Growing::Tree];
 
 #[derive(Debug, Default)]
@@ -50,7 +50,7 @@ impl ClientTrends {
     /// Adds the ensemble's current figures. Only call it while all members serve.
     pub fn record(&mut self, status: &EnsembleStatus, period_ms: i64, now: Timestamp) {
         self.add(
-            std::array::from_fn(|index| load(status, LoadKind::ALL[index])),
+            std::array::from_fn(|index| load(status, LoadKind::VARIANTS[index])),
             GROWING.map(|of| size(status, of)),
             period_ms,
             now,
@@ -97,7 +97,7 @@ impl ClientTrends {
 
     /// Returns the first kind of load that is far above its usual peak now.
     pub fn jump(&self, status: &EnsembleStatus) -> Option<ClientProblem> {
-        LoadKind::ALL.iter().find_map(|kind| self.jump_to(*kind, load(status, *kind)?))
+        LoadKind::iter().find_map(|kind| self.jump_to(kind, load(status, kind)?))
     }
 
     fn jump_to(&self, of: LoadKind, to: u32) -> Option<ClientProblem> {

@@ -12,7 +12,7 @@ mod snapshot;
 
 use std::{sync::Mutex, time::Duration};
 
-use menagerie_model::{actions::ActionKind, operations::OperationState};
+use menagerie_model::{IntoEnumIterator, actions::ActionKind, operations::OperationState};
 use prometheus_client::{
     metrics::{counter::Counter, family::Family, gauge::Gauge, histogram::Histogram, info::Info},
     registry::Registry,
@@ -92,7 +92,10 @@ impl Metrics {
             "Time until a probe completes or fails.",
             self.probe_seconds.clone(),
         );
-        let actions = ActionKind::ALL.map(|action| format!("`{}`", action.into_str())).join(", ");
+        let actions = ActionKind::iter()
+            .map(|action| format!("`{}`", action.into_str()))
+            .collect::<Vec<_>>()
+            .join(", ");
         let help = format!("Operations requested on this replica; `action` is one of {actions}.");
         registry.register("operations_begun", help, self.operations_started.clone());
         let help =

@@ -148,7 +148,7 @@ mod tests {
     #[test]
     fn scheme_keys_round_trip() {
         assert!(
-            Scheme::ALL
+            Scheme::VARIANTS
                 .iter()
                 .all(|scheme| scheme.into_str().parse::<Scheme>().ok() == Some(*scheme))
         );

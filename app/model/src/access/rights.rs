@@ -2,6 +2,7 @@
 //! limits them.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoEnumIterator;
 
 use super::{Role, Scope, Verb};
 use crate::{EnsembleName, name::is_temporary, znodes::ZnodePath};
@@ -107,15 +108,13 @@ impl Rights {
 
     /// Returns whether these permissions include everything that `binding` grants.
     pub fn includes(&self, binding: &Binding) -> bool {
-        Verb::ALL
-            .into_iter()
+        Verb::iter()
             .all(|verb| binding.scope_for(verb).is_none_or(|scope| self.may_within(verb, &scope)))
     }
 
     /// Returns whether these permissions allow something that `other` doesn't.
     pub fn exceeds(&self, other: &Self) -> bool {
-        Verb::ALL
-            .into_iter()
+        Verb::iter()
             .any(|verb| self.scopes(verb).iter().any(|scope| !other.may_within(verb, scope)))
     }
 
@@ -145,6 +144,8 @@ fn is_closed(verb: Verb, name: &EnsembleName) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use strum::VariantArray;
+
     use super::*;
 
     fn binding(role: Role, scope: &str) -> Binding {
@@ -157,7 +158,7 @@ mod tests {
 
     #[test]
     fn empty_rights_allow_nothing() {
-        assert!(Verb::ALL.iter().all(|verb| !Rights::default().may_somewhere(*verb)));
+        assert!(Verb::VARIANTS.iter().all(|verb| !Rights::default().may_somewhere(*verb)));
     }
 
     #[test]

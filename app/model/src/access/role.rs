@@ -138,8 +138,14 @@ impl Role {
 }
 
 /// Returns every role with the verbs that it grants, for display and selection.
-pub fn role_table() -> [(Role, [(Verb, bool); 17]); 6] {
-    Role::ALL.map(|role| (role, Verb::ALL.map(|verb| (verb, role.may(verb)))))
+pub fn role_table() -> [(Role, [(Verb, bool); Verb::VARIANTS.len()]); Role::ALL.len()] {
+    Role::ALL.map(|role| {
+        let verbs = std::array::from_fn(|index| {
+            let verb = Verb::VARIANTS[index];
+            (verb, role.may(verb))
+        });
+        (role, verbs)
+    })
 }
 
 #[cfg(test)]
@@ -151,8 +157,10 @@ mod tests {
         let table: Vec<String> = Role::ALL
             .iter()
             .map(|role| {
-                let granted =
-                    Verb::ALL.iter().filter(|verb| role.may(**verb)).map(|verb| verb.into_str());
+                let granted = Verb::VARIANTS
+                    .iter()
+                    .filter(|verb| role.may(**verb))
+                    .map(|verb| verb.into_str());
                 format!("{}: {}", role.into_str(), granted.collect::<Vec<_>>().join(" "))
             })
             .collect();
@@ -174,7 +182,9 @@ mod tests {
     #[test]
     fn role_and_verb_keys_round_trip() {
         assert!(Role::ALL.iter().all(|role| role.into_str().parse::<Role>().ok() == Some(*role)));
-        assert!(Verb::ALL.iter().all(|verb| verb.into_str().parse::<Verb>().ok() == Some(*verb)));
+        assert!(
+            Verb::VARIANTS.iter().all(|verb| verb.into_str().parse::<Verb>().ok() == Some(*verb))
+        );
         assert_eq!("root".parse::<Role>().ok(), None);
     }
 }

@@ -194,6 +194,8 @@ impl From<Scope> for String {
 
 #[cfg(test)]
 mod tests {
+    use strum::IntoEnumIterator;
+
     use super::*;
 
     fn scope(text: &str) -> Scope {
@@ -282,8 +284,7 @@ mod tests {
         assert_eq!(subtree.for_verb(Verb::View), Some(scope("alpha/orders")));
         assert_eq!(subtree.for_verb(Verb::ZnodeWrite), Some(subtree.clone()));
         assert!(
-            Verb::ALL
-                .into_iter()
+            Verb::iter()
                 .filter(|verb| *verb != Verb::View && !verb.is_znode_verb())
                 .all(|verb| subtree.for_verb(verb).is_none())
         );

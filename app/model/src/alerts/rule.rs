@@ -2,7 +2,7 @@
 //! durations.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoEnumIterator, IntoStaticStr, VariantArray};
 
 use crate::{
     ensemble::{client_problem::ClientProblem, gauge::Gauge},
@@ -149,13 +149,13 @@ impl Rule {
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|rule| rule.key() == key)
+        Self::iter().find(|rule| rule.key() == key)
     }
 
     /// Returns the rule that alerts on a problem of clients.
     pub fn for_clients(problem: ClientProblem) -> Option<Self> {
         let (gauge, _) = problem.measure()?;
-        Self::ALL.into_iter().find(|rule| rule.gauge() == Some(gauge))
+        Self::iter().find(|rule| rule.gauge() == Some(gauge))
     }
 
     pub const fn severity(self) -> Severity {

@@ -2,7 +2,7 @@
 //! `operator_problem` for the states that operators get stuck in.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoEnumIterator, IntoStaticStr, VariantArray};
 
 use crate::{Timestamp, variants::variants};
 
@@ -73,7 +73,7 @@ impl DriverKind {
     /// Returns every ensemble name that an object called `name` could have.
     pub fn candidate_names(name: &str) -> impl Iterator<Item = String> {
         std::iter::once(name.to_owned())
-            .chain(Self::ALL.into_iter().map(move |kind| kind.qualified_name(name)))
+            .chain(Self::iter().map(move |kind| kind.qualified_name(name)))
     }
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use strum::IntoEnumIterator;
 
 use super::{
     GuardFact, GuardOutcome,
@@ -78,10 +79,6 @@ impl DeployedSettings {
             before: self.values.get(&key).cloned(),
             after: deployed.values.get(&key).cloned(),
         };
-        SettingKey::ALL
-            .into_iter()
-            .map(change)
-            .filter(|change| change.before != change.after)
-            .collect()
+        SettingKey::iter().map(change).filter(|change| change.before != change.after).collect()
     }
 }

@@ -13,7 +13,7 @@ mod tests;
 use std::{iter::Sum, ops::Add};
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoEnumIterator, IntoStaticStr, VariantArray};
 
 use crate::{kubernetes::quantity::Quantity, variants::variants};
 
@@ -164,7 +164,7 @@ impl Ceilings {
 
     /// Returns the resources that have a limit, each with that limit.
     pub fn limits(self) -> impl Iterator<Item = (Resource, u64)> {
-        Resource::ALL.into_iter().filter_map(move |resource| Some((resource, self.get(resource)?)))
+        Resource::iter().filter_map(move |resource| Some((resource, self.get(resource)?)))
     }
 
     pub fn is_empty(&self) -> bool {

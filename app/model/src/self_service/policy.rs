@@ -23,7 +23,7 @@ mod window;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use crate::{
     Timestamp, access::Scope, actions::create::Preset, backups::mode::BackupMode,
@@ -115,7 +115,7 @@ impl Policy {
     }
 
     pub fn allowed_presets(&self) -> &[Preset] {
-        if self.presets.is_empty() { &Preset::ALL } else { &self.presets }
+        if self.presets.is_empty() { Preset::VARIANTS } else { &self.presets }
     }
 
     /// Returns whether the version or its series is listed. `3.9` allows `3.9.4`, but `3.9.1`

@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, VariantArray};
+use strum::{EnumIter, IntoEnumIterator, VariantArray};
 
 use crate::{MyId, Timestamp, VoterState, variants::variants};
 
@@ -77,7 +77,7 @@ impl Metric {
 
     /// Returns the numeric metrics.
     pub fn charted() -> impl Iterator<Item = Self> {
-        Self::ALL.into_iter().filter(|metric| *metric != Self::Role)
+        Self::iter().filter(|metric| *metric != Self::Role)
     }
 
     /// Converts a value to milliseconds, bytes, a count, or one of the last two per second.

@@ -1,7 +1,7 @@
 mod samples;
 
 use menagerie_model::{
-    Timestamp,
+    IntoEnumIterator, Timestamp,
     access::Scope,
     alerts::{Alert, Evidence, Rule},
     ensemble::{
@@ -310,7 +310,7 @@ fn alert(rule: Rule, evidence: Evidence) -> Alert {
 
 #[test]
 fn every_alert_on_an_ensemble_offers_an_action_or_a_command() {
-    for rule in Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule()) {
+    for rule in Rule::iter().filter(|rule| rule.is_ensemble_rule()) {
         // With a limit of 0, every value that the example has is too high.
         let evidence = rule.limit().map_or(Evidence::Plain, |value| Evidence::Number {
             pod: "orders-1".into(),

@@ -1,7 +1,7 @@
 use std::{sync::Arc, time::Duration};
 
 use menagerie_model::{
-    EnsembleStatus, Maintenance,
+    EnsembleStatus, IntoEnumIterator, Maintenance,
     access::Scope,
     alerts::{Alert, Evidence, Rule, RuleSettings, Threshold},
     clusters::ClusterState,
@@ -34,19 +34,18 @@ impl Harness {
         for _ in 0..seconds {
             self.seconds += 1;
             let wall = status.since.plus_ms(self.seconds.cast_signed() * 1_000 + self.jump_ms);
-            let evaluations =
-                Rule::ALL.into_iter().filter(|rule| rule.is_ensemble_rule()).map(|rule| {
-                    let settings = rule.effective_settings(
-                        &self.thresholds,
-                        &scope,
-                        &Labels::from([("tier".into(), "test".into())]),
-                    );
-                    (
-                        rule,
-                        settings,
-                        evaluate_ensemble(rule, settings, status, self.has_cluster_alert, wall),
-                    )
-                });
+            let evaluations = Rule::iter().filter(|rule| rule.is_ensemble_rule()).map(|rule| {
+                let settings = rule.effective_settings(
+                    &self.thresholds,
+                    &scope,
+                    &Labels::from([("tier".into(), "test".into())]),
+                );
+                (
+                    rule,
+                    settings,
+                    evaluate_ensemble(rule, settings, status, self.has_cluster_alert, wall),
+                )
+            });
             self.tracker.update(
                 &scope,
                 evaluations,

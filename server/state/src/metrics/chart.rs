@@ -3,6 +3,7 @@
 
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{
+    IntoEnumIterator,
     alerts::Rule,
     ensemble::gauge::{Gauge, Unit},
 };

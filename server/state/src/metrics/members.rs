@@ -3,7 +3,9 @@
 
 use std::{fmt::Write, sync::Arc};
 
-use menagerie_model::{EnsembleName, EnsembleStatus, Timestamp, ensemble::gauge::Gauge};
+use menagerie_model::{
+    EnsembleName, EnsembleStatus, IntoEnumIterator, Timestamp, ensemble::gauge::Gauge,
+};
 
 /// Returns the metric name and help text of a gauge.
 pub(super) fn describe(gauge: Gauge) -> (String, &'static str) {
@@ -61,7 +63,7 @@ pub(super) fn write(
     statuses: &[Arc<EnsembleStatus>],
     now: Timestamp,
 ) -> std::fmt::Result {
-    for gauge in Gauge::ALL {
+    for gauge in Gauge::iter() {
         let (metric, help) = describe(gauge);
         writeln!(text, "# HELP {metric} {help}.\n# TYPE {metric} gauge")?;
         for status in statuses {

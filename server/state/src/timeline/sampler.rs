@@ -2,7 +2,7 @@
 //! never polls.
 
 use menagerie_model::{
-    EnsembleStatus, Member, MemberState, MyId, Timestamp,
+    EnsembleStatus, IntoEnumIterator, Member, MemberState, MyId, Timestamp, VariantArray,
     ensemble::member::{Mntr, Observation},
     timeline::series::{Metric, ROLES, Series},
     timestamp::MINUTE,
@@ -23,8 +23,8 @@ pub struct Sampler {
 #[derive(Debug)]
 struct MemberPeaks {
     myid: MyId,
-    peaks: [[u32; POINTS]; Metric::ALL.len()],
-    is_measured: [[bool; POINTS]; Metric::ALL.len()],
+    peaks: [[u32; POINTS]; Metric::VARIANTS.len()],
+    is_measured: [[bool; POINTS]; Metric::VARIANTS.len()],
 }
 
 impl Sampler {
@@ -53,7 +53,7 @@ impl Sampler {
                 .as_deref()
                 .filter(|response| member.current_srvr().is_some() && response.at >= stale_before);
             let recorded = self.member(member.myid);
-            for (index, metric) in Metric::ALL.into_iter().enumerate() {
+            for (index, metric) in Metric::iter().enumerate() {
                 if let Some(value) = metric_value(metric, member, mntr) {
                     recorded.peaks[index][point] =
                         recorded.peaks[index][point].max(u32::try_from(value).unwrap_or(u32::MAX));
@@ -85,7 +85,7 @@ impl Sampler {
     fn take_series(&mut self, from: Timestamp) -> Series {
         let mut series = Series::new(from, MINUTE, Self::STEP_MS);
         for member in self.members.drain(..) {
-            for (index, metric) in Metric::ALL.into_iter().enumerate() {
+            for (index, metric) in Metric::iter().enumerate() {
                 for point in (0..POINTS).filter(|point| member.is_measured[index][*point]) {
                     series.record(
                         metric,

@@ -2,7 +2,9 @@
 
 use std::collections::HashMap;
 
-use menagerie_model::{access::Scope, alerts::Rule, kubernetes::selector::Labels};
+use menagerie_model::{
+    IntoEnumIterator, access::Scope, alerts::Rule, kubernetes::selector::Labels,
+};
 use menagerie_service::Services;
 use menagerie_state::alerts::{Evaluation, Now, Tracker, evaluate_cluster, evaluate_ensemble};
 

@@ -42,7 +42,7 @@ impl VolumePolicy {
     /// the Stackable operator never deletes one.
     pub const fn supported_by(driver: DriverKind) -> &'static [VolumePolicy] {
         match driver {
-            DriverKind::Pravega => &Self::ALL,
+            DriverKind::Pravega => Self::VARIANTS,
             DriverKind::StatefulSet | DriverKind::OpenSaola => {
                 &[VolumePolicy::Retain, VolumePolicy::Delete]
             }

@@ -1,7 +1,7 @@
 //! The table of settings: key in `zoo.cfg`, unit, bounds and the default in ZooKeeper 3.9.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, VariantArray};
+use strum::{EnumIter, IntoEnumIterator, VariantArray};
 
 use crate::variants::variants;
 
@@ -262,6 +262,6 @@ impl SettingKey {
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|setting| setting.key() == key)
+        Self::iter().find(|setting| setting.key() == key)
     }
 }

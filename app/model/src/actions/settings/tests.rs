@@ -1,3 +1,5 @@
+use strum::IntoEnumIterator;
+
 use super::*;
 use crate::form_field::Field;
 
@@ -6,7 +8,7 @@ const ZOO_CFG: &str = "# ours\ntickTime=2000\ninitLimit=30\nsyncLimit=10\nmaxCli
 
 #[test]
 fn table_is_in_key_order() {
-    for key in SettingKey::ALL {
+    for key in SettingKey::iter() {
         assert_eq!(key.setting().key, key);
         assert_eq!(SettingKey::from_key(key.key()), Some(key));
         assert_eq!(serde_json::to_string(&key).unwrap(), format!("\"{}\"", key.key()));

@@ -1,6 +1,6 @@
 //! The supported anti-affinity rules and their topology keys.
 
-use strum::{EnumIter, VariantArray};
+use strum::{EnumIter, IntoEnumIterator, VariantArray};
 
 use crate::variants::variants;
 
@@ -35,7 +35,7 @@ impl AntiAffinity {
     }
 
     pub fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|kind| kind.key() == key)
+        Self::iter().find(|kind| kind.key() == key)
     }
 
     /// Returns the topology keys of the required terms and of the preferred terms, highest weight
@@ -66,7 +66,7 @@ impl AntiAffinity {
 
     /// Returns the rule with exactly these topology keys.
     pub fn from_topologies(required: &[&str], preferred: &[&str]) -> Option<Self> {
-        Self::ALL.into_iter().find(|kind| kind.topologies() == (required, preferred))
+        Self::iter().find(|kind| kind.topologies() == (required, preferred))
     }
 }
 

@@ -1,3 +1,5 @@
+use strum::IntoEnumIterator;
+
 use super::{
     ItemState::{Cancelled, Failed, Outdated, Paused, Running, Succeeded, Unchanged, Waiting},
     *,
@@ -94,8 +96,9 @@ fn approver_of_every_ensemble_can_stop_but_not_resume() {
     ] {
         let rights = Rights::new(vec![Binding { role, scope: scope.parse().unwrap() }]);
         assert_eq!(
-            ControlRequest::ALL
-                .map(|control| change(&[Running, Waiting]).may_control(&rights, control)),
+            ControlRequest::iter()
+                .map(|control| change(&[Running, Waiting]).may_control(&rights, control))
+                .collect::<Vec<_>>(),
             expected,
             "{role:?}"
         );

@@ -1,5 +1,7 @@
 //! Describes a change by its effects, so that every way to the same effect meets the same rule.
 
+use strum::IntoEnumIterator;
+
 use super::{PolicyAction, TimeLimits};
 use crate::{
     actions::{
@@ -158,7 +160,7 @@ impl From<Preset> for EnsembleSize {
 fn preset_of(spec: &CreateSpec) -> Option<Preset> {
     let size = EnsembleSize::new(spec.members, Some(&spec.cpu), Some(&spec.memory))
         .with_changes(&spec.pods);
-    Preset::ALL.into_iter().find(|&preset| {
+    Preset::iter().find(|&preset| {
         spec.observers == 0
             && size == EnsembleSize::from(preset)
             && Quantity::parse(&spec.storage) == preset_storage(preset)

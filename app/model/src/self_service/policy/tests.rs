@@ -1,4 +1,5 @@
 use serde_json::json;
+use strum::{IntoEnumIterator, VariantArray};
 
 use super::{
     CheckResult::{NeedsApproval, Passes, Refuses},
@@ -58,7 +59,7 @@ fn result(policy: &Policy, members: u16, intent: &Intent) -> CheckResult {
 
 #[test]
 fn actions_share_keys_with_operations() {
-    for kind in ActionKind::ALL {
+    for kind in ActionKind::iter() {
         let expected = match kind {
             ActionKind::ExpandVolumes => "scale",
             ActionKind::Security => "configure",
@@ -68,15 +69,15 @@ fn actions_share_keys_with_operations() {
             _ => kind.into_str(),
         };
         assert_eq!(PolicyAction::from(kind).into_str(), expected);
-        assert!(PolicyAction::ALL.contains(&kind.into()));
+        assert!(PolicyAction::VARIANTS.contains(&kind.into()));
     }
 }
 
 #[test]
 fn strictest_policy_wins_and_is_named() {
     let change = ProposedChange::new(&[PolicyAction::ZnodeWrite, PolicyAction::ZnodeDelete], None);
-    for wide in Rule::ALL {
-        for narrow in Rule::ALL {
+    for wide in Rule::iter() {
+        for narrow in Rule::iter() {
             let global =
                 Policy { scope: Scope::Everything, ..policy(&[(PolicyAction::ZnodeDelete, wide)]) };
             let policies = [global, policy(&[(PolicyAction::ZnodeDelete, narrow)])];
@@ -126,9 +127,9 @@ fn other_ways_to_restart_need_approval() {
 
 #[test]
 fn restore_needs_approval_where_writes_are_restricted() {
-    let rules = Rule::ALL
+    let rules = Rule::iter()
         .map(|rule| policy(&[(PolicyAction::ZnodeWrite, rule)]).rule(PolicyAction::Restore));
-    assert_eq!(rules, [Rule::Free, Rule::NeedsApproval, Rule::NeedsApproval]);
+    assert_eq!(rules.collect::<Vec<_>>(), [Rule::Free, Rule::NeedsApproval, Rule::NeedsApproval]);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoEnumIterator, IntoStaticStr, VariantArray};
 
 use super::{PodAllowLists, Policy, Rule, defaults};
 use crate::{actions::create::Preset, kubernetes::pod::PodKey, variants::variants};
@@ -113,10 +113,7 @@ impl Policy {
         Self {
             team: self.team.trim().to_owned(),
             contact: self.contact.trim().to_owned(),
-            presets: Preset::ALL
-                .into_iter()
-                .filter(|preset| self.presets.contains(preset))
-                .collect(),
+            presets: Preset::iter().filter(|preset| self.presets.contains(preset)).collect(),
             versions: normalize_list(self.versions),
             pods: PodAllowLists {
                 tolerations: self.pods.tolerations.map(normalize_list),
