@@ -19,7 +19,7 @@ use menagerie_core::observed::{
     TenantReport,
 };
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, MyId, Timestamp, Uid,
+    EnsembleKind, EnsembleName, EnsembleStatus, Health, MyId, Timestamp, Uid,
     ensemble::{client_problem::ClientReport, finding::Finding},
     timeline::past::PastState,
 };
@@ -88,12 +88,11 @@ impl FleetState {
     /// Removes the ensembles and parts of a cluster that aren't in `existing`, its latest listing.
     /// No listing has tenants, so they stay.
     pub fn retain(&self, cluster: &str, existing: &HashSet<EnsembleName>, now: Timestamp) {
-        for name in self
-            .read(|ensembles| ensembles.missing(cluster, existing))
-            .into_iter()
-            .filter(|name| !name.is_tenant())
-        {
-            self.remove(&name, now);
+        for name in self.read(|ensembles| ensembles.missing(cluster, existing)) {
+            match name.kind() {
+                EnsembleKind::Kubernetes | EnsembleKind::ByAddress => self.remove(&name, now),
+                EnsembleKind::Tenant => {}
+            }
         }
         let changed = self.write(|ensembles| ensembles.apply_stored_configs(Some(cluster)));
         self.refresh_or_remove(changed, now);
@@ -391,11 +390,13 @@ impl FleetState {
     /// Returns whether the pod's client port accepts only TLS, as a probe has found or an
     /// administrator has declared.
     pub fn is_tls_only(&self, name: &EnsembleName, pod: &str, uid: &Uid) -> bool {
-        let is_declared = name.is_by_address()
-            && self
+        let is_declared = match name.kind() {
+            EnsembleKind::ByAddress => self
                 .observed(name)
                 .and_then(|observed| observed.addresses.clone())
-                .is_some_and(|addresses| addresses.uses_tls);
+                .is_some_and(|addresses| addresses.uses_tls),
+            EnsembleKind::Kubernetes | EnsembleKind::Tenant => false,
+        };
         is_declared || self.probe_matches(name, pod, uid, |probe| probe.tls_only == Some(true))
     }
 

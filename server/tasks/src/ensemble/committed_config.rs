@@ -124,7 +124,7 @@ fn is_due(status: &EnsembleStatus, last_read: Option<&LastRead>) -> bool {
     // `addresses` reads those of the ensembles outside Kubernetes, because it finds their members
     // there.
     is_serving
-        && status.name.has_pods()
+        && status.name.kind().has_pods()
         && match last_read {
             None => true,
             Some(LastRead::Succeeded(previous)) => *previous != fingerprint(status),
