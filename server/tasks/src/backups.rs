@@ -24,10 +24,6 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// ensemble, its objects and its name can change.
 const SETTLE_DELAY: Duration = Duration::from_secs(30);
 
-/// How often to look for unchecked backups. Replicas of an earlier release may still add some
-/// during an upgrade.
-const CHECK_INTERVAL: Duration = Duration::from_secs(6 * 3_600);
-
 const PARALLEL_BACKUPS: usize = 3;
 const PARALLEL_SHIPMENTS: usize = 8;
 const SHIP_POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -79,13 +75,9 @@ async fn scan_once(services: &Services) {
 }
 
 async fn check_older(services: &Services) {
-    loop {
-        let checked = services
-            .backups()
-            .check_older_backups(None)
-            .await
-            .inspect_err(|error| debug!("{}", error.chain()));
-        sleep(if checked.is_ok() { CHECK_INTERVAL } else { POLL_INTERVAL }).await;
+    while let Err(error) = services.backups().check_older_backups(None).await {
+        debug!("{}", error.chain());
+        sleep(POLL_INTERVAL).await;
     }
 }
 
