@@ -20,8 +20,7 @@ pub enum Intent {
     Scale {
         to: u16,
     },
-    /// Like `Scale`, for an ensemble that has or gets observers. It is a variant of its own, so
-    /// that an older replica can't ignore them.
+    /// Like `Scale`, for an ensemble that has or gets observers.
     ScaleWithObservers {
         to: u16,
         observers: u16,
@@ -31,8 +30,7 @@ pub enum Intent {
         #[serde(default)]
         by: RestartBy,
     },
-    /// Restart one member. It is a variant of its own, so that an older replica can't mistake it
-    /// for a restart of all.
+    /// Restart one member.
     RestartMember {
         myid: MyId,
     },

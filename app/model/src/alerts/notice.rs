@@ -78,8 +78,7 @@ pub enum NoticeKind {
     SharedEnsembleChanges,
 }
 
-/// Accepts the actions of newer versions, so that their notices are still delivered during an
-/// upgrade.
+/// Accepts a stored action that this release doesn't know, so that its notice is still delivered.
 fn lenient_action<'de, D: Deserializer<'de>>(deserializer: D) -> Result<AuditAction, D::Error> {
     Ok(AuditAction::from_key(&String::deserialize(deserializer)?)
         .unwrap_or(AuditAction::Unreadable))

@@ -294,7 +294,7 @@ impl BulkChange {
     }
 }
 
-/// Drops a cause from a newer release. It only explains, so it must not make the bulk change
+/// Drops a stored cause that can't be read. It only explains, so it must not make the bulk change
 /// unreadable.
 fn lenient_cause<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Cause>, D::Error> {
     // Parsing text reuses the deserializer that the browser build has anyway.

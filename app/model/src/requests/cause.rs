@@ -110,7 +110,7 @@ fn is_temporary_blocker(fact: &GuardFact) -> bool {
     if let GuardFact::Policy(check) = fact {
         return match &check.fact {
             PolicyFact::Ceiling(ceiling) => ceiling.result == CeilingResult::Unknown,
-            // A newer replica can read it.
+            // That is a fault of the policy, not of the change.
             other => *other == PolicyFact::Unreadable,
         };
     }
