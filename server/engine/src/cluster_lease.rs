@@ -4,6 +4,9 @@
 //! configured under two names has two rows. Without permission to write Leases, nothing prevents
 //! such concurrent operations.
 
+use std::time::Duration;
+
+use backon::{ConstantBuilder, Retryable};
 use menagerie_kubernetes::{LeaseHolder, LeaseState, lease_name};
 use menagerie_model::{
     EnsembleName, OperationId,
@@ -66,18 +69,15 @@ pub(super) async fn release(run: &Run<'_>) {
     let Ok(cluster) = run.cluster() else { return };
     let set = run.engine.state.stateful_set(&run.name);
     // The write may conflict with a renewal.
-    for _ in 0..3 {
-        match cluster.release_lease(&run.name.namespace, &set, &run.id.0).await {
-            Ok(_) => return,
-            Err(error) => {
-                debug!(
-                    operation.id = %run.id,
-                    error = %error,
-                    "could not release the Lease of ensemble `{}`",
-                    run.name
-                )
-            }
-        }
+    let backoff = ConstantBuilder::new().with_delay(Duration::ZERO).with_max_times(2);
+    let attempt = || cluster.release_lease(&run.name.namespace, &set, &run.id.0);
+    if let Err(error) = attempt.retry(backoff).await {
+        debug!(
+            operation.id = %run.id,
+            error = %error,
+            "could not release the Lease of ensemble `{}`",
+            run.name
+        );
     }
 }
 

@@ -1,10 +1,11 @@
 //! Records how the work on an operation stopped. Completed work is never reported as failed just
 //! because recording it was delayed.
 
+use backon::{ConstantBuilder, Retryable};
+use futures::TryFutureExt;
 use menagerie_core::error::LogError;
 use menagerie_model::operations::{OperationState, StepState};
 use menagerie_store::{Lease, OperationOutcome};
-use tokio::time::sleep;
 use tracing::warn;
 
 use super::{
@@ -37,24 +38,20 @@ impl Run<'_> {
         {
             return halt;
         }
-        loop {
-            match self.write_outcome(&halt).await {
-                Ok(Lease::Held { .. }) => {
-                    self.count_outcome(&halt);
-                    return halt;
-                }
-                Ok(Lease::Lost) => return Halt::LeaseLost,
-                Err(error) => {
-                    warn!(
-                        operation.id = %self.id,
-                        error = %error,
-                        "could not record how operation {} stopped",
-                        self.id
-                    )
-                }
-            }
-            sleep(RETRY_DELAY).await;
-        }
+        let backoff = ConstantBuilder::new().with_delay(RETRY_DELAY).without_max_times();
+        let attempt = || {
+            self.write_outcome(&halt).inspect_err(|error| {
+                warn!(
+                    operation.id = %self.id,
+                    error = %error,
+                    "could not record how operation {} stopped",
+                    self.id
+                )
+            })
+        };
+        let Ok(Lease::Held { .. }) = attempt.retry(backoff).await else { return Halt::LeaseLost };
+        self.count_outcome(&halt);
+        halt
     }
 
     fn count_outcome(&self, halt: &Halt) {
@@ -67,7 +64,7 @@ impl Run<'_> {
         self.engine.metrics.record_operation_end(self.plan.intent.action(), state);
     }
 
-    async fn write_outcome(&mut self, halt: &Halt) -> menagerie_store::Result<Lease> {
+    async fn write_outcome(&self, halt: &Halt) -> menagerie_store::Result<Lease> {
         let store = &self.engine.store;
         let now = self.engine.clock.now();
         let outcome = match halt {

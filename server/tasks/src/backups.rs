@@ -18,6 +18,8 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::{Instrument, debug};
 
+use crate::retry;
+
 /// How often to check for due backups.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// How long a backup must have been due before it starts. While an operator is still creating an
@@ -68,17 +70,13 @@ async fn refresh(services: &Services) {
 }
 
 async fn scan_once(services: &Services) {
-    while let Err(error) = services.backups().scan_store_for_new_database().await {
-        debug!("{}", error.chain());
-        sleep(POLL_INTERVAL).await;
-    }
+    let backups = services.backups();
+    retry::until_ok(POLL_INTERVAL, || backups.scan_store_for_new_database()).await;
 }
 
 async fn check_older(services: &Services) {
-    while let Err(error) = services.backups().check_older_backups(None).await {
-        debug!("{}", error.chain());
-        sleep(POLL_INTERVAL).await;
-    }
+    let backups = services.backups();
+    retry::until_ok(POLL_INTERVAL, || backups.check_older_backups(None)).await;
 }
 
 async fn rehearse(services: Services) {

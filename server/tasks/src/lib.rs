@@ -20,6 +20,7 @@ pub mod opensaola;
 pub mod operations;
 pub mod prepare;
 pub mod requests;
+mod retry;
 pub mod sweep;
 mod tenants;
 pub mod timeline;

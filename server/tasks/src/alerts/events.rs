@@ -135,10 +135,7 @@ async fn renew_subscriptions(services: &Services) {
 
 /// Retries until Postgres has the subscriptions.
 async fn subscribe(services: &Services, receiver: &str, topics: &[Topic]) {
-    while let Err(error) = services.store.subscribe(receiver, topics).await {
-        debug!("{error}");
-        sleep(POLL_INTERVAL).await;
-    }
+    crate::retry::until_ok(POLL_INTERVAL, || services.store.subscribe(receiver, topics)).await;
 }
 
 async fn start_batches(

@@ -21,6 +21,8 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
+use crate::retry;
+
 /// How often to check for candidates.
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// The delays before retrying a pod that didn't respond. It may have been starting.
@@ -57,13 +59,11 @@ pub(crate) async fn run(services: Services, cluster: Arc<Cluster>, stop: Cancell
 }
 
 async fn restore(services: &Services, cluster: &Cluster) {
-    loop {
-        match services.store.confirmed_workloads(cluster.name()).await {
-            Ok(uids) => return cluster.restore_confirmed(uids),
-            Err(error) => debug!("{}", Error::from(error).chain()),
-        }
-        sleep(DATABASE_RETRY_DELAY).await;
-    }
+    let uids = retry::until_ok(DATABASE_RETRY_DELAY, || {
+        services.store.confirmed_workloads(cluster.name())
+    })
+    .await;
+    cluster.restore_confirmed(uids);
 }
 
 /// Saves the confirmed workloads once the cluster is listed, and after each probe. Never returns.
