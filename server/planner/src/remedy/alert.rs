@@ -5,7 +5,11 @@ use menagerie_model::{
     alerts::{Alert, Evidence, Rule},
 };
 
-use super::{edit_if_unsupported, for_finding, kubectl::Kubectl, possible_command};
+use super::{
+    command::{edit_if_unsupported, possible_command},
+    for_finding,
+    kubectl::Kubectl,
+};
 use crate::{configure, context::PlanContext, pod_template};
 
 /// Returns the remedies for an alert on an ensemble, best first. `is_available` is as in

@@ -3,6 +3,7 @@ mod samples;
 use menagerie_model::{
     IntoEnumIterator, Timestamp,
     access::Scope,
+    actions::remedy::Purpose,
     alerts::{Alert, Evidence, Rule},
     ensemble::{
         driver::{DriverKind, RolloutBlocker},

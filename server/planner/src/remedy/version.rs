@@ -18,7 +18,10 @@ use menagerie_model::{
     kubernetes::image::{canonical, repository},
 };
 
-use super::{edit_if_unsupported, is_unsupported, kubectl::Kubectl};
+use super::{
+    command::{edit_if_unsupported, is_unsupported},
+    kubectl::Kubectl,
+};
 use crate::{context::PlanContext, restart, upgrade};
 
 /// Returns the newer versions that have neither the finding nor a known issue: the smallest step
