@@ -11,15 +11,16 @@ mod alerts;
 mod audit;
 mod backups;
 mod clusters;
+mod connect;
 mod ensemble;
 mod error;
 mod fleet;
 mod idempotency;
-mod migrate;
 mod moves;
 mod opensaola;
 mod operations;
 mod requests;
+mod schema;
 mod scopes;
 mod self_service;
 mod tenants;
@@ -27,8 +28,6 @@ mod timeline;
 mod transaction;
 mod unreadable;
 mod znodes;
-
-use std::{str::FromStr, time::Duration};
 
 pub use access::account::Account;
 pub use access::attempt::{Attempt, FREE_TRIES_BY_NAME, FREE_TRIES_BY_ORIGIN};
@@ -52,7 +51,6 @@ use error::run_query;
 pub use error::{Error, Result};
 pub use fleet::StoredView;
 pub use idempotency::{KeyState, StoredResponse};
-use menagerie_core::config::DEFAULT_DATABASE_CONNECTIONS;
 use menagerie_model::Uid;
 pub use moves::{StoredMove, TargetMark};
 pub use operations::{
@@ -63,13 +61,9 @@ pub use requests::{
     Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter,
     RequestList, StoredRequest,
 };
-use secrecy::{ExposeSecret, SecretString};
 pub use self_service::onboarding::NamedAccount;
 pub use self_service::policy::{PolicyDeletion, PolicyEntry, UnreadablePolicy};
-use sqlx::{
-    Executor, PgPool,
-    postgres::{PgConnectOptions, PgPoolOptions},
-};
+use sqlx::PgPool;
 pub use tenants::{NewTenant, StoredSharing, StoredTenant, TenantRefusal, TenantUpdate};
 pub use timeline::{PackedSeries, PathMinute, StoredState, TimelineRow};
 pub use unreadable::UnreadableRows;
@@ -77,10 +71,6 @@ pub use znodes::change::{Incarnation, Undo};
 
 // Makes Cargo expand the query macros again when `make sqlx` names a new folder for their output.
 const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");
-
-/// How long a request may wait for a connection. While Postgres is down, this bounds the time that
-/// a page waits for optional data.
-const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// A handle to the Postgres connection pool. Cloning is cheap.
 #[derive(Clone, Debug)]
@@ -91,32 +81,6 @@ pub struct Store {
 }
 
 impl Store {
-    /// Creates a store that connects on first use, so that Menagerie can start and serve reads
-    /// without Postgres. Fails only if the URL is invalid.
-    pub fn connect_lazy(url: &SecretString) -> Result<Self> {
-        Self::with_pool_size(url, DEFAULT_DATABASE_CONNECTIONS)
-    }
-
-    /// Works like [`Self::connect_lazy`], with at most this many pooled connections.
-    pub fn with_pool_size(url: &SecretString, connections: u32) -> Result<Self> {
-        let options = PgConnectOptions::from_str(url.expose_secret())
-            .map_err(|source| Error::failed("read the database URL", source))?
-            .application_name("menagerie");
-        let pool = pool_options("set statement_timeout = '4s'; set lock_timeout = '3s'")
-            .max_connections(connections)
-            // In place of a ping. After a failover, a connection may lead to the old primary, and
-            // the next one to the new.
-            .test_before_acquire(false)
-            .before_acquire(|connection, _| {
-                Box::pin(
-                    sqlx::query_scalar!(r#"select current_setting('transaction_read_only') = 'off' as "is_writable!""#)
-                        .fetch_one(connection),
-                )
-            })
-            .connect_lazy_with(options);
-        Ok(Self { pool, unreadable: UnreadableRows::default() })
-    }
-
     /// Checks that Postgres responds.
     pub async fn ping(&self) -> Result<()> {
         run_query("ping Postgres", sqlx::query!("select 1 as one").fetch_one(&self.pool)).await?;
@@ -145,14 +109,6 @@ impl Store {
     pub async fn close(&self) {
         self.pool.close().await;
     }
-}
-
-/// Returns the options of a pool whose connections begin with these statements. RDS Proxy refuses
-/// settings in the startup message.
-fn pool_options(settings: &'static str) -> PgPoolOptions {
-    PgPoolOptions::new().acquire_timeout(ACQUIRE_TIMEOUT).after_connect(move |connection, _| {
-        Box::pin(async move { connection.execute(settings).await.map(drop) })
-    })
 }
 
 /// Prepares user input for Postgres: replaces NUL characters and truncates to `max_chars`.
