@@ -85,26 +85,26 @@ impl AdminCommand {
 
     /// Runs the command and prints its result.
     pub async fn run(&self, config: &Config) -> ExitCode {
-        let report = match (
-            Store::with_pool_size(&config.database_url, config.database_connections),
-            self,
-        ) {
-            (Err(error), _) => Report::failed(error),
-            (Ok(store), Self::Check) => check::run(config, &store).await,
-            (Ok(store), Self::Migrate) => {
-                migrate(&store).await.map_or_else(Report::failed, Report::success)
-            }
-            (Ok(store), Self::Token(TokenCommand::Create(args))) => {
-                token::create(&store, args).await.unwrap_or_else(Report::failed)
-            }
-            (Ok(store), Self::Audit(AuditCommand::Verify)) => verify_audit(&store).await,
-        };
+        let report = self.report(config).await.unwrap_or_else(Report::failed);
         match report.code {
             0 => println!("{}", report.text),
             1 if matches!(self, Self::Check) => println!("{}", report.text),
             _ => eprintln!("menagerie: {}", report.text),
         }
         ExitCode::from(report.code)
+    }
+
+    async fn report(&self, config: &Config) -> Result<Report, Error> {
+        let url = &config.database_url;
+        match self {
+            Self::Check => Ok(check::run(config, &Store::connect_lazy(url)?).await),
+            Self::Migrate => Ok(Report::success(migrate(&Store::connect_lazy(url)?).await?)),
+            Self::Token(TokenCommand::Create(args)) => {
+                let store = Store::for_current_schema(url, config.database_connections)?;
+                token::create(&store, args).await
+            }
+            Self::Audit(AuditCommand::Verify) => Ok(verify_audit(&Store::connect_lazy(url)?).await),
+        }
     }
 }
 

@@ -15,13 +15,14 @@ use axum::Router;
 use menagerie_core::{
     clock::Clock,
     config::Config,
-    context::Denials,
+    context::{Denial, Denials},
     error::{Error, Result},
 };
 use menagerie_integrations::oidc::OidcProvider;
 use menagerie_kubernetes::Clusters;
 use menagerie_service::{Services, Setup, access::account::Accounts};
 use menagerie_store::Store;
+use tokio::sync::mpsc;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 /// A running server: its router and the services behind it.
@@ -30,16 +31,25 @@ pub struct Server {
     pub router: Router,
     /// The business logic that the handlers call.
     pub services: Services,
+    store: Store,
 }
 
 /// Builds the server and starts its background tasks. Doesn't wait for Postgres or any cluster.
 pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> Result<Server> {
+    let (setup, denials) = set_up(config, stop)?;
+    let store = setup.store.clone();
+    let services = Services::new(setup);
+    menagerie_tasks::start(&services, denials, tasks, stop);
+    Ok(Server { router: http::router(http::AppState::new(services.clone())), services, store })
+}
+
+/// Creates the adapters, and reads the files that the configuration names. Connects to nothing.
+fn set_up(config: Config, stop: &CancellationToken) -> Result<(Setup, mpsc::Receiver<Denial>)> {
     let clock = Clock;
-    let store = Store::with_pool_size(&config.database_url, config.database_connections).map_err(
-        |error| {
+    let store = Store::for_current_schema(&config.database_url, config.database_connections)
+        .map_err(|error| {
             Error::internal("could not parse configuration key `database_url`").with_source(error)
-        },
-    )?;
+        })?;
     let clusters = Clusters::connect(&config.clusters);
     let (denial_sender, denials) = Denials::channel();
     let oidc = OidcProvider::from_config(&config, clock)
@@ -51,7 +61,7 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         .map_err(|error| Error::internal("could not set up backups").with_source(error))?;
     menagerie_service::backups::read_keys(&config.backup.exact)?;
     let accounts = Accounts::new(store.clone(), clock, config.session.clone(), oidc, denial_sender);
-    let services = Services::new(Setup {
+    let setup = Setup {
         config,
         clock,
         store,
@@ -60,7 +70,6 @@ pub fn build(config: Config, tasks: &TaskTracker, stop: &CancellationToken) -> R
         archive,
         encryption_key,
         stop: stop.clone(),
-    });
-    menagerie_tasks::start(&services, denials, tasks, stop);
-    Ok(Server { router: http::router(http::AppState::new(services.clone())), services })
+    };
+    Ok((setup, denials))
 }

@@ -34,6 +34,10 @@ enum Command {
         /// Address to listen on, instead of the configured one.
         #[arg(long)]
         listen: Option<SocketAddr>,
+        /// Only check that the server would start with this configuration and this database.
+        /// Changes nothing.
+        #[arg(long)]
+        dry_run: bool,
     },
     /// Run Menagerie on this machine for the clusters in your kubeconfig, with a private Postgres,
     /// and open a signed-in browser.
@@ -67,8 +71,9 @@ async fn main() -> ExitCode {
     let mut cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     cli.server.is_output_chosen = matches.value_source("output") == Some(ValueSource::CommandLine);
     match &cli.command {
-        Command::Serve { listen } => {
+        Command::Serve { listen, dry_run } => {
             match report_config_error(Config::load(cli.config.as_deref(), *listen)) {
+                Ok(config) if *dry_run => server::serve::dry_run(config).await,
                 Ok(config) => server::serve::run(config).await,
                 Err(code) => code,
             }

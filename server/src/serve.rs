@@ -1,8 +1,9 @@
 //! Server startup and shutdown: logging, background tasks and listeners.
 //!
 //! On SIGTERM or SIGINT the server stops accepting requests, finishes those in flight and releases
-//! its leases.
+//! its leases. It also stops, with a failure, at the schema of a later release.
 
+mod dry_run;
 mod log_filter;
 mod logging;
 mod panics;
@@ -19,12 +20,14 @@ use menagerie_core::{
     error::LogError,
 };
 use menagerie_service::Services;
+use menagerie_store::Store;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::{net::TcpListener, signal::unix};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 use tracing::{error, info, warn};
 use tracing_subscriber::{EnvFilter, util::SubscriberInitExt};
 
+pub use self::dry_run::dry_run;
 use crate::http;
 
 /// How long requests and tasks may take to finish at shutdown.
@@ -56,12 +59,14 @@ pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
     };
     if let Ok(address) = listener.local_addr() {
         info!(listen = %address, "serving on http://{address}");
-        tasks.spawn(on_listening(server.services.clone(), address));
+        let announce = on_listening(server.services.clone(), address);
+        tasks.spawn(stop.clone().run_until_cancelled_owned(announce));
     }
     if let Some(listener) = metrics {
         tasks.spawn(serve_metrics(listener, server.services.clone(), stop.clone()));
     }
     tasks.spawn(wait_for_signal(stop.clone()));
+    let schema_watch = tasks.spawn(stop_at_newer_schema(server.store, stop.clone()));
     let serving = menagerie_middleware::serve(listener, server.router, stall_timeout, stop.clone());
     let served = tokio::select! {
         served = serving => served.is_ok(),
@@ -76,7 +81,20 @@ pub(crate) async fn run_with<F: Future<Output = ()> + Send + 'static>(
         error!("some tasks did not finish within {} s", DRAIN_TIMEOUT.as_secs());
     }
     info!("stopped");
-    if served { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    let has_found_newer_schema = schema_watch.await.unwrap_or(true);
+    if served && !has_found_newer_schema { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+/// Stops the server once a later release has migrated the database. Returns whether it did.
+async fn stop_at_newer_schema(store: Store, stop: CancellationToken) -> bool {
+    let Some(error) = stop.run_until_cancelled(store.wait_for_newer_schema()).await else {
+        return false;
+    };
+    error!("stopping, because {error}");
+    stop.cancel();
+    // Otherwise each task would wait for a connection before it ends.
+    tokio::spawn(async move { store.close().await });
+    true
 }
 
 /// Raises the open file limit.

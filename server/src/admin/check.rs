@@ -77,16 +77,15 @@ async fn check_database(config: &Config, store: &Store) -> Vec<Row> {
 
 async fn check_schema(store: &Store) -> Result<String, String> {
     let newest = Store::latest_known_migration();
-    match store.latest_applied_migration().await.map_err(|error| Error::from(error).chain())? {
-        Some(applied) if applied >= newest => {
-            Ok(format!("up to date: migration {applied} is the newest"))
-        }
-        applied => Ok(format!(
-            "{} migrations are missing. They run at the next start, or run `menagerie migrate` as \
-             the database owner",
-            newest - applied.unwrap_or_default()
-        )),
+    let applied = store.check_schema().await.map_err(|error| Error::from(error).chain())?;
+    if applied == newest {
+        return Ok(format!("up to date: migration {applied} is the newest"));
     }
+    Ok(format!(
+        "schema {applied}: {} migrations are missing. They run at the next start, once no replica \
+         of an earlier release is connected, or run `menagerie migrate` as the database owner",
+        newest - applied
+    ))
 }
 
 async fn check_users(config: &Config, store: &Store) -> Result<String, String> {

@@ -1,8 +1,10 @@
 //! Errors of the store. The message says what was attempted, and the cause goes only to the log.
 
-use std::{future::Future, time::Duration};
+use std::{future::Future, io::ErrorKind, time::Duration};
 
 use menagerie_model::error::AppError;
+
+use crate::Store;
 
 pub type Result<T, E = Error> = std::result::Result<T, E>;
 
@@ -31,6 +33,19 @@ pub enum Error {
     /// This version can't parse a stored value.
     #[error("could not read `{value}` as {what}")]
     Unreadable { what: &'static str, value: String },
+    /// A migration has to wait, because these replicas may still use the schema.
+    #[error(
+        "can't migrate schema {found} to {known} while replicas of an earlier release are \
+         connected, so stop them: {}",
+        replicas.join(", ")
+    )]
+    EarlierReplicas { found: i64, known: i64, replicas: Vec<String> },
+    /// A later release has migrated the database.
+    #[error(
+        "the database has schema {found} of a later release, and this one knows only {known}: run \
+         that release, or restore the database's backup from before the upgrade"
+    )]
+    NewerSchema { found: i64, known: i64 },
     /// A migration failed.
     #[error("could not bring the schema up to date")]
     Migrate(#[source] sqlx::migrate::MigrateError),
@@ -58,10 +73,22 @@ impl Error {
         }
     }
 
+    /// Creates the error for a schema above [`Store::latest_known_migration`].
+    pub fn newer_schema(found: i64) -> Self {
+        Error::NewerSchema { found, known: Store::latest_known_migration() }
+    }
+
     /// Creates the error for a query that timed out, or that was skipped because Postgres was just
     /// unavailable.
     pub fn unavailable(what: &'static str) -> Self {
         Error::Unavailable { what, source: sqlx::Error::PoolTimedOut }
+    }
+
+    /// Returns whether a connection failed in the network, and not because of a refusal by
+    /// Postgres, a wrong certificate or a missing file.
+    pub fn is_unanswered(&self) -> bool {
+        let Error::Connect { source: sqlx::Error::Io(error), .. } = self else { return false };
+        !matches!(error.kind(), ErrorKind::InvalidData | ErrorKind::NotFound)
     }
 
     /// Returns whether Postgres was unavailable, so that a later retry may succeed.

@@ -66,6 +66,7 @@ pub use self_service::policy::{PolicyDeletion, PolicyEntry, UnreadablePolicy};
 use sqlx::PgPool;
 pub use tenants::{NewTenant, StoredSharing, StoredTenant, TenantRefusal, TenantUpdate};
 pub use timeline::{PackedSeries, PathMinute, StoredState, TimelineRow};
+use tokio::sync::watch;
 pub use unreadable::UnreadableRows;
 pub use znodes::change::{Incarnation, Undo};
 
@@ -76,6 +77,8 @@ const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");
 #[derive(Clone, Debug)]
 pub struct Store {
     pool: PgPool,
+    /// The version of a later release's schema, once a connection has found one.
+    newer_schema: watch::Sender<Option<i64>>,
     /// The unreadable rows that were skipped or that failed a request.
     pub unreadable: UnreadableRows,
 }

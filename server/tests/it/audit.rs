@@ -359,7 +359,7 @@ async fn later_pages_read_only_their_own_rows() {
     // A connection reports what it has read when it ends.
     db.store.close().await;
     let has_ended = "select count(*) = 0 from pg_stat_activity where datname = current_database() \
-        and application_name = 'menagerie'";
+        and application_name like 'menagerie %'";
     wait_until("the connections have ended", 60, async || {
         sqlx::query_scalar(has_ended).fetch_one(&db.pool).await.unwrap()
     })

@@ -16,3 +16,4 @@ mod postgres;
 mod schema;
 mod static_assets;
 mod unreadable_rows;
+mod upgrade;

@@ -115,6 +115,11 @@ pub fn program(name: &str) -> Command {
     Command::new(program_path(name))
 }
 
+/// Returns the folder of Postgres' programs, such as `pg_dump`.
+pub fn postgres_programs() -> PathBuf {
+    program_path("psql").canonicalize().unwrap().parent().unwrap().to_owned()
+}
+
 /// Returns a `kubectl` or `helm` command that runs as the cluster's administrator.
 pub fn cluster_client(name: &str) -> Command {
     let mut command = program(name);

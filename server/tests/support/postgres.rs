@@ -1,6 +1,9 @@
 //! A database per test, dropped afterwards. It belongs to an ordinary role, as in production.
 
-use std::str::FromStr;
+use std::{
+    process::{Command, Stdio},
+    str::FromStr,
+};
 
 use menagerie_store::Store;
 use secrecy::SecretString;
@@ -37,6 +40,34 @@ impl TestDatabase {
     /// Creates a database with no migrations applied.
     pub async fn without_schema() -> Self {
         Self::from_template(&mut connect().await, "template1").await
+    }
+
+    /// Creates a database with the migrations up to this one.
+    pub async fn at_schema(version: i64) -> Self {
+        let database = Self::without_schema().await;
+        let owner = PgPool::connect(&database.url()).await.unwrap();
+        sqlx::migrate!("../migrations").run_to(version, &owner).await.unwrap();
+        owner.close().await;
+        database
+    }
+
+    /// Creates a database from a dump in `end2end/released`, without migrating it.
+    pub async fn released(dump: &str) -> Self {
+        let database = Self::without_schema().await;
+        let mut gunzip = Command::new("gunzip")
+            .arg("-c")
+            .arg(environment::repository("end2end/released").join(dump))
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
+        let restored = environment::program("psql")
+            .args(["-q", "-v", "ON_ERROR_STOP=1", &database.url()])
+            .stdin(gunzip.stdout.take().unwrap())
+            .stdout(Stdio::null())
+            .status()
+            .unwrap();
+        assert!(restored.success() && gunzip.wait().unwrap().success());
+        database
     }
 
     async fn from_template(admin: &mut PgConnection, template: &str) -> Self {
@@ -85,6 +116,16 @@ impl Drop for TestDatabase {
             eprintln!("could not drop the test's database {}", self.name);
         }
     }
+}
+
+/// Opens a connection with an `application_name`. Every release up to commit c78db390 uses
+/// `menagerie`.
+pub async fn connect_as_application(url: &str, name: &str) -> PgConnection {
+    let options = PgConnectOptions::from_str(url).unwrap().application_name(name);
+    let mut connection = PgConnection::connect_with(&options).await.unwrap();
+    // PgBouncer passes the name on with the first query.
+    connection.execute("select").await.unwrap();
+    connection
 }
 
 async fn connect() -> PgConnection {

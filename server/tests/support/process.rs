@@ -21,7 +21,10 @@ use tokio::{
     process::{ChildStderr, ChildStdout},
 };
 
-use super::environment::{kubeconfig, repository};
+use super::{
+    environment::{kubeconfig, repository},
+    operations::wait_until,
+};
 
 /// Returns a loopback address whose port was free a moment ago.
 ///
@@ -181,6 +184,12 @@ impl ServerProcess {
     /// Sends SIGTERM and waits for the exit status.
     pub fn terminate(&mut self) -> std::process::ExitStatus {
         Command::new("kill").arg(self.child.id().to_string()).status().unwrap();
+        self.child.wait().unwrap()
+    }
+
+    /// Waits until the server exits by itself.
+    pub async fn wait_for_exit(&mut self) -> std::process::ExitStatus {
+        wait_until("the server exits", 30, async || self.child.try_wait().unwrap().is_some()).await;
         self.child.wait().unwrap()
     }
 

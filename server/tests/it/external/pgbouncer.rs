@@ -4,14 +4,15 @@ use std::{
     fs::Permissions, net::SocketAddr, os::unix::fs::PermissionsExt, process::Child, str::FromStr,
 };
 
-use menagerie_store::Store;
+use menagerie_store::{Error, Store};
 use secrecy::SecretString;
-use sqlx::postgres::PgConnectOptions;
+use sqlx::{Connection, postgres::PgConnectOptions};
 use tempfile::TempDir;
 
 use crate::support::{
     environment::program_path,
-    postgres::TestDatabase,
+    operations::wait_until,
+    postgres::{TestDatabase, connect_as_application},
     process::{free_address, unprivileged, wait_until_listening},
     test_server::{TestServer, config},
 };
@@ -80,4 +81,23 @@ async fn pgbouncer_requires_session_pooling() {
         .unwrap_err()
         .to_string();
     assert!(error.contains("`pool_mode = session`"), "{error}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PgBouncer: `make test-external`"]
+async fn earlier_replica_behind_pgbouncer_blocks_a_migration_until_it_leaves() {
+    let database = TestDatabase::at_schema(72).await;
+    // Separate poolers, so that the migration doesn't take over the replica's idle connection.
+    let earlier_pooler = Pooler::start(&database.url(), "session").await;
+    let pooler = Pooler::start(&database.url(), "session").await;
+    let earlier = connect_as_application(&earlier_pooler.url(), "menagerie").await;
+    let store = Store::connect_lazy(&SecretString::from(pooler.url())).unwrap();
+
+    let error = store.migrate().await.unwrap_err();
+    assert!(matches!(error, Error::EarlierReplicas { .. }), "{error}");
+
+    earlier.close().await.unwrap();
+    wait_until("the migration runs", 5, async || store.migrate().await.is_ok()).await;
+    // The pooler keeps the migration's connection, but not its lock.
+    TestServer::start(config(&database.url(), vec![])).await;
 }

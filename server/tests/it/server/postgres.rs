@@ -39,7 +39,7 @@ async fn changes_work_again_right_after_a_failover() {
     };
     set_read_only(&database, true).await;
     let disconnect = "select pg_terminate_backend(pid, 30000) from pg_stat_activity where datname \
-        = current_database() and application_name = 'menagerie'";
+        = current_database() and application_name like 'menagerie %'";
     database.pool.execute(disconnect).await.unwrap();
     assert_eq!(futures::future::join_all((0..10).map(change)).await, [503; 10]);
 

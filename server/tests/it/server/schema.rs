@@ -33,15 +33,6 @@ async fn migrations_can_run_repeatedly_and_concurrently() {
 }
 
 #[tokio::test]
-async fn migrate_accepts_schema_of_newer_version() {
-    let db = TestDatabase::new().await;
-    let newer_migration = "insert into _sqlx_migrations (version, description, success, checksum, \
-        execution_time) values (9000, 'later', true, '', 1)";
-    db.pool.execute(newer_migration).await.unwrap();
-    db.store.migrate().await.unwrap();
-}
-
-#[tokio::test]
 async fn store_fails_fast_without_postgres() {
     let dir = tempfile::tempdir().unwrap();
     let url = format!("postgres:///menagerie?host={}", dir.path().display());
