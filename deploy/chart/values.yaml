@@ -8,6 +8,11 @@ image:
 
 replicas: 2 # the number of pods; they share the database
 
+# An upgrade stops all replicas before it starts new ones. A Job first tries the new image with the new values; see docs/install/upgrades.md.
+upgradeCheck:
+  enabled: true # if that Job fails, the old replicas keep running
+  timeoutSeconds: 240 # includes pulling the image; raise Helm's `--timeout` with it
+
 # Postgres 15 or newer. Name a Secret that contains its URL, or give the URL, which the chart stores in a Secret.
 database:
   secret: "" # the name of that Secret

@@ -8,8 +8,9 @@ spec:
   replicas: 2
   selector:
     matchLabels: {app.kubernetes.io/name: menagerie}
+  # Replicas of different releases must not run side by side.
   strategy:
-    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+    type: Recreate
   template:
     metadata:
       labels: {app.kubernetes.io/name: menagerie}

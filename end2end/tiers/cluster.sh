@@ -72,7 +72,7 @@ lone() {
 chart() {
   install
   timed "Image" make image PROFILE="${PROFILE:-dev}"
-  timed "Build of commit b3e042b4" build_released b3e042b4
+  timed "Build of commit c78db390" build_released c78db390
   # shellcheck disable=SC2329 # lib.sh calls it at the exit.
   clean_up() { remove_node chart; }
   NODE_DOMAIN=corp.internal use_node chart $((FIRST_NODE_INDEX + 6))

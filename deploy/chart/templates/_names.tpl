@@ -21,6 +21,16 @@ app.kubernetes.io/name: menagerie-postgres
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
+{{/* The database on the volume keeps its password, so the Secret must be kept too. Without one, each call makes another password. */}}
+{{- define "menagerie.postgres.password" -}}
+{{- $kept := lookup "v1" "Secret" .Release.Namespace (printf "%s-postgres" (include "menagerie.name" .)) }}
+{{- $kept | dig "data" "password" "" | b64dec | default .Values.postgres.password | default (randAlphaNum 32) }}
+{{- end }}
+
+{{- define "menagerie.postgres.url" -}}
+postgres://menagerie:{{ .password | urlquery | replace "+" "%20" }}@{{ include "menagerie.name" .root }}-postgres.{{ .root.Release.Namespace }}.svc/menagerie
+{{- end }}
+
 {{/* The Secret with the database's URL. */}}
 {{- define "menagerie.database" -}}
 {{- if .Values.database.secret }}{{ .Values.database.secret }}

@@ -3,12 +3,17 @@ kind: Deployment
 metadata:
   name: {{ include "menagerie.name" . }}
   labels: {{- include "menagerie.labels" . | nindent 4 }}
+  {{- if include "menagerie.checksUpgrades" . }}
+  annotations:
+    argocd.argoproj.io/sync-wave: "2" # after the upgrade check
+  {{- end }}
 spec:
   replicas: {{ .Values.replicas }}
   selector:
     matchLabels: {{- include "menagerie.selector" . | nindent 6 }}
+  # Replicas of different releases must not run side by side.
   strategy:
-    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+    type: Recreate
   template:
     metadata:
       labels: {{- merge (dict) .Values.podLabels (include "menagerie.labels" . | fromYaml) | toYaml | nindent 8 }}
@@ -21,26 +26,15 @@ spec:
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      serviceAccountName: {{ include "menagerie.name" . }}
-      enableServiceLinks: false
+      {{- include "menagerie.pod" . | nindent 6 }}
       # Covers the `preStop` sleep, then up to ten seconds each to drain connections and to finish background tasks.
       terminationGracePeriodSeconds: 40
-      securityContext:
-        runAsNonRoot: true
-        {{- if not (include "menagerie.assignsUsers" .) }}
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        {{- end }}
-        seccompProfile: {type: RuntimeDefault}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
       containers:
         - name: menagerie
-          image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
-          env: {{- include "menagerie.env" . | nindent 12 }}
+          {{- include "menagerie.container" . | nindent 10 }}
+          env:
+            {{- include "menagerie.databaseEnv" . | nindent 12 }}
+            {{- include "menagerie.env" . | trim | nindent 12 }}
           ports:
             - {name: http, containerPort: 8080}
             {{- if .Values.metrics.enabled }}
@@ -60,11 +54,6 @@ spec:
             preStop:
               sleep: {seconds: 5}
           {{- end }}
-          resources: {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           {{- /* Uploaded backups wait in /tmp. */}}
           {{- $mounts := .Values.volumeMounts | default list }}
           {{- $volumes := .Values.volumes | default list }}
@@ -85,12 +74,6 @@ spec:
           labelSelector:
             matchLabels: {{- include "menagerie.selector" $ | nindent 14 }}
         {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations: {{- toYaml . | nindent 8 }}
-      {{- end }}
       {{- with .Values.affinity }}
       affinity: {{- toYaml . | nindent 8 }}
       {{- end }}

@@ -1,8 +1,6 @@
 {{- if and .Values.postgres.enabled (not .Values.database.secret) -}}
 {{- $name := printf "%s-postgres" (include "menagerie.name" .) }}
-{{- /* The database on the volume keeps its password, so the Secret must be kept too. */}}
-{{- $kept := lookup "v1" "Secret" .Release.Namespace $name }}
-{{- $password := $kept | dig "data" "password" "" | b64dec | default .Values.postgres.password | default (randAlphaNum 32) -}}
+{{- $password := include "menagerie.postgres.password" . -}}
 apiVersion: v1
 kind: Secret
 metadata:
@@ -12,7 +10,7 @@ metadata:
     helm.sh/resource-policy: keep
 stringData:
   password: {{ $password | quote }}
-  url: postgres://menagerie:{{ $password | urlquery | replace "+" "%20" }}@{{ $name }}.{{ .Release.Namespace }}.svc/menagerie
+  url: {{ include "menagerie.postgres.url" (dict "root" . "password" $password) }}
 ---
 apiVersion: v1
 kind: Service

@@ -3,8 +3,6 @@
 
 mod by_manual;
 
-use std::time::Duration;
-
 use menagerie_core::tls::http_client;
 use reqwest::redirect::Policy;
 use serde_json::json;
@@ -78,20 +76,8 @@ fn create_admin_token(namespace: &str) -> (String, String) {
     (format!("http://{}", service_address(namespace, "panel-menagerie")), token.trim().to_owned())
 }
 
-/// Sends a request every 50 ms, each on a new connection, like API clients of a load balancer.
-/// Returns the first failure.
-async fn poll_until_failure(url: String, token: String, path: String) -> String {
-    loop {
-        let response = ApiClient::new(&url, &token).request("GET", &path).send().await;
-        if !response.as_ref().is_ok_and(|response| response.status() == 200) {
-            return format!("{response:?}");
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
-}
-
 #[tokio::test(flavor = "multi_thread")]
-async fn chart_upgrade_during_operation_loses_no_request() {
+async fn operation_and_waiting_command_outlast_a_chart_upgrade() {
     let ensemble = TestEnsemble::plain(&test_cluster(), 3).await;
     let namespace = ensemble.namespace.as_str();
     tokio::task::block_in_place(import_images);
@@ -121,7 +107,6 @@ async fn chart_upgrade_during_operation_loses_no_request() {
     })
     .await;
 
-    let poller = tokio::spawn(poll_until_failure(url.clone(), token.clone(), path.clone()));
     let shell = Shell::new(&url, &token);
     let restart = shell.spawn(&[
         "restart",
@@ -129,6 +114,7 @@ async fn chart_upgrade_during_operation_loses_no_request() {
         "--reason",
         "a test wants it",
         "--wait",
+        "--reconnect=300",
     ]);
     wait_until("the restart has started", 60, async || {
         !ci.get(&path).await.1["operations"].as_array().unwrap().is_empty()
@@ -136,8 +122,6 @@ async fn chart_upgrade_during_operation_loses_no_request() {
     .await;
     install("upgrade", VERSIONS[1]);
     assert_eq!(restart.wait().await, 0, "the operation continued after the upgrade");
-    assert!(!poller.is_finished(), "{:?}", poller.await);
-    poller.abort();
     install_with_kustomize(&ensemble).await;
 }
 

@@ -5,3 +5,4 @@ mod build_script;
 mod chart;
 mod kustomize;
 mod tier_scripts;
+mod upgrade;

@@ -6,6 +6,8 @@ use std::{
     process::{Child, ChildStdout, Command, Stdio},
 };
 
+use tempfile::TempDir;
+
 use super::{
     environment::{cluster_client, repository},
     node,
@@ -22,6 +24,14 @@ pub fn run_checked(command: &mut Command) -> String {
     let output = command.output().unwrap();
     assert!(output.status.success(), "{command:?}: {}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
+}
+
+/// Unpacks `deploy/chart` and `deploy/kubernetes` of commit c78db390.
+pub fn released_manifests() -> TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    let archive = repository("end2end/released/deploy-c78db390.tar.gz");
+    run_checked(Command::new("tar").current_dir(&folder).arg("-xzf").arg(archive));
+    folder
 }
 
 /// Builds both images and imports them into the test node.

@@ -1,6 +1,7 @@
 //! Runs the `menagerie` command with a server URL and a token in its environment.
 
 use std::{
+    path::{Path, PathBuf},
     process::{Command, Stdio},
     time::Duration,
 };
@@ -18,16 +19,23 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// A user's shell environment.
 pub struct Shell {
+    program: PathBuf,
     server: String,
     token: String,
 }
 
 impl Shell {
     pub fn new(server: &str, token: &str) -> Self {
-        Self { server: server.into(), token: token.into() }
+        let program = env!("CARGO_BIN_EXE_menagerie").into();
+        Self { program, server: server.into(), token: token.into() }
     }
 
-    fn command(&self, program: &str) -> Command {
+    /// Uses the command of another release, for a server of that release.
+    pub fn with_program(self, program: PathBuf) -> Self {
+        Self { program, ..self }
+    }
+
+    fn command(&self, program: &Path) -> Command {
         let mut command = Command::new(program);
         command
             .env("MENAGERIE_SERVER", &self.server)
@@ -38,7 +46,7 @@ impl Shell {
 
     /// Runs the command. Returns the exit code with stdout on success, and with stderr otherwise.
     pub async fn run(&self, arguments: &[&str]) -> (i32, String) {
-        let mut command = self.command(env!("CARGO_BIN_EXE_menagerie"));
+        let mut command = self.command(&self.program);
         let output = tokio::task::block_in_place(|| command.args(arguments).output().unwrap());
         let text = if output.status.success() { output.stdout } else { output.stderr };
         (output.status.code().unwrap(), String::from_utf8(text).unwrap())
@@ -47,10 +55,10 @@ impl Shell {
     /// Pipes the command into `consumer`. Returns the exit code under `pipefail`, and the
     /// consumer's stdout.
     pub async fn run_piped(&self, arguments: &[&str], consumer: &str) -> (i32, String) {
-        let mut command = self.command("bash");
+        let mut command = self.command(Path::new("bash"));
         let line = format!(
             "set -o pipefail; '{}' {} | {consumer}",
-            env!("CARGO_BIN_EXE_menagerie"),
+            self.program.display(),
             arguments.join(" ")
         );
         let output = tokio::task::block_in_place(|| command.args(["-c", &line]).output().unwrap());
@@ -59,8 +67,7 @@ impl Shell {
 
     /// Starts the command in the background.
     pub fn spawn(&self, arguments: &[&str]) -> RunningCommand {
-        let mut command =
-            tokio::process::Command::from(self.command(env!("CARGO_BIN_EXE_menagerie")));
+        let mut command = tokio::process::Command::from(self.command(&self.program));
         let mut child =
             command.args(arguments).stdout(Stdio::piped()).kill_on_drop(true).spawn().unwrap();
         let lines = BufReader::new(child.stdout.take().unwrap());

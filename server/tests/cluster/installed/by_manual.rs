@@ -19,7 +19,7 @@ use crate::support::{
     environment::{cluster_client, program, program_path, repository},
     installed::{
         MENAGERIE_IMAGE, POSTGRES_IMAGE, import_archive, import_menagerie_image,
-        import_postgres_image, kubectl, run_checked,
+        import_postgres_image, kubectl, released_manifests, run_checked,
     },
     operations::wait_until,
     shell::Shell,
@@ -31,7 +31,7 @@ const PORTABLE_PAGE: &str = include_str!("../../../../docs/backups/portable.md")
 const EXACT_PAGE: &str = include_str!("../../../../docs/backups/exact.md");
 /// The node's domain, which `end2end/tiers/cluster.sh` sets.
 const DOMAIN: &str = "corp.internal";
-const RELEASED_COMMIT: &str = "b3e042b4";
+const RELEASED_COMMIT: &str = "c78db390";
 
 /// A release of the chart with its default permissions, and the namespace that it creates an
 /// ensemble in.
@@ -74,21 +74,18 @@ impl Installation {
         path.to_str().unwrap().to_owned()
     }
 
-    fn helm(&self, arguments: &[&str]) {
+    fn helm(&self, arguments: &[&str]) -> Command {
         let mut helm = cluster_client("helm");
-        block_in_place(|| {
-            run_checked(helm.args(arguments).args([
-                "--namespace",
-                &self.home.namespace,
-                "--wait",
-                "--timeout",
-                "5m",
-            ]))
-        });
+        helm.args(arguments).args(["--namespace", &self.home.namespace, "--wait", "--timeout=5m"]);
+        helm
     }
 
     /// Installs or upgrades the release, with the first values on a page of the manual.
     fn deploy(&self, chart: &Path, page: &str, values: &[&str]) {
+        block_in_place(|| run_checked(&mut self.deploy_command(chart, page, values)));
+    }
+
+    fn deploy_command(&self, chart: &Path, page: &str, values: &[&str]) -> Command {
         let backups = self.save(
             "backups.yaml",
             page.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap(),
@@ -112,7 +109,29 @@ impl Installation {
             &local,
         ];
         arguments.extend(values.iter().flat_map(|value| ["--set", value]));
-        self.helm(&arguments);
+        self.helm(&arguments)
+    }
+
+    /// Returns the name and the image of each replica's pod, also of a terminating one.
+    fn replicas(&self) -> String {
+        let columns = "--output=custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image";
+        let selector = "--selector=app.kubernetes.io/name=menagerie";
+        kubectl(&self.home.namespace, &["get", "pods", selector, columns, "--no-headers"])
+    }
+
+    /// Upgrades to today's chart and image, and checks that no new pod exists beside an old one.
+    async fn upgrade_without_overlap(&self) {
+        let mut helm = self.deploy_command(&repository("deploy/chart"), PORTABLE_PAGE, &[]);
+        let mut helm = helm.spawn().unwrap();
+        wait_until("Helm has upgraded the release", 300, async || {
+            let replicas = self.replicas();
+            let old = replicas.matches(":released").count();
+            assert!(old == 0 || old == replicas.lines().count(), "{replicas}");
+            helm.try_wait().unwrap().is_some()
+        })
+        .await;
+        assert!(helm.wait().unwrap().success());
+        assert!(!self.replicas().contains(":released"));
     }
 
     /// Creates the first administrator, and returns a command and a REST client with a new token.
@@ -193,7 +212,7 @@ impl Installation {
     /// Uninstalls the release, and checks that the same pods still serve the data and accept a
     /// write.
     async fn assert_ensemble_survives_uninstall(&self, pods: &[String]) {
-        self.helm(&["uninstall", "panel"]);
+        block_in_place(|| run_checked(&mut self.helm(&["uninstall", "panel"])));
         assert_eq!(kubectl(&self.home.namespace, &["get", "deployments", "--output", "name"]), "");
         assert_eq!(self.ensemble.pod_uids().await, pods);
         assert!(self.zk_cli(&["get", "/greeting"]).lines().any(|line| line == "hello"));
@@ -266,32 +285,25 @@ async fn new_installation_creates_and_backs_up_an_ensemble_that_outlives_it() {
     installation.assert_ensemble_survives_uninstall(&pods).await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs the image of `make image` and a node of its own: `make test-all PARTS=chart` runs it"]
-async fn upgrade_from_released_chart_restarts_no_member() {
+/// Installs the chart and the program of the released commit, and lets them create an ensemble.
+async fn install_released_with_ensemble() -> (Installation, ApiClient) {
     let installation = Installation::new().await;
-    let folder = installation.folder.path();
-    block_in_place(|| {
-        import_menagerie_image(
-            program_path(&format!("menagerie-{RELEASED_COMMIT}")).as_ref(),
-            &["released"],
-        );
-        let chart = folder.join("chart.tar");
-        run_checked(
-            Command::new("git")
-                .current_dir(repository(""))
-                .args(["archive", RELEASED_COMMIT, "deploy/chart", "--output"])
-                .arg(&chart),
-        );
-        run_checked(Command::new("tar").current_dir(folder).arg("-xf").arg(&chart));
-    });
+    let program = program_path(&format!("menagerie-{RELEASED_COMMIT}"));
+    block_in_place(|| import_menagerie_image(&program, &["released"]));
     installation.deploy(
-        &folder.join("deploy/chart"),
+        &released_manifests().path().join("deploy/chart"),
         PORTABLE_PAGE,
         &[&format!("image.repository={MENAGERIE_IMAGE}"), "image.tag=released"],
     );
     let (shell, api) = installation.sign_in().await;
-    installation.create_ensemble(&shell, &[]).await;
+    installation.create_ensemble(&shell.with_program(program), &[]).await;
+    (installation, api)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs the image of `make image` and a node of its own: `make test-all PARTS=chart` runs it"]
+async fn upgrade_from_released_chart_restarts_no_member() {
+    let (installation, api) = install_released_with_ensemble().await;
     let pods = installation.ensemble.pod_uids().await;
     let generation = || {
         kubectl(
@@ -301,19 +313,7 @@ async fn upgrade_from_released_chart_restarts_no_member() {
     };
     let generation_before = generation();
 
-    installation.deploy(&repository("deploy/chart"), PORTABLE_PAGE, &[]);
-    let images = [
-        "get",
-        "pods",
-        "--selector",
-        "app.kubernetes.io/name=menagerie",
-        "--output",
-        "jsonpath={..image}",
-    ];
-    wait_until("the old replicas have exited", 120, async || {
-        !kubectl(&installation.home.namespace, &images).contains(":released")
-    })
-    .await;
+    installation.upgrade_without_overlap().await;
     let path = format!("/ensembles/{}", installation.ensemble_name());
     wait_until("the old token shows a serving ensemble", 120, async || {
         api.get(&path).await.1["health"] == "serves"
@@ -321,5 +321,37 @@ async fn upgrade_from_released_chart_restarts_no_member() {
     .await;
     installation.assert_backup_has_greeting(&api).await;
     assert_eq!(generation(), generation_before);
+    installation.assert_ensemble_survives_uninstall(&pods).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs the image of `make image` and a node of its own: `make test-all PARTS=chart` runs it"]
+async fn broken_image_stops_nothing_and_a_good_one_resumes_the_operation() {
+    let (installation, api) = install_released_with_ensemble().await;
+    let replicas = installation.replicas();
+    block_in_place(|| import_menagerie_image(Path::new("/usr/bin/false"), &["broken"]));
+    for tag in ["broken", "missing"] {
+        let image = format!("image.repository={MENAGERIE_IMAGE},image.tag={tag}");
+        let values = [image.as_str(), "upgradeCheck.timeoutSeconds=30"];
+        let mut helm =
+            installation.deploy_command(&repository("deploy/chart"), PORTABLE_PAGE, &values);
+        let output = block_in_place(|| helm.output().unwrap());
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(error.contains("pre-upgrade hooks failed"), "{tag}: {error}");
+        assert_eq!(installation.replicas(), replicas, "{tag}");
+        assert!(api.can_view().await, "{tag}");
+    }
+
+    let restart = format!("/ensembles/{}/restart", installation.ensemble_name());
+    wait_until("the released replicas start a restart", 120, async || {
+        api.post(&restart, &json!({"reason": "It outlasts the upgrade"})).await.0 == 202
+    })
+    .await;
+    installation.upgrade_without_overlap().await;
+
+    let newest = async || api.get("/operations").await.1["items"][0].take();
+    assert_eq!(newest().await["state"], "running", "it ended before the upgrade");
+    wait_until("the restart succeeds", 300, async || newest().await["state"] == "succeeded").await;
+    let pods = installation.ensemble.pod_uids().await;
     installation.assert_ensemble_survives_uninstall(&pods).await;
 }

@@ -44,6 +44,7 @@ async fn chart_is_valid_and_omits_user_ids_on_openshift() {
     for kind in [
         "deployment.apps",
         "ingress.networking",
+        "job.batch",
         "networkpolicy",
         "poddisruptionbudget",
         "statefulset",
@@ -51,7 +52,7 @@ async fn chart_is_valid_and_omits_user_ids_on_openshift() {
     ] {
         assert!(accepted.contains(kind), "no {kind} in:\n{accepted}");
     }
-    assert_eq!(objects.matches("runAsUser").count(), 2);
+    assert_eq!(objects.matches("runAsUser").count(), 3);
     let (objects, _) = dry_run_chart(&values, &["--api-versions", "security.openshift.io/v1"]);
     assert!(
         !objects.contains("runAsUser") && !objects.contains("fsGroup"),
