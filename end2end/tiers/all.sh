@@ -7,7 +7,7 @@ set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
 PASSED=$STATE/test-all
-PARTS=(fast static crates external keycloak released cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages chart lone incidents chaos bench exhaustive)
+PARTS=(fast static crates external keycloak cluster-1 cluster-2 cluster-3 exclusive audit browser clients packages chart lone incidents chaos bench exhaustive)
 export MENAGERIE_DEMO=e2e
 
 # packages: opens everything that people download, and runs the programs in it.
@@ -44,7 +44,7 @@ run_part() {
   case $1 in
     fast) "$TIERS/fast.sh" all ;;
     static) "$TIERS/static.sh" all ;;
-    external | released) "$TIERS/fast.sh" "$1" ;;
+    external) "$TIERS/fast.sh" external ;;
     keycloak) "$SERVICES/keycloak.sh" "$TIERS/fast.sh" keycloak ;;
     cluster-*) "$TIERS/cluster.sh" test --partition "count:${1#cluster-}/3" ;;
     exclusive | audit | chart | lone | incidents) "$TIERS/cluster.sh" "$1" ;;

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# fast.sh all | lint | test FILTER... | external [FILTER...] | keycloak | released: the checks that need no kubelet.
+# fast.sh all | lint | test FILTER... | external [FILTER...] | keycloak | record: the checks that need no kubelet.
 #
-# `all` is `make test`. `external` runs the tests against programs that only Debian or a Go compiler can provide, `released`
-# those beside a build of the released commit, and `keycloak` those against the Keycloak that services/keycloak.sh has started.
+# `all` is `make test`. `external` runs the tests against programs that only Debian or a Go compiler can provide, and `keycloak`
+# those against the Keycloak that services/keycloak.sh has started. `record` saves a database of this build (released/README.md).
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -73,15 +73,13 @@ keycloak() {
   integration_tests keycloak "Tests against Keycloak" --test it --run-ignored only -E 'test(/^external::keycloak::/)' --test-threads 1
 }
 
-released() {
+record() {
   set_up
-  timed "dex" link_dex
-  timed "Build of commit 8ac5f9c" build_released 8ac5f9c
-  integration_tests released "Beside the released build" --test it --run-ignored only -E 'test(/^released::/)'
+  integration_tests record "Record a database" --test it --run-ignored only -E 'test(/^released::record::/)' --no-capture
 }
 
 case ${1:-} in
-  all | lint | external | keycloak | released) "$@" ;;
+  all | lint | external | keycloak | record) "$@" ;;
   test) filtered "${@:2}" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

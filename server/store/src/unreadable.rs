@@ -1,4 +1,4 @@
-//! Rows that this version can't read: a newer version wrote them, or they are damaged.
+//! Rows that can't be read, because they are damaged.
 
 use std::{
     collections::{BTreeMap, HashSet},

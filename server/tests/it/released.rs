@@ -6,39 +6,20 @@ mod database;
 mod database_0060;
 mod database_0072;
 mod exact_backup;
+mod record;
 mod rest_document;
-mod rolling_upgrade;
 mod stored_json;
 
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 use menagerie_model::timeline::Event;
 use serde_json::Value;
 use server::admin::verify_audit;
 
 use crate::support::{
-    environment::{program, repository},
     postgres::TestDatabase,
     test_server::{TestServer, config},
 };
-
-/// Loads a dump from `end2end/released` into an empty database.
-fn restore_dump(database: &TestDatabase, file: &str) {
-    let mut gunzip = Command::new("gunzip")
-        .arg("-c")
-        .arg(repository("end2end/released").join(file))
-        .stdout(Stdio::piped())
-        .spawn()
-        .unwrap();
-    let restore = ["-q", "-v", "ON_ERROR_STOP=1", &database.url()];
-    let restored = program("psql")
-        .args(restore)
-        .stdin(gunzip.stdout.take().unwrap())
-        .stdout(Stdio::null())
-        .status()
-        .unwrap();
-    assert!(restored.success() && gunzip.wait().unwrap().success());
-}
 
 /// Lists where a new value differs from an old one. Objects may have gained fields, and the ignored
 /// fields may differ.
@@ -75,8 +56,8 @@ fn differences(old: &Value, new: &Value, ignored: &[&str]) -> Vec<String> {
 /// The tables whose rows don't expire.
 const PERMANENT_TABLES: [&str; 8] = [
     "account",
-    "role_binding",
-    "api_token",
+    "access_binding",
+    "access_token",
     "operation",
     "audit_event",
     "ensemble_history",
@@ -84,20 +65,15 @@ const PERMANENT_TABLES: [&str; 8] = [
     "access_revision",
 ];
 
+/// Counts the rows of [`PERMANENT_TABLES`].
 async fn row_counts(database: &TestDatabase) -> Vec<(&'static str, i64)> {
-    let mut rows = Vec::new();
-    for table in PERMANENT_TABLES {
-        let count =
-            sqlx::query_scalar(sqlx::AssertSqlSafe(format!("select count(*) from public.{table}")));
-        rows.push((table, count.fetch_one(&database.pool).await.unwrap()));
-    }
-    rows
+    let counts = database::row_counts(database).await;
+    PERMANENT_TABLES.into_iter().map(|table| (table, counts[table])).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn first_release_database_migrates_without_loss() {
-    let database = TestDatabase::without_schema().await;
-    restore_dump(&database, "database-0019.sql.gz");
+    let database = TestDatabase::released("database-0019.sql.gz").await;
     let before = row_counts(&database).await;
     assert!(
         before.iter().all(|(table, rows)| *rows > 0 || *table == "platform_action"),
@@ -129,7 +105,7 @@ async fn first_release_database_migrates_without_loss() {
             .unwrap()
     };
     // The token, its service account and their audit events are new.
-    let new = [("account", 1), ("role_binding", 1), ("api_token", 1), ("audit_event", 4)];
+    let new = [("account", 1), ("access_binding", 1), ("access_token", 1), ("audit_event", 4)];
     for ((table, before), (_, after)) in before.iter().zip(&after) {
         let new = new.iter().find(|(name, _)| name == table).map_or(0, |(_, rows)| *rows);
         assert!(

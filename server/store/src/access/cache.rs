@@ -6,7 +6,7 @@ use menagerie_core::context::{AccessCache, AccountEntry, TokenEntry};
 use menagerie_model::{Timestamp, access::TemporaryBinding};
 use sqlx::types::Uuid;
 
-use super::{parse_binding, role_table, tokens::token_role};
+use super::{parse_binding, role_table};
 use crate::{Result, Store, error::run_query};
 
 impl Store {
@@ -60,18 +60,15 @@ impl Store {
 
     async fn load_active_tokens(&self, now: Timestamp) -> Result<HashMap<[u8; 32], TokenEntry>> {
         let rows = sqlx::query!(
-            "select id, account, name, hint, secret_hash, role, is_approver, cluster, namespace,
+            "select id, account, name, hint, secret_hash, role, cluster, namespace,
                ensemble, path, expires_at
              from access_token where revoked_at is null and expires_at > $1",
             now.to_datetime(),
         );
         let mut tokens = HashMap::new();
         for row in run_query("read the tokens", rows.fetch_all(&self.pool)).await? {
-            let limit = parse_binding(
-                token_role(row.role, row.is_approver),
-                [row.cluster, row.namespace, row.ensemble],
-                row.path,
-            );
+            let limit =
+                parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
             let Ok(limit) = self.unreadable.check("access_token", row.id, limit) else { continue };
             let Ok(key) = self.unreadable.check(
                 "access_token",

@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     Timestamp,
-    access::{AccountKind, Binding, Role, Scope},
+    access::{AccountKind, Binding, Scope},
     znodes::ZnodePath,
 };
 use sqlx::{PgConnection, types::Uuid};
@@ -91,13 +91,11 @@ pub(super) async fn token(
     now: Timestamp,
 ) -> sqlx::Result<ChangeOutcome> {
     let [cluster, namespace, ensemble] = new.limit.scope.parts();
-    let is_approver = new.limit.role == Role::Approver;
-    let role = if is_approver { Role::Viewer } else { new.limit.role };
     let query = sqlx::query!(
         "insert into access_token
              (id, account, name, secret_hash, hint, role, cluster, namespace, ensemble, path,
-               created_at, expires_at, is_approver)
-         select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13
+               created_at, expires_at)
+         select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12
          where not exists (
              select 1 from access_token where account = $2 and name = $3 and revoked_at is null
                and expires_at > $11
@@ -107,14 +105,13 @@ pub(super) async fn token(
         sanitize_text(new.name.trim(), 100),
         &new.secret_hash[..],
         new.hint,
-        role.into_str(),
+        new.limit.role.into_str(),
         cluster,
         namespace,
         ensemble,
         path(&new.limit.scope),
         now.to_datetime(),
         new.expires_at.to_datetime(),
-        is_approver,
     );
     Ok(done_or_exists(query.execute(tx).await?.rows_affected()))
 }

@@ -41,7 +41,7 @@ impl Store {
             );
             let expired = expired.fetch_all(&mut *tx).await?;
             for row in expired {
-                // A role from a newer release expires too, and is audited without its scope.
+                // An unreadable role expires too, and is audited without its scope.
                 let binding = parse_binding(
                     row.role.clone(),
                     [row.cluster, row.namespace, row.ensemble],

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use menagerie_model::{
     Timestamp,
-    access::{AccountId, Binding, Role, TokenId, TokenRow},
+    access::{AccountId, Binding, TokenId, TokenRow},
 };
 use sqlx::types::Uuid;
 
@@ -38,9 +38,8 @@ impl Store {
     ) -> Result<Vec<TokenRow>> {
         let rows = sqlx::query!(
             "select t.id, t.name, t.hint, t.account, a.name as account_name, t.role, t.cluster,
-               t.namespace, t.ensemble, t.path,
-                    t.is_approver, t.created_at, t.expires_at, t.revoked_at, t.last_used_at,
-                      t.last_used_origin
+               t.namespace, t.ensemble, t.path, t.created_at, t.expires_at, t.revoked_at,
+               t.last_used_at, t.last_used_origin
              from access_token t join account a on a.id = t.account
              where ($1::uuid is null or t.account = $1)
                and coalesce(t.revoked_at, t.expires_at) > $2
@@ -51,11 +50,8 @@ impl Store {
         );
         let rows = run_query("read the tokens", rows.fetch_all(&self.pool)).await?;
         let tokens = rows.into_iter().map(|row| {
-            let limit = parse_binding(
-                token_role(row.role, row.is_approver),
-                [row.cluster, row.namespace, row.ensemble],
-                row.path,
-            );
+            let limit =
+                parse_binding(row.role, [row.cluster, row.namespace, row.ensemble], row.path);
             Ok(TokenRow {
                 id: TokenId(row.id.to_string()),
                 name: row.name,
@@ -150,10 +146,4 @@ impl Store {
         );
         run_query("record a token's use", query.execute(&self.pool)).await.map(drop)
     }
-}
-
-/// Returns the key of a token's role. An approver's token is stored as a viewer's with a flag, so
-/// that older releases can read it.
-pub(super) fn token_role(stored: String, is_approver: bool) -> String {
-    if is_approver { Role::Approver.into_str().to_owned() } else { stored }
 }

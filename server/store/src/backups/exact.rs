@@ -26,28 +26,27 @@ impl Store {
         backup: &ExactBackup,
         unless_since: Option<Timestamp>,
     ) -> Result<bool> {
-        let (cause, origin) = split_cause(backup.cause);
         let query = sqlx::query!(
             "insert into exact_backup (cluster, namespace, ensemble, began_at, ensemble_uid, cause,
-               alive_at, state, is_encrypted, cut_at,
-                 origin, assigned_uid)
-             select $1, $2, $3, $4, $5, $6, $4, 'running', $7, $4, $9, $10
+               alive_at, state, is_encrypted, cut_at, assigned_uid)
+             select $1, $2, $3, $4, $5, $6, $4, 'running', $7, $4, $9
              where $8::timestamptz is null or not exists (
                  select from exact_backup where cluster = $1 and namespace = $2 and ensemble = $3
                    and ensemble_uid = $5 and cause <> 'restore'
-                 and (state = 'done' and began_at >= $8 and (cause = 'gap') = ($6 = 'gap')
+                 and (state = 'done' and began_at >= $8
+                       and (cause in ('gap', 'found', 'upload'))
+                         = ($6 in ('gap', 'found', 'upload'))
                      or state = 'failed' and alive_at > case when is_over_limit
-                       then $11::timestamptz else $12 end))
+                       then $10::timestamptz else $11 end))
              on conflict do nothing",
             name.cluster,
             name.namespace,
             name.name,
             backup.at.to_datetime(),
             backup.ensemble_uid.as_str(),
-            cause,
+            backup.cause.into_str(),
             backup.is_encrypted,
             unless_since.map(Timestamp::to_datetime),
-            origin,
             backup.assigned_uid.as_deref(),
             backup.at.plus_ms(-RETRY_DELAY_AFTER_LIMIT_MS).to_datetime(),
             backup.at.plus_ms(-RETRY_DELAY_MS).to_datetime(),
@@ -101,23 +100,20 @@ impl Store {
         name: &EnsembleName,
         backup: &ExactBackup,
     ) -> Result<bool> {
-        let (cause, origin) = split_cause(backup.cause);
         let (applications, schemes) = to_arrays(&backup.contents);
         let query = sqlx::query!(
             "insert into exact_backup (cluster, namespace, ensemble, began_at, alive_at, state,
-               ensemble_uid, cause, origin, is_encrypted,
-                 member, zxid, cut_at, znodes, bytes, matches_digest, has_ttl, ttl_znodes,
-                   max_buffer, applications, acl_schemes)
+               ensemble_uid, cause, is_encrypted, member, zxid, cut_at, znodes, bytes,
+               matches_digest, has_ttl, ttl_znodes, max_buffer, applications, acl_schemes)
              values ($1, $2, $3, $4, $4, 'done', $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15,
-               $16, $17, $18, $19)
+               $16, $17, $18)
              on conflict do nothing",
             name.cluster,
             name.namespace,
             name.name,
             backup.at.to_datetime(),
             sanitize_text(&backup.ensemble_uid, MAX_NAME_CHARS),
-            cause,
-            origin,
+            backup.cause.into_str(),
             backup.is_encrypted,
             sanitize_text(&backup.member, MAX_NAME_CHARS),
             backup.zxid.0.cast_signed(),
@@ -137,7 +133,7 @@ impl Store {
     /// Lists the exact backups of all ensembles that have had this name, newest first.
     pub async fn exact_backups(&self, name: &EnsembleName) -> Result<Vec<ExactBackup>> {
         let query = sqlx::query!(
-            r#"select began_at, ensemble_uid, assigned_uid, coalesce(origin, cause) as "cause!",
+            r#"select began_at, ensemble_uid, assigned_uid, cause,
                  state, error, is_encrypted, member, zxid, cut_at,
                    znodes, bytes, matches_digest, has_ttl, ttl_znodes, max_buffer, applications,
                      acl_schemes, precedes_drop,
@@ -168,7 +164,6 @@ impl Store {
                     has_ttl: row.has_ttl,
                     ttl_znodes: row.ttl_znodes.cast_unsigned(),
                     max_buffer: row.max_buffer.cast_unsigned(),
-                    // A later release may know more.
                     applications: row
                         .applications
                         .iter()
@@ -257,18 +252,6 @@ impl Store {
             json!(name).to_string(),
         );
         run_query("look for restores of exact backups", query.fetch_one(&self.pool)).await
-    }
-}
-
-/// Returns the columns `cause` and `origin`.
-const fn split_cause(cause: BackupCause) -> (&'static str, Option<&'static str>) {
-    match cause {
-        BackupCause::Found | BackupCause::Upload => {
-            (BackupCause::Gap.into_str(), Some(cause.into_str()))
-        }
-        BackupCause::Schedule | BackupCause::Request | BackupCause::Gap | BackupCause::Restore => {
-            (cause.into_str(), None)
-        }
     }
 }
 

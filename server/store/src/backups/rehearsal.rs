@@ -312,7 +312,7 @@ struct Row {
 
 impl Row {
     fn into_stored(self) -> Result<StoredRehearsal> {
-        // A cause from a later release only explains, so the row is of use without it.
+        // A cause only explains, so the row is of use without an unreadable one.
         let cause = |json: Option<Value>| serde_json::from_value::<Cause>(json?).ok();
         let stage: Option<RehearsalStage> = self.stage.parse().ok();
         let rehearsal = Rehearsal {

@@ -232,7 +232,7 @@ impl Row {
             approval: self.approval.map(from_value).transpose()?,
             emergency: self.emergency.map(from_value).transpose()?,
             closure: self.closure.map(from_value).transpose()?,
-            // A cause only explains, so one from a newer version doesn't hide the request.
+            // A cause only explains, so an unreadable one doesn't hide the request.
             cause: self.cause.and_then(|cause| from_value(cause).ok()),
             operation: self.operation.map(|id| OperationId(id.to_string())),
             ended_at: self.ended_at.map(Timestamp::from),

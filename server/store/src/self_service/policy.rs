@@ -19,7 +19,7 @@ use crate::{
 /// A scope's policy. An unreadable one is never skipped, because that would lift its rules.
 pub type PolicyEntry = std::result::Result<StoredPolicy, UnreadablePolicy>;
 
-/// A policy that a newer release wrote, or that is damaged. It can still be replaced or deleted.
+/// A policy that is damaged. It can still be replaced or deleted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnreadablePolicy {
     pub scope: Scope,

@@ -233,12 +233,13 @@ async fn token_secret_is_shown_once_and_not_stored() {
     );
     let rows = server.app.services.access().list_tokens(&actor::admin("admin")).await.unwrap().rows;
     assert_eq!((rows[0].name.as_str(), rows[0].hint.as_str()), ("ci", &secret[..8]));
-    let stored: i64 =
-        sqlx::query_scalar("select count(*) from api_token t where t::text like '%' || $1 || '%'")
-            .bind(&secret[8..])
-            .fetch_one(&database.pool)
-            .await
-            .unwrap();
+    let stored: i64 = sqlx::query_scalar(
+        "select count(*) from access_token t where t::text like '%' || $1 || '%'",
+    )
+    .bind(&secret[8..])
+    .fetch_one(&database.pool)
+    .await
+    .unwrap();
     assert_eq!(stored, 0);
     let duplicate = server
         .post(

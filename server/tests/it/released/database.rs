@@ -1,5 +1,5 @@
 //! With a database written by commit 8ac5f9c, the current build returns the same responses as that
-//! build did. `super::rolling_upgrade` recorded both the database and the responses.
+//! build did.
 
 use std::{collections::BTreeMap, fs::File};
 
@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use server::admin::verify_audit;
 use sqlx::Executor;
 
-use super::{differences, restore_dump};
+use super::differences;
 use crate::support::{
     credentials::{create_protected, read},
     ensemble::TestEnsemble,
@@ -30,8 +30,8 @@ use crate::support::{
     users::ApiClient,
 };
 
-pub const DUMP: &str = "database-0037.sql.gz";
-pub const RESPONSES: &str = "answers-8ac5f9c.json.gz";
+const DUMP: &str = "database-0037.sql.gz";
+const RESPONSES: &str = "answers-8ac5f9c.json.gz";
 pub const TIMELINE: &str = "timeline?range=24h";
 pub const VIEW: &str = "Ensembles of the test cluster";
 pub const BOOKMARK: &str = "/config/orders";
@@ -81,7 +81,7 @@ pub fn in_stable_order(path: &str, mut response: Value) -> Value {
     response
 }
 
-/// Counts the rows of every table.
+/// Counts the rows of every table. One that a migration renames has its later name.
 pub async fn row_counts(database: &TestDatabase) -> BTreeMap<String, i64> {
     let tables = "select relname::text from pg_class where relkind = 'r' and relnamespace = \
         'public'::regnamespace and relname !~ '^_sqlx'";
@@ -89,7 +89,12 @@ pub async fn row_counts(database: &TestDatabase) -> BTreeMap<String, i64> {
     for table in sqlx::query_scalar::<_, String>(tables).fetch_all(&database.pool).await.unwrap() {
         let count =
             sqlx::query_scalar(sqlx::AssertSqlSafe(format!("select count(*) from {table}")));
-        counts.insert(table, count.fetch_one(&database.pool).await.unwrap());
+        let name = match table.as_str() {
+            "role_binding" => "access_binding",
+            "api_token" => "access_token",
+            name => name,
+        };
+        counts.insert(name.to_owned(), count.fetch_one(&database.pool).await.unwrap());
     }
     counts
 }
@@ -103,15 +108,12 @@ fn recording() -> Recording {
 
 /// Restores the released database, in which every table has rows, and checks that the migrations
 /// keep them all.
-pub async fn restore_and_migrate() -> (TestDatabase, Recording) {
-    let database = TestDatabase::without_schema().await;
-    restore_dump(&database, DUMP);
+async fn restore_and_migrate() -> (TestDatabase, Recording) {
+    let database = TestDatabase::released(DUMP).await;
     let before = row_counts(&database).await;
     assert!(before.iter().all(|(table, rows)| *rows > 0 || table == "first_link"), "{before:?}");
     database.store.migrate().await.unwrap();
-    let mut after = row_counts(&database).await;
-    // The table is now `access_binding`, and `role_binding` is a filtered view of it.
-    after.insert("role_binding".into(), after["access_binding"]);
+    let after = row_counts(&database).await;
     assert!(
         before.iter().all(|(table, rows)| after.get(table) == Some(rows)),
         "{before:?} became {after:?}"

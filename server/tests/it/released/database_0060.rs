@@ -16,7 +16,7 @@ use sqlx::Executor;
 
 use super::{
     database::{AGE_DEPENDENT, VOLATILE, row_counts},
-    differences, exact_backup, restore_dump,
+    differences, exact_backup,
 };
 use crate::support::{
     environment::repository,
@@ -50,8 +50,7 @@ async fn extend_lifetimes(database: &TestDatabase, recorded_at: Timestamp) {
 
 /// Restores a released database, and checks that the migrations keep all its rows and its audit.
 pub async fn restore_and_migrate(dump: &str, recording: &Recording) -> TestDatabase {
-    let database = TestDatabase::without_schema().await;
-    restore_dump(&database, dump);
+    let database = TestDatabase::released(dump).await;
     let before = row_counts(&database).await;
     database.store.migrate().await.unwrap();
     let after = row_counts(&database).await;

@@ -125,26 +125,10 @@ async fn temporary_admin_cannot_outlast_the_role() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn older_builds_see_neither_temporary_roles_nor_approvers() {
-    let (server, database) = signed_in_to(offline_cluster()).await;
-    let mei = signed_in_user(&server, "mei", "approver", "*").await.id;
-    server
-        .app
-        .services
-        .access()
-        .add_binding(&actor::admin("admin"), &mei, &for_an_hour("operator"))
-        .await
-        .unwrap();
-    for view in ["role_binding", "account_binding", "account_role"] {
-        assert_eq!(
-            count(&database, &format!("{view} where account = '{}'", mei.0)).await,
-            0,
-            "{view}"
-        );
-    }
+async fn approver_token_may_approve() {
+    let (server, _database) = signed_in_to(offline_cluster()).await;
     let token = api_client(&server, "approver", "*").await;
     assert_eq!(token.get("/me").await.1["verbs"], json!(["view", "znode_read", "approve"]));
-    assert_eq!(count(&database, "access_token where role <> 'viewer'").await, 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]

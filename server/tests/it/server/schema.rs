@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use menagerie_core::clock::Clock;
 use menagerie_model::{actions::ActionKind, audit::AuditAction};
 use menagerie_store::Store;
 use secrecy::SecretString;
@@ -122,54 +123,29 @@ async fn action_columns_accept_only_well_formed_keys() {
     }
 }
 
-/// Replicas are upgraded one by one, and a release may be rolled back. An older replica must see
-/// all the grants that it understands and no others, or it would treat a grant for one path as a
-/// grant for the whole tree.
 #[tokio::test]
-async fn older_release_sees_only_grants_it_understands() {
-    let db = TestDatabase::new().await;
-    let account = "insert into account (id, name, kind, created_at) values \
-        ('00000000-0000-7000-8000-000000000001', 'ci', 'service', now())";
-    db.pool.execute(account).await.unwrap();
-    // The statements with which the previous release creates and revokes a token.
-    let insert_token = "insert into api_token (id, account, name, secret_hash, hint, role, cluster, namespace, ensemble, created_at, expires_at)
-         select gen_random_uuid(), '00000000-0000-7000-8000-000000000001', 'old', decode(repeat('01', 32), 'hex'), 'mng_', 'viewer', null, null, null,
-                now(), now() + interval '1 day'
-         where not exists (select 1 from api_token where name = 'old')";
-    assert_eq!(db.pool.execute(insert_token).await.unwrap().rows_affected(), 1);
-    assert_eq!(
-        db.pool
-            .execute(
-                "update api_token set revoked_at = greatest(now(), created_at) where name = 'old'"
-            )
-            .await
-            .unwrap()
-            .rows_affected(),
-        1
-    );
+async fn migration_keeps_the_role_of_a_token_and_the_cause_of_a_backup() {
+    let db = TestDatabase::at_schema(72).await;
+    let rows = "insert into account (id, name, kind, created_at)
+            values (gen_random_uuid(), 'ci', 'service', now());
+        insert into access_token
+                (id, account, name, secret_hash, hint, role, is_approver, created_at, expires_at)
+            select gen_random_uuid(), id, label, sha256(label::bytea), 'mng_', 'viewer',
+                label = 'approver', now(), now() + interval '1 day'
+            from account, unnest(array['approver', 'viewer']) label;
+        insert into exact_backup (cluster, namespace, ensemble, ensemble_uid, began_at, alive_at,
+                cut_at, state, is_encrypted, cause, origin)
+            select 'a', 'b', label, 'uid', now(), now(), now(), 'done', false, 'gap',
+                nullif(label, 'gap')
+            from unnest(array['found', 'gap', 'upload']) label";
+    db.pool.execute(rows).await.unwrap();
 
-    for (name, role, path) in [("editor", "editor", "null"), ("path", "viewer", "'/config'")] {
-        let token = format!(
-            "insert into access_token (id, account, name, secret_hash, hint, role, path, created_at,
-               expires_at)
-             values (gen_random_uuid(), '00000000-0000-7000-8000-000000000001', '{name}',
-               sha256('{name}'), 'mng_', '{role}', {path}, now(), now() + interval '1 day')"
-        );
-        db.pool.execute(sqlx::AssertSqlSafe(token)).await.unwrap();
-        let binding = format!(
-            "insert into access_binding (id, account, role, path, created_at)
-             values (gen_random_uuid(), '00000000-0000-7000-8000-000000000001', '{role}', {path},
-               now())"
-        );
-        db.pool.execute(sqlx::AssertSqlSafe(binding)).await.unwrap();
-    }
-    let count = async |table: &str| -> i64 {
-        sqlx::query_scalar(sqlx::AssertSqlSafe(format!("select count(*) from {table}")))
-            .fetch_one(&db.pool)
-            .await
-            .unwrap()
-    };
-    assert_eq!((count("api_token").await, count("access_token").await), (1, 3));
-    assert_eq!((count("account_binding").await, count("account_role").await), (0, 2));
-    assert_eq!((count("role_binding").await, count("access_binding").await), (0, 2));
+    db.store.migrate().await.unwrap();
+
+    let tokens = db.store.list_tokens(None, Clock.now()).await.unwrap();
+    assert_eq!(tokens.len(), 2);
+    assert!(tokens.iter().all(|token| token.name == token.limit.role.into_str()), "{tokens:?}");
+    let causes = "select ensemble || ' ' || cause from exact_backup order by 1";
+    let causes: Vec<String> = sqlx::query_scalar(causes).fetch_all(&db.pool).await.unwrap();
+    assert_eq!(causes, ["found found", "gap gap", "upload upload"]);
 }

@@ -1,107 +1,75 @@
-//! Runs a build of commit 8ac5f9c alongside the current build on the latest schema, as during a
-//! rolling upgrade.
-//!
-//! With `MENAGERIE_RECORD` set, the test also writes the released build's database and responses to
-//! `end2end/released`, for `super::database`.
+//! Records a release: fills a database through this build, and saves it with the build's responses
+//! in `.local/recording`. `end2end/released/README.md` says what to do with them.
 
-use std::{collections::BTreeMap, fs, net::SocketAddr, path::PathBuf, process::Command};
+use std::{collections::BTreeMap, fs, net::SocketAddr, process::Command};
 
 use menagerie_core::clock::Clock;
 use menagerie_model::timestamp::{DAY, HOUR};
 use reqwest::redirect::Policy;
 use serde_json::{Value, json};
 use sqlx::Executor;
-use tempfile::{NamedTempFile, TempDir};
+use tempfile::TempDir;
 use zookeeper_client::{Acls, CreateMode};
 
-use super::{
-    database::{self, Recording, VOLATILE},
-    differences, restore_dump,
-};
+use super::database::{self, Recording};
 use crate::support::{
     credentials::add,
     ensemble::TestEnsemble,
-    environment::{cluster_client, program_path, repository},
-    identity::changed_kubeconfig,
+    environment::{cluster_client, postgres_programs, repository},
+    installed::run_checked,
     kube::server_kubeconfig,
     members::connector,
     operations::wait_until,
     postgres::TestDatabase,
-    process::{OlderApiServer, ServerProcess, free_address, older_api_kubeconfig},
-    provider::{Browser, Provider, SECRET},
+    process::{ServerProcess, free_address},
     receivers::Webhook,
-    test_server::{TestServer, client_builder, test_cluster},
+    test_server::{PASSWORD, TestServer, client_builder, test_cluster},
     users::ApiClient,
 };
 
-const RELEASED: &str = "menagerie-8ac5f9c";
-
-/// The services that both builds are connected to.
+/// What the server is connected to.
 struct Environment {
     database: TestDatabase,
-    /// The released build's address, which the identity provider redirects to.
     listen: SocketAddr,
-    provider: Provider,
     hook: Webhook,
     backups: TempDir,
-    kubeconfig: NamedTempFile,
-    _api_server: OlderApiServer,
 }
 
 impl Environment {
     async fn start() -> Self {
-        let database = TestDatabase::without_schema().await;
-        let listen = free_address();
-        // Only the first release wrote to `ensemble_history`.
-        restore_dump(&database, "database-0019.sql.gz");
-        database.store.migrate().await.unwrap();
-        let hook = Webhook::start(200).await;
-        // The released build can't read an API server whose etcd is too old to stream lists, unless
-        // that feature is turned off.
-        let api_server = OlderApiServer::start().await;
-        let kubeconfig = changed_kubeconfig(|config_file| {
-            *config_file = older_api_kubeconfig(server_kubeconfig())
-        });
-        let provider = Provider::start(&format!("http://{listen}")).await;
         Self {
-            database,
-            listen,
-            provider,
-            hook,
+            database: TestDatabase::new().await,
+            listen: free_address(),
+            hook: Webhook::start(200).await,
             backups: tempfile::tempdir().unwrap(),
-            kubeconfig,
-            _api_server: api_server,
         }
     }
 
-    /// Starts a build and waits until it is ready. With `is_quiet`, it records no history.
-    async fn serve(&self, binary: PathBuf, listen: SocketAddr, is_quiet: bool) -> ServerProcess {
+    /// Starts the server and waits until it is ready.
+    async fn serve(&self, records_history: bool) -> ServerProcess {
         let config = format!(
             r#"
             listen = "{listen}"
-            public_url = "http://{public}"
             database_url = "{database}"
             encryption_key = "a key for tests, as long as it must be"
+            first_admin = {{ name = "admin", password = "{PASSWORD}" }}
             clusters = [{{ name = "test", kubeconfig = "{kubeconfig}" }}]
             session = {{ secure_cookie = false }}
             limits = {{ per_second = 1000, burst = 10000 }}
             operation = {{ steady_s = 2, watch_s = 3 }}
             znodes = {{ measure_daily = false }}
             backup = {{ folder = "{backups}", every_hours = 65535 }}
-            history = {{ enabled = {is_active} }}
-            alerts = {{ receivers = [{{ name = "hook", kind = "webhook", url = "{hook}", secret = "{SECRET}" }}] }}
-            oidc = {{ issuer = "{issuer}", client_id = "menagerie", client_secret = "{SECRET}", name = "Acme" }}
+            history = {{ enabled = {records_history} }}
+            alerts = {{ receivers = [{{ name = "hook", kind = "webhook", url = "{hook}" }}] }}
             log = {{ format = "text", filter = "warn" }}
             "#,
-            public = self.listen,
+            listen = self.listen,
             database = self.database.url(),
-            kubeconfig = self.kubeconfig.path().display(),
+            kubeconfig = server_kubeconfig().display(),
             backups = self.backups.path().display(),
-            is_active = !is_quiet,
             hook = self.hook.url,
-            issuer = self.provider.issuer(),
         );
-        let process = ServerProcess::start_binary(&binary, listen, &config, &[]);
+        let process = ServerProcess::start_prepared(self.listen, &config, |command| command);
         let client = client_builder().build().unwrap();
         let ready = format!("http://{}/readyz", process.address().await);
         let is_ready =
@@ -109,22 +77,12 @@ impl Environment {
         wait_until("the server is ready", 60, is_ready).await;
         process
     }
-
-    async fn serve_released(&self, is_quiet: bool) -> ServerProcess {
-        self.serve(program_path(RELEASED), self.listen, is_quiet).await
-    }
 }
 
-/// Creates a token with the released build's CLI.
 fn create_token(database: &TestDatabase, name: &str, role: &str) -> String {
-    let mut command = Command::new(program_path(RELEASED));
-    let output = command
-        .args(["token", "create", name, "--role", role])
-        .env("MENAGERIE_DATABASE_URL", database.url())
-        .output()
-        .unwrap();
-    assert!(output.status.success(), "{output:?}");
-    String::from_utf8(output.stdout).unwrap().trim().to_owned()
+    let mut command = Command::new(env!("CARGO_BIN_EXE_menagerie"));
+    command.args(["token", "create", name, "--role", role]);
+    run_checked(command.env("MENAGERIE_DATABASE_URL", database.url())).trim().to_owned()
 }
 
 async fn post(client: &ApiClient, path: &str, body: Value) -> Value {
@@ -151,21 +109,19 @@ async fn wait_for_thresholds(client: &ApiClient) {
     .await;
 }
 
-/// Adds a local user, an OIDC user, and the data that only the UI can create. Returns the password
-/// and session cookie of `ada`.
-async fn seed_access(url: &str, admin: &ApiClient, ensemble: &str) -> (String, String) {
+/// Adds a user, a group rule, and the data that only the UI can create. Returns the session cookie
+/// of `admin`.
+async fn seed_access(url: &str, admin: &ApiClient, ensemble: &str) -> String {
     let request = admin
         .request("POST", "/people")
         .header("idempotency-key", "add-ada")
         .json(&database::add_ada_request());
-    let ada: Value =
-        request.send().await.unwrap().error_for_status().unwrap().json().await.unwrap();
-    let password = ada["secret"].as_str().unwrap();
+    request.send().await.unwrap().error_for_status().unwrap();
     let browser = client_builder().redirect(Policy::none()).build().unwrap();
     let form = |path: &str, fields: &[(&str, &str)]| {
         browser.post(format!("{url}{path}")).header("sec-fetch-site", "same-origin").form(fields)
     };
-    let signed_in = form("/login", &[("name", "ada"), ("password", password), ("next", "/")])
+    let signed_in = form("/login", &[("name", "admin"), ("password", PASSWORD), ("next", "/")])
         .send()
         .await
         .unwrap();
@@ -182,15 +138,9 @@ async fn seed_access(url: &str, admin: &ApiClient, ensemble: &str) -> (String, S
         let response = request.header("cookie", cookie).send().await.unwrap();
         assert!(!TestServer::location(&response).contains("problem"), "{response:?}");
     }
-    let rule = post(
-        admin,
-        "/group-rules",
-        json!({"group": "zk-operators", "role": "operator", "scope": "test"}),
-    )
-    .await;
-    post(admin, &format!("/group-rules/{}/enforce", rule["id"].as_str().unwrap()), json!({})).await;
-    assert_eq!(Browser::new(url).sign_in("/").await, "/");
-    (password.to_owned(), cookie.to_owned())
+    let rule = json!({"group": "zk-operators", "role": "operator", "scope": "test"});
+    post(admin, "/group-rules", rule).await;
+    cookie.to_owned()
 }
 
 /// Changes, measures, backs up and restores znodes.
@@ -322,14 +272,6 @@ async fn empty_tables(database: &TestDatabase) -> Vec<String> {
         .collect()
 }
 
-/// Lists the empty tables that have rows in the released database. The released build can't fill
-/// those of later migrations.
-async fn unfilled_released_tables(database: &TestDatabase) -> Vec<String> {
-    let (released, _) = database::restore_and_migrate().await;
-    let may_be_empty = empty_tables(&released).await;
-    empty_tables(database).await.into_iter().filter(|table| !may_be_empty.contains(table)).collect()
-}
-
 /// Lists the REST paths that return stored rows.
 async fn rest_paths(admin: &ApiClient, ensemble: &str) -> Vec<String> {
     let lists = [
@@ -373,48 +315,32 @@ async fn fetch_all(admin: &ApiClient, paths: &[String]) -> BTreeMap<String, Valu
     responses
 }
 
-fn record(database: &TestDatabase, recording: &Recording) {
-    let folder = repository("end2end/released");
-    fs::write(
-        folder.join(database::RESPONSES).with_extension(""),
-        serde_json::to_string_pretty(recording).unwrap(),
-    )
-    .unwrap();
-    let pg_dump = fs::read_link(program_path("psql")).unwrap().with_file_name("pg_dump");
-    let mut dump = Command::new(pg_dump);
-    assert!(
-        dump.args(["--no-owner", "--file"])
-            .arg(folder.join(database::DUMP).with_extension(""))
-            .arg(database.url())
-            .status()
-            .unwrap()
-            .success()
-    );
-    let files =
-        [database::RESPONSES, database::DUMP].map(|file| folder.join(file).with_extension(""));
-    assert!(
-        Command::new("gzip")
-            .args(["-9", "--force", "--no-name"])
-            .args(files)
-            .status()
-            .unwrap()
-            .success()
-    );
+fn save(database: &TestDatabase, recording: &Recording) {
+    let folder = repository(".local/recording");
+    fs::create_dir_all(&folder).unwrap();
+    let [dump, answers] = ["database.sql", "answers.json"].map(|name| folder.join(name));
+    fs::write(&answers, serde_json::to_string_pretty(recording).unwrap()).unwrap();
+    let mut pg_dump = Command::new(postgres_programs().join("pg_dump"));
+    run_checked(pg_dump.args(["--no-owner", "--file"]).arg(&dump).arg(database.url()));
+    run_checked(Command::new("gzip").args(["-9", "--force", "--no-name"]).args([dump, answers]));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs a build of commit 8ac5f9c, and dex: `make test-all PARTS=released`"]
-async fn released_and_current_builds_agree_on_shared_database() {
+#[ignore = "writes a recording: `end2end/tiers/fast.sh record`"]
+async fn record_database_and_responses() {
     let env = Environment::start().await;
     let source = TestEnsemble::plain(&test_cluster(), 1).await;
     let target = TestEnsemble::plain(&test_cluster(), 1).await;
     let url = format!("http://{}", env.listen);
     let ensemble = format!("/ensembles/{}", source.name());
+
+    let server = env.serve(true).await;
+    // The first administrator is created only while there is no account.
+    let has_accounts = async || env.database.store.has_accounts().await.unwrap();
+    wait_until("the administrator exists", 30, has_accounts).await;
     let token = create_token(&env.database, "heir", "admin");
     let admin = ApiClient::new(&url, &token);
     let editor = ApiClient::new(&url, &create_token(&env.database, "writer", "editor"));
-
-    let released = env.serve_released(false).await;
     wait_until_serving(&admin, &ensemble).await;
     wait_until_serving(&admin, &format!("/ensembles/{}", target.name())).await;
     let client = connector().connect(&source.client_address().await).await.unwrap();
@@ -422,7 +348,7 @@ async fn released_and_current_builds_agree_on_shared_database() {
         .create("/config", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all()))
         .await
         .unwrap();
-    let (password, cookie) = seed_access(&url, &admin, &ensemble).await;
+    let cookie = seed_access(&url, &admin, &ensemble).await;
     seed_znodes(&admin, &editor, &ensemble, &target).await;
     seed_alerts(&admin, &ensemble).await;
     seed_operations(&admin, &ensemble).await;
@@ -431,77 +357,33 @@ async fn released_and_current_builds_agree_on_shared_database() {
     })
     .await;
 
-    // The released build downsamples these copies into the coarser tables at its next start.
-    drop(released);
+    // The server downsamples these copies into the coarser tables at its next start.
+    drop(server);
     let copies = "insert into series (tier, ensemble, starts_at, ends_at, packed)
          select 0, ensemble, starts_at - age, ends_at - age, packed
                   from series, unnest('{2 hours,72 hours,216 hours}'::interval[]) as age
                   where tier = 0";
     env.database.pool.execute(copies).await.unwrap();
-    let released = env.serve_released(false).await;
+    let server = env.serve(true).await;
     wait_until("the copies are downsampled", 120, async || {
         !empty_tables(&env.database).await.contains(&"series_3".into())
     })
     .await;
-    drop(released);
-    assert_eq!(unfilled_released_tables(&env.database).await, [""; 0]);
+    drop(server);
 
-    let _released = env.serve_released(true).await;
+    let _server = env.serve(false).await;
     wait_until_serving(&admin, &ensemble).await;
     wait_for_thresholds(&admin).await;
     let paths = rest_paths(&admin, &ensemble).await;
-    let released_responses = fetch_all(&admin, &paths).await;
-    if std::env::var_os("MENAGERIE_RECORD").is_some() {
-        let at = Clock.now();
-        let namespace = source.namespace.clone();
-        let responses = released_responses.clone();
-        record(
-            &env.database,
-            &Recording { at, namespace, token, password, cookie, answers: responses },
-        );
-    }
-
-    let listen = free_address();
-    let _current = env.serve(env!("CARGO_BIN_EXE_menagerie").into(), listen, true).await;
-    let current = admin.with_url(&format!("http://{listen}"));
-    wait_until_serving(&current, &ensemble).await;
-    wait_for_thresholds(&current).await;
-    assert_eq!(
-        differences(
-            &json!(released_responses),
-            &json!(fetch_all(&current, &paths).await),
-            VOLATILE
-        ),
-        [""; 0]
-    );
-
-    // The reverse direction: the current build writes, and the released build reads and undoes the
-    // change.
-    let write =
-        json!({"path": database::BOOKMARK, "text": "today", "version": 1, "reason": "CHG-7"});
-    let change = post(
-        &editor.with_url(&format!("http://{listen}")),
-        &format!("{ensemble}/znode/write"),
-        write,
-    )
-    .await;
-    post(&editor, &format!("{ensemble}/znode/undo"), json!({"number": change["number"]})).await;
-    let client = connector().connect(&source.client_address().await).await.unwrap();
-    assert_eq!(client.get_data(database::BOOKMARK).await.unwrap().0, "重试 5".as_bytes());
-    post(&current, "/alert-mutes", json!({"scope": "test/third", "hours": 1, "reason": "CHG-8"}))
-        .await;
-    seed_operations(&current, &ensemble).await;
-    let paths = rest_paths(&current, &ensemble).await;
-    let has_both_mutes =
-        async |client: &ApiClient| client.get("/alert-mutes").await.1["total"] == 2;
-    wait_until("the released build has read the new mute", 30, async || {
-        has_both_mutes(&admin).await
-    })
-    .await;
-    let released_responses = fetch_all(&admin, &paths).await;
-    let current_responses = fetch_all(&current, &paths).await;
-    assert_eq!(
-        differences(&json!(released_responses), &json!(current_responses), VOLATILE),
-        [""; 0]
-    );
+    let answers = fetch_all(&admin, &paths).await;
+    let recording = Recording {
+        at: Clock.now(),
+        namespace: source.namespace.clone(),
+        token,
+        password: PASSWORD.to_owned(),
+        cookie,
+        answers,
+    };
+    save(&env.database, &recording);
+    println!("These tables are empty: {:?}", empty_tables(&env.database).await);
 }
