@@ -151,7 +151,7 @@ async fn serve_metrics(listener: TcpListener, services: Services, stop: Cancella
 
 fn init_logging(config: &LogConfig) {
     let (filter, filter_error) =
-        match EnvFilter::try_new(log_filter::with_moved_modules(&config.filter)) {
+        match EnvFilter::try_new(log_filter::with_all_crates(&config.filter)) {
             Ok(filter) => (filter, None),
             Err(filter_error) => (EnvFilter::new("info"), Some(filter_error)),
         };

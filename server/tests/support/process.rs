@@ -87,7 +87,7 @@ impl ServerProcess {
         let text = format!(
             "listen = '{listen}'\ndatabase_url = '{database_url}'\n[[clusters]]\nname = '{}'\n\
              kubeconfig = '{kubeconfig}'\n{namespace}[operation]\nsteady_s = 4\nwatch_s = 2\n\
-             lease_s = 4\n[log]\nformat = 'text'\nfilter = 'warn,server::task::engine=info'\n",
+             lease_s = 4\n[log]\nformat = 'text'\nfilter = 'warn,menagerie_engine=info'\n",
             cluster.name
         );
         Self::start_binary(Path::new(env!("CARGO_BIN_EXE_menagerie")), listen, &text, variables)
