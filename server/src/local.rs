@@ -74,19 +74,11 @@ impl Local {
             site_root: Some(leptos.site_root),
             ..Config::single_user(leptos.listen, database_url, clusters)
         };
-        report(
-            async {
-                serve_from(
-                    DataDir::open_at(Path::new(".local/leptos"))?,
-                    Purpose::Development,
-                    clusters,
-                    configure,
-                    false,
-                )
-                .await
-            }
-            .await,
-        )
+        let data_dir = match DataDir::open_at(Path::new(".local/leptos")) {
+            Ok(data_dir) => data_dir,
+            Err(error) => return report(Err(error)),
+        };
+        report(serve_from(data_dir, Purpose::Development, clusters, configure, false).await)
     }
 }
 
@@ -107,7 +99,10 @@ async fn start(local: &Local) -> Result<ExitCode, String> {
         Vec::new()
     };
     let data_dir = DataDir::open()?;
-    let listen = local.listen.map_or_else(free_address, Ok)?;
+    let listen = match local.listen {
+        Some(listen) => listen,
+        None => free_address()?,
+    };
     serve_from(
         data_dir,
         Purpose::Local,

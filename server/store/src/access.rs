@@ -149,15 +149,14 @@ fn parse_binding(
     scope_columns: [Option<String>; 3],
     path: Option<String>,
 ) -> Result<Binding> {
-    let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
     let [cluster, namespace, ensemble] = scope_columns;
     let path = path
-        .map(|path| ZnodePath::parse(&path).map_err(|_| unreadable("a path", &path)))
+        .map(|path| ZnodePath::parse(&path).map_err(|_| Error::unreadable("a path", &path)))
         .transpose()?;
     let scope = Scope::from_parts(cluster, namespace, ensemble)
-        .map_err(|_| unreadable("a scope", &role))?;
+        .map_err(|_| Error::unreadable("a scope", &role))?;
     Ok(Binding {
-        role: role.parse::<Role>().map_err(|_| unreadable("a role", &role))?,
+        role: role.parse::<Role>().map_err(|_| Error::unreadable("a role", &role))?,
         scope: scope.with_path(path),
     })
 }

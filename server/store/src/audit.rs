@@ -93,7 +93,8 @@ impl AuditIntent {
     /// Sets the reason. A blank reason becomes `None`.
     #[must_use]
     pub fn with_reason(mut self, reason: &str) -> Self {
-        self.reason = Some(reason.trim()).filter(|reason| !reason.is_empty()).map(str::to_owned);
+        let reason = reason.trim();
+        self.reason = if reason.is_empty() { None } else { Some(reason.to_owned()) };
         self
     }
 

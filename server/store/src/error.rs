@@ -73,6 +73,10 @@ impl Error {
         }
     }
 
+    pub(super) fn unreadable(what: &'static str, value: &str) -> Self {
+        Error::Unreadable { what, value: value.to_owned() }
+    }
+
     /// Creates the error for a schema above [`Store::latest_known_migration`].
     pub fn newer_schema(found: i64) -> Self {
         Error::NewerSchema { found, known: Store::latest_known_migration() }

@@ -119,6 +119,15 @@ fn sanitize_text(text: &str, max_chars: usize) -> String {
     text.chars().take(max_chars).map(|c| if c == '\0' { '\u{fffd}' } else { c }).collect()
 }
 
+/// Prepares the text of a search field, or returns `None` if it is blank.
+fn search_text(input: &str) -> Option<String> {
+    let input = input.trim();
+    if input.is_empty() {
+        return None;
+    }
+    Some(sanitize_text(&input.to_lowercase(), 300))
+}
+
 /// Converts UIDs to the parameter for a `text[]`.
 fn uid_strings<'a>(uids: impl IntoIterator<Item = &'a Uid>) -> Vec<String> {
     uids.into_iter().map(Uid::to_string).collect()

@@ -39,22 +39,20 @@ impl Store {
         let rows =
             run_query("read the credentials for ensembles", rows.fetch_all(&self.pool)).await?;
         let credentials = rows.into_iter().map(|row| {
-            let unreadable =
-                |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
             let scope = Scope::from_parts(row.cluster, row.namespace, row.ensemble)
-                .map_err(|_| unreadable("a scope", &row.username))?;
+                .map_err(|_| Error::unreadable("a scope", &row.username))?;
             let credential = Credential {
                 id: CredentialId(row.id.to_string()),
                 scope,
                 scheme: row
                     .scheme
                     .parse::<Scheme>()
-                    .map_err(|_| unreadable("a scheme", &row.scheme))?,
+                    .map_err(|_| Error::unreadable("a scheme", &row.scheme))?,
                 user: row.username,
                 verb: row
                     .used_for
                     .parse::<Verb>()
-                    .map_err(|_| unreadable("a verb", &row.used_for))?,
+                    .map_err(|_| Error::unreadable("a verb", &row.used_for))?,
             };
             Ok(EncryptedCredential {
                 credential,

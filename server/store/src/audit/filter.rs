@@ -10,7 +10,7 @@ use time::{
     macros::format_description,
 };
 
-use crate::sanitize_text;
+use crate::search_text;
 
 /// SQL parameters. `None` matches everything.
 #[derive(Debug, Default, PartialEq)]
@@ -51,12 +51,6 @@ pub(super) fn parse(query: &AuditQuery) -> Filter {
     }
 }
 
-fn search_text(input: &str) -> Option<String> {
-    Some(input.trim())
-        .filter(|input| !input.is_empty())
-        .map(|input| sanitize_text(&input.to_lowercase(), 300))
-}
-
 fn parse_field<T>(
     name: &str,
     input: &str,
@@ -79,11 +73,13 @@ fn parse_field<T>(
 fn parse_time(input: &str) -> Option<(OffsetDateTime, Duration)> {
     let minutes = format_description!("[year]-[month]-[day]T[hour]:[minute]");
     let day = format_description!("[year]-[month]-[day]");
-    let exact = || Some((OffsetDateTime::parse(input, &Rfc3339).ok()?, Duration::SECOND));
-    let minute =
-        || Some((PrimitiveDateTime::parse(input, minutes).ok()?.assume_utc(), Duration::MINUTE));
-    let day = || Some((Date::parse(input, day).ok()?.midnight().assume_utc(), Duration::DAY));
-    let (at, precision) = exact().or_else(minute).or_else(day)?;
+    let (at, precision) = if let Ok(at) = OffsetDateTime::parse(input, &Rfc3339) {
+        (at, Duration::SECOND)
+    } else if let Ok(at) = PrimitiveDateTime::parse(input, minutes) {
+        (at.assume_utc(), Duration::MINUTE)
+    } else {
+        (Date::parse(input, day).ok()?.midnight().assume_utc(), Duration::DAY)
+    };
     Some((storable_time(at)?, precision))
 }
 

@@ -226,7 +226,6 @@ impl Store {
     /// Converts a row to an event. An action that this version doesn't know is shown as unreadable,
     /// with the rest of its row.
     fn read_audit_row(&self, row: EventRow) -> Result<AuditEvent> {
-        let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
         let ensemble = match (row.cluster, row.namespace, row.ensemble) {
             (Some(cluster), Some(namespace), Some(name)) => {
                 Some(EnsembleName { cluster, namespace, name })
@@ -234,11 +233,11 @@ impl Store {
             _ => None,
         };
         let action = AuditAction::from_key(&row.action)
-            .ok_or_else(|| unreadable("an audit action", &row.action));
+            .ok_or_else(|| Error::unreadable("an audit action", &row.action));
         let result = row
             .result
             .parse::<AuditResult>()
-            .map_err(|_| unreadable("an audit result", &row.result));
+            .map_err(|_| Error::unreadable("an audit result", &row.result));
         Ok(AuditEvent {
             number: row.number,
             at: row.at.into(),

@@ -72,9 +72,10 @@ impl Store {
             return Ok(InsertOutcome::Refused(BeginError::RequestChanged));
         }
         if !insert(&mut tx, id, new).await? {
-            let other = find_open_operation(&mut tx, new).await?;
-            let busy = other.map(|other| BeginError::Busy(OperationId(other.to_string())));
-            return Ok(busy.map_or(InsertOutcome::Retry, InsertOutcome::Refused));
+            let Some(other) = find_open_operation(&mut tx, new).await? else {
+                return Ok(InsertOutcome::Retry);
+            };
+            return Ok(InsertOutcome::Refused(BeginError::Busy(OperationId(other.to_string()))));
         }
         if let Some(stored) = stored.filter(|stored| stored.request.subject.bulk().is_none()) {
             sqlx::query!("update change_request set operation = $2 where id = $1", stored.id, id)

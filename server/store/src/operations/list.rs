@@ -11,7 +11,7 @@ use menagerie_model::{
 use sqlx::types::Uuid;
 
 use super::record::ListedRow;
-use crate::{Result, Store, error::run_query, sanitize_text, scopes::ScopeColumns};
+use crate::{Result, Store, error::run_query, sanitize_text, scopes::ScopeColumns, search_text};
 
 const PAGE_SIZE: i64 = 50;
 
@@ -80,15 +80,13 @@ impl Store {
             range.end.to_datetime(),
             i64::from(limit),
         );
-        let entry = |row: ListedRow| {
-            let at = Timestamp::from(row.asked_at).floor_to_second();
-            (at, self.read_operation_row(row).map_or(Event::Unreadable, Event::Operation))
-        };
-        Ok(run_query("read the operations of an ensemble", rows.fetch_all(&self.pool))
-            .await?
-            .into_iter()
-            .map(entry)
-            .collect())
+        let rows = run_query("read the operations of an ensemble", rows.fetch_all(&self.pool));
+        Ok(rows.await?.into_iter().map(|row| self.timeline_entry(row)).collect())
+    }
+
+    fn timeline_entry(&self, row: ListedRow) -> Entry {
+        let at = Timestamp::from(row.asked_at).floor_to_second();
+        (at, self.read_operation_row(row).map_or(Event::Unreadable, Event::Operation))
     }
 
     /// Returns one page of the operations within `scopes`, newest first. An invalid state filter is
@@ -99,9 +97,7 @@ impl Store {
         scopes: &[Scope],
     ) -> Result<OperationList> {
         let state = query.state.trim().parse::<OperationState>().ok().map(<&str>::from);
-        let ensemble = Some(query.ensemble.trim())
-            .filter(|input| !input.is_empty())
-            .map(|input| sanitize_text(&input.to_lowercase(), 300));
+        let ensemble = search_text(&query.ensemble);
         let scopes = ScopeColumns::new(scopes);
         let matched = self.count_operations(state, ensemble.as_deref(), &scopes).await?;
         let last_page = ((matched + PAGE_SIZE - 1) / PAGE_SIZE).max(1);
@@ -171,9 +167,7 @@ impl Store {
         limit: usize,
     ) -> Result<Vec<ListedRow>> {
         let state = query.state.trim().parse::<OperationState>().ok().map(<&str>::from);
-        let ensemble = Some(query.ensemble.trim())
-            .filter(|input| !input.is_empty())
-            .map(|input| sanitize_text(&input.to_lowercase(), 300));
+        let ensemble = search_text(&query.ensemble);
         let scopes = ScopeColumns::new(scopes);
         let rows = sqlx::query_as!(
             ListedRow,

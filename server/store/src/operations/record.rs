@@ -32,7 +32,6 @@ impl TryFrom<ListedRow> for OperationRow {
     type Error = Error;
 
     fn try_from(row: ListedRow) -> Result<Self> {
-        let unreadable = |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
         Ok(OperationRow {
             id: OperationId(row.id.to_string()),
             ensemble: EnsembleName {
@@ -43,7 +42,7 @@ impl TryFrom<ListedRow> for OperationRow {
             action: row
                 .action
                 .parse::<ActionKind>()
-                .map_err(|_| unreadable("an operation's action", &row.action))?,
+                .map_err(|_| Error::unreadable("an operation's action", &row.action))?,
             sizes: row
                 .size_from
                 .zip(row.size_to)
@@ -51,7 +50,7 @@ impl TryFrom<ListedRow> for OperationRow {
             state: row
                 .state
                 .parse::<OperationState>()
-                .map_err(|_| unreadable("an operation's state", &row.state))?,
+                .map_err(|_| Error::unreadable("an operation's state", &row.state))?,
             done: row.steps_done.unsigned_abs(),
             steps: row.steps_total.unsigned_abs(),
             requested_by: row.asked_by,

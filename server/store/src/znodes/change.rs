@@ -203,14 +203,12 @@ impl Store {
         );
         let rows = run_query("read znode changes", rows.fetch_all(&self.pool)).await?;
         let changes = rows.into_iter().map(|row| {
-            let unreadable =
-                |what, value: &str| Error::Unreadable { what, value: value.to_owned() };
             let result = row
                 .result
                 .parse::<AuditResult>()
-                .map_err(|_| unreadable("a result", &row.result))?;
+                .map_err(|_| Error::unreadable("a result", &row.result))?;
             let action = AuditAction::from_key(&row.action)
-                .ok_or_else(|| unreadable("an action", &row.action));
+                .ok_or_else(|| Error::unreadable("an action", &row.action));
             let is_uncertain_delete =
                 is_uncertain_delete(&row.action, row.outcome, row.undone_by, row.is_uncertain);
             let is_undone = row.undone_by.is_some();
