@@ -98,10 +98,10 @@ pub(super) async fn find(store: &Store, id: Uuid) -> Result<Option<Operation>> {
         .await?;
         let details = sqlx::query_as!(
             Details,
-            r#"select reason, request_id, plan as "plan: Json<Plan>", steps as "steps:
-                 Json<Vec<StepRecord>>", wish,
-                      trouble as "trouble: Json<FailureReason>", started_at, longest_leaderless_ms,
-                        elections
+            r#"select reason, request_id, plan as "plan: Json<Plan>",
+                 steps as "steps: Json<Vec<StepRecord>>", wish,
+                 trouble as "trouble: Json<FailureReason>", started_at, longest_leaderless_ms,
+                 elections
                from operation where id = $1"#,
             id
         )
