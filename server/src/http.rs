@@ -76,8 +76,6 @@ pub fn router(state: AppState) -> Router {
             post(fleet::notes::bookmark_znode),
         )
         .route("/ensembles/{cluster}/{namespace}/{name}/backups", post(backups::back_up))
-        // The pages of older replicas post here.
-        .route("/ensembles/{cluster}/{namespace}/{name}/backups/exact", post(backups::back_up))
         .route("/ensembles/{cluster}/{namespace}/{name}/backups/mode", post(backups::save_mode))
         .route(
             "/ensembles/{cluster}/{namespace}/{name}/backups/preview",
@@ -161,9 +159,6 @@ pub fn router(state: AppState) -> Router {
         .route("/teams/new", post(self_service::onboard))
         .route("/access", post(access::add_account))
         .route("/access/accounts/{id}/bind", post(access::bind))
-        // Pages post here, because an older replica would ignore the duration at `bind` and grant
-        // the role permanently.
-        .route("/access/accounts/{id}/grant", post(access::bind))
         .route("/access/accounts/{id}/disable", post(access::disable))
         .route("/access/accounts/{id}/enable", post(access::enable))
         .route("/access/accounts/{id}/sessions/{key}/end", post(access::end_session))

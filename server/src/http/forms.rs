@@ -48,9 +48,7 @@ use self::submit::{WithSubmit, submit_context};
 pub struct ConfirmForm {
     #[serde(default)]
     pub(super) reason: String,
-    /// A form with a start time uses the alias, so that an older replica refuses it instead of
-    /// starting at once.
-    #[serde(default, alias = "scheduled_fingerprint")]
+    #[serde(default)]
     fingerprint: String,
     #[serde(default)]
     pub(super) typed: String,
@@ -65,7 +63,7 @@ pub(crate) async fn action(
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
-    let fingerprint = plan_fingerprint(&pairs);
+    let fingerprint = form_field(&pairs, "fingerprint");
     let typed_name = form_field(&pairs, "typed");
     let Some(input) = read_input(action, pairs) else { return problem(&AppError::BadRequest) };
     let plan_url = routes::plan(&name, &input);
@@ -149,7 +147,7 @@ pub(crate) async fn bulk_change(
     WithSubmit(pairs, submit): WithSubmit<Vec<(String, String)>>,
 ) -> Response {
     let reason = form_field(&pairs, "reason");
-    let fingerprint = plan_fingerprint(&pairs);
+    let fingerprint = form_field(&pairs, "fingerprint");
     let query = BulkQuery::from_pairs(pairs);
     let change = async |cx: RequestContext| {
         services
@@ -200,12 +198,6 @@ pub(super) fn form_field(pairs: &[(String, String)], key: &str) -> String {
     pairs.iter().find(|(name, _)| name == key).map(|(_, value)| value.clone()).unwrap_or_default()
 }
 
-/// Returns the fingerprint under either of the names that [`ConfirmForm`] accepts.
-fn plan_fingerprint(pairs: &[(String, String)]) -> String {
-    let fingerprint = form_field(pairs, "fingerprint");
-    if fingerprint.is_empty() { form_field(pairs, "scheduled_fingerprint") } else { fingerprint }
-}
-
 /// Submits a change with the form's start time. Redirects to its operation, to its request, or back
 /// to the form.
 async fn submit_change<F: Future<Output = Result<Submitted<OperationId>>>>(
@@ -229,22 +221,4 @@ fn redirect_back(result: Result<()>, cx: &RequestContext, page: &Href, reason: &
         Err(error) => page.with_problem(&problem::log(error, &cx.request_id), reason),
     };
     Redirect::to(&url).into_response()
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::{from_value, json};
-
-    use super::*;
-
-    #[test]
-    fn fingerprint_is_read_under_both_names() {
-        for name in ["fingerprint", "scheduled_fingerprint"] {
-            assert_eq!(
-                from_value::<ConfirmCreate>(json!({ name: "3f1c" })).unwrap().confirm.fingerprint,
-                "3f1c"
-            );
-            assert_eq!(plan_fingerprint(&[(name.into(), "3f1c".into())]), "3f1c");
-        }
-    }
 }

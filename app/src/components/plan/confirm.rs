@@ -10,7 +10,7 @@ use menagerie_model::{
 use super::{PlanForm, command::CurlCommand};
 use crate::{
     adaptations::textarea_text,
-    components::{SubmitFields, submit_label, use_submit_input},
+    components::{SubmitFields, submit_label},
     i18n::messages,
 };
 
@@ -54,13 +54,6 @@ pub fn Confirm(
     };
     let needs_emergency = plan.sharing_facts().any(SharingFact::needs_emergency);
     let command = view! { <CurlCommand plan=plan.clone() reason /> };
-    // An older replica would ignore the start time and run the plan at once. Without a fingerprint
-    // that it knows, it refuses.
-    let input = use_submit_input();
-    let is_scheduled =
-        move || input.try_with(|input| !input.start_at.is_empty()).unwrap_or_default();
-    let fingerprint_name =
-        move || if is_scheduled() { "scheduled_fingerprint" } else { "fingerprint" };
     hidden.push(("seen", plan.observed_version));
     let hidden = hidden
         .into_iter()
@@ -72,7 +65,7 @@ pub fn Confirm(
                 <h2 id="ask">{text.confirm}</h2>
             </header>
             <div class="body stack">
-                {hidden} <input type="hidden" name=fingerprint_name value=plan.fingerprint />
+                {hidden} <input type="hidden" name="fingerprint" value=plan.fingerprint />
                 <div class="field">
                     <label for="reason">{text.reason}</label>
                     <textarea

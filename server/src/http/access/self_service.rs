@@ -51,8 +51,8 @@ pub(crate) async fn end_session(
 pub struct PasswordForm {
     old: SecretString,
     new: SecretString,
-    /// The new password again. A page of an earlier release lacks it.
-    repeat: Option<SecretString>,
+    /// The new password again.
+    repeat: SecretString,
     /// The page to open afterwards. Only the step of the sign-in sets it.
     next: String,
 }
@@ -97,10 +97,12 @@ pub(crate) async fn change_password(
 impl PasswordForm {
     fn check(&self) -> Result<()> {
         let new = self.new.expose_secret();
-        let error = match &self.repeat {
-            Some(repeat) if repeat.expose_secret() != new => FieldError::NotRepeated,
-            _ if !self.next.is_empty() && self.old.expose_secret() == new => FieldError::Unchanged,
-            _ => return Ok(()),
+        let error = if self.repeat.expose_secret() != new {
+            FieldError::NotRepeated
+        } else if !self.next.is_empty() && self.old.expose_secret() == new {
+            FieldError::Unchanged
+        } else {
+            return Ok(());
         };
         Err(Error::new(
             AppError::Invalid { field: Field::Password, error },

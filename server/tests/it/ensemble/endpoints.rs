@@ -12,14 +12,13 @@ use crate::support::{
 
 /// Endpoints other than pages that require sign-in, with a placeholder for each parameter.
 /// [`protected_endpoints`] adds the generated ones.
-const PROTECTED_ENDPOINTS: [(&str, &str); 82] = [
+const PROTECTED_ENDPOINTS: [(&str, &str); 80] = [
     ("GET", "/events/panel"),
     ("GET", "/events/fleet"),
     ("GET", "/events/operations"),
     ("GET", "/events/ensembles/nothing/nothing/nothing"),
     ("GET", "/events/operations/nothing"),
     ("GET", "/events/znodes/nothing/nothing/nothing"),
-    ("POST", "/ensembles/nothing/nothing/nothing/backups/exact"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/mode"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/preview"),
     ("POST", "/ensembles/nothing/nothing/nothing/backups/rehearse"),
@@ -74,7 +73,6 @@ const PROTECTED_ENDPOINTS: [(&str, &str); 82] = [
     ("POST", "/requests/nothing/nothing"),
     ("POST", "/access"),
     ("POST", "/access/accounts/nothing/bind"),
-    ("POST", "/access/accounts/nothing/grant"),
     ("POST", "/access/accounts/nothing/disable"),
     ("POST", "/access/accounts/nothing/enable"),
     ("POST", "/access/accounts/nothing/sessions/nothing/end"),

@@ -97,7 +97,7 @@ fn AddBinding(account: AccountId, scopes: Vec<String>) -> impl IntoView {
     view! {
         <form
             method="post"
-            action=routes::account_change(&account, "grant").to_string()
+            action=routes::account_change(&account, "bind").to_string()
             class="row binder"
         >
             <Field

@@ -112,9 +112,8 @@ pub struct ZnodeForm {
     /// Whether to include the subtree.
     #[serde(rename = "below", with = "checkbox")]
     pub recursive: bool,
-    /// The maximum number of children to delete. Replicas from before the filters know only the
-    /// alias, and so refuse a form whose filter they would ignore.
-    #[serde(rename = "batch_size", alias = "batch")]
+    /// The maximum number of children to delete.
+    #[serde(rename = "batch_size")]
     pub batch: String,
     /// When the page previewed the children, in milliseconds. Their age is judged as of then.
     pub previewed_at: String,

@@ -70,7 +70,8 @@ async fn page_clears_in_batches_and_keeps_new_children() {
     let page = fixture.form("clear", "/q").await;
     assert!(page.contains("3 children left."), "{page}");
     fixture.seed("/q/a", b"new").await;
-    let (status, next) = fixture.submit("clear", &page, &[("batch", "2"), ("typed", "q")]).await;
+    let (status, next) =
+        fixture.submit("clear", &page, &[("batch_size", "2"), ("typed", "q")]).await;
     assert!(status == 303 && next.contains("/znodes/clear?"), "{next}");
     assert!(fixture.server.get(&next).await.text().await.unwrap().contains("2 children left."));
     assert_eq!(

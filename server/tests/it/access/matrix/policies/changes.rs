@@ -146,7 +146,7 @@ pub const CHANGES: &[Change] = &[
         verb: Verb::ZnodeDelete,
         stage: WithZnodes,
         plans: &[],
-        form: ("/ensembles/{e}/znodes/clear", "path=/t&batch=10&typed=t"),
+        form: ("/ensembles/{e}/znodes/clear", "path=/t&batch_size=10&typed=t"),
         rest: Some((
             "/api/v1/ensembles/{e}/znode/clear",
             r#"{"path":"/t","confirm":"t","reason":"x"}"#,
