@@ -132,15 +132,15 @@ pub(crate) async fn get_framed_ensemble(
 
 reads! {
     /// Lists one page of accounts.
-    "list_people" => fn list_users(query: UsersQuery) -> Result<UsersPage, AppError>;
+    "list_users" => fn list_users(query: UsersQuery) -> Result<UsersPage, AppError>;
     /// Explains why the user has or lacks a permission.
-    "get_why" => fn explain_access(#[server(
+    "explain_access" => fn explain_access(#[server(
         default
     )] query: AccessQuery) -> Result<AccessExplanation, AppError>;
     /// Lists API tokens.
     "list_tokens" => fn list_tokens() -> Result<TokensPage, AppError>;
     /// Returns the OIDC provider's status, group rules and users.
-    "get_company" => fn get_oidc(query: OidcQuery) -> Result<OidcPage, AppError>;
+    "get_oidc" => fn get_oidc(query: OidcQuery) -> Result<OidcPage, AppError>;
     /// Lists the clusters with their connections.
     "get_cluster_connections" => fn get_cluster_connections() -> Result<ConnectionsPage, AppError>;
     "get_addresses" => fn get_addresses() -> Result<AddressesPage, AppError>;

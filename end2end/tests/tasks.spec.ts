@@ -96,7 +96,7 @@ for (const width of [1440, 390])
       });
 
       test('which ensembles run an old release, and which one to run: none', async ({ page }) => {
-        await page.goto('/findings');
+        await page.goto('/problems');
         const group = page.locator('.finding-group:has(#release_unsupported)');
         await expect(group).toContainText('upgrade to 3.8.6.');
         await expect(group.locator('li', { hasText: 'aged/zk-search' }).locator('.remedies .btn').first()).toBeVisible();
@@ -279,7 +279,7 @@ for (const width of [1440, 390])
     });
 
     test('what is wrong anywhere, and how many have it: none', async ({ page }) => {
-      await page.goto('/findings');
+      await page.goto('/problems');
       await expect(page.getByRole('main')).toContainText('Single member');
       await expect(page.getByRole('main').getByRole('link', { name: /zk-single/ }).first()).toBeVisible();
     });
@@ -287,7 +287,7 @@ for (const width of [1440, 390])
 
 test('a finding is accepted with a reason until a day, and reopened', async ({ page }, info) => {
   test.skip(info.project.name === 'with scripts', 'once is enough: both act on one ensemble');
-  await page.goto('/findings');
+  await page.goto('/problems');
   const single = page.locator('.finding-group:has(#single_member)');
   await single.locator('summary', { hasText: 'Accept' }).click();
   for (const box of await single.getByRole('checkbox').all()) if (!(await box.getAttribute('value'))?.endsWith('/zk-single')) await box.uncheck();

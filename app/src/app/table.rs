@@ -87,8 +87,7 @@ pub const WITH_LAYOUT: &[(&str, Page)] = &[
     ("/packages/:cluster/operators/:namespace/:name/:deed", Page::Operator),
     ("/packages/:cluster/:package/:deed", Page::Package),
     ("/problems", Page::Problems),
-    // Its addresses in earlier releases.
-    ("/findings", Page::Problems),
+    // Notifications that users still have link here.
     ("/alerts", Page::Problems),
     ("/alerts/rules", Page::AlertRules),
     ("/alerts/receivers", Page::Receivers),

@@ -21,23 +21,11 @@ pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D
     Ok(is_checked(&String::deserialize(deserializer)?))
 }
 
-/// A box that any value but the empty one checks. The pages send `yes`, but earlier releases
-/// accepted `?review=1` too.
-pub mod any_value {
-    use serde::{Deserialize, Deserializer};
-
-    pub use super::serialize;
-
-    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D::Error> {
-        Ok(!String::deserialize(deserializer)?.is_empty())
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
 
-    use crate::{actions::expand_volumes::ExpandForm, backups::schedule::ScheduleForm};
+    use crate::backups::schedule::ScheduleForm;
 
     #[test]
     fn only_yes_checks_a_box() {
@@ -50,17 +38,6 @@ mod tests {
             let form: ScheduleForm = serde_json::from_value(sent.clone()).unwrap();
             assert_eq!(form.reset, expected, "{sent}");
             assert_eq!(json!(form)["reset"], if expected { "yes" } else { "" });
-        }
-    }
-
-    #[test]
-    fn any_value_asks_for_a_review() {
-        for (sent, expected) in [("yes", true), ("1", true), ("", false)] {
-            assert_eq!(
-                serde_json::from_value::<ExpandForm>(json!({"review": sent})).unwrap().review,
-                expected,
-                "{sent}"
-            );
         }
     }
 }

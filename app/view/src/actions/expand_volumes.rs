@@ -22,7 +22,7 @@ pub struct ExpandForm {
     pub storage: String,
     pub volume: VolumePurpose,
     /// Whether the plan is asked for.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub review: bool,
 }
 

@@ -24,7 +24,7 @@ pub struct RestorePointForm {
     /// that is meant.
     pub backup: String,
     /// Whether the plan is asked for.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub review: bool,
 }
 

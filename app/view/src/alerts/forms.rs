@@ -28,6 +28,6 @@ pub struct ThresholdForm {
     /// Empty for the rule's default.
     pub seconds: String,
     /// Whether the rule is disabled.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub off: bool,
 }

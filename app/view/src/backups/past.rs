@@ -18,7 +18,7 @@ pub struct PastQuery {
     /// A backup's time, or one that the logs cover. Empty for the latest.
     pub at: String,
     /// Whether to compare it with the live subtree.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub compare: bool,
 }
 

@@ -16,16 +16,16 @@ pub struct BringBackQuery {
     /// For a zxid, the time of a backup of its ensemble.
     pub backup: String,
     /// Whether `at` names a portable backup.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub portable: bool,
     /// Whether ACLs kept branches out of that backup. It only adds a warning.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub partial: bool,
     /// The ensemble that was backed up, as `cluster/namespace/name`. Empty for the one that gets
     /// the znodes.
     pub from: String,
     /// Whether to overwrite znodes that have other data now.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub replace: bool,
     /// Another path for the subtree. Empty keeps its own.
     pub to: String,
@@ -38,14 +38,14 @@ pub struct BringBackQuery {
 #[serde(default)]
 pub struct RestoreChoice {
     /// Whether the form is shown although it has no point.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub choose: bool,
     /// A time or a zxid. Empty for the latest.
     pub point: String,
     /// For a zxid, the time of a backup of its ensemble.
     pub backup: String,
     /// Whether only `path` is restored.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub one_path: bool,
     pub path: String,
     /// The ensemble that gets the data, as `cluster/namespace/name`. Empty for the one that was

@@ -33,7 +33,7 @@ pub struct DeleteEarlierForm {
     /// The number of backups, as confirmation.
     pub count: String,
     /// Whether to delete the assigned backups instead of the others.
-    #[serde(with = "checkbox::any_value")]
+    #[serde(with = "checkbox")]
     pub assigned: bool,
     pub reason: String,
 }

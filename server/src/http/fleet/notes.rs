@@ -54,7 +54,7 @@ pub struct ViewForm {
     view: String,
     #[serde(default)]
     query: String,
-    #[serde(default, with = "checkbox::any_value")]
+    #[serde(default, with = "checkbox")]
     shared: bool,
 }
 

@@ -29,7 +29,7 @@ async fn accepted_finding_is_hidden_until_reopened() {
         page["items"].as_array().unwrap().iter().any(|item| item["kind"] == "single_member")
     };
     wait_until("the single-member finding appears", 20, &is_listed).await;
-    for path in ["/findings".to_owned(), format!("/ensembles/{scope}/zk")] {
+    for path in ["/problems".to_owned(), format!("/ensembles/{scope}/zk")] {
         let page = server.get(&path).await.text().await.unwrap();
         assert!(page.contains(r#"href="/help/runbooks/risks"#), "no runbook in {path}");
     }
@@ -55,7 +55,7 @@ async fn accepted_finding_is_hidden_until_reopened() {
     );
     assert_eq!(operator.post(&format!("{finding}/accept"), &body).await.0, 204);
     assert!(!is_listed().await);
-    let page = server.get("/findings").await.text().await.unwrap();
+    let page = server.get("/problems").await.text().await.unwrap();
     assert!(page.contains("CHG-31: a test system") && page.contains("Reopen"), "{page}");
     let page = server.get(&format!("/ensembles/{scope}/zk")).await.text().await.unwrap();
     assert!(page.contains("1 accepted"));

@@ -9,13 +9,12 @@ use menagerie_view::{
 use crate::support::{kube::offline_cluster, test_server::signed_in_to, users::signed_in_user};
 
 /// Pages that are no destination of their own.
-const NOT_SEARCHED: [&str; 14] = [
+const NOT_SEARCHED: [&str; 13] = [
     "/login",
     "/status",
     "/search",
-    // Earlier addresses of `/problems`.
+    // Another address of `/problems`.
     "/alerts",
-    "/findings",
     // The manual has its own table of contents.
     "/help/{*path}",
     // Each of these shows one row of a list that the search reaches, or one refusal.

@@ -50,7 +50,6 @@ fn every_link_matches_a_page_route() {
         ensemble_settings(&name()),
         objects(),
         problems("alpha"),
-        from_path("/findings"),
         from_path("/alerts"),
         alert_rules(&Default::default()),
         receivers(),
